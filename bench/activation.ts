@@ -7,7 +7,8 @@ import { makeTempDir } from '../test/support/temp-dir.ts';
 
 /**
  * Measures the activation time of the extension in the extension host of a new window, from VS Code's own marks, and the
- * bundle sizes. Build with `--production` first.
+ * bundle sizes. While a window starts, the marks include the activation of other extensions, so it also measures in a window
+ * that has finished starting. Build with `--production` first.
  */
 const rounds = Number(process.argv[2] ?? 7);
 
@@ -16,6 +17,7 @@ const { renameSync, writeFileSync } = require('node:fs');
 const { extensions } = require('vscode');
 exports.run = async () => {
 	const extension = extensions.getExtension('quorum-tools.quorum');
+	await new Promise(resolve => setTimeout(resolve, Number(process.env.QUORUM_WAIT_MS)));
 	if (extension.isActive) throw new Error('The extension is already active.');
 	await extension.activate();
 	const marks = globalThis.MonacoPerformanceMarks.getMarks();
@@ -28,14 +30,14 @@ exports.run = async () => {
 };
 `;
 
-async function activationTimes(): Promise<number[]> {
+async function activationTimes(waitMs: number): Promise<number[]> {
 	const testsPath = join(root, 'out', 'bench', 'activation.cjs');
 	mkdirSync(join(testsPath, '..'), { recursive: true });
 	writeFileSync(testsPath, measure);
 	const times: number[] = [];
 	for (let round = 0; round < rounds; round++) {
 		const workspace = makeTempDir('bench');
-		const env = { XDG_CONFIG_HOME: workspace };
+		const env = { XDG_CONFIG_HOME: workspace, QUORUM_WAIT_MS: String(waitMs) };
 		times.push(Number(await runInExtensionHost({ workspace, testsPath, env })));
 	}
 	return times.sort((a, b) => a - b);
@@ -55,9 +57,10 @@ function sizesOf(name: string): { readonly start: number; readonly all: number }
 	return { start: bytesOf(start), all: bytesOf(Object.keys(outputs)) };
 }
 
-const times = await activationTimes();
-const shown = times.map(ms => ms.toFixed(1)).join(', ');
-console.log(`activation: median ${times[Math.floor(times.length / 2)]?.toFixed(1)} ms of ${shown}`);
+for (const [when, waitMs] of Object.entries({ 'while the window starts': 0, 'in a started window': 5000 })) {
+	const times = await activationTimes(waitMs);
+	console.log(`activation ${when}: median ${times[Math.floor(times.length / 2)]} ms of ${times.join(', ')}`);
+}
 for (const name of ['extension', 'cli', 'cli-diagnose', 'cli-main']) {
 	const { start, all } = sizesOf(name);
 	console.log(

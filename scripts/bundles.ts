@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, join, relative, resolve } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import protobuf from 'protobufjs';
 import { nodeBuiltins } from './node-builtins.ts';
@@ -62,6 +62,23 @@ const apart: Plugin = {
 			contents: `
 				const { readFileSync } = process.getBuiltinModule('node:fs');
 				module.exports = JSON.parse(readFileSync(__dirname + ${JSON.stringify(`/../l10n/${path}`)}, 'utf8'));`,
+		}));
+	},
+};
+
+/**
+ * Puts all code that activation needs into one chunk instead of about fifty, each of which costs a round trip to the module
+ * loader of VS Code. esbuild groups modules by the entry points that reach them, so each dynamic import also imports the entry.
+ */
+const oneStartupChunk: Plugin = {
+	name: 'one-startup-chunk',
+	setup(build) {
+		build.onResolve({ filter: /^\..*\.ts$/, namespace: 'file' }, ({ path, kind, resolveDir }) =>
+			kind === 'dynamic-import' ? { path: relative('.', resolve(resolveDir, path)), namespace: 'lazy' } : undefined,
+		);
+		build.onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
+			contents: `import './${entries.extension}'; export * from ${JSON.stringify(`./${path}`)};`,
+			resolveDir: resolve('.'),
 		}));
 	},
 };
@@ -128,7 +145,8 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		mainFields: ['module', 'main'],
 		logLevel: 'warning',
 		define: constants,
-		plugins: name === 'webview' ? [] : [nodeBuiltins, libraries, apart],
+		plugins:
+			name === 'webview' ? [] : [nodeBuiltins, libraries, apart, ...(name === 'extension' ? [oneStartupChunk] : [])],
 		// Provided by VS Code.
 		external: ['vscode'],
 	};

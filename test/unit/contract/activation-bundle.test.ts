@@ -17,6 +17,10 @@ describe('The activation bundle', () => {
 		assert.ok(bytes <= 100_000, `${bytes} bytes`);
 	});
 
+	it('has at most three files', () => {
+		assert.ok(startup(metafile).length <= 3, startup(metafile).join(' '));
+	});
+
 	it('contains no package, adapter, check, or YAML parser', () => {
 		const heavy = startup(metafile)
 			.flatMap(path => Object.keys(metafile.outputs[path]?.inputs ?? {}))
