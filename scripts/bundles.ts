@@ -83,7 +83,7 @@ const oneStartupChunk: Plugin = {
 	},
 };
 
-/** Changes two libraries so that they need no other files. */
+/** Changes libraries so that they need no other files and no environment variables. */
 export const libraries: Plugin = {
 	name: 'libraries',
 	setup(build) {
@@ -98,6 +98,10 @@ export const libraries: Plugin = {
 			}
 			return { contents };
 		});
+		// For each token, yaml reads a variable that makes it print the file, which can be a kubeconfig. That is also slow.
+		build.onLoad({ filter: /yaml[/\\]dist[/\\]\w+[/\\](parser|composer)\.js$/ }, async ({ path }) => ({
+			contents: (await readFile(path, 'utf8')).replace(/node_process\.env\.LOG_\w+/g, 'false'),
+		}));
 		// client-node uses our connections. Its own would need undici, which is twice as large as the rest.
 		build.onResolve({ filter: /^undici$/ }, ({ path }) => ({ path, namespace: 'unused' }));
 		build.onLoad({ filter: /.*/, namespace: 'unused' }, () => ({ contents: 'export const fetch = undefined;' }));

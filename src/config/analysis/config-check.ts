@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { check, type Check } from '../../engine/check.ts';
 import { rootOf, type Site } from './config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
@@ -30,50 +31,76 @@ export interface ConfigRule {
 
 /** Creates a check that judges documents one by one, like most rules for files. */
 export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Check {
-	const judge = remembering(each);
 	return check({
 		...about,
 		needs: ['documents', 'targets'],
 		*run({ documents, targets }) {
-			const meant = documentsOf(documents, kinds).filter(({ isPart }) => !(wholes && isPart));
+			const meant = inputsOf(documents)(targets)
+				.ofKinds(kinds)
+				.filter(({ root }) => !(wholes && root.document.isPart));
 			if (meant.length === 0) {
 				yield { notApplicable: t('No files of this kind found.') };
 			}
-			const bundles = bundlesOf(documents);
-			for (const document of meant) {
-				if (document.errors.length > 0) {
+			for (const input of meant) {
+				if (input.root.document.errors.length > 0) {
 					yield { unknown: t('A document is not valid YAML.'), missing: ['documents'] };
 					continue;
 				}
-				const bundle = bundles.get(document.bundle) ?? [];
-				yield* judge(document, { targets: targetsBeside(document, documents, targets), bundle, documents });
+				for (const outcome of judge(each, input)) {
+					yield outcome;
+				}
 			}
 		},
 	});
 }
 
+type Documents = readonly ConfigDocument[];
+type Ask = ConfigRule['each'];
+
 interface Result {
 	readonly targets: Targets;
 	/** What the rule read outside the document. */
-	readonly seen: Partial<Pick<Surroundings, 'bundle' | 'documents'>>;
+	readonly bundle: Documents | undefined;
+	readonly documents: Documents | undefined;
 	readonly outcomes: readonly Outcome[];
 }
 
-type Ask = ConfigRule['each'];
-
-/** Cached results of rules for each document. */
-const known = new WeakMap<ConfigDocument, Map<Ask, Result>>();
-
-function knownOf(document: ConfigDocument): Map<Ask, Result> {
-	const ofDocument = known.get(document) ?? new Map<Ask, Result>();
-	known.set(document, ofDocument);
-	return ofDocument;
+/** A document with its surroundings, and the cached results of rules. */
+interface Input extends Surroundings {
+	readonly root: Site;
+	readonly results: Map<Ask, Result>;
+	/** Most rules find nothing and read nothing else: they share this object. */
+	readonly nothing: Result;
 }
+
+const resultsOf = memoize((_document: ConfigDocument) => new Map<Ask, Result>());
+
+/** Prepared once for all rules, which get the same arrays, so that derived data can be cached. */
+const inputsOf = memoize((documents: Documents) =>
+	memoize((chosen: Targets) => {
+		const bundles = Map.groupBy(documents, ({ bundle }) => bundle);
+		const targetsIn = memoize((near: Documents) => withVersionOf(near, chosen));
+		const inputs = documents.map((document): Input => {
+			const targets = targetsIn(besides(document, documents));
+			const nothing = { targets, bundle: undefined, documents: undefined, outcomes: [] };
+			const bundle = bundles.get(document.bundle) ?? [];
+			return { root: rootOf(document), targets, bundle, documents, results: resultsOf(document), nothing };
+		});
+		const kinds = documents.map(({ kind }) => kind);
+		const present = [...new Set(kinds)];
+		const ofKinds = memoize((wanted: readonly string[]) => {
+			const meant = new Set(present.filter(kind => wanted.some(each => isOfKind(kind, each))));
+			return meant.size === 0 ? [] : inputs.filter((_input, index) => meant.has(kinds[index] ?? ''));
+		});
+		return { ofKinds };
+	}),
+);
 
 /** Records what a rule reads outside its document. */
 class Watched implements Surroundings {
 	readonly targets: Targets;
-	readonly seen: { bundle?: readonly ConfigDocument[]; documents?: readonly ConfigDocument[] } = {};
+	seenBundle: Documents | undefined;
+	seenDocuments: Documents | undefined;
 	readonly #around: Surroundings;
 
 	constructor(around: Surroundings) {
@@ -81,53 +108,39 @@ class Watched implements Surroundings {
 		this.#around = around;
 	}
 
-	get bundle(): readonly ConfigDocument[] {
-		return (this.seen.bundle = this.#around.bundle);
+	get bundle(): Documents {
+		return (this.seenBundle = this.#around.bundle);
 	}
 
-	get documents(): readonly ConfigDocument[] {
-		return (this.seen.documents = this.#around.documents);
+	get documents(): Documents {
+		return (this.seenDocuments = this.#around.documents);
 	}
-}
-
-/** Most rules have no result for most documents and read nothing else: they share one object. */
-let silence: Result = { targets: {}, seen: {}, outcomes: [] };
-
-function resultOf({ targets, seen }: Watched, outcomes: readonly Outcome[]): Result {
-	if (outcomes.length > 0 || seen.bundle || seen.documents) {
-		return { targets, seen, outcomes };
-	}
-	silence = silence.targets === targets ? silence : { targets, seen: {}, outcomes: [] };
-	return silence;
 }
 
 /** Caches the results of a rule. Rules are pure, so a result is valid until something that the rule read changes. */
-function remembering(each: Ask) {
-	return (document: ConfigDocument, around: Surroundings): readonly Outcome[] => {
-		const ofDocument = knownOf(document);
-		const former = ofDocument.get(each);
-		if (former && isSameTarget(former.targets, around.targets) && isSameView(former.seen, around)) {
-			return former.outcomes;
-		}
-		const watched = new Watched(around);
-		const judged = resultOf(watched, [...each(rootOf(document), watched)]);
-		ofDocument.set(each, judged);
-		return judged.outcomes;
-	};
+function judge(each: Ask, input: Input): readonly Outcome[] {
+	const former = input.results.get(each);
+	if (former && isValid(former, input)) {
+		return former.outcomes;
+	}
+	const watched = new Watched(input);
+	const outcomes = [...each(input.root, watched)];
+	const { targets, seenBundle: bundle, seenDocuments: documents } = watched;
+	input.results.set(
+		each,
+		outcomes.length > 0 || bundle || documents ? { targets, bundle, documents, outcomes } : input.nothing,
+	);
+	return outcomes;
 }
 
-function isSameView(seen: Result['seen'], now: Surroundings): boolean {
+function isValid({ targets, bundle, documents }: Result, now: Surroundings): boolean {
 	return (
-		(!seen.bundle || isSameList(seen.bundle, now.bundle)) &&
-		(!seen.documents || isSameList(seen.documents, now.documents))
+		targets.kubernetes === now.targets.kubernetes &&
+		targets.etcd === now.targets.etcd &&
+		(!bundle || isSameList(bundle, now.bundle)) &&
+		(!documents || isSameList(documents, now.documents))
 	);
 }
-
-function isSameTarget(a: Targets, b: Targets): boolean {
-	return a === b || (a.kubernetes === b.kubernetes && a.etcd === b.etcd);
-}
-
-type Documents = readonly ConfigDocument[];
 
 /** The last result: after an edit, every rule compares the same two lists. */
 let compared: { readonly a: Documents; readonly b: Documents; readonly isSame: boolean } | undefined;
@@ -144,44 +157,20 @@ function isOfKind(kind: string, wanted: string): boolean {
 	return wanted.endsWith('/') ? kind.startsWith(wanted) : kind === wanted;
 }
 
-/** Returns the same arrays to every rule, so that derived data can be cached. */
-const knownBundles = new WeakMap<readonly ConfigDocument[], ReadonlyMap<string, readonly ConfigDocument[]>>();
+const byFolder = memoize((documents: Documents) => Map.groupBy(documents, each => each.folder));
 
-function bundlesOf(documents: readonly ConfigDocument[]): ReadonlyMap<string, readonly ConfigDocument[]> {
-	const known = knownBundles.get(documents) ?? Map.groupBy(documents, ({ bundle }) => bundle);
-	knownBundles.set(documents, known);
-	return known;
-}
-
-const knownFolders = new WeakMap<Documents, ReadonlyMap<string | undefined, Documents>>();
-
-/** The documents in the same folder; cached, because rules ask for each document. */
+/** The documents in the same folder. */
 export function besides({ folder }: ConfigDocument, documents: Documents): Documents {
-	const folders = knownFolders.get(documents) ?? Map.groupBy(documents, each => each.folder);
-	knownFolders.set(documents, folders);
-	return folders.get(folder) ?? [];
+	return byFolder(documents).get(folder) ?? [];
 }
-
-const knownVersions = new WeakMap<Documents, ReadonlySet<string>>();
 
 /** Files that do not specify a Kubernetes version have that of the other files in their folder. */
-function targetsBeside(document: ConfigDocument, documents: Documents, targets: Targets): Targets {
-	const near = besides(document, documents);
-	const versions =
-		knownVersions.get(near) ??
-		new Set(near.flatMap(each => kubernetesIn(each) ?? []).map(each => `${minorOf(each)}.${each.patch}`));
-	knownVersions.set(near, versions);
+function withVersionOf(near: Documents, targets: Targets): Targets {
+	const versions = new Set(
+		near.flatMap(each => kubernetesIn(each) ?? []).map(each => `${minorOf(each)}.${each.patch}`),
+	);
 	const [kubernetes] = versions;
 	return targets.kubernetes !== undefined || kubernetes === undefined || versions.size > 1
 		? targets
 		: { ...targets, kubernetes };
-}
-
-const knownKinds = new WeakMap<readonly ConfigDocument[], ReadonlySet<string>>();
-
-function documentsOf(documents: readonly ConfigDocument[], wanted: readonly string[]): readonly ConfigDocument[] {
-	const kinds = knownKinds.get(documents) ?? new Set(documents.map(({ kind }) => kind));
-	knownKinds.set(documents, kinds);
-	const meant = new Set([...kinds].filter(kind => wanted.some(each => isOfKind(kind, each))));
-	return meant.size === 0 ? [] : documents.filter(({ kind }) => meant.has(kind));
 }

@@ -66,6 +66,10 @@ export function itemsOf({ document, path, node }: Site): Site[] {
 
 /** The field at a path: the last of duplicate keys, as decoders do. */
 export function fieldAt(site: Site, ...path: YamlPath): Site | undefined {
+	return siteAt(site, path);
+}
+
+function siteAt(site: Site, path: YamlPath): Site | undefined {
 	let { node } = site;
 	for (const step of path) {
 		const next = childOf(node, step);
@@ -74,7 +78,9 @@ export function fieldAt(site: Site, ...path: YamlPath): Site | undefined {
 		}
 		node = next;
 	}
-	return path.length === 0 ? site : { document: site.document, path: [...site.path, ...path], node };
+	return path.length === 0
+		? site
+		: { document: site.document, path: site.path.length === 0 ? path : site.path.concat(path), node };
 }
 
 /** Hot path: avoids closures. */
@@ -98,10 +104,10 @@ function childOf(node: ConfigNode, step: string | number): ConfigNode | undefine
 export function sitesAt(site: Site, pattern: readonly string[]): Site[] {
 	const star = pattern.indexOf('*');
 	if (star < 0) {
-		const found = fieldAt(site, ...pattern);
+		const found = siteAt(site, pattern);
 		return found ? [found] : [];
 	}
-	const above = fieldAt(site, ...pattern.slice(0, star));
+	const above = siteAt(site, pattern.slice(0, star));
 	const rest = pattern.slice(star + 1);
 	const next = above ? [...itemsOf(above), ...fieldsOf(above)] : [];
 	return rest.length === 0 ? next : next.flatMap(each => sitesAt(each, rest));
@@ -117,11 +123,15 @@ export function scalarOf(site: Site | undefined): ScalarSite | undefined {
 
 /** Values at patterns such as `apiServer.certSANs.*`. Skips empty fields, but not empty items, and values of other types. */
 export function textsAt(root: Site, ...patterns: readonly string[]): ScalarSite[] {
-	return patterns
-		.flatMap(pattern => sitesAt(root, pattern.split('.')))
-		.map(itemOrScalar)
-		.filter(site => site !== undefined)
-		.filter(({ node, text, path }) => node.type === 'string' && (text !== '' || typeof path.at(-1) === 'number'));
+	const found: ScalarSite[] = [];
+	for (const pattern of patterns) {
+		for (const site of sitesAt(root, pattern.split('.')).map(itemOrScalar)) {
+			if (site?.node.type === 'string' && (site.text !== '' || typeof site.path.at(-1) === 'number')) {
+				found.push(site);
+			}
+		}
+	}
+	return found;
 }
 
 /** In a list of strings, null is an empty string. */

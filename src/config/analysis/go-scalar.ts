@@ -22,6 +22,9 @@ export function plainScalarType(source: string): ConfigScalar['type'] {
 	if (bools.has(source)) {
 		return 'bool';
 	}
+	if (!/^[-+.\d_]/.test(source)) {
+		return 'string';
+	}
 	const digits = source.replaceAll('_', '');
 	const isWhole = /^[-+]?(?:0|[1-9]\d*|0o?[0-7]+|0x[0-9a-fA-F]+|0b[01]+)$/.test(digits) && /^[-+]?\d/.test(source);
 	if (isWhole && Math.abs(plainInt(digits)) < 2 ** 64) {

@@ -20,8 +20,6 @@ export default configCheck({
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			yield* newerEtcd(process.version);
-			const taken = new Set(process.settings.map(({ flag }) => flag));
-			const free = etcdFlagNames.filter(name => !taken.has(name) && !isUnknown(name, process.version));
 			for (const setting of process.settings) {
 				const { flag, nameSite, namePart, isVariable } = setting;
 				// Other checks report malformed names and unknown variables.
@@ -31,7 +29,7 @@ export default configCheck({
 					const isNewer = process.version && isNewerEtcd(process.version);
 					yield problemAt(nameSite, message, {
 						part: namePart,
-						fix: fixOf(process, setting, free),
+						fix: fixOf(process, setting),
 						...(isNewer && { severity: 'warning' }),
 					});
 				}
@@ -52,13 +50,14 @@ function messageOf(flag: string, version: Version | undefined): string {
 	return t('etcd {0} has no flag "{1}".', `${minorOf(version)}.${version.patch}`, flag);
 }
 
-/** `free` are the flags of this version that are not set. */
-function fixOf(process: Component, setting: Setting, free: readonly string[]): Fix | undefined {
+function fixOf(process: Component, setting: Setting): Fix | undefined {
 	const { flag } = setting;
 	const replacement = etcdFlag(flag)?.replacement?.replace(/^--/, '');
 	if (gateOf(flag) !== undefined) {
 		return gateFix(process, setting);
 	}
+	const taken = new Set(process.settings.map(({ flag }) => flag));
+	const free = etcdFlagNames.filter(name => !taken.has(name) && !isUnknown(name, process.version));
 	const renamed = [replacement ?? '', `experimental-${flag}`, flag.replace(/^experimental-/, '')];
 	const meant = renamed.find(name => free.includes(name)) ?? (etcdFlag(flag) ? undefined : nearest(flag, free));
 	if (meant !== undefined) {

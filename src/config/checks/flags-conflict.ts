@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
@@ -25,7 +26,7 @@ export default configCheck({
 				const { since = oldestMinor, last = Infinity } = rule;
 				const isInForce =
 					minor === undefined ? since <= oldestMinor && last >= newestMinor : since <= minor && minor <= last;
-				const problem = isInForce ? problemOf(component, rule) : undefined;
+				const problem = isInForce && isConcerned(component, rule) ? problemOf(component, rule) : undefined;
 				if (problem) {
 					yield { ...problem, ...(rule.read && { severity: 'warning' as const }) };
 				}
@@ -33,6 +34,13 @@ export default configCheck({
 		}
 	},
 });
+
+const flagsOf = memoize(({ flags }: FlagRule) => flags.map(term => term.split('=')[0] ?? ''));
+
+/** Most rules are about flags that a file does not set. */
+function isConcerned(component: Component, rule: FlagRule): boolean {
+	return rule.kind === 'required' || flagsOf(rule).some(flag => settingOf(component, flag));
+}
 
 function problemOf(component: Component, rule: FlagRule): Problem | undefined {
 	const [first = '', second = '', ...others] = rule.flags;

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
@@ -25,11 +26,7 @@ function nameOf({ kind }: ConfigDocument): string {
 	return kind.split('/')[1] ?? '';
 }
 
-const known = new WeakMap<readonly ConfigDocument[], ReadonlyMap<string, ConfigDocument>>();
-
 /** Cached, because every document of a bundle needs it. */
-function firstOfEach(bundle: readonly ConfigDocument[]): ReadonlyMap<string, ConfigDocument> {
-	const found = known.get(bundle) ?? new Map(bundle.toReversed().map(document => [nameOf(document), document]));
-	known.set(bundle, found);
-	return found;
-}
+const firstOfEach = memoize(
+	(bundle: readonly ConfigDocument[]) => new Map(bundle.toReversed().map(document => [nameOf(document), document])),
+);

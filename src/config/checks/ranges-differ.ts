@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { besides, configCheck, type Surroundings } from '../analysis/config-check.ts';
 import { problemAt, rootOf, textsAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
@@ -25,11 +26,11 @@ export default configCheck({
 	comparesFiles: true,
 	kinds: ['static-pod', 'kubeadm/', 'kubeproxy/', 'kubelet/'],
 	*each(root, around) {
-		for (const places of shared) {
-			const own = valuesOf(root.document, places);
+		for (const setting of shared.keys()) {
+			const own = valuesOf(root.document, setting);
 			const source =
-				own.length > 0 ? together(root, around).find(each => valuesOf(each, places).length > 0) : undefined;
-			const [first] = source ? valuesOf(source, places) : own;
+				own.length > 0 ? together(root, around).find(each => valuesOf(each, setting).length > 0) : undefined;
+			const [first] = source ? valuesOf(source, setting) : own;
 			const other = own.find(({ text }) => first && text !== first.text);
 			if (first && other) {
 				yield problemAt(other.site, t('{0} is {1}, but {2} is {3}.', other.name, other.text, first.name, first.text));
@@ -51,8 +52,13 @@ interface Value {
 	readonly name: string;
 }
 
-function valuesOf(document: ConfigDocument, places: readonly string[]): Value[] {
-	return places.flatMap(place => valuesAt(rootOf(document), place));
+const valuesIn = memoize((document: ConfigDocument) =>
+	shared.map(places => places.flatMap(place => valuesAt(rootOf(document), place))),
+);
+
+/** `setting` is an index of `shared`. */
+function valuesOf(document: ConfigDocument, setting: number): readonly Value[] {
+	return valuesIn(document)[setting] ?? [];
 }
 
 function valuesAt(root: Site, place: string): Value[] {

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { isSecretName, withoutSecretsIn } from '../../base/secrets.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { ConfigDocument, ConfigNode } from '../../model/facts.ts';
@@ -24,13 +25,7 @@ export function withoutDocumentSecrets(report: Report, documents: readonly Confi
 }
 
 /** Cached, because an edit changes only one document. */
-const known = new WeakMap<ConfigNode, readonly string[]>();
-
-function secretsOf({ root }: ConfigDocument): readonly string[] {
-	const secrets = known.get(root) ?? [...new Set(secretsIn(root))];
-	known.set(root, secrets);
-	return secrets;
-}
+const secretsOf = memoize(({ root }: ConfigDocument): readonly string[] => [...new Set(secretsIn(root))]);
 
 function* secretsIn(node: ConfigNode): Generator<string> {
 	if (node.kind === 'map') {

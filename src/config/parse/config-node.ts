@@ -33,6 +33,9 @@ export function configNodeOf(source: YamlSource, root: unknown): ConfigNode {
 		const own = pairs
 			.filter(pair => !isMerge(pair))
 			.map(pair => ({ key: keyText(pair), value: build(pair.value, depth + 1) }));
+		if (own.length === pairs.length) {
+			return own;
+		}
 		const merged = pairs.filter(isMerge).flatMap(pair => mergedEntries(build(pair.value, depth + 1)));
 		const fresh = merged.filter(
 			(entry, index) =>

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import type { Anchor } from '../../model/finding.ts';
 import type { ManifestDocument } from './document.ts';
 import { origins, type Description } from './description.ts';
@@ -26,23 +27,21 @@ export function locate(anchor: Anchor, set: ManifestSet): Place | undefined {
 	}
 }
 
-/** Cached: a file can have hundreds of documents and findings. */
-const byId = new WeakMap<readonly ManifestDocument[], ReadonlyMap<string, ManifestDocument>>();
-
-function documentIn(documents: readonly ManifestDocument[], id: string): ManifestDocument | undefined {
-	const ids = byId.get(documents) ?? new Map(documents.map(document => [document.id, document]));
-	byId.set(documents, ids);
-	return ids.get(id);
-}
+/** Cached: a workspace can have thousands of documents and findings. */
+const documentsById = memoize(
+	({ files }: ManifestSet) =>
+		new Map(
+			files
+				.toReversed()
+				.flatMap(({ source: { path }, documents }) =>
+					documents.map(document => [document.id, { path, document }] as const),
+				),
+		),
+);
 
 function locateField(anchor: Extract<Anchor, { kind: 'field' }>, set: ManifestSet): Place | undefined {
-	for (const { source, documents } of set.files) {
-		const document = documentIn(documents, anchor.document);
-		if (document !== undefined) {
-			return { path: source.path, ...document.find(anchor.path, anchor.part, anchor.occurrence) };
-		}
-	}
-	return undefined;
+	const found = documentsById(set).get(anchor.document);
+	return found && { path: found.path, ...found.document.find(anchor.path, anchor.part, anchor.occurrence) };
 }
 
 type ObjectAnchor = Extract<Anchor, { kind: 'object-field' }>;
@@ -54,13 +53,13 @@ interface Described {
 }
 
 /** Cached: there can be thousands of findings and objects. */
-const byKind = new WeakMap<ManifestSet, ReadonlyMap<string, readonly Described[]>>();
+const byKind = memoize((set: ManifestSet) =>
+	Map.groupBy(describedIn(set), ({ root }) => keyOf(kindOf(root), nameOf(root))),
+);
 
 /** Finds the first file that describes the object. Without a namespace in the file, any namespace matches. */
 function locateObjectField(anchor: ObjectAnchor, set: ManifestSet): Place | undefined {
-	const kinds = byKind.get(set) ?? Map.groupBy(describedIn(set), ({ root }) => keyOf(kindOf(root), nameOf(root)));
-	byKind.set(set, kinds);
-	const own = (kinds.get(keyOf(anchor.kindName, anchor.name)) ?? []).find(({ root }) => fits(root, anchor));
+	const own = (byKind(set).get(keyOf(anchor.kindName, anchor.name)) ?? []).find(({ root }) => fits(root, anchor));
 	const found = own ?? (anchor.kindName === 'Pod' ? staticPodOf(anchor, describedIn(set), set) : undefined);
 	return found && { path: found.path, ...found.document.find(anchor.path, 'value') };
 }
@@ -128,13 +127,9 @@ function folderOf(path: string): string {
 }
 
 function locateError({ document, index }: Extract<Anchor, { kind: 'syntax' }>, set: ManifestSet): Place | undefined {
-	for (const { source, documents } of set.files) {
-		const range = documentIn(documents, document)?.syntax[index];
-		if (range !== undefined) {
-			return { path: source.path, start: range.start, end: range.end, isExact: true };
-		}
-	}
-	return undefined;
+	const found = documentsById(set).get(document);
+	const range = found?.document.syntax[index];
+	return found && range && { path: found.path, start: range.start, end: range.end, isExact: true };
 }
 
 /** Searches the best matching files; among equally good ones, the first that sets the flag is used. */

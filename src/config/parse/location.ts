@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import type { Location } from '../../model/finding.ts';
 import type { ManifestSet } from './manifest-set.ts';
 import type { Place, SourceFile } from './source.ts';
@@ -12,22 +13,22 @@ export function locationOf(place: Place, set: ManifestSet): Location {
 
 const nothing: SourceFile = { path: '', text: '' };
 
+const sourcesOf = memoize(
+	({ files }: ManifestSet) => new Map(files.toReversed().map(({ source }) => [source.path, source])),
+);
+
 export function sourceOf(path: string, set: ManifestSet): SourceFile {
-	return set.files.find(file => file.source.path === path)?.source ?? nothing;
+	return sourcesOf(set).get(path) ?? nothing;
 }
 
 /** Cached: hundreds of findings can be in one file. */
-const known = new WeakMap<SourceFile, readonly number[]>();
-
-export function lineStartsOf(source: SourceFile): readonly number[] {
-	const starts = known.get(source) ?? startsIn(source.text);
-	known.set(source, starts);
+export const lineStartsOf = memoize(({ text }: SourceFile): readonly number[] => {
+	const starts = [0];
+	for (const lineEnd = /\r\n?|\n/g; lineEnd.test(text);) {
+		starts.push(lineEnd.lastIndex);
+	}
 	return starts;
-}
-
-function startsIn(text: string): readonly number[] {
-	return [0, ...[...text.matchAll(/\r\n|\r|\n/g)].map(match => match.index + match[0].length)];
-}
+});
 
 /** 1-based, columns in UTF-16 units, without the byte order mark. */
 export function positionIn(source: SourceFile, offset: number): { readonly line: number; readonly column: number } {

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { idsOf } from '../../model/former-check-ids.ts';
 import { lineStartsOf, positionIn, sourceOf } from './location.ts';
 import type { ManifestSet } from './parse.ts';
@@ -33,14 +34,8 @@ export function suppressionOf(check: string, place: Place, set: ManifestSet, mes
 	return found === -1 ? undefined : found + 1;
 }
 
-const known = new WeakMap<SourceFile, boolean>();
-
 /** Fast test whether the file has such a comment, because every finding needs it. */
-function hasComments(source: SourceFile): boolean {
-	const found = known.get(source) ?? /quorum-ignore|yaml-language-server-disable/.test(source.text);
-	known.set(source, found);
-	return found;
-}
+const hasComments = memoize(({ text }: SourceFile) => /quorum-ignore|yaml-language-server-disable/.test(text));
 
 const behind = /(?:^|\s)[#;]\s*quorum-ignore:(.*)$/;
 const ofNextLine = /^\s*[#;]\s*quorum-ignore:(.*)$/;

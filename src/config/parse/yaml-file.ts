@@ -273,29 +273,32 @@ function documentOf(id: string, root: YamlValue, syntax: readonly Range[], text:
 		syntax,
 		find(path, part, occurrence) {
 			const found = findWord(root, path) ?? find(root, path, part, occurrence);
-			return { ...found, ...oneLine(found, text) };
+			return { start: found.start, end: endOfLine(found, text), isExact: found.isExact };
 		},
 	};
 }
 
 /** Only the first line of a range is marked. */
-function oneLine({ start, end }: Range, text: string): Range {
-	const length = /^[^\r\n]*/.exec(text.slice(start, end))?.[0].length ?? 0;
-	return { start, end: start + length };
+function endOfLine({ start, end }: Range, text: string): number {
+	const marked = text.slice(start, end);
+	const length = marked.search(/[\r\n]/);
+	return start + (length < 0 ? marked.length : length);
 }
 
 /** Finds a word by index in a command line that is one string. */
 function findWord(root: YamlValue, path: YamlPath) {
 	const script = typeof path.at(-1) === 'number' ? root.at(...path.slice(0, -1)) : undefined;
-	const word = splitWords(script?.text() ?? '')[Number(path.at(-1))];
+	const word = script && splitWords(script.text() ?? '')[Number(path.at(-1))];
 	return script && word && { ...script.innerToFile()(word), isExact: true };
 }
 
 function find(root: YamlValue, path: YamlPath, part: 'key' | 'value', occurrence?: number) {
-	const parent = root.at(...path.slice(0, -1));
 	const last = path.at(-1);
-	const exact = typeof last === 'string' && occurrence !== undefined ? parent?.get(last, occurrence) : root.at(...path);
+	const exact =
+		typeof last === 'string' && occurrence !== undefined
+			? root.at(...path.slice(0, -1))?.get(last, occurrence)
+			: root.at(...path);
 	const value = exact ?? root.deepest(...path);
 	const range = part === 'key' || exact === undefined || value.text() === undefined ? value.keyRange() : value.range();
-	return { ...range, isExact: exact !== undefined };
+	return { start: range.start, end: range.end, isExact: exact !== undefined };
 }

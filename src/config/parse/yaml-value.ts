@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { isAlias, isMap, isNode, isScalar, isSeq, type Pair, type YAMLMap } from 'yaml';
 import type { Anchors } from './anchors.ts';
 import { decodedOffsets } from './decoded-offsets.ts';
@@ -130,14 +131,14 @@ export class YamlValue {
 	}
 
 	/** The pairs with a key: own ones take precedence over merged ones. */
-	#pairs(map: YAMLMap, key: string, seen: Set<unknown> = new Set()): readonly Pair[] {
-		const pairs = pairsByKey(map);
-		const own = pairs.get(key) ?? [];
-		if (own.length > 0 || seen.has(map)) {
+	#pairs(map: YAMLMap, key: string, seen?: Set<unknown>): readonly Pair[] {
+		const own = pairsWith(map, key);
+		const merges = own.length > 0 || seen?.has(map) ? [] : pairsWith(map, '<<');
+		if (merges.length === 0) {
 			return own;
 		}
-		const merged = (pairs.get('<<') ?? []).flatMap(pair => this.#mergedMaps(pair.value));
-		seen.add(map);
+		const merged = merges.flatMap(pair => this.#mergedMaps(pair.value));
+		(seen ??= new Set()).add(map);
 		for (const each of merged) {
 			const found = this.#pairs(each, key, seen);
 			if (found.length > 0) {
@@ -154,13 +155,12 @@ export class YamlValue {
 	}
 }
 
-const known = new WeakMap<YAMLMap, ReadonlyMap<string, readonly Pair[]>>();
-
 /** Cached: checks look up each key of a map. */
-function pairsByKey(map: YAMLMap): ReadonlyMap<string, readonly Pair[]> {
-	const pairs = known.get(map) ?? Map.groupBy(map.items, keyText);
-	known.set(map, pairs);
-	return pairs;
+const pairsByKey = memoize((map: YAMLMap) => Map.groupBy(map.items, keyText));
+
+/** For the usual small maps, a search is faster than an index. */
+function pairsWith(map: YAMLMap, key: string): readonly Pair[] {
+	return map.items.length < 16 ? map.items.filter(pair => keyText(pair) === key) : (pairsByKey(map).get(key) ?? []);
 }
 
 const noRange: Range = { start: 0, end: 0 };

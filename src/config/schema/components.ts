@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
 import type { Surroundings } from '../analysis/config-check.ts';
 import { scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
@@ -71,13 +72,11 @@ export function minorVersionOf({ version }: Pick<Component, 'version'>): number 
 	return version?.major === 1 ? version.minor : undefined;
 }
 
-const byFlag = new WeakMap<readonly Setting[], ReadonlyMap<string, Setting>>();
+const byFlag = memoize((settings: readonly Setting[]) => new Map(settings.map(setting => [setting.flag, setting])));
 
 /** The setting in effect: the last one with this name. */
 export function settingOf({ settings }: Pick<Component, 'settings'>, flag: string): Setting | undefined {
-	const index = byFlag.get(settings) ?? new Map(settings.map(setting => [setting.flag, setting]));
-	byFlag.set(settings, index);
-	return index.get(flag);
+	return byFlag(settings).get(flag);
 }
 
 /** Whether `initial-cluster` contains all members. If a member joined, it contains only those at that time. */
@@ -86,6 +85,10 @@ export function listsAllMembers(process: Component): boolean {
 	return joined === undefined && settingOf(process, 'initial-cluster-state')?.text !== 'existing';
 }
 
+const versionAt = memoize((site: Site) =>
+	parseVersion(/(?:^|:)v?(\d+\.\d+\.\d+[^:@/]*)(?:@|$)/.exec(scalarOf(site)?.text ?? '')?.[1] ?? ''),
+);
+
 function versionOf(
 	{ name, origin, root, versionSite }: Omit<Component, 'version'>,
 	around: Surroundings,
@@ -93,8 +96,7 @@ function versionOf(
 	if (name === 'etcd' && origin === 'kubeadm') {
 		return etcdOf(root.document, around)?.version;
 	}
-	const text = scalarOf(versionSite)?.text ?? '';
-	const own = parseVersion(/(?:^|:)v?(\d+\.\d+\.\d+[^:@/]*)(?:@|$)/.exec(text)?.[1] ?? '');
+	const own = versionSite && versionAt(versionSite);
 	if (own || name === 'etcd') {
 		return own ?? parseVersion(around.targets.etcd ?? '');
 	}

@@ -26,8 +26,9 @@ export const etcdMinors: readonly string[] = [
 	...new Set(Object.values(flags).flatMap(flag => Object.keys(flag.in))),
 ].sort();
 
+const newest = parseVersion(etcdMinors.at(-1) ?? '');
+
 export function isNewerEtcd(version: Version): boolean {
-	const newest = parseVersion(etcdMinors.at(-1) ?? '');
 	return newest !== undefined && compareVersions({ ...version, patch: 0 }, newest) > 0;
 }
 

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import flagData from './data/kubernetes-flags.json' with { type: 'json' };
 import { etcdFlag } from './etcd-flags.ts';
 
@@ -53,6 +54,17 @@ export function kubernetesFlagNames(component: string, minor?: number): string[]
 	return Object.entries(flags[component] ?? {})
 		.filter(([, flag]) => (minor === undefined ? (flag.last ?? Infinity) >= oldestMinor : isIn(flag, minor)))
 		.map(([name]) => name);
+}
+
+const fieldsIn = memoize((own: Readonly<Record<string, KubernetesFlag>>) =>
+	Object.entries(own).flatMap(([flag, { field, last = Infinity }]) =>
+		field === undefined || last < oldestMinor ? [] : [{ flag, field, path: field.split('.') }],
+	),
+);
+
+/** The flags of a component that have a field in its configuration file. */
+export function flagFieldsOf(component: string): Readonly<ReturnType<typeof fieldsIn>> {
+	return fieldsIn(flags[component] ?? {});
 }
 
 /** The type of a flag; undefined for unknown flags. */

@@ -1,23 +1,23 @@
+import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { entriesOf, fieldAt, itemsOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
 import { argumentPlaces } from './argument-places.ts';
 import { type Component, argumentsAt, commandOf, containersOf, type Setting, wordsAfter, wordsOf } from './settings.ts';
-import { kubernetesComponents, kubernetesFlag, kubernetesFlagNames } from './kubernetes-flags.ts';
+import { kubernetesComponents, flagFieldsOf } from './kubernetes-flags.ts';
 
 /** Data from the document itself; the version can come from other documents. */
 type Read = Omit<Component, 'version'> & { readonly isWrapped?: true };
 
 const componentNames = ['etcd', ...kubernetesComponents];
 
-const known = new WeakMap<ConfigDocument, readonly Read[]>();
+const readOnce = memoize((_document: ConfigDocument, root: Site) => read(root));
 
 /**
  * The components that a document starts or sets arguments for. With `wrapped`, also those that another program in a
  * container probably starts: some of its words may not be flags of the component.
  */
 export function readComponents(root: Site, { wrapped = false } = {}): readonly Read[] {
-	const found = known.get(root.document) ?? read(root);
-	known.set(root.document, found);
+	const found = readOnce(root.document, root);
 	return wrapped ? found : found.filter(({ isWrapped }) => !isWrapped);
 }
 
@@ -244,10 +244,9 @@ function ofArguments(root: Site): Read[] {
 
 /** Fields of a configuration file that correspond to a flag. */
 function fileSettings(component: string, root: Site): Setting[] {
-	return kubernetesFlagNames(component).flatMap((flag): Setting[] => {
-		const field = kubernetesFlag(component, flag)?.field;
-		const site = field === undefined ? undefined : fieldAt(root, ...field.split('.'));
-		return field === undefined || !site ? [] : [fieldSetting(flag, field, site)];
+	return flagFieldsOf(component).flatMap(({ flag, field, path }) => {
+		const site = fieldAt(root, ...path);
+		return site ? [fieldSetting(flag, field, site)] : [];
 	});
 }
 

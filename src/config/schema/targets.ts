@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { fieldAt, rootOf } from '../analysis/config-tree.ts';
 import { kubernetesIn } from '../analysis/kubernetes-in.ts';
 import type { Surroundings } from '../analysis/config-check.ts';
@@ -23,13 +24,7 @@ export function kubernetesOf(bundle: readonly ConfigDocument[], targets: Targets
 }
 
 /** Cached: half of the rules need it for every document. */
-const known = new WeakMap<readonly ConfigDocument[], { readonly version: Version | undefined }>();
-
-function versionIn(bundle: readonly ConfigDocument[]): Version | undefined {
-	const reported = known.get(bundle) ?? { version: firstOf(bundle) };
-	known.set(bundle, reported);
-	return reported.version;
-}
+const versionIn = memoize(firstOf);
 
 function firstOf(bundle: readonly ConfigDocument[]): Version | undefined {
 	for (const document of bundle) {

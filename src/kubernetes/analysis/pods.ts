@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { itemsOf, numberOf, textOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
 import { programOf } from '../../base/shell-words.ts';
@@ -57,15 +58,10 @@ export interface Termination {
 
 const statusLists = ['initContainerStatuses', 'containerStatuses', 'ephemeralContainerStatuses'] as const;
 
-/** Cache: a dozen checks read tens of thousands of pods. */
-const known = new WeakMap<KubeObject, readonly ContainerStatus[]>();
-
-/** Statuses of init, regular, and ephemeral containers. */
-export function containerStatusesOf(pod: KubeObject): readonly ContainerStatus[] {
-	const statuses = known.get(pod) ?? statusLists.flatMap(list => itemsOf(pod, 'status', list)).map(containerStatusOf);
-	known.set(pod, statuses);
-	return statuses;
-}
+/** Statuses of init, regular, and ephemeral containers. Cached: a dozen checks read tens of thousands of pods. */
+export const containerStatusesOf = memoize((pod: KubeObject): readonly ContainerStatus[] =>
+	statusLists.flatMap(list => itemsOf(pod, 'status', list)).map(containerStatusOf),
+);
 
 function containerStatusOf(json: Json): ContainerStatus {
 	const waiting = textOf(json, 'state', 'waiting', 'reason');
