@@ -53,10 +53,10 @@ export const metricFamilies = [
 	'process_start_time_seconds',
 ] as const;
 
-const families: ReadonlySet<string> = new Set(metricFamilies);
+const names = new Set(metricFamilies.flatMap(family => ['', '_bucket', '_sum', '_count'].map(end => family + end)));
 
 export function readsMetric(name: string): boolean {
-	return families.has(name) || families.has(name.replace(/_(bucket|sum|count)$/, ''));
+	return names.has(name);
 }
 
 /** Counters by method and code: hundreds of lines, most of them 0 and not needed. */

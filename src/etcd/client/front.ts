@@ -40,6 +40,8 @@ export function clockOf(page: Page): Clock {
 
 /** Reads one page after another: without quorum, the last two take seconds and must not use all connections. */
 export async function healthOf(client: MemberClient): Promise<Health> {
+	// Uses the connection of the first page again.
+	await Promise.allSettled([client.front()]);
 	const livez = await client.page('/livez');
 	const readyz = await client.page('/readyz?verbose');
 	const health = await client.page('/health');

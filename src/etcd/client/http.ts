@@ -41,9 +41,9 @@ export class PageReader {
 	constructor(base: URL, access: Access, context: SecureContext | undefined) {
 		this.#base = base;
 		this.#access = access;
-		// Two connections, so that a page that waits for quorum does not delay the others.
 		const open = () => openSocket(base, access, context, 'http/1.1', this.#closed.signal);
-		this.#agent = stagedAgent(open, 2, handshake => {
+		// No limit: a page that waits for quorum must not delay others, and Node.js opens unused connections for queued requests.
+		this.#agent = stagedAgent(open, Infinity, handshake => {
 			this.handshake ??= handshake;
 		});
 	}

@@ -17,10 +17,10 @@ export function parseMetrics(
 		const end = lineEnd(text, start);
 		if (text.startsWith(announcement, start)) {
 			const at = start + announcement.length;
-			start = wanted(text.slice(at, endOfName(text, at, end))) ? end + 1 : nextAnnouncement(text, end);
+			start = wanted(text.slice(at, endOfName(text, at))) ? end + 1 : nextAnnouncement(text, end);
 			continue;
 		}
-		const nameEnd = endOfName(text, start, end);
+		const nameEnd = endOfName(text, start);
 		const isSilent = () => text.startsWith(' 0', end - 2) && isZeroSilent(text.slice(start, nameEnd));
 		// A comment starts with `#`, which is not a name; a line without a value has no end of a name.
 		if (nameEnd < end && end - start < longestLine && wanted(text.slice(start, nameEnd)) && !isSilent()) {
@@ -46,13 +46,13 @@ function lineEnd(text: string, start: number): number {
 	return end === -1 ? text.length : end;
 }
 
-/** A name ends at `{` or a space. No regular expression, because most lines of a page are skipped here. */
-function endOfName(text: string, start: number, end: number): number {
-	let at = start;
-	while (at < end && text.charCodeAt(at) !== 0x7b && text.charCodeAt(at) !== 0x20) {
-		at++;
-	}
-	return at;
+const name = /[^{ \n]*/y;
+
+/** A name ends at `{`, a space or the end of the line. */
+function endOfName(text: string, start: number): number {
+	name.lastIndex = start;
+	name.test(text);
+	return name.lastIndex;
 }
 
 function parseLine(line: string, nameEnd: number): Sample | undefined {

@@ -16,6 +16,9 @@ import type { EtcdQuestions } from './questions.ts';
 /** How long the next request to the other members waits for one that has not responded to the first. */
 const graceMs = 500;
 
+/** Other requests wait at most this long for the reads, which show the state first, and whose time must not include our own work. */
+const headStartMs = 100;
+
 type EtcdProbes = Omit<LiveProbes, 'now' | 'manifests' | 'snapshots'>;
 
 /** Probes for all facts from etcd members. All are read-only; see `calls`. */
@@ -25,28 +28,40 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 	const localReads = once(() => askAll(clients, client => timed(client, true)));
 	const lists = once(() => clients.map(client => reply(client, () => client.call(calls.memberList))));
 	const early = once(() => gather(statuses(), graceMs, budget.signal));
+	const reads = once(() => askAll(clients, client => timed(client, false)));
+	const afterReads = once(async () => {
+		const enough = new AbortController();
+		const limit = sleep(Math.min(headStartMs, budget.timeoutMs / 10), enough.signal);
+		await Promise.race([Promise.allSettled([reads(), localReads()]), limit]);
+		enough.abort();
+	});
+	const later =
+		<T>(probe: () => Promise<T>) =>
+		() =>
+			afterReads().then(probe);
 	return {
 		endpoints: async () => questions.endpoints,
 		statuses: () => Promise.all(statuses()),
 		statusesLater: async () => (needsSecondLook(await early()) ? sampleAgain(clients, budget) : []),
 		memberLists: () => Promise.all(lists()),
 		alarms: () => askAll(clients, client => client.call(calls.alarms)),
-		hashes: async () => hashAll(clients, await early(), questions),
+		hashes: later(async () => hashAll(clients, await early(), questions)),
 		serializableReads: localReads,
-		linearizableReads: () => askAll(clients, client => timed(client, false)),
-		metrics: () => askAll(clients, client => sampleTwice(client, questions)),
-		health: () => askAll(clients, healthOf),
-		versions: () => askAll(clients, versionAt),
-		peerConnections: async () => peerConnections(await peersOf(lists(), questions), access, budget),
-		certificates: () => askAll(clients.filter(isSecure), handshakeOf),
+		linearizableReads: reads,
+		metrics: later(() => askAll(clients, client => sampleTwice(client, questions))),
+		health: later(() => askAll(clients, healthOf)),
+		versions: later(() => askAll(clients, versionAt)),
+		peerConnections: later(async () => peerConnections(await peersOf(lists(), questions), access, budget)),
+		certificates: later(() => askAll(clients.filter(isSecure), handshakeOf)),
 		ownCertificates: async () => ownCertificatesOf(access),
-		clocks: () => askAll(clients, async client => clockOf(await client.front())),
-		authentication: () => authStatuses(clients, versionAt),
+		clocks: later(() => askAll(clients, async client => clockOf(await client.front()))),
+		authentication: later(() => authStatuses(clients, versionAt)),
 		// Without credentials, the normal read was already anonymous.
-		anonymousReads: async () =>
+		anonymousReads: later(async () =>
 			isIdentified(access)
 				? askAll(clients, client => anonymousRead(client.endpoint, access, budget))
 				: (await localReads()).map(anonymousOf),
+		),
 	};
 }
 
