@@ -81,6 +81,11 @@ try {
 		() => timed(reference, [...referenceArgs(), '--endpoints', endpoints]),
 		() => untilState(`'${process.execPath}' '${cli}' diagnose --endpoints ${endpoints} --window 0`),
 	);
+	await compare(
+		'only the requests, in place of quorum',
+		() => timed(reference, [...referenceArgs(), '--endpoints', endpoints]),
+		() => timed(process.execPath, [join(import.meta.dirname, 'bare-requests.mjs'), endpoints]),
+	);
 	cluster.member(1).pause();
 	await faulty('one of three hung', cluster);
 	cluster.member(1).resume();

@@ -1,4 +1,4 @@
-import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { build } from 'esbuild';
 import { bundleOptions, entries } from './bundles.ts';
 
@@ -10,5 +10,10 @@ await mkdir('dist/meta', { recursive: true });
 // The keys of the object literal match its type.
 for (const name of Object.keys(entries) as (keyof typeof entries)[]) {
 	const { metafile } = await build({ ...bundleOptions(name), sourcemap });
+	for (const path of Object.keys(metafile.outputs).filter(each => /\/cli-.*\.cjs$/.test(each))) {
+		// esbuild does not escape characters in regular expressions. One of them doubles the size of the source in memory.
+		const escape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
+		await writeFile(path, (await readFile(path, 'utf8')).replace(/[\u0080-\uffff]/g, escape));
+	}
 	await writeFile(`dist/meta/${name}.json`, JSON.stringify(metafile));
 }

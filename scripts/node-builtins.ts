@@ -24,5 +24,5 @@ function contentsFor(name: string): string {
 		return `module.exports = ${taken};`;
 	}
 	const keys = JSON.stringify(Object.keys(Object(known)));
-	return `for (const key of ${keys}) Object.defineProperty(exports, key, { enumerable: true, get: () => ${taken}[key] });`;
+	return `let loaded; for (const key of ${keys}) Object.defineProperty(exports, key, { enumerable: true, get: () => (loaded ??= ${taken})[key] });`;
 }

@@ -7,4 +7,6 @@ if (major < 22 || (major === 22 && minor < 15)) {
 	// In the build, both are separate scripts that use cached compiled code.
 	const { run } = await (args[0] === 'diagnose' ? import('./cli/diagnose-main.ts') : import('./cli/main.ts'));
 	process.exitCode = await run(args);
+	// Skips freeing the heap after all work is done.
+	process.once('beforeExit', () => process.exit());
 }
