@@ -76,10 +76,11 @@ const oneStartupChunk: Plugin = {
 		build.onResolve({ filter: /^\..*\.ts$/, namespace: 'file' }, ({ path, kind, resolveDir }) =>
 			kind === 'dynamic-import' ? { path: relative('.', resolve(resolveDir, path)), namespace: 'lazy' } : undefined,
 		);
-		build.onLoad({ filter: /.*/, namespace: 'lazy' }, ({ path }) => ({
-			contents: `import './${entries.extension}'; export * from ${JSON.stringify(`./${path}`)};`,
-			resolveDir: resolve('.'),
-		}));
+		build.onLoad({ filter: /.*/, namespace: 'lazy' }, async ({ path }) => {
+			const names = /^export default |\bdefault }/m.test(await readFile(path, 'utf8')) ? ['*', '{ default }'] : ['*'];
+			const exports = names.map(each => `export ${each} from ${JSON.stringify(`./${path}`)};`);
+			return { contents: [`import './${entries.extension}';`, ...exports].join('\n'), resolveDir: resolve('.') };
+		});
 	},
 };
 

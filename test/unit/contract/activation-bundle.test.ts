@@ -21,6 +21,17 @@ describe('The activation bundle', () => {
 		assert.ok(startup(metafile).length <= 3, startup(metafile).join(' '));
 	});
 
+	it('loads each command from a chunk that exports it', () => {
+		const commands = Object.values(metafile.outputs).filter(({ entryPoint }) =>
+			entryPoint?.includes('vscode/commands/'),
+		);
+		assert.ok(commands.length > 20);
+		assert.deepEqual(
+			commands.filter(({ exports }) => !exports.includes('default')).map(each => each.entryPoint),
+			[],
+		);
+	});
+
 	it('contains no package, adapter, check, or YAML parser', () => {
 		const heavy = startup(metafile)
 			.flatMap(path => Object.keys(metafile.outputs[path]?.inputs ?? {}))
