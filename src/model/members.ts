@@ -11,6 +11,8 @@ export interface MemberSummary {
 	/** Also false for a member that was not queried; `asked` distinguishes the two. */
 	readonly reachable: boolean;
 	readonly asked: boolean;
+	/** It responds, but knows no leader. */
+	readonly isLeaderless?: true;
 	readonly version?: string;
 	readonly dbSizeBytes?: number;
 	readonly dbSizeInUseBytes?: number;
@@ -39,7 +41,8 @@ function summarizeReply(reply: Reply<Status>, facts: Partial<Facts>): MemberSumm
 		reachable: isAnswered(reply),
 	};
 	if (!isAnswered(reply)) {
-		return { ...base, role: 'unknown' };
+		const listed = currentMembers({ statuses: [], memberLists: [], ...facts }).find(({ id }) => id === reply.memberId);
+		return { ...base, role: listed?.isLearner ? 'learner' : 'unknown' };
 	}
 	const { answer } = reply;
 	const quotaBytes = quotaOf(reply, facts.metrics ?? []);
@@ -47,6 +50,7 @@ function summarizeReply(reply: Reply<Status>, facts: Partial<Facts>): MemberSumm
 		...base,
 		id: answer.memberId,
 		role: answer.isLearner ? 'learner' : answer.leaderId === answer.memberId ? 'leader' : 'follower',
+		...(answer.leaderId === '0' && { isLeaderless: true }),
 		version: answer.version,
 		dbSizeBytes: answer.dbSizeBytes,
 		dbSizeInUseBytes: answer.dbSizeInUseBytes,

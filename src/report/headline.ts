@@ -12,7 +12,7 @@ export function headlineOf({ state, kubernetes, causes: [first] }: Known): strin
 		if (!kubernetes.isReady && first?.impact === 'outage') {
 			return t('The API server responds, but is not ready because {0}.', first.because);
 		}
-		return first ? t('{0}, but {1}.', works, first.because) : `${works}.`;
+		return first ? t('{0}, but {1}.', works, first.because) : t('{0}.', works);
 	}
 	if (!first) {
 		return state && stateSentence(state);
@@ -66,7 +66,10 @@ function stateSentence(state: ClusterState): string {
 		...(state.tolerates === undefined ? [] : [toleranceOf(state.tolerates)]),
 		...(state.writes === 'none' ? [t('no writes in the last {0}', formatDuration(state.windowMs))] : []),
 	];
-	return `${parts.join(', ')}.`;
+	return t(
+		'{0}.',
+		parts.reduce((before, part) => t('{0}, {1}', before, part)),
+	);
 }
 
 function toleranceOf(failures: number): string {

@@ -34,6 +34,9 @@ export function roleWord(member: MemberSummary): string {
 	if (!member.reachable) {
 		return t('no response');
 	}
+	if (member.isLeaderless && member.role === 'follower') {
+		return t('no leader');
+	}
 	return { leader: t('leader'), follower: t('follower'), learner: t('learner'), unknown: t('unknown') }[member.role];
 }
 

@@ -29,6 +29,9 @@ export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCaus
 	const subject = findings.find(({ check }) => check === id)?.subject ?? first?.subject;
 	const changed = findings.find(({ change }) => change);
 	const located = isCause ? undefined : about.location;
+	// Without any response, the member list and therefore the loss of quorum are not known.
+	const isLost =
+		ids.includes('etcd/quorum-lost') || (isCause && about.cause === 'etcd/member-down' && about.impact === 'outage');
 	return [
 		...(repair
 			? [
@@ -51,7 +54,7 @@ export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCaus
 					},
 				]
 			: []),
-		...(isCause && source.kind === 'connection' && findings.some(({ check }) => check === 'etcd/quorum-lost')
+		...(isCause && source.kind === 'connection' && isLost
 			? [{ title: t('Recover from Quorum Loss…'), command: 'quorum.recoverCluster', args: [source.key] }]
 			: []),
 		...(located && first

@@ -8,10 +8,11 @@ import { t } from '../base/localize.ts';
 export function memberInWords(member: MemberSummary, facts: Partial<Facts>): string[] {
 	const percent = quotaPercent(member);
 	const silence = silencesOf(facts.statuses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.silence;
+	const usage = percent === undefined ? [] : [t('{0} % of quota', percent)];
+	const role = silence && !member.reachable ? `${roleWord(member)}: ${silence.message}` : roleWord(member);
 	return [
 		...alarmsOf(member, facts).map(alarm => t('alarm {0}', alarm)),
-		...(percent === undefined ? [] : [t('{0} % of quota', percent)]),
-		silence && !member.reachable ? `${roleWord(member)}: ${silence.message}` : roleWord(member),
+		...(member.isLeaderless || member.role === 'learner' ? [role, ...usage] : [...usage, role]),
 		...(member.version === undefined ? [] : [member.version]),
 		...(percent !== undefined || member.dbSizeBytes === undefined ? [] : [sizeOf(member)]),
 	];

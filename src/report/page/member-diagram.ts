@@ -9,6 +9,7 @@ import { html, type Html } from './html.ts';
 export interface DiagramMember {
 	readonly summary: MemberSummary;
 	readonly label: string;
+	readonly shortLabel: string;
 	/** The most important fact, such as `92 % of quota`. */
 	readonly fact?: string;
 	/** Of its worst finding. */
@@ -19,7 +20,7 @@ export interface DiagramMember {
 
 const width = 480;
 const nodeRadius = 22;
-/** Space for name, role and fact: above the leader, so that no line crosses it, and below the others. */
+/** Space for name, role and fact: on the outside of the circle, so that no line crosses it. */
 const captionHeight = 50;
 
 /** Symbols for the roles, so that color is not required. */
@@ -47,7 +48,7 @@ export function memberDiagram(members: readonly DiagramMember[]): Html {
 		<svg viewBox="0 0 ${width} ${height}" aria-hidden="true">
 			${leader && first ? others.map(other => connection(first, other)) : []}
 		</svg>
-		${placed.map((each, index) => node(each, index === 0, canChoose ? { alive, voters: voters.length } : undefined))}
+		${placed.map((each, index) => node(each, isInUpperHalf(index, placed.length), canChoose ? { alive, voters: voters.length } : undefined))}
 		${isKnown && voters.length > 1 ? html`<p class="hint">${canChoose ? hintOf(alive, voters.length) : quorumWords(alive, voters.length)}</p>` : undefined}
 	</fieldset>`;
 }
@@ -58,6 +59,10 @@ function hintOf(alive: number, voters: number): string {
 
 function quorumWords(alive: number, voters: number): string {
 	return t('{0} of {1} voters respond, {2} are required.', alive, voters, quorumOf(voters));
+}
+
+function isInUpperHalf(index: number, count: number): boolean {
+	return Math.min(index, count - index) < count / 4;
 }
 
 function pointOf(index: number, count: number): Pick<Placed, 'x' | 'y'> {
@@ -90,14 +95,14 @@ function node(
 	isTop: boolean,
 	quorum: { readonly alive: number; readonly voters: number } | undefined,
 ): Html {
-	const { summary, label, fact, severity = '' } = member;
+	const { summary, label, shortLabel, fact, severity = '' } = member;
 	const { reachable, asked, role } = summary;
 	const state = reachable ? role : asked ? 'down' : 'unknown';
 	const sign = reachable ? signs[role] : asked ? '✕' : '?';
 	// Relative to the width of the diagram, so that nodes stay on the ends of the lines.
 	const at = `left:${percentOfWidth(x)}cqw;top:${percentOfWidth(y)}cqw`;
-	const look = html`<span class="node ${state} ${severity}${isTop ? ' first' : ''}" style="${at}"
-		><span class="disc" aria-hidden="true">${sign}</span><b title="${label}">${shortened(label)}</b
+	const look = html`<span class="node ${state} ${severity}${isTop ? ' upper' : ''}" style="${at}"
+		><span class="disc" aria-hidden="true">${sign}</span><b title="${label}">${shortened(shortLabel)}</b
 		><small>${roleWord(summary)}</small
 		>${fact === undefined ? undefined : html`<small class="fact">${fact}</small>`}</span
 	>`;

@@ -8,6 +8,7 @@ import type { Facts } from '../../model/facts.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
+import { memberLabel, shortMemberLabel } from '../member-label.ts';
 import { quotaPercent } from '../report-words.ts';
 import { bar } from './bar.ts';
 import { chartTable } from './chart-table.ts';
@@ -43,15 +44,12 @@ function diagramMember(
 	const percent = quotaPercent(summary);
 	return {
 		summary,
-		label: labelOf(summary),
+		label: memberLabel(summary),
+		shortLabel: shortMemberLabel(summary, members),
 		...(severity && { severity }),
 		...(isFull && percent !== undefined && { fact: t('{0} % of quota', percent) }),
 		...(median !== undefined && Number.isFinite(median) && { roundTripMs: median * 1000 }),
 	};
-}
-
-function labelOf({ name, endpoint, id }: MemberSummary): string {
-	return name || endpoint.replace(/^https?:\/\//, '') || id;
 }
 
 function databaseSection(members: readonly MemberSummary[], { statuses = [] }: Partial<Facts>): Html | undefined {
@@ -80,7 +78,7 @@ function databaseRow(member: MemberSummary, max: number, entriesBehind: string):
 	const free = dbSizeBytes - dbSizeInUseBytes;
 	const percent = quotaPercent(member);
 	return html`<tr>
-		<th scope="row" title="${labelOf(member)}">${shortened(labelOf(member))}</th>
+		<th scope="row" title="${memberLabel(member)}">${shortened(shortMemberLabel(member, members))}</th>
 		<td class="chart">
 			${bar(
 				[

@@ -1,4 +1,5 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
+import { t } from '../../base/localize.ts';
 import { FindingNode } from './finding-node.ts';
 import { extentOf, type FindingGroup, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -16,23 +17,39 @@ export class FindingGroupNode implements TreeNode {
 	}
 
 	item(): TreeItem {
-		const { cause } = this.#group;
+		const { cause, found, isOfOneCheck } = this.#group;
 		return treeItem({
 			id: `${this.#grouping}/${this.#group.id}`,
 			label: this.#group.label,
 			description: extentOf(this.#group, this.#namesCluster),
 			...(cause && { tooltip: [cause.because, ...cause.evidence, `→ ${cause.action}`].join('\n\n') }),
 			icon:
-				this.#grouping === 'cluster' ? new ThemeIcon('server') : severityIcon(this.#group.found[0]?.finding.severity),
+				this.#grouping === 'cluster' && !isOfOneCheck
+					? new ThemeIcon('server')
+					: severityIcon(found[0]?.finding.severity),
 			contextValue: 'findings',
-			children: 'open',
+			children: isOfOneCheck && (found.length > 3 || found[0]?.finding.severity === 'info') ? 'closed' : 'open',
 		});
 	}
 
+	/** Several findings of one check share a row, because their titles would look the same. */
 	children(): TreeNode[] {
-		return this.#group.found.map(
-			({ run, finding }, index) =>
-				new FindingNode(run, finding, `${this.#grouping}/${this.#group.id}/${index}`, this.#namesCluster),
-		);
+		const { id, found, isOfOneCheck = false } = this.#group;
+		const look = { namesCluster: this.#namesCluster, isBelowTitle: isOfOneCheck };
+		return [...Map.groupBy(found, ({ finding }) => finding.check)].flatMap(([check, alike]): TreeNode[] => {
+			if (alike.length === 1 || isOfOneCheck || this.#grouping === 'check') {
+				return alike.map(
+					({ run, finding }, index) => new FindingNode(run, finding, `${this.#grouping}/${id}/${check}/${index}`, look),
+				);
+			}
+			const label = t(alike[0]?.run.titles.get(check) ?? check);
+			return [
+				new FindingGroupNode(
+					{ id: `${id}/${check}`, label, found: alike, isOfOneCheck: true },
+					this.#grouping,
+					this.#namesCluster,
+				),
+			];
+		});
 	}
 }

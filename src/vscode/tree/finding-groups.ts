@@ -18,6 +18,8 @@ export interface FindingGroup {
 	readonly label: string;
 	readonly found: readonly Found[];
 	readonly cause?: ExplainedCause;
+	/** The label is the title of all its findings. */
+	readonly isOfOneCheck?: true;
 }
 
 export function foundIn(runs: readonly SessionRun[]): Found[] {

@@ -1,5 +1,7 @@
 import type { TreeItem } from 'vscode';
 import type { Finding } from '../../model/finding.ts';
+import type { MemberSummary } from '../../model/members.ts';
+import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
 import { repairOf } from '../operations/finding-plans.ts';
@@ -14,8 +16,10 @@ export class FindingNode implements TreeNode {
 	readonly finding: Finding;
 	readonly #id: string;
 	readonly #namesCluster: boolean;
+	readonly #isBelowTitle: boolean;
 
-	constructor(run: SessionRun, finding: Finding, id: string, namesCluster = false) {
+	constructor(run: SessionRun, finding: Finding, id: string, { namesCluster = false, isBelowTitle = false } = {}) {
+		this.#isBelowTitle = isBelowTitle;
 		this.run = run;
 		this.finding = finding;
 		this.#id = id;
@@ -25,10 +29,14 @@ export class FindingNode implements TreeNode {
 	item(): TreeItem {
 		const { message, remedy, severity, check } = this.finding;
 		const { source, report } = this.run;
+		const member = report.members.find(each => isAboutMember(this.finding, each));
+		// The address of a member would hide the rest; the tooltip has it.
+		const brief = message.replace(/ ?[(（]https?:[^\s()（）]*[)）]/, '');
+		const subject = member ? shortMemberLabel(member, report.members) : brief;
 		return treeItem({
 			id: this.#id,
-			label: t(this.run.titles.get(check) ?? check),
-			description: this.#namesCluster ? `${source.name}: ${message}` : message,
+			label: this.#isBelowTitle ? subject : t(this.run.titles.get(check) ?? check),
+			description: this.#namesCluster ? `${source.name}: ${brief}` : this.#isBelowTitle && !member ? '' : brief,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
 				`→ ${remedy}`,
@@ -44,4 +52,8 @@ export class FindingNode implements TreeNode {
 			children: 'none',
 		});
 	}
+}
+
+export function isAboutMember({ subject }: Finding, { id, endpoint }: MemberSummary): boolean {
+	return subject.kind === 'member' && (subject.id === undefined ? subject.endpoint === endpoint : subject.id === id);
 }

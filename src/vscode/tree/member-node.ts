@@ -2,10 +2,11 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import { findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
+import { shortMemberLabel } from '../../report/member-label.ts';
 import { memberInWords } from '../member-in-words.ts';
 import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
-import { FindingNode } from './finding-node.ts';
+import { FindingNode, isAboutMember } from './finding-node.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 
@@ -30,7 +31,7 @@ export class MemberNode implements TreeNode {
 		const description = memberInWords(this.#member, this.#run.collected.facts).join(', ');
 		return treeItem({
 			id: `${this.#run.source.key}/member/${id || endpoint}`,
-			label: name || endpoint || id,
+			label: shortMemberLabel(this.#member, this.#run.report.members),
 			description,
 			tooltip: [name, description, id, endpoint, asOf(this.#run.report.takenAt)].filter(line => line !== '').join('\n'),
 			icon:
@@ -50,10 +51,6 @@ export class MemberNode implements TreeNode {
 	}
 
 	#findings(): Finding[] {
-		return findingsOf(this.#run.report).filter(
-			({ subject }) =>
-				subject.kind === 'member' &&
-				(subject.id === undefined ? subject.endpoint === this.#member.endpoint : subject.id === this.#member.id),
-		);
+		return findingsOf(this.#run.report).filter(finding => isAboutMember(finding, this.#member));
 	}
 }
