@@ -3,6 +3,7 @@ import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
+import { currentMembers } from '../../model/members.ts';
 import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -17,7 +18,11 @@ export default cause({
 	*find(known, findings) {
 		const facts = { memberLists: [], ...known };
 		const queried = silencesOf(facts.statuses).filter(reply => isDown(reply) && reply.silence.cause === undefined);
-		const down = [...queried, ...unqueriedDown(facts)];
+		const silent = [...queried, ...unqueriedDown(facts)];
+		// A learner does not vote, so it is not the reason if voters are down.
+		const learners = currentMembers(facts).filter(({ isLearner }) => isLearner);
+		const voters = silent.filter(({ memberId }) => learners.every(({ id }) => id !== memberId));
+		const down = voters.length > 0 ? voters : silent;
 		const [first] = down;
 		if (!first) {
 			return;

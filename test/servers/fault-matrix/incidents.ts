@@ -478,6 +478,23 @@ export const stories: readonly Story[] = [
 			},
 		],
 	},
+	{
+		variants: [['3.6', 0]],
+		start: version => startCluster({ version }),
+		incidents: [
+			{
+				incident: 'a voter is down, and a learner was never started',
+				async happens(cluster) {
+					await cluster.addLearner({ start: false });
+					await cluster.member(1).stop();
+					return { endpoints: cluster.endpoints.slice(0, 3) };
+				},
+				cause: 'etcd/member-down',
+				says: /loses quorum because m1 is not running\./,
+				folds: ['etcd/member-unreachable'],
+			},
+		],
+	},
 ];
 
 function apiServerUsing(etcd: string): string {
