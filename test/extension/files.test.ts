@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
-import { commands, DiagnosticSeverity, languages, workspace, type CodeAction, type TextDocument } from 'vscode';
+import {
+	commands,
+	DiagnosticSeverity,
+	languages,
+	Range,
+	workspace,
+	WorkspaceEdit,
+	type CodeAction,
+	type TextDocument,
+} from 'vscode';
 
 const broken = [
 	'apiVersion: kubeadm.k8s.io/v1beta4',
@@ -51,6 +60,23 @@ describe('An edited file', () => {
 		await workspace.applyEdit(all.edit);
 		assert.match(document.getText(), /- name: quota-backend-bytes\n {8}value: "8589934592" # 8 GiB/);
 		await until('no problem', () => (ours(document).length === 0 ? true : undefined));
+	});
+
+	it('can be fixed directly after a change, as when it is saved', async () => {
+		const document = await workspace.openTextDocument({ language: 'yaml', content: broken });
+		const start = new Range(0, 0, 0, 0);
+		const edit = new WorkspaceEdit();
+		await until('problems', () => ours(document)[0]);
+		edit.replace(document.uri, start, '# changed\n');
+		await workspace.applyEdit(edit);
+		const [all] = await commands.executeCommand<CodeAction[]>(
+			'vscode.executeCodeActionProvider',
+			document.uri,
+			start,
+			'source.fixAll.quorum',
+		);
+		await workspace.applyEdit(all?.edit ?? assert.fail('There is no fix.'));
+		assert.match(document.getText(), /podSubnet/);
 	});
 
 	it('is detected by its content, also as a systemd unit, environment file, or JSON', async () => {

@@ -80,7 +80,12 @@ export class FileFindings {
 		if (document.isClosed || document.version !== version) {
 			return;
 		}
-		this.#judged.set(uri.toString(), { version, findings });
+		const judged = { version, findings };
+		// New markers make VS Code cancel a running "Fix All", even if they are the same as before.
+		if (JSON.stringify(judged) === JSON.stringify(this.#judged.get(uri.toString()))) {
+			return;
+		}
+		this.#judged.set(uri.toString(), judged);
 		this.#collection.set(
 			uri,
 			findings.flatMap(finding => diagnosticOf(finding) ?? []),

@@ -24,16 +24,18 @@ export class Fixes implements CodeActionProvider {
 	}
 
 	async provideCodeActions(document: TextDocument, range: Range, context: CodeActionContext): Promise<CodeAction[]> {
+		if (context.only?.contains(Fixes.fixAll)) {
+			// Does not use the findings: a file can be saved before its last change was checked.
+			const isKnown = (await this.#understood.of(document)) !== undefined;
+			return isKnown ? (await import('./code-actions.ts')).fixAllOf(document, Fixes.fixAll) : [];
+		}
 		const isAsked = (kind: CodeActionKind) => !context.only || context.only.contains(kind);
 		const fixable = this.#findings.of(document).filter(finding => finding.fix);
 		const isOld = isOfOldKubeadm(document);
 		if (fixable.length === 0 && !isOld) {
 			return [];
 		}
-		const { fixAllOf, migrationsOf, quickFixesOf } = await import('./code-actions.ts');
-		if (context.only?.contains(Fixes.fixAll)) {
-			return fixable.length > 0 ? fixAllOf(document, Fixes.fixAll) : [];
-		}
+		const { migrationsOf, quickFixesOf } = await import('./code-actions.ts');
 		const here = fixable.filter(finding => diagnosticOf(finding)?.range.intersection(range));
 		const file = here.length > 0 && isAsked(CodeActionKind.QuickFix) ? await this.#understood.of(document) : undefined;
 		return [
