@@ -61,7 +61,7 @@ function timeOf(ms: number): string {
 	return new Date(ms).toISOString();
 }
 
-function memberOf({ asked: _asked, ...member }: MemberSummary): Record<string, unknown> {
+function memberOf({ asked: _asked, isLeaderless: _isLeaderless, ...member }: MemberSummary): Record<string, unknown> {
 	return member;
 }
 

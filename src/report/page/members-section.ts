@@ -64,7 +64,7 @@ function databaseSection(members: readonly MemberSummary[], { statuses = [] }: P
 	return chartTable(
 		t('Database size'),
 		[t('Member'), t('Size'), t('Reclaimable'), lag],
-		known.map(member => databaseRow(member, max, behind(ofLeader, applied.get(member.endpoint)))),
+		known.map(member => databaseRow(member, members, max, behind(ofLeader, applied.get(member.endpoint)))),
 	);
 }
 
@@ -73,7 +73,12 @@ function behind(ofLeader: number | undefined, own: number | undefined): string {
 	return ofLeader === undefined || own === undefined ? '–' : String(Math.max(0, ofLeader - own));
 }
 
-function databaseRow(member: MemberSummary, max: number, entriesBehind: string): Html {
+function databaseRow(
+	member: MemberSummary,
+	members: readonly MemberSummary[],
+	max: number,
+	entriesBehind: string,
+): Html {
 	const { dbSizeBytes = 0, dbSizeInUseBytes = dbSizeBytes, quotaBytes } = member;
 	const free = dbSizeBytes - dbSizeInUseBytes;
 	const percent = quotaPercent(member);

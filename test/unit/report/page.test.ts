@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { replay } from '../../../src/app/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { pageOf, toHtml } from '../../../src/report/page/page.ts';
-import { each, factsOf, secureFactsOf } from '../../support/facts.ts';
+import { each, except, factsOf, memberListOf, memberOf, secureFactsOf, silent, statusOf } from '../../support/facts.ts';
 import { runOf, withReport } from './sample-run.ts';
 
 const recorded = (name: string) => {
@@ -25,6 +25,19 @@ describe('The cluster page', () => {
 		);
 		assert.match(page, /<output>m0 does not respond\. 2 of 3 voters are left\./);
 		assert.match(page, /<output>Without m1: 1 of 3 voters are left\. The cluster loses quorum/);
+	});
+
+	it('does not call a member without a leader a follower', () => {
+		const page = flat(toHtml(runOf(factsOf({ statuses: each(index => statusOf(index, { leaderId: '0' })) })), '1'));
+		assert.match(page, /<small>no leader<\/small>/);
+		assert.doesNotMatch(page, /<small>follower/);
+	});
+
+	it('does not count a learner that is down as a voter', () => {
+		const members = [memberOf(0), memberOf(1), memberOf(2, { isLearner: true })];
+		const statuses = except(each(statusOf), 2, silent(2));
+		const facts = factsOf({ statuses, memberLists: each(() => memberListOf({ members })) });
+		assert.match(toHtml(runOf(facts), '1'), /2 of 2 voters respond/);
 	});
 
 	it('shows tolerated failures and databases of a healthy cluster, and no cause', () => {
