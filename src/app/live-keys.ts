@@ -113,14 +113,14 @@ export class LiveKeys {
 	}
 
 	async countAt(prefix: string): Promise<{ readonly count: number; readonly revision: number }> {
-		const { count, revision } = await this.#range(prefix, endOf(prefix), { count_only: true });
+		const { count, revision } = await this.#range(prefix, prefixRangeEnd(prefix), { count_only: true });
 		return { count, revision };
 	}
 
 	/** Counts each folder, but reads only its first key. */
 	async page(prefix: string, from = prefix, limit = 100): Promise<LiveKeyPage> {
 		const rows: KeyTreeRow[] = [];
-		const end = endOf(prefix);
+		const end = prefixRangeEnd(prefix);
 		let at: string | undefined = from;
 		while (at !== undefined && rows.length < limit) {
 			const { keys, more } = await this.#range(at, end, { keys_only: true, limit: batch });
@@ -130,7 +130,7 @@ export class LiveKeys {
 				if (slash !== -1) {
 					const folder = key.slice(0, slash + 1);
 					rows.push({ kind: 'folder', name: folder, keys: await this.count(folder) });
-					at = endOf(folder);
+					at = prefixRangeEnd(folder);
 					break;
 				}
 				rows.push({ kind: 'key', name: key });
@@ -162,7 +162,7 @@ export class LiveKeys {
 	async watch(key: string, isPrefix: boolean, host: WatchHost, signal: AbortSignal): Promise<void> {
 		const builder = this.#client.watch().withPreviousKV();
 		const place = isPrefix
-			? builder.inRange({ start: bufferOf(key), end: bufferOf(endOf(key)) })
+			? builder.inRange({ start: bufferOf(key), end: bufferOf(prefixRangeEnd(key)) })
 			: builder.key(bufferOf(key));
 		// The library would wait for the first connection without an end.
 		await this.count(key);
@@ -192,7 +192,12 @@ export class LiveKeys {
 		);
 		return Promise.all(
 			[...new Set(names)].map(async name => {
-				const request = { key: bufferOf(name), range_end: bufferOf(endOf(name)), keys_only: true, serializable: true };
+				const request = {
+					key: bufferOf(name),
+					range_end: bufferOf(prefixRangeEnd(name)),
+					keys_only: true,
+					serializable: true,
+				};
 				const { kvs } = await this.#ask(() => this.#client.kv.range(request));
 				const waiting = kvs.map(valueOf).sort((a, b) => a.createRevision - b.createRevision);
 				return { name: name.slice(0, -1), leases: waiting.flatMap(({ lease }) => lease ?? []) };
@@ -335,7 +340,7 @@ function bufferOf(name: string): Buffer {
 }
 
 /** The first name after all names with this prefix; empty if there is none. */
-export function endOf(prefix: string): string {
+export function prefixRangeEnd(prefix: string): string {
 	const kept = prefix.replace(/\u00ff+$/, '');
 	return kept === '' ? '' : kept.slice(0, -1) + String.fromCharCode(kept.charCodeAt(kept.length - 1) + 1);
 }

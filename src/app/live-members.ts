@@ -16,7 +16,7 @@ export interface LiveMembers {
 }
 
 /** Asks each member of a run once for its status, and nothing else. */
-export async function liveMembers(
+export async function pollMembers(
 	connection: Connection,
 	secrets: Secrets,
 	{ report, collected }: Run,

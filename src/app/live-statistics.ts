@@ -1,6 +1,6 @@
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
-import { placeOf } from '../storage/format/key-statistics.ts';
+import { groupAndNamespace } from '../storage/format/key-statistics.ts';
 import { bytesOf } from '../storage/format/live-keys.ts';
 import type { Secrets } from './connect.ts';
 import { LiveKeys } from './live-keys.ts';
@@ -62,7 +62,7 @@ class Tallies {
 	}
 
 	add(name: string, writes: number): void {
-		const [group, namespace] = placeOf(name.split('/', 6), name.startsWith('/'));
+		const [group, namespace] = groupAndNamespace(name.split('/', 6), name.startsWith('/'));
 		[
 			this.total,
 			tallyOf(this.#groups, group),

@@ -1,4 +1,4 @@
-import { newestOf, uptimeMs, valueOf } from '../etcd/analysis/counters.ts';
+import { newestOf, uptimeMs, sampleValue } from '../etcd/analysis/counters.ts';
 import { nameOf } from '../etcd/analysis/names.ts';
 import { containerStatusesOf, controlPlanePods } from '../kubernetes/analysis/pods.ts';
 import { formatDuration } from '../base/duration.ts';
@@ -33,7 +33,7 @@ export function recentChangesOf(facts: Partial<Facts>): string[] {
 	});
 	const metrics = answersOf(facts.metrics ?? []);
 	const compactions = metrics.map(
-		reply => (valueOf(newestOf(reply), 'etcd_debugging_mvcc_db_compaction_last') ?? 0) * 1000,
+		reply => (sampleValue(newestOf(reply), 'etcd_debugging_mvcc_db_compaction_last') ?? 0) * 1000,
 	);
 	const changes = [
 		...metrics.map(reply => ({

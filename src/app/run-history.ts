@@ -9,7 +9,7 @@ import type { Collected } from '../engine/collect.ts';
 import type { Facts } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import type { Report } from '../engine/diagnose.ts';
-import { isOfCluster, keptRunOf, parseKeptRun, printKeptRun, type KeptRun } from '../report/kept-run.ts';
+import { isRunOfCluster, keptRunOf, parseKeptRun, printKeptRun, type KeptRun } from '../report/kept-run.ts';
 import { withHistory } from '../report/since.ts';
 
 /** Limit for all runs of a cluster. */
@@ -38,7 +38,7 @@ export async function readRunHistory(
 	}
 	const folder = join(root, id.replace(/\W/g, '_'));
 	const runs = await noting(notes, () => readRuns(folder, notes));
-	const earlier = (runs ?? []).filter(run => isOfCluster(run, { statuses }));
+	const earlier = (runs ?? []).filter(run => isRunOfCluster(run, { statuses }));
 	const sizes = earlier.flatMap(({ report: { takenAt, members } }) =>
 		members.flatMap(({ id: memberId, dbSizeBytes }) =>
 			dbSizeBytes === undefined ? [] : [{ takenAt, memberId, dbSizeBytes }],

@@ -1,7 +1,7 @@
 import type { Access } from '../etcd/client/access.ts';
 import { calls } from '../etcd/client/calls.ts';
 import { describeCertificate } from '../etcd/client/certificates.ts';
-import { ownCertificatesOf, versionOf } from '../etcd/client/front.ts';
+import { ownCertificatesOf, parseVersionPage } from '../etcd/client/front.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
 import { ProbeError } from '../etcd/client/silence.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
@@ -64,7 +64,7 @@ async function testEndpoint(endpoint: string, access: Access, budget: Budget): P
 
 async function testStages(client: MemberClient): Promise<Pick<EndpointTest, 'stage' | 'message' | 'advice'>> {
 	try {
-		versionOf(await client.front());
+		parseVersionPage(await client.front());
 		const status = await client.call(calls.status);
 		await client.call(calls.read(true));
 		return { stage: 'passed', message: greetingOf(status) };

@@ -1,12 +1,12 @@
 import { t } from '../base/localize.ts';
 import { findingsOf, type Report } from '../engine/diagnose.ts';
-import { newestOf, valueOf } from '../etcd/analysis/counters.ts';
+import { newestOf, sampleValue } from '../etcd/analysis/counters.ts';
 import { containerStatusesOf } from '../kubernetes/analysis/pods.ts';
 import { eventsOf } from '../kubernetes/events/events.ts';
 import { groupEvents } from '../kubernetes/events/groups.ts';
 import type { Facts } from '../model/facts.ts';
 import type { Severity } from '../model/finding.ts';
-import { labelOf as labelOfObject, referenceOf } from '../model/kubernetes.ts';
+import { objectLabel as labelOfObject, referenceOf } from '../model/kubernetes.ts';
 import { answersOf } from '../model/reply.ts';
 import type { TimelineEntry } from '../report/page/timeline-page.ts';
 import { subjectName } from '../report/subject.ts';
@@ -31,7 +31,7 @@ export function timelineOf(facts: Partial<Facts>, report: Report): TimelineEntry
 
 function restartsOf({ metrics = [], pods }: Partial<Facts>): TimelineEntry[] {
 	const starts = answersOf(metrics).flatMap(reply => {
-		const seconds = valueOf(newestOf(reply), 'process_start_time_seconds');
+		const seconds = sampleValue(newestOf(reply), 'process_start_time_seconds');
 		return seconds === undefined
 			? []
 			: [restart(seconds * 1000, reply.memberName || reply.endpoint, t('etcd started'), 'info')];

@@ -29,7 +29,7 @@ export function list(shape: Shape): Shape {
 		Array.isArray(value) ? firstOf(value.map((item, index) => shape(item, `${path}[${index}]`))) : path;
 }
 
-export function record(shape: Shape): Shape {
+export function recordShape(shape: Shape): Shape {
 	return (value, path) =>
 		isObject(value) ? firstOf(Object.entries(value).map(([key, item]) => shape(item, `${path}.${key}`))) : path;
 }

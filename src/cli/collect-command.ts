@@ -7,7 +7,7 @@ import { isAnyReachable, type Report } from '../engine/diagnose.ts';
 import { explain } from '../engine/explain.ts';
 import { headlineOf } from '../report/headline.ts';
 import { runOnce } from './diagnose-command.ts';
-import { list, withDiagnosisFlags, type Flags } from './flags.ts';
+import { appendOption, withDiagnosisFlags, type Flags } from './flags.ts';
 import { notify, printLines } from './print.ts';
 import { version } from './product.ts';
 import { sourceOf } from './sources.ts';
@@ -21,7 +21,7 @@ export function collectCommand(exit: (code: number) => void): Command {
 	);
 	return withDiagnosisFlags(command)
 		.argument('[file]', t('file to create (default: a new file in the current folder)'))
-		.option('--logs <path>', t('log of a member, or a folder with logs; can be repeated'), list, [])
+		.option('--logs <path>', t('log of a member, or a folder with logs; can be repeated'), appendOption, [])
 		.option('--anonymize', t('also remove names and addresses, Kubernetes objects and logs'))
 		.action(async (file: string | undefined, flags: CollectFlags) => {
 			exit(await collectFromTerminal(file, flags, option => command.getOptionValueSource(option) === 'cli'));

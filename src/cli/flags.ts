@@ -73,7 +73,7 @@ export function withFlags(command: Command): Command {
 			t(
 				'diagnose saved output of etcdctl or etcd-diagnosis: a file, folder or tar archive; - reads from standard input; can be repeated',
 			),
-			list,
+			appendOption,
 			[],
 		)
 		.option(
@@ -137,10 +137,10 @@ export function withDiagnosisFlags(command: Command): Command {
 			t(
 				'file or folder with the configuration of the cluster; can be repeated (default: /etc/kubernetes on a control-plane node)',
 			),
-			list,
+			appendOption,
 			[],
 		)
-		.option('--check <id>', t('run only this check; can be repeated'), list, []);
+		.option('--check <id>', t('run only this check; can be repeated'), appendOption, []);
 }
 
 /** Adds the connection options, which are the same for every command. */
@@ -193,6 +193,6 @@ export function wholeNumber(text: string): number {
 	return Number(text);
 }
 
-export function list(value: string, before: readonly string[]): string[] {
+export function appendOption(value: string, before: readonly string[]): string[] {
 	return [...before, value];
 }

@@ -13,7 +13,7 @@ import {
 	object,
 	oneOf,
 	optional,
-	record,
+	recordShape,
 	text,
 	type Fields,
 	type Shape,
@@ -63,7 +63,7 @@ const status = object<F.Status>({
 	downgradeTarget: optional(text),
 });
 
-const samples = list(object<F.Sample>({ name: text, labels: record(text), value: number }));
+const samples = list(object<F.Sample>({ name: text, labels: recordShape(text), value: number }));
 const page = optional(object<F.HealthPage>({ ok: flag, reason: text }));
 
 const certificate = object<F.Certificate>({
@@ -141,7 +141,7 @@ export const factShapes: Fields<F.Facts> = {
 			document: text,
 			component: text,
 			memberName: optional(text),
-			flags: record(text),
+			flags: recordShape(text),
 			version: optional(text),
 			isPartial: optional(flag),
 		}),

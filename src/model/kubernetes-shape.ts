@@ -1,6 +1,17 @@
 import type * as K from './kubernetes.ts';
 import { resourceNames, type ResourceName } from './kubernetes-resources.ts';
-import { flag, list, number, object, oneOf, optional, record, text, type Fields, type Shape } from '../base/shapes.ts';
+import {
+	flag,
+	list,
+	number,
+	object,
+	oneOf,
+	optional,
+	recordShape,
+	text,
+	type Fields,
+	type Shape,
+} from '../base/shapes.ts';
 
 const owner = object<K.KubeOwner>({ apiVersion: text, kind: text, name: text, uid: text, controller: optional(flag) });
 
@@ -8,8 +19,8 @@ const metadata = object<K.KubeMetadata>({
 	name: text,
 	namespace: optional(text),
 	uid: text,
-	labels: optional(record(text)),
-	annotations: optional(record(text)),
+	labels: optional(recordShape(text)),
+	annotations: optional(recordShape(text)),
 	creationTimestamp: optional(text),
 	deletionTimestamp: optional(text),
 	ownerReferences: optional(list(owner)),
@@ -60,7 +71,7 @@ export function kubernetesShapes({
 		}),
 		secretCertificates: certificates,
 		kubeadmConfig: object<K.KubernetesFacts['kubeadmConfig']>({
-			config: optional(object<K.KubeadmConfig>({ apiVersion: text, fields: record(text) })),
+			config: optional(object<K.KubeadmConfig>({ apiVersion: text, fields: recordShape(text) })),
 		}),
 		bundleCertificates: certificates,
 		clusterApiReferences: listing,

@@ -207,7 +207,7 @@ export function itemsOf(value: Json | KubeObject | undefined, ...path: readonly 
 }
 
 /** The entries of the map at a path; empty if there is none. */
-export function entriesOf(
+export function jsonEntriesOf(
 	value: Json | KubeObject | undefined,
 	...path: readonly (string | number)[]
 ): readonly (readonly [string, Json])[] {
@@ -263,6 +263,6 @@ export function referenceOf({ apiVersion, kind, metadata }: KubeObject): ObjectR
 }
 
 /** `kind/name`, or `kind/namespace/name` in a namespace. */
-export function labelOf({ kind, namespace, name }: ObjectReference): string {
+export function objectLabel({ kind, namespace, name }: ObjectReference): string {
 	return [kind, namespace, name].filter(part => part !== undefined).join('/');
 }

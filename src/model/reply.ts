@@ -70,6 +70,6 @@ export function subjectOf(from: From): Subject {
 }
 
 /** The names of the members that are known. */
-export function namesOf(replies: readonly From[]): string[] {
+export function memberNames(replies: readonly From[]): string[] {
 	return replies.flatMap(({ memberName }) => memberName || []);
 }

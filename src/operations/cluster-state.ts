@@ -70,7 +70,7 @@ export function memberNamed({ members }: ClusterState, wanted: string): MemberSt
 	const found = members.filter(({ name, id, endpoint }) => [name, id, endpoint].includes(wanted));
 	const [member] = found;
 	if (!member || found.length > 1) {
-		const known = members.map(labelOf).join(', ');
+		const known = members.map(nameWithId).join(', ');
 		throw new ExpectedError(
 			member
 				? t('Several members have the name "{0}". Use the member ID. Members: {1}.', wanted, known)
@@ -81,12 +81,12 @@ export function memberNamed({ members }: ClusterState, wanted: string): MemberSt
 }
 
 /** The name with the ID; a member that never started has no name. */
-export function labelOf({ name, id }: Pick<Member, 'name' | 'id'>): string {
+export function nameWithId({ name, id }: Pick<Member, 'name' | 'id'>): string {
 	return name === '' ? id : `${name} (${id})`;
 }
 
 /** The name for use in a sentence. */
-export function nameOf({ name, id }: Pick<Member, 'name' | 'id'>): string {
+export function nameOrId({ name, id }: Pick<Member, 'name' | 'id'>): string {
 	return name === '' ? id : name;
 }
 
@@ -111,5 +111,5 @@ export function demandQuorum(state: ClusterState): void {
 export function silences({ members }: ClusterState): string[] {
 	return members
 		.filter(member => !isLive(member))
-		.map(member => t('{0} does not respond: {1}', labelOf(member), member.silence ?? t('it has never started')));
+		.map(member => t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started')));
 }

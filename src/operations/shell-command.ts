@@ -4,7 +4,7 @@ export function shellCommand(argv: readonly string[]): string {
 }
 
 /** Includes the redirection of standard input. */
-export function commandOf({
+export function shellCommandOf({
 	argv,
 	stdin,
 	file,

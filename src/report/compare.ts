@@ -17,11 +17,11 @@ export interface Comparison {
 
 /** Findings are equal if check and subject are equal; numbers in the message can differ. */
 export function compare(previous: Report, current: Report): Comparison {
-	const before = Map.groupBy(findingsOf(previous), keyOf);
+	const before = Map.groupBy(findingsOf(previous), comparisonKey);
 	const appeared: Finding[] = [];
 	const still: { before: Finding; now: Finding }[] = [];
 	for (const now of findingsOf(current)) {
-		const earlier = before.get(keyOf(now))?.shift();
+		const earlier = before.get(comparisonKey(now))?.shift();
 		if (earlier) {
 			still.push({ before: earlier, now });
 		} else {
@@ -39,7 +39,7 @@ export function compare(previous: Report, current: Report): Comparison {
 }
 
 /** Identifies a finding across runs: numbers in its message can change. */
-export function keyOf({ check, subject }: Finding): string {
+export function comparisonKey({ check, subject }: Finding): string {
 	return `${check} ${subjectKey(subject)}`;
 }
 

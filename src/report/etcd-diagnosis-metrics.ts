@@ -1,4 +1,4 @@
-import { keyOf } from '../etcd/analysis/counters.ts';
+import { seriesKey } from '../etcd/analysis/counters.ts';
 import type { MetricsWindow, Reply, Sample } from '../model/facts.ts';
 import { countOf, histogramsOf, quantileOf, type Histogram } from '../etcd/analysis/histogram.ts';
 import { isAnswered } from '../model/reply.ts';
@@ -40,7 +40,8 @@ export function metricsOf(reply: Reply<MetricsWindow>): WideJson {
 function seriesOf(name: string, samples: readonly Sample[]): WideJson[] {
 	return histogramsOf(samples, name).map(histogram => {
 		const total = (suffix: string) =>
-			samples.find(sample => sample.name === name + suffix && keyOf(sample.labels) === keyOf(histogram.labels))?.value;
+			samples.find(sample => sample.name === name + suffix && seriesKey(sample.labels) === seriesKey(histogram.labels))
+				?.value;
 		return {
 			labels: Object.keys(histogram.labels).length === 0 ? undefined : histogram.labels,
 			metric: {

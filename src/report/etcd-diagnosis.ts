@@ -144,13 +144,13 @@ function reads(replies: readonly Reply<TimedRead>[]): { readonly [key: string]: 
 		summary: replies.every(isAnswered) ? 'Successful' : 'Unsuccessful',
 		readResponses: replies.map(reply => ({
 			endpoint: reply.endpoint,
-			...(isAnswered(reply) ? { took: goDuration(reply.answer.tookMs) } : { error: reply.silence.message }),
+			...(isAnswered(reply) ? { took: formatGoDuration(reply.answer.tookMs) } : { error: reply.silence.message }),
 		})),
 	};
 }
 
 /** Formats a duration like Go: `2.5ms`, `742.9µs`, `5.001s`. */
-export function goDuration(ms: number): string {
+export function formatGoDuration(ms: number): string {
 	const [value, unit] = ms >= 1000 ? [ms / 1000, 's'] : ms >= 1 ? [ms, 'ms'] : [ms * 1000, 'µs'];
 	return `${Number(value.toFixed(6))}${unit}`;
 }

@@ -70,7 +70,7 @@ export function parseKeptRun(text: string): KeptRun | undefined {
  * Whether a run is of the cluster with these facts. A cluster that is rebuilt at the same address has the same ID, and often
  * the same member IDs, but its revisions start again.
  */
-export function isOfCluster({ report, measured }: KeptRun, { statuses }: Pick<Facts, 'statuses'>): boolean {
+export function isRunOfCluster({ report, measured }: KeptRun, { statuses }: Pick<Facts, 'statuses'>): boolean {
 	const known = new Set(report.members.map(({ id }) => id));
 	const revisions = new Map(measured.map(({ memberId, revision }) => [memberId, revision]));
 	const members = answersOf(statuses).map(({ answer }) => answer);

@@ -3,7 +3,7 @@ import type { Finding } from '../model/finding.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { severityWord, nothingFound } from './report-words.ts';
-import { placeOf } from './text.ts';
+import { formatLocation } from './text.ts';
 
 /** Findings in files, one per line: `file:line:column: severity: message [id]`, which editors and CI can parse. */
 export function toLintText(report: Report): string {
@@ -15,7 +15,7 @@ export function toLintText(report: Report): string {
 }
 
 function lineOf({ location, severity, message, remedy, check }: Finding): string {
-	const place = location ? `${placeOf(location)}: ` : '';
+	const place = location ? `${formatLocation(location)}: ` : '';
 	return `${place}${severityWord(severity)}: ${message} ${remedy} [${check}]`;
 }
 

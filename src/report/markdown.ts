@@ -9,7 +9,7 @@ import { roleFor } from './minimal-role.ts';
 import { code, documentOf, literal, table } from './markdown-text.ts';
 import type { ReportedRun } from './run.ts';
 import { groupTitle, nothingFound, roleWord, sizeOf } from './report-words.ts';
-import { placeOf, summaryOf } from './text.ts';
+import { formatLocation, summaryOf } from './text.ts';
 import { objectKey } from './subject.ts';
 
 export function toMarkdown({ report, checks }: ReportedRun, quorum: string): string {
@@ -54,7 +54,7 @@ function causeSections(explained: Explained): string[][] {
 }
 
 function placesOf({ location }: ExplainedCause): string[] {
-	return location ? [`- ${t('Set in {0}', code(placeOf(location)))}`] : [];
+	return location ? [`- ${t('Set in {0}', code(formatLocation(location)))}`] : [];
 }
 
 function missingRole({ refused }: Report): string[][] {
@@ -128,7 +128,7 @@ function checkBlocks(id: string, findings: readonly Finding[], titleOf: (id: str
 
 function evidenceOf({ subject, location }: Finding): string {
 	const of = subjectLine(subject);
-	return [of, location && t('Set in {0}', code(placeOf(location)))]
+	return [of, location && t('Set in {0}', code(formatLocation(location)))]
 		.filter(part => part !== undefined)
 		.map(part => `\\\n  ${part}`)
 		.join('');
@@ -166,7 +166,7 @@ function partlyUnseen(report: Report, titleOf: (id: string) => string): string[]
 
 /** One row for each reason: a member that does not respond affects many checks. */
 function reasonsTable(verdicts: readonly CheckVerdict[], titleOf: (id: string) => string): string[] {
-	const byReason = Map.groupBy(verdicts, ({ verdict }) => reasonOf(verdict));
+	const byReason = Map.groupBy(verdicts, ({ verdict }) => verdictReason(verdict));
 	return table(
 		[t('Reason'), t('Checks')],
 		[...byReason].map(([reason, each]) => [
@@ -176,7 +176,7 @@ function reasonsTable(verdicts: readonly CheckVerdict[], titleOf: (id: string) =
 	);
 }
 
-export function reasonOf(verdict: Verdict): string {
+export function verdictReason(verdict: Verdict): string {
 	return verdict.kind === 'passed' ? '' : (verdict.reason ?? '');
 }
 

@@ -3,7 +3,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { factShapes } from '../model/facts-shape.ts';
 import { withoutSecrets } from '../engine/redact.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
-import { flag, isObject, moment, object, record, text, type Shape } from '../base/shapes.ts';
+import { flag, isObject, moment, object, recordShape, text, type Shape } from '../base/shapes.ts';
 import { t } from '../base/localize.ts';
 
 /** Format version. Others are rejected, because their facts can have another meaning. */
@@ -97,5 +97,5 @@ const recordingShape = object<Recording>({
 	takenAt: moment,
 	connection,
 	facts: factsShape,
-	gaps: record(text),
+	gaps: recordShape(text),
 });

@@ -42,7 +42,7 @@ function ruleOf(id: string, checks: ReportedRun['checks']): Record<string, unkno
 	if (!check) {
 		return { id };
 	}
-	const page = pageOf(id);
+	const page = helpUrlOf(id);
 	return {
 		id,
 		shortDescription: { text: t(check.title) },
@@ -53,7 +53,7 @@ function ruleOf(id: string, checks: ReportedRun['checks']): Record<string, unkno
 }
 
 /** Documentation of a check, relative to the program's folder. Anchors of headings omit slashes. */
-export function pageOf(check: string): string {
+export function helpUrlOf(check: string): string {
 	return `docs/checks.md#${check.replaceAll('/', '')}`;
 }
 

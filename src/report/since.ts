@@ -2,7 +2,7 @@ import { formatDuration } from '../base/duration.ts';
 import { t } from '../base/localize.ts';
 import { findingsOf, type Report } from '../engine/diagnose.ts';
 import { severities, type Finding } from '../model/finding.ts';
-import { compare, hasJudged, keyOf } from './compare.ts';
+import { compare, hasJudged, comparisonKey } from './compare.ts';
 
 /** Adds what is new, what is worse, and since when. `earlier` are reports of the same cluster, oldest first. */
 export function withHistory(report: Report, earlier: readonly Report[]): Report {
@@ -12,12 +12,12 @@ export function withHistory(report: Report, earlier: readonly Report[]): Report 
 	}
 	const runs = earlier
 		.toReversed()
-		.map(run => ({ run, found: new Map(findingsOf(run).map(each => [keyOf(each), each])) }));
+		.map(run => ({ run, found: new Map(findingsOf(run).map(each => [comparisonKey(each), each])) }));
 	const dated = (finding: Finding): Finding => {
 		let firstSeenAt: number | undefined;
 		let last: Finding | undefined;
 		for (const { run, found } of runs) {
-			const same = found.get(keyOf(finding));
+			const same = found.get(comparisonKey(finding));
 			if (same) {
 				firstSeenAt = run.takenAt;
 				last ??= same;

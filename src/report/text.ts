@@ -103,7 +103,7 @@ function causeLines(each: ExplainedCause, number: number, urgency: string, { det
 	return [
 		`${number}. ${title} (${urgency})`,
 		...seen.flatMap(sentence => wrapped(indent + sentence, indent)),
-		...(location ? [indent + placeOf(location)] : []),
+		...(location ? [indent + formatLocation(location)] : []),
 		...wrapped(`${indent}→ ${action}`, `${indent}  `),
 		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
 		...alternatives.flatMap(other =>
@@ -149,7 +149,7 @@ const longestPlace = 30;
 
 function groupLine(group: ProblemGroup, { takenAt, members }: Report): string {
 	const { severity, check, location } = { ...group, location: group.findings[0].location };
-	const whole = location ? placeOf(location) : '';
+	const whole = location ? formatLocation(location) : '';
 	// A long path would leave no room for the problem. Details show it in full.
 	const place = whole === '' ? '' : `  ${whole.length > longestPlace ? fileNameIn(whole) : whole}`;
 	const change = group.findings.every(({ firstSeenAt }) => firstSeenAt === takenAt) ? `${t('new')}: ` : '';
@@ -177,7 +177,7 @@ export function problemOf({ title, findings }: ProblemGroup): string {
 }
 
 function findingLines(finding: Finding, report: Report): string[] {
-	const place = finding.location ? [`    ${placeOf(finding.location)}`] : [];
+	const place = finding.location ? [`    ${formatLocation(finding.location)}`] : [];
 	const since = sinceInWords([finding], report);
 	return [
 		...wrapped(
@@ -189,7 +189,7 @@ function findingLines(finding: Finding, report: Report): string[] {
 	];
 }
 
-export function placeOf({ file, line, column }: NonNullable<Finding['location']>): string {
+export function formatLocation({ file, line, column }: NonNullable<Finding['location']>): string {
 	return `${file}:${line}:${column}`;
 }
 

@@ -9,7 +9,7 @@ import { asOf } from './time.ts';
 import { summaryInWords } from './words-of.ts';
 
 /** The key of a tree node or string argument; `undefined` from the command palette. */
-export function keyOf(arg: unknown): string | undefined {
+export function clusterKeyOf(arg: unknown): string | undefined {
 	if (typeof arg === 'string') {
 		return arg;
 	}
@@ -24,7 +24,7 @@ export async function chooseConnection(
 	arg: unknown,
 	fits: (saved: SavedConnection) => boolean = () => true,
 ): Promise<SavedConnection | undefined> {
-	const key = keyOf(arg);
+	const key = clusterKeyOf(arg);
 	if (key !== undefined) {
 		const found = await app.connections.find(key);
 		if (!found) {
@@ -83,7 +83,7 @@ async function pickConnection(all: readonly SavedConnection[]): Promise<SavedCon
 
 /** The run to use, chosen in the same way. */
 export async function chooseRun(app: App, arg: unknown): Promise<SessionRun | undefined> {
-	const key = keyOf(arg);
+	const key = clusterKeyOf(arg);
 	const runs = app.session.all().filter(run => key === undefined || run.source.key === key || run.source.name === key);
 	if (runs.length === 0) {
 		throw new ExpectedError(t('No report available. Run "Diagnose etcd" first.'));

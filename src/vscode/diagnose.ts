@@ -27,7 +27,7 @@ export function runDiagnosis(
 	);
 }
 
-export function sourceOf({ key, connection }: SavedConnection): Source {
+export function connectionSource({ key, connection }: SavedConnection): Source {
 	return { key, name: connection.name, kind: 'connection', skipVerify: connection.skipVerify ?? false };
 }
 
@@ -47,14 +47,14 @@ async function diagnose(
 	const files = await findManifestFiles(saved, token);
 	const manifests = await parseManifests(files);
 	manifests.problems.forEach(problem => app.log.warn(problem));
-	const host = hostOf(app, progress, token);
+	const host = editorHost(app, progress, token);
 	const asking = diagnoseCluster(connection, secrets, manifests.specs, options, host);
 	const run = await unlessCancelled(token, asking);
 	if (!run) {
 		app.log.info(`${connection.name}: cancelled`);
 		return undefined;
 	}
-	return manifests.place(files.length < maxFiles ? run : withNote(run), sourceOf(saved));
+	return manifests.place(files.length < maxFiles ? run : withNote(run), connectionSource(saved));
 }
 
 function withNote(run: Run): Run {
@@ -65,7 +65,7 @@ function withNote(run: Run): Run {
 	return { ...run, report: { ...run.report, notes: [...run.report.notes, note] } };
 }
 
-export function hostOf(
+export function editorHost(
 	app: App,
 	progress: Progress<{ message: string; increment: number }>,
 	token: CancellationToken,

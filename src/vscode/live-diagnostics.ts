@@ -69,7 +69,7 @@ interface Entry {
 
 async function diagnosticsOf(run: SessionRun): Promise<Entry[]> {
 	return (await findingsNow(run)).map(finding => {
-		const { uri, range } = placeOf(run, finding);
+		const { uri, range } = editorLocationOf(run, finding);
 		return { uri, diagnostic: diagnosticOf(run, finding, range) };
 	});
 }
@@ -80,7 +80,7 @@ export async function findingsNow(run: SessionRun): Promise<Finding[]> {
 }
 
 /** The location of a finding: its file, or else the status document of its cluster. */
-export function placeOf(run: SessionRun, finding: Finding): Location {
+export function editorLocationOf(run: SessionRun, finding: Finding): Location {
 	const uri = run.files.get(finding.location?.file ?? '');
 	if (!finding.location || uri === undefined) {
 		return new Location(statusUri(run), statusRange(run, finding));

@@ -8,7 +8,7 @@ import type { ToolName } from '../mcp/tool-names.ts';
 import { tools } from '../mcp/tools/index.ts';
 import type { App } from './app.ts';
 import { secretsFor } from './ask-secrets.ts';
-import { hostOf, runDiagnosis } from './diagnose.ts';
+import { editorHost, runDiagnosis } from './diagnose.ts';
 import { diagnoseContext } from './kubernetes/diagnose-context.ts';
 import { readRunSettings } from './settings.ts';
 
@@ -19,7 +19,7 @@ export async function runTool(
 	input: unknown,
 	token: CancellationToken,
 ): Promise<LanguageModelToolResult> {
-	const host = hostOf(app, { report: () => undefined }, token);
+	const host = editorHost(app, { report: () => undefined }, token);
 	try {
 		const answer = await tools[name].run(input, {
 			version: app.version,
@@ -47,7 +47,7 @@ export async function runTool(
 async function diagnose(
 	app: App,
 	{ connection: name, context, recording, endpoints = [], cacert, cert, key }: DiagnosisTarget,
-	host: ReturnType<typeof hostOf>,
+	host: ReturnType<typeof editorHost>,
 ): Promise<Report | undefined> {
 	if (context !== undefined) {
 		return diagnoseContext(app, context);

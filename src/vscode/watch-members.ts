@@ -59,11 +59,11 @@ async function update(app: App, key: string, { webview }: WebviewPanel, signal: 
 	if (!run || !saved || !secrets || (saved.connection.user !== undefined && secrets.password === undefined)) {
 		return true;
 	}
-	const [{ liveMembers }, { changesPart, membersPart }] = await Promise.all([
+	const [{ pollMembers }, { changesPart, membersPart }] = await Promise.all([
 		import('../app/live-members.ts'),
 		import('../report/page/page.ts'),
 	]);
-	const { members, facts, changes } = await liveMembers(
+	const { members, facts, changes } = await pollMembers(
 		resolvePaths(saved),
 		secrets,
 		run,

@@ -5,7 +5,7 @@ import { ChangeList } from './change-list.ts';
 import { button, damagesOf, el, lineList, sentenceOf } from './element.ts';
 import type { Host } from './host.ts';
 import { KeyTree } from './key-tree.ts';
-import { sizesOf } from './sizes.ts';
+import { sizeElements } from './sizes.ts';
 import { ValueView } from './value-view.ts';
 
 /** The page of a database: overview, space usage, keys, and values. */
@@ -119,7 +119,7 @@ class DatabaseScreen {
 			const reading = await this.#host.ask('read', asOf === undefined ? {} : { asOf });
 			this.#offerOlder(reading);
 			this.#status.textContent = inWords(reading);
-			this.#sizes.replaceChildren(...damagesOf(reading.damages), ...sizesOf(reading));
+			this.#sizes.replaceChildren(...damagesOf(reading.damages), ...sizeElements(reading));
 			await this.#tree.show(reading);
 		} catch (error) {
 			this.#status.textContent = sentenceOf(error);

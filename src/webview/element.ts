@@ -42,7 +42,7 @@ export function lineList(lines: readonly { readonly title: string; readonly text
 }
 
 /** The first column contains row headers. */
-export function table(
+export function tableElement(
 	caption: string,
 	heads: readonly string[],
 	rows: readonly (readonly [first: string, ...rest: Child[]])[],

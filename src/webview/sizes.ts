@@ -1,10 +1,10 @@
 import type { Part, Reading, Share } from '../storage/analysis/database-screen.ts';
 import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
-import { el, table } from './element.ts';
+import { el, tableElement } from './element.ts';
 
 /** Charts and tables of the space used by the file, resources, and namespaces. */
-export function sizesOf(reading: Reading): HTMLElement[] {
+export function sizeElements(reading: Reading): HTMLElement[] {
 	const { resources, namespaces, moreResources, moreNamespaces } = reading;
 	return [
 		fileSizes(reading),
@@ -35,7 +35,7 @@ function fileSizes({ parts }: Reading): HTMLElement {
 	const bar = el('div', { class: 'bar file', role: 'img', 'aria-label': words });
 	bar.append(...parts.map(part => segment(part.kind, part.bytes / Math.max(1, whole))));
 	const rows = parts.map(({ kind, bytes }) => [partName(kind), formatBytes(bytes), percent(bytes)] as const);
-	const numbers = table(t('File'), [t('type'), t('bytes'), t('share')], rows);
+	const numbers = tableElement(t('File'), [t('type'), t('bytes'), t('share')], rows);
 	numbers.querySelectorAll('tbody th').forEach((head, index) => {
 		head.prepend(el('span', { class: `swatch ${parts[index]?.kind ?? ''}`, 'aria-hidden': 'true' }));
 	});
@@ -66,7 +66,7 @@ function sharesOf(caption: string, shares: readonly Share[], more: number): HTML
 	const rest = more > 0 ? [el('p', {}, t('{0} smaller entries are not shown.', more))] : [];
 	// A scrollable region must be focusable for keyboard users.
 	const attributes = { class: 'share-block', role: 'region', 'aria-label': caption, tabindex: 0 };
-	return el('div', attributes, table(caption, heads, rows), ...rest);
+	return el('div', attributes, tableElement(caption, heads, rows), ...rest);
 }
 
 function picture(live: number, history: number): HTMLElement {

@@ -1,6 +1,6 @@
 import { checkStructure } from '../../src/storage/format/bbolt-check.ts';
 import { pageMap } from '../../src/storage/format/bbolt-page-map.ts';
-import { alarmsOf, authOf, clusterOf, leasesOf, membersOf } from '../../src/storage/format/cluster-buckets.ts';
+import { storedAlarms, authOf, clusterOf, leasesOf, membersOf } from '../../src/storage/format/cluster-buckets.ts';
 import { crc32c } from '../../src/storage/format/crc32c.ts';
 import { DamageLog } from '../../src/storage/format/damage.ts';
 import { hashDatabase } from '../../src/storage/format/database-hash.ts';
@@ -88,7 +88,7 @@ const readers: Readonly<Record<'database' | 'log' | 'snap' | 'text', (reader: Re
 				valueKindOf(changeAt(database, revision)?.value ?? bytesOf(''));
 			}
 			[metaOf(database), clusterOf(database), authOf(database)].forEach(value => JSON.stringify(value));
-			[finish(pageMap(database.pages)).rows(), membersOf(database), alarmsOf(database), leasesOf(database)].forEach(
+			[finish(pageMap(database.pages)).rows(), membersOf(database), storedAlarms(database), leasesOf(database)].forEach(
 				exhaust,
 			);
 			exhaust(database.entries('key', { reverse: true }));

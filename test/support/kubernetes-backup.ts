@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { rootOf, StoredCluster } from '../../src/kubernetes/backup/stored-cluster.ts';
+import { registryPrefixOf, StoredCluster } from '../../src/kubernetes/backup/stored-cluster.ts';
 import { openDatabase } from '../../src/storage/format/database.ts';
 import { keptHistory, type KeptHistory } from '../../src/storage/format/kept-history.ts';
 import { readerOf } from '../../src/storage/format/reader.ts';
@@ -43,5 +43,5 @@ export function finished<T>(work: Generator<unknown, T>): T {
 
 export function backupCluster(revision?: number, showSecrets = false): StoredCluster {
 	const history = backupHistory();
-	return new StoredCluster(history, rootOf(history) ?? '', revision ?? history.newest, { showSecrets });
+	return new StoredCluster(history, registryPrefixOf(history) ?? '', revision ?? history.newest, { showSecrets });
 }

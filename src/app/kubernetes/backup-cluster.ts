@@ -8,7 +8,7 @@ import type { ReadRun } from '../replay.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { backupProbes, clusterAt, diagnoseMoment, type StoredReadable } from './diagnose-backup.ts';
 import type { ShownCluster, Watched } from './live-cluster.ts';
-import { revisionOf, type OpenBackup } from './open-backup.ts';
+import { resolveRevision, type OpenBackup } from './open-backup.ts';
 import type { Row } from './rows.ts';
 import { findDeletions, type Deletions } from './undelete.ts';
 
@@ -28,7 +28,7 @@ export class BackupCluster implements ShownCluster {
 		this.key = key;
 		this.name = basename(backup.path);
 		this.backup = backup;
-		this.revision = revisionOf(backup, at);
+		this.revision = resolveRevision(backup, at);
 		this.writtenAt = backup.times.timeOf(this.revision);
 		this.#cluster = clusterAt(backup, this.revision, this.now());
 	}

@@ -3,7 +3,7 @@ import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import type { OpenCluster } from './open-cluster.ts';
 
 /** The UID of the kube-system namespace, which a new cluster at the same address does not have; its URL if unreadable. */
-export async function clusterIdOf({ client, lists }: OpenCluster, signal: AbortSignal): Promise<string> {
+export async function readKubernetesClusterId({ client, lists }: OpenCluster, signal: AbortSignal): Promise<string> {
 	try {
 		const system = await lists.one(kubernetesResources.namespaces, undefined, 'kube-system', signal);
 		return system?.metadata.uid ?? client.server.href;

@@ -6,7 +6,7 @@ import { groupVersionOf, type StoredResource } from '../../kubernetes/backup/res
 import { rawPages } from '../../kubernetes/client/lists.ts';
 import {
 	itemsOf,
-	labelOf,
+	objectLabel,
 	referenceOf,
 	textOf,
 	type KubeObject,
@@ -69,7 +69,7 @@ async function objectsOf(
 			// The metadata of an API object.
 			const object = { apiVersion: groupVersionOf(resource), kind, metadata } as unknown as KubeObject;
 			if (isMissed(object)) {
-				objects.set(labelOf(referenceOf(object)), object);
+				objects.set(objectLabel(referenceOf(object)), object);
 			}
 		}
 	}

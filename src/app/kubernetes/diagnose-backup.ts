@@ -14,7 +14,7 @@ import type { ComponentSpec, Probes } from '../../model/facts.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, chooseChecks, judgeAsked, type DiagnoseOptions, type Host } from '../diagnose.ts';
 import type { ReadRun } from '../replay.ts';
-import { revisionOf, withBackup, type BackupOptions, type OpenBackup } from './open-backup.ts';
+import { resolveRevision, withBackup, type BackupOptions, type OpenBackup } from './open-backup.ts';
 import type { ReadableCluster } from './open-cluster.ts';
 
 /** Answers like the API server of the cluster, from the file. */
@@ -93,7 +93,7 @@ export async function diagnoseBackup(
 	return withBackup(
 		path,
 		host.signal,
-		backup => diagnoseMoment(backup, revisionOf(backup, at), manifests, options, host),
+		backup => diagnoseMoment(backup, resolveRevision(backup, at), manifests, options, host),
 		reading,
 	);
 }

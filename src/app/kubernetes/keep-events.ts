@@ -1,4 +1,4 @@
-import { clusterIdOf } from './cluster-id.ts';
+import { readKubernetesClusterId } from './cluster-id.ts';
 import { readEventHistory, writeEventHistory } from '../../kubernetes/client/event-history.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import type { KubeEvent } from '../../kubernetes/events/events.ts';
@@ -25,7 +25,7 @@ export class EventHistory {
 	}
 
 	static async of(cluster: OpenCluster, signal: AbortSignal, folder = stateFolder()): Promise<EventHistory> {
-		const id = await clusterIdOf(cluster, signal);
+		const id = await readKubernetesClusterId(cluster, signal);
 		return new EventHistory(folder, id, await readEventHistory(folder, id));
 	}
 

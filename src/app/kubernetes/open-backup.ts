@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
-import { rootOf } from '../../kubernetes/backup/stored-cluster.ts';
+import { registryPrefixOf } from '../../kubernetes/backup/stored-cluster.ts';
 import { RevisionTimes } from '../../kubernetes/backup/revision-times.ts';
 import { keptHistory, type KeptHistory } from '../../storage/format/kept-history.ts';
 import { decryptWith } from './decrypt-values.ts';
@@ -39,7 +39,7 @@ export async function openBackup(
 		const history = await target.readDatabase(database => finish(keptHistory(database, wal, decrypt), signal), {
 			follow: true,
 		});
-		const root = rootOf(history);
+		const root = registryPrefixOf(history);
 		if (root === undefined) {
 			throw new ExpectedError(t('{0} contains no Kubernetes objects.', target.databasePath));
 		}
@@ -68,7 +68,7 @@ export async function withBackup<T>(
 }
 
 /** `1234` is a revision, anything else a time: `2026-12-17T15:18:30Z`. The newest revision if undefined. */
-export function revisionOf({ history, times }: OpenBackup, at: string | undefined): number {
+export function resolveRevision({ history, times }: OpenBackup, at: string | undefined): number {
 	const { oldest, newest } = history;
 	const isRevision = at !== undefined && /^\d+$/.test(at);
 	const time = at === undefined || isRevision ? undefined : Date.parse(at);

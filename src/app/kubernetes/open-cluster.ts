@@ -34,11 +34,11 @@ export interface ClusterChoice {
 export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise<OpenCluster> {
 	const all = await kubeconfigs(choice.file, host.env);
 	const { config, context } = chooseContext(all, choice);
-	return openWith(await accessOfContext(context, config, all), context, host);
+	return openWithAccess(await accessOfContext(context, config, all), context, host);
 }
 
 /** `openCluster` with known credentials. */
-export function openWith(access: KubeAccess, context: KubeContext, host: ApiHost): OpenCluster {
+export function openWithAccess(access: KubeAccess, context: KubeContext, host: ApiHost): OpenCluster {
 	const client = new ApiClient(access, host);
 	const discovery = new Discovery(client);
 	return {

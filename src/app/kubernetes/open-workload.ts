@@ -4,7 +4,7 @@ import { secretFields } from '../../kubernetes/client/secret-fields.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { certificateMadeFor } from './made-certificate.ts';
-import { openWith, type OpenCluster } from './open-cluster.ts';
+import { openWithAccess, type OpenCluster } from './open-cluster.ts';
 import type { WorkloadName } from './workload-name.ts';
 
 export function workloadNameOf(text: string): WorkloadName {
@@ -27,6 +27,6 @@ export async function openWorkload(
 ): Promise<OpenCluster> {
 	const [kubeconfig] = await secretFields(client, { namespace, name: `${name}-kubeconfig` }, ['value'], signal);
 	const { access, context } = await accessOfText(kubeconfig?.toString('utf8') ?? '');
-	const opened = openWith(access, { ...context, name: `${namespace}/${name}` }, host);
+	const opened = openWithAccess(access, { ...context, name: `${namespace}/${name}` }, host);
 	return { ...opened, etcdCertificates: certificateMadeFor({ client }, { namespace, name }) };
 }

@@ -8,9 +8,9 @@ import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import type { Finding, Severity } from '../../model/finding.ts';
 import {
 	conditionOf,
-	entriesOf,
+	jsonEntriesOf,
 	itemsOf,
-	labelOf,
+	objectLabel,
 	numberOf,
 	referenceOf,
 	textOf,
@@ -176,7 +176,7 @@ function roleInWords(role: 'leader' | 'follower' | 'learner'): string {
 
 function nodeRow(node: KubeObject): Row {
 	const ready = conditionOf(node, 'Ready');
-	const roles = entriesOf(node, 'metadata', 'labels').flatMap(([label]) =>
+	const roles = jsonEntriesOf(node, 'metadata', 'labels').flatMap(([label]) =>
 		label.startsWith('node-role.kubernetes.io/') ? [label.slice('node-role.kubernetes.io/'.length)] : [],
 	);
 	const isCordoned = node['spec'] !== undefined && Object(node['spec']).unschedulable === true;
@@ -260,7 +260,7 @@ async function eventRows(
 		const words = [
 			`${group.isLowerBound ? '≥' : '×'}${group.count}`,
 			shortAge(now - group.last),
-			about ? labelOf(about) : '',
+			about ? objectLabel(about) : '',
 		];
 		return {
 			id: `event/${group.key}`,

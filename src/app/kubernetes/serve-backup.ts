@@ -7,7 +7,7 @@ import { versionPage } from '../../kubernetes/backup/discovery-answers.ts';
 import { patched } from '../../kubernetes/backup/patched.ts';
 import { StoredCluster } from '../../kubernetes/backup/stored-cluster.ts';
 import { jsonText } from './diagnose-backup.ts';
-import { openBackup, revisionOf, type BackupOptions, type OpenBackup } from './open-backup.ts';
+import { openBackup, resolveRevision, type BackupOptions, type OpenBackup } from './open-backup.ts';
 
 /** The cluster at one revision. */
 export interface Moment {
@@ -69,7 +69,7 @@ export async function serveBackup(
 }
 
 function momentOf(backup: OpenBackup, name: string, at?: string): Moment {
-	const revision = revisionOf(backup, at);
+	const revision = resolveRevision(backup, at);
 	return { name, revision, writtenAt: backup.times.timeOf(revision), errorSeconds: backup.times.errorOf(revision) };
 }
 

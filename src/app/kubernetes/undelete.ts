@@ -6,7 +6,7 @@ import { applicable, lostVolumeOf } from '../../kubernetes/backup/applicable.ts'
 import { deletedObjects, isMissed, type DeletedObject } from '../../kubernetes/backup/deleted-objects.ts';
 import { StoredCluster } from '../../kubernetes/backup/stored-cluster.ts';
 import { isUnreadable } from '../../kubernetes/backup/stored-object.ts';
-import { labelOf, referenceOf, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
+import { objectLabel, referenceOf, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
 import type { OpenBackup } from './open-backup.ts';
 
 export interface Wanted {
@@ -57,7 +57,7 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 	const warning = `# ${t('From a free page of the database. A newer version may have existed.')}\n`;
 	return {
 		found: deleted.filter(accept).map(each => ({
-			label: isUnreadable(each.object) ? `${each.key} (${each.object.reason})` : labelOf(referenceOf(each.object)),
+			label: isUnreadable(each.object) ? `${each.key} (${each.object.reason})` : objectLabel(referenceOf(each.object)),
 			revision: each.deletedAt,
 			isCompacted: each.isCompacted,
 			time: times.timeOf(each.deletedAt),

@@ -69,6 +69,6 @@ export function contains(subnet: Subnet, address: Address): boolean {
 }
 
 /** Number of addresses in a subnet; approximate above 2^53. */
-export function sizeOf({ width, mask }: Subnet): number {
+export function subnetSize({ width, mask }: Subnet): number {
 	return 2 ** (width - mask);
 }

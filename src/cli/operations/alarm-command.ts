@@ -1,9 +1,9 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
-import { nameOf } from '../../operations/cluster-state.ts';
+import { nameOrId } from '../../operations/cluster-state.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate, stateOf } from './operate.ts';
+import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
 
 interface ResolveFlags extends OperationFlags {
@@ -49,10 +49,10 @@ async function resolveNospace({ quota, manifests, output, ...flags }: ResolveFla
 }
 
 async function printAlarms(flags: OperationFlags): Promise<number> {
-	const { alarms, members } = await stateOf(flags);
+	const { alarms, members } = await queryState(flags);
 	const lines = alarms.map(({ memberId, alarm }) => {
 		const member = members.find(({ id }) => id === memberId);
-		return `${alarm} ${memberId} ${member ? nameOf(member) : ''}`.trim();
+		return `${alarm} ${memberId} ${member ? nameOrId(member) : ''}`.trim();
 	});
 	await printLines(lines.length === 0 ? [t('No active alarms.')] : lines);
 	return lines.length === 0 ? 0 : 1;

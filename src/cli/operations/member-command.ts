@@ -1,9 +1,9 @@
 import { Command } from 'commander';
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
-import { isLive, leaderOf, nameOf, type ClusterState, type MemberState } from '../../operations/cluster-state.ts';
+import { isLive, leaderOf, nameOrId, type ClusterState, type MemberState } from '../../operations/cluster-state.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate, stateOf } from './operate.ts';
+import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
 
 interface ReplaceFlags extends OperationFlags {
@@ -67,7 +67,7 @@ async function replace(member: string, { name, peerUrl, output, ...flags }: Repl
 
 /** 1 if a member does not respond. */
 async function printMembers(flags: OperationFlags): Promise<number> {
-	const state = await stateOf(flags);
+	const state = await queryState(flags);
 	await printLines(state.members.map(member => rowOf(state, member)));
 	return state.members.every(isLive) ? 0 : 1;
 }
@@ -78,5 +78,5 @@ function rowOf(state: ClusterState, member: MemberState): string {
 	const reported = status
 		? [status.version, formatBytes(status.dbSizeBytes), t('revision {0}', status.revision)]
 		: [silence ?? t('it has never started')];
-	return [id, nameOf(member), role, endpoint ?? '–', member.peerUrls.join(','), ...reported].join('  ');
+	return [id, nameOrId(member), role, endpoint ?? '–', member.peerUrls.join(','), ...reported].join('  ');
 }

@@ -135,7 +135,7 @@ function exitCodeOf(end: PlanEnd, id: string, flags: ResumeFlags): number {
 }
 
 /** The current state of the cluster, from read-only calls. */
-export async function stateOf(flags: OperationFlags): Promise<ClusterState> {
+export async function queryState(flags: OperationFlags): Promise<ClusterState> {
 	return lookAt(await enterOf(flags), flags);
 }
 

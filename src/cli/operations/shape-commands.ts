@@ -1,8 +1,8 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { t } from '../../base/localize.ts';
-import { liveMembers, nameOf } from '../../operations/cluster-state.ts';
+import { liveMembers, nameOrId } from '../../operations/cluster-state.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate, stateOf } from './operate.ts';
+import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
 
 type Exit = (code: number) => void;
@@ -58,13 +58,13 @@ export function downgradeCommand(exit: Exit): Command {
 }
 
 async function printDowngrade(flags: OperationFlags): Promise<number> {
-	const state = await stateOf(flags);
+	const state = await queryState(flags);
 	const members = liveMembers(state);
 	const target = members.find(({ status }) => status.downgradeTarget !== undefined)?.status.downgradeTarget;
 	const heading =
 		target === undefined ? t('No downgrade is in progress.') : t('A downgrade to {0} is in progress.', target);
 	const rows = members.map(
-		member => `${nameOf(member)} ${member.status.version} ${member.status.storageVersion ?? ''}`,
+		member => `${nameOrId(member)} ${member.status.version} ${member.status.storageVersion ?? ''}`,
 	);
 	await printLines([heading, ...rows.map(row => row.trim())]);
 	return 0;

@@ -58,7 +58,7 @@ export function fieldsOf(site: Site): (Site & { readonly key: string })[] {
 	return entries.filter(({ key }, index) => last.get(key) === index);
 }
 
-export function itemsOf({ document, path, node }: Site): Site[] {
+export function itemSites({ document, path, node }: Site): Site[] {
 	return node.kind === 'list'
 		? node.items.map((item, index) => ({ document, path: [...path, index], node: item }))
 		: [];
@@ -109,7 +109,7 @@ export function sitesAt(site: Site, pattern: readonly string[]): Site[] {
 	}
 	const above = siteAt(site, pattern.slice(0, star));
 	const rest = pattern.slice(star + 1);
-	const next = above ? [...itemsOf(above), ...fieldsOf(above)] : [];
+	const next = above ? [...itemSites(above), ...fieldsOf(above)] : [];
 	return rest.length === 0 ? next : next.flatMap(each => sitesAt(each, rest));
 }
 

@@ -3,7 +3,7 @@ import {
 	fieldAt,
 	isOpaque,
 	isSet,
-	itemsOf,
+	itemSites,
 	problemAt,
 	scalarOf,
 	sitesAt,
@@ -56,7 +56,7 @@ function* judge(token: Site): Generator<Outcome> {
 			yield problemAt(site, t('A token group must start with "system:bootstrappers:" and be lowercase.'));
 		}
 	}
-	const uses = usages ? itemsOf(usages) : [];
+	const uses = usages ? itemSites(usages) : [];
 	const isForLogin = uses.some(use => isOpaque(use) || scalarOf(use)?.text === 'authentication');
 	// Without groups, the default is the group of nodes, which also needs this usage.
 	if (usages && isSet(usages) && !isForLogin) {

@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { controlPlaneOf, kubeadmKinds, kubeadmSpecOf, wholeNumber } from '../schema/cluster-api.ts';
+import { controlPlaneOf, kubeadmKinds, kubeadmSpecOf, integerAt } from '../schema/cluster-api.ts';
 
 /** A certificate is not valid for longer than its CA, and one that is renewed too early causes constant rollouts. */
 export default configCheck({
@@ -15,15 +15,15 @@ export default configCheck({
 		const cluster = kubeadmSpecOf(root);
 		const own = cluster && fieldAt(cluster, 'clusterConfiguration', 'certificateValidityPeriodDays');
 		const authority = cluster && fieldAt(cluster, 'clusterConfiguration', 'caCertificateValidityPeriodDays');
-		const days = wholeNumber(own);
+		const days = integerAt(own);
 		// kubeadm's defaults: ten years for a CA and one year for other certificates.
-		const authorityDays = wholeNumber(authority) ?? (authority ? undefined : 3650);
+		const authorityDays = integerAt(authority) ?? (authority ? undefined : 3650);
 		if (own && days !== undefined && authorityDays !== undefined && days > authorityDays) {
 			yield problemAt(own, t('The validity of {0} days is longer than the {1} days of the CA.', days, authorityDays));
 		}
 		const plane = controlPlaneOf(root);
 		const before = plane && fieldAt(plane.spec, 'rollout', 'before', 'certificatesExpiryDays');
-		const renewal = wholeNumber(before);
+		const renewal = integerAt(before);
 		const validity = days ?? (own ? undefined : 365);
 		if (before && renewal !== undefined && validity !== undefined && renewal >= validity) {
 			yield problemAt(before, t('Certificates with a validity of {0} days would be renewed immediately.', validity));

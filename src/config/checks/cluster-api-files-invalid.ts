@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, isSet, itemsOf, problemAt, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, isSet, itemSites, problemAt, scalarOf, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { kubeadmKinds, kubeadmSpecOf } from '../schema/cluster-api.ts';
@@ -20,7 +20,7 @@ export default configCheck({
 		}
 		const files = fieldAt(spec, 'files');
 		const paths = new Set<string>();
-		for (const file of files ? itemsOf(files) : []) {
+		for (const file of files ? itemSites(files) : []) {
 			yield* exclusive(file, 'content', 'contentFrom');
 			const path = scalarOf(fieldAt(file, 'path'));
 			if (path && paths.has(path.text)) {
@@ -29,7 +29,7 @@ export default configCheck({
 			paths.add(path?.text ?? '');
 		}
 		const users = fieldAt(spec, 'users');
-		for (const user of users ? itemsOf(users) : []) {
+		for (const user of users ? itemSites(users) : []) {
 			yield* exclusive(user, 'passwd', 'passwdFrom');
 		}
 		const ignition = fieldAt(spec, 'ignition');

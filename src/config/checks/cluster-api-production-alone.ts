@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { controlPlaneOf, hasExternalEtcd, wholeNumber } from '../schema/cluster-api.ts';
+import { controlPlaneOf, hasExternalEtcd, integerAt } from '../schema/cluster-api.ts';
 
 /** If the only control-plane machine fails, the cluster has no control plane, and its data can be lost with the disk. */
 export default configCheck({
@@ -17,7 +17,7 @@ export default configCheck({
 		const replicas = fieldAt(root, 'spec', ...path);
 		const names = [textAt(root, 'metadata', 'name'), textAt(root, 'metadata', 'namespace')];
 		const isProduction = names.some(name => /(?:^|[-.])(?:prod|production|ha)(?:$|[-.])/.test(name ?? ''));
-		if (replicas && isProduction && wholeNumber(replicas) === 1 && !(plane && hasExternalEtcd(plane))) {
+		if (replicas && isProduction && integerAt(replicas) === 1 && !(plane && hasExternalEtcd(plane))) {
 			const message = t('A control plane with one machine tolerates no failure.');
 			yield problemAt(replicas, message, { fix: setFix(t('Use "{0}"', 3), replicas, 3) });
 		}

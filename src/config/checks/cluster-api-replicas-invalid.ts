@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { controlPlaneOf, hasExternalEtcd, wholeNumber } from '../schema/cluster-api.ts';
+import { controlPlaneOf, hasExternalEtcd, integerAt } from '../schema/cluster-api.ts';
 
 /** Each control plane machine runs an etcd member. An even number does not tolerate more failures, and is rejected. */
 export default configCheck({
@@ -18,7 +18,7 @@ export default configCheck({
 		if (kind === 'cluster-api/KubeadmControlPlane') {
 			const plane = controlPlaneOf(root);
 			const replicas = plane && fieldAt(plane.spec, 'replicas');
-			const count = wholeNumber(replicas);
+			const count = integerAt(replicas);
 			if (replicas && count !== undefined && count <= 0) {
 				yield problemAt(replicas, t('A control plane must have at least one machine.'));
 			} else if (plane && replicas && !hasExternalEtcd(plane)) {
@@ -35,7 +35,7 @@ export default configCheck({
 });
 
 function* judge(site: Site, severity: 'warning' | 'error'): Generator<Problem> {
-	const count = wholeNumber(site);
+	const count = integerAt(site);
 	if (count !== undefined && count > 0 && count % 2 === 0) {
 		const survives = count / 2 - 1;
 		yield problemAt(

@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { controlPlaneKinds, controlPlaneOf, wholeNumber } from '../schema/cluster-api.ts';
+import { controlPlaneKinds, controlPlaneOf, integerAt } from '../schema/cluster-api.ts';
 
 /** Control-plane machines are replaced one at a time. The webhook rejects settings that would remove more. */
 export default configCheck({
@@ -25,7 +25,7 @@ export default configCheck({
 			yield problemAt(type, t('A control plane supports only RollingUpdate.'));
 		}
 		const surge = strategy && scalarOf(fieldAt(strategy, 'rollingUpdate', 'maxSurge'));
-		const replicas = wholeNumber(fieldAt(spec, 'replicas'));
+		const replicas = integerAt(fieldAt(spec, 'replicas'));
 		if (surge && !['0', '1'].includes(surge.text)) {
 			yield problemAt(surge, t('"maxSurge" must be 0 or 1.'));
 		} else if (surge?.text === '0' && replicas !== undefined && replicas < 3) {
@@ -34,7 +34,7 @@ export default configCheck({
 				t('With {0} machines, none can be removed before its replacement exists: "maxSurge" must be 1.', replicas),
 			);
 		}
-		const days = wholeNumber(before);
+		const days = integerAt(before);
 		if (before && days !== undefined && days < 7) {
 			yield problemAt(before, t('{0} days is less than the minimum of 7 days.', days));
 		}

@@ -1,9 +1,9 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { deleteFix, entriesOf, isInsideObject, itemsOf, problemAt, type Site } from '../analysis/config-tree.ts';
+import { deleteFix, entriesOf, isInsideObject, itemSites, problemAt, type Site } from '../analysis/config-tree.ts';
 import type { ConfigNode } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { readerOf } from '../schema/component-readers.ts';
+import { componentReaderOf } from '../schema/component-readers.ts';
 
 /** Strict parsers reject duplicate keys. Others use only one of them, usually the last. */
 export default configCheck({
@@ -31,7 +31,10 @@ export default configCheck({
 		if (isInsideObject(root) || !hasDuplicates(root.node)) {
 			return;
 		}
-		yield* duplicatesIn(root, () => /^(?:kube|apiserver)/.test(kind) && readerOf(root.document, around) === 'kubeadm');
+		yield* duplicatesIn(
+			root,
+			() => /^(?:kube|apiserver)/.test(kind) && componentReaderOf(root.document, around) === 'kubeadm',
+		);
 	},
 });
 
@@ -69,7 +72,7 @@ function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> 
 			yield* duplicatesIn(entry, isStrict);
 		}
 	}
-	for (const item of itemsOf(site)) {
+	for (const item of itemSites(site)) {
 		yield* duplicatesIn(item, isStrict);
 	}
 }

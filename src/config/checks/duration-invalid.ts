@@ -1,8 +1,8 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldsOf, itemsOf, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
+import { fieldsOf, itemSites, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
 import { asGoDuration, goDuration } from '../../base/formats/go-duration.ts';
 import { t } from '../../base/localize.ts';
-import { readerOf } from '../schema/component-readers.ts';
+import { componentReaderOf } from '../schema/component-readers.ts';
 import { fieldShape, isListShape, shapeOf } from '../schema/config-fields.ts';
 import type { FieldShape } from '../schema/field-shape.ts';
 
@@ -16,7 +16,7 @@ export default configCheck({
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'cluster-api/'],
 	*each(root, around) {
 		const shape = shapeOf(root.document.apiVersion, root.document.kind.split('/')[1] ?? '');
-		const severity = () => (readerOf(root.document, around) === 'nobody' ? 'warning' : 'error');
+		const severity = () => (componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error');
 		for (const { site, type } of shape ? typed(root, shape) : []) {
 			const scalar = scalarOf(site);
 			if (isInvalidNull(site, type)) {
@@ -79,7 +79,7 @@ function* typed(site: Site, shape: FieldShape): Generator<{ readonly site: Site;
 	if (typeof shape === 'string') {
 		yield { site, type: shape };
 	} else if (isListShape(shape)) {
-		for (const item of hasTimes(shape) ? itemsOf(site) : []) {
+		for (const item of hasTimes(shape) ? itemSites(site) : []) {
 			yield* typed(item, shape[0]);
 		}
 	} else {

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { entriesOf, fieldAt, itemsOf, problemAt, sitesAt, textsAt, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, problemAt, sitesAt, textsAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** The API server encrypts new data with the first provider. The others are only used to read existing data. */
@@ -13,7 +13,7 @@ export default configCheck({
 		const groups = sitesAt(root, ['resources', '*']);
 		for (const [index, item] of groups.entries()) {
 			const list = fieldAt(item, 'providers');
-			const providers = list ? itemsOf(list) : [];
+			const providers = list ? itemSites(list) : [];
 			const [first] = providers;
 			const entries = first ? entriesOf(first) : [];
 			// Resources can be excluded from a wildcard that follows.

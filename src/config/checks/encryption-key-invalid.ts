@@ -1,6 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { base64Bytes } from '../../base/formats/base64.ts';
-import { fieldAt, itemsOf, problemAt, scalarOf, sitesAt, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, problemAt, scalarOf, sitesAt, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 
@@ -25,7 +25,7 @@ export default configCheck({
 		for (const [provider, lengths] of Object.entries(sizes)) {
 			for (const keys of sitesAt(root, ['resources', '*', 'providers', '*', provider, 'keys'])) {
 				const names = new Set<string>();
-				for (const key of itemsOf(keys)) {
+				for (const key of itemSites(keys)) {
 					yield* judgeName(key, names);
 					yield* judgeSecret(key, lengths);
 				}

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { entriesOf, fieldAt, isSet, itemsOf, problemAt, sitesAt, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, isSet, itemSites, problemAt, sitesAt, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 
@@ -23,7 +23,7 @@ export default configCheck({
 				},
 			);
 		}
-		for (const item of resources ? itemsOf(resources) : []) {
+		for (const item of resources ? itemSites(resources) : []) {
 			for (const key of ['resources', 'providers']) {
 				const field = fieldAt(item, key);
 				if (item.node.kind === 'map' && !isSet(field)) {

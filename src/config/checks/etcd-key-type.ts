@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { entriesOf, itemsOf, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, itemSites, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
 import { goDuration } from '../../base/formats/go-duration.ts';
@@ -50,7 +50,7 @@ function* judge(site: Site, type: KeyType | undefined): Generator<Outcome> {
 			break;
 		case 'string':
 			if (!scalar || scalar.node.type !== 'string') {
-				const texts = itemsOf(site).map(item => scalarOf(item)?.text ?? '');
+				const texts = itemSites(site).map(item => scalarOf(item)?.text ?? '');
 				const message =
 					node.kind === 'list'
 						? t('This must be a single string: "{0}".', texts.join(','))

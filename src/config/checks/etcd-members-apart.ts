@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { minorOf } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
-import { memberLabel, peersOf } from '../schema/etcd-clusters.ts';
+import { listedMemberLabel, peersOf } from '../schema/etcd-clusters.ts';
 
 /** Members that are more than one minor version apart cannot form a cluster. */
 export default configCheck({
@@ -30,7 +30,7 @@ export default configCheck({
 						'This is etcd {0}, but the file of "{2}" has etcd {1}.',
 						minorOf(version),
 						minorOf(other.process.version),
-						memberLabel(other),
+						listedMemberLabel(other),
 					),
 				);
 			}

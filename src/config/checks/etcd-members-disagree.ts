@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { memberLabel, peersOf, type ListedMember } from '../schema/etcd-clusters.ts';
+import { listedMemberLabel, peersOf, type ListedMember } from '../schema/etcd-clusters.ts';
 import { processKinds, settingOf } from '../schema/components.ts';
 
 /**
@@ -37,7 +37,7 @@ export default configCheck({
 
 function judge(member: ListedMember, other: ListedMember): Outcome | undefined {
 	const { site } = member.list;
-	const who = memberLabel(other);
+	const who = listedMemberLabel(other);
 	const split = [...member.pairs].find(pair =>
 		[...other.pairs].some(each => nameOf(each) === nameOf(pair) && each !== pair),
 	);

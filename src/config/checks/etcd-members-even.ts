@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, itemsOf, problemAt, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, problemAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdProcessesOf, processKinds, settingOf } from '../schema/components.ts';
 
@@ -12,7 +12,7 @@ export default configCheck({
 	kinds: [...processKinds, 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {
 		const endpoints = fieldAt(root, 'etcd', 'external', 'endpoints');
-		const count = endpoints ? itemsOf(endpoints).length : 0;
+		const count = endpoints ? itemSites(endpoints).length : 0;
 		if (endpoints && count > 0 && count % 2 === 0) {
 			yield evenAt(endpoints, count);
 		}

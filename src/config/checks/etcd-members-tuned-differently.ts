@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { memberLabel, peersOf } from '../schema/etcd-clusters.ts';
+import { listedMemberLabel, peersOf } from '../schema/etcd-clusters.ts';
 import { processKinds, settingOf } from '../schema/components.ts';
 
 const flags = [
@@ -37,7 +37,13 @@ export default configCheck({
 				if (other && its?.text !== undefined) {
 					yield problemAt(
 						setting.site,
-						t('"{0}" is {1} here, but {2} in the file of "{3}".', flag, setting.text, its.text, memberLabel(other)),
+						t(
+							'"{0}" is {1} here, but {2} in the file of "{3}".',
+							flag,
+							setting.text,
+							its.text,
+							listedMemberLabel(other),
+						),
 					);
 				}
 			}

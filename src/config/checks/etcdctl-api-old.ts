@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, itemsOf, problemAt, scalarOf, sitesAt, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, problemAt, scalarOf, sitesAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** The v2 API does not show data of Kubernetes: the cluster seems empty. etcdctl 3.6 removed it. */
@@ -27,7 +27,7 @@ function variablesIn(root: Site): Site[] {
 		sitesAt(root, [...spec, 'containers', '*', 'env']),
 	);
 	const listed = lists
-		.flatMap(itemsOf)
+		.flatMap(itemSites)
 		.filter(item => scalarOf(fieldAt(item, 'name'))?.text === name)
 		.map(item => fieldAt(item, 'value'));
 	return [...plain, ...listed].filter(site => site !== undefined);

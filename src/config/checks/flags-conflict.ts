@@ -4,7 +4,7 @@ import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../schema/components.ts';
-import { holds, isGateOn, isOnByDefault, numberOf, rulesOf, type FlagRule } from '../schema/flag-rules.ts';
+import { holds, isGateOn, isOnByDefault, flagNumber, rulesOf, type FlagRule } from '../schema/flag-rules.ts';
 import { portRangeOf } from '../schema/flag-types.ts';
 import { kubernetesFlag, newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
 import { itemsOfValue } from '../schema/kubernetes-values.ts';
@@ -74,7 +74,7 @@ function problemOf(component: Component, rule: FlagRule): Problem | undefined {
 				: undefined;
 		case 'greater':
 		case 'at-least': {
-			const [a, b] = [numberOf(component, first), numberOf(component, second)];
+			const [a, b] = [flagNumber(component, first), flagNumber(component, second)];
 			const setting = settingOf(component, first) ?? settingOf(component, second);
 			const isUnused = first.startsWith('leader-elect-') && settingOf(component, 'leader-elect')?.text === 'false';
 			const isWrong = !isUnused && a !== undefined && b !== undefined && (rule.kind === 'greater' ? a <= b : a < b);
@@ -85,7 +85,7 @@ function problemOf(component: Component, rule: FlagRule): Problem | undefined {
 			return isWrong ? at(setting, message) : undefined;
 		}
 		case 'within': {
-			const port = numberOf(component, first) ?? 0;
+			const port = flagNumber(component, first) ?? 0;
 			const range = (other ? other.text : kubernetesFlag(component.name, second)?.default) ?? '';
 			const [lowest, highest] = portRangeOf(range) ?? [port, port];
 			return port > 0 && (port < lowest || port > highest)

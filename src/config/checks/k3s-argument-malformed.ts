@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { entriesOf, fieldsOf, itemsOf, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
+import { entriesOf, fieldsOf, itemSites, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** K3s removes leading dashes, splits at the equals sign, and passes the flag on. */
@@ -12,10 +12,10 @@ export default configCheck({
 	kinds: ['k3s'],
 	*each(root) {
 		for (const list of fieldsOf(root).filter(({ key }) => /-arg\+?$/.test(key))) {
-			for (const item of itemsOf(list).flatMap(entriesOf)) {
+			for (const item of itemSites(list).flatMap(entriesOf)) {
 				yield problemAt(item, t('"{0}" does not have the format name=value.', `${item.key}: …`), { part: 'key' });
 			}
-			for (const site of itemsOf(list).flatMap(item => scalarOf(item) ?? [])) {
+			for (const site of itemSites(list).flatMap(item => scalarOf(item) ?? [])) {
 				const bare = site.text.replace(/^-+/, '').replace(/^([a-z0-9-]+)\s+(?=\S)/, '$1=');
 				if (!/^-{0,2}[a-z0-9][\w.-]*=/i.test(site.text)) {
 					const isFixable = /^[a-z0-9][\w.-]*=\S/i.test(bare);

@@ -1,5 +1,14 @@
 import { configCheck, type Surroundings } from '../analysis/config-check.ts';
-import { fieldAt, itemsOf, isOpaque, problemAt, rootOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import {
+	fieldAt,
+	itemSites,
+	isOpaque,
+	problemAt,
+	rootOf,
+	scalarOf,
+	textAt,
+	type Site,
+} from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** Source: CriticalControlArgs in pkg/daemons/config/types.go of K3s. */
@@ -51,6 +60,6 @@ function valueOf(site: Site | undefined): string | undefined {
 	if (!site || isOpaque(site)) {
 		return undefined;
 	}
-	const texts = [site, ...itemsOf(site)].flatMap(each => scalarOf(each)?.text ?? []);
+	const texts = [site, ...itemSites(site)].flatMap(each => scalarOf(each)?.text ?? []);
 	return texts.join(',').replace(/\s/g, '') || undefined;
 }

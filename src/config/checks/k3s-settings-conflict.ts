@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, isSet, itemsOf, problemAt, scalarOf, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, isSet, itemSites, problemAt, scalarOf, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { parseAddress, parseSubnet } from '../../base/formats/ip.ts';
 import { parseUrl } from '../../base/formats/url.ts';
@@ -158,7 +158,7 @@ function* judgeFamilies(root: Site): Generator<Outcome> {
 
 /** `IPv4`, `IPv6` or both; undefined for placeholders. */
 function familiesOf(site: Site): string | undefined {
-	const texts = [site, ...itemsOf(site)].flatMap(each => scalarOf(each)?.text.split(',') ?? []);
+	const texts = [site, ...itemSites(site)].flatMap(each => scalarOf(each)?.text.split(',') ?? []);
 	const widths = texts.map(text => (parseSubnet(text.trim()) ?? parseAddress(text.trim()))?.width);
 	return widths.length === 0 || widths.includes(undefined)
 		? undefined

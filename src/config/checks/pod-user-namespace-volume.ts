@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, itemsOf, problemAt, scalarOf } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { podKinds, podSpecOf } from '../schema/pod-specs.ts';
 
@@ -15,7 +15,7 @@ export default configCheck({
 		const spec = podSpecOf(root);
 		const isOwn = spec && scalarOf(fieldAt(spec, 'hostUsers'))?.text === 'false';
 		const volumes = isOwn && spec ? fieldAt(spec, 'volumes') : undefined;
-		for (const volume of volumes ? itemsOf(volumes) : []) {
+		for (const volume of volumes ? itemSites(volumes) : []) {
 			const nfs = fieldAt(volume, 'nfs');
 			if (nfs) {
 				yield problemAt(nfs, t('NFS does not support idmap mounts: the pod does not start.'), { part: 'key' });

@@ -3,7 +3,7 @@ import {
 	entriesOf,
 	fieldAt,
 	isSet,
-	itemsOf,
+	itemSites,
 	problemAt,
 	renameFix,
 	scalarOf,
@@ -25,7 +25,7 @@ export default configCheck({
 	kinds: ['recovery-hosts'],
 	*each(root) {
 		const hosts = new Set<string>();
-		for (const host of itemsOf(root)) {
+		for (const host of itemSites(root)) {
 			yield* judge(host);
 			const address = scalarOf(fieldAt(host, 'host'));
 			if (address && hosts.has(address.text)) {

@@ -1,6 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, textsAt } from '../analysis/config-tree.ts';
-import { sizeOf } from '../../base/formats/ip.ts';
+import { subnetSize } from '../../base/formats/ip.ts';
 import { subnetListOf } from '../analysis/subnets.ts';
 import { t } from '../../base/localize.ts';
 
@@ -19,10 +19,10 @@ export default configCheck({
 				yield problemAt(site, problem, { fix });
 			}
 			for (const subnet of subnets) {
-				if (sizeOf(subnet) < 10) {
+				if (subnetSize(subnet) < 10) {
 					yield problemAt(
 						site,
-						t('The Service subnet has only {0} addresses. At least 10 are required.', sizeOf(subnet)),
+						t('The Service subnet has only {0} addresses. At least 10 are required.', subnetSize(subnet)),
 					);
 				} else if (subnet.width - subnet.mask > 20) {
 					yield problemAt(

@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { apiServersOf, etcdProcessesOf } from '../schema/components.ts';
-import { containersOf } from '../schema/settings.ts';
+import { containerSites } from '../schema/settings.ts';
 
 /** The control plane must be able to start without the network, or while a registry in the cluster is not available. */
 export default configCheck({
@@ -15,7 +15,7 @@ export default configCheck({
 		if (etcdProcessesOf(root, around).length + apiServersOf(root, around).length === 0) {
 			return;
 		}
-		for (const container of containersOf(root)) {
+		for (const container of containerSites(root)) {
 			const policy = scalarOf(fieldAt(container, 'imagePullPolicy'));
 			if (policy?.text === 'Always') {
 				yield problemAt(

@@ -3,7 +3,7 @@ import { fieldAt, problemAt, sitesAt, textAt, textsAt, type Site } from '../anal
 import { t } from '../../base/localize.ts';
 import { notOneOf } from '../analysis/not-one-of.ts';
 import type { Problem } from '../../model/finding.ts';
-import { containersOf } from '../schema/settings.ts';
+import { containerSites } from '../schema/settings.ts';
 
 const hostPathTypes = ['DirectoryOrCreate', 'Directory', 'FileOrCreate', 'File', 'Socket', 'CharDevice', 'BlockDevice'];
 
@@ -22,7 +22,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['static-pod'],
 	*each(root) {
-		for (const container of containersOf(root)) {
+		for (const container of containerSites(root)) {
 			yield* judgeStrings(container);
 			yield* duplicates(container, 'volumeMounts.*.mountPath');
 		}

@@ -3,7 +3,7 @@ import {
 	fieldAt,
 	isOpaque,
 	isSet,
-	itemsOf,
+	itemSites,
 	problemAt,
 	scalarOf,
 	sitesAt,
@@ -12,7 +12,7 @@ import {
 } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdProcessesOf, settingOf } from '../schema/components.ts';
-import { containersOf } from '../schema/settings.ts';
+import { containerSites } from '../schema/settings.ts';
 import { mountOf } from '../schema/volumes.ts';
 
 /** Data outside a mounted volume is only in the container, and is lost with it. */
@@ -68,7 +68,7 @@ function* unknownVolumes(root: Site) {
 		...sitesAt(root, ['spec', 'volumeClaimTemplates', '*']).map(claim => fieldAt(claim, 'metadata', 'name')),
 		...(pod ? sitesAt(pod, ['spec', 'volumes', '*']) : []).map(volume => fieldAt(volume, 'name')),
 	];
-	const mounts = containersOf(root).flatMap(container => sitesAt(container, ['volumeMounts', '*']));
+	const mounts = containerSites(root).flatMap(container => sitesAt(container, ['volumeMounts', '*']));
 	// A patch for a pod can contain only the mounts.
 	if (names.length === 0 || names.some(isOpaque)) {
 		return;
@@ -84,6 +84,6 @@ function* unknownVolumes(root: Site) {
 function isInEmptyDir(root: Site, mount: Site): boolean {
 	const name = textAt(mount, 'name');
 	const volumes = fieldAt(root, 'spec', 'volumes');
-	const volume = volumes && itemsOf(volumes).find(each => textAt(each, 'name') === name);
+	const volume = volumes && itemSites(volumes).find(each => textAt(each, 'name') === name);
 	return volume !== undefined && isSet(fieldAt(volume, 'name')) && fieldAt(volume, 'emptyDir') !== undefined;
 }

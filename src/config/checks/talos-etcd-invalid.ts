@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, isSet, itemsOf, problemAt, scalarOf, sitesAt, textAt } from '../analysis/config-tree.ts';
+import { fieldAt, isSet, itemSites, problemAt, scalarOf, sitesAt, textAt } from '../analysis/config-tree.ts';
 import { parseSubnet } from '../../base/formats/ip.ts';
 import { t } from '../../base/localize.ts';
 
@@ -32,7 +32,7 @@ export default configCheck({
 				part: 'key',
 			});
 		}
-		const lists = [advertised, fieldAt(etcd, 'listenSubnets')].flatMap(list => (list ? itemsOf(list) : []));
+		const lists = [advertised, fieldAt(etcd, 'listenSubnets')].flatMap(list => (list ? itemSites(list) : []));
 		for (const site of [subnet, ...lists].flatMap(each => scalarOf(each) ?? [])) {
 			if (site.text !== '' && !parseSubnet(site.text.replace(/^!/, ''))) {
 				yield problemAt(site, t('"{0}" is not a valid CIDR block.', site.text));

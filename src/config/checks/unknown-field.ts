@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, renameFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
-import { readerOf } from '../schema/component-readers.ts';
+import { componentReaderOf } from '../schema/component-readers.ts';
 import { moveToOwner, ownerAmong, ownersOf } from '../schema/owning-kind.ts';
 import { unknownFieldsOf } from '../schema/unknown-fields.ts';
 
@@ -41,7 +41,7 @@ export default configCheck({
 					: meant !== undefined && !isTaken
 						? renameFix(t('Rename to "{0}"', meant), site, meant)
 						: undefined;
-			const isMild = lenient.test(root.document.kind) || readerOf(root.document, around) !== 'kubeadm';
+			const isMild = lenient.test(root.document.kind) || componentReaderOf(root.document, around) !== 'kubeadm';
 			yield problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
 		}
 

@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
-import { readerOf } from '../schema/component-readers.ts';
+import { componentReaderOf } from '../schema/component-readers.ts';
 import { shapeOf } from '../schema/config-fields.ts';
 import { mismatchesOf } from '../schema/decode.ts';
 
@@ -20,7 +20,7 @@ export default configCheck({
 				const { site, expected } = mismatch;
 				yield problemAt(site, messageOf(expected), {
 					fix: fixOf(site, expected),
-					severity: readerOf(root.document, around) === 'nobody' ? 'warning' : 'error',
+					severity: componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error',
 				});
 			}
 		}

@@ -1,5 +1,5 @@
 import type { Surroundings } from '../analysis/config-check.ts';
-import { entriesOf, fieldAt, itemsOf, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
 import { minorOf, parseVersion, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf } from '../schema/components.ts';
@@ -30,7 +30,7 @@ interface Flag {
 	readonly isDeprecated: boolean;
 }
 
-export function flagsOf(component: string, version: Version): Flag[] {
+export function availableFlags(component: string, version: Version): Flag[] {
 	return component === 'etcd'
 		? etcdFlagNames
 				.filter(name => flagStatus(name, version) !== 'unknown' && etcdFlag(name)?.type !== 'ignored')
@@ -48,7 +48,7 @@ export function argumentNames(cursor: Cursor, component: string, around: Surroun
 	const list = isMap ? site : fieldAt(rootOf(site.document), ...site.path.slice(0, role === 'key' ? -1 : -2));
 	const present = new Set(argumentsAt(list).map(({ flag }) => flag));
 	const isList = isMap && isListed(site);
-	return flagsOf(component, versionFor(component, site, around))
+	return availableFlags(component, versionFor(component, site, around))
 		.filter(({ name }) => !present.has(name))
 		.map(flag => ({
 			...completionOf(component, flag, flag.name),
@@ -81,7 +81,7 @@ export function listedFlags({ site, typed, range }: Cursor, around: Surroundings
 	if (flag !== undefined && value !== undefined) {
 		return { range: tail(range, value), items: valuesOf(component, flag, version) };
 	}
-	const items = flagsOf(component, version).map(each => ({
+	const items = availableFlags(component, version).map(each => ({
 		...completionOf(component, each, each.name),
 		insert: `${each.name}=`,
 		asksForMore: hasValues(component, each.name),
@@ -97,7 +97,7 @@ export function variableNames({ site, range }: Cursor, around: Surroundings): Co
 	if (!isName || programIn(fieldAt(root, ...path.slice(0, -3))) !== 'etcd') {
 		return undefined;
 	}
-	const items = flagsOf('etcd', versionFor('etcd', site, around)).map(each => ({
+	const items = availableFlags('etcd', versionFor('etcd', site, around)).map(each => ({
 		...completionOf('etcd', each, variableOf(each.name)),
 		insert: variableOf(each.name),
 	}));
@@ -128,7 +128,7 @@ export function words(cursor: Cursor, around: Surroundings): Completions | undef
 	);
 	return {
 		range,
-		items: flagsOf(component, version)
+		items: availableFlags(component, version)
 			.filter(({ name }) => !present.has(name))
 			.map(each => ({
 				...completionOf(component, each, `--${each.name}`),
@@ -146,7 +146,7 @@ function programIn(container: Site | undefined): string | undefined {
 }
 
 function wordsOf(list: Site | undefined): string[] {
-	return list ? itemsOf(list).map(item => scalarOf(item)?.text ?? '') : [];
+	return list ? itemSites(list).map(item => scalarOf(item)?.text ?? '') : [];
 }
 
 /** In a comma-separated list, only the part after the last comma. */
@@ -155,7 +155,7 @@ export function tail({ end }: Cursor['range'], typed: string): Cursor['range'] {
 	return { start: end - last.length, end };
 }
 
-export function flagValues(cursor: Cursor, around: Surroundings): Completions | undefined {
+export function completeFlagValue(cursor: Cursor, around: Surroundings): Completions | undefined {
 	const { site, typed, range } = cursor;
 	const isName = site.path.at(-1) === 'name' && componentAt(site.path.slice(0, -2)) !== undefined;
 	const meaning = isName ? undefined : meaningOf(site, around);

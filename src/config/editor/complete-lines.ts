@@ -8,8 +8,8 @@ import { shapeOfDocument } from '../schema/document-shape.ts';
 import { flagOfVariable } from '../schema/read-components.ts';
 import { variableOf } from '../schema/setting-fix.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
-import { completionOf, flagsOf, hasValues, newest, tail, valuesOf } from './complete-flags.ts';
-import { valueOf, type Completions } from './completion-item.ts';
+import { completionOf, availableFlags, hasValues, newest, tail, valuesOf } from './complete-flags.ts';
+import { valueCompletion, type Completions } from './completion-item.ts';
 
 /** Completions in a systemd unit that starts etcd, or in its environment file. */
 export function completionsInLines(text: string, offset: number, targets: Targets): Completions | undefined {
@@ -46,7 +46,7 @@ function ofUnit(key: string | undefined, typed: string, text: string, offset: nu
 		const value = typed.slice(typed.lastIndexOf('=') + 1);
 		return {
 			range: tail({ start: offset, end: offset }, value),
-			items: values.map(each => valueOf(each, each === usual)),
+			items: values.map(each => valueCompletion(each, each === usual)),
 		};
 	}
 	const word = /(?:^|\n)([A-Za-z]*)$/.exec(text.slice(0, offset))?.[1];
@@ -90,7 +90,7 @@ function ofVariable(typed: string, text: string, offset: number, version: Versio
 	return /^[A-Z0-9_]*$/.test(typed)
 		? {
 				range: { ...range, end: offset + rest[0].length - (rest[1] ?? '').length },
-				items: flagsOf('etcd', version)
+				items: availableFlags('etcd', version)
 					.filter(({ name: each }) => !present.has(variableOf(each)))
 					.map(each => ({
 						...completionOf('etcd', each, variableOf(each.name)),
@@ -119,7 +119,7 @@ function ofFlag(
 	return /^(?:-{1,2}[\w-]*)?$/.test(typed)
 		? {
 				range: { ...range, end: offset + rest[0].length - (rest[1] ?? '').length },
-				items: flagsOf('etcd', version)
+				items: availableFlags('etcd', version)
 					.filter(({ name }) => !present.has(name))
 					.map(each => ({
 						...completionOf('etcd', each, `--${each.name}`),

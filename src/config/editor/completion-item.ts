@@ -21,6 +21,6 @@ export interface Completions {
 	readonly areOfFields?: boolean;
 }
 
-export function valueOf(value: string, isDefault: boolean): Completion {
+export function valueCompletion(value: string, isDefault: boolean): Completion {
 	return { label: value, kind: 'value', insert: value, detail: isDefault ? t('default') : '' };
 }

@@ -12,12 +12,12 @@ import { describeField } from '../schema/describe.ts';
 import { kubeadmApis, kubeadmGates } from '../schema/kubernetes-versions.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
 import { kubernetesOf } from '../schema/targets.ts';
-import { argumentNames, configKeys, flagValues, listedFlags, variableNames, words } from './complete-flags.ts';
+import { argumentNames, configKeys, completeFlagValue, listedFlags, variableNames, words } from './complete-flags.ts';
 import { completionsInLines } from './complete-lines.ts';
 import { cursorIn, type Cursor } from './cursor.ts';
 import { typeWords } from './hover.ts';
 import { componentAt, surroundingsOf } from './meaning.ts';
-import { type Completion, type Completions, valueOf } from './completion-item.ts';
+import { type Completion, type Completions, valueCompletion } from './completion-item.ts';
 
 /** Completions at an offset, by kind and version of the document; undefined for unknown documents. */
 export function completionsAt(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
@@ -41,7 +41,7 @@ function itemsAt(cursor: Cursor, around: Surroundings): Completions | undefined 
 	const flags =
 		words(cursor, around) ??
 		listedFlags(cursor, around) ??
-		(role === 'value' ? (variableNames(cursor, around) ?? flagValues(cursor, around)) : undefined);
+		(role === 'value' ? (variableNames(cursor, around) ?? completeFlagValue(cursor, around)) : undefined);
 	if (flags) {
 		return flags;
 	}
@@ -78,7 +78,7 @@ function fieldItems(cursor: Cursor, shape: FieldShape | undefined, around: Surro
 function valuesOf({ site: { document, path } }: Cursor, shape: FieldShape): Completion[] {
 	const { values = [], default: usual } = factsOfField(document.kind, document.apiVersion, path);
 	const all = shape === 'bool' ? ['true', 'false'] : values.length > 0 ? values : usual === undefined ? [] : [usual];
-	return all.map(value => valueOf(value, value === usual));
+	return all.map(value => valueCompletion(value, value === usual));
 }
 
 /** Fields that the map does not contain yet. */
@@ -140,14 +140,14 @@ function headCompletions(text: string, offset: number): (Completions & { readonl
 	if (key === 'apiVersion') {
 		return { range, isNested, items: knownApiVersions.map(apiVersionOf) };
 	}
-	const items = kindsOf(versionNear(text, lineStart, indent ?? '')).map(kind => valueOf(kind, false));
+	const items = kindsOf(versionNear(text, lineStart, indent ?? '')).map(kind => valueCompletion(kind, false));
 	return items.length > 0 ? { range, isNested, items } : undefined;
 }
 
 function apiVersionOf(version: string): Completion {
 	const api = kubeadmApis[version];
 	return {
-		...valueOf(version, false),
+		...valueCompletion(version, false),
 		detail: kindsOf(version).join(', '),
 		...(api?.deprecated !== undefined && { isDeprecated: true }),
 	};

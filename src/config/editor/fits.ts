@@ -1,4 +1,4 @@
-import { entriesOf, fieldAt, itemsOf, rootOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, rootOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import { splitHostPort } from '../../base/formats/names.ts';
 import { parseUrl } from '../../base/formats/url.ts';
@@ -57,7 +57,7 @@ function hostsOf(root: Site): string[] {
 }
 
 function textsOf(list: Site | undefined): string[] {
-	return list ? itemsOf(list).flatMap(item => scalarOf(item)?.text ?? []) : [];
+	return list ? itemSites(list).flatMap(item => scalarOf(item)?.text ?? []) : [];
 }
 
 function isOutside(host: string): boolean {

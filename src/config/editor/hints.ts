@@ -1,4 +1,4 @@
-import { entriesOf, fieldAt, itemsOf, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
@@ -12,7 +12,7 @@ import { etcdFlag } from '../schema/etcd-flags.ts';
 import { type Component, etcdProcessesOf, listsAllMembers, settingOf } from '../schema/components.ts';
 import type { Setting } from '../schema/settings.ts';
 import { factsOfFlag } from '../schema/setting-facts.ts';
-import { humanValue, timeInWords } from './human-value.ts';
+import { humanValue, durationInWords } from './human-value.ts';
 import { surroundingsOf } from './meaning.ts';
 
 /** Inlay hint: a short text after a value. */
@@ -110,12 +110,12 @@ function retentionWords(text: string, mode: string): string | undefined {
 	if (text === '0' || !/^\d+$/.test(text)) {
 		return text === '0' ? t('auto compaction disabled') : humanValue(text, undefined);
 	}
-	return mode === 'revision' ? t('{0} revisions', Number(text)) : timeInWords(Number(text) * 3_600_000);
+	return mode === 'revision' ? t('{0} revisions', Number(text)) : durationInWords(Number(text) * 3_600_000);
 }
 
 function hintsForExternalEtcd(root: Site): SiteHint[] {
 	const endpoints = fieldAt(root, 'etcd', 'external', 'endpoints');
-	const text = endpoints && membersWords(itemsOf(endpoints).length);
+	const text = endpoints && membersWords(itemSites(endpoints).length);
 	return endpoints && text !== undefined ? [{ site: endpoints, part: 'key', text }] : [];
 }
 

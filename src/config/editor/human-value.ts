@@ -14,11 +14,11 @@ export function humanValue(text: string, unit: Unit | undefined): string | undef
 		case 'bytes':
 			return number === undefined || number < 1024 ? undefined : formatBytes(number);
 		case 'milliseconds':
-			return number === undefined || number < 1000 ? undefined : timeInWords(number);
+			return number === undefined || number < 1000 ? undefined : durationInWords(number);
 		case 'seconds':
-			return number === undefined || number < 120 ? undefined : timeInWords(number * 1000);
+			return number === undefined || number < 120 ? undefined : durationInWords(number * 1000);
 		case 'nanoseconds':
-			return number === undefined || number === 0 ? undefined : timeInWords(number / 1e6);
+			return number === undefined || number === 0 ? undefined : durationInWords(number / 1e6);
 		case 'years':
 			return undefined;
 		case undefined:
@@ -29,10 +29,10 @@ export function humanValue(text: string, unit: Unit | undefined): string | undef
 /** A readable form for durations of two days or more. */
 function longDuration(text: string): string | undefined {
 	const ms = /[hms]$/.test(text) ? goDuration(text) : undefined;
-	return ms === undefined || ms < 2 * dayMs ? undefined : timeInWords(ms);
+	return ms === undefined || ms < 2 * dayMs ? undefined : durationInWords(ms);
 }
 
-export function timeInWords(ms: number): string {
+export function durationInWords(ms: number): string {
 	if (ms >= yearMs && ms % yearMs === 0) {
 		return ms === yearMs ? t('1 year') : t('{0} years', ms / yearMs);
 	}

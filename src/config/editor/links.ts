@@ -1,4 +1,4 @@
-import { entriesOf, itemsOf, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, itemSites, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { ParsedFile } from '../parse/parse.ts';
 import { rangeOfSite } from '../parse/site-at.ts';
@@ -24,7 +24,7 @@ function* scalarsOf(site: Site): Generator<Site> {
 	if (site.node.kind === 'scalar') {
 		yield site;
 	}
-	for (const inner of [...entriesOf(site), ...itemsOf(site)]) {
+	for (const inner of [...entriesOf(site), ...itemSites(site)]) {
 		yield* scalarsOf(inner);
 	}
 }

@@ -5,7 +5,7 @@ import type { Component } from '../schema/components.ts';
 import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 import { readComponents } from '../schema/read-components.ts';
 import type { Setting as ComponentSetting } from '../schema/settings.ts';
-import { memberNameOf, versionOf, type Description, type Origin, type Setting } from './description.ts';
+import { memberNameOf, imageVersion, type Description, type Origin, type Setting } from './description.ts';
 import type { ManifestDocument } from './document.ts';
 import type { Range } from './source.ts';
 
@@ -23,7 +23,7 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 		// Arguments in kubeadm and similar files apply to all members.
 		const isOwn = component.name === 'etcd' && !['kubeadm', 'arguments'].includes(component.origin);
 		const memberName = isOwn ? memberNameOf(settings) : undefined;
-		const version = versionOf(scalarOf(component.versionSite)?.text ?? '');
+		const version = imageVersion(scalarOf(component.versionSite)?.text ?? '');
 		const image = component.versionSite ?? fieldAt(root, 'kubernetesVersion');
 		return home
 			? [

@@ -42,18 +42,18 @@ export interface Description {
 }
 
 /** The value in effect. */
-export function valueOf(settings: readonly Setting[], flag: string): string | undefined {
+export function settingValue(settings: readonly Setting[], flag: string): string | undefined {
 	return settings.findLast(setting => setting.flag === flag && setting.value !== undefined)?.value;
 }
 
 /** Name of the member that these flags start; undefined for a placeholder. */
 export function memberNameOf(settings: readonly Setting[]): string | undefined {
-	const name = valueOf(settings, 'name');
+	const name = settingValue(settings, 'name');
 	return name === undefined || name === '' || /[${}<>%]/.test(name) ? undefined : name;
 }
 
 /** Version of an image or tag: `3.6.8` for `registry.k8s.io/etcd:3.6.8-0@sha256:…`; undefined for other tags. */
-export function versionOf(image: string): string | undefined {
+export function imageVersion(image: string): string | undefined {
 	return /(?:^|:)v?(\d+\.\d+\.\d+)(?![\d.])[^:/@]*(?:@|$)/.exec(image)?.[1];
 }
 

@@ -5,7 +5,7 @@ import type { Place, SourceFile } from './source.ts';
 
 /** Converts offsets to lines and columns, as in editors and SARIF. Lines end at LF, CRLF or CR. */
 export function locationOf(place: Place, set: ManifestSet): Location {
-	const source = sourceOf(place.path, set);
+	const source = sourceFileOf(place.path, set);
 	const start = positionIn(source, place.start);
 	const end = positionIn(source, place.end);
 	return { file: place.path, line: start.line, column: start.column, endLine: end.line, endColumn: end.column };
@@ -17,7 +17,7 @@ const sourcesOf = memoize(
 	({ files }: ManifestSet) => new Map(files.toReversed().map(({ source }) => [source.path, source])),
 );
 
-export function sourceOf(path: string, set: ManifestSet): SourceFile {
+export function sourceFileOf(path: string, set: ManifestSet): SourceFile {
 	return sourcesOf(set).get(path) ?? nothing;
 }
 

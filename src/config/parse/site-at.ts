@@ -1,4 +1,4 @@
-import { entriesOf, itemsOf, rootOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ManifestDocument } from './document.ts';
 import type { ParsedFile } from './parse.ts';
 import type { Range } from './source.ts';
@@ -29,7 +29,7 @@ export function rangeOfSite(file: ParsedFile, { document, path, occurrence }: Si
 
 /** Finds the last field or item that starts before the offset. */
 function descend(document: ManifestDocument, site: Site, offset: number): Spot | undefined {
-	const { start, next } = lastBefore(document, [...entriesOf(site), ...itemsOf(site)], offset);
+	const { start, next } = lastBefore(document, [...entriesOf(site), ...itemSites(site)], offset);
 	if (!next || start === undefined) {
 		return undefined;
 	}

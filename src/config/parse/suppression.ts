@@ -1,6 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import { idsOf } from '../../model/former-check-ids.ts';
-import { lineStartsOf, positionIn, sourceOf } from './location.ts';
+import { lineStartsOf, positionIn, sourceFileOf } from './location.ts';
 import type { ManifestSet } from './parse.ts';
 import type { Place, SourceFile } from './source.ts';
 
@@ -16,7 +16,7 @@ export function isSuppressed(check: string, place: Place, set: ManifestSet, mess
  * certain words.
  */
 export function suppressionOf(check: string, place: Place, set: ManifestSet, message = ''): number | undefined {
-	const source = sourceOf(place.path, set);
+	const source = sourceFileOf(place.path, set);
 	if (!hasComments(source)) {
 		return undefined;
 	}

@@ -22,7 +22,7 @@ export interface TextEntry {
 const line =
 	/^[ \t]*(?:\[([^\]\r\n]+)\]|(?:export[ \t]+)?(?:(-{0,2}[A-Za-z_][\w-]*)(?![\w-])[ \t]*=[ \t]*|(--?[A-Za-z_][\w-]*)(?=[ \t\r\n]|$))((?:\\\r?\n(?:[ \t]*[#;][^\r\n]*\r?\n)*|[^\r\n])*))/gm;
 
-export function entriesOf(text: string): TextEntry[] {
+export function textEntriesOf(text: string): TextEntry[] {
 	const entries: TextEntry[] = [];
 	let section = '';
 	for (const match of text.matchAll(line)) {
@@ -60,7 +60,7 @@ const swallowedDirective = /(?<=\\\r?\n[ \t]*)[A-Z][a-z]+[A-Za-z]*=/;
 /** The directives that were intended, as entries with the key above. */
 function swallowedEntries(text: string, section: string, offset: number): TextEntry[] {
 	const shift = ({ start, end }: Range) => ({ start: start + offset, end: end + offset });
-	const meant = entriesOf(text).map(entry => ({
+	const meant = textEntriesOf(text).map(entry => ({
 		...entry,
 		section,
 		keyRange: shift(entry.keyRange),

@@ -1,4 +1,4 @@
-import { fieldAt, fieldsOf, isSet, itemsOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, fieldsOf, isSet, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
 
 /** A control plane and its kubeadm configuration in a Cluster API document. */
 export interface ControlPlane {
@@ -49,7 +49,7 @@ export function hasExternalEtcd({ kubeadm }: ControlPlane): boolean {
 }
 
 /** An integer field; undefined for other values and placeholders. */
-export function wholeNumber(site: Site | undefined): number | undefined {
+export function integerAt(site: Site | undefined): number | undefined {
 	const scalar = scalarOf(site);
 	return scalar && /^-?\d{1,9}$/.test(scalar.text) ? Number(scalar.text) : undefined;
 }
@@ -58,8 +58,8 @@ export function isSame(a: Site | undefined, b: Site | undefined): boolean {
 	if (!a || !b) {
 		return a === b;
 	}
-	const left = [...fieldsOf(a), ...itemsOf(a)];
-	const right = [...fieldsOf(b), ...itemsOf(b)];
+	const left = [...fieldsOf(a), ...itemSites(a)];
+	const right = [...fieldsOf(b), ...itemSites(b)];
 	return (
 		a.node.kind === b.node.kind &&
 		left.length === right.length &&

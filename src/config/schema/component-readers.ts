@@ -11,7 +11,7 @@ const known = new WeakMap<readonly ConfigDocument[], ComponentReader>();
  * files, the components read them and only warn about unknown fields. For other kinds, the bundle is not read, so that
  * cached results stay valid.
  */
-export function readerOf({ kind }: ConfigDocument, around: Surroundings): ComponentReader {
+export function componentReaderOf({ kind }: ConfigDocument, around: Surroundings): ComponentReader {
 	if (!/^kube(?:let|proxy)\//.test(kind)) {
 		return 'kubeadm';
 	}

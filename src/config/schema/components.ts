@@ -105,6 +105,6 @@ function versionOf(
 }
 
 /** Name of the pod or of the file. */
-export function labelOf(process: Pick<Component, 'root'>): string {
+export function processLabel(process: Pick<Component, 'root'>): string {
 	return textAt(process.root, 'metadata', 'name') ?? 'etcd';
 }

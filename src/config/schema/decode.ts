@@ -1,4 +1,4 @@
-import { entriesOf, itemsOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, itemSites, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { plainInt } from '../analysis/go-scalar.ts';
 import { parseQuantity } from '../../base/kubernetes-quantity.ts';
@@ -39,7 +39,7 @@ export function* decode(site: Site, shape: FieldShape): Generator<Mismatch> {
 
 function* decodeList(site: Site, shape: readonly [FieldShape]): Generator<Mismatch> {
 	if (site.node.kind === 'list') {
-		for (const item of itemsOf(site)) {
+		for (const item of itemSites(site)) {
 			yield* decode(item, shape[0]);
 		}
 	} else if (site.node.kind === 'map' && isArgumentsShape(shape)) {

@@ -17,7 +17,7 @@ export interface ListedMember {
 }
 
 /** Name of a member for a message; without a name, the ID of the document that starts it. */
-export function memberLabel({ name, process }: ListedMember): string {
+export function listedMemberLabel({ name, process }: ListedMember): string {
 	return name ?? process.root.document.id;
 }
 

@@ -52,7 +52,7 @@ export function isOnByDefault(component: Component, flag: string): boolean {
 }
 
 /** The value in effect as a number; durations are in milliseconds. */
-export function numberOf(component: Component, flag: string): number | undefined {
+export function flagNumber(component: Component, flag: string): number | undefined {
 	const known = kubernetesFlag(component.name, flag);
 	const setting = settingOf(component, flag);
 	const text = setting ? setting.text : (known?.default ?? '0');

@@ -1,4 +1,4 @@
-import { fieldAt, itemsOf, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, type Site } from '../analysis/config-tree.ts';
 
 export const podKinds = ['pod', 'static-pod', 'workload'];
 
@@ -15,7 +15,7 @@ export function podSpecOf(root: Site): Site | undefined {
 export function containersIn(spec: Site): Site[] {
 	return ['initContainers', 'containers', 'ephemeralContainers'].flatMap(key => {
 		const list = fieldAt(spec, key);
-		return list ? itemsOf(list) : [];
+		return list ? itemSites(list) : [];
 	});
 }
 

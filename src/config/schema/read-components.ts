@@ -1,8 +1,16 @@
 import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
-import { entriesOf, fieldAt, itemsOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
 import { argumentPlaces } from './argument-places.ts';
-import { type Component, argumentsAt, commandOf, containersOf, type Setting, wordsAfter, wordsOf } from './settings.ts';
+import {
+	type Component,
+	argumentsAt,
+	commandOf,
+	containerSites,
+	type Setting,
+	wordsAfter,
+	wordsOf,
+} from './settings.ts';
 import { kubernetesComponents, flagFieldsOf } from './kubernetes-flags.ts';
 
 /** Data from the document itself; the version can come from other documents. */
@@ -66,7 +74,7 @@ function isFilled({ site: { node } }: Setting): boolean {
 function ofPod(root: Site): Read[] {
 	const labels = fieldAt(root, 'metadata', 'labels') ?? fieldAt(root, 'spec', 'template', 'metadata', 'labels');
 	const label = labels && textAt(labels, 'component');
-	return containersOf(root).flatMap(container => {
+	return containerSites(root).flatMap(container => {
 		const items = ['command', 'args'].flatMap(key => argumentItems(container, key));
 		const started = componentNames.find(name => wordsAfter(items, name));
 		const isImage = items.length === 0 && /(?:^|\/)etcd(?::|@|$)/.test(textAt(container, 'image') ?? '');
@@ -81,7 +89,7 @@ function ofPod(root: Site): Read[] {
 
 function argumentItems(container: Site, key: string): Site[] {
 	const list = fieldAt(container, key);
-	return list ? itemsOf(list) : [];
+	return list ? itemSites(list) : [];
 }
 
 function ofContainer(name: string, container: Site, items: readonly Site[], isNamed: boolean, root: Site): Read {
@@ -155,7 +163,7 @@ function etcdVariables(variables: Site | undefined): Setting[] {
 function kubeletVariables(map: Site): Setting[] {
 	return entriesOf(map)
 		.filter(({ key }) => isKubeletVariable(key))
-		.flatMap(variable => commandOf('kubelet', itemsOf(variable)).settings);
+		.flatMap(variable => commandOf('kubelet', itemSites(variable)).settings);
 }
 
 export function isKubeletVariable(name: string): boolean {
@@ -165,7 +173,7 @@ export function isKubeletVariable(name: string): boolean {
 function ofUnit(root: Site): Read[] {
 	const service = fieldAt(root, 'Service');
 	const environment = service && fieldAt(service, 'Environment');
-	const items = service ? itemsOf(fieldAt(service, 'ExecStart') ?? root) : [];
+	const items = service ? itemSites(fieldAt(service, 'ExecStart') ?? root) : [];
 	const ofServer = wordsAfter(items, 'k3s') ?? wordsAfter(items, 'rke2');
 	if (ofServer) {
 		return ofRancherCommand(root, ofServer);
@@ -252,7 +260,7 @@ function fileSettings(component: string, root: Site): Setting[] {
 
 function fieldSetting(flag: string, written: string, site: Site): Setting {
 	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? node.text : ''}`);
-	const items = itemsOf(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
+	const items = itemSites(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
 	const text = scalarOf(site)?.text ?? (pairs.length + items.length > 0 ? [...pairs, ...items].join(',') : undefined);
 	const place = { nameSite: site, namePart: 'key', site, whole: site } as const;
 	return { flag, written, ...(text !== undefined && { text }), isField: true, ...place };

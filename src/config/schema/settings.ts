@@ -1,7 +1,7 @@
 import type { ConfigNode } from '../../model/facts.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
 import { commandIn, isShell, programOf, splitWords } from '../../base/shell-words.ts';
-import { entriesOf, fieldAt, isOpaque, itemsOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, isOpaque, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
 import { readCommandLine } from '../parse/command-line.ts';
 import type { Version } from '../../base/version.ts';
 import type { YamlPath } from '../../model/finding.ts';
@@ -56,11 +56,11 @@ export interface Command {
 	readonly others: readonly Site[];
 }
 
-export function containersOf(root: Site): Site[] {
+export function containerSites(root: Site): Site[] {
 	const specs = [fieldAt(root, 'spec'), fieldAt(root, 'spec', 'template', 'spec')];
 	return specs.flatMap(spec => {
 		const list = spec && fieldAt(spec, 'containers');
-		return list ? itemsOf(list) : [];
+		return list ? itemSites(list) : [];
 	});
 }
 
@@ -78,7 +78,7 @@ export function wordsAfter(items: readonly Site[], program: string): readonly Si
 /** The words of a command that is a list or one string. */
 export function wordsOf(command: Site): readonly Site[] {
 	const words = splitWords(scalarOf(command)?.text ?? '').map(({ text }, index) => wordSite(command, { index, text }));
-	return [...itemsOf(command), ...words];
+	return [...itemSites(command), ...words];
 }
 
 function textOf({ node }: Site): string {
@@ -126,7 +126,7 @@ export function argumentsAt(site: Site | undefined): readonly Setting[] {
 		return [];
 	}
 	// Cached: many rules need the same lists. A node belongs to one position in one document.
-	const found = known.get(site.node) ?? [...entriesOf(site).map(entrySetting), ...itemsOf(site).flatMap(itemSetting)];
+	const found = known.get(site.node) ?? [...entriesOf(site).map(entrySetting), ...itemSites(site).flatMap(itemSetting)];
 	known.set(site.node, found);
 	return found;
 }
@@ -180,7 +180,7 @@ function flagName(written: string): string {
 
 function valueAt(site: Site | undefined): { readonly text?: string } {
 	if (site?.node.kind === 'list') {
-		return { text: itemsOf(site).map(textOf).join(',') };
+		return { text: itemSites(site).map(textOf).join(',') };
 	}
 	return !site ? { text: '' } : isOpaque(site) || site.node.kind === 'map' ? {} : { text: textOf(site) };
 }

@@ -4,7 +4,7 @@ import type { Anchor } from '../../model/finding.ts';
 type Whose = Pick<From, 'memberName'>;
 
 /** Anchor of the first of `flags` that the file sets: for this member if its name is known, otherwise for any. */
-export function etcdFlag(flags: readonly string[], whose: Whose = {}): Anchor {
+export function etcdFlagAnchor(flags: readonly string[], whose: Whose = {}): Anchor {
 	return { kind: 'flag', component: 'etcd', flags, ...memberOf(whose) };
 }
 

@@ -62,17 +62,17 @@ export function watchOf(reply: Answered<MetricsWindow>): Watch | undefined {
 }
 
 function isRestarted(first: readonly Sample[], second: readonly Sample[]): boolean {
-	const before = valueOf(first, startTime);
-	return before !== undefined && before !== valueOf(second, startTime);
+	const before = sampleValue(first, startTime);
+	return before !== undefined && before !== sampleValue(second, startTime);
 }
 
 const startTime = 'process_start_time_seconds';
 
 /** The increase of each label set that grew. One that appears in the window started at 0. */
 export function increasesOf({ first, second }: Pick<Watch, 'first' | 'second'>, name: string): Sample[] {
-	const before = new Map(samplesOf(first, name).map(sample => [keyOf(sample.labels), sample.value]));
+	const before = new Map(samplesOf(first, name).map(sample => [seriesKey(sample.labels), sample.value]));
 	return samplesOf(second, name)
-		.map(sample => ({ ...sample, value: sample.value - (before.get(keyOf(sample.labels)) ?? 0) }))
+		.map(sample => ({ ...sample, value: sample.value - (before.get(seriesKey(sample.labels)) ?? 0) }))
 		.filter(({ value }) => value > 0);
 }
 
@@ -90,13 +90,13 @@ export function samplesOf(samples: readonly Sample[], name: string): Sample[] {
 }
 
 /** Value of a metric without labels; `undefined` if the page does not contain it. */
-export function valueOf(samples: readonly Sample[], name: string): number | undefined {
+export function sampleValue(samples: readonly Sample[], name: string): number | undefined {
 	return samples.find(sample => sample.name === name)?.value;
 }
 
 /** Value in the newest sample. A missing metric is yielded as unknown, never taken as zero. */
 export function* metricValue(reply: Answered<MetricsWindow>, name: string): Generator<Outcome, number | undefined> {
-	const value = valueOf(newestOf(reply), name);
+	const value = sampleValue(newestOf(reply), name);
 	if (value === undefined) {
 		yield missingMetric(reply, name);
 	}
@@ -105,7 +105,7 @@ export function* metricValue(reply: Answered<MetricsWindow>, name: string): Gene
 
 /** Values in both samples. Use it as `const [before, after] = (yield* toldTwice(watch, name)) ?? []`. */
 export function* toldTwice(watch: Watch, name: string): Generator<Outcome, readonly [number, number] | undefined> {
-	const [before, after] = [valueOf(watch.first, name), valueOf(watch.second, name)];
+	const [before, after] = [sampleValue(watch.first, name), sampleValue(watch.second, name)];
 	if (before === undefined || after === undefined) {
 		yield missingMetric(watch.reply, name);
 		return undefined;
@@ -143,13 +143,13 @@ function missingMetric(reply: Answered<MetricsWindow>, name: string): Outcome {
 }
 
 /** A key for a set of labels that does not depend on their order. */
-export function keyOf(labels: Sample['labels']): string {
+export function seriesKey(labels: Sample['labels']): string {
 	return JSON.stringify(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Uptime of the process, from its start time and our clock; `undefined` if it is not reported. */
 export function uptimeMs(samples: readonly Sample[], now: number): number | undefined {
-	const started = valueOf(samples, startTime);
+	const started = sampleValue(samples, startTime);
 	return started === undefined ? undefined : Math.max(0, now - started * 1000);
 }
 

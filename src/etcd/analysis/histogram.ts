@@ -1,4 +1,4 @@
-import { keyOf, samplesOf } from './counters.ts';
+import { seriesKey, samplesOf } from './counters.ts';
 import type { Sample } from '../../model/facts.ts';
 
 /** Number of samples up to `bound` (cumulative). */
@@ -29,7 +29,7 @@ export function histogramsOf(samples: readonly Sample[], family: string): Histog
 	const byKey = new Map<string, { labels: Sample['labels']; buckets: Bucket[] }>();
 	for (const { labels, value } of samplesOf(samples, `${family}_bucket`)) {
 		const { le, ...rest } = labels;
-		const key = keyOf(rest);
+		const key = seriesKey(rest);
 		const histogram = byKey.get(key) ?? { labels: rest, buckets: [] };
 		histogram.buckets.push({ bound: boundOf(le), count: value });
 		byKey.set(key, histogram);

@@ -1,4 +1,4 @@
-import { hasPeer, listsPeers, valueOf, watchOf } from './counters.ts';
+import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
 import { isDown, quorumOf, votersOf, type Voter } from './quorum.ts';
@@ -75,7 +75,9 @@ function writesOf(
 		return { writes: 'fail', windowMs };
 	}
 	const grown = watches.flatMap(({ first, second }) => {
-		const [before, after] = [first, second].map(samples => valueOf(samples, 'etcd_debugging_mvcc_current_revision'));
+		const [before, after] = [first, second].map(samples =>
+			sampleValue(samples, 'etcd_debugging_mvcc_current_revision'),
+		);
 		return before === undefined || after === undefined ? [] : [after - before];
 	});
 	return { writes: grown.length === 0 ? 'unknown' : Math.max(...grown) > 0 ? 'work' : 'none', windowMs };

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -27,7 +27,7 @@ export default cause({
 					'Renew it (with kubeadm: `kubeadm certs renew all` on that node), then restart etcd. The peer certificate is mostly as old.',
 				),
 				impact: 'redundancy',
-				anchor: etcdFlag(['cert-file'], first),
+				anchor: etcdFlagAnchor(['cert-file'], first),
 				explains: findingsAbout(findings, expired),
 			};
 		}

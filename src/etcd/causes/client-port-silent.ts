@@ -1,5 +1,5 @@
 import { increasesOf, totalOf, watchOf } from '../analysis/counters.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../analysis/quorum.ts';
@@ -44,7 +44,7 @@ export default cause({
 								)
 						: t('The end of its log shows what it waits for. Check the peer ports and peer certificates.'),
 					impact: isVoting ? 'load' : 'redundancy',
-					anchor: etcdFlag(['listen-client-urls'], reply),
+					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};
 			}

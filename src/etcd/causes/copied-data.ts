@@ -1,5 +1,5 @@
 import { currentMembers, isLeftover, ofCluster } from '../analysis/cluster.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -45,7 +45,7 @@ export default cause({
 						source.peerUrls.join(','),
 					),
 					impact: 'redundancy',
-					anchor: etcdFlag(['data-dir'], { memberName: lost.name }),
+					anchor: etcdFlagAnchor(['data-dir'], { memberName: lost.name }),
 					explains: findingsAbout(findings, [
 						...[lost, source].map(({ id, clientUrls: [endpoint = ''] }) => ({ memberId: id, endpoint })),
 						// The member list no longer contains the address of the original member.

@@ -1,5 +1,5 @@
 import { findingsAbout, nameOf } from '../analysis/names.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { whoIs } from '../analysis/alarms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -33,7 +33,7 @@ export default cause({
 				),
 				// Until then, clients of this member read and write other data.
 				impact: isRefused ? 'outage' : 'writes',
-				anchor: etcdFlag(['data-dir'], who),
+				anchor: etcdFlagAnchor(['data-dir'], who),
 				explains: isRefused ? findings : findingsAbout(findings, [who]),
 			};
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -29,7 +29,7 @@ export default cause({
 					'Check whether `etcdctl defrag` is running. If it is, wait until it ends, and change nothing. If not, check the disks.',
 				),
 				impact: blocked.length > statuses.length / 2 ? 'outage' : 'redundancy',
-				anchor: etcdFlag(['data-dir'], first),
+				anchor: etcdFlagAnchor(['data-dir'], first),
 				explains: findingsAbout(findings, blocked),
 			};
 		}

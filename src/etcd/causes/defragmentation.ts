@@ -1,5 +1,5 @@
 import { samplesOf } from '../analysis/counters.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown } from '../analysis/quorum.ts';
@@ -33,7 +33,7 @@ export default cause({
 			evidence: [t('Requests wait until the defragmentation ends. No data is lost.')],
 			action: t('Wait until it ends, and change nothing. Next time, defragment one member at a time, the leader last.'),
 			impact: !isBlocked ? 'load' : busy.length > statuses.length / 2 ? 'outage' : 'redundancy',
-			anchor: etcdFlag(['data-dir'], first),
+			anchor: etcdFlagAnchor(['data-dir'], first),
 			explains: findingsAbout(findings, busy),
 		};
 	},

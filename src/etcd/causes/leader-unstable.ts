@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown } from '../analysis/quorum.ts';
 import { cause } from '../../engine/cause.ts';
@@ -23,7 +23,7 @@ export default cause({
 					'Check the hosts of the leaders for CPU starvation, slow disks (`iostat -x 1`) and packet loss between the members. Do not restart members.',
 				),
 				impact: 'writes',
-				anchor: etcdFlag(['election-timeout', 'heartbeat-interval']),
+				anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),
 			};
 		}
 	},

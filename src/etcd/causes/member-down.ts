@@ -1,9 +1,9 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
-import { currentMembers } from '../../model/members.ts';
+import { currentMembers } from '../analysis/cluster.ts';
 import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -36,7 +36,7 @@ export default cause({
 			),
 			action: actionOf(down, down.find(isPortClosed) ?? first, isLost),
 			impact: isLost ? 'outage' : 'redundancy',
-			anchor: etcdFlag(['listen-client-urls'], first),
+			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
 			explains: isLost || votersOf(facts).length === 0 ? findings : findingsAbout(findings, down),
 		};

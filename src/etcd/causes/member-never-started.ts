@@ -1,5 +1,5 @@
 import { currentMembers, isStarted } from '../analysis/cluster.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { attendanceOf, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -26,7 +26,7 @@ export default cause({
 					? t('{0} Without quorum, it cannot be removed.', start)
 					: t('{0} Or run `etcdctl member remove {1}`.', start, id),
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 				...(!isDecisive && {
 					explains: findings.filter(({ subject }) => subject.kind === 'member' && subject.id === id),
 				}),

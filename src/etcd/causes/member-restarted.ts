@@ -1,5 +1,5 @@
 import { newestOf, uptimeMs, watchOf } from '../analysis/counters.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { cause } from '../../engine/cause.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -40,7 +40,7 @@ export default cause({
 					nameOf(first.reply),
 				),
 				impact: 'redundancy',
-				anchor: etcdFlag(['data-dir'], first.reply),
+				anchor: etcdFlagAnchor(['data-dir'], first.reply),
 				explains: recent.flatMap(({ explains }) => explains),
 			};
 		}

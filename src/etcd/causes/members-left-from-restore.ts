@@ -1,5 +1,5 @@
 import { currentMembers, isLeftover } from '../analysis/cluster.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
@@ -52,7 +52,7 @@ export default cause({
 							left.map(({ id }) => id).join(', '),
 						),
 				impact: areVoters ? 'outage' : 'load',
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 				explains: areVoters ? findings : findings.filter(({ check }) => alwaysExplained.includes(check)),
 			};
 		}

@@ -1,5 +1,5 @@
 import { currentMembers } from '../analysis/cluster.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -54,7 +54,7 @@ export default cause({
 						place.peerUrls.join(','),
 					),
 					impact: 'redundancy',
-					anchor: etcdFlag(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
+					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
 					explains: findingsAbout(findings, [
 						{ ...from, memberId: place.id },
 						from,

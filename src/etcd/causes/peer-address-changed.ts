@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { brokenLinks } from '../analysis/links.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
@@ -44,7 +44,7 @@ export default cause({
 						? t('Set the scheme of --listen-peer-urls of {0} to that of its peer URL, then restart it.', name)
 						: t('Run `etcdctl member update {0} --peer-urls={1}` with its current address.', reply.memberId ?? '', url),
 					impact: 'redundancy',
-					anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
+					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};
 			}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -33,7 +33,7 @@ export default cause({
 					'Renew it (with kubeadm: `kubeadm certs renew all` on that node), then restart etcd and the API server.',
 				),
 				impact: 'redundancy',
-				anchor: etcdFlag(['peer-cert-file', 'peer-trusted-ca-file'], first.reply),
+				anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], first.reply),
 				explains: about(expired.map(({ reply }) => reply)),
 			};
 		}
@@ -48,7 +48,7 @@ export default cause({
 					],
 					action: reason.action,
 					impact: 'redundancy',
-					anchor: etcdFlag(['peer-cert-file', 'peer-trusted-ca-file'], reply),
+					anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], reply),
 					explains: about([reply]),
 				};
 			}

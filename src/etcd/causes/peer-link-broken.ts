@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { currentMembers } from '../analysis/cluster.ts';
 import { brokenLinks } from '../analysis/links.ts';
 import { findingsAbout, namesOf } from '../analysis/names.ts';
@@ -49,7 +49,7 @@ export default cause({
 						names(ends),
 					),
 			impact: 'redundancy',
-			anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls'], {
+			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], {
 				memberName: nameById.get(cutOff ?? first[0]) ?? '',
 			}),
 			explains: findingsAbout(

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { requestsByResource } from '../analysis/load-by-resource.ts';
 import { namesOf } from '../analysis/names.ts';
 import { cause } from '../../engine/cause.ts';
@@ -50,7 +50,7 @@ export default cause({
 			evidence: [first.message, ...requestsByResource(apiServerMetrics)],
 			action: single && isLeader ? t('Run `etcdctl move-leader` to a member with a fast disk. {0}', check) : check,
 			impact: 'load',
-			anchor: etcdFlag(['data-dir', 'wal-dir'], {}),
+			anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
 		};
 	},
 });

@@ -1,5 +1,5 @@
-import { newestOf, valueOf } from '../analysis/counters.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { newestOf, sampleValue } from '../analysis/counters.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { objectsByResource } from '../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { fitsAfterDefragmentation, sizesOf, type Space } from '../analysis/space.ts';
@@ -57,7 +57,7 @@ export default cause({
 			],
 			action: isReached ? t('{0} Then run `etcdctl alarm disarm`.', action) : action,
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
-			anchor: etcdFlag(['quota-backend-bytes'], first.from),
+			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
 		};
 	},
 });
@@ -107,7 +107,7 @@ function actionOf(
 function hasOldRevisions({ metrics }: Pick<Facts, 'metrics'>): boolean {
 	const [reply] = answersOf(metrics);
 	const [revision, compacted = 0, keys] = ['current_revision', 'compact_revision', 'keys_total'].map(
-		name => reply && valueOf(newestOf(reply), `etcd_debugging_mvcc_${name}`),
+		name => reply && sampleValue(newestOf(reply), `etcd_debugging_mvcc_${name}`),
 	);
 	return revision === undefined || keys === undefined || revision - Math.max(0, compacted) > 1.2 * keys;
 }

@@ -1,5 +1,5 @@
-import { newestOf, valueOf } from '../analysis/counters.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { newestOf, sampleValue } from '../analysis/counters.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { requestsByResource } from '../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { cause } from '../../engine/cause.ts';
@@ -28,9 +28,9 @@ export default cause({
 			const reply = answersOf(metrics).find(each => subject.kind === 'member' && each.endpoint === subject.endpoint);
 			if (reply) {
 				const samples = newestOf(reply);
-				const streams = valueOf(samples, 'etcd_debugging_mvcc_watch_stream_total');
-				const memory = valueOf(samples, 'process_resident_memory_bytes');
-				const watchers = valueOf(samples, 'etcd_debugging_mvcc_watcher_total') ?? 0;
+				const streams = sampleValue(samples, 'etcd_debugging_mvcc_watch_stream_total');
+				const memory = sampleValue(samples, 'process_resident_memory_bytes');
+				const watchers = sampleValue(samples, 'etcd_debugging_mvcc_watcher_total') ?? 0;
 				yield {
 					because: t('{0} has {1} watchers, which a client does not close', nameOf(reply), watchers),
 					evidence: [
@@ -44,7 +44,7 @@ export default cause({
 						'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade it.',
 					),
 					impact: 'load',
-					anchor: etcdFlag(['listen-client-urls'], reply),
+					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};
 			}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers, subjectOfMember } from '../analysis/cluster.ts';
 import type { Facts, Member } from '../../model/facts.ts';
@@ -23,7 +23,7 @@ export default check({
 				yield {
 					message: t('{0}: {1}', member.name || member.id, reason),
 					subject: subjectOfMember(member),
-					anchor: etcdFlag(['advertise-client-urls'], { memberName: member.name }),
+					anchor: etcdFlagAnchor(['advertise-client-urls'], { memberName: member.name }),
 				};
 			}
 		}

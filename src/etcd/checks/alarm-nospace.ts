@@ -1,5 +1,5 @@
 import { alarmed, whoIs } from '../analysis/alarms.ts';
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -22,7 +22,7 @@ export default check({
 					id === '0' ? t('A member') : labelOf(who) || id,
 				),
 				subject: id === '0' ? { kind: 'cluster' } : subjectOf(who),
-				anchor: etcdFlag(['quota-backend-bytes', 'data-dir'], who),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], who),
 			};
 		}
 	},

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
@@ -39,7 +39,7 @@ export default check({
 				yield {
 					message: t('{0} has not yet applied {1} committed entries.', labelOf(reply), backlogOf(reply.answer)),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir', 'name'], reply),
+					anchor: etcdFlagAnchor(['data-dir', 'name'], reply),
 				};
 			} else if (!again) {
 				yield {
@@ -55,7 +55,7 @@ export default check({
 					message: t('{0} has not yet applied {1} or more committed entries.', labelOf(reply), least),
 					severity: least > errorEntries ? 'error' : 'warning',
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir', 'name'], reply),
+					anchor: etcdFlagAnchor(['data-dir', 'name'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared } from '../analysis/cluster.ts';
 import { t } from '../../base/localize.ts';
@@ -28,7 +28,7 @@ export default check({
 			yield {
 				message: t('The authentication state differs: {0}.', each.join('; ')),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['auth-token', 'data-dir']),
+				anchor: etcdFlagAnchor(['auth-token', 'data-dir']),
 			};
 		}
 	},

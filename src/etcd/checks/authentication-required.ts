@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import type { Facts, Reply } from '../../model/facts.ts';
 import { answered, silencesOf } from '../../model/reply.ts';
@@ -20,7 +20,7 @@ export default check({
 			yield {
 				message: t('{0} (at {1})', first.silence.message, who),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['auth-token', 'client-cert-auth']),
+				anchor: etcdFlagAnchor(['auth-token', 'client-cert-auth']),
 			};
 			return;
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { Certificate, Facts } from '../../model/facts.ts';
@@ -79,7 +79,7 @@ function certificatesIn({ certificates, ownCertificates }: Pick<Facts, 'certific
 			whose: t('The server certificate of {0}', labelOf(reply)),
 			certificate,
 			subject: subjectOf(reply),
-			anchor: etcdFlag(['cert-file'], reply),
+			anchor: etcdFlagAnchor(['cert-file'], reply),
 		})),
 	);
 	const own = ownCertificates.filter(({ use }) => use === 'client').map(({ certificate }) => certificate);
@@ -97,7 +97,7 @@ function certificatesIn({ certificates, ownCertificates }: Pick<Facts, 'certific
 		...[...unique.values()].map(certificate => ({
 			whose: t('The CA certificate "{0}"', certificate.subject),
 			certificate,
-			anchor: etcdFlag(['trusted-ca-file']),
+			anchor: etcdFlagAnchor(['trusted-ca-file']),
 			...cluster,
 		})),
 	];

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared } from '../analysis/cluster.ts';
 import { t } from '../../base/localize.ts';
@@ -28,7 +28,7 @@ export default check({
 			yield {
 				message: t('Server certificates are issued by different CAs: {0}.', each.join('; ')),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['cert-file']),
+				anchor: etcdFlagAnchor(['cert-file']),
 			};
 		}
 	},

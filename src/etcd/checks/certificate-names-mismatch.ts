@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import type { Certificate, Facts, Handshake } from '../../model/facts.ts';
 import { canonicalHost, hostOf } from '../../base/hosts.ts';
@@ -41,7 +41,7 @@ export default check({
 });
 
 function found(reply: Answered<Handshake>) {
-	return { subject: subjectOf(reply), anchor: etcdFlag(['cert-file'], reply) };
+	return { subject: subjectOf(reply), anchor: etcdFlagAnchor(['cert-file'], reply) };
 }
 
 function advertisedHosts({ memberId }: Answered<Handshake>, memberLists: Facts['memberLists']): string[] {

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -26,7 +26,7 @@ export default check({
 						leaf.subject,
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['cert-file'], reply),
+					anchor: etcdFlagAnchor(['cert-file'], reply),
 				};
 			}
 		}

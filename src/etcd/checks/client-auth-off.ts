@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import type { AnonymousRead, Facts } from '../../model/facts.ts';
@@ -33,7 +33,7 @@ export default check({
 					: t('Any client that can reach {0} can read its data, without a certificate or password.', labelOf(reply)),
 				severity: isLocal ? 'info' : 'error',
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['client-cert-auth', 'trusted-ca-file', 'listen-client-urls'], reply),
+				anchor: etcdFlagAnchor(['client-cert-auth', 'trusted-ca-file', 'listen-client-urls'], reply),
 			};
 		}
 		if (open.length > 0 && open.every(reply => isLocalOnly(reply, memberLists) && isPlain(reply.endpoint))) {

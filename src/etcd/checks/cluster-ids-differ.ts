@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { clusterIdOf } from '../../model/members.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
@@ -24,7 +24,7 @@ export default check({
 						judged,
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['initial-cluster-state', 'initial-cluster-token', 'initial-cluster'], reply),
+					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster-token', 'initial-cluster'], reply),
 				};
 			}
 		}

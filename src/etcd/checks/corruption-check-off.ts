@@ -1,10 +1,10 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { parseDuration } from '../../base/duration.ts';
 import { parseVersion } from '../../base/version.ts';
 import type { ComponentSpec, Facts, From } from '../../model/facts.ts';
-import { answered, answersOf, labelOf, namesOf } from '../../model/reply.ts';
+import { answered, answersOf, labelOf, memberNames } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
 const gates = ['InitialCorruptCheck', 'CompactHashCheck'];
@@ -44,11 +44,11 @@ export default check({
 					off.map(from => from.memberName ?? from.endpoint).join(', '),
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(
+				anchor: etcdFlagAnchor(
 					['feature-gates', 'experimental-initial-corrupt-check', 'data-dir'],
 					off.length === 1 ? off[0] : {},
 				),
-				proposal: { component: 'etcd', members: namesOf(off), flags: flagsFor(facts.statuses) },
+				proposal: { component: 'etcd', members: memberNames(off), flags: flagsFor(facts.statuses) },
 			};
 		}
 	},

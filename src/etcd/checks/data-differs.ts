@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { GiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { currentMembers, ofCluster, unasked } from '../analysis/cluster.ts';
@@ -77,7 +77,7 @@ function minorityProblem(reply: Hashed, right: readonly Hashed[]): Outcome {
 			namesOf(right),
 		),
 		subject: subjectOf(reply),
-		anchor: etcdFlag(['data-dir'], reply),
+		anchor: etcdFlagAnchor(['data-dir'], reply),
 	};
 }
 
@@ -90,7 +90,7 @@ function undecided(camps: readonly (readonly Hashed[])[]): Outcome {
 			sides.join(t(' and ')),
 		),
 		subject: { kind: 'cluster' },
-		anchor: etcdFlag(['data-dir']),
+		anchor: etcdFlagAnchor(['data-dir']),
 	};
 }
 

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { formatBytes, GiB, MiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
@@ -60,7 +60,7 @@ export default check({
 					),
 					severity: dbSizeInUseBytes > minInUseBytes || freeBytes > minFreeBytes ? 'warning' : 'info',
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['auto-compaction-retention', 'auto-compaction-mode', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['auto-compaction-retention', 'auto-compaction-mode', 'data-dir'], reply),
 				};
 			}
 		}

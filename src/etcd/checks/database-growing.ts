@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { formatBytes, MiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { toldTwice, watchOf, windowWords } from '../analysis/counters.ts';
@@ -51,7 +51,7 @@ export default check({
 		for (const reply of yield* answered(metrics, 'metrics')) {
 			const about = {
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['quota-backend-bytes', 'auto-compaction-retention', 'data-dir'], reply),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'auto-compaction-retention', 'data-dir'], reply),
 			};
 			const watch = watchOf(reply);
 			const status = statuses.find(({ endpoint }) => endpoint === reply.endpoint);

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { formatBytes, MiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { compared } from '../analysis/cluster.ts';
@@ -65,7 +65,7 @@ export default check({
 				),
 				severity: times >= warnRatio ? 'warning' : 'info',
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['data-dir'], largest),
+				anchor: etcdFlagAnchor(['data-dir'], largest),
 			};
 		}
 	},

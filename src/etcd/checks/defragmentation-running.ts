@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { samplesOf } from '../analysis/counters.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
@@ -29,7 +29,7 @@ export default check({
 				message: t('{0} is being defragmented and responds slowly or not at all.', labelOf(reply)),
 				severity: running.length > 1 ? 'warning' : 'info',
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['data-dir'], reply),
+				anchor: etcdFlagAnchor(['data-dir'], reply),
 			};
 		}
 	},

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isLoopback } from '../../base/hosts.ts';
 import { knownMembers, sameUrl } from '../../model/members.ts';
@@ -47,7 +47,7 @@ export default check({
 						? t('The endpoint of {0} is not one of its advertised client URLs: {1}.', labelOf(reply), urls.join(', '))
 						: t('The member at {0} is not in any member list.', reply.endpoint),
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['advertise-client-urls'], reply),
+				anchor: etcdFlagAnchor(['advertise-client-urls'], reply),
 			};
 		}
 	},

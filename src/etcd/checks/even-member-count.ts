@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers } from '../analysis/cluster.ts';
 import { quorumOf } from '../analysis/quorum.ts';
@@ -24,7 +24,7 @@ export default check({
 						? t('With two voters, one failure loses quorum, so there is more risk than with one.')
 						: t('{0} voters tolerate as many failures as {1}: {2}.', voters, voters - 1, tolerated),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 			};
 		}
 	},

@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { newestOf, valueOf } from '../analysis/counters.ts';
+import { newestOf, sampleValue } from '../analysis/counters.ts';
 import type { Sample } from '../../model/facts.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -29,7 +29,7 @@ export default check({
 				yield {
 					message: t('{0} uses {1} of its {2} file descriptors.', labelOf(reply), use.open, use.limit),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}
@@ -42,7 +42,7 @@ function useOf(samples: readonly Sample[]): { readonly open: number; readonly li
 		['process_open_fds', 'process_max_fds'],
 		['os_fd_used', 'os_fd_limit'],
 	] as const) {
-		const [open, limit] = [valueOf(samples, used), valueOf(samples, most)];
+		const [open, limit] = [sampleValue(samples, used), sampleValue(samples, most)];
 		if (open !== undefined && limit !== undefined && limit > 0) {
 			return { open, limit };
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag, etcdImage } from '../analysis/anchors.ts';
+import { etcdFlagAnchor, etcdImage } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers, ofCluster } from '../analysis/cluster.ts';
 import { driftOf, type Drift } from '../analysis/drift.ts';
@@ -38,7 +38,7 @@ export default check({
 				yield {
 					message: messageOf(drift, labelOf(reply)),
 					subject: subjectOf(reply),
-					anchor: drift.flag === undefined ? etcdImage(reply) : etcdFlag([drift.flag], reply),
+					anchor: drift.flag === undefined ? etcdImage(reply) : etcdFlagAnchor([drift.flag], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { toldTwice, watched, windowWords } from '../analysis/counters.ts';
 import type { Health } from '../../model/facts.ts';
@@ -43,7 +43,7 @@ export default check({
 						windowWords(watch.seconds * 1000),
 					),
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlag(['data-dir'], watch.reply),
+					anchor: etcdFlagAnchor(['data-dir'], watch.reply),
 				};
 			}
 		}

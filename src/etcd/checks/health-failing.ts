@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import type { Facts, From, Health } from '../../model/facts.ts';
 import { hasLeader } from '../analysis/leadership.ts';
@@ -35,7 +35,7 @@ export default check({
 						pages.map(({ name, reason }) => (reason === '' ? `/${name}` : `/${name}: ${reason}`)).join('; '),
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { toldTwice, watched, windowWords } from '../analysis/counters.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
@@ -32,7 +32,7 @@ export default check({
 						windowWords(watch.seconds * 1000),
 					),
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlag(['heartbeat-interval', 'wal-dir', 'data-dir'], watch.reply),
+					anchor: etcdFlagAnchor(['heartbeat-interval', 'wal-dir', 'data-dir'], watch.reply),
 				};
 			}
 		}

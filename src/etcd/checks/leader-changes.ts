@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { newestOf, sinceStartWords, metricValue, uptimeMs } from '../analysis/counters.ts';
 import { answered, labelOf } from '../../model/reply.ts';
@@ -56,7 +56,7 @@ export default check({
 					spanMinutes,
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['election-timeout', 'heartbeat-interval']),
+				anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),
 			};
 		}
 	},

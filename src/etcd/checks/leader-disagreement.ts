@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared, ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
@@ -29,7 +29,7 @@ export default check({
 				message: t('The members disagree about the leader: {0}.', first.filter(hasLeader).map(leaderWords).join('; ')),
 				severity: 'warning',
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls']),
+				anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls']),
 			};
 		} else if (later.length < 2) {
 			yield {
@@ -43,7 +43,7 @@ export default check({
 					later.filter(hasLeader).map(leaderWords).join('; '),
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls']),
+				anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls']),
 			};
 		}
 	},

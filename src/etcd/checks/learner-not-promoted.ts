@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isStarted, knownCurrentMembers, labelOfMember, ofCluster, subjectOfMember } from '../analysis/cluster.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -27,7 +27,7 @@ export default check({
 				yield {
 					message: sentenceOf(labelOfMember(member), progressOf(member.id, facts.statuses), readyPercent),
 					subject: subjectOfMember(member),
-					anchor: etcdFlag(['initial-cluster-state', 'initial-cluster'], { memberName: member.name }),
+					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: member.name }),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers } from '../analysis/cluster.ts';
 import { newestOf, samplesOf, sinceStartWords, totalOf } from '../analysis/counters.ts';
@@ -35,7 +35,7 @@ export default check({
 						failures.map(({ labels }) => labels['Reason'] ?? '').join(', '),
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['initial-cluster', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['initial-cluster', 'data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { metricValue } from '../analysis/counters.ts';
@@ -39,7 +39,7 @@ export default check({
 				message: t('The cluster has {0} keys.', most),
 				severity: most > errorCount ? 'error' : 'warning',
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['quota-backend-bytes', 'data-dir']),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir']),
 			};
 		}
 	},

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
@@ -39,7 +39,7 @@ export default check({
 					message: t('{0} is {1} raft entries behind.', labelOf(reply), lagOf(reply, first)),
 					severity: 'warning',
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir', 'name'], reply),
+					anchor: etcdFlagAnchor(['data-dir', 'name'], reply),
 				};
 			} else if (!again) {
 				yield {
@@ -64,7 +64,7 @@ function* confirmed(
 			message: sentenceOf(reply, before, now),
 			severity: before > errorEntries ? 'error' : 'warning',
 			subject: subjectOf(reply),
-			anchor: etcdFlag(['data-dir', 'name'], reply),
+			anchor: etcdFlagAnchor(['data-dir', 'name'], reply),
 		};
 	}
 }

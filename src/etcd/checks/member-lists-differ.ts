@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared, currentMembers } from '../analysis/cluster.ts';
 import type { Member } from '../../model/facts.ts';
@@ -23,7 +23,7 @@ export default check({
 				yield {
 					message: t('The member list of {0} differs: {1}.', labelOf(reply), differences.join('; ')),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['initial-cluster', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['initial-cluster', 'data-dir'], reply),
 				};
 			}
 		}

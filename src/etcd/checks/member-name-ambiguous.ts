@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isStarted, knownCurrentMembers, labelOfMember, subjectOfMember } from '../analysis/cluster.ts';
 import { t } from '../../base/localize.ts';
@@ -32,13 +32,13 @@ export default check({
 					),
 					severity: 'error',
 					subject: { kind: 'cluster' },
-					anchor: etcdFlag(['name', 'initial-cluster'], { memberName: name }),
+					anchor: etcdFlagAnchor(['name', 'initial-cluster'], { memberName: name }),
 				};
 			} else if (first && name === defaultName) {
 				yield {
 					message: t('{0} uses the default member name.', labelOfMember(first)),
 					subject: subjectOfMember(first),
-					anchor: etcdFlag(['name', 'initial-cluster'], { memberName: name }),
+					anchor: etcdFlagAnchor(['name', 'initial-cluster'], { memberName: name }),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isStarted, knownCurrentMembers, subjectOfMember } from '../analysis/cluster.ts';
 import { attendanceOf, votersOf } from '../analysis/quorum.ts';
@@ -24,7 +24,7 @@ export default check({
 					// Error if there may be no quorum without it.
 					severity: !member.isLearner && possible < quorum ? 'error' : 'warning',
 					subject: subjectOfMember(member),
-					anchor: etcdFlag(['initial-cluster']),
+					anchor: etcdFlagAnchor(['initial-cluster']),
 				};
 			}
 		}

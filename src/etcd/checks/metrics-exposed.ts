@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isLoopback, isPlain } from '../../base/hosts.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
@@ -20,7 +20,7 @@ export default check({
 				yield {
 					message: t('{0} serves its metrics at {1} without TLS or a password.', labelOf(reply), url),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['listen-metrics-urls'], reply),
+					anchor: etcdFlagAnchor(['listen-metrics-urls'], reply),
 				};
 			}
 		}

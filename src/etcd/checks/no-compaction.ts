@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -39,7 +39,7 @@ export default check({
 		const sinceMs = facts.manifests.some(spec => spec.component === 'kube-apiserver') ? sinceCompactionMs(facts) : 0;
 		const found = {
 			subject: { kind: 'cluster' },
-			anchor: etcdFlag(['auto-compaction-retention', 'data-dir']),
+			anchor: etcdFlagAnchor(['auto-compaction-retention', 'data-dir']),
 		} as const;
 		if (sinceMs > kubernetesMinutes * 60_000) {
 			yield {

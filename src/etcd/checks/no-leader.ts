@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../model/reply.ts';
@@ -25,7 +25,7 @@ export default check({
 				yield {
 					message: t('{0} has no leader (term {1}).', labelOf(reply), reply.answer.raftTerm),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
+					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isDown } from '../analysis/quorum.ts';
 import { labelOf, silencesOf, subjectOf, omitted } from '../../model/reply.ts';
@@ -19,7 +19,7 @@ export default check({
 					message: t('The service at {0} is not etcd: {1}', labelOf(silent), silent.silence.message),
 					subject: subjectOf(silent),
 					...(silent.silence.message.includes('https://') && { remedy: t('Use https:// in the endpoint.') }),
-					anchor: etcdFlag(['listen-client-urls', 'advertise-client-urls'], silent),
+					anchor: etcdFlagAnchor(['listen-client-urls', 'advertise-client-urls'], silent),
 				};
 			} else if (isDown(silent) || silent.silence.stage === 'tls') {
 				yield { unknown: t('{0}: {1}', labelOf(silent), silent.silence.message), missing: ['statuses'] };

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared } from '../analysis/cluster.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -48,7 +48,7 @@ export default check({
 					formatDuration(next.p99.upper * 1000),
 				),
 				subject: subjectOf(slowest.reply),
-				anchor: etcdFlag(['wal-dir', 'data-dir'], slowest.reply),
+				anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], slowest.reply),
 			};
 		}
 	},

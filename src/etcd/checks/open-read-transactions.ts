@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { lastingValue } from '../analysis/counters.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
@@ -30,7 +30,7 @@ export default check({
 				yield {
 					message: t('{0}: {1} read transactions stay open.', labelOf(reply), open),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { increasesOf, totalOf, watched, windowWords, type Watch } from '../analysis/counters.ts';
 import { livePeersOf } from '../analysis/peers.ts';
@@ -39,7 +39,7 @@ export default check({
 						),
 						subject: subjectOf(watch.reply),
 						peerId: id,
-						anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls'], watch.reply),
+						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], watch.reply),
 					};
 				}
 			}

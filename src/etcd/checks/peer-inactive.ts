@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { hasPeer, increasesOf, listsPeers, totalOf, watchOf } from '../analysis/counters.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
@@ -33,7 +33,7 @@ export default check({
 							: t('{0} lost its connection to {1} during the diagnosis.', labelOf(reply), name),
 						subject: subjectOf(reply),
 						peerId: id,
-						anchor: etcdFlag(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
+						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
 					};
 				}
 			}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { answersOf, silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -29,7 +29,7 @@ export default check({
 					reason,
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['auth-token', 'client-cert-auth']),
+				anchor: etcdFlagAnchor(['auth-token', 'client-cert-auth']),
 			};
 		}
 		const isBarred = answersOf(serializableReads).some(({ answer }) => answer.denied);
@@ -38,7 +38,7 @@ export default check({
 				message: t('This user cannot read any keys. The diagnosis does not need them and is complete.'),
 				severity: 'info',
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['auth-token', 'client-cert-auth']),
+				anchor: etcdFlagAnchor(['auth-token', 'client-cert-auth']),
 			};
 		}
 		const unasked = [

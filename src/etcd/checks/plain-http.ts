@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { currentMembers, labelOfMember, subjectOfMember } from '../analysis/cluster.ts';
 import { isLoopback, isPlain } from '../../base/hosts.ts';
@@ -21,7 +21,7 @@ export default check({
 			yield {
 				message: t('The connection to {0} uses plain HTTP over the network.', labelOf(reply)),
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['listen-client-urls', 'cert-file'], reply),
+				anchor: etcdFlagAnchor(['listen-client-urls', 'cert-file'], reply),
 			};
 		}
 		const members = currentMembers({ statuses, memberLists });
@@ -33,7 +33,7 @@ export default check({
 				yield {
 					message: t('{0} advertises plain HTTP URLs on the network: {1}.', labelOfMember(member), urls.join(', ')),
 					subject: subjectOfMember(member),
-					anchor: etcdFlag(['advertise-client-urls', 'listen-client-urls'], { memberName: member.name }),
+					anchor: etcdFlagAnchor(['advertise-client-urls', 'listen-client-urls'], { memberName: member.name }),
 				};
 			}
 		}

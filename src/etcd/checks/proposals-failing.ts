@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { sinceStartWords, toldTwice, uptimeMs, valueOf, watchOf, windowWords } from '../analysis/counters.ts';
+import { sinceStartWords, toldTwice, uptimeMs, sampleValue, watchOf, windowWords } from '../analysis/counters.ts';
 import type { Facts, MetricsWindow } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
@@ -32,7 +32,7 @@ export default check({
 				yield {
 					message: t('{0}: {1} proposals failed {2}.', labelOf(reply), seen.failed, seen.span),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['election-timeout', 'heartbeat-interval', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval', 'data-dir'], reply),
 				};
 			}
 		}
@@ -52,7 +52,7 @@ function* failuresOf(reply: Answered<MetricsWindow>, now: Facts['now']): Generat
 		const values = yield* toldTwice(watch, name);
 		return values && { failed: values[1] - values[0], seconds: watch.seconds, span: windowWords(windowMs) };
 	}
-	const [failed, uptime] = [valueOf(first, name), uptimeMs(first, now)];
+	const [failed, uptime] = [sampleValue(first, name), uptimeMs(first, now)];
 	if (second || failed === undefined || uptime === undefined) {
 		yield { unknown: t('The number of failed proposals on {0} is not known.', labelOf(reply)) };
 		return undefined;

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { increaseOf, lastingValue, watchOf } from '../analysis/counters.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -48,7 +48,7 @@ export default check({
 									formatDuration(takesMs),
 								),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['wal-dir', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers, labelOfMember } from '../analysis/cluster.ts';
 import { attendanceOf, votersOf } from '../analysis/quorum.ts';
@@ -33,7 +33,7 @@ export default check({
 					quorum,
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 			};
 		} else if (alive <= quorum) {
 			const unseen = voters.filter(({ state }) => state === 'silent' || state === 'not-asked');

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { attendanceOf, isDown, votersOf } from '../analysis/quorum.ts';
@@ -20,7 +20,7 @@ export default check({
 			return;
 		}
 		const { count, quorum, alive, possible } = attendanceOf(votersOf(facts));
-		const found = { subject: { kind: 'cluster' }, anchor: etcdFlag(['initial-cluster']) } as const;
+		const found = { subject: { kind: 'cluster' }, anchor: etcdFlagAnchor(['initial-cluster']) } as const;
 		if (count > 0 && possible < quorum) {
 			yield {
 				...found,

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
@@ -20,7 +20,7 @@ export default check({
 				yield {
 					message: t('{0} has no space quota.', labelOf(reply)),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
@@ -49,7 +49,7 @@ export default check({
 					}),
 					severity: percent > errorPercent ? 'error' : 'warning',
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { unasked } from '../analysis/cluster.ts';
@@ -22,7 +22,7 @@ export default check({
 			yield {
 				message: t('The space quotas differ: {0}.', each.join(', ')),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['quota-backend-bytes', 'data-dir'], smallest[0]),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], smallest[0]),
 			};
 		}
 	},

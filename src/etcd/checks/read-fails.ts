@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import type { FactName, Reply, Status, TimedRead } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
@@ -27,7 +27,7 @@ export default check({
 				yield {
 					message: t('Linearizable reads from {0} fail: {1}', labelOf(read), read.silence.message),
 					subject: subjectOf(read),
-					anchor: etcdFlag(['initial-advertise-peer-urls', 'data-dir'], read),
+					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'data-dir'], read),
 				};
 			}
 		}
@@ -38,7 +38,7 @@ export default check({
 			yield {
 				message: t('{0} returned an error to the status request: {1}', labelOf(silent), silent.silence.message),
 				subject: subjectOf(silent),
-				anchor: etcdFlag(['data-dir'], silent),
+				anchor: etcdFlagAnchor(['data-dir'], silent),
 			};
 		}
 		for (const status of yield* answered(facts.statuses, 'statuses')) {
@@ -48,7 +48,7 @@ export default check({
 				yield {
 					message: t('Serializable reads from {0} fail: {1}', labelOf(status), local.silence.message),
 					subject: subjectOf(status),
-					anchor: etcdFlag(['data-dir'], status),
+					anchor: etcdFlagAnchor(['data-dir'], status),
 				};
 			} else if (confirmed) {
 				yield {
@@ -58,7 +58,7 @@ export default check({
 						confirmed.silence.message,
 					),
 					subject: subjectOf(status),
-					anchor: etcdFlag(['initial-advertise-peer-urls', 'data-dir'], status),
+					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'data-dir'], status),
 				};
 			}
 		}

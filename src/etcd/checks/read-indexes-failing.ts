@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { increaseOf, toldTwice, valueOf, watched, windowWords, type Watch } from '../analysis/counters.ts';
+import { increaseOf, toldTwice, sampleValue, watched, windowWords, type Watch } from '../analysis/counters.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -40,7 +40,7 @@ export default check({
 						windowWords(watch.seconds * 1000),
 					),
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlag(['heartbeat-interval', 'initial-advertise-peer-urls'], watch.reply),
+					anchor: etcdFlagAnchor(['heartbeat-interval', 'initial-advertise-peer-urls'], watch.reply),
 				};
 			}
 		}
@@ -49,6 +49,6 @@ export default check({
 
 /** Read indexes always fail without a leader, which other checks report. Our own reads wait then, too. */
 function isElecting(watch: Watch): boolean {
-	const leaderless = [watch.first, watch.second].some(samples => valueOf(samples, 'etcd_server_has_leader') === 0);
+	const leaderless = [watch.first, watch.second].some(samples => sampleValue(samples, 'etcd_server_has_leader') === 0);
 	return leaderless || increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0;
 }

@@ -1,10 +1,10 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import {
 	increasesOf,
 	serverErrorCodes,
 	totalOf,
-	valueOf,
+	sampleValue,
 	watched,
 	windowWords,
 	type Watch,
@@ -70,7 +70,7 @@ export default check({
 					),
 					severity: (bad / count) * 100 > errorPercent ? 'error' : 'warning',
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlag(['data-dir'], watch.reply),
+					anchor: etcdFlagAnchor(['data-dir'], watch.reply),
 				};
 			}
 		}
@@ -82,7 +82,8 @@ const family = 'grpc_server_handled_total';
 /** A learner must reject most requests, and so must a member without a leader, which another check reports. */
 function isExcused({ first, second }: Watch): boolean {
 	return [first, second].some(
-		samples => valueOf(samples, 'etcd_server_is_learner') === 1 || valueOf(samples, 'etcd_server_has_leader') === 0,
+		samples =>
+			sampleValue(samples, 'etcd_server_is_learner') === 1 || sampleValue(samples, 'etcd_server_has_leader') === 0,
 	);
 }
 

@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { increasesOf, totalOf, valueOf, watchOf } from '../analysis/counters.ts';
+import { increasesOf, totalOf, sampleValue, watchOf } from '../analysis/counters.ts';
 import type { Sample } from '../../model/facts.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -45,7 +45,7 @@ export default check({
 									mostBehind,
 								),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}
@@ -53,8 +53,8 @@ export default check({
 });
 
 function gapOf(samples: readonly Sample[]): number | undefined {
-	const committed = valueOf(samples, 'etcd_server_proposals_committed_total');
-	const applied = valueOf(samples, 'etcd_server_proposals_applied_total');
+	const committed = sampleValue(samples, 'etcd_server_proposals_committed_total');
+	const applied = sampleValue(samples, 'etcd_server_proposals_applied_total');
 	return committed === undefined || applied === undefined ? undefined : committed - applied;
 }
 

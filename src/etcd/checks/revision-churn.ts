@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { toldTwice, watched, windowWords } from '../analysis/counters.ts';
@@ -38,7 +38,7 @@ export default check({
 					Math.round(most.rate),
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['auto-compaction-retention', 'quota-backend-bytes']),
+				anchor: etcdFlagAnchor(['auto-compaction-retention', 'quota-backend-bytes']),
 			};
 		}
 	},

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { compared, ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
@@ -30,7 +30,7 @@ export default check({
 					ahead.answer.revision,
 				),
 				subject: subjectOf(ahead),
-				anchor: etcdFlag(['data-dir'], ahead),
+				anchor: etcdFlagAnchor(['data-dir'], ahead),
 			};
 			return;
 		}
@@ -64,7 +64,7 @@ export default check({
 					b.answer.revision,
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['data-dir']),
+				anchor: etcdFlagAnchor(['data-dir']),
 			};
 		}
 	},

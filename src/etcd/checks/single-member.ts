@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers } from '../analysis/cluster.ts';
 import { t } from '../../base/localize.ts';
@@ -22,7 +22,7 @@ export default check({
 					voters[0]?.name ?? '',
 				),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 			};
 		}
 	},

@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { increaseOf, sinceStartWords, valueOf, watchOf, windowWords } from '../analysis/counters.ts';
+import { increaseOf, sinceStartWords, sampleValue, watchOf, windowWords } from '../analysis/counters.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
 import { histogramsOf } from '../analysis/histogram.ts';
 import { fewestSamples, isSlower, latenciesOf, quantileWords, type Latency } from '../analysis/latency.ts';
@@ -49,7 +49,7 @@ export default check({
 function isOnlyCounting({ answer }: Answered<MetricsWindow>): boolean {
 	return (
 		histogramsOf(answer.second ?? answer.first, family).length === 0 &&
-		valueOf(answer.first, 'etcd_server_slow_apply_total') !== undefined
+		sampleValue(answer.first, 'etcd_server_slow_apply_total') !== undefined
 	);
 }
 
@@ -79,5 +79,5 @@ function wordsOf({ reply, p99, count, span }: Latency): string {
 }
 
 function problemOf(reply: Answered<MetricsWindow>, message: string): Outcome {
-	return { message, subject: subjectOf(reply), anchor: etcdFlag(['data-dir'], reply) };
+	return { message, subject: subjectOf(reply), anchor: etcdFlagAnchor(['data-dir'], reply) };
 }

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isSlower, latenciesOf, quantileWords } from '../analysis/latency.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
@@ -42,7 +42,7 @@ export default check({
 					),
 					severity: isSlower(latency, errorMs) ? 'error' : 'warning',
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}

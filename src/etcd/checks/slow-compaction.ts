@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { newestOf, sinceStartWords } from '../analysis/counters.ts';
 import { countAbove, countOf, histogramsOf } from '../analysis/histogram.ts';
@@ -35,7 +35,7 @@ export default check({
 				yield {
 					message: t('{0}: {1} of {2} compactions were slow {3}.', labelOf(reply), slow, count, since),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['auto-compaction-retention', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['auto-compaction-retention', 'data-dir'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { newestOf, sinceStartWords } from '../analysis/counters.ts';
 import { formatDuration } from '../../base/duration.ts';
@@ -101,7 +101,7 @@ function* judge(
 				span,
 			),
 			subject: subjectOf(reply),
-			anchor: etcdFlag(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
+			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	} else if (isSlow && p99) {
 		const times = [labelOf(reply), peer, boundsWords(p99), countOf(histogram), span];
@@ -115,7 +115,7 @@ function* judge(
 							formatDuration(heartbeatMs),
 						),
 			subject: subjectOf(reply),
-			anchor: etcdFlag(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
+			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	}
 }

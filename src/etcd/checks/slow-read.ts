@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { answersOf, answered, labelOf, subjectOf } from '../../model/reply.ts';
@@ -30,7 +30,7 @@ export default check({
 				yield {
 					message: t('A serializable read from {0} took {1}.', labelOf(reply), formatDuration(reply.answer.tookMs)),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}
@@ -43,7 +43,7 @@ export default check({
 			yield {
 				message: t('A linearizable read from {0} took {1}.', labelOf(reply), formatDuration(reply.answer.tookMs)),
 				subject: subjectOf(reply),
-				anchor: etcdFlag(['heartbeat-interval', 'data-dir'], reply),
+				anchor: etcdFlagAnchor(['heartbeat-interval', 'data-dir'], reply),
 			};
 		}
 	},

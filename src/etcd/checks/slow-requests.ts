@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import type { MetricsWindow, Reply, Sample } from '../../model/facts.ts';
 import { longRunningMethods } from '../analysis/counters.ts';
@@ -45,7 +45,7 @@ export default check({
 						span,
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['data-dir'], reply),
+					anchor: etcdFlagAnchor(['data-dir'], reply),
 				};
 			}
 		}

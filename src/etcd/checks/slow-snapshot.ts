@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { sinceStartWords } from '../analysis/counters.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
@@ -72,5 +72,5 @@ function* slowOf(
 }
 
 function problemOf(reply: Answered<MetricsWindow>, message: string): Outcome {
-	return { message, subject: subjectOf(reply), anchor: etcdFlag(['data-dir'], reply) };
+	return { message, subject: subjectOf(reply), anchor: etcdFlagAnchor(['data-dir'], reply) };
 }

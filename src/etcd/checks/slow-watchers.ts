@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { lastingValue } from '../analysis/counters.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
@@ -31,7 +31,7 @@ export default check({
 	},
 	*run({ metrics }, { warnCount, pendingEvents }) {
 		for (const reply of yield* answered(metrics, 'metrics')) {
-			const found = { subject: subjectOf(reply), anchor: etcdFlag(['data-dir'], reply) };
+			const found = { subject: subjectOf(reply), anchor: etcdFlagAnchor(['data-dir'], reply) };
 			const behind = yield* lastingValue(reply, name, warnCount);
 			const pending = yield* lastingValue(reply, events, pendingEvents);
 			if (behind !== undefined && behind >= warnCount) {

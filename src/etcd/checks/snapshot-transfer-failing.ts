@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { increaseOf, watched, windowWords } from '../analysis/counters.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
@@ -26,7 +26,7 @@ export default check({
 						windowWords(watch.seconds * 1000),
 					),
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlag(['snapshot-catchup-entries', 'data-dir'], watch.reply),
+					anchor: etcdFlagAnchor(['snapshot-catchup-entries', 'data-dir'], watch.reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../model/reply.ts';
@@ -26,7 +26,7 @@ export default check({
 				yield {
 					message: t('{0}: the raft term increased by {1} within half a second.', labelOf(reply), grown),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['pre-vote', 'election-timeout'], reply),
+					anchor: etcdFlagAnchor(['pre-vote', 'election-timeout'], reply),
 				};
 			}
 		}

@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { isDown } from '../analysis/quorum.ts';
 import { labelOf, silencesOf, subjectOf, omitted } from '../../model/reply.ts';
@@ -19,7 +19,7 @@ export default check({
 					message: t('The TLS connection to {0} fails: {1}', labelOf(silent), silent.silence.message),
 					subject: subjectOf(silent),
 					...remedyOf(silent.silence.message),
-					anchor: etcdFlag(['cert-file', 'trusted-ca-file', 'listen-client-urls'], silent),
+					anchor: etcdFlagAnchor(['cert-file', 'trusted-ca-file', 'listen-client-urls'], silent),
 				};
 			} else if (isDown(silent)) {
 				yield { unknown: t('{0}: {1}', labelOf(silent), silent.silence.message), missing: ['statuses'] };

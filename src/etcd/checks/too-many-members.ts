@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers } from '../analysis/cluster.ts';
 import { t } from '../../base/localize.ts';
@@ -26,7 +26,7 @@ export default check({
 			yield {
 				message: t('The cluster has {0} voters. More than {1} slow down every write.', voters, maximum),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlag(['initial-cluster']),
+				anchor: etcdFlagAnchor(['initial-cluster']),
 			};
 		}
 	},

@@ -1,7 +1,7 @@
 import { etcdImage } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
-import { answered, namesOf, subjectOf } from '../../model/reply.ts';
+import { answered, memberNames, subjectOf } from '../../model/reply.ts';
 import { versionGroupsOf, type VersionGroup } from '../analysis/version-groups.ts';
 import { t } from '../../base/localize.ts';
 import { isNewerThanKnown, knownBugsOf, type KnownBugsOf } from '../analysis/known-bugs.ts';
@@ -31,7 +31,7 @@ export default check({
 					...(known.patch && {
 						proposal: {
 							component: 'etcd',
-							members: namesOf(group.replies),
+							members: memberNames(group.replies),
 							version: { from: group.text, to: known.patch.version },
 						},
 					}),

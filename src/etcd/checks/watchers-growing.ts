@@ -1,6 +1,6 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { newestOf, valueOf, watchOf } from '../analysis/counters.ts';
+import { newestOf, sampleValue, watchOf } from '../analysis/counters.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -29,13 +29,13 @@ export default check({
 	},
 	*run({ metrics }, { count, perSecond }) {
 		for (const reply of yield* answered(metrics, 'metrics')) {
-			const watchers = valueOf(newestOf(reply), name);
+			const watchers = sampleValue(newestOf(reply), name);
 			if (watchers === undefined) {
 				yield { unknown: t('The metrics of {0} do not include {1}.', labelOf(reply), name) };
 				continue;
 			}
 			const watch = watchOf(reply);
-			const grown = watch ? (watchers - (valueOf(watch.first, name) ?? watchers)) / watch.seconds : 0;
+			const grown = watch ? (watchers - (sampleValue(watch.first, name) ?? watchers)) / watch.seconds : 0;
 			if (watchers >= count || (grown >= perSecond && watchers > 10 * perSecond)) {
 				yield {
 					message:
@@ -43,7 +43,7 @@ export default check({
 							? t('{0} has {1} watchers and gets {2} more per second.', labelOf(reply), watchers, Math.round(grown))
 							: t('{0} has {1} watchers.', labelOf(reply), watchers),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['listen-client-urls'], reply),
+					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 				};
 			}
 		}

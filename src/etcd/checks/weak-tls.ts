@@ -1,4 +1,4 @@
-import { etcdFlag } from '../analysis/anchors.ts';
+import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { answered, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -24,7 +24,7 @@ export default check({
 				yield {
 					message: t('{0} uses {1}.', labelOf(reply), reply.answer.protocol),
 					subject: subjectOf(reply),
-					anchor: etcdFlag(['tls-min-version', 'cipher-suites', 'cert-file'], reply),
+					anchor: etcdFlagAnchor(['tls-min-version', 'cipher-suites', 'cert-file'], reply),
 				};
 			}
 		}

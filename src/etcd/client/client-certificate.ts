@@ -11,7 +11,7 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { parsePem } from './certificates.ts';
 import { opensslReason } from '../../base/node/errors.ts';
-import { der, partsOf, valueOf } from './der.ts';
+import { der, partsOf, derContent } from './der.ts';
 
 /** A CA certificate and its key, in PEM. */
 export interface Authority {
@@ -137,7 +137,7 @@ function authorityKeyOf({ raw, publicKey }: X509Certificate): Buffer {
 		.find(([id]) => id?.equals(der.oid('2.5.29.14')))
 		?.at(-1);
 	const [, bits = der.null] = partsOf(publicKey.export({ type: 'spki', format: 'der' }));
-	const id = own ? valueOf(valueOf(own)) : createHash('sha1').update(valueOf(bits).subarray(1)).digest();
+	const id = own ? derContent(derContent(own)) : createHash('sha1').update(derContent(bits).subarray(1)).digest();
 	return der.sequence(der.oid('2.5.29.35'), der.octets(der.sequence(der.implicit(0, id))));
 }
 

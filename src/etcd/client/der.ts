@@ -50,7 +50,7 @@ export function partsOf(bytes: Buffer): Buffer[] {
 }
 
 /** The value of an element, without its tag and length. */
-export function valueOf(part: Buffer): Buffer {
+export function derContent(part: Buffer): Buffer {
 	const { start, end } = spanOf(part, 0);
 	return part.subarray(start, end);
 }

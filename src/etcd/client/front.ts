@@ -20,7 +20,7 @@ import { MemberClient, type Budget } from './member-client.ts';
 import { plain } from '../../base/plain.ts';
 import { ProbeError } from './silence.ts';
 
-export function versionOf(page: Page): VersionAnswer {
+export function parseVersionPage(page: Page): VersionAnswer {
 	const answer = parseObject(page.body);
 	if (typeof answer['etcdserver'] !== 'string') {
 		throw new ProbeError('protocol', t('/version did not return an etcd response (HTTP {0}).', page.status));

@@ -6,7 +6,7 @@ import { askAll, gather, reply, sleep } from './ask.ts';
 import { authStatuses } from './auth-status.ts';
 import { calls } from './calls.ts';
 import { hashAll } from './hash.ts';
-import { anonymousOf, anonymousRead, clockOf, healthOf, ownCertificatesOf, versionOf } from './front.ts';
+import { anonymousOf, anonymousRead, clockOf, healthOf, ownCertificatesOf, parseVersionPage } from './front.ts';
 import type { MemberClient, Budget } from './member-client.ts';
 import { likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
 import { sampleTwice } from './metrics.ts';
@@ -88,7 +88,7 @@ function once<T>(make: () => T): () => T {
 }
 
 async function versionAt(client: MemberClient): Promise<VersionAnswer> {
-	return versionOf(await client.front());
+	return parseVersionPage(await client.front());
 }
 
 /** A first read that took longer is repeated: it includes the connection setup and our own startup. */

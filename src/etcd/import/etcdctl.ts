@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { Found } from './found.ts';
 import { goDuration } from '../../base/formats/go-duration.ts';
 import type { Json } from './json.ts';
-import { alarmsOf, hashOf, memberListOf, statusOf } from './messages.ts';
+import { parseAlarms, hashOf, memberListOf, statusOf } from './messages.ts';
 import { silenceInWords } from './silence-in-words.ts';
 
 /** Reads one output of `etcdctl … -w json`, 3.4 and newer; `undefined` if it contains no facts. */
@@ -42,7 +42,7 @@ function readObject(answer: Json, path: string): Found | undefined {
 		return { kind: 'etcdctl member list', facts: { memberLists: [list] }, gaps: {} };
 	}
 	if (answer.keys.every(key => key === 'header' || key === 'alarms')) {
-		const alarms = { ...from, answer: alarmsOf(answer) };
+		const alarms = { ...from, answer: parseAlarms(answer) };
 		return { kind: 'etcdctl alarm list', facts: { alarms: [alarms] }, gaps: {} };
 	}
 	return undefined;

@@ -50,7 +50,7 @@ const alarmKinds: Readonly<Record<string, Alarm['alarm']>> = {
 	CORRUPT: 'CORRUPT',
 };
 
-export function alarmsOf(answer: Json): Alarm[] {
+export function parseAlarms(answer: Json): Alarm[] {
 	return answer.list('alarms').flatMap(each => {
 		const alarm = alarmKinds[String(each.at('alarm').raw())];
 		return alarm ? [{ memberId: each.id('memberID'), alarm }] : [];

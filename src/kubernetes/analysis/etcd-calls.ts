@@ -1,4 +1,4 @@
-import { valueOf } from '../../etcd/analysis/counters.ts';
+import { sampleValue } from '../../etcd/analysis/counters.ts';
 import {
 	countAbove,
 	countOf,
@@ -40,7 +40,7 @@ export function slowCallsIn(metrics: readonly Sample[], limitMs: number): SlowCa
 
 /** Whether requests were sent between two samples of one API server, and none of them was slow. */
 export function isFastAgain(before: readonly Sample[], after: readonly Sample[], limitMs: number): boolean {
-	const [started, startedLater] = [before, after].map(metrics => valueOf(metrics, 'process_start_time_seconds'));
+	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
 	const newest = mergedOf(callsIn(after));
 	const recent = newest && started === startedLater ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
 	return recent !== undefined && countOf(recent) > 0 && countAbove(recent, limitMs / 1000) === 0;

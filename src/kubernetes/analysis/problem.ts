@@ -1,11 +1,17 @@
 import type { Anchor, Outcome, Problem, Subject, YamlPath } from '../../model/finding.ts';
-import { labelOf, referenceOf, type KubeObject, type Listing, type ObjectReference } from '../../model/kubernetes.ts';
+import {
+	objectLabel,
+	referenceOf,
+	type KubeObject,
+	type Listing,
+	type ObjectReference,
+} from '../../model/kubernetes.ts';
 import { fieldAnchorIn } from '../../model/anchor.ts';
 import { t } from '../../base/localize.ts';
 
 /** Name of an object in messages: `Pod/kube-system/etcd-cp-1`. */
 export function called(object: KubeObject): string {
-	return labelOf(referenceOf(object));
+	return objectLabel(referenceOf(object));
 }
 
 export function subjectOfObject({ apiVersion, kind, namespace, name }: ObjectReference): Subject {

@@ -1,6 +1,6 @@
 import { containersOf } from './pods.ts';
 import { parseQuantity } from '../../base/kubernetes-quantity.ts';
-import { entriesOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 
 /** Effective requests of a pod: the sum of its containers, or the largest init container. */
 export function requestsOf(spec: Json | undefined): ReadonlyMap<string, number> {
@@ -31,8 +31,8 @@ function amountsOf(container: Json): (readonly [string, number])[] {
 export function devicesOf(spec: Json | undefined): string[] {
 	return containersOf(spec)
 		.flatMap(container => [
-			...entriesOf(container, 'resources', 'limits'),
-			...entriesOf(container, 'resources', 'requests'),
+			...jsonEntriesOf(container, 'resources', 'limits'),
+			...jsonEntriesOf(container, 'resources', 'requests'),
 		])
 		.flatMap(([name]) => (isExtended(name) ? [name] : []));
 }
@@ -41,7 +41,7 @@ export function quantitiesAt(
 	value: Json | KubeObject | undefined,
 	...path: readonly string[]
 ): (readonly [string, number])[] {
-	return entriesOf(value, ...path).flatMap(([name, text]) => {
+	return jsonEntriesOf(value, ...path).flatMap(([name, text]) => {
 		const amount = typeof text === 'string' || typeof text === 'number' ? parseQuantity(text) : undefined;
 		return amount === undefined ? [] : [[name, amount] as const];
 	});

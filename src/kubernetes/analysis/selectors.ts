@@ -1,10 +1,10 @@
-import { entriesOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
 
 /** Whether a label selector (`matchLabels`, `matchExpressions`) matches these labels. An empty selector matches everything. */
 export function selects(selector: Json | undefined, labels: Readonly<Record<string, string>>): boolean {
 	return (
-		entriesOf(selector, 'matchLabels').every(([key, value]) => labels[key] === value) &&
+		jsonEntriesOf(selector, 'matchLabels').every(([key, value]) => labels[key] === value) &&
 		itemsOf(selector, 'matchExpressions').every(each => matches(each, labels))
 	);
 }
@@ -42,7 +42,7 @@ export function podsSelected(
 	selector: Json | undefined,
 ): KubeObject[] {
 	// Parsed once, because there can be thousands of pods and hundreds of selectors.
-	const equal = entriesOf(selector, 'matchLabels');
+	const equal = jsonEntriesOf(selector, 'matchLabels');
 	const expressions = itemsOf(selector, 'matchExpressions');
 	return inNamespace(pods, namespace).filter(pod => {
 		const labels = labelsOf(pod);

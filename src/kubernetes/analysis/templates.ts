@@ -1,6 +1,6 @@
 import type { Facts } from '../../model/facts.ts';
 import { controllerOf } from './owners.ts';
-import { entriesOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 
 /** A workload and its pod spec. */
 export interface PodTemplate {
@@ -32,7 +32,7 @@ export function podTemplatesOf({
 }
 
 function templateAt(workload: KubeObject, ...path: readonly string[]): PodTemplate {
-	const labels = entriesOf(workload, ...path, 'metadata', 'labels').flatMap(([key, value]) =>
+	const labels = jsonEntriesOf(workload, ...path, 'metadata', 'labels').flatMap(([key, value]) =>
 		typeof value === 'string' ? [[key, value] as const] : [],
 	);
 	return { workload, spec: fieldOf(workload, ...path, 'spec'), labels: Object.fromEntries(labels) };

@@ -1,7 +1,7 @@
 import { labelsOf } from './nodes.ts';
 import { controllerOf } from './owners.ts';
 import { controlPlanePods } from './pods.ts';
-import { type KubeObject, labelOf, type ObjectReference, referenceOf } from '../../model/kubernetes.ts';
+import { type KubeObject, objectLabel, type ObjectReference, referenceOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** The workload of a pod, from the pod alone: for a Deployment's ReplicaSet, the name without its hash. */
@@ -38,7 +38,7 @@ export interface WorkloadSight {
 }
 
 export function perWorkload(sights: readonly Sight[]): WorkloadSight[] {
-	const groups = Map.groupBy(sights, ({ pod, key }) => `${labelOf(workloadOf(pod))}|${key}`);
+	const groups = Map.groupBy(sights, ({ pod, key }) => `${objectLabel(workloadOf(pod))}|${key}`);
 	return [...groups.values()].flatMap(group => {
 		const [first] = group;
 		return first === undefined ? [] : [sightOf(first, [...new Set(group.map(({ pod }) => pod.metadata.name))])];
@@ -48,7 +48,7 @@ export function perWorkload(sights: readonly Sight[]): WorkloadSight[] {
 function sightOf({ pod, key, detail }: Sight, names: readonly string[]): WorkloadSight {
 	const workload = workloadOf(pod);
 	const few = names.length > 3 ? [...names.slice(0, 3), t('{0} more', names.length - 3)] : names;
-	const label = workload.kind === 'Pod' ? labelOf(workload) : `${labelOf(workload)} (${few.join(', ')})`;
+	const label = workload.kind === 'Pod' ? objectLabel(workload) : `${objectLabel(workload)} (${few.join(', ')})`;
 	return { workload, label, key, detail };
 }
 

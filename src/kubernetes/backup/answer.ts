@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
-import { groupList, groupOf, groupsOf, resourceList, versionPage } from './discovery-answers.ts';
+import { groupList, apiGroupAnswer, groupsOf, resourceList, versionPage } from './discovery-answers.ts';
 import { indexedTermOf, selecting } from './request-selectors.ts';
 import { groupVersionOf, type StoredResource } from './resources.ts';
 import type { StoredCluster } from './stored-cluster.ts';
@@ -69,7 +69,7 @@ export function answerRead(cluster: StoredCluster, request: ReadRequest, options
 		throw unknownPath();
 	}
 	if (version === undefined) {
-		return { kind: 'APIGroup', apiVersion: 'v1', ...groupOf(group, versions) };
+		return { kind: 'APIGroup', apiVersion: 'v1', ...apiGroupAnswer(group, versions) };
 	}
 	return path.length === 0
 		? resourceList(cluster, group, version)

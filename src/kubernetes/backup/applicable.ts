@@ -1,4 +1,4 @@
-import { entriesOf, fieldOf, textOf, type Json, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, textOf, type Json, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
 
 type Fields = Readonly<Record<string, Json | undefined>>;
 
@@ -41,7 +41,7 @@ export function applicable(object: KubeObject, exists: (owner: KubeOwner) => boo
 	const { apiVersion, kind, metadata, status: _, ...rest } = object;
 	const annotations = without(fieldOf(object, 'metadata', 'annotations'), annotationsOfDeleted);
 	const owners = (metadata.ownerReferences ?? []).filter(exists);
-	const spec = specs[kind]?.(Object.fromEntries(entriesOf(object, 'spec')));
+	const spec = specs[kind]?.(Object.fromEntries(jsonEntriesOf(object, 'spec')));
 	return {
 		apiVersion,
 		kind,
@@ -78,7 +78,7 @@ const specs: Readonly<Record<string, (spec: Fields) => Fields>> = {
 
 /** Removes the given fields and null values. */
 function without(fields: Json | Fields | undefined, names: readonly string[]): Fields {
-	return Object.fromEntries(entriesOf(fields).filter(([name, value]) => value !== null && !names.includes(name)));
+	return Object.fromEntries(jsonEntriesOf(fields).filter(([name, value]) => value !== null && !names.includes(name)));
 }
 
 /** The volume that a deleted claim was bound to: the new claim gets another one. */

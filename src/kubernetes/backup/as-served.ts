@@ -1,9 +1,9 @@
-import { entriesOf, itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { definitionOf } from './definition.ts';
 
 /** A built-in object with the fields that an API server adds when it reads it from etcd. */
 export function asServed(stored: KubeObject): KubeObject {
-	const fieldsOf = (name: string) => Object.fromEntries(entriesOf(stored, name));
+	const fieldsOf = (name: string) => Object.fromEntries(jsonEntriesOf(stored, name));
 	switch (stored.kind) {
 		case 'CustomResourceDefinition':
 			return definitionOf(stored);
@@ -14,7 +14,7 @@ export function asServed(stored: KubeObject): KubeObject {
 			const volumeClaimTemplates = itemsOf(stored, 'spec', 'volumeClaimTemplates').map(claim => ({
 				apiVersion: 'v1',
 				kind: 'PersistentVolumeClaim',
-				...Object.fromEntries(entriesOf(claim)),
+				...Object.fromEntries(jsonEntriesOf(claim)),
 			}));
 			return volumeClaimTemplates.length > 0
 				? { ...stored, spec: { ...fieldsOf('spec'), volumeClaimTemplates } }

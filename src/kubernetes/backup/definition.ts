@@ -1,4 +1,4 @@
-import { entriesOf, fieldOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 
 /** API servers store CustomResourceDefinitions as v1beta1 to this day. This is the same definition in v1. */
 export function definitionOf(stored: KubeObject): KubeObject {
@@ -14,7 +14,7 @@ export function definitionOf(stored: KubeObject): KubeObject {
 		conversion,
 		preserveUnknownFields,
 		...spec
-	} = Object.fromEntries(entriesOf(stored, 'spec'));
+	} = Object.fromEntries(jsonEntriesOf(stored, 'spec'));
 	const named = itemsOf(stored, 'spec', 'versions');
 	const all = named.length > 0 ? named : [{ name: version, served: true, storage: true }];
 	const common = {
@@ -35,9 +35,9 @@ export function definitionOf(stored: KubeObject): KubeObject {
 }
 
 function versionOf(version: Json, common: Readonly<Record<string, Json>>): Json {
-	const own: Readonly<Record<string, Json>> = { ...common, ...Object.fromEntries(entriesOf(version)) };
+	const own: Readonly<Record<string, Json>> = { ...common, ...Object.fromEntries(jsonEntriesOf(version)) };
 	const columns = itemsOf(own, 'additionalPrinterColumns').map(column => {
-		const { JSONPath, ...rest } = Object.fromEntries(entriesOf(column));
+		const { JSONPath, ...rest } = Object.fromEntries(jsonEntriesOf(column));
 		return { ...rest, ...(JSONPath !== undefined && { jsonPath: JSONPath }) };
 	});
 	return { ...own, ...(columns.length > 0 && { additionalPrinterColumns: columns }) };

@@ -14,10 +14,14 @@ export function groupsOf(cluster: StoredCluster): Groups {
 
 export function groupList(groups: Groups): object {
 	const named = [...groups].filter(([name]) => name !== '');
-	return { kind: 'APIGroupList', apiVersion: 'v1', groups: named.map(([name, versions]) => groupOf(name, versions)) };
+	return {
+		kind: 'APIGroupList',
+		apiVersion: 'v1',
+		groups: named.map(([name, versions]) => apiGroupAnswer(name, versions)),
+	};
 }
 
-export function groupOf(name: string, versions: readonly string[]): object {
+export function apiGroupAnswer(name: string, versions: readonly string[]): object {
 	const all = versions.map(version => ({ groupVersion: groupVersionOf({ group: name, version }), version }));
 	return { name, versions: all, preferredVersion: all[0] };
 }

@@ -5,7 +5,7 @@ import { imageOf } from '../analysis/pods.ts';
 import { asServed } from './as-served.ts';
 import type { RequiredField } from './request-selectors.ts';
 import { builtInAt, definedBy, groupVersionOf, type StoredResource } from './resources.ts';
-import { isUnreadable, storedObject, withoutSecrets, type Unreadable } from './stored-object.ts';
+import { isUnreadable, storedObject, withoutSecretData, type Unreadable } from './stored-object.ts';
 
 export interface ClusterOptions {
 	/** If false, the values of Secrets are replaced. */
@@ -16,7 +16,7 @@ export interface ClusterOptions {
 const rootPattern = /^(.*?\/)(?:namespaces|minions|apiregistration\.k8s\.io)\//;
 
 /** The `--etcd-prefix` of the API server with a trailing slash; undefined without Kubernetes objects. */
-export function rootOf(history: KeptHistory): string | undefined {
+export function registryPrefixOf(history: KeptHistory): string | undefined {
 	for (const name of history.names) {
 		const root = rootPattern.exec(name)?.[1];
 		if (root !== undefined) {
@@ -103,7 +103,7 @@ export class StoredCluster {
 		}
 		const served = resource.printerColumns === undefined ? asServed(stored) : stored;
 		const object = resource.isConvertible ? { ...served, apiVersion: groupVersionOf(resource) } : served;
-		return this.#options.showSecrets ? object : withoutSecrets(object);
+		return this.#options.showSecrets ? object : withoutSecretData(object);
 	}
 
 	#aggregated(): ReadonlyMap<string, readonly string[]> {

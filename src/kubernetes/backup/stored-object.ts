@@ -3,7 +3,7 @@ import { isObject } from '../../base/shapes.ts';
 import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { KeyValue } from '../../storage/format/key-value.ts';
 import { decodeKubernetes, isKubernetes } from '../../storage/format/kubernetes-object.ts';
-import { textOf, valueKindOf } from '../../storage/format/value-kind.ts';
+import { decodeText, valueKindOf } from '../../storage/format/value-kind.ts';
 
 /** Why a stored value cannot be shown as an object, though it exists. */
 export interface Unreadable {
@@ -43,7 +43,7 @@ export function isUnreadable(object: KubeObject | Unreadable): object is Unreada
 
 function jsonOf(value: Uint8Array): unknown {
 	try {
-		return JSON.parse(textOf(value) ?? '');
+		return JSON.parse(decodeText(value) ?? '');
 	} catch (error) {
 		if (error instanceof SyntaxError) {
 			return undefined;
@@ -57,7 +57,7 @@ const hiddenValue = btoa('hidden');
 const copyAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** The object without the values of a Secret, and without the copy of them that `kubectl apply` keeps. */
-export function withoutSecrets(object: KubeObject): KubeObject {
+export function withoutSecretData(object: KubeObject): KubeObject {
 	if (object.kind !== 'Secret') {
 		return object;
 	}

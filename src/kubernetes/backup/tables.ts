@@ -1,5 +1,5 @@
 import { fieldOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
-import { shortAge } from './short-age.ts';
+import { kubectlAge } from './kubectl-age.ts';
 import { ageColumn, column, nameColumn, type AgeOf, type Column, type Columns } from './columns/column.ts';
 import { coreColumns } from './columns/core.ts';
 import { networkColumns } from './columns/network.ts';
@@ -24,7 +24,7 @@ export function tableOf(
 ): object {
 	const columns = columnsOf(resource);
 	// `now` is the last renewal of a Lease, so objects can be some seconds newer.
-	const ageOf: AgeOf = time => (time === undefined ? '<unknown>' : shortAge(Math.max(0, now - Date.parse(time))));
+	const ageOf: AgeOf = time => (time === undefined ? '<unknown>' : kubectlAge(Math.max(0, now - Date.parse(time))));
 	return {
 		kind: 'Table',
 		apiVersion: 'meta.k8s.io/v1',

@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { eventsOf } from '../events/events.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
 
@@ -14,7 +14,7 @@ export default check({
 	needs: ['kubeEvents'],
 	*run({ kubeEvents }) {
 		const warnings = eventsOf(kubeEvents.objects).filter(({ reason }) => reason === 'CertificateExpirationWarning');
-		for (const [label, events] of Map.groupBy(warnings, ({ object }) => labelOf(object))) {
+		for (const [label, events] of Map.groupBy(warnings, ({ object }) => objectLabel(object))) {
 			const newest = events.reduce((a, b) => (b.last > a.last ? b : a));
 			yield { message: t('{0}: {1}', label, plain(newest.message, 400)), subject: subjectOfObject(newest.object) };
 		}

@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { recentEvents } from '../events/events.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
 
@@ -28,7 +28,7 @@ export default check({
 			yield { message: t('etcd leader changed: {0}', plain(summary.message, 300)), subject: { kind: 'cluster' } };
 		}
 		const held = recent.filter(({ reason }) => reason === 'LeaderElection');
-		for (const [lease, events] of Map.groupBy(held, ({ object }) => labelOf(object))) {
+		for (const [lease, events] of Map.groupBy(held, ({ object }) => objectLabel(object))) {
 			const count = events.reduce((sum, event) => sum + event.count, 0);
 			const [event] = events;
 			if (event && count >= elections) {

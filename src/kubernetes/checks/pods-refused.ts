@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { recentEvents } from '../events/events.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
 
@@ -27,7 +27,7 @@ export default check({
 		const refused = recentEvents(kubeEvents.objects, now, minutes * 60_000).filter(
 			({ reason, object }) => reason === 'FailedCreate' && kinds.includes(object.kind),
 		);
-		for (const [label, events] of Map.groupBy(refused, ({ object }) => labelOf(object))) {
+		for (const [label, events] of Map.groupBy(refused, ({ object }) => objectLabel(object))) {
 			const newest = events.reduce((a, b) => (b.last > a.last ? b : a));
 			yield {
 				message: t('{0} cannot create pods ({1}): {2}', label, classOf(newest.message), plain(newest.message, 300)),

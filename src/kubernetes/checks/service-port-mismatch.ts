@@ -2,7 +2,7 @@ import { check } from '../../engine/check.ts';
 import { containersOf } from '../analysis/pods.ts';
 import { called, fieldAnchor, problemWith } from '../analysis/problem.ts';
 import { podsSelected } from '../analysis/selectors.ts';
-import { entriesOf, fieldOf, itemsOf, textOf } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** The Service has endpoints, but no container listens on the target port. */
@@ -14,7 +14,7 @@ export default check({
 	needs: ['services', 'pods'],
 	*run({ services, pods }) {
 		for (const service of services.objects) {
-			const selector = entriesOf(service, 'spec', 'selector');
+			const selector = jsonEntriesOf(service, 'spec', 'selector');
 			const [pod] =
 				selector.length === 0
 					? []

@@ -2,7 +2,7 @@ import { check } from '../../engine/check.ts';
 import { endpointsOfService, isEndpointReady } from '../analysis/endpoints.ts';
 import { called, problemWith } from '../analysis/problem.ts';
 import { podsSelected } from '../analysis/selectors.ts';
-import { entriesOf, textOf } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** Connections to the Service are refused or time out. */
@@ -14,7 +14,7 @@ export default check({
 	needs: ['services', 'endpointSlices', 'pods'],
 	*run({ services, endpointSlices, pods }) {
 		for (const service of services.objects) {
-			const selector = entriesOf(service, 'spec', 'selector');
+			const selector = jsonEntriesOf(service, 'spec', 'selector');
 			const { namespace, name } = service.metadata;
 			if (
 				selector.length === 0 ||

@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { expiryOf, namesHost } from '../analysis/certificates.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
-import { itemsOf, type KubeObject, labelOf, type ObjectReference, textOf } from '../../model/kubernetes.ts';
+import { itemsOf, type KubeObject, objectLabel, type ObjectReference, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** Clients reject the expired certificate. */
@@ -33,14 +33,14 @@ export default check({
 			const expiry = expiryOf(certificate, now, warnDays, errorDays);
 			if (expiry) {
 				yield {
-					message: t('The certificate in {1} of {0} {2}.', labelOf(object), field, expiry.words),
+					message: t('The certificate in {1} of {0} {2}.', objectLabel(object), field, expiry.words),
 					severity: expiry.severity,
 					...about,
 				};
 			}
 			if (keyFits === false) {
 				yield {
-					message: t('The private key in {0} does not match its certificate.', labelOf(object)),
+					message: t('The private key in {0} does not match its certificate.', objectLabel(object)),
 					severity: 'error',
 					...about,
 				};
@@ -49,7 +49,7 @@ export default check({
 				yield {
 					message: t(
 						'The certificate in {0} is not valid for "{1}", a host of an Ingress that uses it.',
-						labelOf(object),
+						objectLabel(object),
 						host,
 					),
 					...about,

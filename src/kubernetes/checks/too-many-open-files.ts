@@ -3,7 +3,7 @@ import { eventsOf } from '../events/events.ts';
 import { containerStatusesOf } from '../analysis/pods.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
 import { perWorkload } from '../analysis/workloads.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** Clusters in containers share the inotify limits of the host's kernel. If they are exhausted, components fail. */
@@ -27,7 +27,7 @@ export default check({
 		const [event] = eventsOf(kubeEvents.objects).filter(({ message }) => /too many open files/i.test(message));
 		if (sights.length === 0 && event) {
 			yield {
-				message: t('{0} failed with "too many open files".', labelOf(event.object)),
+				message: t('{0} failed with "too many open files".', objectLabel(event.object)),
 				subject: subjectOfObject(event.object),
 			};
 		}

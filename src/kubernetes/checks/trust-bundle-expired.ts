@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { expiryOf } from '../analysis/certificates.ts';
 import { subjectOfObject } from '../analysis/problem.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** Clients reject the server certificate, and calls to the webhook or API fail. */
@@ -30,7 +30,7 @@ export default check({
 			const expiry = expiryOf(certificate, now, warnDays, errorDays);
 			if (expiry) {
 				yield {
-					message: t('The CA certificate in {1} of {0} {2}.', labelOf(object), field, expiry.words),
+					message: t('The CA certificate in {1} of {0} {2}.', objectLabel(object), field, expiry.words),
 					severity: expiry.severity,
 					subject: subjectOfObject(object),
 				};

@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { recentEvents } from '../events/events.ts';
 import { called, problemWith, subjectOfObject } from '../analysis/problem.ts';
-import { labelOf, textOf } from '../../model/kubernetes.ts';
+import { objectLabel, textOf } from '../../model/kubernetes.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
 
@@ -31,7 +31,7 @@ export default check({
 		const failed = recentEvents(kubeEvents.objects, now, 3_600_000).filter(
 			({ reason }) => reason === 'FailedAttachVolume',
 		);
-		for (const [label, events] of Map.groupBy(failed, ({ object }) => labelOf(object))) {
+		for (const [label, events] of Map.groupBy(failed, ({ object }) => objectLabel(object))) {
 			const newest = events.reduce((a, b) => (b.last > a.last ? b : a));
 			yield {
 				message: t('{0} cannot attach its volume: {1}', label, plain(newest.message, 300)),

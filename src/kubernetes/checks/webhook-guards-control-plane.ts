@@ -3,7 +3,7 @@ import { labelsOf } from '../analysis/nodes.ts';
 import { fieldAnchor, problemWith } from '../analysis/problem.ts';
 import { selects } from '../analysis/selectors.ts';
 import { webhooksOf } from '../analysis/webhooks.ts';
-import { entriesOf, fieldOf, itemsOf, type Json, type KubeObject, textOf } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, type Json, type KubeObject, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** If such a webhook is down, it blocks changes to leases or pods of kube-system, and so can prevent its own recovery. */
@@ -25,7 +25,7 @@ export default check({
 			const what = vitalResourceOf(webhook);
 			// Match conditions (CEL) are not evaluated.
 			const isNarrowed =
-				itemsOf(webhook, 'matchConditions').length > 0 || entriesOf(webhook, 'objectSelector').length > 0;
+				itemsOf(webhook, 'matchConditions').length > 0 || jsonEntriesOf(webhook, 'objectSelector').length > 0;
 			if (isFatal && !isNarrowed && what !== undefined && guarded.length > 0) {
 				yield problemWith(
 					configuration,

@@ -64,7 +64,7 @@ export async function kubeconfigItems(bytes: Buffer): Promise<KubeconfigItems> {
 			indent = undefined;
 			// `clusters: []` and `clusters: null` are empty; any other value on the same line is flow style.
 			isPlain &&= (key !== undefined || line === '---') && (section === undefined || /^(\[\]|null|~)?\s*$/.test(value));
-			currentContext = key === 'current-context' ? scalarOf(value) : currentContext;
+			currentContext = key === 'current-context' ? parseScalar(value) : currentContext;
 			continue;
 		}
 		if (section === undefined) {
@@ -85,7 +85,7 @@ export async function kubeconfigItems(bytes: Buffer): Promise<KubeconfigItems> {
 }
 
 /** A plain or quoted scalar on one line; `undefined` if it needs a YAML parser. */
-export function scalarOf(text: string): string | undefined {
+export function parseScalar(text: string): string | undefined {
 	const trimmed = text.trim();
 	const [, single, double] = /^(?:'([^']*)'|"([^"\\]*)")(?:\s+#.*)?$/.exec(trimmed) ?? [];
 	if (single !== undefined || double !== undefined) {

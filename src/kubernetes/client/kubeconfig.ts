@@ -5,7 +5,7 @@ import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 import { serviceAccountKubeconfig } from './service-account.ts';
-import { kubeconfigItems, scalarOf, type KubeconfigItem, type Section } from './kubeconfig-items.ts';
+import { kubeconfigItems, parseScalar, type KubeconfigItem, type Section } from './kubeconfig-items.ts';
 
 /** Names and addresses in a kubeconfig, without secrets. */
 export interface Kubeconfig {
@@ -101,13 +101,13 @@ function quickly({ lines }: KubeconfigItem): { name: string; fields: Record<stri
 			return undefined;
 		}
 		if (indent === first) {
-			const value = key === 'name' ? scalarOf(text) : '';
+			const value = key === 'name' ? parseScalar(text) : '';
 			if (value === undefined || (key !== 'name' && text.trim() !== '')) {
 				return undefined;
 			}
 			name = key === 'name' ? value : name;
 		} else if (indent === (nested ??= indent) && ['cluster', 'user', 'namespace', 'server'].includes(key)) {
-			const value = scalarOf(text);
+			const value = parseScalar(text);
 			if (value === undefined) {
 				return undefined;
 			}

@@ -3,7 +3,7 @@ import type { ClusterApiRow, TreeOptions, Workload } from './row.ts';
 import { isControlPlaneMachine, nodeNameOfMachine } from './objects.ts';
 import { drainBlockersOf } from '../analysis/drain-blockers.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, phaseOf } from '../analysis/pods.ts';
-import { conditionOf, type KubeObject, labelOf, referenceOf } from '../../model/kubernetes.ts';
+import { conditionOf, type KubeObject, objectLabel, referenceOf } from '../../model/kubernetes.ts';
 import { remediationRules, waitsForRemediation } from './remediation.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -105,7 +105,7 @@ function podRows(nodeName: string, { pods }: Workload): ClusterApiRow[] {
 
 function blockerRows(nodeName: string, workload: Workload): ClusterApiRow[] {
 	return drainBlockersOf(nodeName, workload).map(({ object, message }) => ({
-		label: labelOf(referenceOf(object)),
+		label: objectLabel(referenceOf(object)),
 		object: referenceOf(object),
 		status: t('blocks drain'),
 		message,

@@ -1,6 +1,6 @@
 import type { EventGroup } from './groups.ts';
 import type { Finding } from '../../model/finding.ts';
-import { labelOf, type ObjectReference } from '../../model/kubernetes.ts';
+import { objectLabel, type ObjectReference } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 /** From the strongest to the weakest relation. */
@@ -39,7 +39,7 @@ function findingLinks(group: EventGroup, findings: readonly Finding[]): EventLin
 			return [{ rule: 'object', words: t('finding for the same object'), finding }];
 		}
 		if (group.object && isMeant(group.object)) {
-			return [{ rule: 'owner', words: t('finding for the owner {0}', labelOf(group.object)), finding }];
+			return [{ rule: 'owner', words: t('finding for the owner {0}', objectLabel(group.object)), finding }];
 		}
 		return subject.kindName === 'Node' && group.nodes.includes(subject.name)
 			? [{ rule: 'node', words: t('finding for node {0}', subject.name), finding }]
@@ -128,7 +128,7 @@ interface Possible {
 function possibleCauses(groups: readonly EventGroup[]): Possible {
 	const possible = groups.filter(group => causes.some(rule => rule.causes.includes(group.reason)));
 	const byNode = indexed(possible, ({ nodes }) => nodes);
-	const byObject = indexed(possible, ({ objects }) => objects.map(labelOf));
+	const byObject = indexed(possible, ({ objects }) => objects.map(objectLabel));
 	const all = (index: ReadonlyMap<string, readonly EventGroup[]>, keys: readonly string[]) => [
 		...new Set(keys.flatMap(key => index.get(key) ?? [])),
 	];
@@ -141,7 +141,7 @@ function possibleCauses(groups: readonly EventGroup[]): Possible {
 					return all(byNode, effect.nodes);
 				case 'object':
 					// The cause can be about the owner of the affected object; two pods of one owner are not related.
-					return all(byObject, [...effect.objects, ...(effect.object ? [effect.object] : [])].map(labelOf));
+					return all(byObject, [...effect.objects, ...(effect.object ? [effect.object] : [])].map(objectLabel));
 			}
 		},
 	};
@@ -180,7 +180,11 @@ function causeLinks(effect: EventGroup, possible: Possible): EventLink[] {
 				.map((cause): EventLink => ({
 					rule: 'cause',
 					words: rule.words(),
-					cause: { key: cause.key, reason: cause.reason, label: cause.object ? labelOf(cause.object) : cause.reason },
+					cause: {
+						key: cause.key,
+						reason: cause.reason,
+						label: cause.object ? objectLabel(cause.object) : cause.reason,
+					},
 				})),
 		);
 }

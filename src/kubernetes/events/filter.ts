@@ -1,6 +1,6 @@
 import type { EventGroup } from './groups.ts';
 import { severities, type Severity } from '../../model/finding.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 
 /** Criteria for rows; undefined ones match all. */
 export interface EventFilter {
@@ -39,7 +39,7 @@ export function filterEvents(groups: readonly EventGroup[], filter: EventFilter)
 function fits(group: EventGroup, filter: EventFilter): boolean {
 	const { severity, namespace, reason, category, node, object, text, since } = filter;
 	const names = [group.object, ...group.objects].flatMap(each =>
-		each ? [labelOf(each), `${each.kind}/${each.name}`] : [],
+		each ? [objectLabel(each), `${each.kind}/${each.name}`] : [],
 	);
 	const words = [group.message, group.reason, group.source, ...names, ...group.nodes];
 	const contains = (within: readonly string[], wanted: string) =>

@@ -6,7 +6,7 @@ import { severities, type Severity } from '../../model/finding.ts';
 import type { KubeEvent } from './events.ts';
 import { type ByUid, topOwnerOf } from '../analysis/owners.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
-import { labelOf, type ObjectReference, referenceOf } from '../../model/kubernetes.ts';
+import { objectLabel, type ObjectReference, referenceOf } from '../../model/kubernetes.ts';
 
 export const eventGroupings = ['owner', 'object', 'pattern', 'node', 'source'] as const;
 export type EventGrouping = (typeof eventGroupings)[number];
@@ -86,9 +86,9 @@ function keyOf({ event, owner, node, template }: Placed, by: EventGrouping): str
 	const { object, reason, source } = event;
 	switch (by) {
 		case 'owner':
-			return [labelOf(owner), reason, template].join('|');
+			return [objectLabel(owner), reason, template].join('|');
 		case 'object':
-			return [object.uid ?? labelOf(object), reason, template].join('|');
+			return [object.uid ?? objectLabel(object), reason, template].join('|');
 		case 'pattern':
 			return [reason, object.kind, object.namespace ?? ''].join('|');
 		case 'node':
@@ -117,7 +117,9 @@ function groupOf(key: string, members: readonly Placed[], by: EventGrouping): Ev
 		key,
 		...(object && { object }),
 		objects: [
-			...new Map(members.map(each => [labelOf(each.event.object), referenceWithoutUid(each.event.object)])).values(),
+			...new Map(
+				members.map(each => [objectLabel(each.event.object), referenceWithoutUid(each.event.object)]),
+			).values(),
 		],
 		...(namespaces.size === 1 && namespace !== undefined && { namespace }),
 		reason: event.reason,

@@ -2,7 +2,7 @@ import { severityWord } from '../../report/report-words.ts';
 import type { EventLink } from '../events/correlation.ts';
 import type { EventGroup } from '../events/groups.ts';
 import type { EventReport } from '../events/report.ts';
-import { labelOf } from '../../model/kubernetes.ts';
+import { objectLabel } from '../../model/kubernetes.ts';
 import { plain } from '../../base/plain.ts';
 import { shortAge } from '../../base/short-age.ts';
 import { t } from '../../base/localize.ts';
@@ -36,7 +36,7 @@ export function rowWords({ count, isLowerBound, object, objects, namespace }: Ev
 	readonly about: string;
 } {
 	const kinds = [...new Set(objects.map(({ kind }) => kind))].join(', ');
-	const about = object ? labelOf(object) : [kinds, namespace].filter(each => each !== undefined).join(' ');
+	const about = object ? objectLabel(object) : [kinds, namespace].filter(each => each !== undefined).join(' ');
 	return { count: `${isLowerBound ? '≥' : '×'}${count}`, about };
 }
 

@@ -8,7 +8,7 @@ import {
 	leaderOf,
 	liveVoters,
 	memberNamed,
-	nameOf,
+	nameOrId,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
@@ -16,7 +16,7 @@ import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentSteps, membersToDefragment } from './defragment.ts';
-import { callMs, ofCluster, ofMember, planFor, settleMs } from './parts.ts';
+import { callMs, clusterCondition, ofMember, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Disarms active alarms of one kind, optionally of one member only. */
@@ -66,11 +66,11 @@ function othersNote({ alarms }: ClusterState, disarmed: readonly Alarm[]): strin
 
 function disarmStep(state: ClusterState, { memberId, alarm }: Alarm): Step {
 	const endpoint = (leaderOf(state) ?? liveVoters(state)[0])?.endpoint ?? '';
-	const isGone = ofCluster(state, { name: 'no-alarm', alarm, memberId });
+	const isGone = clusterCondition(state, { name: 'no-alarm', alarm, memberId });
 	const member = state.members.find(({ id }) => id === memberId);
 	return {
 		id: `disarm-${memberId}-${alarm}`,
-		title: t('Disarm the {0} alarm of {1}', alarm, member ? nameOf(member) : memberId),
+		title: t('Disarm the {0} alarm of {1}', alarm, member ? nameOrId(member) : memberId),
 		action: { kind: 'etcd', endpoint, call: { name: 'disarm', memberId, alarm } },
 		command: etcdctl(state, endpoint, 'alarm', 'disarm'),
 		doneWhen: isGone,
@@ -139,7 +139,7 @@ function usage(member: LiveMember): string {
 	const quota = member.quotaBytes === undefined ? t('unknown') : formatBytes(member.quotaBytes);
 	return t(
 		'{0}: database size {1}, in use {2}, space quota {3}.',
-		nameOf(member),
+		nameOrId(member),
 		formatBytes(dbSizeBytes),
 		formatBytes(dbSizeInUseBytes),
 		quota,
@@ -150,7 +150,7 @@ function demandLarger(members: readonly LiveMember[], quotaBytes: number): void 
 	const larger = members.find(member => (member.quotaBytes ?? 0) > quotaBytes);
 	if (larger) {
 		throw new ExpectedError(
-			t('{0} already has a larger space quota ({1}).', nameOf(larger), formatBytes(larger.quotaBytes ?? 0)),
+			t('{0} already has a larger space quota ({1}).', nameOrId(larger), formatBytes(larger.quotaBytes ?? 0)),
 		);
 	}
 }
@@ -162,20 +162,20 @@ function quotaStep(member: LiveMember, quotaBytes: number, { placeOf }: NospaceO
 	const flag = `--quota-backend-bytes=${quotaBytes}`;
 	return {
 		id: `quota-${member.id}`,
-		title: t('Raise the space quota of {0} to {1}', nameOf(member), formatBytes(quotaBytes)),
+		title: t('Raise the space quota of {0} to {1}', nameOrId(member), formatBytes(quotaBytes)),
 		action: {
 			kind: 'manual',
 			instructions: [
 				place === undefined
 					? t(
 							'On the host of {0}, set {1} in the etcd configuration. With kubeadm, this is /etc/kubernetes/manifests/etcd.yaml.',
-							nameOf(member),
+							nameOrId(member),
 							flag,
 						)
-					: t('Set {1} in {2}, and copy the file to the host of {0}.', nameOf(member), flag, place),
+					: t('Set {1} in {2}, and copy the file to the host of {0}.', nameOrId(member), flag, place),
 				t(
 					'The change takes effect when etcd restarts; a static pod restarts automatically. Wait until {0} is healthy before you change the next member.',
-					nameOf(member),
+					nameOrId(member),
 				),
 				t('All members must have the same space quota.'),
 			],

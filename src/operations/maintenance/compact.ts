@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { demandQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
-import { healthy, ofCluster, planFor } from './parts.ts';
+import { healthy, clusterCondition, planFor } from './parts.ts';
 
 /** Compacts up to the given revision, by default the newest. */
 export function compactPlan(state: ClusterState, wanted?: number): Plan {
@@ -56,9 +56,9 @@ export function compactStep(state: ClusterState, revision: number): Step {
 		title: t('Compact to revision {0}', revision),
 		action: { kind: 'etcd', endpoint, call: { name: 'compact', revision, physical: true } },
 		command: etcdctl(state, endpoint, 'compact', String(revision), '--physical'),
-		doneWhen: ofCluster(state, { name: 'compacted', revision }),
+		doneWhen: clusterCondition(state, { name: 'compacted', revision }),
 		precheck: healthy(state),
-		postcheck: ofCluster(state, { name: 'compacted', revision }),
+		postcheck: clusterCondition(state, { name: 'compacted', revision }),
 		undo: t('Cannot be undone, except by restoring an earlier snapshot.'),
 		canRepeat: false,
 		// A physical compaction waits until old revisions are removed from the database.

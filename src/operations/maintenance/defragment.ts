@@ -8,7 +8,7 @@ import {
 	leaderOf,
 	liveVoters,
 	memberNamed,
-	nameOf,
+	nameOrId,
 	silences,
 	voters,
 	type ClusterState,
@@ -25,7 +25,7 @@ export function defragmentPlan(state: ClusterState, wanted: readonly string[] = 
 	return planFor(state, 'defragment', {
 		title:
 			members.length === 1
-				? t('Defragment {0}', nameOf(members[0] ?? { name: '', id: '' }))
+				? t('Defragment {0}', nameOrId(members[0] ?? { name: '', id: '' }))
 				: t('Defragment {0} members', members.length),
 		notes: [...gains(members), ...warnings(state, members)],
 		steps: defragmentSteps(state, members),
@@ -49,7 +49,7 @@ export function membersToDefragment(state: ClusterState, wanted: readonly string
 	}
 	const learner = all.find(({ isLearner }) => isLearner);
 	if (learner) {
-		throw new ExpectedError(t('{0} is a learner. Learners cannot be defragmented.', nameOf(learner)));
+		throw new ExpectedError(t('{0} is a learner. Learners cannot be defragmented.', nameOrId(learner)));
 	}
 	const leader = leaderOf(state);
 	const isLeader = ({ id }: LiveMember) => id === leader?.id;
@@ -72,7 +72,7 @@ function defragmentStep(state: ClusterState, member: LiveMember): Step {
 	const precheck = healthy(state);
 	return {
 		id: `defragment-${member.id}`,
-		title: t('Defragment {0}', nameOf(member)),
+		title: t('Defragment {0}', nameOrId(member)),
 		action: { kind: 'etcd', endpoint: member.endpoint, memberId: member.id, call: { name: 'defragment' } },
 		command: etcdctl(state, member.endpoint, 'defrag'),
 		precheck: isAlone ? precheck : { kind: 'all', conditions: [precheck, ofMember(member, { name: 'not-leader' })] },
@@ -91,7 +91,7 @@ function gains(members: readonly LiveMember[]): string[] {
 		...members.map(member =>
 			t(
 				'{0}: database size {1}, in use {2}. Defragmentation frees {3}.',
-				nameOf(member),
+				nameOrId(member),
 				formatBytes(member.status.dbSizeBytes),
 				formatBytes(member.status.dbSizeInUseBytes),
 				formatBytes(freeOf(member)),

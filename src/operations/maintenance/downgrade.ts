@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import { demandQuorum, leaderOf, liveMembers, type ClusterState } from '../cluster-state.ts';
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
-import { callMs, healthy, ofCluster, planFor } from './parts.ts';
+import { callMs, healthy, clusterCondition, planFor } from './parts.ts';
 
 /** A member of etcd 3.4 crashes on this call, and again at every start, because the call is in its log. */
 const since = { major: 3, minor: 5, patch: 0 };
@@ -40,7 +40,7 @@ export function cancelDowngradePlan(state: ClusterState): Plan {
 	if (target === undefined) {
 		throw new ExpectedError(t('No downgrade is in progress.'));
 	}
-	const isOver = ofCluster(state, { name: 'no-downgrade' });
+	const isOver = clusterCondition(state, { name: 'no-downgrade' });
 	const step: Step = {
 		id: 'downgrade-cancel',
 		title: t('Cancel the downgrade to {0}', target),

@@ -5,7 +5,7 @@ import { yamlText } from '../../base/yaml-text.ts';
 import { parseYaml } from '../../config/parse/limits.ts';
 import { risksOf, unknownUser } from '../../report/minimal-role.ts';
 import type { AppliedObject, Plan, PlanCluster, Step } from '../plan.ts';
-import { commandOf, shellCommand } from '../shell-command.ts';
+import { shellCommandOf, shellCommand } from '../shell-command.ts';
 import { callMs, planId } from './parts.ts';
 
 const kinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding'];
@@ -90,7 +90,7 @@ function stepFor(object: AppliedObject, kubectl: readonly string[]): Step {
 		id: `${kind}-${metadata.namespace ?? ''}-${metadata.name}`.toLowerCase(),
 		title: t('Apply {0} {1}', kind, metadata.name),
 		action: { kind: 'kubernetes', object },
-		command: commandOf({
+		command: shellCommandOf({
 			argv: ['kubectl', ...kubectl, 'apply', '--server-side', '--field-manager=quorum', '-f', '-'],
 			stdin: yamlText(object),
 		}),

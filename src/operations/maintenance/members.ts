@@ -5,11 +5,11 @@ import { t } from '../../base/localize.ts';
 import {
 	demandQuorum,
 	isLive,
-	labelOf,
+	nameWithId,
 	leaderOf,
 	liveVoters,
 	memberNamed,
-	nameOf,
+	nameOrId,
 	voters,
 	type ClusterState,
 	type LiveMember,
@@ -18,7 +18,7 @@ import {
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { moveLeaderStep } from './move-leader.ts';
-import { callMs, healthy, ofCluster, planFor, settleMs } from './parts.ts';
+import { callMs, healthy, clusterCondition, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Minimum progress for promotion. Source: etcd, `readyPercentThreshold`. */
@@ -44,7 +44,7 @@ export function addMemberPlan(state: ClusterState, name: string, peerUrl: string
 	const known = state.members.find(member => member.name === name || hasPeerUrl(member, peerUrl));
 	if (known) {
 		throw new ExpectedError(
-			t('{0} is already a member, with peer URL {1}.', labelOf(known), known.peerUrls.join(', ')),
+			t('{0} is already a member, with peer URL {1}.', nameWithId(known), known.peerUrls.join(', ')),
 		);
 	}
 	const count = voters(state).length;
@@ -66,15 +66,15 @@ export function promotePlan(state: ClusterState, wanted: string): Plan {
 	demandQuorum(state);
 	const member = memberNamed(state, wanted);
 	if (!member.isLearner) {
-		throw new ExpectedError(t('{0} is already a voter.', labelOf(member)));
+		throw new ExpectedError(t('{0} is already a voter.', nameWithId(member)));
 	}
 	return planFor(state, 'member-promote', {
-		title: t('Promote {0} to a voter', nameOf(member)),
+		title: t('Promote {0} to a voter', nameOrId(member)),
 		notes: [
 			matchNote(state, member),
 			t('Current: {0}. After the change: {1}.', arithmetic(voters(state).length), arithmetic(voters(state).length + 1)),
 		],
-		steps: [promoteStep(state, nameOf(member), member.peerUrls[0] ?? '')],
+		steps: [promoteStep(state, nameOrId(member), member.peerUrls[0] ?? '')],
 		losses: [],
 	});
 }
@@ -89,7 +89,7 @@ function matchNote(state: ClusterState, member: MemberState): string {
 				Math.floor((member.status.raftAppliedIndex / newest) * 100),
 				readyRatio * 100,
 			)
-		: t('{0} does not respond: {1}', labelOf(member), member.silence ?? t('it has never started'));
+		: t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started'));
 }
 
 export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: readonly string[]): Plan {
@@ -99,29 +99,29 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 	const taken = state.members.find(each => each.id !== member.id && peerUrls.some(url => hasPeerUrl(each, url)));
 	if (taken || peerUrls.length === 0) {
 		throw new ExpectedError(
-			taken ? t('{0} already has this peer URL.', labelOf(taken)) : t('Specify at least one peer URL.'),
+			taken ? t('{0} already has this peer URL.', nameWithId(taken)) : t('Specify at least one peer URL.'),
 		);
 	}
 	const endpoint = endpointToAsk(state, member);
-	const isUpdated = ofCluster(state, { name: 'peer-urls', memberId: member.id, peerUrls });
+	const isUpdated = clusterCondition(state, { name: 'peer-urls', memberId: member.id, peerUrls });
 	return planFor(state, 'member-update', {
-		title: t('Change the peer URLs of {0}', nameOf(member)),
+		title: t('Change the peer URLs of {0}', nameOrId(member)),
 		notes: [
 			t('Current: {0}. After the change: {1}.', member.peerUrls.join(', '), peerUrls.join(', ')),
 			t(
 				'The other members connect to the new URL immediately. {0} must listen on it, or the cluster loses one member ({1}).',
-				nameOf(member),
+				nameOrId(member),
 				arithmetic(voters(state).length),
 			),
 		],
 		steps: [
 			{
 				id: 'member-update',
-				title: t('Change the peer URLs of {0}', nameOf(member)),
+				title: t('Change the peer URLs of {0}', nameOrId(member)),
 				action: { kind: 'etcd', endpoint, call: { name: 'member-update', memberId: member.id, peerUrls } },
 				command: etcdctl(state, endpoint, 'member', 'update', member.id, `--peer-urls=${peerUrls.join(',')}`),
 				doneWhen: isUpdated,
-				precheck: ofCluster(state, { name: 'quorum-without', memberId: member.id }),
+				precheck: clusterCondition(state, { name: 'quorum-without', memberId: member.id }),
 				postcheck: isUpdated,
 				undo: etcdctl(state, endpoint, 'member', 'update', member.id, `--peer-urls=${member.peerUrls.join(',')}`),
 				canRepeat: true,
@@ -135,13 +135,13 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 	const member = memberNamed(state, wanted);
 	return planFor(state, 'member-remove', {
-		title: t('Remove member {0}', nameOf(member)),
+		title: t('Remove member {0}', nameOrId(member)),
 		notes: removalNotes(state, member),
 		steps: removeSteps(state, member),
 		losses: [
 			t(
 				'The data on the disk of {0} cannot be used again. Empty the data directory before you start a member there.',
-				nameOf(member),
+				nameOrId(member),
 			),
 		],
 	});
@@ -164,22 +164,22 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 	refuseSecondLearner(state, member.id);
 	if (name === '') {
 		throw new ExpectedError(
-			t('{0} has never started and has no name. Specify a name for the new member.', labelOf(member)),
+			t('{0} has never started and has no name. Specify a name for the new member.', nameWithId(member)),
 		);
 	}
 	const others = state.members.filter(({ id }) => id !== member.id);
 	const known = others.find(each => each.name === name || hasPeerUrl(each, peerUrl));
 	if (known) {
 		throw new ExpectedError(
-			t('{0} is already a member, with peer URL {1}.', labelOf(known), known.peerUrls.join(', ')),
+			t('{0} is already a member, with peer URL {1}.', nameWithId(known), known.peerUrls.join(', ')),
 		);
 	}
 	return planFor(state, 'member-replace', {
-		title: t('Replace member {0}', nameOf(member)),
+		title: t('Replace member {0}', nameOrId(member)),
 		notes: [
 			isLive(member)
-				? t('{0} responds. Replace it only if its data or its host is faulty.', labelOf(member))
-				: t('{0} does not respond: {1}', labelOf(member), member.silence ?? t('it has never started')),
+				? t('{0} responds. Replace it only if its data or its host is faulty.', nameWithId(member))
+				: t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started')),
 			...removalNotes(state, member),
 			t(
 				'Until the new member is promoted: {0}. After that: {1}.',
@@ -196,7 +196,7 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 		losses: [
 			t(
 				'The data directory of {0} is moved aside. Entries that exist only there were never committed.',
-				nameOf(member),
+				nameOrId(member),
 			),
 		],
 	});
@@ -210,21 +210,21 @@ function removalNotes(state: ClusterState, member: MemberState): string[] {
 	const count = voters(state).length;
 	return member.isLearner
 		? [t('This member is a learner. The quorum does not change ({0}).', arithmetic(count))]
-		: [t('Current: {0}. Without {1}: {2}.', arithmetic(count), nameOf(member), arithmetic(count - 1))];
+		: [t('Current: {0}. Without {1}: {2}.', arithmetic(count), nameOrId(member), arithmetic(count - 1))];
 }
 
 function removeSteps(state: ClusterState, member: MemberState): Step[] {
 	demandQuorum(state);
 	refuseLosingQuorum(state, member);
 	const endpoint = endpointToAsk(state, member);
-	const isGone = ofCluster(without(state, member), { name: 'member-gone', memberId: member.id });
+	const isGone = clusterCondition(without(state, member), { name: 'member-gone', memberId: member.id });
 	const step: Step = {
 		id: 'member-remove',
-		title: t('Remove {0} from the cluster', labelOf(member)),
+		title: t('Remove {0} from the cluster', nameWithId(member)),
 		action: { kind: 'etcd', endpoint, call: { name: 'member-remove', memberId: member.id } },
 		command: etcdctl(state, endpoint, 'member', 'remove', member.id),
 		doneWhen: isGone,
-		precheck: ofCluster(without(state, member), { name: 'quorum-without', memberId: member.id }),
+		precheck: clusterCondition(without(state, member), { name: 'quorum-without', memberId: member.id }),
 		postcheck: { kind: 'all', conditions: [isGone, healthy(without(state, member))] },
 		undo: t('Add it again as a new member, with an empty data directory.'),
 		canRepeat: false,
@@ -243,7 +243,7 @@ function refuseLosingQuorum(state: ClusterState, member: MemberState): void {
 		throw new ExpectedError(
 			t(
 				'Without {0}, the cluster has no quorum: {1} of {2} voters respond, and {3} are required.',
-				labelOf(member),
+				nameWithId(member),
 				alive,
 				staying.length,
 				quorumOf(staying.length),
@@ -261,7 +261,7 @@ function emptyStep(member: MemberState): Step {
 			instructions: [
 				t(
 					'On the host of {0}, stop etcd. To stop a static pod, move its manifest out of /etc/kubernetes/manifests.',
-					nameOf(member),
+					nameOrId(member),
 				),
 				t('In its data directory, move the member folder aside (/var/lib/etcd/member with kubeadm). Do not delete it.'),
 				t('If the host is lost, skip this step.'),
@@ -283,9 +283,9 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 			title: t('Add {0} as a learner', name),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-add', peerUrls: [peerUrl], isLearner: true } },
 			command: etcdctl(state, endpoint, 'member', 'add', name, '--learner', `--peer-urls=${peerUrl}`),
-			doneWhen: ofCluster(state, { name: 'member-listed', member: ref }),
+			doneWhen: clusterCondition(state, { name: 'member-listed', member: ref }),
 			precheck: healthy(state),
-			postcheck: ofCluster(state, { name: 'member-listed', member: ref }),
+			postcheck: clusterCondition(state, { name: 'member-listed', member: ref }),
 			undo: t('Remove the member: quorum member remove.'),
 			canRepeat: false,
 			timeoutMs: callMs,
@@ -296,14 +296,16 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 }
 
 function startStep(state: ClusterState, name: string, peerUrl: string, others: readonly MemberState[]): Step {
-	const initial = [...others.map(each => `${nameOf(each)}=${each.peerUrls[0] ?? ''}`), `${name}=${peerUrl}`].join(',');
+	const initial = [...others.map(each => `${nameOrId(each)}=${each.peerUrls[0] ?? ''}`), `${name}=${peerUrl}`].join(
+		',',
+	);
 	const flags = [
 		`--name=${name}`,
 		`--initial-advertise-peer-urls=${peerUrl}`,
 		`--initial-cluster=${initial}`,
 		'--initial-cluster-state=existing',
 	];
-	const hasStarted = ofCluster(state, { name: 'caught-up', member: { peerUrl }, ratio: 0 });
+	const hasStarted = clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: 0 });
 	return {
 		id: 'start',
 		title: t('Start {0}', name),
@@ -319,7 +321,7 @@ function startStep(state: ClusterState, name: string, peerUrl: string, others: r
 		},
 		command: ['etcd', ...flags].join(' '),
 		doneWhen: hasStarted,
-		postcheck: ofCluster(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio }),
+		postcheck: clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio }),
 		undo: t('Stop etcd, then remove the member: quorum member remove.'),
 		canRepeat: true,
 		timeoutMs: catchUpMs,
@@ -330,14 +332,14 @@ function startStep(state: ClusterState, name: string, peerUrl: string, others: r
 function promoteStep(state: ClusterState, name: string, peerUrl: string): Step {
 	const endpoint = endpointToAsk(state, undefined);
 	const member = { peerUrl };
-	const isVoter = ofCluster(state, { name: 'member-listed', member, isLearner: false });
+	const isVoter = clusterCondition(state, { name: 'member-listed', member, isLearner: false });
 	return {
 		id: 'member-promote',
 		title: t('Promote {0} to a voter', name),
 		action: { kind: 'etcd', endpoint, call: { name: 'member-promote', member } },
 		command: etcdctl(state, endpoint, 'member', 'promote', t('ID of {0}', name)),
 		doneWhen: isVoter,
-		precheck: ofCluster(state, { name: 'caught-up', member, ratio: readyRatio }),
+		precheck: clusterCondition(state, { name: 'caught-up', member, ratio: readyRatio }),
 		postcheck: { kind: 'all', conditions: [isVoter, healthy(state)] },
 		undo: t('A voter cannot become a learner again. Remove the member, then add it again.'),
 		canRepeat: true,
@@ -360,7 +362,7 @@ function endpointToAsk(state: ClusterState, leaving: MemberState | undefined): s
 function refuseSecondLearner({ members }: ClusterState, except?: string): void {
 	const learner = members.find(({ id, isLearner }) => isLearner && id !== except);
 	if (learner) {
-		throw new ExpectedError(t('{0} is still a learner. Promote or remove it first.', labelOf(learner)));
+		throw new ExpectedError(t('{0} is still a learner. Promote or remove it first.', nameWithId(learner)));
 	}
 }
 

@@ -6,13 +6,13 @@ import {
 	leaderOf,
 	liveVoters,
 	memberNamed,
-	nameOf,
+	nameOrId,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
-import { callMs, healthy, ofCluster, ofMember, planFor } from './parts.ts';
+import { callMs, healthy, clusterCondition, ofMember, planFor } from './parts.ts';
 
 export function moveLeaderPlan(state: ClusterState, wanted?: string): Plan {
 	demandQuorum(state);
@@ -22,16 +22,16 @@ export function moveLeaderPlan(state: ClusterState, wanted?: string): Plan {
 		throw new ExpectedError(t('Leadership can be transferred only to another voter that responds.'));
 	}
 	if (target.id === leader.id) {
-		throw new ExpectedError(t('{0} is already the leader.', nameOf(target)));
+		throw new ExpectedError(t('{0} is already the leader.', nameOrId(target)));
 	}
 	return planFor(state, 'move-leader', {
-		title: t('Transfer leadership from {0} to {1}', nameOf(leader), nameOf(target)),
+		title: t('Transfer leadership from {0} to {1}', nameOrId(leader), nameOrId(target)),
 		notes: [t('Writes are delayed by a few milliseconds during the transfer.')],
 		steps: [
 			{
 				...moveLeaderStep(state, leader, target),
-				doneWhen: ofCluster(state, { name: 'leader', memberId: target.id }),
-				postcheck: ofCluster(state, { name: 'leader', memberId: target.id }),
+				doneWhen: clusterCondition(state, { name: 'leader', memberId: target.id }),
+				postcheck: clusterCondition(state, { name: 'leader', memberId: target.id }),
 			},
 		],
 		losses: [],
@@ -42,7 +42,7 @@ export function moveLeaderPlan(state: ClusterState, wanted?: string): Plan {
 export function moveLeaderStep(state: ClusterState, leader: LiveMember, target: LiveMember): Step {
 	return {
 		id: 'move-leader',
-		title: t('Transfer leadership from {0} to {1}', nameOf(leader), nameOf(target)),
+		title: t('Transfer leadership from {0} to {1}', nameOrId(leader), nameOrId(target)),
 		action: {
 			kind: 'etcd',
 			endpoint: leader.endpoint,

@@ -24,7 +24,7 @@ export function planFor(
 }
 
 /** A query that any voter can answer; uses the endpoints of those that responded. */
-export function ofCluster(state: ClusterState, question: EtcdQuestion): EtcdCondition {
+export function clusterCondition(state: ClusterState, question: EtcdQuestion): EtcdCondition {
 	return { kind: 'etcd', endpoints: liveVoters(state).map(({ endpoint }) => endpoint), question };
 }
 
@@ -35,7 +35,7 @@ export function ofMember({ endpoint }: LiveMember, question: EtcdQuestion): Etcd
 /** Requires that every voter that responded is healthy; ignores alarms that were already active. */
 export function healthy(state: ClusterState): EtcdCondition {
 	const despite = [...new Set(state.alarms.map(({ alarm }) => alarm))];
-	return ofCluster(state, { name: 'healthy', ...(despite.length > 0 && { despite }) });
+	return clusterCondition(state, { name: 'healthy', ...(despite.length > 0 && { despite }) });
 }
 
 /** Makes step IDs unique. */

@@ -6,7 +6,7 @@ import {
 	leaderOf,
 	liveMembers,
 	memberNamed,
-	nameOf,
+	nameOrId,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
@@ -27,9 +27,9 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 	const { retention } = options;
 	const member = memberToAsk(state, options.member);
 	return planFor(state, 'snapshot', {
-		title: t('Save a snapshot of {0}', nameOf(member)),
+		title: t('Save a snapshot of {0}', nameOrId(member)),
 		notes: [
-			t('{0} ({2}): database size {1}.', nameOf(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
+			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
 			...(isCorrupt(state, member)
 				? [t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.')]
 				: []),
@@ -52,7 +52,7 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 	return [
 		{
 			id: 'snapshot',
-			title: t('Save the database of {0}', nameOf(member)),
+			title: t('Save the database of {0}', nameOrId(member)),
 			action: { kind: 'etcd', endpoint, memberId: member.id, call: { name: 'snapshot', path } },
 			command: etcdctl(state, endpoint, 'snapshot', 'save', path),
 			doneWhen: { kind: 'file', question: 'snapshot-saved', path },
@@ -101,7 +101,7 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 	if (wanted !== undefined) {
 		const member = memberNamed(state, wanted);
 		if (!isLive(member)) {
-			throw new ExpectedError(t('{0} does not respond: {1}', nameOf(member), member.silence ?? ''));
+			throw new ExpectedError(t('{0} does not respond: {1}', nameOrId(member), member.silence ?? ''));
 		}
 		return member;
 	}

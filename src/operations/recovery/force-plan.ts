@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
 import type { EtcdCondition, SshCondition, Step } from '../plan.ts';
-import { commandOf, shellCommand } from '../shell-command.ts';
+import { shellCommandOf, shellCommand } from '../shell-command.ts';
 import type { ActHost } from './act-host.ts';
 import {
 	apiServerReady,
@@ -374,7 +374,7 @@ export function apiServerStep(host: ActHost): Step {
 }
 
 export function onHost(host: ActHost, script: HostScript): Pick<Step, 'action' | 'command'> {
-	return { action: { kind: 'ssh', host: host.name, ...script }, command: `# ${host.name}\n${commandOf(script)}` };
+	return { action: { kind: 'ssh', host: host.name, ...script }, command: `# ${host.name}\n${shellCommandOf(script)}` };
 }
 
 export function condition(host: ActHost, script: HostScript, holds: string, fails: string): SshCondition {

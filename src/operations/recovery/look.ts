@@ -3,7 +3,7 @@ import { flagValues } from '../../config/parse/command-line.ts';
 import { flagOfVariable } from '../../config/schema/read-components.ts';
 import { parseFile } from '../../config/parse/parse.ts';
 import { etcdFlagsOf } from '../../config/parse/static-pod-flags.ts';
-import { entriesOf as linesOf } from '../../config/parse/text-document.ts';
+import { textEntriesOf as linesOf } from '../../config/parse/text-document.ts';
 import { etcdStartOf } from './systemd-start.ts';
 
 /** Read-only facts about etcd on a host. */

@@ -1,5 +1,5 @@
 import { programOf, splitWords } from '../../base/shell-words.ts';
-import { entriesOf } from '../../config/parse/text-document.ts';
+import { textEntriesOf } from '../../config/parse/text-document.ts';
 import { dropInPrefix } from './systemd-scripts.ts';
 
 /**
@@ -11,7 +11,7 @@ export function etcdStartOf(unit: string): string | undefined {
 		.split(/^(?=# \/)/m)
 		.filter(part => !part.startsWith('# /') || !part.split('\n', 1)[0]?.includes(`/${dropInPrefix}`))
 		.join('');
-	const start = entriesOf(own).findLast(({ section, key, value }) => {
+	const start = textEntriesOf(own).findLast(({ section, key, value }) => {
 		return section === 'Service' && key === 'ExecStart' && value !== '';
 	});
 	const line = start?.value.replace(/(?<!\s)\s*\\\r?\n\s*/g, ' ').trim();

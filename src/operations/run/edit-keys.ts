@@ -4,7 +4,7 @@ import type { LiveKeys } from '../../app/live-keys.ts';
 import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
 import { decodeValue } from '../../storage/format/decoded-value.ts';
 import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';
-import { textOf } from '../../storage/format/value-kind.ts';
+import { decodeText } from '../../storage/format/value-kind.ts';
 import type { ClusterState } from '../cluster-state.ts';
 import { deletePlan, putPlan, type StoredKeys } from '../maintenance/edit-keys.ts';
 import type { Plan } from '../plan.ts';
@@ -43,7 +43,7 @@ async function storedAt(keys: LiveKeys, name: string, isPrefix: boolean): Promis
 		return keys.countAt(name);
 	}
 	const stored = await keys.value(bytesOf(name));
-	const text = stored && textOf(stored.value);
+	const text = stored && decodeText(stored.value);
 	return { count: stored ? 1 : 0, revision: stored?.revision ?? 0, ...(text?.includes('\n') === false && { text }) };
 }
 

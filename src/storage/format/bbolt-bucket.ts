@@ -129,7 +129,7 @@ function readOnce(pages: Pages, { id, from, depth }: Step, visited: Visited): Pa
 }
 
 /** Keys and values of a bucket in ascending or descending key order. */
-export function* entriesOf(pages: Pages, bucket: Bucket, options: WalkOptions): Generator<Entry> {
+export function* walkBucket(pages: Pages, bucket: Bucket, options: WalkOptions): Generator<Entry> {
 	for (const page of leavesOf(pages, bucket, options)) {
 		yield* entriesIn(pages, page, options);
 	}

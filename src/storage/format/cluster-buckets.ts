@@ -42,7 +42,7 @@ export interface StoredAlarm {
 
 const alarms = ['NONE', 'NOSPACE', 'CORRUPT'] as const;
 
-export function* alarmsOf(database: Database): Generator<StoredAlarm> {
+export function* storedAlarms(database: Database): Generator<StoredAlarm> {
 	for (const { key } of database.entries('alarm')) {
 		const message = Message.tryDecode(key);
 		yield { memberId: message?.id(1) ?? '0', alarm: alarms[message?.int(2) ?? -1] ?? 'unknown' };

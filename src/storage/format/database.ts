@@ -1,6 +1,6 @@
 import {
 	entriesIn,
-	entriesOf,
+	walkBucket,
 	findValue,
 	leavesOf,
 	rootBucket,
@@ -83,7 +83,7 @@ export class Database {
 	/** The top-level buckets in name order. */
 	buckets(): readonly NamedBucket[] {
 		this.#buckets ??= this.#retried(pages =>
-			Array.from(entriesOf(pages, rootBucket(pages), { visited: new Visited() }), ({ bucket }) => bucket)
+			Array.from(walkBucket(pages, rootBucket(pages), { visited: new Visited() }), ({ bucket }) => bucket)
 				.filter(bucket => bucket !== undefined)
 				.map(bucket => ({ ...bucket, text: decoder.decode(bucket.name) })),
 		);

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { yamlText, type Json, type JsonObject } from '../../base/yaml-text.ts';
 import { decodeKubernetes, isKubernetes } from './kubernetes-object.ts';
-import { textOf, valueKindOf } from './value-kind.ts';
-import { hiddenWords, isObject, isSecretKey, withoutSecretValues } from './value-secrets.ts';
+import { decodeText, valueKindOf } from './value-kind.ts';
+import { hiddenWords, isJsonObject, isSecretKey, withoutSecretValues } from './value-secrets.ts';
 
 export interface DecodedValue {
 	readonly format: 'yaml' | 'json' | 'text' | 'hex' | 'none';
@@ -60,7 +60,7 @@ function kubernetesValue(value: Uint8Array, reveal: boolean): DecodedValue | und
 /** Omitted like in kubectl, because they are long. */
 function withoutManagedFields(object: JsonObject): [shown: JsonObject, left: number] {
 	const { metadata } = object;
-	if (!isObject(metadata)) {
+	if (!isJsonObject(metadata)) {
 		return [object, 0];
 	}
 	const { managedFields, ...rest } = metadata;
@@ -69,7 +69,7 @@ function withoutManagedFields(object: JsonObject): [shown: JsonObject, left: num
 
 function otherValue(value: Uint8Array, reveal: boolean): DecodedValue {
 	const about = valueKindOf(value);
-	const text = textOf(value);
+	const text = decodeText(value);
 	const plain = { text: text ?? '', notes: [], isHidden: false };
 	switch (about.kind) {
 		case 'empty':
@@ -96,8 +96,8 @@ function otherValue(value: Uint8Array, reveal: boolean): DecodedValue {
 function jsonValue(text: string, reveal: boolean): DecodedValue {
 	// Valid JSON: it was parsed before.
 	const parsed = JSON.parse(text) as Json;
-	const { apiVersion, kind } = isObject(parsed) ? parsed : {};
-	const isOfKubernetes = typeof apiVersion === 'string' && typeof kind === 'string' && isObject(parsed);
+	const { apiVersion, kind } = isJsonObject(parsed) ? parsed : {};
+	const isOfKubernetes = typeof apiVersion === 'string' && typeof kind === 'string' && isJsonObject(parsed);
 	const isHidden = isOfKubernetes && kind === 'Secret' && !reveal;
 	const object = isOfKubernetes ? (isHidden ? withoutSecretValues(parsed) : parsed) : undefined;
 	return {

@@ -3,7 +3,7 @@ import { changesInPage } from './changes-in-page.ts';
 import type { Database } from './database.ts';
 import type { KeyValue } from './key-value.ts';
 import { revisionKey } from './mvcc-revision.ts';
-import { textOf, valueKindOf } from './value-kind.ts';
+import { decodeText, valueKindOf } from './value-kind.ts';
 
 /** Enough to report. */
 const mostKeys = 1000;
@@ -30,6 +30,6 @@ export function* freedSecrets(database: Database, used: Visited): Generator<unde
 
 /** The key of a Secret whose value is not encrypted. */
 function secretIn(pair: KeyValue): string | undefined {
-	const key = pair.value.length > 0 ? textOf(pair.key) : undefined;
+	const key = pair.value.length > 0 ? decodeText(pair.key) : undefined;
 	return key && /^\/.*\/secrets\//.test(key) && valueKindOf(pair.value).kind !== 'encrypted' ? key : undefined;
 }

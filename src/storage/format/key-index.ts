@@ -95,6 +95,6 @@ export function* changesIn({ changes }: IndexedKey): Generator<Revision> {
 }
 
 /** Whether the key exists, that is, its last change is not a deletion. */
-export function isLive({ changes }: IndexedKey): boolean {
+export function isLiveKey({ changes }: IndexedKey): boolean {
 	return (changes[1] ?? 1) % 2 === 0;
 }

@@ -55,7 +55,7 @@ export function* sumUp(keys: ReadonlyMap<string, KeyTally>): Generator<undefined
 	const namespaces = new Map<string, Tally>();
 	for (const [name, tally] of keys) {
 		const parts = name.split('/', 6);
-		const [group, namespace] = placeOf(parts, name.startsWith('/'));
+		const [group, namespace] = groupAndNamespace(parts, name.startsWith('/'));
 		add(total, tally);
 		add(tallyOf(groups, group), tally);
 		if (namespace !== undefined) {
@@ -70,7 +70,10 @@ export function* sumUp(keys: ReadonlyMap<string, KeyTally>): Generator<undefined
  * `/a/b/c/d` → `/a/b` and `c`; a key without a leading slash is grouped by its first part. Kubernetes keys of API
  * groups and services have one more part: `/registry/example.org/widgets/shop/one`.
  */
-export function placeOf(parts: readonly string[], isRooted: boolean): [group: string, namespace: string | undefined] {
+export function groupAndNamespace(
+	parts: readonly string[],
+	isRooted: boolean,
+): [group: string, namespace: string | undefined] {
 	const all = isRooted ? parts.slice(1) : parts;
 	const length = all[0] === 'registry' && isGroup(all[1] ?? '') ? 3 : 2;
 	const group = all.slice(0, all.length > length ? length : Math.max(1, all.length - 1));

@@ -26,11 +26,11 @@ export function valueKindOf(value: Uint8Array): ValueKind {
 	if (head.startsWith(encryptedPrefix)) {
 		return { kind: 'encrypted', provider: head.slice(encryptedPrefix.length).split(':').slice(0, 3).join(':') };
 	}
-	const text = textOf(value);
+	const text = decodeText(value);
 	return { kind: text === undefined ? 'binary' : isJson(text) ? 'json' : 'text' };
 }
 
-export function textOf(bytes: Uint8Array): string | undefined {
+export function decodeText(bytes: Uint8Array): string | undefined {
 	try {
 		return decoder.decode(bytes);
 	} catch (error) {

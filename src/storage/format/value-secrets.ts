@@ -1,13 +1,13 @@
 import { t } from '../../base/localize.ts';
 import type { Json, JsonObject } from '../../base/yaml-text.ts';
-import { textOf } from './value-kind.ts';
+import { decodeText } from './value-kind.ts';
 
 /** Contains a copy of the whole object, written by `kubectl apply`. */
 const copyAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Whether the whole value is secret, judged by its key: Secrets, tokens, and the bootstrap data of K3s. */
 export function isSecretKey(key: Uint8Array): boolean {
-	const text = (textOf(key) ?? '').toLowerCase();
+	const text = (decodeText(key) ?? '').toLowerCase();
 	return /\/secrets\/|^\/bootstrap\/|password|passwd|token|credential|private[-_.]?key/.test(text);
 }
 
@@ -19,15 +19,15 @@ export function withoutSecretValues(object: JsonObject): JsonObject {
 	const { metadata, data, stringData } = object;
 	return {
 		...object,
-		...(isObject(metadata) && { metadata: withoutCopy(metadata) }),
-		...(isObject(data) && { data: hidden(data) }),
-		...(isObject(stringData) && { stringData: hidden(stringData) }),
+		...(isJsonObject(metadata) && { metadata: withoutCopy(metadata) }),
+		...(isJsonObject(data) && { data: hidden(data) }),
+		...(isJsonObject(stringData) && { stringData: hidden(stringData) }),
 	};
 }
 
 function withoutCopy(metadata: JsonObject): JsonObject {
 	const { annotations } = metadata;
-	return isObject(annotations) && Object.hasOwn(annotations, copyAnnotation)
+	return isJsonObject(annotations) && Object.hasOwn(annotations, copyAnnotation)
 		? { ...metadata, annotations: { ...annotations, [copyAnnotation]: hiddenWords() } }
 		: metadata;
 }
@@ -40,6 +40,6 @@ export function hiddenWords(): string {
 	return t('(hidden secret value)');
 }
 
-export function isObject(value: Json | undefined): value is JsonObject {
+export function isJsonObject(value: Json | undefined): value is JsonObject {
 	return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

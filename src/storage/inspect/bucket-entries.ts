@@ -5,7 +5,7 @@ import { u64be, viewOf } from '../format/integers.ts';
 import { decodeKeyValue } from '../format/key-value.ts';
 import { leaseIdOf } from '../format/lease-id.ts';
 import { revisionOf } from '../format/mvcc-revision.ts';
-import { textOf } from '../format/value-kind.ts';
+import { decodeText } from '../format/value-kind.ts';
 import type { Entry } from '../format/bbolt-bucket.ts';
 import { yieldingBetween } from '../../base/node/yielding.ts';
 import { bytesField, printable } from './printable.ts';
@@ -47,7 +47,7 @@ const namedNumbers: Readonly<Record<string, Decode>> = {
 	authEnabled: (_key, value) => ({ enabled: value[0] ?? 0 }),
 };
 
-const byName: Decode = (key, value) => namedNumbers[textOf(key) ?? '']?.(key, value) ?? {};
+const byName: Decode = (key, value) => namedNumbers[decodeText(key) ?? '']?.(key, value) ?? {};
 
 /** Decoders by bucket; other values are text. */
 const decoders: Readonly<Record<string, Decode>> = {

@@ -4,7 +4,7 @@ import { crc32c } from '../format/crc32c.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../format/live-keys.ts';
 import type { KeyValue } from '../format/key-value.ts';
 import { finish, yieldingBetween } from '../../base/node/yielding.ts';
-import { newestRevision } from './hash.ts';
+import { newestStoredRevision } from './hash.ts';
 import { prefixFilter, refuseCompacted } from './keys.ts';
 import { bytesField, printable } from './printable.ts';
 import type { Row, Subcommand } from './subcommand.ts';
@@ -50,7 +50,7 @@ export const diff: Subcommand = {
 type Difference = 'only in the first' | 'only in the second' | 'revision' | 'value';
 
 function newestOf(target: Target): Promise<number> {
-	return target.readDatabase(async database => newestRevision(database), { follow: true });
+	return target.readDatabase(async database => newestStoredRevision(database), { follow: true });
 }
 
 function keysAt(target: Target, revision: number, prefix: string | undefined, signal: AbortSignal) {

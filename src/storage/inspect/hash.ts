@@ -43,13 +43,13 @@ async function wholeRow(target: Target, database: Database, isServers: boolean, 
 	const whole = await finish(hashDatabase(database, await fastCrc32c(), ignores), signal);
 	return {
 		...whole,
-		revision: newestRevision(database),
+		revision: newestStoredRevision(database),
 		sizeBytes: database.sizeBytes,
 		trailer: await trailerOf(target, signal),
 	};
 }
 
-export function newestRevision(database: Database): number {
+export function newestStoredRevision(database: Database): number {
 	for (const { key } of database.entries('key', { reverse: true })) {
 		return revisionOf(key)?.main ?? 0;
 	}

@@ -3,7 +3,7 @@ import { fastCrc32c } from '../node/digests.ts';
 import type { KeyUse, StoredDatabase, Voting } from '../../model/disk-facts.ts';
 import { Visited } from '../format/bbolt-bucket.ts';
 import { checkStructure } from '../format/bbolt-check.ts';
-import { alarmsOf, authOf, clusterOf, leasesOf, membersOf, removedMembersOf } from '../format/cluster-buckets.ts';
+import { storedAlarms, authOf, clusterOf, leasesOf, membersOf, removedMembersOf } from '../format/cluster-buckets.ts';
 import { clusterCreatedAt } from '../format/cluster-created.ts';
 import type { Database } from '../format/database.ts';
 import { freedSecrets } from '../format/freed-secrets.ts';
@@ -12,7 +12,7 @@ import { keyStatistics, type KeyStatistics, type KeyTally } from '../format/key-
 import { bytesOf } from '../format/live-keys.ts';
 import { metaOf, type ConfState } from '../format/meta-bucket.ts';
 import { finish } from '../../base/node/yielding.ts';
-import { newestRevision, trailerOf } from './hash.ts';
+import { newestStoredRevision, trailerOf } from './hash.ts';
 import { printable } from './printable.ts';
 import { topKeys } from './top-keys.ts';
 import type { Target } from './target.ts';
@@ -51,7 +51,7 @@ async function contentsOf(database: Database, signal: AbortSignal) {
 function placesOf(database: Database) {
 	const { consistentIndex, term, confState, storageVersion } = metaOf(database);
 	return {
-		revision: newestRevision(database),
+		revision: newestStoredRevision(database),
 		compactRevision: compactRevisionOf(database),
 		...(consistentIndex !== undefined && { consistentIndex }),
 		...(term !== undefined && { term }),
@@ -71,7 +71,7 @@ function membershipOf(database: Database) {
 		...(downgradeTo !== undefined && { downgradeTarget: downgradeTo }),
 		members: [...membersOf(database)],
 		removedMembers: [...removedMembersOf(database)],
-		alarms: [...alarmsOf(database)],
+		alarms: [...storedAlarms(database)],
 	};
 }
 

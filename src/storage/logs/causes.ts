@@ -5,7 +5,7 @@ import type { Finding } from '../../model/finding.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
-import { componentExits, componentOf } from './component-exits.ts';
+import { componentExits, componentOfLog } from './component-exits.ts';
 import { logLineOf } from './log-lines.ts';
 
 /** Topics that appear when members cannot reach each other, or one is down. */
@@ -47,7 +47,7 @@ function findingsIn(log: LogDigest, findings: readonly Finding[]): Finding[] {
 
 function exitIn(log: LogDigest): ReturnType<typeof exitReasonIn> {
 	const texts = recentGroups(log).flatMap(textsOf);
-	const component = componentOf(log);
+	const component = componentOfLog(log);
 	const ofEtcd = () => exitReasonIn(texts, t('this member'));
 	const ofComponent = () =>
 		exitReasonIn(texts, component ?? (log.program === 'etcd' ? t('this member') : t('the component')), componentExits);
@@ -112,7 +112,7 @@ const peersUnreachable = cause({
 	*find({ logs }, findings) {
 		for (const log of logs) {
 			// Components also connect to other servers than etcd.
-			const ofPeers = componentOf(log) === undefined ? /./ : /:2380$/;
+			const ofPeers = componentOfLog(log) === undefined ? /./ : /:2380$/;
 			const failures = recentGroups(log)
 				.flatMap(textsOf)
 				.flatMap(text => [...text.matchAll(/dial tcp ([^ ]+:\d+): (?:connect: )?([\w/ ]+)/g)])
@@ -182,7 +182,7 @@ const processEnded = cause({
 				yield {
 					because: t(
 						'{0} stopped: {1}',
-						componentOf(log) ?? t('the process'),
+						componentOfLog(log) ?? t('the process'),
 						plain(text.replace(wrappers, ''), 250).replace(/\.$/, ''),
 					),
 					evidence: [text],

@@ -264,7 +264,7 @@ export const componentExits: readonly KnownExit[] = [
 ];
 
 /** The component that wrote a log, by the journal, the path of the log, or its lines. Undefined for etcd. */
-export function componentOf({ program, document, groups, otherErrors }: LogDigest): string | undefined {
+export function componentOfLog({ program, document, groups, otherErrors }: LogDigest): string | undefined {
 	const lines = [...groups, ...otherErrors].flatMap(({ line, text = line, details }) => [
 		text,
 		...details.map(({ value }) => value),

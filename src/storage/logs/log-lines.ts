@@ -639,7 +639,7 @@ const transientTopics: ReadonlySet<LogTopic> = new Set([
 	...(['joining-failed', 'health-failing', 'corruption-check-inconclusive', 'not-published'] as const),
 ]);
 
-export function phaseOf({ phase, topic }: LogLineRow): KnownLine['phase'] {
+export function logPhaseOf({ phase, topic }: LogLineRow): KnownLine['phase'] {
 	return phase ?? (transientTopics.has(topic) ? 'transient' : undefined);
 }
 

@@ -3,7 +3,7 @@ import { logLines } from './log-source.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { LogTally } from './log-tally.ts';
-import { idOfLogLine, phaseOf, recognizeLogLine } from './log-lines.ts';
+import { idOfLogLine, logPhaseOf, recognizeLogLine } from './log-lines.ts';
 
 /** Reads and summarizes a log, as far as it is readable. */
 export async function logOf(
@@ -33,7 +33,7 @@ export async function logOf(
 export function newLogTally(): LogTally {
 	return new LogTally((msg, error) => {
 		const row = recognizeLogLine(msg, error);
-		const phase = row && phaseOf(row);
+		const phase = row && logPhaseOf(row);
 		const fields = row?.fields ?? (row?.inError ? ['error'] : undefined);
 		return row && { id: idOfLogLine(row), ...(fields && { fields }), ...(phase && { phase }) };
 	});

@@ -1,10 +1,10 @@
 import type { App } from '../app.ts';
 
 export default async function editKey(app: App, node?: unknown): Promise<unknown> {
-	const [{ targetOf }, { editKeyOf }] = await Promise.all([
+	const [{ keyTargetOf }, { editKeyOf }] = await Promise.all([
 		import('../keys/keys-of.ts'),
 		import('../keys/edit-key.ts'),
 	]);
-	const target = await targetOf(app, node);
+	const target = await keyTargetOf(app, node);
 	return target && editKeyOf(app, target);
 }

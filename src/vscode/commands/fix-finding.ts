@@ -1,6 +1,6 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
-import { keyOf } from '../choose.ts';
+import { clusterKeyOf } from '../choose.ts';
 import { memberIdOf, repairOf, repairOperation } from '../operations/finding-plans.ts';
 import { FindingNode } from '../tree/finding-node.ts';
 import { perform } from './operate-cluster.ts';
@@ -15,7 +15,7 @@ export default async function fixFinding(
 	const [key, check, memberId] =
 		from instanceof FindingNode
 			? [from.run.source.key, from.finding.check, memberIdOf(from.finding.subject)]
-			: [keyOf(from), String(id), typeof member === 'string' ? member : undefined];
+			: [clusterKeyOf(from), String(id), typeof member === 'string' ? member : undefined];
 	const repair = repairOf(check, { kind: 'connection' });
 	return key === undefined || repair === undefined ? undefined : perform(app, key, repairOperation(repair, memberId));
 }

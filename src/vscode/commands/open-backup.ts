@@ -2,12 +2,12 @@ import { basename, dirname } from 'node:path';
 import { commands, ProgressLocation, Uri, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { keyOf } from '../choose.ts';
+import { clusterKeyOf } from '../choose.ts';
 import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
 
 /** Adds a snapshot or data directory to the clusters; prompts for the file if it is missing. Returns its key. */
 export default async function openBackup(app: App, file?: unknown): Promise<string | undefined> {
-	const path = file instanceof Uri ? file.fsPath : (keyOf(file) ?? (await askFile()));
+	const path = file instanceof Uri ? file.fsPath : (clusterKeyOf(file) ?? (await askFile()));
 	if (path === undefined) {
 		return undefined;
 	}

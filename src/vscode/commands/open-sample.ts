@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { readTexts } from '../manifest-files.ts';
 import { openRun } from '../open-run.ts';
-import { textOf } from './replay-recording.ts';
+import { readRecordingText } from './replay-recording.ts';
 
 /** Opens the recorded report of a cluster with problems, and its manifests. Works without a cluster. */
 export default async function openSample(app: App): Promise<Report> {
@@ -12,7 +12,7 @@ export default async function openSample(app: App): Promise<Report> {
 	const files = await workspace.fs.readDirectory(folder);
 	const names = files.map(([name]) => name).filter(name => name.endsWith('.yaml'));
 	const [source, manifests, { replay }] = await Promise.all([
-		textOf(Uri.joinPath(folder, 'recording.json')),
+		readRecordingText(Uri.joinPath(folder, 'recording.json')),
 		readTexts(names.map(name => Uri.joinPath(folder, name))),
 		import('../../app/replay.ts'),
 	]);

@@ -1,7 +1,7 @@
 import { window } from 'vscode';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
-import { labelOf } from '../../operations/cluster-state.ts';
+import { nameWithId } from '../../operations/cluster-state.ts';
 import type { App } from '../app.ts';
 import { chooseConnection } from '../choose.ts';
 
@@ -15,7 +15,11 @@ export default async function operateMember(app: App, node?: unknown): Promise<P
 	}
 	// `Object()` accepts any value.
 	const { memberId } = Object(node) as { readonly memberId?: unknown };
-	const items = seen.state.members.map(member => ({ label: labelOf(member), detail: member.endpoint ?? '', member }));
+	const items = seen.state.members.map(member => ({
+		label: nameWithId(member),
+		detail: member.endpoint ?? '',
+		member,
+	}));
 	const known = items.find(({ member }) => member.id === memberId);
 	const chosen = known ?? (await window.showQuickPick(items, { placeHolder: t('Select a member') }));
 	const { memberOperations } = await import('../operations/member-operations.ts');

@@ -14,7 +14,7 @@ export default async function replayRecording(app: App, file?: unknown): Promise
 		return undefined;
 	}
 	const { replay } = await import('../../app/replay.ts');
-	const source = await textOf(uri);
+	const source = await readRecordingText(uri);
 	const name = workspace.asRelativePath(uri);
 	const manifests = await findWorkspaceManifests();
 	const about = { key: `recording:${uri.toString()}`, name, kind: 'recording' } as const;
@@ -26,6 +26,6 @@ async function askFile(): Promise<Uri | undefined> {
 	return chosen;
 }
 
-export async function textOf(uri: Uri): Promise<string> {
+export async function readRecordingText(uri: Uri): Promise<string> {
 	return new TextDecoder().decode(await readUri(uri, { isNamed: true }));
 }

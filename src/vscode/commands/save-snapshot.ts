@@ -4,6 +4,6 @@ import { perform } from './operate-cluster.ts';
 
 export default function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
 	return perform(app, cluster, {
-		plan: async state => (await import('../operations/cluster-operations.ts')).saveSnapshot(state),
+		plan: async state => (await import('../operations/cluster-operations.ts')).planSnapshot(state),
 	});
 }

@@ -1,6 +1,6 @@
 import { Range, Uri, window } from 'vscode';
 import type { App } from '../app.ts';
-import { findingsNow, placeOf } from '../live-diagnostics.ts';
+import { findingsNow, editorLocationOf } from '../live-diagnostics.ts';
 import { groupFindings, type Found } from '../tree/finding-groups.ts';
 import { FindingNode } from '../tree/finding-node.ts';
 
@@ -22,7 +22,7 @@ export default async function showFinding(
 	const { run, finding } = found;
 	const now = await findingsNow(run);
 	const same = now.find(({ check, message }) => check === finding.check && message === finding.message);
-	const { uri, range } = placeOf(run, same ?? finding);
+	const { uri, range } = editorLocationOf(run, same ?? finding);
 	return show(uri, range);
 }
 

@@ -3,7 +3,7 @@ import type { Subject } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { sizeOf } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { alarmsOf, memberInWords } from '../member-in-words.ts';
+import { memberAlarms, memberProperties } from '../member-properties.ts';
 import type { SessionRun } from '../session.ts';
 
 /** The members' status as text, with positions for findings that belong to no file. */
@@ -40,10 +40,10 @@ function memberLines(member: MemberSummary, facts: Partial<Facts>): string[] {
 		['name', name || endpoint],
 		['id', id],
 		['endpoint', endpoint],
-		['state', memberInWords(member, facts)[0]],
+		['state', memberProperties(member, facts)[0]],
 		['version', version],
 		['database', dbSizeBytes === undefined ? undefined : sizeOf(member)],
-		['alarms', alarmsOf(member, facts).join(', ')],
+		['alarms', memberAlarms(member, facts).join(', ')],
 	];
 	return rows
 		.filter((row): row is readonly [string, string] => row[1] !== undefined && row[1] !== '')

@@ -12,13 +12,16 @@ export class TimelineEditor implements CustomReadonlyEditorProvider {
 	}
 
 	async resolveCustomEditor({ uri }: CustomDocument, { webview }: WebviewPanel): Promise<void> {
-		const [{ textOf }, { replay }, { timelineOf }, { timelinePage }] = await Promise.all([
+		const [{ readRecordingText }, { replay }, { timelineOf }, { timelinePage }] = await Promise.all([
 			import('../commands/replay-recording.ts'),
 			import('../../app/replay.ts'),
 			import('../../app/timeline.ts'),
 			import('../../report/page/timeline-page.ts'),
 		]);
-		const { report, collected } = replay(await textOf(uri), { settings: readRunSettings().checks, only: [] });
+		const { report, collected } = replay(await readRecordingText(uri), {
+			settings: readRunSettings().checks,
+			only: [],
+		});
 		webview.options = { enableCommandUris: [showReport], localResourceRoots: [] };
 		const link = `command:${showReport}?${encodeURIComponent(JSON.stringify([uri.toString()]))}`;
 		webview.html = timelinePage(report, timelineOf(collected.facts, report), link);

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { KeyEdit } from '../../operations/run/edit-keys.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
-import { textOf } from '../../storage/format/value-kind.ts';
+import { decodeText } from '../../storage/format/value-kind.ts';
 import type { App } from '../app.ts';
 import { readUri } from '../read-uri.ts';
 import { perform } from '../commands/operate-cluster.ts';
@@ -13,9 +13,9 @@ import type { KeyTarget } from './keys-of.ts';
 /** Asks for the new value: one line is typed, a longer one comes from a file. */
 export async function editKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | undefined> {
 	const stored = await target.keys.value(bytesOf(target.name));
-	const text = stored ? textOf(stored.value) : '';
+	const text = stored ? decodeText(stored.value) : '';
 	const isLine = text !== undefined && !text.includes('\n');
-	const title = t('Value of {0}', textOf(bytesOf(target.name)) ?? '');
+	const title = t('Value of {0}', decodeText(bytesOf(target.name)) ?? '');
 	const value = isLine
 		? await window.showInputBox({ title, value: text, ignoreFocusOut: true })
 		: await fromFile(title);
@@ -32,7 +32,7 @@ async function fromFile(title: string): Promise<string | undefined> {
 }
 
 async function change(app: App, target: KeyTarget, edit: (key: string) => KeyEdit): Promise<PlanEnd | undefined> {
-	const key = textOf(bytesOf(target.name));
+	const key = decodeText(bytesOf(target.name));
 	if (key === undefined) {
 		throw new ExpectedError(t('Only keys that are text can be changed.'));
 	}

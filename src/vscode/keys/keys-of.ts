@@ -35,7 +35,7 @@ export async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys
 }
 
 /** The key of a tree node; otherwise asks for the connection and the key. */
-export async function targetOf(app: App, node: unknown): Promise<KeyTarget | undefined> {
+export async function keyTargetOf(app: App, node: unknown): Promise<KeyTarget | undefined> {
 	const saved = await chooseConnection(app, node);
 	const keys = saved && (await keysOf(app, saved));
 	const { name, isPrefix = false } = Object(node) as { readonly name?: unknown; readonly isPrefix?: boolean };

@@ -2,12 +2,12 @@ import { commands, window } from 'vscode';
 import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { keyOf } from '../choose.ts';
+import { clusterKeyOf } from '../choose.ts';
 import { timeInWords } from './backup-node.ts';
 
 /** The backup to use: of a tree item or key, the only open one, the user's choice, or a new one. */
 export async function chooseBackup(app: App, which: unknown): Promise<BackupCluster | undefined> {
-	const key = keyOf(which);
+	const key = clusterKeyOf(which);
 	const open = app.backups.all();
 	if (key !== undefined || open.length === 0) {
 		return app.backups.find(key ?? (await commands.executeCommand<string | undefined>('quorum.openBackup')));

@@ -2,11 +2,11 @@ import { commands, Uri } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { objectUri, targetOf } from './object-document.ts';
+import { objectUri, objectTargetOf } from './object-document.ts';
 import { findWorkspaceManifests } from '../manifest-files.ts';
 
 export async function compareObject(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
-	const target = targetOf(cluster, object);
+	const target = objectTargetOf(cluster, object);
 	if (!target) {
 		return undefined;
 	}

@@ -3,18 +3,18 @@ import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
 import type { Difference, Differences } from '../../app/kubernetes/compare-clusters.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { labelOf, type ObjectReference } from '../../model/kubernetes.ts';
+import { objectLabel, type ObjectReference } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
 import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
 import { timeInWords } from './backup-node.ts';
 import { chooseBackup } from './choose-backup.ts';
 import { chooseContext } from './choose-context.ts';
-import { stateInWords } from './context-node.ts';
-import { objectUri, targetOf } from './object-document.ts';
+import { contextStateInWords } from './context-node.ts';
+import { objectUri, objectTargetOf } from './object-document.ts';
 
 /** Returns the differences, or those of the object that is shown. */
 export async function compareWithLive(app: App, which?: unknown, context?: unknown): Promise<unknown> {
-	const target = targetOf(which, undefined);
+	const target = objectTargetOf(which, undefined);
 	const backup = await chooseBackup(app, target?.cluster ?? which);
 	const entry = backup && (await chooseContext(app, context));
 	if (!backup || !entry) {
@@ -24,7 +24,7 @@ export async function compareWithLive(app: App, which?: unknown, context?: unkno
 	const state = live.opened() ? live.state : await live.connect();
 	const opened = live.opened();
 	if (!opened) {
-		throw new ExpectedError('reason' in state ? state.reason : stateInWords(state));
+		throw new ExpectedError('reason' in state ? state.reason : contextStateInWords(state));
 	}
 	if (target) {
 		return showDifference(app, backup, live.key, target.object);
@@ -51,7 +51,7 @@ async function choose(app: App, backup: BackupCluster, live: string, { found, ga
 		void window.showInformationMessage(t('No compared object differs from the backup.'));
 		return;
 	}
-	const items = found.map(({ object, what }) => ({ label: labelOf(object), description: inWords(what), object }));
+	const items = found.map(({ object, what }) => ({ label: objectLabel(object), description: inWords(what), object }));
 	const placeHolder = t('{0} objects differ since the backup. Select one to compare it.', found.length);
 	const chosen = await window.showQuickPick(items, { placeHolder, matchOnDescription: true });
 	if (chosen) {

@@ -32,7 +32,7 @@ export class ContextNode implements TreeNode {
 		const words = [
 			...(this.#app.kubernetes.isFavorite(this.entry.key) ? [t('favorite')] : []),
 			...(isCurrent ? [t('current')] : []),
-			stateInWords(state),
+			contextStateInWords(state),
 			...(this.#isAmbiguous ? [label === context.name ? file : context.name] : []),
 			...findingsInWords(this.#app, this.entry.key),
 		];
@@ -41,7 +41,7 @@ export class ContextNode implements TreeNode {
 			label,
 			description: words.filter(word => word !== '').join(', '),
 			tooltip: [
-				`${context.name}: ${stateInWords(state)}`,
+				`${context.name}: ${contextStateInWords(state)}`,
 				...('reason' in state ? [state.reason] : []),
 				server,
 				file,
@@ -97,7 +97,7 @@ export function findingsInWords({ session }: App, key: string): string[] {
 }
 
 /** State for display and screen readers. */
-export function stateInWords(state: ClusterState): string {
+export function contextStateInWords(state: ClusterState): string {
 	switch (state.kind) {
 		case 'closed':
 			return '';

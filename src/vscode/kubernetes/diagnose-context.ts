@@ -7,10 +7,10 @@ import type { ComponentSpec } from '../../model/facts.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { keyOf } from '../choose.ts';
-import { hostOf } from '../diagnose.ts';
+import { clusterKeyOf } from '../choose.ts';
+import { editorHost } from '../diagnose.ts';
 import { chooseContext } from './choose-context.ts';
-import { stateInWords } from './context-node.ts';
+import { contextStateInWords } from './context-node.ts';
 import { findWorkspaceManifests } from '../manifest-files.ts';
 import { parseManifests } from '../manifests.ts';
 import { etcdFilesOf, readKubernetesSettings, readRunSettings } from '../settings.ts';
@@ -20,7 +20,7 @@ import { tellOf } from '../commands/diagnose-etcd.ts';
 
 /** Diagnoses a cluster of a kubeconfig, with the routes to etcd that the settings allow, or a backup. Returns the report. */
 export async function diagnoseContext(app: App, cluster?: unknown): Promise<Report | undefined> {
-	const backup = app.backups.find(keyOf(cluster));
+	const backup = app.backups.find(clusterKeyOf(cluster));
 	if (backup) {
 		return diagnoseShown(app, backup, (...asked) => backup.diagnose(...asked));
 	}
@@ -43,7 +43,7 @@ export function diagnoseEntry(app: App, entry: ContextEntry, route: RouteSetting
 		if (!diagnosed && !host.signal.aborted) {
 			const { state } = live;
 			const why = 'reason' in state ? `: ${state.reason}` : '';
-			throw new ExpectedError(t('Could not diagnose {0}: {1}', name, `${stateInWords(state)}${why}`));
+			throw new ExpectedError(t('Could not diagnose {0}: {1}', name, `${contextStateInWords(state)}${why}`));
 		}
 		return diagnosed;
 	});
@@ -68,7 +68,7 @@ async function diagnoseShown(
 				const { checks: settings, ...limits } = readRunSettings();
 				const manifests = await parseManifests(await findWorkspaceManifests(token));
 				const options = { ...limits, deep: false, settings, only: [] };
-				const asking = diagnose(manifests.specs, options, hostOf(app, progress, token));
+				const asking = diagnose(manifests.specs, options, editorHost(app, progress, token));
 				const diagnosed = await unlessCancelled(token, asking);
 				if (!diagnosed) {
 					app.log.info(`${name}: cancelled`);

@@ -12,7 +12,7 @@ export interface Target {
 	readonly object: ObjectReference;
 }
 
-export function targetOf(cluster: unknown, object: unknown): Target | undefined {
+export function objectTargetOf(cluster: unknown, object: unknown): Target | undefined {
 	const [key, reference] = isRow(cluster) ? cluster.target : [cluster, object];
 	if (typeof key !== 'string' || !isReference(reference)) {
 		return undefined;
@@ -38,7 +38,7 @@ export function objectUri(target: Target): Uri {
 /** Updated whenever it is opened; requires an existing connection to the cluster. */
 export async function renderObject({ kubernetes, backups }: App, key: string): Promise<string> {
 	const target: unknown = JSON.parse(key);
-	const found = isObject(target) ? targetOf(target['cluster'], target['object']) : undefined;
+	const found = isObject(target) ? objectTargetOf(target['cluster'], target['object']) : undefined;
 	const backup = backups.find(found?.cluster);
 	const opened = found && (backup ?? kubernetes.known(found.cluster))?.opened();
 	if (!found || !opened) {

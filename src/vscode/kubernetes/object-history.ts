@@ -5,12 +5,12 @@ import type { ObjectReference } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { chooseBackup } from './choose-backup.ts';
-import { targetOf } from './object-document.ts';
+import { objectTargetOf } from './object-document.ts';
 
 type Described = Pick<ObjectReference, 'kind' | 'name' | 'namespace'>;
 
 export async function showObjectHistory(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
-	const target = targetOf(cluster, object);
+	const target = objectTargetOf(cluster, object);
 	const described = target?.object ?? (await describedByEditor());
 	const backup = await chooseBackup(app, target?.cluster);
 	if (!backup) {

@@ -2,11 +2,11 @@ import { ExpectedError } from '../../base/errors.ts';
 import { isClusterApiCluster } from '../../kubernetes/cluster-api/objects.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { targetOf } from './object-document.ts';
+import { objectTargetOf } from './object-document.ts';
 
 /** Adds the workload cluster to the list and connects to it with the kubeconfig in its secret. */
 export async function openWorkloadCluster(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
-	const target = targetOf(cluster, object);
+	const target = objectTargetOf(cluster, object);
 	const manager = target && (await app.kubernetes.find(target.cluster));
 	if (!manager || !isClusterApiCluster(target.object) || target.object.namespace === undefined) {
 		throw new ExpectedError(t('This is not a Cluster API Cluster, or its management cluster is not connected.'));

@@ -6,7 +6,7 @@ import type { App } from '../app.ts';
 import { ActionNode } from '../tree/action-node.ts';
 import { treeItem } from '../tree/item.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
-import { stateInWords } from './context-node.ts';
+import { contextStateInWords } from './context-node.ts';
 import type { ExplorerNode } from './other-explorer.ts';
 import { RowNode } from './row-node.ts';
 import { noteNode } from './section-node.ts';
@@ -54,7 +54,7 @@ async function membersOf(app: App, context: string, kubeconfig: string | undefin
 	const opened = cluster.opened();
 	if (!opened) {
 		const why = 'reason' in state ? `: ${state.reason}` : '';
-		return [noteNode(id, `${stateInWords(state)}${why}`, 'error')];
+		return [noteNode(id, `${contextStateInWords(state)}${why}`, 'error')];
 	}
 	const { etcdRows } = await import('../../app/kubernetes/etcd-rows.ts');
 	const members = app.session.latest(entry.key)?.report.members ?? [];

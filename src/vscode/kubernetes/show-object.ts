@@ -1,9 +1,9 @@
 import { window, workspace } from 'vscode';
 import type { App } from '../app.ts';
-import { objectUri, targetOf } from './object-document.ts';
+import { objectUri, objectTargetOf } from './object-document.ts';
 
 export async function showObject(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
-	const target = targetOf(cluster, object);
+	const target = objectTargetOf(cluster, object);
 	if (!target) {
 		return undefined;
 	}

@@ -14,7 +14,7 @@ export interface Operation extends QuickPickItem {
 /** Operations on the whole cluster. Their plans are loaded on first use. */
 export function clusterOperations(): Operation[] {
 	return [
-		{ label: t('Save a snapshot'), plan: state => saveSnapshot(state) },
+		{ label: t('Save a snapshot'), plan: state => planSnapshot(state) },
 		{ label: t('Defragment all members'), plan: state => defragment(state) },
 		{ label: t('Compact'), plan: compact },
 		{ label: t('Free space and disarm the NOSPACE alarm'), plan: resolveNospace },
@@ -25,7 +25,7 @@ export function clusterOperations(): Operation[] {
 	];
 }
 
-export async function saveSnapshot(state: ClusterState, member?: string): Promise<Plan> {
+export async function planSnapshot(state: ClusterState, member?: string): Promise<Plan> {
 	const { snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath } = await import('../../operations/run/maintenance.ts');
 	return snapshotPlan(state, { path: newSnapshotPath(state), ...(member !== undefined && { member }) });

@@ -56,7 +56,7 @@ export function repairOperation(repair: Repair, memberId: string | undefined): P
 				case 'replace':
 					return member?.replace(state, memberId ?? '');
 				case 'save-snapshot':
-					return cluster.saveSnapshot(state);
+					return cluster.planSnapshot(state);
 			}
 		},
 	};

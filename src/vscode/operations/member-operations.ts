@@ -1,13 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { memberNamed, type ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
-import { askPeerUrl, defragment, moveLeader, saveSnapshot, type Operation } from './cluster-operations.ts';
+import { askPeerUrl, defragment, moveLeader, planSnapshot, type Operation } from './cluster-operations.ts';
 
 const plans = () => import('../../operations/maintenance/members.ts');
 
 export function memberOperations(id: string): Operation[] {
 	return [
-		{ label: t('Save a snapshot from this member'), plan: state => saveSnapshot(state, id) },
+		{ label: t('Save a snapshot from this member'), plan: state => planSnapshot(state, id) },
 		{ label: t('Defragment this member'), plan: state => defragment(state, [id]) },
 		{ label: t('Transfer leadership to this member'), plan: state => moveLeader(state, id) },
 		{ label: t('Promote this member to a voter'), plan: state => promote(state, id) },

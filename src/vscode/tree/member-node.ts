@@ -3,7 +3,7 @@ import { findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
-import { memberInWords } from '../member-in-words.ts';
+import { memberProperties } from '../member-properties.ts';
 import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
 import { FindingNode, isAboutMember } from './finding-node.ts';
@@ -28,7 +28,7 @@ export class MemberNode implements TreeNode {
 	item(): TreeItem {
 		const { name, id, endpoint, reachable, asked, role } = this.#member;
 		const findings = this.#findings();
-		const description = memberInWords(this.#member, this.#run.collected.facts).join(', ');
+		const description = memberProperties(this.#member, this.#run.collected.facts).join(', ');
 		return treeItem({
 			id: `${this.#run.source.key}/member/${id || endpoint}`,
 			label: shortMemberLabel(this.#member, this.#run.report.members),

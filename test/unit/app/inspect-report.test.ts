@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { judgedText, judgeFiles } from '../../../src/storage/inspect/inspect-report.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
-import { entriesOf, rootBucket, Visited } from '../../../src/storage/format/bbolt-bucket.ts';
+import { walkBucket, rootBucket, Visited } from '../../../src/storage/format/bbolt-bucket.ts';
 import { openDatabase } from '../../../src/storage/format/database.ts';
 import { readerOf } from '../../../src/storage/format/reader.ts';
 import { diskFixture } from '../../support/disk-fixture.ts';
@@ -81,7 +81,7 @@ describe('inspecting paths', () => {
 	it('rejects files of another program', async () => {
 		const bytes = diskFixture('db');
 		const pages = openDatabase(readerOf(bytes))?.pages ?? assert.fail();
-		const buckets = [...entriesOf(pages, rootBucket(pages), { visited: new Visited() })];
+		const buckets = [...walkBucket(pages, rootBucket(pages), { visited: new Visited() })];
 		buckets.find(({ key }) => Buffer.from(key).equals(Buffer.from('key')))?.key.set(Buffer.from('kex'));
 		await assert.rejects(judge(file('other.db', bytes)), /is a bbolt file.*etcd/);
 	});

@@ -6,7 +6,7 @@ import { BackupCluster } from '../../../src/app/kubernetes/backup-cluster.ts';
 import { compareClusters } from '../../../src/app/kubernetes/compare-clusters.ts';
 import { objectText } from '../../../src/app/kubernetes/object-text.ts';
 import { openBackup, type OpenBackup } from '../../../src/app/kubernetes/open-backup.ts';
-import { labelOf } from '../../../src/model/kubernetes.ts';
+import { objectLabel } from '../../../src/model/kubernetes.ts';
 import { backupBytes, beforeDeletion, canary } from '../../support/kubernetes-backup.ts';
 
 describe('a backup in the sidebar', () => {
@@ -38,7 +38,7 @@ describe('a backup in the sidebar', () => {
 		const [before, newest] = [new BackupCluster('a', backup, String(beforeDeletion)), new BackupCluster('b', backup)];
 		const { found, gaps } = await compareClusters(before.opened(), newest.opened(), signal);
 		assert.deepEqual(gaps, []);
-		assert.deepEqual(found.map(({ object, what }) => `${what} ${labelOf(object)}`).sort(), [
+		assert.deepEqual(found.map(({ object, what }) => `${what} ${objectLabel(object)}`).sort(), [
 			'deleted ConfigMap/kube-system/coredns',
 			'deleted ConfigMap/shop-system/billing',
 			'deleted Deployment/shop-system/billing',

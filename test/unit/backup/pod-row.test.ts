@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { podRowOf } from '../../../src/kubernetes/backup/pod-row.ts';
-import { shortAge } from '../../../src/kubernetes/backup/short-age.ts';
+import { kubectlAge } from '../../../src/kubernetes/backup/kubectl-age.ts';
 import type { Json, KubeObject } from '../../../src/model/kubernetes.ts';
 
 function pod(status: Json, spec: Json = { containers: [{ name: 'a' }] }, metadata = {}): KubeObject {
@@ -61,9 +61,9 @@ describe('the row of a pod', () => {
 
 	it("shows the age in kubectl's units", () => {
 		const ages = [0, 119, 120, 330, 3600, 10_800, 28_799, 86_400, 200_000, 800_000, 70_000_000].map(each =>
-			shortAge(each * 1000),
+			kubectlAge(each * 1000),
 		);
 		assert.deepEqual(ages, ['0s', '119s', '2m', '5m30s', '60m', '3h', '7h59m', '24h', '2d7h', '9d', '2y80d']);
-		assert.equal(shortAge(-5000), '<invalid>');
+		assert.equal(kubectlAge(-5000), '<invalid>');
 	});
 });

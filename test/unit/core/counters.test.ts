@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import {
 	increaseOf,
 	increasesOf,
-	keyOf,
+	seriesKey,
 	lastingValue,
 	metricValue,
 	uptimeMs,
@@ -70,6 +70,6 @@ describe('counters', () => {
 	});
 
 	it('match labels in any order', () => {
-		assert.equal(keyOf({ a: '1', b: '2' }), keyOf({ b: '2', a: '1' }));
+		assert.equal(seriesKey({ a: '1', b: '2' }), seriesKey({ b: '2', a: '1' }));
 	});
 });

@@ -17,7 +17,7 @@ import { templateOf } from '../../../src/kubernetes/events/template.ts';
 import type { Finding } from '../../../src/model/finding.ts';
 import { eventOf, eventsOf } from '../../../src/kubernetes/events/events.ts';
 import { byUid } from '../../../src/kubernetes/analysis/owners.ts';
-import { type KubeObject, labelOf } from '../../../src/model/kubernetes.ts';
+import { type KubeObject, objectLabel } from '../../../src/model/kubernetes.ts';
 import { factsOf, now } from '../../support/facts.ts';
 import { listingOf } from '../../support/kubernetes-facts.ts';
 import { ago, kubeEventOf, namespacedOf, objectOf, podOf } from '../../support/kubernetes-objects.ts';
@@ -83,7 +83,7 @@ describe('events', () => {
 			pods.map((pod, index) => kubeEventOf('BackOff', pod, message(pod), { count: 10 + index })),
 		);
 		assert.deepEqual(others, []);
-		assert.equal(row?.object && labelOf(row.object), 'Deployment/default/web');
+		assert.equal(row?.object && objectLabel(row.object), 'Deployment/default/web');
 		assert.deepEqual(
 			[row?.count, row?.objects.length, row?.nodes, row?.category, row?.severity],
 			[21, 2, ['w-1', 'w-2'], 'runtime', 'error'],

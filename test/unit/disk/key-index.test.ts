@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { checkStructure } from '../../../src/storage/format/bbolt-check.ts';
 import { openDatabase, type Database } from '../../../src/storage/format/database.ts';
-import { changesIn, indexKeys, isLive, type KeyIndex } from '../../../src/storage/format/key-index.ts';
+import { changesIn, indexKeys, isLiveKey, type KeyIndex } from '../../../src/storage/format/key-index.ts';
 import { keyTreePage } from '../../../src/storage/format/key-tree.ts';
 import { liveKeys, mapKeyOf } from '../../../src/storage/format/live-keys.ts';
 import { readerOf } from '../../../src/storage/format/reader.ts';
@@ -31,7 +31,7 @@ describe('an index of keys', () => {
 			expected.set(mapKeyOf(key), [...(expected.get(mapKeyOf(key)) ?? []), revision]);
 		}
 		assert.deepEqual(new Map(Array.from(index.keys, ([name, key]) => [name, Array.from(changesIn(key))])), expected);
-		const live = [...index.keys].filter(([, key]) => isLive(key)).map(([name]) => name);
+		const live = [...index.keys].filter(([, key]) => isLiveKey(key)).map(([name]) => name);
 		assert.deepEqual(live.sort(), [...finished(liveKeys(database)).keys()].sort());
 		assert.equal(index.usedPages, finished(checkStructure(database.pages)).reachable);
 	});
@@ -39,8 +39,8 @@ describe('an index of keys', () => {
 	it('has the newest changes before it is complete', () => {
 		const index = finished(indexKeys(fixture(), { mostChanges: 3 }));
 		assert.deepEqual([index.isWhole, index.changes, index.oldest, index.usedPages], [false, 3, 72, undefined]);
-		assert.equal(isLive(index.keys.get('/registry/pods/default/p3') ?? assert.fail()), false);
-		assert.ok(isLive(index.keys.get('leased') ?? assert.fail()));
+		assert.equal(isLiveKey(index.keys.get('/registry/pods/default/p3') ?? assert.fail()), false);
+		assert.ok(isLiveKey(index.keys.get('leased') ?? assert.fail()));
 	});
 
 	it('can be continued with older changes', () => {
@@ -56,7 +56,7 @@ describe('an index of keys', () => {
 
 	it('contains the keys at a revision', () => {
 		const { keys } = finished(indexKeys(fixture(), { asOf: 71 }));
-		const live = [...keys].filter(([, key]) => isLive(key)).map(([name]) => name);
+		const live = [...keys].filter(([, key]) => isLiveKey(key)).map(([name]) => name);
 		assert.deepEqual(live.sort(), [...finished(liveKeys(fixture(), 71)).keys()].sort());
 	});
 });

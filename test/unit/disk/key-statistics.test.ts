@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { placeOf } from '../../../src/storage/format/key-statistics.ts';
+import { groupAndNamespace } from '../../../src/storage/format/key-statistics.ts';
 
 describe('space usage', () => {
 	const places: readonly (readonly [key: string, group: string, namespace?: string])[] = [
@@ -17,7 +17,7 @@ describe('space usage', () => {
 
 	for (const [key, group, namespace] of places) {
 		it(`groups ${key} by ${group}${namespace === undefined ? '' : ` and ${namespace}`}`, () => {
-			assert.deepEqual(placeOf(key.split('/', 6), key.startsWith('/')), [group, namespace]);
+			assert.deepEqual(groupAndNamespace(key.split('/', 6), key.startsWith('/')), [group, namespace]);
 		});
 	}
 });

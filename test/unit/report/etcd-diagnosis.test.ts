@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { goDuration, toEtcdDiagnosis } from '../../../src/report/etcd-diagnosis.ts';
+import { formatGoDuration, toEtcdDiagnosis } from '../../../src/report/etcd-diagnosis.ts';
 import { readForeign } from '../../../src/etcd/import/read.ts';
 import { mergeFound } from '../../../src/etcd/import/merge.ts';
 import { endpoints, factsOf, ids, now, silent } from '../../support/facts.ts';
@@ -47,6 +47,6 @@ describe('the etcd-diagnosis export', () => {
 	});
 
 	it('formats durations like Go', () => {
-		assert.deepEqual([0.7429, 2.5, 5001].map(goDuration), ['742.9µs', '2.5ms', '5.001s']);
+		assert.deepEqual([0.7429, 2.5, 5001].map(formatGoDuration), ['742.9µs', '2.5ms', '5.001s']);
 	});
 });

@@ -6,7 +6,7 @@ import { parseYaml } from '../limits.ts';
 import type { ParsedFile } from '../parse.ts';
 import type { YamlValue } from '../yaml-value.ts';
 import { deleteField } from './delete.ts';
-import { fieldOf, flowStyle, insert } from './insert.ts';
+import { writtenField, flowStyle, insert } from './insert.ts';
 import { insertItem } from './insert-item.ts';
 import { commentsInLines, editsInLines } from './lines.ts';
 import { take } from './move.ts';
@@ -98,7 +98,7 @@ function editOf(edit: FixEdit, document: ManifestDocument, file: ParsedFile): re
 		case 'set':
 			return setValue(root, edit.path, edit.value, text);
 		case 'insert':
-			return insert(root, edit.path, fieldOf(edit.key, edit.value), text);
+			return insert(root, edit.path, writtenField(edit.key, edit.value), text);
 		case 'insertItem':
 			return insertItem(root, edit.path, edit.value, text);
 		case 'delete':

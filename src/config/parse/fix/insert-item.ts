@@ -2,7 +2,7 @@ import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { PlainValue, TextEdit } from '../../../model/fix.ts';
 import type { YamlValue } from '../yaml-value.ts';
-import { fieldOf, flowText } from './insert.ts';
+import { writtenField, flowText } from './insert.ts';
 import { endOf, eolOf, isFlow, lineEnd, lineStart, scalarText, styleAt, whole } from './written.ts';
 
 /** Adds an item after another one, in its style. */
@@ -36,7 +36,7 @@ export function insertItem(
 			? [scalarText(value, isScalar(item.node) ? style : 'PLAIN')]
 			: isFlow(item) || Array.isArray(value)
 				? [flowText(value)]
-				: Object.entries(value).flatMap(([key, inner]) => [...fieldOf(key, inner).lines]);
+				: Object.entries(value).flatMap(([key, inner]) => [...writtenField(key, inner).lines]);
 	const at = lineEnd(text, endOf(item, text));
 	const added = lines.map((line, index) => eolOf(text) + (index === 0 ? lead : ' '.repeat(lead.length)) + line);
 	return [{ start: at, end: at, text: added.join('') }];

@@ -27,7 +27,7 @@ export function insert(
 	return map && insertInto(map, nested, text);
 }
 
-export function fieldOf(key: string, value: PlainValue): WrittenField {
+export function writtenField(key: string, value: PlainValue): WrittenField {
 	return {
 		lines: blockLines(key, value, ''),
 		inFlow: style => (style === 'json' ? `${JSON.stringify(key)}: ${JSON.stringify(value)}` : flowEntry(key, value)),

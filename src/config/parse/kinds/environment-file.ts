@@ -4,12 +4,12 @@ import { readComponents } from '../../schema/read-components.ts';
 import { describeComponents } from '../describe-components.ts';
 import { documentIdOf, nothingRead, textConfig, type Reading } from '../document.ts';
 import type { SourceFile } from '../source.ts';
-import { configNodeOfText, entriesOf, textDocument } from '../text-document.ts';
+import { configNodeOfText, textEntriesOf, textDocument } from '../text-document.ts';
 import { variableField } from './systemd-unit.ts';
 
 /** Reads variables for etcd or the kubelet, as in `/etc/default/etcd`, `/etc/etcd/etcd.conf` and `/etc/default/kubelet`. */
 export function readEnvironment(file: SourceFile): Reading {
-	const fields = entriesOf(file.text).map(({ key, value, keyRange, valueRange }) => {
+	const fields = textEntriesOf(file.text).map(({ key, value, keyRange, valueRange }) => {
 		const inner = /^(["'])([^]*)\1$/.exec(value)?.[2];
 		return variableField(key, inner ?? value, keyRange, valueRange, inner !== undefined);
 	});

@@ -4,12 +4,12 @@ import { isKubeletVariable, readComponents } from '../../schema/read-components.
 import { describeComponents } from '../describe-components.ts';
 import { documentIdOf, nothingRead, textConfig, type Reading } from '../document.ts';
 import type { Range, SourceFile } from '../source.ts';
-import { configNodeOfText, entriesOf, textDocument, type TextEntry } from '../text-document.ts';
+import { configNodeOfText, textEntriesOf, textDocument, type TextEntry } from '../text-document.ts';
 import type { TextField } from '../text-field.ts';
 
 /** Reads a systemd service or drop-in that starts a component or sets its arguments. */
 export function readUnit(file: SourceFile): Reading {
-	const fields = fieldsOf(entriesOf(file.text));
+	const fields = fieldsOf(textEntriesOf(file.text));
 	const document = textDocument(documentIdOf(file.path, 0), fields);
 	const kind = (name: string) => textConfig(name, file, configNodeOfText(fields));
 	const unit = kind('component-unit');

@@ -1,4 +1,4 @@
-import { entriesOf, fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
 
 /** A column of `kubectl get`. */
 export interface Column {
@@ -36,7 +36,7 @@ export function orNone(text: string | undefined): string {
 }
 
 export function pairs(object: Json | KubeObject | undefined, ...path: string[]): string[] {
-	return entriesOf(object, ...path).map(([name, value]) => (value === '' ? name : `${name}=${String(value)}`));
+	return jsonEntriesOf(object, ...path).map(([name, value]) => (value === '' ? name : `${name}=${String(value)}`));
 }
 
 export function selectorText(selector: Json | undefined): string {

@@ -1,6 +1,6 @@
 import {
 	conditionOf,
-	entriesOf,
+	jsonEntriesOf,
 	fieldOf,
 	itemsOf,
 	numberOf,
@@ -108,7 +108,7 @@ function roleOf(binding: KubeObject): string {
 }
 
 function count(name: string, ...fields: readonly string[]): Column {
-	return column(name, object => fields.flatMap(field => entriesOf(object, field)).length, integer);
+	return column(name, object => fields.flatMap(field => jsonEntriesOf(object, field)).length, integer);
 }
 
 function readinessGates(pod: KubeObject): string {

@@ -1,5 +1,5 @@
 import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
-import { shortAge } from '../short-age.ts';
+import { kubectlAge } from '../kubectl-age.ts';
 import {
 	ageColumn,
 	column,
@@ -119,5 +119,5 @@ function jobDuration(job: KubeObject, ageOf: AgeOf): string {
 	if (start === undefined) {
 		return '';
 	}
-	return end === undefined ? ageOf(start) : shortAge(Date.parse(end) - Date.parse(start));
+	return end === undefined ? ageOf(start) : kubectlAge(Date.parse(end) - Date.parse(start));
 }

@@ -2,7 +2,7 @@ import { check } from '../../../engine/check.ts';
 import { clusterApiObjects } from '../checks.ts';
 import { expiryOf } from '../../analysis/certificates.ts';
 import { subjectOfObject } from '../../analysis/problem.ts';
-import { labelOf } from '../../../model/kubernetes.ts';
+import { objectLabel } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
 
 /** Cluster API renews the kubeconfig six months before it expires, but does not renew CA certificates. */
@@ -43,7 +43,7 @@ export default check({
 					found && expiryOf(found.certificate, now, part === 'kubeconfig' ? kubeconfigDays : authorityDays, errorDays);
 				if (expiry) {
 					yield {
-						message: t('The certificate in {0} {1}.', labelOf(found.object), expiry.words),
+						message: t('The certificate in {0} {1}.', objectLabel(found.object), expiry.words),
 						severity: expiry.severity,
 						subject: subjectOfObject(found.object),
 					};

@@ -5,7 +5,7 @@ import { sameUrl } from '../../../model/members.ts';
 import { t } from '../../../base/localize.ts';
 import type { MemberState } from '../../cluster-state.ts';
 import { calls } from '../../../etcd/client/calls.ts';
-import { versionOf } from '../../../etcd/client/front.ts';
+import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
@@ -74,7 +74,7 @@ async function look(client: MemberClient): Promise<Outcome> {
 	const { endpoint } = client;
 	try {
 		const status = await client.call(calls.status);
-		const { cluster } = versionOf(await client.front());
+		const { cluster } = parseVersionPage(await client.front());
 		const quotaBytes = status.quotaBytes ?? (await quotaOf(client));
 		return { endpoint, status, version: cluster, ...(quotaBytes !== undefined && { quotaBytes }) };
 	} catch (error) {

@@ -1,6 +1,6 @@
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { clusterIdOf } from '../../../app/kubernetes/cluster-id.ts';
+import { readKubernetesClusterId } from '../../../app/kubernetes/cluster-id.ts';
 import { signInMs } from '../../../app/kubernetes/diagnose.ts';
 import { openCluster, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
 import type { Executor, StepRun } from '../../executor.ts';
@@ -19,7 +19,7 @@ export function kubernetesExecutor(
 	) => {
 		const cluster = await openCluster(choice, { env: process.env, timeoutMs: signInMs, requestMs: timeoutMs });
 		try {
-			const id = await clusterIdOf(cluster, deadline);
+			const id = await readKubernetesClusterId(cluster, deadline);
 			if (id !== clusterId) {
 				throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
 			}

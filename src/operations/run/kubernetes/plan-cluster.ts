@@ -1,4 +1,4 @@
-import { clusterIdOf } from '../../../app/kubernetes/cluster-id.ts';
+import { readKubernetesClusterId } from '../../../app/kubernetes/cluster-id.ts';
 import { signInMs, type KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
 import { openCluster, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
 import type { PlanCluster } from '../../plan.ts';
@@ -10,7 +10,7 @@ export async function readPlanCluster(
 ): Promise<PlanCluster> {
 	const cluster = await openCluster(choice, { ...host, timeoutMs: signInMs, requestMs: timeoutMs });
 	try {
-		return { name: cluster.context.name, id: await clusterIdOf(cluster, host.signal), isProduction: false };
+		return { name: cluster.context.name, id: await readKubernetesClusterId(cluster, host.signal), isProduction: false };
 	} finally {
 		cluster.close();
 	}

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { certificateOf, parsePem } from '../../../etcd/client/certificates.ts';
-import { copyMember, hasLeader, lookAtData, lookAtHost, type Looker } from '../ssh/look-at-host.ts';
+import { copyMember, probeLeader, lookAtData, lookAtHost, type Looker } from '../ssh/look-at-host.ts';
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { MemberDisk } from '../../../model/disk-facts.ts';
@@ -67,7 +67,7 @@ async function assessOverSsh(
 	progress(name, t('reading the copy'));
 	const copy = data.files.length > 0 ? await readCopy(folder, signal) : {};
 	// Checked after the copy, because a cluster with a leader may have written meanwhile.
-	const isLed = await hasLeader(looker, look);
+	const isLed = await probeLeader(looker, look);
 	return {
 		look,
 		data,

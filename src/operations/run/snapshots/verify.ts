@@ -8,7 +8,7 @@ import type { Database } from '../../../storage/format/database.ts';
 import { compactRevisionOf } from '../../../storage/format/hash-kv.ts';
 import type { SnapshotOrigin, SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
 import { finish } from '../../../base/node/yielding.ts';
-import { newestRevision, trailerOf } from '../../../storage/inspect/hash.ts';
+import { newestStoredRevision, trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 
 const trailerBytes = 32;
@@ -57,7 +57,7 @@ export async function readWhole(target: Target, signal: AbortSignal) {
 
 /** The revision after a start from this database. Compaction can remove the newest entry; an empty cluster is at 1. */
 function revisionOf(database: Database): number {
-	return Math.max(1, newestRevision(database), compactRevisionOf(database));
+	return Math.max(1, newestStoredRevision(database), compactRevisionOf(database));
 }
 
 function demandTrailer(path: string, trailer: 'right' | 'wrong' | 'none'): void {

@@ -29,7 +29,7 @@ export async function lookAtHost(looker: Looker, manifests: readonly string[]): 
 }
 
 /** Whether the running etcd has a leader and therefore a quorum; undefined if it could not be queried. */
-export async function hasLeader(looker: Looker, look: HostLook): Promise<boolean | 'learner' | undefined> {
+export async function probeLeader(looker: Looker, look: HostLook): Promise<boolean | 'learner' | undefined> {
 	const value = look.process ? await script(looker, `${leaderScript}echo "$value"`, leaderArguments(look)) : '';
 	return { '0': false, '1': true, learner: 'learner' as const }[value.trim()];
 }

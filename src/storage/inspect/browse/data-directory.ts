@@ -7,7 +7,7 @@ import { membersOf } from '../../format/cluster-buckets.ts';
 import { parseWalName } from '../../format/wal-log.ts';
 import { t } from '../../../base/localize.ts';
 import { Target } from '../target.ts';
-import { memberInWords } from './overview-lines.ts';
+import { storedMemberInWords } from './overview-lines.ts';
 
 export interface OutlineFile {
 	readonly path: string;
@@ -59,7 +59,7 @@ function walFileOf(path: string): OutlineFile {
 export function membersIn(path: string): string[] {
 	const target = new Target(path);
 	try {
-		return Array.from(membersOf(target.database()), memberInWords);
+		return Array.from(membersOf(target.database()), storedMemberInWords);
 	} finally {
 		target.close();
 	}

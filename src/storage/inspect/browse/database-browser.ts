@@ -14,7 +14,7 @@ import { formatBytes, MiB } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { decodeValue } from '../../format/decoded-value.ts';
-import { changesIn, indexKeys, isLive, type IndexOptions, type KeyIndex } from '../../format/key-index.ts';
+import { changesIn, indexKeys, isLiveKey, type IndexOptions, type KeyIndex } from '../../format/key-index.ts';
 import { keyTreePage } from '../../format/key-tree.ts';
 import type { KeyValue } from '../../format/key-value.ts';
 import { bytesOf, changeAt, mapKeyOf } from '../../format/live-keys.ts';
@@ -132,7 +132,7 @@ export class DatabaseBrowser {
 		const entry = this.#index?.keys.get(name);
 		return row.kind === 'folder'
 			? { kind: 'folder', name, shown, keys: row.keys }
-			: { kind: 'key', name, shown, bytes: entry?.liveBytes ?? 0, isDeleted: entry !== undefined && !isLive(entry) };
+			: { kind: 'key', name, shown, bytes: entry?.liveBytes ?? 0, isDeleted: entry !== undefined && !isLiveKey(entry) };
 	}
 
 	/** The changes of a key, as far as they were read. */

@@ -1,11 +1,11 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import type { Line } from '../../analysis/database-screen.ts';
 import { t } from '../../../base/localize.ts';
-import { alarmsOf, authOf, clusterOf, membersOf } from '../../format/cluster-buckets.ts';
+import { storedAlarms, authOf, clusterOf, membersOf } from '../../format/cluster-buckets.ts';
 import type { Database } from '../../format/database.ts';
 import { compactRevisionOf } from '../../format/hash-kv.ts';
 import { metaOf } from '../../format/meta-bucket.ts';
-import { newestRevision } from '../hash.ts';
+import { newestStoredRevision } from '../hash.ts';
 
 /** Overview of a database from its small buckets and the last page of the keys. */
 export function overviewLines(database: Database, fileBytes: number): Line[] {
@@ -16,7 +16,7 @@ export function overviewLines(database: Database, fileBytes: number): Line[] {
 	const texts: readonly (readonly [title: string, text: string | number | undefined])[] = [
 		[t('file'), formatBytes(fileBytes)],
 		[t('database'), t('{0}, page size {1}', formatBytes(database.sizeBytes), formatBytes(pageSize))],
-		[t('revision'), newestRevision(database)],
+		[t('revision'), newestStoredRevision(database)],
 		[t('compact revision'), noneBelowZero(compactRevisionOf(database))],
 		[t('transaction ID'), meta.txid],
 		[t('consistent index'), stored.consistentIndex],
@@ -24,10 +24,10 @@ export function overviewLines(database: Database, fileBytes: number): Line[] {
 		[t('cluster version'), cluster.version],
 		[t('storage version'), stored.storageVersion],
 		[t('downgrade target'), cluster.downgradeTo],
-		[t('members'), listOf(Array.from(membersOf(database), memberInWords))],
+		[t('members'), listOf(Array.from(membersOf(database), storedMemberInWords))],
 		[t('voters'), listOf(stored.confState?.voters ?? [])],
 		[t('learners'), listOf(stored.confState?.learners ?? [])],
-		[t('alarms'), listOf(Array.from(alarmsOf(database), ({ memberId, alarm }) => `${alarm} ${memberId}`))],
+		[t('alarms'), listOf(Array.from(storedAlarms(database), ({ memberId, alarm }) => `${alarm} ${memberId}`))],
 		[
 			t('authentication'),
 			auth.enabled ? t('on, {0} users, {1} roles', auth.users.length, auth.roles.length) : t('off'),
@@ -36,7 +36,7 @@ export function overviewLines(database: Database, fileBytes: number): Line[] {
 	return texts.flatMap(([title, text]) => (text === undefined ? [] : [{ title, text: String(text) }]));
 }
 
-export function memberInWords({ id, name, isLearner }: { id: string; name: string; isLearner: boolean }): string {
+export function storedMemberInWords({ id, name, isLearner }: { id: string; name: string; isLearner: boolean }): string {
 	return [name, id, ...(isLearner ? [t('learner')] : [])].filter(Boolean).join(' ');
 }
 

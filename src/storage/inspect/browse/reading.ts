@@ -1,6 +1,6 @@
 import type { Part, Reading, Share } from '../../analysis/database-screen.ts';
 import type { Database } from '../../format/database.ts';
-import { isLive, type KeyIndex } from '../../format/key-index.ts';
+import { isLiveKey, type KeyIndex } from '../../format/key-index.ts';
 import { sumUp, type Tally } from '../../format/key-statistics.ts';
 import { bytesOf } from '../../format/live-keys.ts';
 import { finish } from '../../../base/node/yielding.ts';
@@ -22,7 +22,7 @@ export async function readingOf(
 		...(asOf !== undefined && { asOf }),
 		isWhole: index.isWhole,
 		...(index.oldest !== undefined && { oldest: index.oldest }),
-		keys: Array.from(index.keys.values()).filter(isLive).length,
+		keys: Array.from(index.keys.values()).filter(isLiveKey).length,
 		changes: index.changes,
 		parts: asOf === undefined ? partsOf(total, index, database, fileBytes) : olderParts(total, fileBytes),
 		resources: resources.slice(0, mostShares),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { asGoDuration, goDuration } from '../../../../src/base/formats/go-duration.ts';
-import { contains, overlap, parseAddress, parseSubnet, sizeOf } from '../../../../src/base/formats/ip.ts';
+import { contains, overlap, parseAddress, parseSubnet, subnetSize } from '../../../../src/base/formats/ip.ts';
 import {
 	isCertificateName,
 	isImageRepository,
@@ -56,7 +56,7 @@ describe('parsing formats like Go and Kubernetes', () => {
 		assert.ok(!overlap(subnet('10.96.0.0/12'), subnet('10.112.0.0/16')));
 		assert.ok(!overlap(subnet('::/0'), subnet('0.0.0.0/0')));
 		assert.ok(contains(subnet('10.96.0.0/12'), parseAddress('10.96.0.10') ?? assert.fail()));
-		assert.equal(sizeOf(subnet('10.0.0.0/28')), 16);
+		assert.equal(subnetSize(subnet('10.0.0.0/28')), 16);
 		assert.equal(subnet('10.0.0.0/024').mask, 24);
 		for (const text of ['10.0.0.0', '10.0.0.0/33', ' 10.0.0.0/8', 'x/8']) {
 			assert.equal(parseSubnet(text), undefined, text);

@@ -5,13 +5,13 @@ import { quotaPercent, roleWord, sizeOf } from '../report/report-words.ts';
 import { t } from '../base/localize.ts';
 
 /** Properties of a member, the most important first: `alarm NOSPACE`, `89 % of quota`, `leader`, `3.6.16`. */
-export function memberInWords(member: MemberSummary, facts: Partial<Facts>): string[] {
+export function memberProperties(member: MemberSummary, facts: Partial<Facts>): string[] {
 	const percent = quotaPercent(member);
 	const silence = silencesOf(facts.statuses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.silence;
 	const usage = percent === undefined ? [] : [t('{0} % of quota', percent)];
 	const role = silence && !member.reachable ? `${roleWord(member)}: ${silence.message}` : roleWord(member);
 	return [
-		...alarmsOf(member, facts).map(alarm => t('alarm {0}', alarm)),
+		...memberAlarms(member, facts).map(alarm => t('alarm {0}', alarm)),
 		...(member.isLeaderless || member.role === 'learner' ? [role, ...usage] : [...usage, role]),
 		...(member.version === undefined ? [] : [member.version]),
 		...(percent !== undefined || member.dbSizeBytes === undefined ? [] : [sizeOf(member)]),
@@ -19,7 +19,10 @@ export function memberInWords(member: MemberSummary, facts: Partial<Facts>): str
 }
 
 /** Alarms from the alarm list and from the member's status, which is also available without quorum. */
-export function alarmsOf({ id, endpoint }: MemberSummary, { alarms = [], statuses = [] }: Partial<Facts>): string[] {
+export function memberAlarms(
+	{ id, endpoint }: MemberSummary,
+	{ alarms = [], statuses = [] }: Partial<Facts>,
+): string[] {
 	const listed = answersOf(alarms).flatMap(({ answer }) => answer.filter(({ memberId }) => memberId === id));
 	const own = answersOf(statuses).find(reply => reply.endpoint === endpoint)?.answer.errors ?? [];
 	const fromStatus = own.flatMap(text => /alarm:(NOSPACE|CORRUPT)/.exec(text)?.[1] ?? []);

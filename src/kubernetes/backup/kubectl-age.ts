@@ -1,7 +1,7 @@
 const [minute, hour, day, year] = [60, 3600, 86_400, 365 * 86_400];
 
 /** Formats an age like kubectl, with at most two units: `90s`, `5m30s`, `3h`, `12d`, `2y30d`. */
-export function shortAge(ms: number): string {
+export function kubectlAge(ms: number): string {
 	const seconds = Math.trunc(ms / 1000);
 	if (!Number.isFinite(seconds) || seconds < -1) {
 		return '<invalid>';
