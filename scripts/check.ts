@@ -19,15 +19,20 @@ const steps: readonly (readonly [name: string, script: string, ...args: string[]
 	],
 ];
 
-let failed = 0;
-for (const [name, script, ...args] of steps) {
-	const since = performance.now();
-	const code = await run(script, args);
-	const seconds = ((performance.now() - since) / 1000).toFixed(1);
-	console.log(`${name}: ${code === 0 ? 'ok' : `FAILED (exit ${code})`} in ${seconds} s`);
-	failed += code === 0 ? 0 : 1;
+async function runSteps(some: typeof steps): Promise<void> {
+	for (const [name, script, ...args] of some) {
+		const since = performance.now();
+		const code = await run(script, args);
+		const seconds = ((performance.now() - since) / 1000).toFixed(1);
+		console.log(`${name}: ${code === 0 ? 'ok' : `FAILED (exit ${code})`} in ${seconds} s`);
+		if (code !== 0) {
+			process.exitCode = 1;
+		}
+	}
 }
-process.exitCode = failed === 0 ? 0 : 1;
+
+// The unit tests take as long as all other steps together.
+await Promise.all([runSteps(steps.slice(0, -1)), runSteps(steps.slice(-1))]);
 
 function run(script: string, args: readonly string[]): Promise<number> {
 	return new Promise((resolve, reject) => {
