@@ -41,7 +41,7 @@ function summarizeReply(reply: Reply<Status>, facts: Partial<Facts>): MemberSumm
 		reachable: isAnswered(reply),
 	};
 	if (!isAnswered(reply)) {
-		const listed = knownMembers({ statuses: [], memberLists: [], ...facts }).find(({ id }) => id === reply.memberId);
+		const listed = knownMembers({ memberLists: [], ...facts }).find(({ id }) => id === reply.memberId);
 		return { ...base, role: listed?.isLearner ? 'learner' : 'unknown' };
 	}
 	const { answer } = reply;

@@ -1,12 +1,13 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
+import { memoize } from '../../base/memoize.ts';
 import { nearest } from '../../base/nearest.ts';
 import { minorOf, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { etcdFlag, etcdFlagNames, flagStatus, isNewerEtcd, newerEtcd } from '../schema/etcd-flags.ts';
 import { gateFix, gateOf } from '../schema/etcd-gates.ts';
-import { type Component, etcdProcessesOf, flagKinds } from '../schema/components.ts';
+import { type Component, etcdProcessesOf, flagKinds, settingOf } from '../schema/components.ts';
 import { flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
 
@@ -50,14 +51,17 @@ function messageOf(flag: string, version: Version | undefined): string {
 	return t('etcd {0} has no flag "{1}".', `${minorOf(version)}.${version.patch}`, flag);
 }
 
+const unsetFlagsOf = memoize((process: Component) =>
+	etcdFlagNames.filter(name => !settingOf(process, name) && !isUnknown(name, process.version)),
+);
+
 function fixOf(process: Component, setting: Setting): Fix | undefined {
 	const { flag } = setting;
 	const replacement = etcdFlag(flag)?.replacement?.replace(/^--/, '');
 	if (gateOf(flag) !== undefined) {
 		return gateFix(process, setting);
 	}
-	const taken = new Set(process.settings.map(({ flag }) => flag));
-	const free = etcdFlagNames.filter(name => !taken.has(name) && !isUnknown(name, process.version));
+	const free = unsetFlagsOf(process);
 	const renamed = [replacement ?? '', `experimental-${flag}`, flag.replace(/^experimental-/, '')];
 	const meant = renamed.find(name => free.includes(name)) ?? (etcdFlag(flag) ? undefined : nearest(flag, free));
 	if (meant !== undefined) {
