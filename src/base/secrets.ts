@@ -13,12 +13,14 @@ const patterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 		new RegExp(String.raw`(${words}["']?\s*[=:]\s*)(?!etcdserver:)(?:Bearer\s+|Basic\s+)?${quotedOrWord}`, 'gi'),
 		`$1${removed}`,
 	],
+	// The URL of etcd's discovery service ends with a token, and its user can include a password.
+	[/((?:--|\bETCD_)discovery(?:[-_]user)?=["']?|"discovery-(?:url|user)": ?")[^\s"']+/gi, `$1${removed}`],
 	[/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${removed}`],
 	[/\beyJ[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*/g, removed],
 ];
 
 /** Fast test before the patterns: most texts contain none of these. */
-export const suspicious = /-----BEGIN|@|pass|pwd|secret|token|key|authorization|bearer|eyJ/i;
+export const suspicious = /-----BEGIN|@|pass|pwd|secret|token|key|authorization|bearer|eyJ|discovery/i;
 
 /** Removes passwords, tokens, keys and the user information of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
@@ -31,10 +33,11 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 		: plain;
 }
 
-/** Whether a flag, field or variable contains a secret. `--discovery` does, `--auth-token` (a token type) does not. */
+/** Whether a flag, variable or field (also as a path) contains a secret. `--discovery` does, `--auth-token` (a token type) does not. */
 export function isSecretName(name: string): boolean {
 	return (
-		/pass(?:word|wd|phrase)|secret|token$|^(?:etcd_)?discovery(?:[-_]user)?$/i.test(name) &&
-		!/^(?:etcd_)?auth[-_]token$|[-_](?:file|path|dir)$/i.test(name)
+		/pass(?:word|wd|phrase)|secret|token$|(?:api|access)[-_]?key$|(?:^|\.)(?:etcd_)?discovery(?:[-_]user)?$/i.test(
+			name,
+		) && !/^(?:etcd_)?auth[-_]token$|[-_](?:file|path|dir)$/i.test(name)
 	);
 }

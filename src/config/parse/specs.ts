@@ -1,3 +1,4 @@
+import { isSecretName } from '../../base/secrets.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
 import type { Description, Origin } from './description.ts';
 import type { ManifestSet } from './parse.ts';
@@ -30,12 +31,9 @@ function isPartial(origin: Origin, settings: Description['settings']): boolean {
 	);
 }
 
-/** Flags whose value can be a secret. The URL of etcd's discovery service ends with a token. */
+/** Stricter than `isSecretName`, because no check needs these flags. */
 function isSecret(flag: string): boolean {
-	return (
-		/password|passphrase|token|secret|credential/i.test(flag) ||
-		['discovery', 'discovery-user', 'discovery-proxy'].includes(flag)
-	);
+	return isSecretName(flag) || /password|passphrase|token|secret|credential|discovery-proxy/i.test(flag);
 }
 
 /** Removes user information from URLs. */

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { isSecretName } from '../../../src/base/secrets.ts';
+import { parseFiles, specsOf } from '../../../src/config/parse/index.ts';
+import { isSecretName, withoutSecretsIn } from '../../../src/base/secrets.ts';
 import { lint } from '../../../src/config/lint/lint.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { formats } from '../../../src/report/index.ts';
@@ -51,5 +52,32 @@ describe('The lint report', () => {
 		for (const name of ['auth-token', 'discovery-srv', 'discovery-proxy', 'token-auth-file', 'ETCD_AUTH_TOKEN']) {
 			assert.ok(!isSecretName(name), name);
 		}
+	});
+});
+
+describe('The facts of a recording', () => {
+	it('contain no secrets of a kubeadm file', () => {
+		const text = `apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+etcd:
+  local:
+    dataDir: /data
+    extraArgs: [{ name: discovery, value: "https://d.example/CANARY" }, { name: discovery-user, value: "root:CANARY" }]
+    extraEnvs: [{ name: ETCD_DISCOVERY, value: "https://d.example/CANARY" }, { name: KMS_API_KEY, value: aCANARY }]
+`;
+		const specs = JSON.stringify(specsOf(parseFiles([{ path: 'kubeadm.yaml', text }])));
+		assert.match(specs, /etcd\.local\.dataDir/);
+		assert.doesNotMatch(specs, /CANARY/);
+	});
+
+	it('contain no discovery secrets of command lines and logs', () => {
+		for (const text of [
+			'--discovery=https://d.example/CANARY',
+			'ETCD_DISCOVERY_USER="root:CANARY"',
+			'{"discovery-url":"https://d.example/CANARY"}',
+		]) {
+			assert.doesNotMatch(withoutSecretsIn(text), /CANARY/);
+		}
+		assert.equal(withoutSecretsIn('--discovery-srv=example.com'), '--discovery-srv=example.com');
 	});
 });
