@@ -4,7 +4,7 @@ import { setTimeout } from 'node:timers/promises';
 import { assertAccessible, openView, startWindow, webviewOf, widenSideBar } from '../test/e2e/workbench.ts';
 import { startCluster, type Cluster } from '../test/support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
-import { startDemoCluster } from './demo/cluster.ts';
+import { demo, startDemoCluster } from './demo/cluster.ts';
 import { writeDemoWorkspace } from './demo/workspace.ts';
 
 /**
@@ -33,7 +33,7 @@ const themes = {
 
 function startMembers(size: number, prefix = 'cp'): Promise<Cluster> {
 	const names = Array.from({ length: size }, (_, index) => `${prefix}-${index + 1}`);
-	return startCluster({ size, names, metricsUrls: true, flags: ['--max-learners=2'] });
+	return startCluster({ size, names, quotaBytes: demo.quotaBytes, metricsUrls: true, flags: ['--max-learners=2'] });
 }
 
 async function startAndKill(count: number): Promise<Cluster> {

@@ -33,10 +33,13 @@ export class FindingNode implements TreeNode {
 		// The address of a member would hide the rest; the tooltip has it.
 		const brief = message.replace(/ ?[(（]https?:[^\s()（）]*[)）]/, '');
 		const subject = member ? shortMemberLabel(member, report.members) : brief;
+		const name = member?.name || member?.endpoint || brief;
+		const rest =
+			this.#isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
 		return treeItem({
 			id: this.#id,
 			label: this.#isBelowTitle ? subject : t(this.run.titles.get(check) ?? check),
-			description: this.#namesCluster ? `${source.name}: ${brief}` : this.#isBelowTitle && !member ? '' : brief,
+			description: this.#namesCluster ? `${source.name}: ${rest}` : rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
 				`→ ${remedy}`,
