@@ -1,3 +1,4 @@
+import { parseAllDocuments } from 'yaml';
 import { getLanguageService } from 'yaml-language-server';
 import { TextDocument } from 'vscode-languageserver-textdocument';
 import { lintParsed } from '../src/config/lint/lint.ts';
@@ -102,3 +103,5 @@ const all = await timed(() =>
 	),
 );
 console.log(`1000 files: ${(all / 1000).toFixed(2)} s`);
+const alone = await timed(() => files.map(({ text }) => parseAllDocuments(text)));
+console.log(`the same, only parsed by the YAML library: ${(alone / 1000).toFixed(2)} s`);

@@ -16,7 +16,9 @@ export function languageTag(): string {
  */
 export function t(message: string, ...args: readonly (string | number)[]): string {
 	const words = translations[message] ?? message;
-	return words.replace(/\{(\d+)\}/g, (whole, index: string) => String(args[Number(index)] ?? whole));
+	return args.length === 0
+		? words
+		: words.replace(/\{(\d+)\}/g, (whole, index: string) => String(args[Number(index)] ?? whole));
 }
 
 /** Marks a table of sentences for the extraction script. They are translated when shown, by `t(entry.description)`. */

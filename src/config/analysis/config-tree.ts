@@ -36,7 +36,7 @@ export function entriesOf(site: Site): (Site & { readonly key: string })[] {
 	const duplicates = duplicatesIn(node.entries.map(({ key }) => key));
 	const seen = new Map<string, number>();
 	return node.entries.map(({ key, value }) => {
-		const place = { document, path: [...path, key], node: value, key };
+		const place = { document, path: path.concat(key), node: value, key };
 		if (!duplicates.has(key)) {
 			return place;
 		}
@@ -54,13 +54,16 @@ function duplicatesIn(keys: readonly string[]): ReadonlySet<string> {
 /** The fields in effect: the last of duplicate keys, as decoders do. */
 export function fieldsOf(site: Site): (Site & { readonly key: string })[] {
 	const entries = entriesOf(site);
+	if (entries.every(({ occurrence }) => occurrence === undefined)) {
+		return entries;
+	}
 	const last = new Map(entries.map((entry, index) => [entry.key, index]));
 	return entries.filter(({ key }, index) => last.get(key) === index);
 }
 
 export function itemSites({ document, path, node }: Site): Site[] {
 	return node.kind === 'list'
-		? node.items.map((item, index) => ({ document, path: [...path, index], node: item }))
+		? node.items.map((item, index) => ({ document, path: path.concat(index), node: item }))
 		: [];
 }
 

@@ -1,9 +1,10 @@
 import type { ConfigDocument } from '../../model/facts.ts';
+import { memoize } from '../../base/memoize.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
 import { rootOf, textAt } from './config-tree.ts';
 
 /** The Kubernetes version that a document specifies for itself and others. */
-export function kubernetesIn(document: ConfigDocument): Version | undefined {
+export const kubernetesIn = memoize((document: ConfigDocument): Version | undefined => {
 	const root = rootOf(document);
 	const around = parseVersion(document.kubernetes ?? '');
 	if (around) {
@@ -16,4 +17,4 @@ export function kubernetesIn(document: ConfigDocument): Version | undefined {
 				? textAt(root, 'kubernetesVersion')
 				: undefined;
 	return parseVersion(text ?? '');
-}
+});

@@ -21,7 +21,11 @@ export function parseYaml(text: string, more: ParseOptions & DocumentOptions = {
 	const options = { uniqueKeys: false, strict: false, prettyErrors: false, logLevel: 'silent' } as const;
 	const parsed = parseAllDocuments(text, { ...options, ...more });
 	const documents = Array.isArray(parsed) ? parsed : [];
-	if (text.includes('*') && documents.some(document => aliasedNodes(document) > maxAliasedNodes)) {
+	if (
+		text.includes('*') &&
+		text.includes('&') &&
+		documents.some(document => aliasedNodes(document) > maxAliasedNodes)
+	) {
 		throw new ExpectedError(t('The YAML aliases stand for more than {0} values.', maxAliasedNodes));
 	}
 	return documents;

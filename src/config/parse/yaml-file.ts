@@ -157,7 +157,7 @@ function parseDocuments(written: string): ParsedDocument[] {
 		anchors: anchorsOf(document),
 		errors: [
 			...document.errors.map(({ message, pos: [start, end] }) => ({ message, start, end })),
-			...(text.includes('*') ? danglingAliases(document) : []),
+			...(/(?<!["'])\*/.test(text) ? danglingAliases(document) : []), // Not for "*", which is common.
 			...controlCharacters(document, text),
 		],
 	}));

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { apiServerTables } from './api-server-fields.ts';
 import { clusterApiTables } from './cluster-api-fields.ts';
 import data from './data/config-fields.json' with { type: 'json' };
@@ -22,8 +23,14 @@ export function kindsOf(apiVersion: string): readonly string[] {
 /** The fields of a document, including common ones such as `metadata`. */
 export function shapeOf(apiVersion: string, kind: string): FieldShapes | undefined {
 	const fields = tables[apiVersion]?.[kind];
-	return fields && { apiVersion: 'string', kind: 'string', ...fields };
+	return fields && withTypeFields(fields);
 }
+
+const withTypeFields = memoize((fields: FieldShapes): FieldShapes => ({
+	apiVersion: 'string',
+	kind: 'string',
+	...fields,
+}));
 
 /** The shape of one field; in a map, all keys have the same shape. */
 export function fieldShape(shapes: FieldShapes, name: string): FieldShape | undefined {
