@@ -25,7 +25,6 @@ function mocha(...specs) {
 	return ['node', [mochaBin, ...flags, ...specs]];
 }
 
-/** Runs in parallel with the first server tests; time-critical ones (operations, recovery) come later in the alphabet. */
 const faultMatrix = 'test/servers/fault-matrix/**/*.test.ts';
 
 /** These tests put a load of 20 on the machine, so nothing runs in parallel with them. */
@@ -34,22 +33,22 @@ const busy = ['--fgrep', 'the machine is busy'];
 /**
  * In order of execution. `counts`: must run tests; `window`: needs VS Code and a browser; `servers`: needs the real servers;
  * `cluster`: needs a kubeadm cluster and changes it, so only the whole suite is retried, with a new one; `beside`: runs in
- * parallel with the previous suite, because both mostly wait.
+ * parallel with that suite, which mostly waits. Suites beside the same one run in order.
  */
 const allSuites = {
 	check: { command: ['node', ['--run', 'check']] },
 	build: { command: ['node', ['--run', 'build']] },
-	fuzz: { command: mocha('test/fuzz/**/*.test.ts'), counts: true },
 	busy: { command: mochaWithRetry(...busy, faultMatrix), counts: true, servers: true },
-	faults: { command: mochaWithRetry(...busy, '--invert', faultMatrix), counts: true, servers: true },
 	servers: {
 		command: mochaWithRetry('--ignore', faultMatrix, 'test/servers/**/*.test.ts'),
 		counts: true,
 		servers: true,
-		beside: true,
 	},
+	faults: { command: mochaWithRetry(...busy, '--invert', faultMatrix), counts: true, servers: true, beside: 'servers' },
+	e2e: { command: mochaWithRetry('test/e2e/**/*.test.ts'), counts: true, window: true, beside: 'servers' },
 	extension: { command: ['node', [join('test', 'harness', 'run-extension.ts')]], counts: true, window: true },
-	e2e: { command: mochaWithRetry('test/e2e/**/*.test.ts'), counts: true, window: true },
+	fuzz: { command: mocha('test/fuzz/**/*.test.ts'), counts: true, beside: 'extension' },
+	// Builds again, so nothing runs in parallel with it.
 	package: { command: mochaWithRetry('test/package/**/*.test.ts'), counts: true, window: true },
 	cluster: { command: mocha('test/cluster/**/*.test.ts'), counts: true, cluster: true },
 };
@@ -79,9 +78,8 @@ function readCounts(file) {
 
 const plain = ({ passed, failed, skipped }) => `${passed} passed, ${failed} failed, ${skipped} skipped`;
 
-async function runSuite(name, dir, before) {
+async function runSuite(name, dir, beside = false) {
 	const { command, counts: counted } = allSuites[name];
-	const beside = before !== undefined;
 	const since = performance.now();
 	const file = join(dir, `${name}.jsonl`);
 	writeFileSync(file, '');
@@ -89,8 +87,6 @@ async function runSuite(name, dir, before) {
 	const output = beside ? join(dir, `${name}.txt`) : undefined;
 	if (!beside) console.log(`\n=== ${name}`);
 	const code = await runWithNode24(...command, { env: { QUORUM_TEST_COUNTS: file }, output });
-	if (beside) await before;
-	if (beside) console.log(`\n=== ${name}\n${readFileSync(output, 'utf8')}`);
 	const counts = readCounts(file);
 	const ran = counts.passed + counts.failed > 0;
 	// Where Mocha has retried the failed tests, only a failed setup or a crash is retried with its whole suite.
@@ -101,8 +97,8 @@ async function runSuite(name, dir, before) {
 	if (problem !== undefined && counts.failed === 0) counts.failed = 1;
 	const note = problem === undefined ? 'ok' : `FAILED, ${problem}`;
 	const line = `${name}: ${note} in ${seconds(since)}${ran ? ` (${plain(counts)})` : ''}`;
-	console.log(`=== ${line}`);
-	return { name, counts, failed: problem !== undefined, canRetry, line };
+	if (!beside) console.log(`=== ${line}`);
+	return { name, counts, failed: problem !== undefined, canRetry, line, output };
 }
 
 const since = performance.now();
@@ -123,10 +119,13 @@ const dir = mkdtempSync(join(tmpdir(), 'quorum-counts-'));
 process.on('exit', () => rmSync(dir, { recursive: true, force: true }));
 const results = [];
 for (let at = 0; at < names.length;) {
-	const next = names.findIndex((name, index) => index > at && !allSuites[name].beside);
+	const next = names.findIndex((name, index) => index > at && allSuites[name].beside !== names[at]);
 	const together = names.slice(at, next < 0 ? names.length : next);
 	const first = runSuite(together[0], dir);
-	const ran = await Promise.all([first, ...together.slice(1).map(name => runSuite(name, dir, first))]);
+	const others = [];
+	for (const name of together.slice(1)) others.push(await runSuite(name, dir, true));
+	const ran = [await first, ...others];
+	for (const { name, output, line } of others) console.log(`\n=== ${name}\n${readFileSync(output, 'utf8')}=== ${line}`);
 	for (const [index, { name, failed, canRetry, counts }] of ran.entries()) {
 		const { servers, window, cluster } = allSuites[name];
 		if (failed && canRetry && (cluster || servers || window)) {
