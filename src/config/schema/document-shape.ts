@@ -49,10 +49,11 @@ export const talos: FieldShapes = {
 	machine: {
 		type: 'string',
 		...opaque(
-			'token ca acceptedCAs certSANs controlPlane kubelet pods disks install files env time sysctls sysfs registries ' +
+			'token ca acceptedCAs certSANs controlPlane pods disks install files env time sysctls sysfs registries ' +
 				'systemDiskEncryption features udev logging kernel seccompProfiles baseRuntimeSpecOverrides nodeLabels ' +
 				'nodeAnnotations nodeTaints',
 		),
+		kubelet: { extraConfig: shapeOf('kubelet.config.k8s.io/v1beta1', 'KubeletConfiguration') ?? 'any', '*': 'any' },
 		network: opaque('hostname interfaces nameservers searchDomains extraHostEntries kubespan disableSearchDomain'),
 	},
 	cluster: {

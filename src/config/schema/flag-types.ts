@@ -105,6 +105,7 @@ const formats: Readonly<Record<string, readonly [fits: (item: string) => boolean
 	'emulated-version': [isEmulated, '1.36'],
 	'goaway-chance': [item => Number(item) <= 0.02, '0.001'],
 	'min-compatibility-version': [isEmulated, '1.36'],
+	'node-ip': [item => parseAddress(item) !== undefined, '10.0.0.11'],
 	'node-labels': [item => /^[^=]+(?:=[\w.-]*)?$/.test(item), 'example.com/disk=ssd'],
 	'nodeport-addresses': [item => item === 'primary' || isSubnet(item), '10.0.0.0/24'],
 	'reserved-cpus': [item => /^\d+(?:-\d+)?$/.test(item), '0-3'],
@@ -165,9 +166,11 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 
 /** Whether the component starts with an invalid value. Source: `scripts/compare-flags.ts`. */
 export function isUnvalidated(flag: string, minor: number | undefined): boolean {
+	// The kubelet only logs a node IP that it cannot parse.
 	return (
-		(minor ?? 0) < 31 &&
-		['cors-allowed-origins', 'strict-transport-security-directives', 'disabled-metrics'].includes(flag)
+		flag === 'node-ip' ||
+		((minor ?? 0) < 31 &&
+			['cors-allowed-origins', 'strict-transport-security-directives', 'disabled-metrics'].includes(flag))
 	);
 }
 
