@@ -1,10 +1,11 @@
 import { parseAllDocuments } from 'yaml';
 import { getLanguageService } from 'yaml-language-server';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import { lintParsed } from '../src/config/lint/lint.ts';
+import { build } from 'esbuild';
+import { bundleOptions } from '../scripts/bundles.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import { findingsOf } from '../src/engine/diagnose.ts';
-import { parseFile, type ParsedFile } from '../src/config/parse/index.ts';
+import type { ParsedFile } from '../src/config/parse/index.ts';
 import { equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
 
 /**
@@ -12,8 +13,15 @@ import { equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
  * Prints medians and ratios for a file of 10,000 lines when opened and after an edit, a kubeadm file of 300 lines for each
  * keystroke, and 1,000 files. Counts the findings of both, to show that they did the work.
  */
-const rounds = Number(process.argv[2] ?? 11);
+const rounds = Number(process.argv[2] ?? 31);
 const options = { settings: defaultSettings, targets: {}, now: 0 };
+
+// Measures the code as it is shipped.
+const { entryPoints: _entries, outdir: _folder, ...bundling } = bundleOptions('cli');
+const contents = `export * from './lint/lint.ts'; export * from './parse/index.ts';`;
+await build({ ...bundling, stdin: { contents, resolveDir: 'src/config' }, outfile: 'out/bench/lint.js' });
+type Engine = typeof import('../src/config/lint/lint.ts') & typeof import('../src/config/parse/index.ts');
+const { lintParsed, parseFile }: Engine = await import(import.meta.resolve('../out/bench/lint.js'));
 
 const service = getLanguageService({
 	schemaRequestService: () => Promise.reject(new Error('No schema is fetched.')),

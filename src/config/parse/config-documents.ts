@@ -103,18 +103,25 @@ export function emptyPieces(text: string): Range[] {
 		held = [];
 		hasContent = false;
 	};
-	for (const match of text.matchAll(/([^\r\n]*)(?:\r\n|\n|\r|$)/g)) {
-		const [whole, line = ''] = match;
+	const lines = /([^\r\n]*)(?:\r\n|\n|\r|$)/g;
+	const separators = /[\r\n]---/g;
+	for (let match = lines.exec(text); match?.[0]; match = lines.exec(text)) {
+		const [, line = ''] = match;
 		const range = { start: match.index, end: match.index + line.length };
 		const isSeparator = /^---\s*(?:#.*)?$/.test(line);
 		if (isSeparator && held.length > 0) {
 			flush(range);
-		} else if (whole !== '') {
+		} else {
 			// A separator at the start of the file belongs to the next document.
 			held.push(range);
 			hasContent ||= !isSeparator && !/^[\s\uFEFF]*(?:#|%|\.\.\.$|$)/.test(line);
 		}
 		last = isSeparator ? range : last;
+		if (hasContent) {
+			// Skips the rest of the document.
+			separators.lastIndex = range.end;
+			lines.lastIndex = (separators.exec(text)?.index ?? text.length) + 1;
+		}
 	}
 	flush(last);
 	return pieces;
