@@ -1,6 +1,6 @@
 export const removed = '(removed)';
 
-const words = String.raw`(?:pass(?:word|wd|phrase)|pwd|secret|token|api[-_]?key|authorization)`;
+const words = String.raw`(?:pass(?:word|wd|phrase)|pwd|secret|token|(?:api|access|secret|certificate)[-_]?key|authorization)`;
 const quotedOrWord = String.raw`(?:"[^"]*"|'[^']*'|[^\s"',;&]+)`;
 
 /** Repetitions are bounded to keep matching linear: servers choose these texts. */
@@ -15,12 +15,21 @@ const patterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	],
 	// The URL of etcd's discovery service ends with a token, and its user can include a password.
 	[/((?:--|\bETCD_)discovery(?:[-_]user)?=["']?|"discovery-(?:url|user)": ?")[^\s"']+/gi, `$1${removed}`],
+	// A value after a space. Messages also name flags, so a word of only lowercase letters is kept.
+	[
+		new RegExp(
+			String.raw`((?<![\w-])--(?:[\w-]{0,40}${words}|discovery) )(?!-|[a-z]+[.,:]?(?:\s|$))${quotedOrWord}`,
+			'g',
+		),
+		`$1${removed}`,
+	],
+	[/(--user[= ]["']?[\w.@-]{1,100}:)[^\s"']+/g, `$1${removed}`],
 	[/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${removed}`],
 	[/\beyJ[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*/g, removed],
 ];
 
 /** Fast test before the patterns: most texts contain none of these. */
-export const suspicious = /-----BEGIN|@|pass|pwd|secret|token|key|authorization|bearer|eyJ|discovery/i;
+export const suspicious = /-----BEGIN|@|pass|pwd|secret|token|key|authorization|bearer|eyJ|discovery|--user/i;
 
 /** Removes passwords, tokens, keys and the user information of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
@@ -36,7 +45,7 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 /** Whether a flag, variable or field (also as a path) contains a secret. `--discovery` does, `--auth-token` (a token type) does not. */
 export function isSecretName(name: string): boolean {
 	return (
-		/pass(?:word|wd|phrase)|secret|token$|(?:api|access)[-_]?key$|(?:^|\.)(?:etcd_)?discovery(?:[-_]user)?$/i.test(
+		/pass(?:word|wd|phrase)|secret|token$|(?:api|access|certificate)[-_]?key$|(?:^|\.)(?:etcd_)?discovery(?:[-_]user)?$/i.test(
 			name,
 		) && !/^(?:etcd_)?auth[-_]token$|[-_](?:file|path|dir)$/i.test(name)
 	);

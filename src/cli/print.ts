@@ -1,6 +1,7 @@
 import { escapeLine, escapeText } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
+import { withoutSecretsIn } from '../base/secrets.ts';
 
 /** Prints a text of several lines, or writes it to a file. */
 export async function print(text: string, output?: string): Promise<void> {
@@ -52,7 +53,7 @@ function clearLine(): string {
 }
 
 export function notifyOfBug(error: unknown): void {
-	const text = String(error instanceof Error ? error.stack : error);
+	const text = withoutSecretsIn(String(error instanceof Error ? error.stack : error));
 	notify(...`quorum: ${t('this is a bug, please report it: {0}', text)}`.split('\n'));
 }
 

@@ -36,7 +36,9 @@ export function* removingSecrets(
 			return fixed.has(key) ? value : withoutSecretsIn(value, identities.has(key) ? [] : known);
 		}
 		if (Array.isArray(value)) {
-			const items = value.map(item => clean(item, key));
+			const items = value.map((item, index) =>
+				isSecretArgument(value[index - 1], item) ? flagSecret(item) : clean(item, key),
+			);
 			return items.every((item, index) => item === value[index]) ? value : items;
 		}
 		if (typeof value !== 'object' || value === null) {
@@ -47,7 +49,7 @@ export function* removingSecrets(
 		}
 		const entries = Object.entries(value).map(([name, item]) => [
 			name,
-			key === 'flags' && isSecretName(name) ? flagSecret(item) : clean(item, name),
+			(key === 'flags' ? isSecretName(name) : isSecretField(value, name, item)) ? flagSecret(item) : clean(item, name),
 		]);
 		// Most values contain no secret and are not copied.
 		return entries.every(([name, item]) => item === Reflect.get(value, String(name)))
@@ -59,8 +61,36 @@ export function* removingSecrets(
 		cleaned.push([name, isListing(fact) ? { ...fact, objects: yield* each(fact.objects, clean) } : clean(fact, name)]);
 		yield;
 	}
-	// Safe because only strings are replaced, by strings.
+	// Safe because only strings and free-form values are replaced, by strings.
 	return { facts: Object.fromEntries(cleaned) as Partial<Facts>, gaps: clean(gaps, '') as Collected['gaps'] };
+}
+
+function isSecretArgument(before: unknown, word: unknown): boolean {
+	return (
+		typeof before === 'string' &&
+		typeof word === 'string' &&
+		!word.startsWith('-') &&
+		/^--[\w-]+$/.test(before) &&
+		isSecretName(before.slice(2))
+	);
+}
+
+/** Fields with a secret itself. Checks need those that refer to one, such as `secretName`. */
+function isSecretField(object: object, field: string, value: unknown): boolean {
+	switch (field) {
+		case 'value':
+			// Arguments and variables.
+			return 'name' in object && !('labels' in object) && isSecretName(String(object.name));
+		case 'content':
+			// Files that Cluster API writes to a machine.
+			return 'path' in object;
+		default:
+			return (
+				typeof value === 'string' &&
+				/(?:pass(?:word|wd|phrase)|token|client-?secret|key|discovery(?:-user)?)$/i.test(field) &&
+				isSecretName(field)
+			);
+	}
 }
 
 function* each(items: readonly unknown[], clean: (item: unknown, key: string) => unknown): Generator<void, unknown[]> {

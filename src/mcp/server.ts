@@ -3,6 +3,7 @@ import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js'
 import { CallToolRequestSchema, ErrorCode, ListToolsRequestSchema, McpError } from '@modelcontextprotocol/sdk/types.js';
 import { messageOf } from '../base/errors.ts';
 import { inputSchemaOf, type Tool, type ToolHost } from './tool.ts';
+import { withoutSecretsIn } from '../base/secrets.ts';
 
 /** Provided by the command line. */
 export interface ServerHost {
@@ -52,7 +53,7 @@ export async function serve(tools: readonly Tool[], { version, hostOf, onError }
 			return { content: [{ type: 'text', text: JSON.stringify(answer) }], structuredContent: answer };
 		} catch (error) {
 			onError(error);
-			return { content: [{ type: 'text', text: messageOf(error) }], isError: true };
+			return { content: [{ type: 'text', text: withoutSecretsIn(messageOf(error)) }], isError: true };
 		}
 	});
 	const closed = new Promise<void>(resolve => {

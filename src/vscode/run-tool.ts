@@ -1,5 +1,5 @@
 import { LanguageModelTextPart, LanguageModelToolResult, Uri, type CancellationToken } from 'vscode';
-import { ExpectedError } from '../base/errors.ts';
+import { messageOf, ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { readText } from '../base/node/read-file.ts';
 import type { Report } from '../engine/diagnose.ts';
@@ -11,6 +11,7 @@ import { secretsFor } from './ask-secrets.ts';
 import { editorHost, runDiagnosis } from './diagnose.ts';
 import { diagnoseContext } from './kubernetes/diagnose-context.ts';
 import { readRunSettings } from './settings.ts';
+import { withoutSecretsIn } from '../base/secrets.ts';
 
 /** Runs a tool for the assistant, which gets the message of an error. */
 export async function runTool(
@@ -39,7 +40,7 @@ export async function runTool(
 		if (!(error instanceof ExpectedError)) {
 			app.log.bug(error);
 		}
-		throw error;
+		throw new ExpectedError(withoutSecretsIn(messageOf(error)));
 	}
 }
 

@@ -5,6 +5,8 @@ import type { FactName, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { type KubernetesHost, firstContact, signInMs } from './diagnose.ts';
 import { openCluster, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import { removingSecrets } from '../../engine/redact.ts';
+import { finish } from '../../base/node/yielding.ts';
 
 /** Reads some facts of a cluster without judging them. Throws if the API server does not respond. */
 export function factsOfCluster(
@@ -50,7 +52,8 @@ export async function factsOfOpen(
 		...kubernetesProbes(cluster.client, cluster.discovery, listProbes(cluster.lists), { access: notAsked }, 0),
 		now: async () => takenAt,
 	};
-	return collect(probes, names, host.signal, (_fact, error) => host.bug(error));
+	const asked = await collect(probes, names, host.signal, (_fact, error) => host.bug(error));
+	return { ...asked, ...(await finish(removingSecrets(asked), host.signal)) };
 }
 
 /** A required fact. Throws with the reason if it is missing. */

@@ -19,12 +19,19 @@ import {
 	type ObjectReference,
 } from '../../model/kubernetes.ts';
 import { isControlPlane, isReady, kubeletVersionOf } from '../../kubernetes/analysis/nodes.ts';
-import { containerStatusesOf, controlPlanePods, nodeNameOf, phaseOf } from '../../kubernetes/analysis/pods.ts';
+import {
+	containerFlags,
+	containerStatusesOf,
+	controlPlanePods,
+	nodeNameOf,
+	phaseOf,
+} from '../../kubernetes/analysis/pods.ts';
 import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import { ageOf } from '../../kubernetes/analysis/time.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { shortAge } from '../../base/short-age.ts';
 import { t } from '../../base/localize.ts';
+import { isSecretName, removed, withoutSecretsIn } from '../../base/secrets.ts';
 
 /** One row below a cluster in the sidebar. */
 export interface Row {
@@ -135,7 +142,9 @@ function staticPodRow(pod: KubeObject): Row {
 	const restarts = statuses.reduce((sum, each) => sum + each.restarts, 0);
 	const trouble = troubleOf(pod);
 	const flags = itemsOf(pod, 'spec', 'containers').flatMap(container =>
-		[...itemsOf(container, 'command'), ...itemsOf(container, 'args')].filter(word => typeof word === 'string'),
+		Object.entries(containerFlags(container)).map(
+			([flag, value]) => `--${flag}=${isSecretName(flag) ? removed : withoutSecretsIn(value)}`,
+		),
 	);
 	return {
 		id: `pod/${pod.metadata.name}`,
@@ -143,9 +152,12 @@ function staticPodRow(pod: KubeObject): Row {
 		description: [trouble ?? t('ready'), ...(restarts > 0 ? [t('{0} restarts', restarts)] : [])].join(', '),
 		...(trouble !== undefined && { severity: 'error' }),
 		object: referenceOf(pod),
-		children: flags
-			.filter(flag => flag.startsWith('--'))
-			.map((flag, index) => ({ id: `flag/${pod.metadata.name}/${index}`, label: flag, description: '', children: [] })),
+		children: flags.map((flag, index) => ({
+			id: `flag/${pod.metadata.name}/${index}`,
+			label: flag,
+			description: '',
+			children: [],
+		})),
 	};
 }
 

@@ -77,7 +77,8 @@ function withoutNull(value: unknown): Json | undefined {
 function withoutValue(variable: unknown): unknown {
 	if (
 		!isObject(variable) ||
-		(/^ETCD_/.test(String(variable['name'])) && !/PASS|TOKEN|SECRET/.test(String(variable['name'])))
+		(/^ETCD_/.test(String(variable['name'])) &&
+			!/PASS|TOKEN|SECRET|DISCOVERY(?:_USER)?$/.test(String(variable['name'])))
 	) {
 		return variable;
 	}

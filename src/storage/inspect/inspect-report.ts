@@ -20,6 +20,7 @@ import { storedHash } from './stored-database.ts';
 import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
 import { Target } from './target.ts';
+import { withoutSecrets } from '../../engine/redact.ts';
 
 export { targetVersion } from '../../config/lint/target-version.ts';
 
@@ -146,7 +147,8 @@ function judge(
 	const checks = [...(disks.length > 0 ? diskChecks : []), ...(logs.length > 0 ? logChecks : [])];
 	const names = new Set(disks.map(({ clusterId }) => clusterId).filter(id => id !== undefined));
 	const about = { name: [...names].join(', '), takenAt: now, notes: notesOn(disks), causes: logCauses };
-	return diagnose(checks, { facts: { now, disks, logs, targets }, gaps: {} }, settings, about);
+	const { facts } = withoutSecrets({ facts: { logs }, gaps: {} });
+	return diagnose(checks, { facts: { now, disks, ...facts, targets }, gaps: {} }, settings, about);
 }
 
 function notesOn(disks: readonly MemberDisk[]): string[] {

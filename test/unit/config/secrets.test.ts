@@ -5,6 +5,7 @@ import { lint } from '../../../src/config/lint/lint.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { formats } from '../../../src/report/index.ts';
 import { toLintText } from '../../../src/report/lint-text.ts';
+import { withoutSecrets } from '../../../src/engine/redact.ts';
 
 const pod = `apiVersion: v1
 kind: Pod
@@ -70,14 +71,34 @@ etcd:
 		assert.doesNotMatch(specs, /CANARY/);
 	});
 
-	it('contain no discovery secrets of command lines and logs', () => {
+	it('contain no secrets of Kubernetes objects, but their references to Secrets', () => {
+		const spec = {
+			args: ['--password', 'CANARY', '--name', 'kept1'],
+			variables: [{ name: 'vcenterPassword', value: { text: 'CANARY' } }],
+			users: [{ passwd: 'CANARY' }],
+			bootstrapToken: { token: 'CANARY' },
+			files: [{ path: '/etc/cloud.conf', content: 'CANARY' }],
+			secret: { secretName: 'kept2', key: 'kept3' },
+		};
+		const objects = [{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a', uid: '1' }, spec }];
+		const text = JSON.stringify(withoutSecrets({ facts: { pods: { served: true, objects } }, gaps: {} }));
+		assert.deepEqual(text.match(/CANARY|kept\d/g), ['kept1', 'kept2', 'kept3']);
+	});
+
+	it('contain no secrets of command lines and logs', () => {
 		for (const text of [
 			'--discovery=https://d.example/CANARY',
+			'--discovery https://d.example/CANARY',
+			'AWS_SECRET_ACCESS_KEY=CANARY',
+			'k3s server --etcd-s3-secret-key=CANARY',
+			'kubeadm join --token abc.CANARY --certificate-key 0CANARY',
+			'etcdctl --user=root:CANARY',
 			'ETCD_DISCOVERY_USER="root:CANARY"',
 			'{"discovery-url":"https://d.example/CANARY"}',
 		]) {
 			assert.doesNotMatch(withoutSecretsIn(text), /CANARY/);
 		}
+		assert.equal(withoutSecretsIn('--token is required'), '--token is required');
 		assert.equal(withoutSecretsIn('--discovery-srv=example.com'), '--discovery-srv=example.com');
 	});
 });
