@@ -79,6 +79,13 @@ function layerRules(layer, index) {
 
 const readers = ['readFile', 'readFileSync', 'createReadStream', 'open', 'openSync'];
 const writers = [
+	'copyFile',
+	'copyFileSync',
+	'cp',
+	'cpSync',
+	'truncate',
+	'truncateSync',
+	'promises',
 	'writeFile',
 	'writeFileSync',
 	'appendFile',
@@ -131,14 +138,19 @@ const boundaries = [
 		},
 	},
 	{
-		files: ['src/cli/**/*.ts'],
-		ignores: ['src/cli/print.ts'],
+		files: ['src/*/**/*.ts'],
+		ignores: ['src/cli/print.ts', 'src/vscode/**'],
 		rules: {
 			'no-restricted-syntax': [
 				'error',
 				{
 					selector: "MemberExpression[object.property.name=/^std(out|err)$/][property.name='write']",
 					message: 'Print with print.ts.',
+				},
+				{
+					selector:
+						"CallExpression[callee.name!='addAbortSignal'] > MemberExpression[object.name='process'][property.name='stdin']",
+					message: 'Read standard input with base/node/read-file.ts.',
 				},
 			],
 		},

@@ -1,11 +1,10 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { createGunzip } from 'node:zlib';
 import { formatBytes, GiB, MiB } from '../base/bytes.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { ReadError, readWithLimits, streamFile } from '../base/node/read-file.ts';
+import { readStandardInput, ReadError, readWithLimits, streamFile } from '../base/node/read-file.ts';
 import { filesOfTar } from '../base/node/tar.ts';
 import { mayBeForeign } from '../etcd/import/read.ts';
 
@@ -28,7 +27,7 @@ const mostBytes = 4 * GiB;
 export async function foreignFilesAt(path: string): Promise<ForeignFile[]> {
 	try {
 		if (path === '-') {
-			return [{ path, text: textOf(await buffer(process.stdin)), writtenAt: Date.now() }];
+			return [{ path, text: textOf(await readStandardInput()), writtenAt: Date.now() }];
 		}
 		const about = await stat(path);
 		if (!about.isDirectory() && !/\.(?:tar|tgz|tar\.gz)$/i.test(path)) {

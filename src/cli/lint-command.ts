@@ -1,11 +1,10 @@
-import { text as textOf } from 'node:stream/consumers';
 import { Command, Option } from 'commander';
 import { defaultSettings } from '../engine/check.ts';
 import { isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { readText } from '../base/node/read-file.ts';
+import { readStandardInput, readText } from '../base/node/read-file.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { failsOn } from './exit-code.ts';
 import { version } from './product.ts';
@@ -66,7 +65,7 @@ async function readFiles(paths: readonly string[]): Promise<{ files: Files; skip
 	const { readLintFiles } = await import('../config/lint/lint-files.ts');
 	const named = paths.filter(path => path !== '-');
 	const read = named.length > 0 ? await readLintFiles(named, terminalHost().signal) : { files: [], skipped: [] };
-	const piped = paths.includes('-') ? [{ path: stdin, text: await textOf(process.stdin) }] : [];
+	const piped = paths.includes('-') ? [{ path: stdin, text: new TextDecoder().decode(await readStandardInput()) }] : [];
 	return { files: [...read.files, ...piped], skipped: read.skipped };
 }
 

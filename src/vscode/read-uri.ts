@@ -2,6 +2,7 @@ import { FileType, workspace, type Uri } from 'vscode';
 import { formatBytes } from '../base/bytes.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { orAborted } from '../base/or-aborted.ts';
 
 export interface UriLimits {
 	readonly maxBytes?: number;
@@ -11,15 +12,16 @@ export interface UriLimits {
 
 /** Reads a regular file of at most `maxBytes` (default: 64 MiB). Throws `ExpectedError` for anything else. */
 export async function readUri(uri: Uri, { maxBytes = 64 * 1024 * 1024, isNamed }: UriLimits = {}): Promise<Uint8Array> {
+	const deadline = AbortSignal.timeout(60_000);
 	try {
-		const { size, type } = await workspace.fs.stat(uri);
+		const { size, type } = await orAborted(Promise.resolve(workspace.fs.stat(uri)), deadline);
 		if ((isNamed ? type & ~FileType.SymbolicLink : type) !== FileType.File) {
 			throw new Error(t('not a regular file'));
 		}
 		if (size > maxBytes) {
 			throw new Error(t('larger than {0}', formatBytes(maxBytes)));
 		}
-		return await workspace.fs.readFile(uri);
+		return await orAborted(Promise.resolve(workspace.fs.readFile(uri)), deadline);
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read file {0}: {1}', workspace.asRelativePath(uri), messageOf(error)));
 	}

@@ -1,7 +1,7 @@
 import { constants, type Stats } from 'node:fs';
 import { open, realpath, type FileHandle } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
-import { Readable } from 'node:stream';
+import { addAbortSignal, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatBytes } from '../bytes.ts';
 import { ExpectedError } from '../errors.ts';
@@ -81,25 +81,67 @@ async function read(path: string, limits: ReadLimits, signal: AbortSignal): Prom
 	if (isRegular && !stats.isFile()) {
 		throw new Error(t('not a regular file'));
 	}
+	return { bytes: await joined(chunksOf(file, stats, signal), maxBytes), stats };
+}
+
+async function joined(source: AsyncIterable<Buffer>, maxBytes: number): Promise<Buffer> {
 	const chunks: Buffer[] = [];
 	let total = 0;
-	for await (const chunk of chunksOf(file, stats, signal)) {
+	for await (const chunk of source) {
 		total += chunk.length;
 		if (total > maxBytes) {
 			throw new Error(t('larger than {0}', formatBytes(maxBytes)));
 		}
 		chunks.push(chunk);
 	}
-	return { bytes: Buffer.concat(chunks), stats };
+	return Buffer.concat(chunks);
 }
 
-/** Streams a file of any size that the user named. */
+/** Reads standard input to its end. Throws `ReadError` after 64 MiB, or 60 s without data. */
+export function readStandardInput(): Promise<Buffer> {
+	return joined(streamStandardInput(), defaultMaxBytes).catch((error: unknown) => {
+		throw new ReadError('<stdin>', error);
+	});
+}
+
+/** Streams standard input of any size; fails after 60 s without data. */
+export function streamStandardInput(): Readable {
+	return withIdleLimit(signal => addAbortSignal(signal, process.stdin));
+}
+
+/** Streams a file of any size that the user named; fails after 60 s without data. */
 export function streamFile(path: string, signal?: AbortSignal): Readable {
-	async function* chunks(): AsyncGenerator<Buffer> {
+	return withIdleLimit(async function* (ended) {
 		await using file = await openToRead(path);
-		yield* chunksOf(file, await file.stat(), signal);
-	}
-	return Readable.from(chunks(), { objectMode: false, highWaterMark: chunkBytes });
+		yield* chunksOf(file, await file.stat(), ended);
+	}, signal);
+}
+
+function withIdleLimit(start: (ended: AbortSignal) => AsyncIterable<Buffer>, signal?: AbortSignal): Readable {
+	const end = new AbortController();
+	const chunks = start(end.signal)[Symbol.asyncIterator]();
+	let timer: NodeJS.Timeout | undefined;
+	return new Readable({
+		highWaterMark: chunkBytes,
+		signal,
+		read() {
+			timer = setTimeout(() => this.destroy(new Error(t('no response within {0} s', timeoutMs / 1000))), timeoutMs);
+			chunks
+				.next()
+				.finally(() => clearTimeout(timer))
+				.then(
+					({ done, value }) => this.push(done ? null : value),
+					(error: Error) => this.destroy(error),
+				);
+		},
+		destroy(error, done) {
+			clearTimeout(timer);
+			end.abort();
+			// Closes the file. A read that hangs must not delay the error.
+			void Promise.allSettled([chunks.return?.()]);
+			done(error);
+		},
+	});
 }
 
 /** Without O_NONBLOCK, opening a pipe waits for its writer and keeps the process from exiting. */

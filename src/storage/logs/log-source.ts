@@ -2,10 +2,10 @@ import type { Readable } from 'node:stream';
 import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { streamFile } from '../../base/node/read-file.ts';
+import { isInside, ReadError, streamStandardInput, streamFile } from '../../base/node/read-file.ts';
 import { parseWalName } from '../format/wal-log.ts';
 import { openFile, type OpenFile } from '../node/reader.ts';
-import { readdirSync } from 'node:fs';
+import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
 /** Longer lines are truncated: they come from damaged files or contain whole requests. */
@@ -66,7 +66,7 @@ function beginsWith(head: Uint8Array, magic: readonly number[]): boolean {
 	return magic.every((byte, at) => head[at] === byte);
 }
 
-/** The logs in a folder such as `/var/log/pods/…`; empty for a folder with etcd's own files. */
+/** The logs in a folder such as `/var/log/pods/…`; empty for a folder with etcd's own files. Throws `ReadError` for a log that is not a regular file in it. */
 export function logsBelow(folder: string): string[] {
 	if (headOf(folder) !== undefined || folder === standardInput) {
 		return [];
@@ -78,14 +78,26 @@ export function logsBelow(folder: string): string[] {
 			? []
 			: names
 					.filter(name => /\.log(?:\.[\w.-]+)?$/.test(name))
-					.map(name => join(folder, name))
+					.map(name => regularFileIn(folder, name))
 					.sort();
 	} catch (error) {
-		if (error instanceof Error && 'code' in error) {
+		if (error instanceof Error && 'code' in error && !(error instanceof ReadError)) {
 			return [];
 		}
 		throw error;
 	}
+}
+
+function regularFileIn(folder: string, name: string): string {
+	const path = join(folder, name);
+	if (!statSync(path, { throwIfNoEntry: false })?.isFile()) {
+		throw new ReadError(path, new Error(t('not a regular file')));
+	}
+	const target = realpathSync(path);
+	if (!isInside(target, realpathSync(folder))) {
+		throw new ReadError(path, new Error(t('it is a link to {0}, outside the directory', target)));
+	}
+	return path;
 }
 
 /** Reads a log in batches of lines, with limited memory. */
@@ -94,7 +106,7 @@ export async function* logLines(
 	signal: AbortSignal,
 	onRead: (bytes: number) => void,
 ): AsyncGenerator<readonly string[]> {
-	const source = path === standardInput ? process.stdin : streamFile(path, signal);
+	const source = path === standardInput ? streamStandardInput() : streamFile(path, signal);
 	const stop = () => source.destroy(new Error('aborted'));
 	signal.addEventListener('abort', stop, { once: true });
 	try {
