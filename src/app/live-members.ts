@@ -6,6 +6,7 @@ import { identify, summarizeMembers, type MemberSummary } from '../model/members
 import { t } from '../base/localize.ts';
 import { accessOf, clientsOf, type Secrets } from './connect.ts';
 import type { Run } from './diagnose.ts';
+import { answersOf } from '../model/reply.ts';
 
 /** The members of a run as they are now. */
 export interface LiveMembers {
@@ -33,7 +34,7 @@ export async function pollMembers(
 		);
 		const facts = identify({ ...collected.facts, statuses });
 		const members = summarizeMembers(facts);
-		return { members, facts, changes: changesIn(report.members, members) };
+		return { members, facts, changes: [...changesIn(report.members, members), ...newAlarms(collected.facts, facts)] };
 	} finally {
 		open.close();
 	}
@@ -44,10 +45,21 @@ function changesIn(before: readonly MemberSummary[], now: readonly MemberSummary
 	const leaderOf = (members: readonly MemberSummary[]) => members.find(({ role }) => role === 'leader');
 	const changed = now.flatMap(member => {
 		const former = before.find(({ endpoint }) => endpoint === member.endpoint);
+		if (member.isLeaderless && !former?.isLeaderless) {
+			return [t('{0} has lost its leader.', nameOf(member))];
+		}
 		return former === undefined || former.reachable === member.reachable
 			? []
 			: [member.reachable ? t('{0} responds again.', nameOf(member)) : t('{0} no longer responds.', nameOf(member))];
 	});
 	const [old, leader] = [leaderOf(before), leaderOf(now)];
 	return leader && old && leader.id !== old.id ? [...changed, t('{0} is the new leader.', nameOf(leader))] : changed;
+}
+
+function newAlarms(before: Partial<Facts>, now: Partial<Facts>): string[] {
+	const has = ({ statuses = [] }: Partial<Facts>, alarm: string) =>
+		answersOf(statuses).some(({ answer }) => answer.errors.some(error => error.includes(alarm)));
+	return ['NOSPACE', 'CORRUPT']
+		.filter(alarm => has(now, alarm) && !has(before, alarm))
+		.map(alarm => t('The {0} alarm is now active.', alarm));
 }

@@ -35,7 +35,7 @@ export default cause({
 				t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 			),
 			action: actionOf(down, down.find(isPortClosed) ?? first, isLost),
-			impact: isLost ? 'outage' : 'redundancy',
+			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
 			explains: isLost || votersOf(facts).length === 0 ? findings : findingsAbout(findings, down),

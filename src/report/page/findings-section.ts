@@ -30,7 +30,7 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 		<p class="action"><strong>${t('What to do:')}</strong> ${prose(action)}</p>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
 		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
-		${actions(links.actionsOf?.(each))}
+		${diff(findings.find(({ change }) => change)?.change)} ${actions(links.actionsOf?.(each))}
 		<details>
 			<summary>${t('Why? Findings that follow from this cause: {0}', findings.length)}</summary>
 			<ul>

@@ -1,6 +1,6 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
-import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { isMostlyUnknown, findingsOf, type Report } from '../../engine/diagnose.ts';
 import type { KeptRun, Measured } from '../kept-run.ts';
 import { quotaPercent, severityWord } from '../report-words.ts';
 import { chartTable } from './chart-table.ts';
@@ -81,10 +81,11 @@ function sparkline(values: readonly number[]): Html {
 }
 
 function runLink(report: Report, now: Report, { compareWith }: PageLinks): Html {
-	const worst = findingsOf(report)[0]?.severity;
-	const sign = { error: '✕', warning: '!', info: '✓', none: '✓' }[worst ?? 'none'];
+	const severity = findingsOf(report)[0]?.severity;
+	const worst = (severity ?? 'info') === 'info' && isMostlyUnknown(report) ? 'unknown' : severity;
+	const sign = { error: '✕', warning: '!', unknown: '?', info: '✓', none: '✓' }[worst ?? 'none'];
 	const age = t('{0} ago', formatDuration(now.takenAt - report.takenAt));
-	const title = worst ? `${age}: ${severityWord(worst)}` : age;
+	const title = worst ? `${age}: ${worst === 'unknown' ? t('Most checks could not run.') : severityWord(worst)}` : age;
 	const content = html`<span class="visually-hidden">${title}</span><span aria-hidden="true">${sign}</span>`;
 	return compareWith
 		? html`<li class="${worst ?? ''}">

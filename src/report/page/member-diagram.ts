@@ -40,7 +40,9 @@ export function memberDiagram(members: readonly DiagramMember[]): Html {
 	const [first, ...others] = placed;
 	const height = Math.max(...placed.map(({ y }) => y)) + nodeRadius + (placed.length > 1 ? captionHeight : 4);
 	const voters = members.map(({ summary }) => summary).filter(({ role }) => role !== 'learner');
-	const alive = voters.filter(({ reachable }) => reachable).length;
+	const responding = voters.filter(({ reachable }) => reachable);
+	// A member without a leader does not count for the quorum.
+	const alive = responding.filter(({ isLeaderless }) => !isLeaderless).length;
 	const isKnown = voters.every(({ asked }) => asked);
 	const canChoose = isKnown && voters.length > 1 && alive >= quorumOf(voters.length);
 	return html`<fieldset class="diagram">
@@ -49,7 +51,7 @@ export function memberDiagram(members: readonly DiagramMember[]): Html {
 			${leader && first ? others.map(other => connection(first, other)) : []}
 		</svg>
 		${placed.map((each, index) => node(each, isInUpperHalf(index, placed.length), canChoose ? { alive, voters: voters.length } : undefined))}
-		${isKnown && voters.length > 1 ? html`<p class="hint">${canChoose ? hintOf(alive, voters.length) : quorumWords(alive, voters.length)}</p>` : undefined}
+		${isKnown && voters.length > 1 ? html`<p class="hint">${canChoose ? hintOf(responding.length, voters.length) : quorumWords(responding.length, voters.length)}</p>` : undefined}
 	</fieldset>`;
 }
 
@@ -111,7 +113,7 @@ function node(
 	}
 	const { alive, voters } = quorum;
 	const text = reachable
-		? t('Without {0}: {1}', label, toleranceOf(alive - 1, voters))
+		? t('Without {0}: {1}', label, toleranceOf(summary.isLeaderless ? alive : alive - 1, voters))
 		: t('{0} does not respond. {1}', label, toleranceOf(alive, voters));
 	return html`<label><input type="radio" name="without" value="${label}" />${look}<output>${text}</output></label>`;
 }

@@ -11,6 +11,7 @@ import { latencySection } from './latency-section.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection } from './members-section.ts';
 import { pageStyle } from './page-style.ts';
+import { isMostlyUnknown } from '../../engine/diagnose.ts';
 
 /** The report as one HTML file without scripts or external resources. */
 export function toHtml(run: ReportedRun, quorum: string): string {
@@ -43,7 +44,7 @@ function nameOf({ report }: ReportedRun): string {
 function bodyOf(run: ReportedRun, links: PageLinks): Html {
 	const { report } = run;
 	const explained = explain(report);
-	const { kind, sign } = lookOf(explained);
+	const { kind, sign } = lookOf(explained, report);
 	const headline = headlineOf(explained) ?? t('The state of the cluster is not known.');
 	return html`<header class="top ${kind}">
 			<span class="state" aria-hidden="true">${sign}</span>
@@ -79,7 +80,10 @@ export function changesPart(changes: readonly string[], time: string): Html {
 }
 
 /** Color and sign of the headline. Healthy only if reads work and nothing needs a fix. */
-function lookOf({ state, kubernetes, causes, risks, hygiene }: Explained): {
+function lookOf(
+	{ state, kubernetes, causes, risks, hygiene }: Explained,
+	report: ReportedRun['report'],
+): {
 	readonly kind: string;
 	readonly sign: string;
 } {
@@ -89,7 +93,7 @@ function lookOf({ state, kubernetes, causes, risks, hygiene }: Explained): {
 	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
 		return { kind: 'warning', sign: '!' };
 	}
-	return state?.reads === 'work' || (state === undefined && kubernetes?.isReady)
+	return !isMostlyUnknown(report) && (state?.reads === 'work' || (state === undefined && kubernetes?.isReady))
 		? { kind: 'healthy', sign: '✓' }
 		: { kind: 'unknown', sign: '?' };
 }

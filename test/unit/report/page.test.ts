@@ -33,6 +33,14 @@ describe('The cluster page', () => {
 		assert.doesNotMatch(page, /<small>follower/);
 	});
 
+	it('does not count on a partitioned member for the quorum', () => {
+		const statuses = each(index => statusOf(index, index === 2 ? { leaderId: '0' } : {}));
+		assert.match(
+			toHtml(runOf(factsOf({ statuses })), '1'),
+			/Without m1: 1 of 3 voters are left\. The cluster loses quorum/,
+		);
+	});
+
 	it('does not count a learner that is down as a voter', () => {
 		const members = [memberOf(0), memberOf(1), memberOf(2, { isLearner: true })];
 		const statuses = except(each(statusOf), 2, silent(2));
