@@ -100,6 +100,6 @@ function fileLink({ files }: SessionRun, { file, line, column, endLine, endColum
 		: commandLink(commands.show, uri, line - 1, column - 1, endLine - 1, endColumn - 1);
 }
 
-function commandLink(command: string, ...args: readonly unknown[]): string {
+export function commandLink(command: string, ...args: readonly unknown[]): string {
 	return `command:${command}?${encodeURIComponent(JSON.stringify(args))}`;
 }

@@ -1,7 +1,7 @@
 import type { ExplainedCause, ProblemGroup } from '../engine/explain.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { memberIdOf, repairLabel, repairOf } from './operations/finding-plans.ts';
+import { firstRepair, repairLabel } from './operations/finding-plans.ts';
 import type { SessionRun } from './session.ts';
 
 export interface FindingAction {
@@ -11,6 +11,14 @@ export interface FindingAction {
 	/** Fixes the problem. */
 	readonly isMain?: true;
 }
+
+/** Causes for which a recovery can help. It does not if members run, but are busy or cannot connect to each other. */
+const recoverable = new Set([
+	'etcd/member-down',
+	'etcd/member-never-started',
+	'etcd/members-left-from-restore',
+	'etcd/own-cluster',
+]);
 
 /**
  * What a user can do about a finding or a cause, the recommended action first: the same on the page and in the editor. For a
@@ -23,22 +31,17 @@ export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCaus
 	}
 	const findings = isCause ? about.findings : [about];
 	const [first] = findings;
-	const ids = [...(isCause ? [about.cause] : []), ...findings.map(({ check }) => check)];
-	const id = ids.find(each => repairOf(each, source));
-	const repair = id === undefined ? undefined : repairOf(id, source);
-	const subject = findings.find(({ check }) => check === id)?.subject ?? first?.subject;
+	const { repair, args = [] } = firstRepair(source, findings, isCause ? about.cause : undefined) ?? {};
 	const changed = findings.find(({ change }) => change);
 	const located = isCause ? undefined : about.location;
-	// Without any response, the member list and therefore the loss of quorum are not known.
-	const isLost =
-		ids.includes('etcd/quorum-lost') || (isCause && about.cause === 'etcd/member-down' && about.impact === 'outage');
+	const isLost = isCause && about.impact === 'outage' && recoverable.has(about.cause);
 	return [
 		...(repair
 			? [
 					{
 						title: repairLabel(repair),
 						command: 'quorum.fixFinding',
-						args: [source.key, id, memberIdOf(subject)],
+						args,
 						isMain: true as const,
 					},
 				]
@@ -54,7 +57,7 @@ export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCaus
 					},
 				]
 			: []),
-		...(isCause && source.kind === 'connection' && isLost
+		...(source.kind === 'connection' && isLost
 			? [{ title: t('Recover from Quorum Loss…'), command: 'quorum.recoverCluster', args: [source.key] }]
 			: []),
 		...(located && first

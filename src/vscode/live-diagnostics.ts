@@ -1,7 +1,6 @@
 import {
 	Diagnostic,
 	DiagnosticRelatedInformation,
-	DiagnosticSeverity,
 	Disposable,
 	languages,
 	Location,
@@ -9,7 +8,7 @@ import {
 	Uri,
 	workspace,
 } from 'vscode';
-import type { Finding, Severity } from '../model/finding.ts';
+import type { Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';
 import { checkLink } from './check-page.ts';
@@ -19,15 +18,10 @@ import { readTexts } from './manifest-files.ts';
 import { findingsIn } from './manifests.ts';
 import type { SessionRun } from './session.ts';
 import { clockTime } from './time.ts';
+import { levels } from './language/finding-diagnostics.ts';
 
 /** Delay between the last keystroke and the update. */
 const settleMs = 150;
-
-const levels: Readonly<Record<Severity, DiagnosticSeverity>> = {
-	error: DiagnosticSeverity.Error,
-	warning: DiagnosticSeverity.Warning,
-	info: DiagnosticSeverity.Information,
-};
 
 /**
  * Shows the findings of the latest runs in the Problems view: on the line in a workspace file that causes them, or else in
@@ -89,10 +83,13 @@ export function editorLocationOf(run: SessionRun, finding: Finding): Location {
 	return new Location(Uri.parse(uri), new Range(line - 1, column - 1, endLine - 1, endColumn - 1));
 }
 
+/** Contains the cluster and the time of the run, so it identifies a finding. */
+export function liveMessageOf({ source, report }: SessionRun, { message, remedy }: Finding): string {
+	return `${t('{0}: {1} ({2})', source.name, message, clockTime(report.takenAt))}\n${remedy}`;
+}
+
 function diagnosticOf(run: SessionRun, finding: Finding, range: Range): Diagnostic {
-	const { source, report } = run;
-	const message = t('{0}: {1} ({2})', source.name, finding.message, clockTime(report.takenAt));
-	const diagnostic = new Diagnostic(range, `${message}\n${finding.remedy}`, levels[finding.severity]);
+	const diagnostic = new Diagnostic(range, liveMessageOf(run, finding), levels[finding.severity]);
 	diagnostic.source = 'etcd';
 	diagnostic.code = { value: finding.check, target: checkLink(finding.check) };
 	if (finding.subject.kind === 'member') {

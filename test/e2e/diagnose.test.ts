@@ -75,6 +75,15 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('problems');
 	});
 
+	it('offers the actions of a finding in its hover', async () => {
+		await window.runCommand('Show or Focus Hover');
+		await window.page.locator('.monaco-hover a', { hasText: 'Free Space…' }).first().waitFor();
+		await window.screenshot('hover-actions');
+		await window.page.locator('.monaco-hover a', { hasText: 'Copy as Text' }).first().click();
+		await window.page.locator('.statusbar', { hasText: 'Copied.' }).waitFor();
+		await window.page.keyboard.press('Escape');
+	});
+
 	it('shows the report with a diagram and links to the manifests', async () => {
 		await window.runCommand('Quorum: Show Report');
 		const page = webviewOf(window);

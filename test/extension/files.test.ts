@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {
 	commands,
 	DiagnosticSeverity,
+	DiagnosticTag,
 	languages,
 	Range,
 	workspace,
@@ -77,6 +78,18 @@ describe('An edited file', () => {
 		);
 		await workspace.applyEdit(all?.edit ?? assert.fail('There is no fix.'));
 		assert.match(document.getText(), /podSubnet/);
+	});
+
+	it('has deprecated flags struck through', async () => {
+		const content = broken.replace(
+			/quota-backend-bytes.*/,
+			'- { name: experimental-compaction-batch-limit, value: "500" }',
+		);
+		const document = await workspace.openTextDocument({ language: 'yaml', content });
+		const { range } = await until('the tag', () =>
+			ours(document).find(({ tags }) => tags?.includes(DiagnosticTag.Deprecated)),
+		);
+		assert.match(document.getText(range), /^experimental-/);
 	});
 
 	it('is detected by its content, also as a systemd unit, environment file, or JSON', async () => {

@@ -1,9 +1,10 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
 import { clusterKeyOf } from '../choose.ts';
-import { memberIdOf, repairOf, repairOperation } from '../operations/finding-plans.ts';
+import { repairOf, repairOperation } from '../operations/finding-plans.ts';
 import { FindingNode } from '../tree/finding-node.ts';
 import { perform } from './operate-cluster.ts';
+import { FindingGroupNode } from '../tree/finding-group-node.ts';
 
 /** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, and a member. */
 export default async function fixFinding(
@@ -12,10 +13,10 @@ export default async function fixFinding(
 	id?: unknown,
 	member?: unknown,
 ): Promise<PlanEnd | undefined> {
-	const [key, check, memberId] =
-		from instanceof FindingNode
-			? [from.run.source.key, from.finding.check, memberIdOf(from.finding.subject)]
+	const [key, check = '', memberId] =
+		from instanceof FindingNode || from instanceof FindingGroupNode
+			? (from.repair?.args ?? [])
 			: [clusterKeyOf(from), String(id), typeof member === 'string' ? member : undefined];
-	const repair = repairOf(check, { kind: 'connection' });
+	const repair = repairOf(check, { kind: 'connection' }, memberId);
 	return key === undefined || repair === undefined ? undefined : perform(app, key, repairOperation(repair, memberId));
 }

@@ -1,9 +1,11 @@
-import { CodeAction, CodeActionKind, type Diagnostic, type TextDocument } from 'vscode';
+import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
 import { findingsOf } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { actionsOf, type FindingAction } from '../finding-actions.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
+import { liveMessageOf } from '../live-diagnostics.ts';
+import { commandLink } from '../cluster-page.ts';
 
 /** The actions of the cluster page for the findings at a line, and those that fit every problem of a file. */
 export function actionsAt(app: App, document: TextDocument, diagnostics: readonly Diagnostic[]): CodeAction[] {
@@ -26,13 +28,25 @@ export function actionsAt(app: App, document: TextDocument, diagnostics: readonl
 	});
 }
 
+/** The actions for findings of a cluster as links, one line for each finding. */
+export function actionsHover(app: App, diagnostics: readonly Diagnostic[]): Hover | undefined {
+	const lines = diagnostics.flatMap(diagnostic => {
+		const actions = liveActions(app, checkOf(diagnostic), diagnostic.message) ?? [];
+		const links = actions.map(({ title, command, args }) => `[${title}](<${commandLink(command, ...args)}>)`);
+		const line = new MarkdownString(`${links.join(' · ')} (${checkOf(diagnostic)})`);
+		line.isTrusted = { enabledCommands: actions.map(({ command }) => command) };
+		return actions.length > 0 ? [line] : [];
+	});
+	return lines.length > 0 ? new Hover(lines) : undefined;
+}
+
 function checkOf({ code }: Diagnostic): string {
 	return String(typeof code === 'object' ? code.value : code);
 }
 
 function liveActions(app: App, check: string, message: string): readonly FindingAction[] | undefined {
 	for (const run of app.session.all()) {
-		const finding = findingsOf(run.report).find(each => each.check === check && message.includes(each.message));
+		const finding = findingsOf(run.report).find(each => each.check === check && message === liveMessageOf(run, each));
 		if (finding) {
 			return actionsOf(run, finding);
 		}

@@ -1,4 +1,4 @@
-import { Diagnostic, DiagnosticSeverity, Range } from 'vscode';
+import { Diagnostic, DiagnosticSeverity, DiagnosticTag, Range } from 'vscode';
 import type { Finding, Severity } from '../../model/finding.ts';
 import { checkLink } from '../check-page.ts';
 import { readRunSettings, readTargets } from '../settings.ts';
@@ -7,6 +7,15 @@ export const levels: Readonly<Record<Severity, DiagnosticSeverity>> = {
 	error: DiagnosticSeverity.Error,
 	warning: DiagnosticSeverity.Warning,
 	info: DiagnosticSeverity.Information,
+};
+
+/** The editor strikes through what is deprecated, and fades what has no effect. */
+const tags: Readonly<Record<string, DiagnosticTag[]>> = {
+	'config/cluster-api-version-old': [DiagnosticTag.Deprecated],
+	'config/etcd-flag-deprecated': [DiagnosticTag.Deprecated],
+	'config/flag-deprecated': [DiagnosticTag.Deprecated],
+	'config/documents-ignored': [DiagnosticTag.Unnecessary],
+	'config/kind-patch-ignored': [DiagnosticTag.Unnecessary],
 };
 
 export function lintOptions() {
@@ -23,5 +32,6 @@ export function diagnosticOf(finding: Finding): Diagnostic | undefined {
 	const diagnostic = new Diagnostic(range, `${message}\n${remedy}`, levels[severity]);
 	diagnostic.source = 'etcd';
 	diagnostic.code = { value: check, target: checkLink(check) };
+	diagnostic.tags = tags[check] ?? [];
 	return diagnostic;
 }

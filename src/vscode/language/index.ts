@@ -28,6 +28,14 @@ export function registerLanguage(app: App): Disposable {
 					: (await import('./actions-at.ts')).actionsAt(app, document, ours);
 			},
 		}),
+		languages.registerHoverProvider([...selector], {
+			async provideHover({ uri }, position) {
+				const ours = languages
+					.getDiagnostics(uri)
+					.filter(({ source, range }) => source === 'etcd' && range.contains(position));
+				return ours.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(app, ours);
+			},
+		}),
 		lens,
 		languages.registerCodeLensProvider([...selector], lens),
 	);

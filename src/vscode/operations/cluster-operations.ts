@@ -16,7 +16,7 @@ export function clusterOperations(): Operation[] {
 	return [
 		{ label: t('Save a snapshot'), plan: state => planSnapshot(state) },
 		{ label: t('Defragment all members'), plan: state => defragment(state) },
-		{ label: t('Compact'), plan: compact },
+		{ label: t('Compact'), plan: planCompaction },
 		{ label: t('Free space and disarm the NOSPACE alarm'), plan: resolveNospace },
 		{ label: t('Disarm an alarm'), plan: disarm },
 		{ label: t('Add a member'), plan: addMember },
@@ -36,7 +36,7 @@ export async function defragment(state: ClusterState, members: readonly string[]
 	return defragmentPlan(state, members);
 }
 
-async function compact(state: ClusterState): Promise<Plan | undefined> {
+export async function planCompaction(state: ClusterState): Promise<Plan | undefined> {
 	const { compactPlan, newestRevision } = await import('../../operations/maintenance/compact.ts');
 	const newest = newestRevision(state);
 	const text = await window.showInputBox({

@@ -15,6 +15,7 @@ export const contextValues = [
 	'finding.changeable',
 	'finding.fixable',
 	'findings',
+	'findings.fixable',
 	'kubeBackup',
 	'key',
 	'keyFolder',

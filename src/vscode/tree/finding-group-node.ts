@@ -4,6 +4,7 @@ import { FindingNode } from './finding-node.ts';
 import { extentOf, type FindingGroup, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
+import { firstRepair } from '../operations/finding-plans.ts';
 
 export class FindingGroupNode implements TreeNode {
 	readonly #group: FindingGroup;
@@ -14,6 +15,12 @@ export class FindingGroupNode implements TreeNode {
 		this.#group = group;
 		this.#grouping = grouping;
 		this.#namesCluster = namesCluster;
+	}
+
+	/** The plan for a cause. */
+	get repair() {
+		const { cause, found } = this.#group;
+		return cause && found[0] && firstRepair(found[0].run.source, cause.findings, cause.cause);
 	}
 
 	item(): TreeItem {
@@ -27,7 +34,7 @@ export class FindingGroupNode implements TreeNode {
 				this.#grouping === 'cluster' && !isOfOneCheck
 					? new ThemeIcon('server')
 					: severityIcon(found[0]?.finding.severity),
-			contextValue: 'findings',
+			contextValue: this.repair ? 'findings.fixable' : 'findings',
 			children: isOfOneCheck && (found.length > 3 || found[0]?.finding.severity === 'info') ? 'closed' : 'open',
 		});
 	}

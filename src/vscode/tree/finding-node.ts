@@ -4,7 +4,7 @@ import type { MemberSummary } from '../../model/members.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { repairOf } from '../operations/finding-plans.ts';
+import { firstRepair } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -24,6 +24,10 @@ export class FindingNode implements TreeNode {
 		this.finding = finding;
 		this.#id = id;
 		this.#namesCluster = namesCluster;
+	}
+
+	get repair() {
+		return firstRepair(this.run.source, [this.finding]);
 	}
 
 	item(): TreeItem {
@@ -46,11 +50,7 @@ export class FindingNode implements TreeNode {
 				`${check}, ${source.name}, ${asOf(report.takenAt)}`,
 			].join('\n\n'),
 			icon: severityIcon(severity),
-			contextValue: repairOf(check, source)
-				? 'finding.fixable'
-				: this.finding.change
-					? 'finding.changeable'
-					: 'finding',
+			contextValue: this.repair ? 'finding.fixable' : this.finding.change ? 'finding.changeable' : 'finding',
 			command: { command: 'quorum.showFinding', title: t('Show'), arguments: [this] },
 			children: 'none',
 		});

@@ -1,0 +1,36 @@
+import { t } from '../../base/localize.ts';
+import { memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
+import type { Plan } from '../plan.ts';
+import { healthy, planFor, settleMs } from './parts.ts';
+
+/** The certificates that kubeadm issues from the CA of etcd on each node, all on the same day. */
+const certificates = ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client'];
+
+/** The user renews the certificates, because that needs the key of the CA. Throws `ExpectedError` for an unknown member. */
+export function renewCertificatesPlan(state: ClusterState, member: string): Plan {
+	const name = nameOrId(memberNamed(state, member));
+	const title = t('Renew the certificates of {0}', name);
+	const instructions = [
+		t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
+		t(
+			'With kubeadm, run the command. Otherwise, issue server and peer certificates with the same names from the same CA, and replace the files.',
+		),
+	];
+	return planFor(state, 'renew-certificates', {
+		title,
+		notes: [t('etcd uses the new certificates for new connections without a restart. The CA does not change.')],
+		steps: [
+			{
+				id: 'renew',
+				title,
+				action: { kind: 'manual', instructions },
+				command: certificates.map(each => `kubeadm certs renew ${each}`).join(' && '),
+				postcheck: healthy(state),
+				undo: t('Restore the files from the copy.'),
+				canRepeat: true,
+				timeoutMs: settleMs,
+			},
+		],
+		losses: [],
+	});
+}
