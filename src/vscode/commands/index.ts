@@ -35,6 +35,7 @@ export const commands = {
 	'quorum.diagnoseEtcdDeeply': () => import('./diagnose-etcd-deeply.ts'),
 	'quorum.editConnection': () => import('./edit-connection.ts'),
 	'quorum.exportReport': () => import('./export-report.ts'),
+	'quorum.filterContexts': () => import('./filter-contexts.ts'),
 	'quorum.filterEvents': () => import('./filter-events.ts'),
 	'quorum.filterFindings': () => import('./filter-findings.ts'),
 	'quorum.fixFinding': () => import('./fix-finding.ts'),

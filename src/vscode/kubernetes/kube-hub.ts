@@ -22,6 +22,7 @@ export class KubeHub {
 	readonly #clusters = new Map<string, LiveCluster>();
 	readonly #watchers = new Map<string, Disposable>();
 	readonly #eventFilters = new Map<string, string>();
+	#contextFilter = '';
 	readonly #changed = new Emitter<string | undefined>();
 	/** Fires with the key of the changed cluster, or without one if the contexts changed. */
 	readonly onDidChange = this.#changed.event;
@@ -50,6 +51,15 @@ export class KubeHub {
 				...[...refused].map(file => t('{0} is not used because this workspace is not trusted.', file)),
 			],
 		};
+	}
+
+	get contextFilter(): string {
+		return this.#contextFilter;
+	}
+
+	filterContexts(text: string): void {
+		this.#contextFilter = text.trim().toLowerCase();
+		this.#changed.fire(undefined);
 	}
 
 	isFavorite(key: string): boolean {

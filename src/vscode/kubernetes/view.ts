@@ -6,6 +6,7 @@ import { setContext } from '../context-keys.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
 import type { ContextNode } from './context-node.ts';
 import type { SectionNode } from './section-node.ts';
+import { t } from '../../base/localize.ts';
 
 /** Refreshes single clusters, because there can be thousands. */
 class ContextTree implements TreeDataProvider<TreeNode> {
@@ -40,7 +41,9 @@ class ContextTree implements TreeDataProvider<TreeNode> {
 		setContext('quorum.contextCount', entries.length + backups.length);
 		const counts = Map.groupBy(entries, ({ context }) => shortNameOf(context.name));
 		this.#nodes.clear();
-		for (const entry of entries) {
+		for (const entry of entries.filter(({ context }) =>
+			context.name.toLowerCase().includes(this.#app.kubernetes.contextFilter),
+		)) {
 			const isAmbiguous = (counts.get(shortNameOf(entry.context.name))?.length ?? 0) > 1;
 			this.#nodes.set(entry.key, new ContextNode(this.#app, entry, isAmbiguous));
 		}
@@ -62,7 +65,13 @@ export function registerKubernetesView(app: App): Disposable {
 	};
 	return Disposable.from(
 		view,
-		app.kubernetes.onDidChange(key => view.visible && tree.refresh(key)),
+		app.kubernetes.onDidChange(key => {
+			const { contextFilter } = app.kubernetes;
+			view.message = contextFilter && t('Only contexts with "{0}"', contextFilter);
+			if (view.visible) {
+				tree.refresh(key);
+			}
+		}),
 		app.session.onDidChange(() => tree.refresh()),
 		app.backups.onDidChange(() => tree.refresh()),
 		app.backups,
