@@ -7,6 +7,7 @@ import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';
 import { chooseConnection } from '../choose.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
+import { knownHostsOf } from '../operations/known-hosts.ts';
 
 /** Asks for the cluster, its hosts and a method of recovery, then runs the plan. Changes nothing if canceled. */
 export default async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
@@ -23,14 +24,10 @@ export default async function recoverCluster(app: App, arg?: unknown): Promise<P
 	const saved = await chooseConnection(app, file === undefined ? arg : undefined);
 	const hosts =
 		saved &&
-		(file === undefined ? await chooseHosts(saved.connection.name, addressesOf(app, saved)) : await readHosts(file));
+		(file === undefined
+			? await chooseHosts(saved.connection.name, knownHostsOf(app.session.all(), saved))
+			: await readHosts(file));
 	return saved && hosts && recover(app, saved, hosts);
-}
-
-/** Of all members in the last report, or else of the connection. */
-function addressesOf({ session }: App, { key, connection }: SavedConnection): string[] {
-	const known = session.latest(key)?.report.members.map(({ endpoint }) => endpoint) ?? connection.endpoints;
-	return [...new Set(known.flatMap(url => URL.parse(url)?.hostname || []))];
 }
 
 async function recover(app: App, saved: SavedConnection, hosts: HostsFile): Promise<PlanEnd | undefined> {

@@ -5,23 +5,26 @@ import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import type { Way } from '../../operations/recovery/decide.ts';
 import type { App } from '../app.ts';
+import type { KnownHosts } from './known-hosts.ts';
 import { showBehindPrompt } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 
-/** The hosts of a cluster: from a file of the workspace, or from its endpoints, with the user's ssh configuration. */
-export async function chooseHosts(name: string, addresses: readonly string[]): Promise<HostsFile | undefined> {
+/** The hosts of a cluster: from a file of the workspace, or from known addresses, with the user's ssh configuration. */
+export async function chooseHosts(name: string, known: readonly KnownHosts[]): Promise<HostsFile | undefined> {
 	const found = await workspace.findFiles('**/hosts.json', '**/node_modules/**', 20);
-	const own = { label: t('Hosts of {0}', name), detail: addresses.join(', '), path: undefined };
+	const own = known.map(({ source, addresses }) => ({
+		label: t('Hosts of {0}', source),
+		detail: addresses.join(', '),
+		path: undefined,
+		addresses,
+	}));
 	const other = { label: t('Other file…'), path: undefined };
-	const items = [
-		...found.map(uri => ({ label: workspace.asRelativePath(uri), path: uri.fsPath })),
-		...(addresses.length > 0 ? [own] : []),
-		other,
-	];
+	const items = [...found.map(uri => ({ label: workspace.asRelativePath(uri), path: uri.fsPath })), ...own, other];
 	const placeHolder = t('Select the hosts. Quorum connects with ssh and first only reads.');
 	const chosen = await window.showQuickPick(items, { placeHolder });
 	const { hostsAt, readHosts } = await import('../../operations/run/recover/recover.ts');
-	if (chosen === own) {
+	const addresses = own.find(each => each === chosen)?.addresses;
+	if (addresses) {
 		return hostsAt(addresses, name);
 	}
 	const [picked] = chosen === other ? ((await window.showOpenDialog({ filters: { JSON: ['json'] } })) ?? []) : [];
