@@ -5,6 +5,9 @@ import { parseFile } from '../../config/parse/parse.ts';
 import { etcdFlagsOf } from '../../config/parse/static-pod-flags.ts';
 import { textEntriesOf as linesOf } from '../../config/parse/text-document.ts';
 import { etcdStartOf } from './systemd-start.ts';
+import { exitReasonIn } from '../../etcd/analysis/exit-reasons.ts';
+import { plain } from '../../base/plain.ts';
+import { withoutSecretsIn } from '../../base/secrets.ts';
 
 /** Read-only facts about etcd on a host. */
 export interface HostLook {
@@ -23,6 +26,8 @@ export interface HostLook {
 	readonly tools: Readonly<Record<string, string>>;
 	/** Whether the host has an API server as a static pod. */
 	readonly hasApiServer: boolean;
+	/** The line at the end of its log that says why etcd is not running, if it is a known reason. */
+	readonly exit?: { readonly because: string; readonly line: string };
 }
 
 /** The kubelet's manifest folder with kubeadm. */
@@ -62,6 +67,8 @@ if command -v systemctl >/dev/null 2>&1; then
 	program=$(printf '%s\\n' "$unit" | sed -n 's/^ExecStart=[-:+!|]*\\([^ ]*\\).*/\\1/p' | tail -n 1)
 	case $program in */etcd) "$program" --version 2>/dev/null | put version ;; esac
 fi
+log=$(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
+if [ -f "$log" ]; then tail -n 50 "$log"; else timeout 3 journalctl -u etcd -n 50 -o cat --no-pager; fi 2>/dev/null </dev/null | tail -c 65536 | put log
 for n in k3s rke2; do
 	[ -d /var/lib/rancher/$n/server/db/etcd ] && { echo yes | put $n; config /var/lib/rancher/$n/server/db/etcd/config; }
 done
@@ -158,8 +165,11 @@ export function readLook(output: string): HostLook {
 	const execStart = supervisor === 'systemd' ? etcdStartOf(first('unit') ?? '') : undefined;
 	const image = manifest && /image:.*etcd:v?(\d+\.\d+\.\d+)/.exec(manifest.text)?.[1];
 	const version = image ?? versionIn(supervisor === 'systemd' ? (first('version') ?? '') : '');
+	const hostname = first('hostname')?.trim() ?? '';
+	const exit = process ? undefined : exitReasonIn(withoutSecretsIn(first('log') ?? '').split('\n'), hostname);
 	return {
-		hostname: first('hostname')?.trim() ?? '',
+		hostname,
+		...(exit && { exit: { because: exit.because, line: plain(exit.line, 200) } }),
 		supervisor,
 		...(process && { process }),
 		...(manifest && { manifest }),

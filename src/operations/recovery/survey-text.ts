@@ -79,6 +79,7 @@ function lookLines({ look, data }: Assessed): string[] {
 	const by = look.supervisor === 'none' ? t('no manifest or service that starts etcd was found') : look.supervisor;
 	return [
 		[running, by, ...(look.version === undefined ? [] : [look.version])].join(', '),
+		...(look.exit ? [t('Cause: {0}.', look.exit.because), t('Log of {0}: {1}', 'etcd', look.exit.line)] : []),
 		...(look.manifest?.isLive === false ? [t('Its manifest was moved to {0}.', look.manifest.path)] : []),
 		...(data?.freeBytes === undefined ? [] : [t('Free disk space: {0}', formatBytes(data.freeBytes))]),
 	];
