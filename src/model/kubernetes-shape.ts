@@ -62,6 +62,7 @@ export function kubernetesShapes({
 		apiServerMetrics: samples,
 		apiServerMetricsLater: samples,
 		apiServerVersion: object<K.ApiServerVersion>({ gitVersion: text, major: number, minor: number }),
+		cacheSample: list(object<K.KubernetesFacts['cacheSample'][number]>({ name: text, cached: number, stored: number })),
 		apiServerClock: object<K.KubernetesFacts['apiServerClock']>({ offsetMs: number, uncertaintyMs: number }),
 		kubernetesCertificates: object<K.KubernetesCertificates>({
 			server: text,

@@ -58,6 +58,8 @@ export interface KubernetesFacts extends Listings {
 	readonly apiServerMetricsLater: readonly Sample[];
 	readonly apiServerVersion: ApiServerVersion;
 	readonly apiServerClock: { readonly offsetMs: number; readonly uncertaintyMs: number };
+	/** Resource versions of some Leases in the watch cache, and afterwards in etcd. */
+	readonly cacheSample: readonly { readonly name: string; readonly cached: number; readonly stored: number }[];
 	/** Visible without permissions: in the TLS handshake and in the kubeconfig. */
 	readonly kubernetesCertificates: KubernetesCertificates;
 	/** Certificates in secrets, never keys: of type `kubernetes.io/tls`, and those that Cluster API creates. */
@@ -82,6 +84,7 @@ export const kubernetesFacts: readonly KubernetesFact[] = [
 	'apiServerMetricsLater',
 	'apiServerVersion',
 	'apiServerClock',
+	'cacheSample',
 	'kubernetesCertificates',
 	'secretCertificates',
 	'kubeadmConfig',

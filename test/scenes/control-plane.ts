@@ -14,6 +14,7 @@ import eventsFillStorage from '../../src/kubernetes/checks/events-fill-storage.t
 import kubeletAccessDenied from '../../src/kubernetes/checks/kubelet-access-denied.ts';
 import leaderFlaps from '../../src/kubernetes/checks/leader-flaps.ts';
 import leaderLost from '../../src/kubernetes/checks/leader-lost.ts';
+import cacheNewerThanEtcd from '../../src/kubernetes/checks/cache-newer-than-etcd.ts';
 import manyObjects from '../../src/kubernetes/checks/many-objects.ts';
 import namespaceStuck from '../../src/kubernetes/checks/namespace-stuck.ts';
 import objectsUndecodable from '../../src/kubernetes/checks/objects-undecodable.ts';
@@ -169,6 +170,14 @@ const lease = leaseOf('kube-system', 'kube-scheduler', 3);
 const dying = { deletionTimestamp: ago(90), finalizers: ['example.org/wait'] };
 
 export const controlPlaneScenes: readonly Scene[] = [
+	scene(
+		cacheNewerThanEtcd,
+		[{ cacheSample: [{ name: 'a', cached: 90, stored: 90 }] }],
+		[
+			{ cacheSample: [{ name: 'a', cached: 90, stored: 70 }] },
+			/revision 90 in the cache of the API server, but 70 in etcd/,
+		],
+	),
 	scene(
 		apiServerNotReady,
 		[

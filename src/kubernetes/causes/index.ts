@@ -1,8 +1,15 @@
 import type { Cause } from '../../engine/cause.ts';
 import controlPlaneDown from './control-plane-down.ts';
 import etcdExits from './etcd-exits.ts';
+import etcdRestored from './etcd-restored.ts';
 import etcdUnreachable from './etcd-unreachable.ts';
 import kubeletStopped from './kubelet-stopped.ts';
 
 /** Causes found from Kubernetes facts. If several explain the same number of findings, the first is shown. */
-export const clusterCauses: readonly Cause[] = [kubeletStopped, etcdExits, controlPlaneDown, etcdUnreachable];
+export const clusterCauses: readonly Cause[] = [
+	etcdRestored,
+	kubeletStopped,
+	etcdExits,
+	controlPlaneDown,
+	etcdUnreachable,
+];

@@ -31,6 +31,7 @@ import type { ListProbes } from './list-probes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { configDocumentsOf, parseFiles, specsOf } from '../../config/parse/index.ts';
+import { cacheSampleOf } from './cache-sample.ts';
 
 export function listProbes(lists: Lists): ListProbes {
 	const entries = resourceNames.map(name => [name, onceForRun(signal => lists.all(kubernetesResources[name], signal))]);
@@ -85,6 +86,7 @@ export function kubernetesProbes(
 			const { gitVersion, major, minor } = await version(signal);
 			return { gitVersion, major, minor };
 		},
+		cacheSample: signal => cacheSampleOf(client, signal),
 		apiServerClock: async signal => {
 			const { answer } = await version(signal);
 			return clockOf({ ...answer, body: answer.text });

@@ -1,0 +1,23 @@
+import { t } from '../../base/localize.ts';
+import { cause } from '../../engine/cause.ts';
+
+const newer = 'kubernetes/cache-newer-than-etcd';
+
+/** The cache no longer changes, so all Leases in it look as if nobody renewed them. */
+export default cause({
+	id: 'kubernetes/etcd-restored',
+	title: 'etcd was restored while the API server kept running',
+	needs: ['cacheSample'],
+	explains: [newer, 'kubernetes/leader-lost', 'kubernetes/node-lease-stale'],
+	*find(_, findings) {
+		const found = findings.find(({ check }) => check === newer);
+		if (found) {
+			yield {
+				because: t('its cache is newer than etcd, which went back to an older revision'),
+				evidence: [found.message],
+				action: found.remedy,
+				impact: 'api-server',
+			};
+		}
+	},
+});
