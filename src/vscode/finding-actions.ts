@@ -34,7 +34,10 @@ export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCaus
 	const { repair, args = [] } = firstRepair(source, findings, isCause ? about.cause : undefined) ?? {};
 	const changed = findings.find(({ change }) => change);
 	const located = isCause ? undefined : about.location;
-	const isLost = isCause && about.impact === 'outage' && recoverable.has(about.cause);
+	const isLost =
+		isCause &&
+		recoverable.has(about.cause) &&
+		(about.impact === 'outage' || findings.some(({ check }) => check === 'etcd/quorum-lost'));
 	return [
 		...(repair
 			? [

@@ -15,6 +15,8 @@ interface Fault {
 	readonly first: RegExp;
 	/** A line of the report. */
 	readonly at?: RegExp;
+	/** A line of `recover assess`, which reads the log over ssh. */
+	readonly overSsh?: RegExp;
 }
 
 /** Adds a flag to a static pod; `restore` removes it. */
@@ -59,6 +61,7 @@ const faults: readonly Fault[] = [
 		undo: restore('etcd'),
 		first: /etcd on cp2 does not start: etcd has no flag "quota-backend-byte"/,
 		at: /cp2\/etc\/kubernetes\/manifests\/etcd\.yaml:15:7/,
+		overSsh: /Log of etcd: .*quota-backend-byte/,
 	},
 	{
 		name: 'an unknown flag in an API server manifest',
@@ -125,7 +128,7 @@ describe('The first sentence of the report on a kubeadm cluster', function () {
 	this.timeout(240_000);
 	before(() => cluster.start());
 
-	for (const { name, node, make, until, undo, first, at } of faults) {
+	for (const { name, node, make, until, undo, first, at, overSsh } of faults) {
 		it(`names ${name}`, async () => {
 			await cluster.on(node, `cd /etc/kubernetes; ${make}`);
 			try {
@@ -134,6 +137,8 @@ describe('The first sentence of the report on a kubeadm cluster', function () {
 				const [sentence = ''] = stdout.split('\n\n');
 				assert.match(sentence.replaceAll('\n', ' '), first, stdout);
 				if (at) assert.match(stdout, at);
+				if (overSsh)
+					assert.match((await cluster.quorum({}, 'recover', 'assess', '--hosts', cluster.hosts)).stdout, overSsh);
 			} finally {
 				await (typeof undo === 'string' ? cluster.on(node, `cd /etc/kubernetes; ${undo}`) : undo(node));
 			}

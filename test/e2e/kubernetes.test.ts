@@ -227,6 +227,17 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 60_000 });
 		await window.screenshot('other-explorer');
 	});
+
+	it('filters the contexts', async () => {
+		const { page } = window;
+		await page.locator('.pane-header', { hasText: 'Kubernetes' }).hover();
+		await page.getByRole('button', { name: 'Filter Contexts…' }).click();
+		await page.locator('.quick-input-widget input:visible').fill('Signed');
+		await page.keyboard.press('Enter');
+		const pane = page.locator('.pane', { hasText: 'Only contexts with "signed"' });
+		await pane.locator('.monaco-list-row[aria-level="1"][aria-setsize="1"]', { hasText: 'signed-out' }).waitFor();
+		await window.screenshot('contexts-filtered');
+	});
 });
 
 /** Creates an extensions folder with a test double of the Kubernetes extension. */

@@ -30,8 +30,6 @@ export interface Fault {
 	 */
 	readonly expect: readonly string[];
 	readonly expectIn?: Partial<Record<EtcdVersion, readonly string[]>>;
-	/** The number of retries; default: 1. */
-	readonly attempts?: number;
 	/** Versions in which this fault hides the findings of `always`. */
 	readonly hidesIn?: readonly EtcdVersion[];
 }
@@ -145,8 +143,6 @@ export const faults: readonly Fault[] = [
 				},
 			};
 		}),
-		// A busy machine does not always reach this load.
-		attempts: 3,
 		// This finding is only information.
 		expect: ['etcd/revision-churn'],
 	},

@@ -48,6 +48,7 @@ async function tryIncident({ cause, says, folds }: Incident, cluster: Cluster, h
 	const folded = new Set(report.causes[0]?.explains.map(({ check }) => check));
 	const unexplained = idsOf(report).filter(id => folds.includes(id) && !folded.has(id));
 	assert.deepEqual(unexplained, [], shown);
+	assert.ok(folds.length === 0 || folds.some(id => folded.has(id)), shown);
 	const lines = stdout.trimEnd().split('\n');
 	assert.ok(lines.length <= 25 && lines.every(line => line.length <= 100), shown);
 	assert.ok(cause !== undefined || code === 0, shown);

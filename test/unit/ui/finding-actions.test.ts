@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict';
+import { judgeRun } from '../../../src/app/diagnose.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
+import { explain } from '../../../src/engine/explain.ts';
+import { readObject } from '../../../src/kubernetes/client/read-object.ts';
+import type { Subject } from '../../../src/model/finding.ts';
+import { actionsOf } from '../../../src/vscode/finding-actions.ts';
+import { knownHostsOf } from '../../../src/vscode/operations/known-hosts.ts';
+import { factsOf, now, silent } from '../../support/facts.ts';
+import { controlPlaneOf } from '../../support/quorum-kubernetes.ts';
+import { runOf } from './run-of.ts';
+
+describe('The actions', () => {
+	const firstFor = (about: Parameters<typeof actionsOf>[1]) => actionsOf(runOf({ key: 'a' }), about)[0]?.title;
+	const finding = (check: string, subject: Subject) => ({
+		check,
+		subject,
+		severity: 'error' as const,
+		title: '',
+		message: '',
+		remedy: '',
+	});
+
+	it('include a plan for a member only if the finding names one', () => {
+		const member = { kind: 'member', id: 'a1', endpoint: '' } as const;
+		assert.equal(firstFor(finding('etcd/data-differs', member)), 'Replace Member…');
+		assert.equal(firstFor(finding('etcd/certificate-expires', member)), 'Renew Certificates…');
+		assert.equal(firstFor(finding('etcd/data-differs', { kind: 'cluster' })), 'Explain');
+		assert.equal(firstFor(finding('etcd/no-compaction', { kind: 'cluster' })), 'Compact…');
+	});
+
+	it('include a recovery if members are down, but not during a defragmentation', () => {
+		const none = [0, 1, 2].map(index => silent(index));
+		const facts = factsOf({ statuses: none, linearizableReads: none });
+		const [cause] = explain(
+			judgeRun({ facts, gaps: {} }, { name: 'a' }, { settings: defaultSettings, only: [] }, now).report,
+		).causes;
+		assert.ok(cause);
+		assert.equal(firstFor(cause), 'Recover from Quorum Loss…');
+		assert.equal(firstFor({ ...cause, cause: 'etcd/defragmentation' }), 'Explain');
+	});
+});
+
+describe('The hosts for a recovery', () => {
+	function contextWith(key: string, ...addresses: readonly string[]) {
+		const created = addresses.flatMap((address, index) =>
+			controlPlaneOf(`cp-${index}`, { address, etcdFlags: [`--advertise-client-urls=https://${address}:2379`] }),
+		);
+		return runOf({ key, facts: { pods: { served: true, objects: created.flatMap(each => readObject(each) ?? []) } } });
+	}
+
+	it('also come from a context that has a host of the connection', () => {
+		const runs = [contextWith('own', '10.0.0.1', '10.0.0.2'), contextWith('other', '10.9.0.1')];
+		assert.deepEqual(
+			knownHostsOf(runs, { key: 'a', connection: { name: 'a', endpoints: ['https://10.0.0.1:2379'] } }),
+			[
+				{ source: 'a', addresses: ['10.0.0.1'] },
+				{ source: 'own', addresses: ['10.0.0.1', '10.0.0.2'] },
+			],
+		);
+	});
+});
