@@ -5,6 +5,7 @@ import { kubernetesResources, resourceNames, type KubernetesResource } from '../
 import type { Permission } from '../../model/permission.ts';
 import { minimalRole } from '../../report/minimal-role.ts';
 import { allChecks } from '../checks-for.ts';
+import { cacheSamplePermission } from '../../kubernetes/client/cache-sample.ts';
 
 export interface DiagnosisCronJob {
 	/** Image whose entry point is `quorum`. */
@@ -70,6 +71,7 @@ function permissions(): Permission[] {
 		...resources.map(({ group, plural: resource, only }) =>
 			only ? { verbs: ['get'], group, resource, ...only } : { verbs: ['list'], group, resource },
 		),
+		cacheSamplePermission,
 		{ verbs: ['get'], page: '/metrics' },
 	];
 }
