@@ -27,8 +27,8 @@ function mocha(...specs) {
 
 const faultMatrix = 'test/servers/fault-matrix/**/*.test.ts';
 
-/** These tests put a load of 20 on the machine, so nothing runs in parallel with them. */
-const busy = ['--fgrep', 'the machine is busy'];
+/** These tests need or use all cores, so nothing runs in parallel with them. */
+const busy = ['--grep', 'the machine is busy|1,500 puts'];
 
 /**
  * In order of execution. `counts`: must run tests; `window`: needs VS Code and a browser; `servers`: needs the real servers;
