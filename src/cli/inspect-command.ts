@@ -223,7 +223,7 @@ function printDamages(inspection: Inspection): number {
 function number(text: string): number {
 	const value = Number(text);
 	if (!Number.isSafeInteger(value) || value < 0) {
-		throw new InvalidArgumentError(t('The value must be a positive integer.'));
+		throw new InvalidArgumentError(t('The value must be 0 or a positive integer.'));
 	}
 	return value;
 }

@@ -55,7 +55,7 @@ async function printStatistics({ limit, format, ...flags }: LiveStatsFlags): Pro
 function count(text: string): number {
 	const value = Number(text);
 	if (!Number.isSafeInteger(value) || value < 0) {
-		throw new InvalidArgumentError(t('The value must be a positive integer.'));
+		throw new InvalidArgumentError(t('The value must be 0 or a positive integer.'));
 	}
 	return value;
 }

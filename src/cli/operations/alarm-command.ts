@@ -19,9 +19,7 @@ export function alarmCommand(exit: (code: number) => void): Command {
 		.action(async (flags: OperationFlags) => exit(await printAlarms(flags)));
 	withOperationFlags(command.command('disarm [member]'))
 		.description(t('Disarm an alarm on one member or on all members'))
-		.addOption(
-			new Option('--alarm <kind>', t('one of the supported values')).choices(['NOSPACE', 'CORRUPT']).default('NOSPACE'),
-		)
+		.addOption(new Option('--alarm <kind>', t('alarm to disarm')).choices(['NOSPACE', 'CORRUPT']).default('NOSPACE'))
 		.action(async (member: string | undefined, flags: OperationFlags & { alarm: 'NOSPACE' | 'CORRUPT' }) => {
 			const { disarmPlan } = await import('../../operations/maintenance/alarms.ts');
 			exit(await operate(flags, state => disarmPlan(state, flags.alarm, member)));

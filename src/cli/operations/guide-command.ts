@@ -7,7 +7,7 @@ import { print } from '../print.ts';
 export function guideCommand(exit: (code: number) => void): Command {
 	return new Command('guide')
 		.description(t('Print etcd maintenance commands for K3s, RKE2 or Cluster API, with reasons'))
-		.addArgument(new Argument('<distribution>', t('one of the supported values')).choices(distributions))
+		.addArgument(new Argument('<distribution>', t('Kubernetes distribution of the cluster')).choices(distributions))
 		.action(async (distribution: Distribution) => {
 			await print(guidance(distribution));
 			exit(0);

@@ -45,8 +45,8 @@ export function memberCommand(exit: (code: number) => void): Command {
 		});
 	withOperationFlags(command.command('replace <member>'))
 		.description(t('Replace a failed member in a single plan'))
-		.option('--name <name>', t('value for the new member (default: same as the old member)'))
-		.option('--peer-url <url>', t('value for the new member (default: same as the old member)'))
+		.option('--name <name>', t('name of the new member (default: the old name)'))
+		.option('--peer-url <url>', t('peer URL of the new member (default: the old URL)'))
 		.option('--output <file>', t('path of the snapshot file'))
 		.action(async (member: string, flags: ReplaceFlags) => exit(await replace(member, flags)));
 	return command;

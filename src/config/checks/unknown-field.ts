@@ -41,7 +41,11 @@ export default configCheck({
 					: meant !== undefined && !isTaken
 						? renameFix(t('Rename to "{0}"', meant), site, meant)
 						: undefined;
-			const isMild = lenient.test(root.document.kind) || componentReaderOf(root.document, around) !== 'kubeadm';
+			// The kubelet of a Talos node can be newer than the tables.
+			const isMild =
+				site.path[2] === 'extraConfig' ||
+				lenient.test(root.document.kind) ||
+				componentReaderOf(root.document, around) !== 'kubeadm';
 			yield problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
 		}
 

@@ -4,6 +4,7 @@ import { ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { unconfirmed } from '../analysis/unconfirmed.ts';
 
 /** Committed entries that are not applied yet delay every request. At a backlog of 5000, etcd rejects new ones. */
 export default check({
@@ -43,9 +44,9 @@ export default check({
 				};
 			} else if (!again) {
 				yield {
-					unknown: t(
-						'{0} had a backlog of committed entries, but there is no second sample to confirm it.',
-						labelOf(reply),
+					unknown: unconfirmed(
+						t('{0} had a backlog of committed entries, but there is no second sample to confirm it.', labelOf(reply)),
+						statusesLater,
 					),
 					missing: ['statusesLater'],
 				};

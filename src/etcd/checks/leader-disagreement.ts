@@ -4,6 +4,7 @@ import { compared, ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
 import { answersOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { unconfirmed } from '../analysis/unconfirmed.ts';
 
 /**
  * Members that follow different leaders are separated by a network partition: one leader was replaced and does not know
@@ -33,7 +34,10 @@ export default check({
 			};
 		} else if (later.length < 2) {
 			yield {
-				unknown: t('The members disagreed about the leader, but there is no second sample to confirm it.'),
+				unknown: unconfirmed(
+					t('The members disagreed about the leader, but there is no second sample to confirm it.'),
+					statusesLater,
+				),
 				missing: ['statusesLater'],
 			};
 		} else if (disagree(later)) {

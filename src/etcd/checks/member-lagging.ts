@@ -5,6 +5,7 @@ import type { Status } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { answered, answersOf, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { unconfirmed } from '../analysis/unconfirmed.ts';
 
 /** A member far behind returns old data and can need a full copy of the database. */
 export default check({
@@ -43,7 +44,10 @@ export default check({
 				};
 			} else if (!again) {
 				yield {
-					unknown: t('{0} seemed to lag behind, but there is no second sample to confirm it.', labelOf(reply)),
+					unknown: unconfirmed(
+						t('{0} seemed to lag behind, but there is no second sample to confirm it.', labelOf(reply)),
+						statusesLater,
+					),
 					missing: ['statusesLater'],
 				};
 			} else {

@@ -4,6 +4,7 @@ import { compared, ofCluster } from '../analysis/cluster.ts';
 import type { Status } from '../../model/facts.ts';
 import { answersOf, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { unconfirmed } from '../analysis/unconfirmed.ts';
 
 /**
  * The revision is determined by the applied entries. Members with the same applied index and different revisions have
@@ -49,7 +50,7 @@ export default check({
 		const again = parted.map(reply => later.find(each => each.endpoint === reply.endpoint));
 		if (again.includes(undefined)) {
 			yield {
-				unknown: t('The revisions differed, but there is no second sample to confirm it.'),
+				unknown: unconfirmed(t('The revisions differed, but there is no second sample to confirm it.'), statusesLater),
 				missing: ['statusesLater'],
 			};
 		} else if (parted.every((reply, index) => isUnchanged(reply.answer, again[index]?.answer))) {

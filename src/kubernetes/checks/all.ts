@@ -7,6 +7,7 @@ export { default as apiServerMissing } from './api-server-missing.ts';
 export { default as apiServerNotReady } from './api-server-not-ready.ts';
 export { default as apiServiceUnavailable } from './api-service-unavailable.ts';
 export { default as autoscalerStuck } from './autoscaler-stuck.ts';
+export { default as cacheNewerThanEtcd } from './cache-newer-than-etcd.ts';
 export { default as claimNotBound } from './claim-not-bound.ts';
 export { default as claimedDeviceUnfit } from './claimed-device-unfit.ts';
 export { default as clientCertificateExpires } from './client-certificate-expires.ts';

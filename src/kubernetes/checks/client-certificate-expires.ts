@@ -43,15 +43,5 @@ export default check({
 				subject: { kind: 'cluster' },
 			};
 		}
-		if (/O=system:masters(?:$|[,/\n+])/.test(client.subject)) {
-			yield {
-				message: t(
-					'The client certificate "{0}" has full access (system:masters) and cannot be revoked before it expires.',
-					client.subject,
-				),
-				severity: 'info',
-				subject: { kind: 'cluster' },
-			};
-		}
 	},
 });

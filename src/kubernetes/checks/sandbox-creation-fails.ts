@@ -33,6 +33,9 @@ export default check({
 			const count = events.reduce((sum, event) => sum + event.count, 0);
 			yield {
 				message: t('Pod sandbox creation failed {0} times on {1}: {2}', count, node, plain(newest.message, 300)),
+				...(!/network|cni|\bIP\b/i.test(newest.message) && {
+					remedy: t('Check the container runtime on that node, and whether it can pull the pause image.'),
+				}),
 				subject: subjectOfObject({ apiVersion: 'v1', kind: 'Node', name: node }),
 			};
 		}

@@ -31,7 +31,7 @@ export default check({
 			if (sizeBytes * 100 >= quotaBytes * warnPercent) {
 				yield {
 					message: t(
-						'{0}: the database size is {1}, which leaves too little space in a quota of {2}.',
+						'{0}: the database size is {1}, which leaves too little space in an assumed quota of {2}.',
 						...[diskLabel(disk), formatBytes(sizeBytes), formatBytes(quotaBytes)],
 					),
 					subject: diskSubject(disk),

@@ -93,6 +93,7 @@ const often = 5;
 const untilRestart = { inError: true, fields: ['error'], isOverWhenReady: true } as const;
 const asError = { severity: 'error' } as const;
 const asWarning = { severity: 'warning' } as const;
+const ofDowngrade = { ...asWarning, remedy: remedies.downgrade };
 const pattern = (id: string, msg: RegExp, more: Omit<LogLineRow, 'msg' | 'topic' | 'id'> = {}): Row => [
 	msg,
 	{ id, ...more },
@@ -343,7 +344,9 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		),
 		['automatically generate certificates', info],
 		['rejecting HTTP request to prevent DNS rebinding attacks', { fields: ['host'] }],
-		pattern('directory … exist, but the permission is …', /^directory ".*" exist, but the permission is /),
+		pattern('directory … exist, but the permission is …', /^directory ".*" exist, but the permission is /, {
+			remedy: remedies.dataDirectoryMode,
+		}),
 	],
 	'authentication-failing': [
 		['invalid authentication was requested', { fields: ['user-name'] }],
@@ -566,14 +569,14 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		['Failed to validate schema', error],
 		['failed to update storage version', { ...asWarning, fields: ['error'] }],
 		pattern('missing term information', /missing (?:term|confstate) information/, { ...asWarning, inError: true }),
-		['reject downgrade request', { ...asWarning, fields: ['error'] }],
-		['failed to cancel downgrade', { ...asWarning, fields: ['error'] }],
-		pattern('Cannot downgrade from … to …', /^Cannot downgrade from/, asWarning),
-		answer('cluster version not found during downgrade', asWarning),
-		answer('cluster has a downgrade job in progress', asWarning),
-		answer('no inflight downgrade job', info),
-		answer('wrong downgrade target version format', asWarning),
-		answer('invalid downgrade target version', asWarning),
+		['reject downgrade request', { ...ofDowngrade, fields: ['error'] }],
+		['failed to cancel downgrade', { ...ofDowngrade, fields: ['error'] }],
+		pattern('Cannot downgrade from … to …', /^Cannot downgrade from/, ofDowngrade),
+		answer('cluster version not found during downgrade', ofDowngrade),
+		answer('cluster has a downgrade job in progress', ofDowngrade),
+		answer('no inflight downgrade job', { ...ofDowngrade, ...info }),
+		answer('wrong downgrade target version format', ofDowngrade),
+		answer('invalid downgrade target version', ofDowngrade),
 	],
 	'flags-deprecated': [
 		pattern('flag is no longer supported - ignoring', /^(?:flag is|.* flag is) no longer supported - ignoring/, {

@@ -2,6 +2,8 @@ import { sentences } from '../../base/localize.ts';
 
 /** Remedies for lines where that of the check is not specific enough. */
 export const remedies = sentences({
+	dataDirectoryMode: 'Set the permissions of the data directory to 0700.',
+	downgrade: 'Downgrade by one minor version, in this order: validate, enable, wait, replace the members.',
 	replaceMember:
 		'Replace the member while the other members have quorum: remove it, delete its data directory and add it again. If it is the only member, restore a snapshot.',
 	learnersAfterUpgrade:

@@ -43,7 +43,7 @@ export async function planCompaction(state: ClusterState): Promise<Plan | undefi
 		title: t('Compact'),
 		prompt: t('Revision to compact to. The latest revision is {0}.', newest),
 		value: String(newest),
-		validateInput: typed => (/^\d+$/.test(typed) ? undefined : t('The value must be a positive integer.')),
+		validateInput: typed => (/^\d+$/.test(typed) ? undefined : t('The value must be 0 or a positive integer.')),
 	});
 	return text === undefined ? undefined : compactPlan(state, Number(text));
 }

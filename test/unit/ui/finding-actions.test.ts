@@ -31,7 +31,13 @@ describe('The actions', () => {
 
 	it('include a recovery if members are down, but not during a defragmentation', () => {
 		const none = [0, 1, 2].map(index => silent(index));
-		const facts = factsOf({ statuses: none, linearizableReads: none });
+		const facts = factsOf({
+			statuses: none,
+			linearizableReads: none,
+			memberLists: none,
+			metrics: none,
+			peerConnections: [],
+		});
 		const [cause] = explain(
 			judgeRun({ facts, gaps: {} }, { name: 'a' }, { settings: defaultSettings, only: [] }, now).report,
 		).causes;

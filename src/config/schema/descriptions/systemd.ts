@@ -9,7 +9,7 @@ export const unitFields = sentences({
 	'Service.Environment': 'Environment variables, separated by spaces. Put quotes around the whole name=value pair.',
 	'Service.EnvironmentFile': 'File with environment variables. With - before the path, the file is optional.',
 	'Service.Restart': 'Restart policy. With always, systemd restarts etcd whenever it stops.',
-	'Service.RestartSec': 'Delay before the next attempt',
+	'Service.RestartSec': 'Delay before systemd restarts the service',
 	'Service.TimeoutStartSec': 'Timeout for the start of etcd. Reading a large log can take minutes.',
 	'Service.LimitNOFILE': 'Maximum number of open files and connections. Each client uses one.',
 	'Service.User': 'User that runs etcd. No other user should have access to the data.',

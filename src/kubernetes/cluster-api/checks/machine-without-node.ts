@@ -10,7 +10,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/machine-without-node',
 	title: 'Machine has not joined the cluster as a node',
-	remedy: 'Check what the message names: the infrastructure, the bootstrap data, the cloud-init log or the providerID.',
+	remedy: 'Read the cloud-init log on the machine, and compare the providerID of Machine and node.',
 	severity: 'error',
 	needs: ['machines', 'now'],
 	params: {
@@ -34,7 +34,7 @@ export default check({
 					textOf(machine, 'status', 'failureMessage') ??
 					textOf(machine, 'status', 'deprecated', 'v1beta1', 'failureMessage');
 				const phase = textOf(machine, 'status', 'phase') ?? '?';
-				yield problemWith(
+				const problem = problemWith(
 					machine,
 					t(
 						'{0} has no node yet and is in phase {1}: {2}',
@@ -43,6 +43,12 @@ export default check({
 						failure ?? (why ? `${why.type}: ${reasonWords(why)}` : t('no condition shows the cause.')),
 					),
 				);
+				const remedy =
+					why?.type === 'InfrastructureReady'
+						? t('Check the infrastructure object of the Machine and the log of its provider.')
+						: why?.type.startsWith('Bootstrap') &&
+							t('Check the bootstrap configuration of the Machine and the log of the bootstrap provider.');
+				yield { ...problem, ...(remedy && { remedy }) };
 			}
 		}
 	},

@@ -10,7 +10,8 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/remediation-blocked',
 	title: 'Unhealthy control plane Machine is not replaced',
-	remedy: 'Meet the condition. If etcd would lose quorum, restore a member first.',
+	remedy:
+		'Repair the other control plane Machines first. Cluster API replaces a Machine only if etcd keeps its quorum.',
 	severity: 'warning',
 	needs: ['kubeadmControlPlanes', 'machines', 'now'],
 	// Source: Cluster API, remediation of KubeadmControlPlane

@@ -4,6 +4,6 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/exposed',
 	title: 'etcd traffic or data directory is not protected',
-	remedy: 'Use TLS with client certificates, and set the permissions of the data directory to 0700.',
+	remedy: 'Use TLS with client certificates.',
 	severity: 'warning',
 });

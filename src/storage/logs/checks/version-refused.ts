@@ -4,7 +4,6 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/version-refused',
 	title: 'etcd rejected the data version or a downgrade',
-	remedy:
-		'Start the etcd version that wrote the data. To downgrade, follow the procedure: validate, enable, wait, replace.',
+	remedy: 'Start the etcd version that wrote the data.',
 	severity: 'error',
 });
