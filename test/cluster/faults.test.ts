@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { cluster, type NodeName } from '../support/kubeadm-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
+import { renewCommand } from '../../src/operations/maintenance/renew-certificates.ts';
 
 interface Fault {
 	readonly name: string;
@@ -26,7 +27,7 @@ const restore = (pod: string) => `cp /root/${pod}.yaml manifests/; sleep 5; unti
 const peerPort = (change: string) =>
 	`for c in INPUT OUTPUT; do for p in sport dport; do iptables ${change} $c -p tcp --$p 2380 -j DROP; done; done`;
 /** Replaces the certificates of etcd by ones that expired yesterday. */
-const expire = `cp -r pki/etcd /root/pki; cd pki/etcd; for c in server peer; do
+const expire = `cd pki/etcd; for c in server peer; do
 	openssl x509 -x509toreq -copy_extensions copyall -in $c.crt -signkey $c.key |
 		openssl x509 -req -CA ca.crt -CAkey ca.key -copy_extensions copyall -days -1 -out /root/new
 	cp /root/new $c.crt; done; pkill -x etcd`;
@@ -77,7 +78,7 @@ const faults: readonly Fault[] = [
 		node: 'cp3',
 		make: expire,
 		until: 'sleep 5',
-		undo: 'cp /root/pki/* pki/etcd/; pkill -x etcd || true',
+		undo: renewCommand,
 		first: /etcd on cp3 does not start: .*expired/,
 	},
 	{

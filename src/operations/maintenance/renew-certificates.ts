@@ -6,6 +6,8 @@ import { healthy, planFor, settleMs } from './parts.ts';
 /** The certificates that kubeadm issues from the CA of etcd on each node, all on the same day. */
 const certificates = ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client'];
 
+export const renewCommand = certificates.map(each => `kubeadm certs renew ${each}`).join(' && ');
+
 /** The user renews the certificates, because that needs the key of the CA. Throws `ExpectedError` for an unknown member. */
 export function renewCertificatesPlan(state: ClusterState, member: string): Plan {
 	const name = nameOrId(memberNamed(state, member));
@@ -24,7 +26,7 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 				id: 'renew',
 				title,
 				action: { kind: 'manual', instructions },
-				command: certificates.map(each => `kubeadm certs renew ${each}`).join(' && '),
+				command: renewCommand,
 				postcheck: healthy(state),
 				undo: t('Restore the files from the copy.'),
 				canRepeat: true,
