@@ -139,7 +139,7 @@ const boundaries = [
 	},
 	{
 		files: ['src/*/**/*.ts'],
-		ignores: ['src/cli/print.ts', 'src/vscode/**'],
+		ignores: ['src/cli/print.ts', 'src/operations/run/ssh/askpass.ts', 'src/vscode/**'],
 		rules: {
 			'no-restricted-syntax': [
 				'error',

@@ -228,7 +228,7 @@ const cases: readonly Case[] = [
 		check: 'quota-near-limit',
 		disks: [database({ sizeBytes: 2_000_000_000 })],
 		severity: 'warning',
-		message: /1\.9 GiB.*a quota of 2 GiB/,
+		message: /1\.9 GiB.*assumed quota of 2 GiB/,
 	},
 	{
 		check: 'hot-keys',
