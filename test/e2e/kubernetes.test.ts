@@ -230,6 +230,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('filters the contexts', async () => {
 		const { page } = window;
+		await window.runCommand('Quorum: Focus on Kubernetes View');
 		await page.locator('.pane-header', { hasText: 'Kubernetes' }).hover();
 		await page.getByRole('button', { name: 'Filter Contexts…' }).click();
 		await page.locator('.quick-input-widget input:visible').fill('Signed');

@@ -1,0 +1,52 @@
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { BrowserWindow } from '../support/browser-window.ts';
+import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { startWindow, webviewOf } from './workbench.ts';
+
+const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
+
+describe('A certificate that expires soon', function () {
+	this.timeout(120_000);
+	let dir: string;
+	let cluster: Cluster;
+	let window: BrowserWindow;
+
+	before(async () => {
+		dir = makeTempDir('e2e');
+		cluster = await startCluster({ size: 1, tls: { server: { notBefore: inDays(-360), notAfter: inDays(5) } } });
+		const { ca: caFile, cert: certFile, key: keyFile } = cluster.tls ?? {};
+		const connection = { name: 'shop', endpoints: cluster.endpoints, caFile, certFile, keyFile, access: 'operations' };
+		['quorum', 'workspace'].forEach(name => mkdirSync(join(dir, name)));
+		writeFileSync(join(dir, 'quorum', 'connections.json'), JSON.stringify([connection]));
+		const settings = { 'quorum.metricsWindow': '0', 'git.enabled': false };
+		window = await startWindow({ workspace: join(dir, 'workspace'), settings, env: { XDG_CONFIG_HOME: dir } });
+	});
+
+	after(async () => {
+		await window?.close();
+		await cluster?.close();
+		removeTempDir(dir);
+	});
+
+	it('is renewed with the plan on its card, without a restart', async () => {
+		const { page } = window;
+		await window.runCommand('Quorum: Diagnose etcd');
+		await page.locator('.statusbar', { hasText: 'etcd: 1 error' }).waitFor();
+		await webviewOf(window).getByText('Renew Certificates…').click();
+		await page.locator('.monaco-dialog-box', { hasText: 'Renew the certificates of m0' }).waitFor();
+		await page.keyboard.press('Enter');
+		await page.locator('.monaco-dialog-box', { hasText: 'to a safe place' }).waitFor();
+		await window.screenshot('renew');
+		const renewed = await cluster.pki?.issue('renewed', {
+			ipAddresses: ['127.0.0.1'],
+			usages: ['serverAuth', 'clientAuth'],
+		});
+		for (const part of ['cert', 'key'] as const) {
+			copyFileSync(renewed?.[part] ?? '', cluster.pki?.server[part] ?? '');
+		}
+		await page.keyboard.press('Enter');
+		await page.locator('.statusbar', { hasText: /etcd: \d+ (warning|info)/ }).waitFor();
+	});
+});
