@@ -30,6 +30,9 @@ export async function foreignFilesAt(path: string): Promise<ForeignFile[]> {
 			return [{ path, text: textOf(await readStandardInput()), writtenAt: Date.now() }];
 		}
 		const about = await stat(path);
+		if (!about.isDirectory() && /\.(?:zip|xz|bz2|zst|7z)$/i.test(path)) {
+			throw new ExpectedError(t('Unpack {0} and import the folder. Quorum reads only tar and tar.gz archives.', path));
+		}
 		if (!about.isDirectory() && !/\.(?:tar|tgz|tar\.gz)$/i.test(path)) {
 			const { bytes, stats } = await readWithLimits(path);
 			return [{ path, text: textOf(bytes), writtenAt: Math.floor(stats.mtimeMs) }];

@@ -10,7 +10,10 @@ const patterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/([a-z][a-z0-9+.-]{0,30}:\/\/)(?:(?!:\/\/)[^\s"'<>])*@/gi, '$1'],
 	// Text of etcd after such a word is not a secret: "etcd wants a user and password: etcdserver: …".
 	[
-		new RegExp(String.raw`(${words}["']?\s*[=:]\s*)(?!etcdserver:)(?:Bearer\s+|Basic\s+)?${quotedOrWord}`, 'gi'),
+		new RegExp(
+			String.raw`(${words}["']?\s*[=:]\s*)(?!etcdserver:|no such file|permission denied)(?:Bearer\s+|Basic\s+)?${quotedOrWord}`,
+			'gi',
+		),
 		`$1${removed}`,
 	],
 	// The URL of etcd's discovery service ends with a token, and its user can include a password.

@@ -125,7 +125,11 @@ function withIdleLimit(start: (ended: AbortSignal) => AsyncIterable<Buffer>, sig
 		highWaterMark: chunkBytes,
 		signal,
 		read() {
-			timer = setTimeout(() => this.destroy(new Error(t('no response within {0} s', timeoutMs / 1000))), timeoutMs);
+			timer = setTimeout(
+				() =>
+					this.destroy(Object.assign(new Error(t('no response within {0} s', timeoutMs / 1000)), { syscall: 'read' })),
+				timeoutMs,
+			);
 			chunks
 				.next()
 				.finally(() => clearTimeout(timer))

@@ -78,6 +78,8 @@ export function logsBelow(folder: string): string[] {
 			? []
 			: names
 					.filter(name => /\.log(?:\.[\w.-]+)?$/.test(name))
+					// Folders, and links to logs of deleted containers, have no lines.
+					.filter(name => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory() === false)
 					.map(name => regularFileIn(folder, name))
 					.sort();
 	} catch (error) {
@@ -90,12 +92,15 @@ export function logsBelow(folder: string): string[] {
 
 function regularFileIn(folder: string, name: string): string {
 	const path = join(folder, name);
-	if (!statSync(path, { throwIfNoEntry: false })?.isFile()) {
+	if (!statSync(path).isFile()) {
 		throw new ReadError(path, new Error(t('not a regular file')));
 	}
 	const target = realpathSync(path);
 	if (!isInside(target, realpathSync(folder))) {
-		throw new ReadError(path, new Error(t('it is a link to {0}, outside the directory', target)));
+		throw new ReadError(
+			path,
+			new Error(t('it is a link to {0}, outside the directory. To read it, name the file itself.', target)),
+		);
 	}
 	return path;
 }

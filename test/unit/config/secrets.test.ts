@@ -98,6 +98,7 @@ etcd:
 		]) {
 			assert.doesNotMatch(withoutSecretsIn(text), /CANARY/);
 		}
+		assert.equal(withoutSecretsIn('open /a/token: no such file'), 'open /a/token: no such file');
 		assert.equal(withoutSecretsIn('--token is required'), '--token is required');
 		assert.equal(withoutSecretsIn('--discovery-srv=example.com'), '--discovery-srv=example.com');
 	});
