@@ -10,7 +10,8 @@ export const renewCommand = certificates.map(each => `kubeadm certs renew ${each
 
 /** The user renews the certificates, because that needs the key of the CA. Throws `ExpectedError` for an unknown member. */
 export function renewCertificatesPlan(state: ClusterState, member: string): Plan {
-	const name = nameOrId(memberNamed(state, member));
+	const target = memberNamed(state, member);
+	const name = nameOrId(target);
 	const title = t('Renew the certificates of {0}', name);
 	const instructions = [
 		t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
@@ -27,7 +28,8 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 				title,
 				action: { kind: 'manual', instructions },
 				command: renewCommand,
-				postcheck: healthy(state),
+				// With an expired certificate, it is not among the members that responded.
+				postcheck: { ...healthy(state), ...(target.endpoint && !target.isLearner && { endpoints: [target.endpoint] }) },
 				undo: t('Restore the files from the copy.'),
 				canRepeat: true,
 				timeoutMs: settleMs,
