@@ -62,7 +62,6 @@ const faults: readonly Fault[] = [
 		undo: restore('etcd'),
 		first: /etcd on cp2 does not start: etcd has no flag "quota-backend-byte"/,
 		at: /cp2\/etc\/kubernetes\/manifests\/etcd\.yaml:15:7/,
-		overSsh: /Log of etcd: .*quota-backend-byte/,
 	},
 	{
 		name: 'an unknown flag in an API server manifest',
@@ -122,6 +121,7 @@ const faults: readonly Fault[] = [
 		until: "grep -q 'out of range' /var/log/pods/kube-system_etcd-*/etcd/*.log",
 		undo: replaceMember,
 		first: /because cp1 has lost its data directory/,
+		overSsh: /Cause: cp1 has lost its data directory/,
 	},
 ];
 

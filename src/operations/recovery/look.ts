@@ -26,7 +26,7 @@ export interface HostLook {
 	readonly tools: Readonly<Record<string, string>>;
 	/** Whether the host has an API server as a static pod. */
 	readonly hasApiServer: boolean;
-	/** The line at the end of its log that says why etcd is not running, if it is a known reason. */
+	/** The line at the end of its log that says why etcd has exited, if it is a known reason. */
 	readonly exit?: { readonly because: string; readonly line: string };
 }
 
@@ -67,8 +67,9 @@ if command -v systemctl >/dev/null 2>&1; then
 	program=$(printf '%s\\n' "$unit" | sed -n 's/^ExecStart=[-:+!|]*\\([^ ]*\\).*/\\1/p' | tail -n 1)
 	case $program in */etcd) "$program" --version 2>/dev/null | put version ;; esac
 fi
-log=$(ls -t /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | head -n 1)
-if [ -f "$log" ]; then tail -n 50 "$log"; else timeout 3 journalctl -u etcd -n 50 -o cat --no-pager; fi 2>/dev/null </dev/null | tail -c 65536 | put log
+logs=$(ls -tr /var/log/pods/kube-system_etcd-*/etcd/*.log 2>/dev/null | tail -n 2)
+[ -z "$logs" ] || tail -q -n 100 $logs 2>/dev/null | tail -c 131072 | put 'log static-pod'
+timeout 3 journalctl -u etcd -n 100 -o cat --no-pager 2>/dev/null </dev/null | tail -c 131072 | put 'log systemd'
 for n in k3s rke2; do
 	[ -d /var/lib/rancher/$n/server/db/etcd ] && { echo yes | put $n; config /var/lib/rancher/$n/server/db/etcd/config; }
 done
@@ -166,7 +167,7 @@ export function readLook(output: string): HostLook {
 	const image = manifest && /image:.*etcd:v?(\d+\.\d+\.\d+)/.exec(manifest.text)?.[1];
 	const version = image ?? versionIn(supervisor === 'systemd' ? (first('version') ?? '') : '');
 	const hostname = first('hostname')?.trim() ?? '';
-	const exit = process ? undefined : exitReasonIn(withoutSecretsIn(first('log') ?? '').split('\n'), hostname);
+	const exit = exitReasonIn(fatalLinesIn(first(`log ${supervisor}`) ?? ''), hostname);
 	return {
 		hostname,
 		...(exit && { exit: { because: exit.because, line: plain(exit.line, 200) } }),
@@ -183,6 +184,15 @@ export function readLook(output: string): HostLook {
 		),
 		hasApiServer: first('apiserver') !== undefined,
 	};
+}
+
+/** Lines that can have ended etcd: since its last successful start or clean stop, and worse than a warning. */
+function fatalLinesIn(log: string): string[] {
+	const lines = withoutSecretsIn(log).split('\n');
+	const last = lines.findLastIndex(line => /ready to serve client requests|received signal; shutting down/.test(line));
+	return lines
+		.slice(last + 1)
+		.filter(line => /"level":"(?:fatal|panic)"| C \| |panic: |flag provided but|failed to verify flags/.test(line));
 }
 
 function versionIn(text: string): string | undefined {
