@@ -45,13 +45,17 @@ export function memberDiagram(members: readonly DiagramMember[]): Html {
 	const alive = responding.filter(({ isLeaderless }) => !isLeaderless).length;
 	const isKnown = voters.every(({ asked }) => asked);
 	const canChoose = isKnown && voters.length > 1 && alive >= quorumOf(voters.length);
+	const withoutChoice =
+		responding.length >= quorumOf(voters.length)
+			? t('{0} of {1} voters have a leader, {2} are required.', alive, voters.length, quorumOf(voters.length))
+			: quorumWords(responding.length, voters.length);
 	return html`<fieldset class="diagram">
 		<legend>${t('Members')}</legend>
 		<svg viewBox="0 0 ${width} ${height}" aria-hidden="true">
 			${leader && first ? others.map(other => connection(first, other)) : []}
 		</svg>
 		${placed.map((each, index) => node(each, isInUpperHalf(index, placed.length), canChoose ? { alive, voters: voters.length } : undefined))}
-		${isKnown && voters.length > 1 ? html`<p class="hint">${canChoose ? hintOf(responding.length, voters.length) : quorumWords(responding.length, voters.length)}</p>` : undefined}
+		${isKnown && voters.length > 1 ? html`<p class="hint">${canChoose ? hintOf(responding.length, voters.length) : withoutChoice}</p>` : undefined}
 	</fieldset>`;
 }
 
