@@ -1,10 +1,11 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
-import { formatBytes } from '../../base/bytes.ts';
+import { GiB, formatBytes } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { fitsAfterDefragmentation } from '../analysis/space.ts';
-import { labelOf, subjectOf } from '../../model/reply.ts';
+import { answersOf, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { quotaOf } from '../../model/members.ts';
 
 /** A database that reaches its quota raises the NOSPACE alarm, and the whole cluster rejects writes. */
 export default check({
@@ -29,6 +30,21 @@ export default check({
 		},
 	},
 	*run(facts, { warnPercent, errorPercent }) {
+		// Before 3.6, the status has no quota. A database that is clearly larger than the default has another one.
+		for (const reply of answersOf(facts.statuses).filter(each => quotaOf(each, facts.metrics) === undefined)) {
+			const percent = Math.floor((reply.answer.dbSizeBytes / (2 * GiB)) * 100);
+			if (percent >= warnPercent && percent <= 100) {
+				yield {
+					message: t(
+						'{0} uses {1} % of the default space quota of 2 GiB. Its own quota is not known.',
+						labelOf(reply),
+						percent,
+					),
+					subject: subjectOf(reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+				};
+			}
+		}
 		for (const [reply, quota] of yield* quotasOf(facts)) {
 			const { dbSizeBytes, dbSizeInUseBytes } = reply.answer;
 			const percent = (dbSizeBytes / quota) * 100;

@@ -128,7 +128,8 @@ function statusOfRow(row: Row, all: readonly Row[]) {
 			dbSize: sizeOf(row['db size'] ?? size),
 			dbSizeInUse: sizeOf(row['in use'] ?? inUse),
 			dbSizeQuota: sizeOf(row['quota']),
-			leader: row['is leader'] === 'true' ? row['id'] : (leader?.['id'] ?? ''),
+			leader:
+				row['is leader'] === 'true' ? row['id'] : row['errors']?.includes('no leader') ? '0' : (leader?.['id'] ?? ''),
 			isLearner: row['is learner'] === 'true',
 			raftTerm: Number(row['raft term']),
 			raftIndex: Number(row['raft index']),
