@@ -21,6 +21,7 @@ import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
 import { Target } from './target.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
+import { acrossRotations } from '../logs/rotated-logs.ts';
 
 export { targetVersion } from '../../config/lint/target-version.ts';
 
@@ -62,7 +63,7 @@ export async function judgeFiles(
 		disks,
 		logs,
 		rows: [...disks.map(summaryRow), ...logs.map(logRow)],
-		report: judge(disks, logs, options),
+		report: judge(disks, acrossRotations(logs), options),
 	};
 }
 

@@ -48,7 +48,11 @@ function findingsIn(log: LogDigest, findings: readonly Finding[]): Finding[] {
 function exitIn(log: LogDigest): ReturnType<typeof exitReasonIn> {
 	const texts = recentGroups(log).flatMap(textsOf);
 	const component = componentOfLog(log);
-	const ofEtcd = () => exitReasonIn(texts, t('this member'));
+	const ofEtcd = () =>
+		exitReasonIn(
+			texts.filter(text => !text.startsWith('Unable to authenticate the request')),
+			t('this member'),
+		);
 	const ofComponent = () =>
 		exitReasonIn(texts, component ?? (log.program === 'etcd' ? t('this member') : t('the component')), componentExits);
 	const isClient =

@@ -261,6 +261,13 @@ export const componentExits: readonly KnownExit[] = [
 			action: t('Check that the file exists, and that it is mounted if the component runs in a pod.'),
 		}),
 	],
+	[
+		/Unable to authenticate the request.{0,200}certificate has expired/,
+		() => ({
+			because: t('a client of the API server uses an expired certificate'),
+			action: t('Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.'),
+		}),
+	],
 ];
 
 /** The component that wrote a log, by the journal, the path of the log, or its lines. Undefined for etcd. */

@@ -6,6 +6,8 @@ export interface LogLine {
 	readonly msg: string;
 	/** Name of the process in the journal. */
 	readonly program?: string;
+	/** From the journal, which can mix hosts and programs, and be in reverse order. `order` is a time in milliseconds, maybe without its year. */
+	readonly origin?: { readonly name: string; readonly order: number };
 	readonly fields: Readonly<Record<string, unknown>>;
 	/** An error after which the component tries again; its level is `warn`. */
 	readonly isRetried?: true;
@@ -29,7 +31,7 @@ const source = /^(?:\d{1,3}(?:\.\d{1,3}){3}: |\[pod\/[^\]]+\] |[\w.-]+ +\| )/;
 const cri = /^(\d{4}-\d\d-\d\dT\S+) (?:(?:stdout|stderr) [FP] )?(.*)$/s;
 /** `journalctl` formats short, short-iso, and short-precise, and syslog. */
 const journal =
-	/^(?:([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?)|(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-][\d:]+))) [^\s:]+ ([\w@./\\-]+)(?:\[\d+\])?: (.*)$/s;
+	/^(?:([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d(?:\.\d+)?)|(\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[+-][\d:]+))) ([^\s:]+) ([\w@./\\-]+)(?:\[\d+\])?: (.*)$/s;
 /** What systemd and the kernel log when they end a program or cannot start it. */
 const ended =
 	/^(?=.*\b(etcd|kubelet|kube-[a-z-]+|k3s|rke2)\b).*(?:killed by the OOM killer|Out of memory: Killed process|status=203\/EXEC|at step EXEC|locate executable)/i;
@@ -47,6 +49,14 @@ const klogForm = /(?:^|\s)([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ [\w.-]+:\d+\] (
 /** K3s and RKE2. Only the journal says which one. */
 export const rancher = 'K3s/RKE2';
 const logrusForm = /^time="?([^"\s]+)"? level=(\w+) msg=("(?:[^"\\]|\\.)*"|\S+)(.*)$/s;
+const logrusTerminalForm = /^([A-Z]{4})\[[\dTZ:.+-]+\] (.*)$/s;
+const shortLevels: Readonly<Record<string, string>> = {
+	INFO: 'info',
+	WARN: 'warning',
+	ERRO: 'error',
+	FATA: 'fatal',
+	PANI: 'panic',
+};
 const tabbed = /(?:^|\s)(\S+)\t(?:\u001b\[\d+m)?([A-Za-z]+)(?:\u001b\[0m)?\t(.*)$/s;
 
 /**
@@ -55,13 +65,22 @@ const tabbed = /(?:^|\s)(\S+)\t(?:\u001b\[\d+m)?([A-Za-z]+)(?:\u001b\[0m)?\t(.*)
  */
 export function parseLogLine(text: string, isOfComponent = false): LogLine | undefined {
 	const own = text.replace(source, '');
-	const [, , isoStamp, unit, ofJournal] = journal.exec(own) ?? [];
+	const [, shortStamp, isoStamp, host, unit, ofJournal] = journal.exec(own) ?? [];
 	const [, criStamp, ofContainer] = ofJournal === undefined ? (cri.exec(own) ?? []) : [];
 	const message = ofJournal ?? ofContainer ?? own;
 	const isOfSystem = unit === 'systemd' || unit === 'kernel';
 	const program = (isOfSystem ? ended : programs).exec(isOfSystem ? message : (unit ?? ''))?.[1];
+	const from =
+		host === undefined
+			? {}
+			: {
+					origin: {
+						name: `${host} ${program ?? unit}`,
+						order: timeOf(isoStamp) ?? Date.parse(`2000 ${shortStamp} UTC`),
+					},
+				};
 	if (isOfSystem) {
-		return program === undefined ? undefined : { ...lineOf('fatal', timeOf(isoStamp), message, {}), program };
+		return program === undefined ? undefined : { ...lineOf('fatal', timeOf(isoStamp), message, {}), program, ...from };
 	}
 	const line =
 		parseUnwrapped(message, isOfComponent) ??
@@ -71,6 +90,7 @@ export function parseLogLine(text: string, isOfComponent = false): LogLine | und
 	return (
 		line && {
 			...line,
+			...from,
 			...(program !== undefined && { program }),
 			...(line.time === undefined && withTime(timeOf(criStamp ?? isoStamp))),
 		}
@@ -101,6 +121,12 @@ function ofJson(text: string, isOfComponent: boolean): LogLine | undefined {
 		return wrapped.length < text.length ? parseLogLine(wrapped.trimEnd(), isOfComponent) : undefined;
 	}
 	const { level, ts, msg, ...rest } = fields;
+	if (level === undefined && typeof ts === 'number' && typeof msg === 'string' && typeof rest['caller'] === 'string') {
+		// `--logging-format=json` of Kubernetes: times are in milliseconds, and only errors have no verbosity.
+		const error = typeof rest['err'] === 'string' ? ` err=${JSON.stringify(rest['err'])}` : '';
+		const line = ofKlogMessage('v' in rest ? 'I' : 'E', `${JSON.stringify(msg.trimEnd())}${error}`);
+		return line && { ...line, ...withTime(timeOf(ts / 1000)) };
+	}
 	const known = typeof level === 'string' ? levels[level] : undefined;
 	return known !== undefined && typeof msg === 'string' ? lineOf(known, timeOf(ts), msg, rest) : undefined;
 }
@@ -136,29 +162,33 @@ function ofOldForm(line: string): LogLine | undefined {
 
 function ofKlog(line: string): LogLine | undefined {
 	const [, letter = '', msg = ''] = klogForm.exec(line) ?? [];
-	if (letter === '') {
-		return undefined;
-	}
+	return letter === '' ? undefined : ofKlogMessage(letter, msg);
+}
+
+function ofKlogMessage(letter: string, msg: string): LogLine | undefined {
 	const [, quoted, pairs = ''] = /^("(?:[^"\\]|\\.)*")(.*)$/s.exec(msg) ?? [];
 	const error = errorIn(pairs);
 	const fields = error === undefined ? {} : { error };
 	// Components log this error when they exit.
 	const isEnd = /^"(?:command failed|Failed to (?:run kubelet|parse kubelet flag)|leaderelection lost)"/.test(msg);
 	// Kubernetes logs each failed attempt before a retry, so only errors about etcd count.
-	const isRetried = letter === 'E' && !isEnd && !/etcd/.test(msg);
-	const level = letter === 'F' || isEnd ? 'fatal' : isRetried ? 'warn' : levels[letter];
+	const isPanic = /^"?Observed a panic/.test(msg);
+	const isRetried = letter === 'E' && !isEnd && !isPanic && !/etcd/.test(msg);
+	const level = letter === 'F' || isEnd ? 'fatal' : isPanic ? 'panic' : isRetried ? 'warn' : levels[letter];
 	const text = quoted === undefined ? msg : textIn(quoted);
 	return level && { ...lineOf(level, undefined, text, fields), ...(isRetried && { isRetried }) };
 }
 
 /** `err="…"` or `error="…"` in the key-value pairs after a message. */
 function errorIn(pairs: string): string | undefined {
-	const [, written] = /\berr(?:or)?=("(?:[^"\\]|\\.)*"|\S+)/.exec(pairs) ?? [];
+	const [, written] = /\b(?:err|error|panic)=("(?:[^"\\]|\\.)*"|\S+)/.exec(pairs) ?? [];
 	return written === undefined ? undefined : textIn(written);
 }
 
 function ofLogrus(line: string): LogLine | undefined {
-	const [, time, level = '', msg = '', pairs = ''] = logrusForm.exec(line) ?? [];
+	const [, short = '', text = ''] = logrusTerminalForm.exec(line) ?? [];
+	const [, time, level = shortLevels[short] ?? '', msg = JSON.stringify(text.trimEnd()), pairs = ''] =
+		logrusForm.exec(line) ?? [];
 	// K3s and RKE2 retry after most errors, so only those about their datastore count.
 	const isRetried = level === 'error' && !/etcd|datastore|snapshot/i.test(`${msg}${pairs}`);
 	const known = level === 'warning' || isRetried ? 'warn' : levels[level];

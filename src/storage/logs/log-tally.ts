@@ -24,6 +24,10 @@ const longestText = 500;
 /** A retried error persists if it is logged this often, and also in the last tenth of the log. Quorum default. */
 export const persistentCount = 10;
 
+const noOrigin = { name: '', order: 0 };
+/** Without a year, a line that seems to be this much later is from the year before. */
+const turnOfYearMs = 180 * 86_400_000;
+
 const durations = ['took', 'duration', 'time spent', 'exceeded-duration', 'taking', 'clock-drift'];
 
 interface Tally {
@@ -35,7 +39,8 @@ interface Tally {
 	last: number | undefined;
 	longestMs: number | undefined;
 	isFatal: boolean;
-	isBeforeStart: boolean;
+	/** Programs that have not started successfully since they logged this, with the order of their last line. */
+	readonly open: Map<string, number>;
 	readonly values: Map<string, { readonly field: string; readonly value: string; count: number }>;
 }
 
@@ -88,7 +93,7 @@ export class LogTally {
 	#addLine(line: LogLine): void {
 		const known = this.#recognize(line.msg, textField(line, 'error'));
 		if (known) {
-			this.#follow(known);
+			this.#follow(known, line);
 			const isTransient = known.phase === 'transient' && !isEnd(line);
 			const groups = isTransient && this.#isStarting ? this.#starting : this.#groups;
 			const tally = tallyOf(groups, known.id, mostGroups, this.#lines);
@@ -125,7 +130,7 @@ export class LogTally {
 	}
 
 	/** Errors before a successful start are outdated, and waiting for other members during it is not an error. */
-	#follow({ phase }: KnownLine): void {
+	#follow({ phase }: KnownLine, { origin = noOrigin }: LogLine): void {
 		this.#hasStart ||= phase === 'start' || phase === 'ready';
 		if (phase === 'start') {
 			this.#keepStarting();
@@ -135,7 +140,10 @@ export class LogTally {
 			this.#retried.clear();
 			this.#isStarting = false;
 			for (const tally of [...this.#groups.values(), ...this.#others.values()]) {
-				tally.isBeforeStart = true;
+				const laterMs = (tally.open.get(origin.name) ?? 0) - origin.order;
+				if (!(laterMs > 0 && laterMs < turnOfYearMs)) {
+					tally.open.delete(origin.name);
+				}
 			}
 		}
 	}
@@ -200,7 +208,8 @@ function tallyOf(tallies: Map<string, Tally>, name: string, limit: number, lineN
 	}
 	const made: Tally = {
 		...{ count: 0, text: undefined, lineNumber, first: undefined, last: undefined, longestMs: undefined },
-		...{ isFatal: false, isBeforeStart: false },
+		isFatal: false,
+		open: new Map(),
 		values: new Map(),
 	};
 	tallies.set(key, made);
@@ -210,7 +219,10 @@ function tallyOf(tallies: Map<string, Tally>, name: string, limit: number, lineN
 function count(tally: Tally, line: LogLine, fields: readonly string[]): void {
 	tally.count++;
 	tally.isFatal ||= isEnd(line);
-	tally.isBeforeStart = false;
+	const { name: program, order } = line.origin ?? noOrigin;
+	if (tally.open.size < mostOthers) {
+		tally.open.set(program, order);
+	}
 	tally.first = least(tally.first, line.time);
 	tally.last = most(tally.last, line.time);
 	for (const name of durations) {
@@ -245,7 +257,7 @@ function together(a: Tally, b: Tally): Tally {
 		last: most(a.last, b.last),
 		longestMs: most(a.longestMs, b.longestMs),
 		isFatal: a.isFatal || b.isFatal,
-		isBeforeStart: b.isBeforeStart,
+		open: new Map([...a.open, ...b.open]),
 		values,
 	};
 }
@@ -257,7 +269,7 @@ function durationOf(value: unknown): number | undefined {
 
 function groupsOf(tallies: ReadonlyMap<string, Tally>): LogGroup[] {
 	return [...tallies]
-		.map(([line, { count: number, text, lineNumber, first, last, longestMs, isFatal, isBeforeStart, values }]) => ({
+		.map(([line, { count: number, text, lineNumber, first, last, longestMs, isFatal, open, values }]) => ({
 			line,
 			...(text !== undefined && { text: plain(text, longestText) }),
 			count: number,
@@ -266,7 +278,7 @@ function groupsOf(tallies: ReadonlyMap<string, Tally>): LogGroup[] {
 			...(last !== undefined && { last }),
 			...(longestMs !== undefined && { longestMs }),
 			...(isFatal && { isFatal }),
-			...(isBeforeStart && { isBeforeStart }),
+			...(open.size === 0 && { isBeforeStart: true as const }),
 			details: [...Map.groupBy(values.values(), ({ field }) => field).values()]
 				.flatMap(each => each.sort((a, b) => b.count - a.count).slice(0, mostDetails))
 				.sort((a, b) => b.count - a.count),
