@@ -1,6 +1,6 @@
 const keywords = [
 	// Programs and API groups of their configurations.
-	'etcd|kube-(?:apiserver|controller-manager|scheduler|proxy)|cloud-controller-manager|KUBELET_|bin/kubelet|extraArgs',
+	'etcd|kube[-_](?:apiserver|controller[-_]manager|scheduler|proxy)|cloud-controller-manager|KUBELET_|bin/kubelet|extraArgs',
 	'(?:kubeadm|audit|config)\\.k8s\\.io\\/|(?:kind|cluster)\\.x-k8s\\.io\\/',
 	`kind["']?: *["']?(?:Init|Cluster|Join|Reset|Upgrade)Configuration|EncryptionConfig`,
 	'kind: (?:PodDisruptionBudget|(?:Validating|Mutating)WebhookConfiguration)',
@@ -23,9 +23,9 @@ export function isUnit(text: string): boolean {
 	return /^\[Service\][ \t]*$/m.test(text);
 }
 
-/** Whether the file contains environment variables of etcd or the kubelet. */
+/** Whether the file contains environment variables of etcd or a Kubernetes component. */
 export function isEnvironment(text: string): boolean {
-	return /^(?:export[ \t]+)?(?:ETCD_[A-Z0-9_]+|KUBELET_[A-Z_]*ARGS)=/m.test(text);
+	return /^(?:export[ \t]+)?(?:ETCD_[A-Z0-9_]+|KUBE(?:LET)?_[A-Z_]*(?:ARGS|OPTS))=/m.test(text);
 }
 
 /** Whether the file is an Ansible inventory with the groups of Kubespray, such as `hosts.ini`. */

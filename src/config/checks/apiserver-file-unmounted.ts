@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf, sitesAt, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { apiServersOf, settingOf } from '../schema/components.ts';
+import { componentsOf, settingOf } from '../schema/components.ts';
 import { mountOf } from '../schema/volumes.ts';
 
 /** Flags with a file whose names do not end in "file". */
@@ -13,21 +13,28 @@ const others = [
 	'etcd-keyfile',
 ];
 
+/** The section of each component in a ClusterConfiguration. */
+const sections: Readonly<Record<string, string>> = {
+	'kube-apiserver': 'apiServer',
+	'kube-controller-manager': 'controllerManager',
+	'kube-scheduler': 'scheduler',
+};
+
 /** Directories with CA certificates that kubeadm mounts. */
 const ofKubeadm = /^\/(?:etc\/(?:ssl\/certs|pki|ca-certificates)|usr\/(?:local\/)?share\/ca-certificates)\//;
 
-/** A container can read files of the node only through a mounted volume. Without its file, the API server does not start. */
+/** A container can read files of the node only through a mounted volume. Without its file, the component does not start. */
 export default configCheck({
 	id: 'config/apiserver-file-unmounted',
-	title: 'API server file is not mounted, or its volume is read-only',
+	title: 'File of a control plane component is not mounted, or is read-only',
 	remedy: 'Mount the host directory at the same path. A volume for audit logs must be writable.',
 	severity: 'error',
 	kinds: ['static-pod', 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {
-		for (const server of apiServersOf(root, around)) {
+		for (const server of componentsOf(root, around).filter(({ name }) => name in sections)) {
 			const mounts = server.container
 				? sitesAt(server.container, ['volumeMounts', '*'])
-				: sitesAt(root, ['apiServer', 'extraVolumes', '*']);
+				: sitesAt(root, [sections[server.name] ?? '', 'extraVolumes', '*']);
 			const log = settingOf(server, 'audit-log-path');
 			const holder = log?.text?.startsWith('/') ? mountOf(log.text, mounts) : undefined;
 			const readOnly = holder && fieldAt(holder, 'readOnly');
@@ -42,11 +49,14 @@ export default configCheck({
 			}
 			const certificates = textAt(root, 'certificatesDir') ?? '/etc/kubernetes/pki';
 			const isOfKubeadm = (path: string) =>
-				!server.container && (path.startsWith(certificates) || ofKubeadm.test(path));
+				!server.container &&
+				(path.startsWith(certificates) ||
+					ofKubeadm.test(path) ||
+					path === `/etc/kubernetes/${server.name.replace('kube-', '')}.conf`);
 			for (const { flag, text, site } of server.settings) {
 				const isFile =
 					(server.container && others.includes(flag)) ||
-					flag === 'encryption-provider-config' ||
+					['config', 'encryption-provider-config'].includes(flag) ||
 					/(?:-file|-config-file|-kubeconfig)$/.test(flag);
 				const isThere = (text ?? '')
 					.split(',')
@@ -54,7 +64,7 @@ export default configCheck({
 				if (text !== undefined && isFile && !isThere) {
 					yield problemAt(
 						site,
-						t('"{0}": {1} is not in a mounted volume, so the API server cannot find it.', flag, text),
+						t('"{0}": {1} is not in a mounted volume, so {2} cannot find it.', flag, text, server.name),
 					);
 				}
 			}

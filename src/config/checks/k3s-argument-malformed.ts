@@ -1,6 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, fieldsOf, itemSites, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 
 /** K3s removes leading dashes, splits at the equals sign, and passes the flag on. */
 export default configCheck({
@@ -17,7 +18,9 @@ export default configCheck({
 			}
 			for (const site of itemSites(list).flatMap(item => scalarOf(item) ?? [])) {
 				const bare = site.text.replace(/^-+/, '').replace(/^([a-z0-9-]+)\s+(?=\S)/, '$1=');
-				if (!/^-{0,2}[a-z0-9][\w.-]*=/i.test(site.text)) {
+				// A name alone gets the value true.
+				const isSwitch = typeOfFlag(list.key.replace(/-arg\+?$/, ''), bare) === 'bool';
+				if (!isSwitch && !/^-{0,2}[a-z0-9][\w.-]*\+?=/i.test(site.text)) {
 					const isFixable = /^[a-z0-9][\w.-]*=\S/i.test(bare);
 					const fix = isFixable ? setFix(t('Use "{0}"', bare), site, bare) : undefined;
 					yield problemAt(site, t('"{0}" does not have the format name=value.', site.text), { fix });

@@ -24,6 +24,13 @@ const critical = [
 	...['disable-cloud-controller', 'disable-helm-controller', 'disable-kube-proxy', 'supervisor-metrics'],
 ];
 
+/** Defaults that K3s and RKE2 share. */
+const defaults: Readonly<Record<string, string>> = {
+	'cluster-cidr': '10.42.0.0/16',
+	'service-cidr': '10.43.0.0/16',
+	'cluster-domain': 'cluster.local',
+};
+
 /** A joining server compares these settings with those of the cluster, and exits if one is different. */
 export default configCheck({
 	id: 'config/k3s-servers-differ',
@@ -33,7 +40,8 @@ export default configCheck({
 	comparesFiles: true,
 	kinds: ['k3s'],
 	*each(root, around) {
-		const first = fieldAt(root, 'server') && firstServerFor(root, around);
+		const server = fieldAt(root, 'server');
+		const first = server && firstServerFor(root, around);
 		for (const key of first ? critical : []) {
 			const [own, other] = [root, first].map(each => each && fieldAt(each, key));
 			const [text, wanted] = [own, other].map(valueOf);
@@ -42,10 +50,26 @@ export default configCheck({
 					own,
 					t('"{0}" is {1} here, but {2} on the first server. This server cannot join.', key, text, wanted),
 				);
+			} else if (!own && server && wanted !== undefined && wanted !== (defaults[key] ?? wanted) && isServer(root)) {
+				// A warning, because the command line or another file can set it.
+				yield problemAt(
+					server,
+					t(
+						'"{0}" is not set here, but is {1} on the first server. With the default, this server cannot join.',
+						key,
+						wanted,
+					),
+					{ severity: 'warning' },
+				);
 			}
 		}
 	},
 });
+
+/** Agents have none of these settings. */
+function isServer(root: Site): boolean {
+	return ['tls-san', 'cni', ...critical].some(key => fieldAt(root, key));
+}
 
 /** The server that created the cluster; undefined if files of several clusters make it ambiguous. */
 function firstServerFor(root: Site, { documents }: Surroundings): Site | undefined {

@@ -23,11 +23,11 @@ const places: Readonly<Record<string, readonly string[]>> = {
 	KubeadmConfigTemplate: ['spec', 'template', 'spec'],
 };
 
-/** Embedded kubeadm documents; `kubernetes` is the version in related documents. */
-export function kubeadmPartsOf(root: YamlValue, kubernetes: string | undefined): Part[] {
+/** Embedded kubeadm documents; `versionFor` returns the version in related documents. */
+export function kubeadmPartsOf(root: YamlValue, versionFor: (root: YamlValue) => string | undefined): Part[] {
 	const isOurs = /^(?:controlplane|bootstrap)\.cluster\.x-k8s\.io\//.test(root.get('apiVersion')?.text() ?? '');
 	const place = isOurs ? places[root.get('kind')?.text() ?? ''] : undefined;
-	const version = root.at('spec', 'version')?.text() ?? kubernetes;
+	const version = place && (root.at('spec', 'version')?.text() ?? versionFor(root));
 	return Object.entries(place ? kinds : {}).flatMap(([name, kind]) => {
 		const value = root.at(...(place ?? []), name);
 		return value ? [{ value, kind, ...(version !== undefined && { kubernetes: version }) }] : [];
@@ -42,8 +42,21 @@ export function kubeadmFilesOf(root: YamlValue): YamlValue[] {
 	return files.flatMap(file => file.get('content') ?? []);
 }
 
-/** Kubernetes version of a Cluster with a topology. */
-export function topologyVersionOf(root: YamlValue): string | undefined {
+/** Finds the Kubernetes version for a template: that of all machines in these documents that use it, or else of their Cluster. */
+export function relatedVersions(roots: readonly YamlValue[]): (root: YamlValue) => string | undefined {
+	const ofCluster = roots.map(topologyVersionOf).find(version => version !== undefined);
+	const machines = Map.groupBy(
+		roots.flatMap(root => root.at('spec', 'template', 'spec') ?? []),
+		spec => ['kind', 'name'].map(key => spec.at('bootstrap', 'configRef', key)?.text()).join(),
+	);
+	return root => {
+		const users = machines.get([root.get('kind')?.text(), root.at('metadata', 'name')?.text()].join());
+		const [version, ...others] = new Set(users?.map(spec => spec.get('version')?.text()));
+		return others.length === 0 ? (version ?? ofCluster) : undefined;
+	};
+}
+
+function topologyVersionOf(root: YamlValue): string | undefined {
 	const isCluster = root.get('kind')?.text() === 'Cluster';
 	return isCluster ? root.at('spec', 'topology', 'version')?.text() : undefined;
 }

@@ -11,7 +11,7 @@ import { describeComponents } from './describe-components.ts';
 import { describeFields } from './kinds/kubeadm-fields.ts';
 import { parseLeniently } from './joined-quotes.ts';
 import { positionIn } from './location.ts';
-import { kindPatchesOf, kindVersionOf, kubeadmFilesOf, kubeadmPartsOf, topologyVersionOf } from './parts.ts';
+import { kindPatchesOf, kindVersionOf, kubeadmFilesOf, kubeadmPartsOf, relatedVersions } from './parts.ts';
 import { piecesOf, shiftBy, type Piece } from './pieces.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
 import { isTemplate, mayBeTemplate } from './template.ts';
@@ -66,7 +66,7 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	// A text that was cut in the middle of CRLF ends with CR.
 	const pieces = parsePieces(file.text.replace(/\r$/, ''), former && piecesOfReading.get(former.documents));
 	const roots = pieces.flatMap(({ start, parsed }) => parsed.map(each => rootOf(each, shiftBy(start), bundles, start)));
-	const kubernetes = roots.map(({ value }) => topologyVersionOf(value)).find(version => version !== undefined);
+	const kubernetes = relatedVersions(roots.map(({ value }) => value));
 	const unfold = (root: Root, depth: number): Root[] =>
 		unfoldWith(root, depth, { nextBundle: () => ++bundles, kubernetes });
 	const errorOffsets = roots.flatMap(root => root.errors.map(error => error.start));
@@ -201,8 +201,8 @@ function controlCharacters({ range }: Document, text: string): SyntaxError[] {
 
 interface Unfolding {
 	readonly nextBundle: () => number;
-	/** Kubernetes version of a Cluster in the same file. */
-	readonly kubernetes: string | undefined;
+	/** Kubernetes version for a document, from others in the same file. */
+	readonly kubernetes: (root: YamlValue) => string | undefined;
 }
 
 /** Returns a document and those that it contains: items of a List, YAML in a ConfigMap, and embedded kubeadm documents. */

@@ -48,7 +48,9 @@ function read(root: Site): Read[] {
 		case 'etcd-environment':
 			return [partial('etcd', 'environment', root, etcdVariables(root).filter(isFilled))];
 		case 'component-environment':
-			return [partial('kubelet', 'environment', root, kubeletVariables(root))];
+			return [...new Set(entriesOf(root).flatMap(({ key }) => componentOfVariable(key) ?? []))].map(name =>
+				partial(name, 'environment', root, argumentVariables(name, root)),
+			);
 		case 'kubespray':
 			return [partial('etcd', 'arguments', root, kubesprayVariables(root)), ...ofArguments(root)];
 		case 'kubelet/KubeletConfiguration':
@@ -159,15 +161,19 @@ function etcdVariables(variables: Site | undefined): Setting[] {
 	});
 }
 
-/** `KUBELET_EXTRA_ARGS` and similar variables, which kubeadm's systemd units add to the kubelet's command line. */
-function kubeletVariables(map: Site): Setting[] {
+/** `KUBELET_EXTRA_ARGS`, `KUBE_SCHEDULER_OPTS` and similar variables, which systemd units add to a command line. */
+function argumentVariables(component: string, map: Site): Setting[] {
 	return entriesOf(map)
-		.filter(({ key }) => isKubeletVariable(key))
-		.flatMap(variable => commandOf('kubelet', itemSites(variable)).settings);
+		.filter(({ key }) => componentOfVariable(key) === component)
+		.flatMap(variable => commandOf(component, itemSites(variable)).settings);
 }
 
-export function isKubeletVariable(name: string): boolean {
-	return /^KUBELET_\w*ARGS$/.test(name);
+/** The component whose arguments a variable contains. */
+export function componentOfVariable(name: string): string | undefined {
+	return /^(KUBELET|KUBE_(?:APISERVER|CONTROLLER_MANAGER|SCHEDULER|PROXY))_\w*(?:ARGS|OPTS)$/
+		.exec(name)?.[1]
+		?.toLowerCase()
+		.replaceAll('_', '-');
 }
 
 function ofUnit(root: Site): Read[] {
@@ -184,9 +190,7 @@ function ofUnit(root: Site): Read[] {
 	const variables = environment
 		? name === 'etcd'
 			? etcdVariables(environment)
-			: name === 'kubelet'
-				? kubeletVariables(environment)
-				: []
+			: argumentVariables(name, environment)
 		: [];
 	const isPartial =
 		!['etcd', 'kube-apiserver'].includes(name) ||

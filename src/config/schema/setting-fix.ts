@@ -58,7 +58,8 @@ export function flagFix(
 		if (setting.isInScript || text === undefined || (setting.isApart && value !== undefined)) {
 			return undefined;
 		}
-		const word = setting.isApart ? `${dashes}${flag}` : `${dashes}${flag}=${value ?? text}`;
+		const adding = setting.flag.at(-1) === setting.written.at(-1) ? '' : (/[+-]$/.exec(setting.written)?.[0] ?? '');
+		const word = setting.isApart ? `${dashes}${flag}` : `${dashes}${flag}${adding}=${value ?? text}`;
 		return { title, edits: [{ document, kind: 'set', path: site.path, value: word }] };
 	}
 	const name =

@@ -143,7 +143,8 @@ function itemSetting(item: Site): Setting[] {
 			? []
 			: [
 					{
-						flag: flagName(name),
+						// K3s and RKE2 add to their own value with `+=` and `-=`.
+						flag: flagName(item.document.kind === 'k3s' ? name.replace(/[+-]$/, '') : name),
 						written,
 						...(scalarOf(item) && value !== undefined && { text: value }),
 						isWord: true,

@@ -1,6 +1,6 @@
 import { splitWords } from '../../../base/shell-words.ts';
 import { rootOf } from '../../analysis/config-tree.ts';
-import { isKubeletVariable, readComponents } from '../../schema/read-components.ts';
+import { componentOfVariable, readComponents } from '../../schema/read-components.ts';
 import { describeComponents } from '../describe-components.ts';
 import { documentIdOf, nothingRead, textConfig, type Reading } from '../document.ts';
 import type { Range, SourceFile } from '../source.ts';
@@ -76,9 +76,9 @@ function variablesOf(entry: TextEntry): TextField[] {
 	});
 }
 
-/** A variable; arguments for the kubelet are split into words. The value is at the end of its range, before a quote. */
+/** A variable; arguments for a component are split into words. The value is at the end of its range, before a quote. */
 export function variableField(key: string, value: string, keyRange: Range, range: Range, isQuoted: boolean): TextField {
-	return isKubeletVariable(key)
+	return componentOfVariable(key) !== undefined
 		? {
 				key,
 				keyRange,

@@ -1,0 +1,3 @@
+server: https://lb:9345
+token: abc
+tls-san: [lb]
