@@ -177,7 +177,8 @@ const processEnded = cause({
 	*find({ logs }, findings) {
 		for (const log of logs) {
 			const last = recentGroups(log)
-				.filter(({ isFatal }) => isFatal)
+				// A server recovers from a panic in a request.
+				.filter(({ isFatal, line }) => isFatal && !line.startsWith('Observed a panic'))
 				.sort((a, b) => a.lineNumber - b.lineNumber)
 				.at(-1);
 			const own = findingsIn(log, findings);

@@ -6,7 +6,10 @@ export function acrossRotations(logs: readonly LogDigest[]): LogDigest[] {
 	const started = logs.filter(({ groups }) => groups.some(({ line }) => logLineOf(line)?.phase === 'ready'));
 	const outdated = (groups: readonly LogGroup[]) => groups.map(group => ({ ...group, isBeforeStart: true as const }));
 	return logs.map(log =>
-		started.some(later => later.program === log.program && follows(later.document, log.document))
+		started.some(
+			later =>
+				(later.program ?? log.program) === (log.program ?? later.program) && follows(later.document, log.document),
+		)
 			? { ...log, groups: outdated(log.groups), otherErrors: outdated(log.otherErrors), retriedErrors: [] }
 			: log,
 	);
