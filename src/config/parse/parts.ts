@@ -62,10 +62,15 @@ function topologyVersionOf(root: YamlValue): string | undefined {
 }
 
 /** kubeadm patches in the configuration of a kind cluster, which are YAML in strings. */
-export function kindPatchesOf(root: YamlValue): YamlValue[] {
+export function kindPatchesOf(root: YamlValue): { readonly value: YamlValue; readonly kind?: string }[] {
 	const isKind = /^kind\.(?:x-k8s\.io|sigs\.k8s\.io)\//.test(root.get('apiVersion')?.text() ?? '');
 	const holders = isKind ? [root, ...(root.get('nodes')?.items() ?? [])] : [];
-	return holders.flatMap(holder => holder.get('kubeadmConfigPatches')?.items() ?? []);
+	return holders.flatMap(holder => [
+		...(holder.get('kubeadmConfigPatches')?.items() ?? []).map(value => ({ value })),
+		...(holder.get('kubeadmConfigPatchesJSON6902')?.items() ?? [])
+			.flatMap(item => item.get('patch') ?? [])
+			.map(value => ({ value, kind: 'json-patch' })),
+	]);
 }
 
 /** Version in the image of a kind cluster's first node, such as `v1.31.2`. */

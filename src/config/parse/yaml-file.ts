@@ -246,8 +246,8 @@ function embedded(root: YamlValue, kind: string, { nextBundle }: Unfolding): Roo
 function patches(root: YamlValue, { nextBundle }: Unfolding): Root[] {
 	const kubernetes = kindVersionOf(root);
 	const part = kubernetes === undefined ? {} : { kubernetes };
-	return kindPatchesOf(root).flatMap(value =>
-		embeddedRoots(value.text() ?? '', value, nextBundle()).map(each => ({ ...each, part })),
+	return kindPatchesOf(root).flatMap(({ value, ...own }) =>
+		embeddedRoots(value.text() ?? '', value, nextBundle()).map(each => ({ ...each, part: { ...part, ...own } })),
 	);
 }
 

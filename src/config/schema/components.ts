@@ -40,6 +40,7 @@ export const componentKinds = [
 	...new Set([...flagKinds, ...apiServerKinds]),
 	'kubeadm/InitConfiguration',
 	'kubeadm/JoinConfiguration',
+	'json-patch',
 	'component-unit',
 	'component-environment',
 	'cluster-api/RKE2ControlPlane',

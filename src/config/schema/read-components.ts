@@ -12,6 +12,7 @@ import {
 	wordsOf,
 } from './settings.ts';
 import { kubernetesComponents, flagFieldsOf } from './kubernetes-flags.ts';
+import { jsonPatchArguments } from './json-patch-arguments.ts';
 
 /** Data from the document itself; the version can come from other documents. */
 type Read = Omit<Component, 'version'> & { readonly isWrapped?: true };
@@ -50,6 +51,15 @@ function read(root: Site): Read[] {
 		case 'component-environment':
 			return [...new Set(entriesOf(root).flatMap(({ key }) => componentOfVariable(key) ?? []))].map(name =>
 				partial(name, 'environment', root, argumentVariables(name, root)),
+			);
+		case 'json-patch':
+			return [...Map.groupBy(jsonPatchArguments(root), ({ component }) => component)].map(([name, own]) =>
+				partial(
+					name,
+					'arguments',
+					root,
+					own.flatMap(({ settings }) => settings),
+				),
 			);
 		case 'kubespray':
 			return [partial('etcd', 'arguments', root, kubesprayVariables(root)), ...ofArguments(root)];

@@ -135,7 +135,8 @@ function entrySetting({ key, ...site }: Site & { readonly key: string }): Settin
 	return { flag: flagName(key), written: key, ...valueAt(site), nameSite: site, namePart: 'key', site, whole: site };
 }
 
-function itemSetting(item: Site): Setting[] {
+/** One item of a list of arguments; empty if it has no name. */
+export function itemSetting(item: Site): Setting[] {
 	if (item.node.kind === 'scalar') {
 		const [, written = '', name = '', value] = /^(-{0,2}([^-=\s][^=\s]*))(?:=([^]*))?$/.exec(textOf(item)) ?? [];
 		const place = { nameSite: item, namePart: 'value', site: item, whole: item } as const;
