@@ -6,7 +6,11 @@ import { mergeRelease, type Tables } from './kubefacts/merge.ts';
 import { components, releaseSources } from './kubefacts/release.ts';
 import { readRules, toCase } from './kubefacts/rules.ts';
 import { root } from './setup/paths.mjs';
+import { newestMinor } from '../src/config/schema/kubernetes-flags.ts';
 
+if (Number(process.argv[2]?.split('.')[1]) < newestMinor) {
+	throw new Error(`The tables already contain 1.${newestMinor}. An older release would overwrite newer facts.`);
+}
 const { minor, work, ask } = await releaseSources(process.argv[2]);
 const rules = readRules(readFileSync(join(root, 'scripts', 'kubefacts', 'rules.txt'), 'utf8'));
 const raw = await ask(`${minor}.json`, ...components);
