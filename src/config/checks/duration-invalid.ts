@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
 import { fieldShape, isListShape, shapeOf } from '../schema/config-fields.ts';
 import type { FieldShape } from '../schema/field-shape.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** Go durations use hours, minutes and seconds. Days and numbers without a unit are invalid. */
 export default configCheck({
@@ -62,16 +63,11 @@ function isTime(text: string): boolean {
 	return isDay && [23, 59, 59, 24, 60].every((most, index) => (clock[index] ?? 0) <= most);
 }
 
-const withTimes = new WeakMap<object, boolean>();
+const containsTimes = memoize((shape: Exclude<FieldShape, string>) => Object.values(shape).some(hasTimes));
 
 /** Whether a shape contains durations or times; other documents are skipped. */
 function hasTimes(shape: FieldShape): boolean {
-	if (typeof shape === 'string') {
-		return /^(?:Duration|Time)/.test(shape);
-	}
-	const found = withTimes.get(shape) ?? Object.values(shape).some(hasTimes);
-	withTimes.set(shape, found);
-	return found;
+	return typeof shape === 'string' ? /^(?:Duration|Time)/.test(shape) : containsTimes(shape);
 }
 
 /** All durations and times in a document, by its shape. */

@@ -3,6 +3,7 @@ import { fieldAt, problemAt, rootOf, textAt, type Site } from '../analysis/confi
 import type { ConfigDocument } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { apiServersOf, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** The kubelet starts all files in its folder except hidden ones, also backups. Of two pods with one name, one runs. */
 export default configCheck({
@@ -32,13 +33,11 @@ export default configCheck({
 	},
 });
 
-const known = new WeakMap<ConfigDocument, { readonly identity: string | undefined }>();
+const identifyOnce = memoize((_document: ConfigDocument, root: Site, around: Surroundings) => identityIn(root, around));
 
 /** Files of several nodes can be in one folder: those are not copies. */
 function identityOf(root: Site, around: Surroundings): string | undefined {
-	const found = known.get(root.document) ?? { identity: identityIn(root, around) };
-	known.set(root.document, found);
-	return found.identity;
+	return identifyOnce(root.document, root, around);
 }
 
 function identityIn(root: Site, around: Surroundings): string | undefined {

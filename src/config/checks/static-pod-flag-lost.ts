@@ -4,6 +4,7 @@ import type { ConfigDocument } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { etcdProcessesOf } from '../schema/components.ts';
 import { argumentsAt } from '../schema/settings.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** Flags that any version of kubeadm writes to the etcd manifest. */
 const written =
@@ -39,14 +40,8 @@ export default configCheck({
 	},
 });
 
-const known = new WeakMap<readonly ConfigDocument[], { readonly names?: ReadonlySet<string> }>();
-
 /** Arguments for etcd in any ClusterConfiguration; undefined if there is none. */
-function keptIn(documents: readonly ConfigDocument[]): ReadonlySet<string> | undefined {
-	const found = known.get(documents) ?? readKept(documents);
-	known.set(documents, found);
-	return found.names;
-}
+const keptIn = memoize((documents: readonly ConfigDocument[]) => readKept(documents).names);
 
 function readKept(documents: readonly ConfigDocument[]): { readonly names?: ReadonlySet<string> } {
 	const clusters = documents.filter(({ kind }) => kind === 'kubeadm/ClusterConfiguration');

@@ -4,6 +4,7 @@ import { plainInt } from '../analysis/go-scalar.ts';
 import { parseQuantity } from '../../base/kubernetes-quantity.ts';
 import { fieldShape, isArgumentsShape, isListShape } from './config-fields.ts';
 import type { FieldShape, FieldShapes } from './field-shape.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** A difference between a document and its type, as the strict decoder of Kubernetes reports it. */
 export type Mismatch =
@@ -12,12 +13,10 @@ export type Mismatch =
 	| { readonly kind: 'arguments'; readonly site: Site; readonly expected: 'map' | 'list' };
 
 /** Cached: several rules need the mismatches of each document. */
-const known = new WeakMap<ConfigDocument, readonly Mismatch[]>();
+const decodeOnce = memoize((_document: ConfigDocument, root: Site, shape: FieldShape) => [...decode(root, shape)]);
 
 export function mismatchesOf(root: Site, shape: FieldShape): readonly Mismatch[] {
-	const found = known.get(root.document) ?? [...decode(root, shape)];
-	known.set(root.document, found);
-	return found;
+	return decodeOnce(root.document, root, shape);
 }
 
 /** Placeholders and empty fields match every type. Only the last of duplicate keys is used. */

@@ -3,6 +3,7 @@ import { rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { type Component, etcdProcessesOf, processKinds, settingOf } from './components.ts';
 import type { Setting } from './settings.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** A member as one file starts it, and the members in its `initial-cluster`. */
 export interface ListedMember {
@@ -21,13 +22,11 @@ export function listedMemberLabel({ name, process }: ListedMember): string {
 	return name ?? process.root.document.id;
 }
 
-const known = new WeakMap<readonly ConfigDocument[], readonly (readonly ListedMember[])[]>();
+const groupOnce = memoize((_documents: readonly ConfigDocument[], around: Surroundings) => groupsOf(membersOf(around)));
 
 /** Members in the workspace by cluster. Files with the same name and URL in their list belong to one cluster. */
 export function clustersOf(around: Surroundings): readonly (readonly ListedMember[])[] {
-	const found = known.get(around.documents) ?? groupsOf(membersOf(around));
-	known.set(around.documents, found);
-	return found;
+	return groupOnce(around.documents, around);
 }
 
 /** The other members of a document's cluster. */

@@ -5,6 +5,7 @@ import { entriesOf, fieldAt, isOpaque, itemSites, scalarOf, type Site } from '..
 import { readCommandLine } from '../parse/command-line.ts';
 import type { Version } from '../../base/version.ts';
 import type { YamlPath } from '../../model/finding.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** A component that a document starts or sets flags for. */
 export interface Component {
@@ -118,17 +119,15 @@ export function commandOf(component: string, words: readonly Site[]): Command {
 	};
 }
 
-const known = new WeakMap<ConfigNode, readonly Setting[]>();
+/** Cached: many rules need the same lists. A node belongs to one position in one document. */
+const readArguments = memoize((_node: ConfigNode, site: Site) => [
+	...entriesOf(site).map(entrySetting),
+	...itemSites(site).flatMap(itemSetting),
+]);
 
 /** The arguments in a field in any format: a map, names and values, or `flag=value`. Other rules check the format. */
 export function argumentsAt(site: Site | undefined): readonly Setting[] {
-	if (!site) {
-		return [];
-	}
-	// Cached: many rules need the same lists. A node belongs to one position in one document.
-	const found = known.get(site.node) ?? [...entriesOf(site).map(entrySetting), ...itemSites(site).flatMap(itemSetting)];
-	known.set(site.node, found);
-	return found;
+	return site ? readArguments(site.node, site) : [];
 }
 
 function entrySetting({ key, ...site }: Site & { readonly key: string }): Setting {

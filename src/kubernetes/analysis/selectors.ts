@@ -1,5 +1,6 @@
 import { jsonEntriesOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
+import { memoize } from '../../base/memoize.ts';
 
 /** Whether a label selector (`matchLabels`, `matchExpressions`) matches these labels. An empty selector matches everything. */
 export function selects(selector: Json | undefined, labels: Readonly<Record<string, string>>): boolean {
@@ -27,13 +28,13 @@ function matches(expression: Json, labels: Readonly<Record<string, string>>): bo
 	}
 }
 
-const known = new WeakMap<readonly KubeObject[], ReadonlyMap<string | undefined, readonly KubeObject[]>>();
+const byNamespace = memoize((objects: readonly KubeObject[]) =>
+	Map.groupBy(objects, object => object.metadata.namespace),
+);
 
 /** The objects of a namespace; each list is indexed once. */
 export function inNamespace(objects: readonly KubeObject[], namespace: string | undefined): readonly KubeObject[] {
-	const sorted = known.get(objects) ?? Map.groupBy(objects, object => object.metadata.namespace);
-	known.set(objects, sorted);
-	return sorted.get(namespace) ?? [];
+	return byNamespace(objects).get(namespace) ?? [];
 }
 
 export function podsSelected(
