@@ -29,10 +29,16 @@ export async function gather<T>(pending: readonly Promise<T>[], graceMs: number,
 		settled.push(await promise);
 	});
 	await Promise.race(noted);
-	const enough = new AbortController();
-	await Promise.race([Promise.all(noted), sleep(graceMs, AbortSignal.any([signal, enough.signal]))]);
-	enough.abort();
+	await waitAtMost(Promise.all(noted), graceMs, signal);
 	return [...settled];
+}
+
+/** The result of the work, or undefined after `ms` or if aborted. Does not cancel the work. */
+export async function waitAtMost<T>(work: Promise<T>, ms: number, signal: AbortSignal): Promise<T | undefined> {
+	const enough = new AbortController();
+	const result = await Promise.race([work, sleep(ms, AbortSignal.any([signal, enough.signal])).then(() => undefined)]);
+	enough.abort();
+	return result;
 }
 
 /** Resolves early, without an error, if aborted. */

@@ -2,7 +2,7 @@ import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAns
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { isIdentified } from './access.ts';
-import { askAll, gather, reply, sleep } from './ask.ts';
+import { askAll, gather, reply, sleep, waitAtMost } from './ask.ts';
 import { authStatuses } from './auth-status.ts';
 import { calls } from './calls.ts';
 import { hashAll } from './hash.ts';
@@ -16,7 +16,7 @@ import type { EtcdQuestions } from './questions.ts';
 /** How long the next request to the other members waits for one that has not responded to the first. */
 const graceMs = 500;
 
-/** Other requests wait at most this long for the reads, which show the state first, and whose time must not include our own work. */
+/** Reads go first, so that the state is known early and our other requests do not slow them down. Quorum default. */
 const headStartMs = 100;
 
 type EtcdProbes = Omit<LiveProbes, 'now' | 'manifests' | 'snapshots'>;
@@ -29,12 +29,13 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 	const lists = once(() => clients.map(client => reply(client, () => client.call(calls.memberList))));
 	const early = once(() => gather(statuses(), graceMs, budget.signal));
 	const reads = once(() => askAll(clients, client => timed(client, false)));
-	const afterReads = once(async () => {
-		const enough = new AbortController();
-		const limit = sleep(Math.min(headStartMs, budget.timeoutMs / 10), enough.signal);
-		await Promise.race([Promise.allSettled([reads(), localReads()]), limit]);
-		enough.abort();
-	});
+	const afterReads = once(() =>
+		waitAtMost(
+			Promise.allSettled([reads(), localReads()]),
+			Math.min(headStartMs, budget.timeoutMs / 10),
+			budget.signal,
+		),
+	);
 	const later =
 		<T>(probe: () => Promise<T>) =>
 		() =>
@@ -70,13 +71,7 @@ async function peersOf(
 	lists: readonly Promise<Reply<MemberList>>[],
 	{ clients, budget }: EtcdQuestions,
 ): Promise<From[]> {
-	const enough = new AbortController();
-	const signal = AbortSignal.any([budget.signal, enough.signal]);
-	const known = await Promise.race([
-		gather(lists, graceMs, budget.signal),
-		sleep(budget.timeoutMs / 2, signal).then(() => []),
-	]);
-	enough.abort();
+	const known = (await waitAtMost(gather(lists, graceMs, budget.signal), budget.timeoutMs / 2, budget.signal)) ?? [];
 	const peers = peersIn(known);
 	const waiting = clients.filter(({ endpoint }) => known.every(reply => reply.endpoint !== endpoint));
 	return peers.length > 0 ? peers : likelyPeers(waiting.map(({ endpoint }) => endpoint));
