@@ -80,12 +80,12 @@ export class FileFindings {
 		if (document.isClosed || document.version !== version) {
 			return;
 		}
-		const judged = { version, findings };
+		const former = this.#judged.get(uri.toString());
 		// New markers make VS Code cancel a running "Fix All", even if they are the same as before.
-		if (JSON.stringify(judged) === JSON.stringify(this.#judged.get(uri.toString()))) {
+		if (former?.version === version && JSON.stringify(former.findings) === JSON.stringify(findings)) {
 			return;
 		}
-		this.#judged.set(uri.toString(), judged);
+		this.#judged.set(uri.toString(), { version, findings });
 		this.#collection.set(
 			uri,
 			findings.flatMap(finding => diagnosticOf(finding) ?? []),
