@@ -186,7 +186,7 @@ export function readLook(output: string): HostLook {
 	};
 }
 
-/** Lines that can have ended etcd: since its last successful start or clean stop, and worse than a warning. */
+/** Fatal lines since the last successful start or clean stop. */
 function fatalLinesIn(log: string): string[] {
 	const lines = withoutSecretsIn(log).split('\n');
 	const last = lines.findLastIndex(line => /ready to serve client requests|received signal; shutting down/.test(line));

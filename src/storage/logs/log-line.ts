@@ -171,8 +171,8 @@ function ofKlogMessage(letter: string, msg: string): LogLine | undefined {
 	const fields = error === undefined ? {} : { error };
 	// Components log this error when they exit.
 	const isEnd = /^"(?:command failed|Failed to (?:run kubelet|parse kubelet flag)|leaderelection lost)"/.test(msg);
-	// Kubernetes logs each failed attempt before a retry, so only errors about etcd count.
 	const isPanic = /^"?Observed a panic/.test(msg);
+	// Kubernetes logs each failed attempt before a retry, so only errors about etcd count.
 	const isRetried = letter === 'E' && !isEnd && !isPanic && !/etcd/.test(msg);
 	const level = letter === 'F' || isEnd ? 'fatal' : isPanic ? 'panic' : isRetried ? 'warn' : levels[letter];
 	const text = quoted === undefined ? msg : textIn(quoted);
