@@ -32,7 +32,7 @@ import {
 } from '../diagnose.ts';
 import { accessOf } from '../connect.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
-import { openCluster, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
 import { openWorkload } from './open-workload.ts';
 import type { WorkloadName } from './workload-name.ts';
 
@@ -56,9 +56,6 @@ export interface KubernetesHost extends Host, Pick<ApiHost, 'onMessage'> {
 export interface KubernetesRun extends Run {
 	readonly skipVerify: boolean;
 }
-
-/** Time for signing in with a browser. */
-export const signInMs = 60_000;
 
 /** Time limit for one request after the first response: lists of large clusters are slow. */
 const listMs = 30_000;

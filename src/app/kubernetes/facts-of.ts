@@ -3,8 +3,8 @@ import { collect, type Collected } from '../../engine/collect.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { FactName, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
-import { type KubernetesHost, firstContact, signInMs } from './diagnose.ts';
-import { openCluster, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import { type KubernetesHost, firstContact } from './diagnose.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
 import { removingSecrets } from '../../engine/redact.ts';
 import { finish } from '../../base/node/yielding.ts';
 

@@ -8,8 +8,8 @@ import { sleep } from '../../etcd/client/ask.ts';
 import { apiCalls } from '../../kubernetes/client/calls.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { openCluster, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
-import { signInMs, type KubernetesHost } from './diagnose.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import type { KubernetesHost } from './diagnose.ts';
 
 export interface LogLine {
 	/** RFC 3339, from the container runtime. */

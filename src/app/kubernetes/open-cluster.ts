@@ -8,6 +8,9 @@ import { Lists } from '../../kubernetes/client/lists.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 
+/** Time for signing in with a browser. */
+export const signInMs = 60_000;
+
 /** Answers requests for the objects of a cluster: a running one, or one in a backup. */
 export interface ReadableCluster {
 	readonly client: ApiReader;

@@ -1,4 +1,4 @@
-import { constants, type Stats } from 'node:fs';
+import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
 import { open, realpath, type FileHandle } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
 import { addAbortSignal, Readable } from 'node:stream';
@@ -37,6 +37,7 @@ const defaultMaxBytes = 64 * 1024 * 1024;
 /** Long enough to enter a passphrase for the program that writes to a pipe, and for a slow network drive. */
 const timeoutMs = 60_000;
 const chunkBytes = 1024 * 1024;
+const headBytes = 8192;
 /** Polling interval for a pipe without data. */
 const pauseMs = 20;
 
@@ -71,6 +72,25 @@ export async function readTextIfExists(path: string, limits?: ReadLimits): Promi
 			return undefined;
 		}
 		throw error;
+	}
+}
+
+/** The first 8 KiB of a regular file. Undefined for anything else, and for an unreadable file: a later read reports why. */
+export function readHead(path: string): Uint8Array | undefined {
+	let file: number | undefined;
+	try {
+		file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+		const head = Buffer.alloc(headBytes);
+		return fstatSync(file).isFile() ? head.subarray(0, readSync(file, head, 0, headBytes, 0)) : undefined;
+	} catch (error) {
+		if (error instanceof Error && 'code' in error) {
+			return undefined;
+		}
+		throw error;
+	} finally {
+		if (file !== undefined) {
+			closeSync(file);
+		}
 	}
 }
 

@@ -1,4 +1,6 @@
-import { isLog, logsBelow } from '../logs/log-source.ts';
+import { basename } from 'node:path';
+import { parseWalName } from '../format/wal-log.ts';
+import { hasLogContent, logsBelow } from '../logs/log-source.ts';
 import { diskChecks } from '../checks/index.ts';
 import { logCauses } from '../logs/causes.ts';
 import { logChecks } from '../logs/checks/index.ts';
@@ -198,4 +200,9 @@ async function withTarget<T>(
 	} finally {
 		target.close();
 	}
+}
+
+/** A damaged file of etcd can look like text, so its name decides first. */
+function isLog(path: string): boolean {
+	return !path.endsWith('.snap') && parseWalName(basename(path)) === undefined && hasLogContent(path);
 }

@@ -2,30 +2,24 @@ import type { Readable } from 'node:stream';
 import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { isInside, ReadError, streamStandardInput, streamFile } from '../../base/node/read-file.ts';
-import { parseWalName } from '../format/wal-log.ts';
-import { openFile, type OpenFile } from '../node/reader.ts';
+import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../../base/node/read-file.ts';
 import { readdirSync, realpathSync, statSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 
 /** Longer lines are truncated: they come from damaged files or contain whole requests. */
 const longestLine = 1024 * 1024;
-const headBytes = 8192;
 const bytesOfMagic = 16;
 const gzipMagic = [0x1f, 0x8b];
 const zstdMagic = [0x28, 0xb5, 0x2f, 0xfd];
 
 export const standardInput = '-';
 
-/** Whether a path is a log: text, optionally compressed, and not one of etcd's own files by name. */
-export function isLog(path: string): boolean {
+/** Whether a path can be a log by its content: text, optionally compressed. */
+export function hasLogContent(path: string): boolean {
 	if (path === standardInput) {
 		return true;
 	}
-	if (path.endsWith('.snap') || parseWalName(basename(path)) !== undefined) {
-		return false;
-	}
-	const head = headOf(path);
+	const head = readHead(path);
 	return (
 		head !== undefined &&
 		head.length > 0 &&
@@ -46,29 +40,13 @@ function isUtf16(head: Uint8Array): boolean {
 	return head[0] === 0xff && head[1] === 0xfe;
 }
 
-/** Undefined for a folder or an unreadable file; a later read reports the error. */
-function headOf(path: string): Uint8Array | undefined {
-	let file: OpenFile | undefined;
-	try {
-		file = openFile(path);
-		return file.read(0, headBytes);
-	} catch (error) {
-		if (error instanceof Error && ('code' in error || error instanceof ExpectedError)) {
-			return undefined;
-		}
-		throw error;
-	} finally {
-		file?.close();
-	}
-}
-
 function beginsWith(head: Uint8Array, magic: readonly number[]): boolean {
 	return magic.every((byte, at) => head[at] === byte);
 }
 
 /** The logs in a folder such as `/var/log/pods/…`; empty for a folder with etcd's own files. Throws `ReadError` for a log that is not a regular file in it. */
 export function logsBelow(folder: string): string[] {
-	if (headOf(folder) !== undefined || folder === standardInput) {
+	if (readHead(folder) !== undefined || folder === standardInput) {
 		return [];
 	}
 	try {
@@ -116,7 +94,7 @@ export async function* logLines(
 	signal.addEventListener('abort', stop, { once: true });
 	try {
 		source.on('data', (chunk: Uint8Array) => onRead(chunk.length));
-		const head = path === standardInput ? undefined : headOf(path);
+		const head = path === standardInput ? undefined : readHead(path);
 		yield* linesIn(head ? unpacked(source, head) : source);
 	} catch (error) {
 		signal.throwIfAborted();

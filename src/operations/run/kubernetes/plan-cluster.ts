@@ -1,6 +1,6 @@
 import { readKubernetesClusterId } from '../../../app/kubernetes/cluster-id.ts';
-import { signInMs, type KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
-import { openCluster, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
+import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
 import type { PlanCluster } from '../../plan.ts';
 
 /** The cluster of a context, for a plan that its API server executes. */
