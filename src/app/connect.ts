@@ -1,5 +1,5 @@
-import { readPem } from '../etcd/client/pem-file.ts';
-import type { Access } from '../etcd/client/access.ts';
+import { readPem } from '../net/pem-file.ts';
+import type { Access } from '../net/access.ts';
 import { discoverByDns, discoverByMemberList } from '../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
 import { endpointProblem, isSecure, normalizeEndpoint, type Connection } from '../etcd/analysis/connection.ts';

@@ -1,9 +1,9 @@
-import type { Access } from '../etcd/client/access.ts';
+import type { Access } from '../net/access.ts';
 import { calls } from '../etcd/client/calls.ts';
-import { describeCertificate } from '../etcd/client/certificates.ts';
+import { describeCertificate } from '../net/certificates.ts';
 import { ownCertificatesOf, parseVersionPage } from '../etcd/client/front.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
-import { ProbeError } from '../etcd/client/silence.ts';
+import { ProbeError } from '../net/silence.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import type { Stage, Status } from '../model/facts.ts';
 import { t } from '../base/localize.ts';

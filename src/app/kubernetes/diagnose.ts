@@ -11,7 +11,7 @@ import { kubernetesProbes, listProbes } from '../../kubernetes/client/probes.ts'
 import { onceForRun } from '../../etcd/client/ask.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';

@@ -1,7 +1,7 @@
 import type { EtcdCertificates } from '../../kubernetes/client/etcd-routes.ts';
 import { demand } from '../../kubernetes/client/reviews.ts';
 import { secretFields } from '../../kubernetes/client/secret-fields.ts';
-import { makeClientCertificate } from '../../etcd/client/client-certificate.ts';
+import { makeClientCertificate } from '../../net/client-certificate.ts';
 import { madeCertificate } from '../../kubernetes/analysis/made-certificate.ts';
 import { t } from '../../base/localize.ts';
 import type { OpenCluster } from './open-cluster.ts';

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { Dial } from '../../etcd/client/access.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import type { Dial } from '../../net/access.ts';
+import { ProbeError } from '../../net/silence.ts';
 import { etcdPodsIn } from '../../kubernetes/analysis/etcd-pods.ts';
 import { forwardTo } from '../../kubernetes/client/port-forward.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';

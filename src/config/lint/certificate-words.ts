@@ -1,4 +1,4 @@
-import { describeCertificate } from '../../etcd/client/certificates.ts';
+import { describeCertificate } from '../../net/certificates.ts';
 import { t } from '../../base/localize.ts';
 import { certificateIn } from '../node/certificate-in.ts';
 

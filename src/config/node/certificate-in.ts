@@ -1,4 +1,4 @@
-import { certificateOf, parsePem } from '../../etcd/client/certificates.ts';
+import { certificateOf, parsePem } from '../../net/certificates.ts';
 import type { Certificate } from '../../model/facts.ts';
 
 /** The first certificate of a PEM file; undefined if there is none. */

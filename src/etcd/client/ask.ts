@@ -1,6 +1,6 @@
 import type { Reply } from '../../model/facts.ts';
 import type { MemberClient } from './member-client.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 /** Sends one request to one member: its answer, or why there is none. Throws errors other than `ProbeError`. */
 export async function reply<T>(client: MemberClient, question: () => Promise<T>): Promise<Reply<T>> {

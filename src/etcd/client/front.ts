@@ -12,13 +12,13 @@ import type {
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
-import { asStranger, type Access } from './access.ts';
+import { asStranger, type Access } from '../../net/access.ts';
 import { calls } from './calls.ts';
-import { certificateOf, parsePem } from './certificates.ts';
-import type { Page } from './http.ts';
+import { certificateOf, parsePem } from '../../net/certificates.ts';
+import type { Page } from '../../net/http.ts';
 import { MemberClient, type Budget } from './member-client.ts';
 import { plain } from '../../base/plain.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 export function parseVersionPage(page: Page): VersionAnswer {
 	const answer = parseObject(page.body);

@@ -6,7 +6,7 @@ import { askAll, oneAtATime, sleep } from './ask.ts';
 import { calls } from './calls.ts';
 import type { MemberClient } from './member-client.ts';
 import type { EtcdQuestions } from './questions.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 /** Maximum number of retries for a member that has not applied the revision yet. */
 const retries = 10;

@@ -4,14 +4,14 @@ import type { Handshake } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { orAborted } from '../../base/or-aborted.ts';
 import { detailsOf } from '../../base/node/errors.ts';
-import { secureContextOf, type Access } from './access.ts';
+import { secureContextOf, type Access } from '../../net/access.ts';
 import { calls, type Call } from './calls.ts';
-import { GrpcChannel, type Take } from './grpc.ts';
-import { GrpcError } from './grpc-codes.ts';
-import { PageReader, type Page } from './http.ts';
+import { GrpcChannel, type Take } from '../../net/grpc.ts';
+import { GrpcError } from '../../net/grpc-codes.ts';
+import { PageReader, type Page } from '../../net/http.ts';
 import { Message } from '../../base/protobuf.ts';
-import { deadlineSilence, silenceOfCall, ProbeError } from './silence.ts';
-import { dialDirectly, openSocket, silenceOfTls } from './socket.ts';
+import { deadlineSilence, silenceOfCall, ProbeError } from '../../net/silence.ts';
+import { dialDirectly, openSocket, silenceOfTls } from '../../net/socket.ts';
 
 /** Time limit for all requests to one member. */
 export interface Budget {

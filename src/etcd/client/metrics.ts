@@ -2,13 +2,13 @@ import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
 import { isZeroSilent, readsMetric } from '../analysis/metrics.ts';
 import { t } from '../../base/localize.ts';
-import { secureContextOf } from './access.ts';
+import { secureContextOf } from '../../net/access.ts';
 import { sleep } from './ask.ts';
-import { type Page, PageReader } from './http.ts';
+import { type Page, PageReader } from '../../net/http.ts';
 import type { MemberClient } from './member-client.ts';
 import { parseMetrics } from './metrics-text.ts';
 import type { EtcdQuestions } from './questions.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 /** Two samples, `windowMs` apart. The second request has the same timeout as the first. */
 export async function sampleTwice(client: MemberClient, questions: EtcdQuestions): Promise<MetricsWindow> {

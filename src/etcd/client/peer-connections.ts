@@ -1,9 +1,9 @@
 import type { From, PeerConnection, Reply } from '../../model/facts.ts';
 import { knownMembers } from '../../model/members.ts';
-import { secureContextOf, type Access } from './access.ts';
-import { PageReader } from './http.ts';
+import { secureContextOf, type Access } from '../../net/access.ts';
+import { PageReader } from '../../net/http.ts';
 import type { Budget } from './member-client.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 type Lists = Parameters<typeof knownMembers>[0]['memberLists'];
 

@@ -1,7 +1,7 @@
 import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAnswer } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
-import { isIdentified } from './access.ts';
+import { isIdentified } from '../../net/access.ts';
 import { askAll, gather, reply, sleep, waitAtMost } from './ask.ts';
 import { authStatuses } from './auth-status.ts';
 import { calls } from './calls.ts';
@@ -10,7 +10,7 @@ import { anonymousOf, anonymousRead, clockOf, healthOf, ownCertificatesOf, parse
 import type { MemberClient, Budget } from './member-client.ts';
 import { likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
 import { sampleTwice } from './metrics.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 import type { EtcdQuestions } from './questions.ts';
 
 /** How long the next request to the other members waits for one that has not responded to the first. */

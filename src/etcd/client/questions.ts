@@ -1,5 +1,5 @@
 import type { Endpoint } from '../../model/facts.ts';
-import type { Access } from './access.ts';
+import type { Access } from '../../net/access.ts';
 import type { MemberClient, Budget } from './member-client.ts';
 
 export interface EtcdQuestions {

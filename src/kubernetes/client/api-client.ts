@@ -13,16 +13,16 @@ import { withDeadline } from '../../base/node/with-deadline.ts';
 import { readText } from '../../base/node/read-file.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { inTurn } from '../../base/node/yielding.ts';
-import { secureContextOf, type Access } from '../../etcd/client/access.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
-import { openSocket, silenceOfTls, type Opened } from '../../etcd/client/socket.ts';
-import { stagedAgent } from '../../etcd/client/staged-agent.ts';
+import { secureContextOf, type Access } from '../../net/access.ts';
+import { ProbeError } from '../../net/silence.ts';
+import { openSocket, silenceOfTls, type Opened } from '../../net/socket.ts';
+import { stagedAgent } from '../../net/staged-agent.ts';
 import type { ApiCall } from './calls.ts';
 import { betweenSignInsMs, runExecPlugin, SignInError, type Credential, type ExecHost } from './exec-plugin.ts';
 import type { KubeAccess } from './kube-access.ts';
 import { openIdCredential, type OpenIdCredential } from './openid.ts';
 import { openConnection } from './open-connection.ts';
-import { dialThrough, proxyFor } from './proxy.ts';
+import { dialThrough, proxyFor } from '../../net/proxy.ts';
 import { demandReady } from './readiness.ts';
 
 /** The API server responded with an error status. */

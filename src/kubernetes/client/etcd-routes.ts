@@ -11,7 +11,7 @@ import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { sampleTwice } from '../../etcd/client/metrics.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import type { EtcdQuestions } from '../../etcd/client/questions.ts';
-import type { Access } from '../../etcd/client/access.ts';
+import type { Access } from '../../net/access.ts';
 import type { ApiClient } from './api-client.ts';
 import { etcdctlProbes } from './etcdctl-probes.ts';
 import { forwardTo } from './port-forward.ts';

@@ -4,7 +4,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { plain } from '../../base/plain.ts';
 import { t } from '../../base/localize.ts';
 import type { Budget } from '../../etcd/client/member-client.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 import { readEtcdctl } from '../../etcd/import/etcdctl.ts';
 import type { Found } from '../../etcd/import/found.ts';
 import { Json } from '../../etcd/import/json.ts';

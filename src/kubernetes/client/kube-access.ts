@@ -4,7 +4,7 @@ import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { readWithLimits } from '../../base/node/read-file.ts';
 import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
-import type { Access } from '../../etcd/client/access.ts';
+import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './exec-plugin.ts';
 import type { OpenIdLogin } from './openid.ts';
 import { readNamed, type KubeContext, type Kubeconfig } from './kubeconfig.ts';

@@ -5,7 +5,7 @@ import { PermissionError } from '../../model/permission.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { finish, inTurn } from '../../base/node/yielding.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 import { ApiError, type ApiReader } from './api-client.ts';
 import { apiCalls, type ListQuery } from './calls.ts';
 import type { Discovery } from './discovery.ts';

@@ -9,7 +9,7 @@ import {
 } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { isObject } from '../../base/shapes.ts';
-import { certificateOf, parsePem } from '../../etcd/client/certificates.ts';
+import { certificateOf, parsePem } from '../../net/certificates.ts';
 import type { ApiReader } from './api-client.ts';
 import { denialOf, rawPages } from './lists.ts';
 

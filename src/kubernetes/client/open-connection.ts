@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
-import { type Opened } from '../../etcd/client/socket.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { type Opened } from '../../net/socket.ts';
+import { ProbeError } from '../../net/silence.ts';
 
 /** With two of three API servers down, one of 57 connections still fails after this many attempts. */
 const mostAttempts = 10;

@@ -5,10 +5,10 @@ import { t } from '../../base/localize.ts';
 import { readText } from '../../base/node/read-file.ts';
 import { replaceFile } from '../../base/node/write-file.ts';
 import { isObject } from '../../base/shapes.ts';
-import { secureContextOf } from '../../etcd/client/access.ts';
-import { PageReader, type Form } from '../../etcd/client/http.ts';
+import { secureContextOf } from '../../net/access.ts';
+import { PageReader, type Form } from '../../net/http.ts';
 import { SignInError, type Credential } from './exec-plugin.ts';
-import { dialThrough, proxyFor } from './proxy.ts';
+import { dialThrough, proxyFor } from '../../net/proxy.ts';
 
 /** `auth-provider: {name: oidc}` of a kubeconfig user. */
 export interface OpenIdLogin {

@@ -10,7 +10,7 @@ import { PermissionError } from '../../model/permission.ts';
 import { plain } from '../../base/plain.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
-import { certificateOf, parsePem } from '../../etcd/client/certificates.ts';
+import { certificateOf, parsePem } from '../../net/certificates.ts';
 import { parseMetrics } from '../../etcd/client/metrics-text.ts';
 import { ApiError, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';
 import { apiCalls, type ApiPage } from './calls.ts';

@@ -1,9 +1,9 @@
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
-import type { Opened } from '../../etcd/client/socket.ts';
+import { ProbeError } from '../../net/silence.ts';
+import type { Opened } from '../../net/socket.ts';
 import { apiCalls } from './calls.ts';
-import { lengthOfHead, readUntil } from './proxy.ts';
+import { lengthOfHead, readUntil } from '../../net/proxy.ts';
 
 /**
  * Asks the API server at the other end of a new connection whether it is ready, like a load balancer does. Returns the

@@ -1,7 +1,7 @@
 import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster } from './etcd/cluster-state.ts';
 import { MemberClient } from '../../etcd/client/member-client.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { ProbeError } from '../../net/silence.ts';
 import type { ClusterIdentity } from '../../storage/analysis/cluster-identity.ts';
 import { createdAtOf } from '../../storage/format/cluster-created.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import { secureContextOf } from '../../../src/etcd/client/access.ts';
+import { secureContextOf } from '../../../src/net/access.ts';
 import { makePki } from '../../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 

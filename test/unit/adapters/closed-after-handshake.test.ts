@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
-import { secureContextOf } from '../../../src/etcd/client/access.ts';
-import { PageReader } from '../../../src/etcd/client/http.ts';
-import { ProbeError } from '../../../src/etcd/client/silence.ts';
+import { secureContextOf } from '../../../src/net/access.ts';
+import { PageReader } from '../../../src/net/http.ts';
+import { ProbeError } from '../../../src/net/silence.ts';
 import { makePki } from '../../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 

@@ -3,8 +3,8 @@ import { getEventListeners } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { MemberClient } from '../../../src/etcd/client/member-client.ts';
-import { ProbeError } from '../../../src/etcd/client/silence.ts';
-import { dialDirectly } from '../../../src/etcd/client/socket.ts';
+import { ProbeError } from '../../../src/net/silence.ts';
+import { dialDirectly } from '../../../src/net/socket.ts';
 import { calls } from '../../../src/etcd/client/calls.ts';
 
 describe('A member with an invalid advertised URL', () => {

@@ -9,7 +9,7 @@ import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
-import { ProbeError } from '../../../etcd/client/silence.ts';
+import { ProbeError } from '../../../net/silence.ts';
 
 export interface SeenCluster {
 	readonly id: string;

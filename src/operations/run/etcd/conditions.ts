@@ -11,7 +11,7 @@ import type { Seen } from '../../executor.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
-import { ProbeError } from '../../../etcd/client/silence.ts';
+import { ProbeError } from '../../../net/silence.ts';
 
 interface Around {
 	/** A client for a URL of the member list; the caller must close it. */

@@ -1,9 +1,9 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import type { Access } from '../../../etcd/client/access.ts';
+import type { Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
-import { ProbeError } from '../../../etcd/client/silence.ts';
+import { ProbeError } from '../../../net/silence.ts';
 import type { Status } from '../../../model/facts.ts';
 import type { Condition, Plan } from '../../plan.ts';
 

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { certificateOf, parsePem } from '../../../etcd/client/certificates.ts';
+import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import { copyMember, probeLeader, lookAtData, lookAtHost, type Looker } from '../ssh/look-at-host.ts';
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';

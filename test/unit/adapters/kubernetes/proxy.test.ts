@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, connect, type AddressInfo, type Server, type Socket } from 'node:net';
-import { dialThrough, proxyFor } from '../../../../src/kubernetes/client/proxy.ts';
+import { dialThrough, proxyFor } from '../../../../src/net/proxy.ts';
 
 const signal = AbortSignal.timeout(60_000);
 

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { once } from 'node:events';
 import '../../../support/no-reflect-metadata.ts';
 import * as x509 from '@peculiar/x509';
-import { makeClientCertificate, type Authority } from '../../../../src/etcd/client/client-certificate.ts';
+import { makeClientCertificate, type Authority } from '../../../../src/net/client-certificate.ts';
 
 x509.cryptoProvider.set(webcrypto);
 

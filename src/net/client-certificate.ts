@@ -7,10 +7,10 @@ import {
 	X509Certificate,
 	type KeyObject,
 } from 'node:crypto';
-import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
+import { ExpectedError, messageOf } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
 import { parsePem } from './certificates.ts';
-import { opensslReason } from '../../base/node/errors.ts';
+import { opensslReason } from '../base/node/errors.ts';
 import { der, partsOf, derContent } from './der.ts';
 
 /** A CA certificate and its key, in PEM. */

@@ -1,9 +1,9 @@
 import { ClientRequest, type Agent, type IncomingMessage } from 'node:http';
 import type { SecureContext } from 'node:tls';
-import { messageOf } from '../../base/errors.ts';
-import type { Handshake } from '../../model/facts.ts';
-import { t } from '../../base/localize.ts';
-import { detailsOf } from '../../base/node/errors.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Handshake } from '../model/facts.ts';
+import { t } from '../base/localize.ts';
+import { detailsOf } from '../base/node/errors.ts';
 import type { Access } from './access.ts';
 import { ProbeError } from './silence.ts';
 import { openSocket, silenceOfTls } from './socket.ts';

@@ -1,10 +1,10 @@
 import { connect as connectTcp, isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { checkServerIdentity, connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
-import { messageOf } from '../../base/errors.ts';
-import type { Handshake } from '../../model/facts.ts';
-import { t } from '../../base/localize.ts';
-import { detailsOf, opensslReason } from '../../base/node/errors.ts';
+import { messageOf } from '../base/errors.ts';
+import type { Handshake } from '../model/facts.ts';
+import { t } from '../base/localize.ts';
+import { detailsOf, opensslReason } from '../base/node/errors.ts';
 import type { Access } from './access.ts';
 import { certificateOf, describeCertificate, parsePem } from './certificates.ts';
 import { ProbeError } from './silence.ts';

@@ -1,6 +1,6 @@
-import { ExpectedError } from '../../base/errors.ts';
-import type { Silence, Stage } from '../../model/facts.ts';
-import { t } from '../../base/localize.ts';
+import { ExpectedError } from '../base/errors.ts';
+import type { Silence, Stage } from '../model/facts.ts';
+import { t } from '../base/localize.ts';
 import { type GrpcError, grpcCodes } from './grpc-codes.ts';
 
 /** A request that failed. Its `silence` becomes part of the reply. */

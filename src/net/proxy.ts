@@ -1,10 +1,10 @@
 import { BlockList, connect as connectTcp, isIP, type Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
-import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import type { Dial } from '../../etcd/client/access.ts';
-import { ProbeError } from '../../etcd/client/silence.ts';
+import { ExpectedError, messageOf } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import type { Dial } from './access.ts';
+import { ProbeError } from './silence.ts';
 
 /** The proxy for a server: from the kubeconfig, else from the environment variables that kubectl reads. */
 export function proxyFor(server: URL, named: string | undefined, env: NodeJS.ProcessEnv): string | undefined {

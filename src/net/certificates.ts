@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
-import type { Certificate } from '../../model/facts.ts';
-import { t } from '../../base/localize.ts';
+import type { Certificate } from '../model/facts.ts';
+import { t } from '../base/localize.ts';
 
 const serverAuthOid = '1.3.6.1.5.5.7.3.1';
 const clientAuthOid = '1.3.6.1.5.5.7.3.2';

@@ -1,7 +1,7 @@
 import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:http2';
 import type { TLSSocket } from 'node:tls';
-import { t } from '../../base/localize.ts';
-import { plain } from '../../base/plain.ts';
+import { t } from '../base/localize.ts';
+import { plain } from '../base/plain.ts';
 import { ProbeError } from './silence.ts';
 import type { Opened } from './socket.ts';
 import { grpcCodes, GrpcError } from './grpc-codes.ts';

@@ -1,4 +1,4 @@
-import { readWithLimits } from '../../base/node/read-file.ts';
+import { readWithLimits } from '../base/node/read-file.ts';
 
 /** Reads a certificate or key file. Throws an error that names the file. */
 export async function readPem(path: string | undefined): Promise<Buffer | undefined> {

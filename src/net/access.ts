@@ -1,8 +1,8 @@
 import type { Duplex } from 'node:stream';
 import { createSecureContext, type SecureContext } from 'node:tls';
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import { opensslReason } from '../../base/node/errors.ts';
+import { ExpectedError } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import { opensslReason } from '../base/node/errors.ts';
 
 /** How to connect to a cluster, for one run. Certificates are in memory, never paths. */
 export interface Access {

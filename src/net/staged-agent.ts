@@ -1,6 +1,6 @@
 import { Agent } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { Handshake } from '../../model/facts.ts';
+import type { Handshake } from '../model/facts.ts';
 import type { Opened } from './socket.ts';
 
 /**
