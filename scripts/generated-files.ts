@@ -4,7 +4,7 @@ import { configChecks } from '../src/config/checks/index.ts';
 import { diskChecks } from '../src/storage/checks/index.ts';
 import { checks as liveChecks } from '../src/etcd/checks/index.ts';
 import { clusterChecks } from '../src/kubernetes/checks/index.ts';
-import { logChecks } from '../src/storage/logs/checks/index.ts';
+import { logChecks } from '../src/logs/checks/index.ts';
 import { factsOf, type Check } from '../src/engine/check.ts';
 import { inputSchemaOf, type Tool } from '../src/mcp/tool.ts';
 import { tools } from '../src/mcp/tools/index.ts';

@@ -10,9 +10,9 @@ import { objectLabel as labelOfObject, referenceOf } from '../model/kubernetes.t
 import { answersOf } from '../model/reply.ts';
 import type { TimelineEntry } from '../report/page/timeline-page.ts';
 import { subjectName } from '../report/subject.ts';
-import { logChecks } from '../storage/logs/checks/index.ts';
-import { parseLogLine, type LogLevel } from '../storage/logs/log-line.ts';
-import { idOfLogLine, recognizeLogLine, type LogLineRow } from '../storage/logs/log-lines.ts';
+import { logChecks } from '../logs/checks/index.ts';
+import { parseLogLine, type LogLevel } from '../logs/log-line.ts';
+import { idOfLogLine, recognizeLogLine, type LogLineRow } from '../logs/log-lines.ts';
 
 /** Findings, restarts, log lines and events of a recorded run. */
 export function timelineOf(facts: Partial<Facts>, report: Report): TimelineEntry[] {

@@ -36,7 +36,7 @@ async function collectFromTerminal(
 	const flags: Flags = { ...given, import: [], format: 'text' };
 	const source = sourceOf(flags, isTyped);
 	const host = terminalHost();
-	const { logTailsOf } = await import('../app/log-tails.ts');
+	const { logTailsOf } = await import('../logs/log-tails.ts');
 	const [run, logTails] = await uninterrupted(host, () =>
 		Promise.all([runOnce(source, flags, host), logTailsOf(given.logs, host.signal)]),
 	);

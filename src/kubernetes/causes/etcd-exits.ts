@@ -2,7 +2,7 @@ import { etcdPodsIn } from '../analysis/etcd-pods.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { plain } from '../../base/plain.ts';
 import { cause } from '../../engine/cause.ts';
-import { exitReasonIn } from '../../etcd/analysis/exit-reasons.ts';
+import { exitReasonIn } from '../../logs/exit-reasons.ts';
 import { t } from '../../base/localize.ts';
 
 /** The last log lines of a member contain the reason for its exit. */

@@ -5,7 +5,7 @@ import { parseFile } from '../../config/parse/parse.ts';
 import { etcdFlagsOf } from '../../config/parse/static-pod-flags.ts';
 import { textEntriesOf as linesOf } from '../../config/parse/text-document.ts';
 import { etcdStartOf } from './systemd-start.ts';
-import { exitReasonIn } from '../../etcd/analysis/exit-reasons.ts';
+import { exitReasonIn } from '../../logs/exit-reasons.ts';
 import { plain } from '../../base/plain.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 

@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { parseWalName } from '../format/wal-log.ts';
-import { hasLogContent, logsBelow } from '../logs/log-source.ts';
+import { hasLogContent, logsBelow } from '../../logs/log-source.ts';
 import { diskChecks } from '../checks/index.ts';
-import { logCauses } from '../logs/causes.ts';
-import { logChecks } from '../logs/checks/index.ts';
+import { logCauses } from '../../logs/causes.ts';
+import { logChecks } from '../../logs/checks/index.ts';
 import type { CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
 import { compareDisks, type DiskComparison } from '../analysis/disk-comparison.ts';
@@ -17,13 +17,13 @@ import { toFindingsText } from '../../report/text.ts';
 import { t } from '../../base/localize.ts';
 import { cardText, jsonLine } from './inspect-text.ts';
 import { diskOf } from './disk-of.ts';
-import { logOf } from '../logs/log-of.ts';
+import { logOf } from '../../logs/log-of.ts';
 import { storedHash } from './stored-database.ts';
 import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
 import { Target } from './target.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
-import { acrossRotations } from '../logs/rotated-logs.ts';
+import { acrossRotations } from '../../logs/rotated-logs.ts';
 
 export { targetVersion } from '../../config/lint/target-version.ts';
 

@@ -57,7 +57,7 @@ function isEtcdLog(document: TextDocument): boolean {
 async function mark(document: TextDocument, collection: { set(uri: TextDocument['uri'], found: Diagnostic[]): void }) {
 	const { version, uri } = document;
 	const text = document.getText();
-	const { logMarks } = await import('../../storage/logs/log-marks.ts');
+	const { logMarks } = await import('../../logs/log-marks.ts');
 	const marks = logMarks(text.slice(0, mostCharacters));
 	if (document.isClosed || document.version !== version) {
 		return;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { logMarks } from '../../../src/storage/logs/log-marks.ts';
+import { logMarks } from '../../../src/logs/log-marks.ts';
 
 const slow =
 	'{"level":"warn","ts":"2026-01-02T03:04:05.000Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2.1s"}';

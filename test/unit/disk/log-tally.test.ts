@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { newLogTally } from '../../../src/storage/logs/log-of.ts';
+import { newLogTally } from '../../../src/logs/log-of.ts';
 
 const line = (msg: string, more: object = {}, second = 0) =>
 	JSON.stringify({ level: 'warn', ts: new Date(second * 1000).toISOString(), msg, ...more });

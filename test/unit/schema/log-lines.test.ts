@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { logChecks } from '../../../src/storage/logs/checks/index.ts';
-import { idOfLogLine, logLines, recognizeLogLine } from '../../../src/storage/logs/log-lines.ts';
+import { logChecks } from '../../../src/logs/checks/index.ts';
+import { idOfLogLine, logLines, recognizeLogLine } from '../../../src/logs/log-lines.ts';
 
 /** Original log messages of etcd 3.4 to 3.7 that match a pattern in the table. */
 const logged: readonly (readonly [topic: string, msg: string])[] = [

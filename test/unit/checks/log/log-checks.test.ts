@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { checkIds } from '../../../../scripts/check-files.ts';
-import { newLogTally } from '../../../../src/storage/logs/log-of.ts';
-import { logChecks } from '../../../../src/storage/logs/checks/index.ts';
+import { newLogTally } from '../../../../src/logs/log-of.ts';
+import { logChecks } from '../../../../src/logs/checks/index.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose, findingsOf } from '../../../../src/engine/diagnose.ts';
 import type { LogDigest } from '../../../../src/model/log-facts.ts';
-import { idOfLogLine, logLines } from '../../../../src/storage/logs/log-lines.ts';
+import { idOfLogLine, logLines } from '../../../../src/logs/log-lines.ts';
 import { now } from '../../../support/facts.ts';
 
 const line = (msg: string, more: object = {}, level = 'warn') =>

@@ -1,8 +1,8 @@
-import { check, type Check } from '../../engine/check.ts';
-import { formatDuration } from '../../base/duration.ts';
-import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
-import type { Outcome, Severity } from '../../model/finding.ts';
-import { t } from '../../base/localize.ts';
+import { check, type Check } from '../engine/check.ts';
+import { formatDuration } from '../base/duration.ts';
+import type { LogDigest, LogGroup } from '../model/log-facts.ts';
+import type { Outcome, Severity } from '../model/finding.ts';
+import { t } from '../base/localize.ts';
 import { logLineOf, type LogLineRow, type LogTopic } from './log-lines.ts';
 
 export interface LogRule {

@@ -1,4 +1,4 @@
-import { sentences } from '../../base/localize.ts';
+import { sentences } from '../base/localize.ts';
 
 /** Remedies for lines where that of the check is not specific enough. */
 export const remedies = sentences({

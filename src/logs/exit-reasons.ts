@@ -1,4 +1,4 @@
-import { t } from '../../base/localize.ts';
+import { t } from '../base/localize.ts';
 
 /** Why a member does not run, and what to do first. */
 export interface ExitReason {

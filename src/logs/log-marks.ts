@@ -1,6 +1,6 @@
 import { logChecks } from './checks/index.ts';
-import type { Severity } from '../../model/finding.ts';
-import { t } from '../../base/localize.ts';
+import type { Severity } from '../model/finding.ts';
+import { t } from '../base/localize.ts';
 import { parseLogLine } from './log-line.ts';
 import { idOfLogLine, recognizeLogLine, type LogLineRow } from './log-lines.ts';
 

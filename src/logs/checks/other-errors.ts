@@ -1,5 +1,5 @@
-import { check } from '../../../engine/check.ts';
-import { t } from '../../../base/localize.ts';
+import { check } from '../../engine/check.ts';
+import { t } from '../../base/localize.ts';
 import { groupInWords, readable } from '../log-check.ts';
 
 const mostGroups = 10;

@@ -1,8 +1,8 @@
 import type { Readable } from 'node:stream';
 import { createGunzip, createZstdDecompress } from 'node:zlib';
-import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../../base/node/read-file.ts';
+import { ExpectedError, messageOf } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,4 +1,4 @@
-import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
+import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { logLineOf } from './log-lines.ts';
 
 /** Marks the lines of a file as outdated if a later file of the same log contains a successful start. */

@@ -1,6 +1,6 @@
-import { parseDuration } from '../../base/duration.ts';
-import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
-import { plain } from '../../base/plain.ts';
+import { parseDuration } from '../base/duration.ts';
+import type { LogDigest, LogGroup } from '../model/log-facts.ts';
+import { plain } from '../base/plain.ts';
 import { failedExit, parseLogLine, rancher, type LogLine } from './log-line.ts';
 
 /** Classification of a line: its ID, and the fields for subject and duration. */

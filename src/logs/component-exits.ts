@@ -1,8 +1,8 @@
-import type { KnownExit } from '../../etcd/analysis/exit-reasons.ts';
-import type { LogDigest } from '../../model/log-facts.ts';
+import type { KnownExit } from './exit-reasons.ts';
+import type { LogDigest } from '../model/log-facts.ts';
 import { rancher } from './log-line.ts';
 import { remedies } from './log-remedies.ts';
-import { t } from '../../base/localize.ts';
+import { t } from '../base/localize.ts';
 
 const wrongArgument = () =>
 	t('Correct or remove it. It may be removed in this version. `quorum lint` shows the line of the configuration file.');

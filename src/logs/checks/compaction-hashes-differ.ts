@@ -1,6 +1,6 @@
-import { check } from '../../../engine/check.ts';
-import type { LogDigest } from '../../../model/log-facts.ts';
-import { t } from '../../../base/localize.ts';
+import { check } from '../../engine/check.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
+import { t } from '../../base/localize.ts';
 import { readable } from '../log-check.ts';
 
 /**

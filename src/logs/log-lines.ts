@@ -1,4 +1,4 @@
-import type { Severity } from '../../model/finding.ts';
+import type { Severity } from '../model/finding.ts';
 import { remedies } from './log-remedies.ts';
 import type { KnownLine } from './log-tally.ts';
 

@@ -1,4 +1,4 @@
-import { check } from '../../../engine/check.ts';
+import { check } from '../../engine/check.ts';
 import { groupInWords, readable } from '../log-check.ts';
 import { persistentCount } from '../log-tally.ts';
 

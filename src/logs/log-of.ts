@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { logLines } from './log-source.ts';
-import { ExpectedError } from '../../base/errors.ts';
-import type { LogDigest } from '../../model/log-facts.ts';
+import { ExpectedError } from '../base/errors.ts';
+import type { LogDigest } from '../model/log-facts.ts';
 import { LogTally } from './log-tally.ts';
 import { idOfLogLine, logPhaseOf, recognizeLogLine } from './log-lines.ts';
 

@@ -1,10 +1,10 @@
-import { cause, type Cause } from '../../engine/cause.ts';
-import { exitReasonIn } from '../../etcd/analysis/exit-reasons.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
-import type { Finding } from '../../model/finding.ts';
-import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
-import { plain } from '../../base/plain.ts';
-import { t } from '../../base/localize.ts';
+import { cause, type Cause } from '../engine/cause.ts';
+import { exitReasonIn } from './exit-reasons.ts';
+import { namesOf } from '../etcd/analysis/names.ts';
+import type { Finding } from '../model/finding.ts';
+import type { LogDigest, LogGroup } from '../model/log-facts.ts';
+import { plain } from '../base/plain.ts';
+import { t } from '../base/localize.ts';
 import { componentExits, componentOfLog } from './component-exits.ts';
 import { logLineOf } from './log-lines.ts';
 

@@ -1,6 +1,6 @@
-import { formatBytes } from '../../../base/bytes.ts';
-import { t } from '../../../base/localize.ts';
-import type { LogDigest } from '../../../model/log-facts.ts';
+import { formatBytes } from '../../base/bytes.ts';
+import { t } from '../../base/localize.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
 import { logCheck } from '../log-check.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */

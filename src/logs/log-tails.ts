@@ -1,6 +1,6 @@
 import { withoutSecretsIn } from '../base/secrets.ts';
 import type { LogTail } from '../model/log-facts.ts';
-import { logLines, logsBelow } from '../storage/logs/log-source.ts';
+import { logLines, logsBelow } from './log-source.ts';
 
 /** Lines per log, so that the file can be attached to an issue. */
 const mostLines = 5000;
