@@ -3,7 +3,7 @@ import { decodeValue } from '../storage/format/decoded-value.ts';
 import type { KeyTreeRow } from '../storage/format/key-tree.ts';
 import { bytesOf } from '../storage/format/live-keys.ts';
 import { printable } from '../storage/inspect/printable.ts';
-import { fieldLines } from './changed-fields.ts';
+import { fieldLines } from '../backup/changed-fields.ts';
 import type { LiveChange, LiveLeases, LiveValue } from './live-keys.ts';
 
 const mostCharacters = 200;

@@ -9,7 +9,7 @@ import { GrpcError } from '../net/grpc-codes.ts';
 import { MemberClient } from '../etcd/client/member-client.ts';
 import { silenceOfCall } from '../net/silence.ts';
 import { openSocket } from '../net/socket.ts';
-import { changedFields, type FieldChange } from '../kubernetes/backup/object-versions.ts';
+import { changedFields, type FieldChange } from '../backup/object-versions.ts';
 import type { KubeObject } from '../model/kubernetes.ts';
 import { decodeValue } from '../storage/format/decoded-value.ts';
 import { mapKeyOf } from '../storage/format/live-keys.ts';

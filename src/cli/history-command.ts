@@ -28,18 +28,18 @@ export function historyCommand(exit: (code: number) => void): Command {
 				if (kind !== undefined && name === undefined) {
 					throw new ExpectedError(t('Specify the object: history PATH KIND NAMESPACE/NAME.'));
 				}
-				const { withBackup } = await import('../app/kubernetes/open-backup.ts');
+				const { withBackup } = await import('../backup/node/open-backup.ts');
 				const { signal } = terminalHost();
 				await withBackup(
 					path,
 					signal,
 					async backup => {
 						if (kind === undefined || name === undefined) {
-							const { writeReport } = await import('../app/kubernetes/write-report.ts');
+							const { writeReport } = await import('../backup/node/write-report.ts');
 							await printLines(await writeReport(backup, signal));
 							return;
 						}
-						const { historyLines, historyOf } = await import('../app/kubernetes/object-history.ts');
+						const { historyLines, historyOf } = await import('../backup/node/object-history.ts');
 						const { lines, notes } = historyLines(historyOf(backup, { kind, name }), all);
 						await printLines(lines);
 						notify(...notes);

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import type { Deletions } from '../app/kubernetes/undelete.ts';
+import type { Deletions } from '../backup/node/undelete.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { utcTime } from '../base/utc-time.ts';
@@ -30,8 +30,8 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 			if (kind !== undefined && name === undefined) {
 				throw new ExpectedError(t('Specify the object: undelete PATH KIND NAMESPACE/NAME.'));
 			}
-			const { withBackup } = await import('../app/kubernetes/open-backup.ts');
-			const { findDeletions, onlyOne } = await import('../app/kubernetes/undelete.ts');
+			const { withBackup } = await import('../backup/node/open-backup.ts');
+			const { findDeletions, onlyOne } = await import('../backup/node/undelete.ts');
 			const { namespace, yaml = false, all = false, reveal = false, ...reading } = flags;
 			const wanted = {
 				...(kind !== undefined && { kind }),

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
 import { serveBackup, type ServedBackup } from '../../src/app/kubernetes/serve-backup.ts';
-import { builtInColumns } from '../../src/kubernetes/backup/tables.ts';
+import { builtInColumns } from '../../src/backup/tables.ts';
 import type { KubeObject } from '../../src/model/kubernetes.ts';
 import { quorum } from '../support/command-line.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
 import { serveBackup, type ServedBackup } from '../../src/app/kubernetes/serve-backup.ts';
-import { openBackup } from '../../src/app/kubernetes/open-backup.ts';
-import { findDeletions } from '../../src/app/kubernetes/undelete.ts';
+import { openBackup } from '../../src/backup/node/open-backup.ts';
+import { findDeletions } from '../../src/backup/node/undelete.ts';
 import { backupBytes, beforeDeletion } from '../support/kubernetes-backup.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { registryPrefixOf, StoredCluster } from '../../src/kubernetes/backup/stored-cluster.ts';
+import { registryPrefixOf, StoredCluster } from '../../src/backup/stored-cluster.ts';
 import { openDatabase } from '../../src/storage/format/database.ts';
 import { keptHistory, type KeptHistory } from '../../src/storage/format/kept-history.ts';
 import { readerOf } from '../../src/storage/format/reader.ts';

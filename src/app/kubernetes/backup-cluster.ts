@@ -8,9 +8,9 @@ import type { ReadRun } from '../replay.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { backupProbes, clusterAt, diagnoseMoment, type StoredReadable } from './diagnose-backup.ts';
 import type { ShownCluster, Watched } from './live-cluster.ts';
-import { resolveRevision, type OpenBackup } from './open-backup.ts';
+import { resolveRevision, type OpenBackup } from '../../backup/node/open-backup.ts';
 import type { Row } from './rows.ts';
-import { findDeletions, type Deletions } from './undelete.ts';
+import { findDeletions, type Deletions } from '../../backup/node/undelete.ts';
 
 /** A cluster in the sidebar as its etcd had it at one moment. Secrets are hidden, and nothing changes. */
 export class BackupCluster implements ShownCluster {

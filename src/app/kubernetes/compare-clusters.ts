@@ -1,8 +1,8 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isObject } from '../../base/shapes.ts';
-import { isMissed } from '../../kubernetes/backup/deleted-objects.ts';
-import { groupVersionOf, type StoredResource } from '../../kubernetes/backup/resources.ts';
+import { isMissed } from '../../backup/deleted-objects.ts';
+import { groupVersionOf, type StoredResource } from '../../backup/resources.ts';
 import { rawPages } from '../../kubernetes/client/lists.ts';
 import {
 	itemsOf,

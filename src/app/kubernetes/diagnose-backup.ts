@@ -1,8 +1,8 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { answerRead, RequestError } from '../../kubernetes/backup/answer.ts';
-import type { StoredResource } from '../../kubernetes/backup/resources.ts';
-import { StoredCluster, type ClusterOptions } from '../../kubernetes/backup/stored-cluster.ts';
+import { answerRead, RequestError } from '../../backup/answer.ts';
+import type { StoredResource } from '../../backup/resources.ts';
+import { StoredCluster, type ClusterOptions } from '../../backup/stored-cluster.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
 import { ApiError, ApiReader, type ApiAnswer } from '../../kubernetes/client/api-client.ts';
 import type { ApiCall } from '../../kubernetes/client/calls.ts';
@@ -14,7 +14,7 @@ import type { ComponentSpec, Probes } from '../../model/facts.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, chooseChecks, judgeAsked, type DiagnoseOptions, type Host } from '../diagnose.ts';
 import type { ReadRun } from '../replay.ts';
-import { resolveRevision, withBackup, type BackupOptions, type OpenBackup } from './open-backup.ts';
+import { resolveRevision, withBackup, type BackupOptions, type OpenBackup } from '../../backup/node/open-backup.ts';
 import type { ReadableCluster } from './open-cluster.ts';
 
 /** Answers like the API server of the cluster, from the file. */

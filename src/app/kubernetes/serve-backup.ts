@@ -2,12 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { t } from '../../base/localize.ts';
-import { answerRead, RequestError } from '../../kubernetes/backup/answer.ts';
-import { versionPage } from '../../kubernetes/backup/discovery-answers.ts';
-import { patched } from '../../kubernetes/backup/patched.ts';
-import { StoredCluster } from '../../kubernetes/backup/stored-cluster.ts';
+import { answerRead, RequestError } from '../../backup/answer.ts';
+import { versionPage } from '../../backup/discovery-answers.ts';
+import { patched } from '../../backup/patched.ts';
+import { StoredCluster } from '../../backup/stored-cluster.ts';
 import { jsonText } from './diagnose-backup.ts';
-import { openBackup, resolveRevision, type BackupOptions, type OpenBackup } from './open-backup.ts';
+import { openBackup, resolveRevision, type BackupOptions, type OpenBackup } from '../../backup/node/open-backup.ts';
 
 /** The cluster at one revision. */
 export interface Moment {

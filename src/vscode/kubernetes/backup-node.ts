@@ -1,6 +1,6 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
-import type { Deletion } from '../../app/kubernetes/undelete.ts';
+import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';

@@ -24,7 +24,7 @@ export class Backups {
 
 	/** Reads the file again if it is open already: etcd may have written to it. */
 	async open(path: string, signal: AbortSignal): Promise<BackupCluster> {
-		const { openBackup } = await import('../../app/kubernetes/open-backup.ts');
+		const { openBackup } = await import('../../backup/node/open-backup.ts');
 		const { BackupCluster } = await import('../../app/kubernetes/backup-cluster.ts');
 		const cluster = new BackupCluster(`${prefix}${path}`, await openBackup(path, signal));
 		this.close(cluster.key);

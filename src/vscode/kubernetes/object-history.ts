@@ -41,7 +41,7 @@ export async function renderHistory({ backups }: App, key: string): Promise<stri
 	if (!backup) {
 		return undefined;
 	}
-	const { historyLines, historyOf } = await import('../../app/kubernetes/object-history.ts');
+	const { historyLines, historyOf } = await import('../../backup/node/object-history.ts');
 	try {
 		const { lines, notes } = historyLines(historyOf(backup, { kind, name }), false);
 		return [...notes, '', ...lines, ''].join('\n');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { answerRead, RequestError } from '../../../src/kubernetes/backup/answer.ts';
-import { RevisionTimes } from '../../../src/kubernetes/backup/revision-times.ts';
-import type { StoredCluster } from '../../../src/kubernetes/backup/stored-cluster.ts';
+import { answerRead, RequestError } from '../../../src/backup/answer.ts';
+import { RevisionTimes } from '../../../src/backup/revision-times.ts';
+import type { StoredCluster } from '../../../src/backup/stored-cluster.ts';
 import type { KubeObject } from '../../../src/model/kubernetes.ts';
 import { backupCluster, backupHistory, beforeDeletion, canary } from '../../support/kubernetes-backup.ts';
 

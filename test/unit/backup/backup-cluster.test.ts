@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { BackupCluster } from '../../../src/app/kubernetes/backup-cluster.ts';
 import { compareClusters } from '../../../src/app/kubernetes/compare-clusters.ts';
 import { objectText } from '../../../src/app/kubernetes/object-text.ts';
-import { openBackup, type OpenBackup } from '../../../src/app/kubernetes/open-backup.ts';
+import { openBackup, type OpenBackup } from '../../../src/backup/node/open-backup.ts';
 import { objectLabel } from '../../../src/model/kubernetes.ts';
 import { backupBytes, beforeDeletion, canary } from '../../support/kubernetes-backup.ts';
 

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { answerRead } from '../../../src/kubernetes/backup/answer.ts';
-import { definedBy } from '../../../src/kubernetes/backup/resources.ts';
+import { answerRead } from '../../../src/backup/answer.ts';
+import { definedBy } from '../../../src/backup/resources.ts';
 import type { KubeObject } from '../../../src/model/kubernetes.ts';
-import { StoredCluster } from '../../../src/kubernetes/backup/stored-cluster.ts';
+import { StoredCluster } from '../../../src/backup/stored-cluster.ts';
 import { backupHistory, customResourceBytes } from '../../support/kubernetes-backup.ts';
 
 describe('custom resources in a backup', () => {

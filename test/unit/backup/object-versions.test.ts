@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { changedFields, objectVersions } from '../../../src/kubernetes/backup/object-versions.ts';
+import { changedFields, objectVersions } from '../../../src/backup/object-versions.ts';
 import { backupHistory, canary, compactedBytes, walBytes, walName } from '../../support/kubernetes-backup.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { podRowOf } from '../../../src/kubernetes/backup/pod-row.ts';
-import { kubectlAge } from '../../../src/kubernetes/backup/kubectl-age.ts';
+import { podRowOf } from '../../../src/backup/pod-row.ts';
+import { kubectlAge } from '../../../src/backup/kubectl-age.ts';
 import type { Json, KubeObject } from '../../../src/model/kubernetes.ts';
 
 function pod(status: Json, spec: Json = { containers: [{ name: 'a' }] }, metadata = {}): KubeObject {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { answerRead, RequestError } from '../../../src/kubernetes/backup/answer.ts';
-import { StoredCluster } from '../../../src/kubernetes/backup/stored-cluster.ts';
+import { answerRead, RequestError } from '../../../src/backup/answer.ts';
+import { StoredCluster } from '../../../src/backup/stored-cluster.ts';
 import type { KubeObject } from '../../../src/model/kubernetes.ts';
 import { backupBytes, backupHistory } from '../../support/kubernetes-backup.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { writeTally } from '../../../src/kubernetes/backup/write-tally.ts';
+import { writeTally } from '../../../src/backup/write-tally.ts';
 import { backupHistory, compactedBytes, finished, walBytes, walName } from '../../support/kubernetes-backup.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
 

@@ -1,4 +1,4 @@
-import { fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 import { builtInResources, storedAs } from './built-in-resources.ts';
 
 /** One version of a resource, and the location of its objects in etcd. */

@@ -1,4 +1,4 @@
-import { jsonEntriesOf, fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 
 /** A column of `kubectl get`. */
 export interface Column {

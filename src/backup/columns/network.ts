@@ -1,4 +1,4 @@
-import { fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import { fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import {
 	ageColumn,
 	column,

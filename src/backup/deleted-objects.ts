@@ -1,5 +1,5 @@
-import type { KubeObject } from '../../model/kubernetes.ts';
-import type { KeptHistory } from '../../storage/format/kept-history.ts';
+import type { KubeObject } from '../model/kubernetes.ts';
+import type { KeptHistory } from '../storage/format/kept-history.ts';
 import { isUnreadable, storedObject, type Unreadable } from './stored-object.ts';
 
 /** An object that existed and does not exist at the newest revision. */

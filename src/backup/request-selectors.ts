@@ -1,4 +1,4 @@
-import { fieldOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { fieldOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 
 type Accept = (object: KubeObject) => boolean;
 

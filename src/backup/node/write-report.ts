@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { textTable } from '../../base/text-table.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { utcTime } from '../../base/utc-time.ts';
-import { writeGroups, writeTally, type WriteGroup, type Writes } from '../../kubernetes/backup/write-tally.ts';
+import { writeGroups, writeTally, type WriteGroup, type Writes } from '../write-tally.ts';
 import type { OpenBackup } from './open-backup.ts';
 
 /** Rows per group: those with the most writes, and those with the most bytes. */

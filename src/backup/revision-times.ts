@@ -1,5 +1,5 @@
-import { textOf } from '../../model/kubernetes.ts';
-import type { KeptChange, KeptHistory } from '../../storage/format/kept-history.ts';
+import { textOf } from '../model/kubernetes.ts';
+import type { KeptChange, KeptHistory } from '../storage/format/kept-history.ts';
 import { isUnreadable, storedObject } from './stored-object.ts';
 
 interface Renewal {

@@ -1,9 +1,9 @@
-import { t } from '../../base/localize.ts';
-import { isObject } from '../../base/shapes.ts';
-import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
-import type { KeyValue } from '../../storage/format/key-value.ts';
-import { decodeKubernetes, isKubernetes } from '../../storage/format/kubernetes-object.ts';
-import { decodeText, valueKindOf } from '../../storage/format/value-kind.ts';
+import { t } from '../base/localize.ts';
+import { isObject } from '../base/shapes.ts';
+import { fieldOf, type KubeObject } from '../model/kubernetes.ts';
+import type { KeyValue } from '../storage/format/key-value.ts';
+import { decodeKubernetes, isKubernetes } from '../storage/format/kubernetes-object.ts';
+import { decodeText, valueKindOf } from '../storage/format/value-kind.ts';
 
 /** Why a stored value cannot be shown as an object, though it exists. */
 export interface Unreadable {

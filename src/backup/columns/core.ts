@@ -6,8 +6,8 @@ import {
 	numberOf,
 	textOf,
 	type KubeObject,
-} from '../../../model/kubernetes.ts';
-import { kubeletVersionOf, labelsOf } from '../../analysis/nodes.ts';
+} from '../../model/kubernetes.ts';
+import { kubeletVersionOf, labelsOf } from '../../kubernetes/analysis/nodes.ts';
 import {
 	ageColumn,
 	column,

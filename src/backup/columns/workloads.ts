@@ -1,4 +1,4 @@
-import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { kubectlAge } from '../kubectl-age.ts';
 import {
 	ageColumn,

@@ -1,4 +1,4 @@
-import { itemsOf, textOf, type Json } from '../../../model/kubernetes.ts';
+import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import { ageColumn, column, nameColumn, textColumn, wide, type Columns } from './column.ts';
 
 const phase = column('Status', each =>

@@ -1,6 +1,6 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import type { KubeObject } from '../../model/kubernetes.ts';
+import { ExpectedError } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import type { KubeObject } from '../model/kubernetes.ts';
 import { groupList, apiGroupAnswer, groupsOf, resourceList, versionPage } from './discovery-answers.ts';
 import { indexedTermOf, selecting } from './request-selectors.ts';
 import { groupVersionOf, type StoredResource } from './resources.ts';

@@ -1,5 +1,5 @@
-import { fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
-import { sourceOfChange, type ChangeSource, type KeptHistory } from '../../storage/format/kept-history.ts';
+import { fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
+import { sourceOfChange, type ChangeSource, type KeptHistory } from '../storage/format/kept-history.ts';
 import { isUnreadable, storedObject } from './stored-object.ts';
 
 export interface FieldChange {

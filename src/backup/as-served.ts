@@ -1,4 +1,4 @@
-import { jsonEntriesOf, itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, itemsOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { definitionOf } from './definition.ts';
 
 /** A built-in object with the fields that an API server adds when it reads it from etcd. */

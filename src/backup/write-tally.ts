@@ -1,5 +1,5 @@
-import type { KeptHistory } from '../../storage/format/kept-history.ts';
-import { loggedValue } from '../../storage/format/logged-changes.ts';
+import type { KeptHistory } from '../storage/format/kept-history.ts';
+import { loggedValue } from '../storage/format/logged-changes.ts';
 import { writersOf } from './object-versions.ts';
 import { builtInAt } from './resources.ts';
 import { isUnreadable, storedObject } from './stored-object.ts';

@@ -1,4 +1,4 @@
-import { isObject } from '../../base/shapes.ts';
+import { isObject } from '../base/shapes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,4 +1,4 @@
-import { jsonEntriesOf, fieldOf, textOf, type Json, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, textOf, type Json, type KubeObject, type KubeOwner } from '../model/kubernetes.ts';
 
 type Fields = Readonly<Record<string, Json | undefined>>;
 

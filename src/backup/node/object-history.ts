@@ -1,8 +1,8 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { utcTime } from '../../base/utc-time.ts';
-import { objectVersions, type ObjectVersion } from '../../kubernetes/backup/object-versions.ts';
-import { StoredCluster } from '../../kubernetes/backup/stored-cluster.ts';
+import { objectVersions, type ObjectVersion } from '../object-versions.ts';
+import { StoredCluster } from '../stored-cluster.ts';
 import { fieldLines } from '../changed-fields.ts';
 import type { OpenBackup } from './open-backup.ts';
 

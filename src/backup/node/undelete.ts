@@ -2,10 +2,10 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { yamlText, type Json } from '../../base/yaml-text.ts';
-import { applicable, lostVolumeOf } from '../../kubernetes/backup/applicable.ts';
-import { deletedObjects, isMissed, type DeletedObject } from '../../kubernetes/backup/deleted-objects.ts';
-import { StoredCluster } from '../../kubernetes/backup/stored-cluster.ts';
-import { isUnreadable } from '../../kubernetes/backup/stored-object.ts';
+import { applicable, lostVolumeOf } from '../applicable.ts';
+import { deletedObjects, isMissed, type DeletedObject } from '../deleted-objects.ts';
+import { StoredCluster } from '../stored-cluster.ts';
+import { isUnreadable } from '../stored-object.ts';
 import { objectLabel, referenceOf, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
 import type { OpenBackup } from './open-backup.ts';
 

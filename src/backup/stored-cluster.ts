@@ -1,7 +1,7 @@
-import { fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
-import type { KeptHistory } from '../../storage/format/kept-history.ts';
-import { decodeTextField } from '../../storage/format/kubernetes-object.ts';
-import { imageOf } from '../analysis/pods.ts';
+import { fieldOf, textOf, type KubeObject } from '../model/kubernetes.ts';
+import type { KeptHistory } from '../storage/format/kept-history.ts';
+import { decodeTextField } from '../storage/format/kubernetes-object.ts';
+import { imageOf } from '../kubernetes/analysis/pods.ts';
 import { asServed } from './as-served.ts';
 import type { RequiredField } from './request-selectors.ts';
 import { builtInAt, definedBy, groupVersionOf, type StoredResource } from './resources.ts';

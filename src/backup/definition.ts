@@ -1,4 +1,4 @@
-import { jsonEntriesOf, fieldOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { jsonEntriesOf, fieldOf, itemsOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 
 /** API servers store CustomResourceDefinitions as v1beta1 to this day. This is the same definition in v1. */
 export function definitionOf(stored: KubeObject): KubeObject {

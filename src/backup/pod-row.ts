@@ -1,4 +1,4 @@
-import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { conditionOf, fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 
 /** The container columns of `kubectl get pods`. */
 export interface PodRow {

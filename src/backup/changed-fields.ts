@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
 import { truncate } from '../base/truncate.ts';
-import type { FieldChange } from '../kubernetes/backup/object-versions.ts';
+import type { FieldChange } from './object-versions.ts';
 
 /** One line for each changed field. Longer values are cut, because a ConfigMap can contain whole files. */
 export function fieldLines(changes: readonly FieldChange[], mostCharacters: number): string[] {
