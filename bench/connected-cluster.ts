@@ -1,4 +1,4 @@
-import { LiveCluster } from '../src/app/kubernetes/live-cluster.ts';
+import { LiveCluster } from '../src/app/browse/live-cluster.ts';
 
 /** Connects to the cluster of the kubeconfig given on the command line, like a VS Code window does. */
 export async function connectedCluster(): Promise<LiveCluster> {

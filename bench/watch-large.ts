@@ -1,4 +1,4 @@
-import { isShown, rowsOf } from '../src/app/kubernetes/rows.ts';
+import { isShown, rowsOf } from '../src/app/browse/rows.ts';
 import { connectedCluster } from './connected-cluster.ts';
 import { LongestTurn } from './longest-turn.ts';
 

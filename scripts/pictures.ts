@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { replay } from '../src/app/replay.ts';
+import { replay } from '../src/app/runs/replay.ts';
 import { placeFindings } from '../src/config/lint/place.ts';
 import { parseFiles, specsOf } from '../src/config/parse/index.ts';
 import { defaultSettings } from '../src/engine/check.ts';

@@ -20,7 +20,7 @@ import { trackProgress } from './track-progress.ts';
 import { recentChangesOf } from './recent-changes.ts';
 import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { KeptRun } from '../report/kept-run.ts';
-import { addToHistory, readRunHistory } from './run-history.ts';
+import { addToHistory, readRunHistory } from './runs/run-history.ts';
 import { type Secrets, accessOf, clientsOf, endpointsOf, metricsUrls } from './connect.ts';
 
 export interface DiagnoseOptions {

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { record } from '../app/record.ts';
+import { record } from '../app/runs/record.ts';
 import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';

@@ -2,7 +2,7 @@ import { access } from 'node:fs/promises';
 import { Command } from 'commander';
 import type { Host } from '../app/diagnose.ts';
 import { render } from '../app/render.ts';
-import type { ReadRun } from '../app/replay.ts';
+import type { ReadRun } from '../app/runs/replay.ts';
 import { isAnyReachable, isMostlyUnknown, isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
@@ -56,7 +56,7 @@ export async function runOnce(source: Source, flags: Flags, host: Host): Promise
 
 async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): Promise<void> {
 	if (path !== undefined) {
-		const { record } = await import('../app/record.ts');
+		const { record } = await import('../app/runs/record.ts');
 		const text = record(run, { quorum: version, skipVerify: run.skipVerify, anonymize });
 		await replaceFile(path, text, { isPrivate: true });
 	}

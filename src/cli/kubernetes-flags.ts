@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { KubernetesHost } from '../app/kubernetes/diagnose.ts';
-import type { ClusterChoice } from '../app/kubernetes/open-cluster.ts';
+import type { ClusterChoice } from '../kubernetes/client/open-cluster.ts';
 import { t } from '../base/localize.ts';
 import { timeout } from './flags.ts';
 import { terminalHost } from './terminal.ts';

@@ -1,6 +1,6 @@
 import { diagnoseCluster, type DiagnoseOptions, type Host } from '../app/diagnose.ts';
 import type { Secrets } from '../app/connect.ts';
-import type { ReadRun } from '../app/replay.ts';
+import type { ReadRun } from '../app/runs/replay.ts';
 import { defaultSettings } from '../engine/check.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { ExpectedError } from '../base/errors.ts';
@@ -51,13 +51,13 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 	if (replay !== undefined) {
 		return {
 			isLive: false,
-			run: async manifests => (await import('../app/replay.ts')).replayFile(replay, options, manifests),
+			run: async manifests => (await import('../app/runs/replay.ts')).replayFile(replay, options, manifests),
 		};
 	}
 	if (imports.length > 0) {
 		return {
 			isLive: false,
-			run: async manifests => (await import('../app/import.ts')).importFiles(imports, options, manifests),
+			run: async manifests => (await import('../app/runs/import.ts')).importFiles(imports, options, manifests),
 		};
 	}
 	return { isLive: true, run: (manifests, host) => askCluster(flags, options, manifests, host) };
@@ -78,7 +78,7 @@ async function askKubernetes(
 ): Promise<ReadRun> {
 	const [{ diagnoseKubernetes }, { workloadNameOf }] = await Promise.all([
 		import('../app/kubernetes/diagnose.ts'),
-		import('../app/kubernetes/open-workload.ts'),
+		import('../kubernetes/client/open-workload.ts'),
 	]);
 	const { kubeconfig, context, route, workload } = flags;
 	const { caFile, certFile, keyFile, serverName } = accessFlags(flags);

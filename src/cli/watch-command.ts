@@ -1,5 +1,5 @@
 import { Command, Option } from 'commander';
-import type { ReadRun } from '../app/replay.ts';
+import type { ReadRun } from '../app/runs/replay.ts';
 import { BackOff } from '../base/back-off.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { escapeLine } from '../base/escape.ts';

@@ -1,4 +1,4 @@
-import type { ReadRun } from '../app/replay.ts';
+import type { ReadRun } from '../app/runs/replay.ts';
 import type { DiagnoseOptions } from '../app/diagnose.ts';
 import type { ComponentSpec } from '../model/facts.ts';
 import type { App } from './app.ts';

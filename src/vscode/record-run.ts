@@ -20,7 +20,7 @@ export async function recordRun(
 	if (!uri) {
 		return undefined;
 	}
-	const { record } = await import('../app/record.ts');
+	const { record } = await import('../app/runs/record.ts');
 	const options = { quorum: app.version, skipVerify: run.source.skipVerify, anonymize };
 	const text = record({ collected: run.collected, report: run.judged }, options);
 	await writeUri(uri, text, { isPrivate: true });

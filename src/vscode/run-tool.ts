@@ -64,7 +64,7 @@ async function diagnose(
 	const { checks: settings, ...limits } = readRunSettings();
 	const options = { ...limits, settings, deep: false, only: [] };
 	if (recording !== undefined) {
-		return (await (await import('../app/replay.ts')).replayFile(recording, options)).report;
+		return (await (await import('../app/runs/replay.ts')).replayFile(recording, options)).report;
 	}
 	const connection = {
 		name: '',

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { timelineOf } from '../../src/app/timeline.ts';
-import { replay } from '../../src/app/replay.ts';
+import { timelineOf } from '../../src/app/runs/timeline.ts';
+import { replay } from '../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { quorum } from '../support/command-line.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';

@@ -1,4 +1,4 @@
-import { openCluster, type OpenCluster } from '../../src/app/kubernetes/open-cluster.ts';
+import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-cluster.ts';
 import assert from 'node:assert/strict';
 import type { Check } from '../../src/engine/check.ts';
 import type { Facts } from '../../src/model/facts.ts';

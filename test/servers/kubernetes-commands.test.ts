@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { LiveCluster, type LiveHost, type LiveSource } from '../../src/app/kubernetes/live-cluster.ts';
+import { LiveCluster, type LiveHost, type LiveSource } from '../../src/app/browse/live-cluster.ts';
 import { kubernetesResources } from '../../src/model/kubernetes-resources.ts';
 import type { KubeObject } from '../../src/model/kubernetes.ts';
 import { clusterApiObjectOf, referenceTo } from '../support/cluster-api-objects.ts';

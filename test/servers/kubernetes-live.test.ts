@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
-import { LiveCluster } from '../../src/app/kubernetes/live-cluster.ts';
+import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { grantOf } from '../support/quorum-kubernetes.ts';
 

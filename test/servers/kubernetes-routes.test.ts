@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LiveCluster } from '../../src/app/kubernetes/live-cluster.ts';
+import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { diagnose, quorum, verdictOf, type JsonReport } from '../support/command-line.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { LiveKeys, type LiveChange } from '../../src/app/live-keys.ts';
+import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
 import { startCluster, type Cluster, type EtcdVersion } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
 

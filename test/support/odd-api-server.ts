@@ -6,8 +6,8 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
-import { LiveCluster } from '../../src/app/kubernetes/live-cluster.ts';
-import { openCluster, type OpenCluster } from '../../src/app/kubernetes/open-cluster.ts';
+import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
+import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-cluster.ts';
 import { makePki } from './pki.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
 

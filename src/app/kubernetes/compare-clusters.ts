@@ -14,7 +14,7 @@ import {
 } from '../../model/kubernetes.ts';
 import type { KubernetesResource } from '../../model/kubernetes-resources.ts';
 import type { StoredReadable } from './diagnose-backup.ts';
-import type { ReadableCluster } from './open-cluster.ts';
+import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 
 export interface Difference {
 	readonly object: ObjectReference;

@@ -9,8 +9,8 @@ import { clusterApiToText } from '../../kubernetes/report/cluster-api-text.ts';
 import { t } from '../../base/localize.ts';
 import type { KubernetesHost } from './diagnose.ts';
 import { factsOfOpen, needed, withCluster } from './facts-of.ts';
-import type { ClusterChoice, OpenCluster } from './open-cluster.ts';
-import type { WorkloadName } from './workload-name.ts';
+import type { ClusterChoice, OpenCluster } from '../../kubernetes/client/open-cluster.ts';
+import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import { factsOfWorkload } from './workload-facts.ts';
 
 /** Facts for the tree. All are required: without permission for a list, rows would be missing without a message. */

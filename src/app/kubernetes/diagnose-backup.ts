@@ -13,9 +13,9 @@ import { listProbes, objectProbes } from '../../kubernetes/client/probes.ts';
 import type { ComponentSpec, Probes } from '../../model/facts.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, chooseChecks, judgeAsked, type DiagnoseOptions, type Host } from '../diagnose.ts';
-import type { ReadRun } from '../replay.ts';
+import type { ReadRun } from '../runs/replay.ts';
 import { resolveRevision, withBackup, type BackupOptions, type OpenBackup } from '../../backup/node/open-backup.ts';
-import type { ReadableCluster } from './open-cluster.ts';
+import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** Answers like the API server of the cluster, from the file. */
 class BackupReader extends ApiReader {

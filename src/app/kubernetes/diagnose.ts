@@ -32,9 +32,9 @@ import {
 } from '../diagnose.ts';
 import { accessOf } from '../connect.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
-import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
-import { openWorkload } from './open-workload.ts';
-import type { WorkloadName } from './workload-name.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
+import { openWorkload } from '../../kubernetes/client/open-workload.ts';
+import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 
 export interface KubernetesOptions extends DiagnoseOptions {
 	/** The most privileged route to etcd that can be used. */

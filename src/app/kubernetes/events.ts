@@ -18,7 +18,7 @@ import { t } from '../../base/localize.ts';
 import type { KubernetesHost } from './diagnose.ts';
 import { factsOfOpen, needed, withCluster } from './facts-of.ts';
 import { EventHistory } from './keep-events.ts';
-import type { ClusterChoice } from './open-cluster.ts';
+import type { ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
 
 export interface EventOptions extends Pick<EventReportOptions, 'filter' | 'grouping'> {
 	/** Also show stored events, and store the current ones. */

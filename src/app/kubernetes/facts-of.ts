@@ -4,7 +4,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import type { FactName, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { type KubernetesHost, firstContact } from './diagnose.ts';
-import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { removingSecrets } from '../../engine/redact.ts';
 import { finish } from '../../base/node/yielding.ts';
 

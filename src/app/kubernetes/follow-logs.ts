@@ -8,7 +8,7 @@ import { sleep } from '../../etcd/client/ask.ts';
 import { apiCalls } from '../../kubernetes/client/calls.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from './open-cluster.ts';
+import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import type { KubernetesHost } from './diagnose.ts';
 
 export interface LogLine {

@@ -1,10 +1,10 @@
-import { readKubernetesClusterId } from './cluster-id.ts';
+import { readKubernetesClusterId } from '../../kubernetes/client/cluster-id.ts';
 import { readEventHistory, writeEventHistory } from '../../kubernetes/client/event-history.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import type { KubeEvent } from '../../kubernetes/events/events.ts';
 import { type KeptEvent, mergeHistory, withinLimits } from '../../kubernetes/events/history.ts';
 import { t } from '../../base/localize.ts';
-import type { OpenCluster } from './open-cluster.ts';
+import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** Limits disk writes; an API server keeps events for longer than this. */
 const betweenWritesMs = 60_000;

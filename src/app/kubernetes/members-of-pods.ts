@@ -5,7 +5,7 @@ import { ProbeError } from '../../net/silence.ts';
 import { etcdPodsIn } from '../../kubernetes/analysis/etcd-pods.ts';
 import { forwardTo } from '../../kubernetes/client/port-forward.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { openCluster, signInMs, type ClusterChoice } from './open-cluster.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
 
 /** Time limit for one request: a slow API server needs it for a list. */
 const requestMs = 30_000;

@@ -5,9 +5,9 @@ import type { EtcdRoute } from '../../model/kubernetes.ts';
 import { listProbes } from '../../kubernetes/client/probes.ts';
 import { answering, etcdRoutesOf, type KubernetesHost } from './diagnose.ts';
 import { factsOfOpen, needed } from './facts-of.ts';
-import type { OpenCluster } from './open-cluster.ts';
-import { openWorkload } from './open-workload.ts';
-import type { WorkloadName } from './workload-name.ts';
+import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
+import { openWorkload } from '../../kubernetes/client/open-workload.ts';
+import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 
 /** Facts of a workload cluster for the tree of its Cluster. Throws with the reason if they cannot be read. */
 export async function workloadFactsOf(

@@ -1,5 +1,5 @@
 import { window, type QuickPickItem } from 'vscode';
-import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';

@@ -12,7 +12,7 @@ export default async function importReport(app: App, files?: unknown): Promise<R
 	if (paths.length === 0) {
 		return undefined;
 	}
-	const { importFiles } = await import('../../app/import.ts');
+	const { importFiles } = await import('../../app/runs/import.ts');
 	const name = paths.map(path => path.split(/[/\\]/).pop()).join(', ');
 	const about = { key: `import:${paths.join('|')}`, name, kind: 'import' } as const;
 	const manifests = await findWorkspaceManifests();

@@ -14,7 +14,7 @@ export default async function openSample(app: App): Promise<Report> {
 	const [source, manifests, { replay }] = await Promise.all([
 		readRecordingText(Uri.joinPath(folder, 'recording.json')),
 		readTexts(names.map(name => Uri.joinPath(folder, name))),
-		import('../../app/replay.ts'),
+		import('../../app/runs/replay.ts'),
 	]);
 	const about = { key: 'recording:sample', name: t('sample'), kind: 'recording' } as const;
 	return (await openRun(app, about, manifests, async (options, specs) => replay(source, options, specs))).report;

@@ -13,7 +13,7 @@ export default async function replayRecording(app: App, file?: unknown): Promise
 	if (!uri) {
 		return undefined;
 	}
-	const { replay } = await import('../../app/replay.ts');
+	const { replay } = await import('../../app/runs/replay.ts');
 	const source = await readRecordingText(uri);
 	const name = workspace.asRelativePath(uri);
 	const manifests = await findWorkspaceManifests();

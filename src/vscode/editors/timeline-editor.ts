@@ -14,8 +14,8 @@ export class TimelineEditor implements CustomReadonlyEditorProvider {
 	async resolveCustomEditor({ uri }: CustomDocument, { webview }: WebviewPanel): Promise<void> {
 		const [{ readRecordingText }, { replay }, { timelineOf }, { timelinePage }] = await Promise.all([
 			import('../commands/replay-recording.ts'),
-			import('../../app/replay.ts'),
-			import('../../app/timeline.ts'),
+			import('../../app/runs/replay.ts'),
+			import('../../app/runs/timeline.ts'),
 			import('../../report/page/timeline-page.ts'),
 		]);
 		const { report, collected } = replay(await readRecordingText(uri), {

@@ -1,6 +1,6 @@
 import { TabInputText, window, workspace, type Uri } from 'vscode';
-import { changeInWords, valueInWords } from '../../app/live-keys-in-words.ts';
-import type { WatchHost } from '../../app/live-keys.ts';
+import { changeInWords, valueInWords } from '../../app/keys/live-keys-in-words.ts';
+import type { WatchHost } from '../../app/keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import { isObject } from '../../base/shapes.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';

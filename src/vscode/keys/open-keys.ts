@@ -1,4 +1,4 @@
-import type { LiveKeys } from '../../app/live-keys.ts';
+import type { LiveKeys } from '../../app/keys/live-keys.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter } from '../emitter.ts';
 

@@ -1,5 +1,5 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
-import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

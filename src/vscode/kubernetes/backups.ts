@@ -1,4 +1,4 @@
-import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import { Emitter } from '../emitter.ts';
 
 const prefix = 'backup:';
@@ -25,7 +25,7 @@ export class Backups {
 	/** Reads the file again if it is open already: etcd may have written to it. */
 	async open(path: string, signal: AbortSignal): Promise<BackupCluster> {
 		const { openBackup } = await import('../../backup/node/open-backup.ts');
-		const { BackupCluster } = await import('../../app/kubernetes/backup-cluster.ts');
+		const { BackupCluster } = await import('../../app/browse/backup-cluster.ts');
 		const cluster = new BackupCluster(`${prefix}${path}`, await openBackup(path, signal));
 		this.close(cluster.key);
 		return this.#show(cluster);
@@ -33,7 +33,7 @@ export class Backups {
 
 	/** Shows the same file at another revision or time. */
 	async move({ key, backup }: BackupCluster, at: string | undefined): Promise<BackupCluster> {
-		const { BackupCluster } = await import('../../app/kubernetes/backup-cluster.ts');
+		const { BackupCluster } = await import('../../app/browse/backup-cluster.ts');
 		return this.#show(new BackupCluster(key, backup, at));
 	}
 

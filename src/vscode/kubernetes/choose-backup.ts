@@ -1,5 +1,5 @@
 import { commands, window } from 'vscode';
-import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { clusterKeyOf } from '../choose.ts';

@@ -1,5 +1,5 @@
 import { commands, ProgressLocation, window } from 'vscode';
-import type { BackupCluster } from '../../app/kubernetes/backup-cluster.ts';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Difference, Differences } from '../../app/kubernetes/compare-clusters.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

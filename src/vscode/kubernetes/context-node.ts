@@ -1,6 +1,6 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import { shortNameOf, type ContextEntry } from '../../app/kubernetes/contexts.ts';
-import type { ClusterState, ShownCluster } from '../../app/kubernetes/live-cluster.ts';
+import { shortNameOf, type ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ClusterState, ShownCluster } from '../../app/browse/live-cluster.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { ActionNode } from '../tree/action-node.ts';

@@ -1,7 +1,7 @@
 import { Disposable, RelativePattern, Uri, workspace, type Memento } from 'vscode';
-import type { ContextEntry, ContextList } from '../../app/kubernetes/contexts.ts';
-import type { WorkloadName } from '../../app/kubernetes/workload-name.ts';
-import type { LiveCluster } from '../../app/kubernetes/live-cluster.ts';
+import type { ContextEntry, ContextList } from '../../kubernetes/client/contexts.ts';
+import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
+import type { LiveCluster } from '../../app/browse/live-cluster.ts';
 import { t } from '../../base/localize.ts';
 import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
@@ -34,7 +34,7 @@ export class KubeHub {
 
 	/** Favorites first, then the current context, then the order of the files. */
 	async contexts(): Promise<ContextList> {
-		const { listContexts } = await import('../../app/kubernetes/contexts.ts');
+		const { listContexts } = await import('../../kubernetes/client/contexts.ts');
 		const list = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
 		this.#watch(list.paths);
 		// A kubeconfig can send any local file as credentials to any server.
@@ -77,7 +77,7 @@ export class KubeHub {
 	}
 
 	async addWorkload(manager: ContextEntry, cluster: WorkloadName): Promise<ContextEntry> {
-		const { workloadEntry } = await import('../../app/kubernetes/contexts.ts');
+		const { workloadEntry } = await import('../../kubernetes/client/contexts.ts');
 		const entry = workloadEntry(manager, cluster);
 		this.#workloads.set(entry.key, entry);
 		this.refresh();
@@ -107,7 +107,7 @@ export class KubeHub {
 		if (known) {
 			return known;
 		}
-		const { LiveCluster } = await import('../../app/kubernetes/live-cluster.ts');
+		const { LiveCluster } = await import('../../app/browse/live-cluster.ts');
 		const made = new LiveCluster(
 			key,
 			workload

@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import type { ContextEntry } from '../../app/kubernetes/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { madeCertificate } from '../../kubernetes/analysis/made-certificate.ts';
 import { t } from '../../base/localize.ts';

@@ -44,7 +44,7 @@ export async function renderObject({ kubernetes, backups }: App, key: string): P
 	if (!found || !opened) {
 		return `# ${t('This cluster is not connected.')}\n`;
 	}
-	const { objectText } = await import('../../app/kubernetes/object-text.ts');
+	const { objectText } = await import('../../app/browse/object-text.ts');
 	const source = backup && t('State in the backup of {0}', timeInWords(backup));
 	return objectText(opened, found.object, AbortSignal.timeout(30_000), source);
 }

@@ -1,5 +1,5 @@
 import { ThemeIcon } from 'vscode';
-import type { ContextEntry } from '../../app/kubernetes/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -56,7 +56,7 @@ async function membersOf(app: App, context: string, kubeconfig: string | undefin
 		const why = 'reason' in state ? `: ${state.reason}` : '';
 		return [noteNode(id, `${contextStateInWords(state)}${why}`, 'error')];
 	}
-	const { etcdRows } = await import('../../app/kubernetes/etcd-rows.ts');
+	const { etcdRows } = await import('../../app/browse/etcd-rows.ts');
 	const members = app.session.latest(entry.key)?.report.members ?? [];
 	const rows = await etcdRows(opened, members, AbortSignal.timeout(30_000));
 	return [

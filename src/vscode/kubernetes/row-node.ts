@@ -1,5 +1,5 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import type { Row } from '../../app/kubernetes/rows.ts';
+import type { Row } from '../../app/browse/rows.ts';
 import { isClusterApiCluster } from '../../kubernetes/cluster-api/objects.ts';
 import { isBackupKey } from './backups.ts';
 import { severityIcon, treeItem } from '../tree/item.ts';

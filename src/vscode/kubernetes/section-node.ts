@@ -1,6 +1,6 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import type { ShownCluster } from '../../app/kubernetes/live-cluster.ts';
-import type { Lists, SectionName, Surroundings } from '../../app/kubernetes/rows.ts';
+import type { ShownCluster } from '../../app/browse/live-cluster.ts';
+import type { Lists, SectionName, Surroundings } from '../../app/browse/rows.ts';
 import { findingsOf } from '../../engine/diagnose.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { messageOf } from '../../base/errors.ts';
@@ -66,7 +66,7 @@ export class SectionNode implements TreeNode {
 	}
 
 	async #watched(section: SectionName): Promise<TreeNode[]> {
-		const { isShown, rowsOf, sectionLists } = await import('../../app/kubernetes/rows.ts');
+		const { isShown, rowsOf, sectionLists } = await import('../../app/browse/rows.ts');
 		const lists = await Promise.all(
 			sectionLists[section].map(async name => [name, await this.cluster.watched(name, isShown)] as const),
 		);

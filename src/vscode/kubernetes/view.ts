@@ -34,7 +34,7 @@ class ContextTree implements TreeDataProvider<TreeNode> {
 	async #roots(): Promise<TreeNode[]> {
 		const [{ ContextNode }, { shortNameOf }, { entries }] = await Promise.all([
 			import('./context-node.ts'),
-			import('../../app/kubernetes/contexts.ts'),
+			import('../../kubernetes/client/contexts.ts'),
 			this.#app.kubernetes.contexts(),
 		]);
 		const backups = this.#app.backups.all();
@@ -123,7 +123,7 @@ async function connect(app: App, { entry }: ContextNode): Promise<void> {
 
 /** Keeps watches that other expanded sections use. */
 async function unwatch(section: SectionNode, others: readonly SectionNode[]): Promise<void> {
-	const { sectionLists } = await import('../../app/kubernetes/rows.ts');
+	const { sectionLists } = await import('../../app/browse/rows.ts');
 	const listsOf = ({ section: name }: SectionNode): readonly ResourceName[] =>
 		name === 'clusterApi' ? [] : sectionLists[name];
 	const kept = new Set(others.flatMap(listsOf));

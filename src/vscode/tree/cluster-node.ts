@@ -1,5 +1,5 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import type { LiveKeys } from '../../app/live-keys.ts';
+import type { LiveKeys } from '../../app/keys/live-keys.ts';
 import { findingsOf, isAnyReachable } from '../../engine/diagnose.ts';
 import { explain } from '../../engine/explain.ts';
 import { headlineOf } from '../../report/headline.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { judgeRun, type Run } from '../../../src/app/diagnose.ts';
-import { addToHistory, readRunHistory } from '../../../src/app/run-history.ts';
+import { addToHistory, readRunHistory } from '../../../src/app/runs/run-history.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import type { Facts, Status } from '../../../src/model/facts.ts';

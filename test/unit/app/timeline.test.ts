@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { timelineOf } from '../../../src/app/timeline.ts';
+import { timelineOf } from '../../../src/app/runs/timeline.ts';
 import { timelinePage } from '../../../src/report/page/timeline-page.ts';
 import { judgeRun } from '../../../src/app/diagnose.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { goDuration } from '../../../src/base/formats/go-duration.ts';
 import { silenceInWords } from '../../../src/etcd/import/silence-in-words.ts';
-import { importForeign } from '../../../src/app/import.ts';
+import { importForeign } from '../../../src/app/runs/import.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { now } from '../../support/facts.ts';
 

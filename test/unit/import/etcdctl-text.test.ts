@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { importForeign } from '../../../src/app/import.ts';
+import { importForeign } from '../../../src/app/runs/import.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { explain } from '../../../src/engine/explain.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { ForeignFile } from '../../../src/app/foreign-files.ts';
-import { importForeign } from '../../../src/app/import.ts';
+import type { ForeignFile } from '../../../src/app/runs/foreign-files.ts';
+import { importForeign } from '../../../src/app/runs/import.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import type { Report } from '../../../src/engine/diagnose.ts';
 import { ExpectedError } from '../../../src/base/errors.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { judgeRun } from '../../../src/app/diagnose.ts';
-import { record } from '../../../src/app/record.ts';
-import { replay } from '../../../src/app/replay.ts';
+import { record } from '../../../src/app/runs/record.ts';
+import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import type { Report } from '../../../src/engine/diagnose.ts';
 import type { Facts } from '../../../src/model/facts.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { importForeign } from '../../../src/app/import.ts';
+import { importForeign } from '../../../src/app/runs/import.ts';
 import { judgeRun } from '../../../src/app/diagnose.ts';
-import { record } from '../../../src/app/record.ts';
+import { record } from '../../../src/app/runs/record.ts';
 import { render } from '../../../src/app/render.ts';
-import { replay } from '../../../src/app/replay.ts';
+import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import type { Facts } from '../../../src/model/facts.ts';
 import { formats, type Format } from '../../../src/report/index.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { replay } from '../../../src/app/replay.ts';
+import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import type { Report } from '../../../src/engine/diagnose.ts';
 import type { Verdict } from '../../../src/model/finding.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { replay } from '../../../src/app/replay.ts';
+import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { pageOf, toHtml } from '../../../src/report/page/page.ts';
 import { each, except, factsOf, memberListOf, memberOf, secureFactsOf, silent, statusOf } from '../../support/facts.ts';

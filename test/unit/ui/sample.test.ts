@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
-import { replay } from '../../../src/app/replay.ts';
+import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { findingsIn, parseManifests } from '../../../src/vscode/manifests.ts';

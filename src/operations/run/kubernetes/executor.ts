@@ -1,7 +1,7 @@
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { readKubernetesClusterId } from '../../../app/kubernetes/cluster-id.ts';
-import { openCluster, signInMs, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
+import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { KubernetesAction, KubernetesCondition } from '../../plan.ts';
 import type { ObjectRequest } from './client-node.ts';

@@ -1,6 +1,6 @@
-import { readKubernetesClusterId } from '../../../app/kubernetes/cluster-id.ts';
+import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
-import { openCluster, signInMs, type ClusterChoice } from '../../../app/kubernetes/open-cluster.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { PlanCluster } from '../../plan.ts';
 
 /** The cluster of a context, for a plan that its API server executes. */

@@ -1,9 +1,9 @@
-import { t } from '../base/localize.ts';
-import { decodeValue } from '../storage/format/decoded-value.ts';
-import type { KeyTreeRow } from '../storage/format/key-tree.ts';
-import { bytesOf } from '../storage/format/live-keys.ts';
-import { printable } from '../storage/inspect/printable.ts';
-import { fieldLines } from '../backup/changed-fields.ts';
+import { t } from '../../base/localize.ts';
+import { decodeValue } from '../../storage/format/decoded-value.ts';
+import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
+import { bytesOf } from '../../storage/format/live-keys.ts';
+import { printable } from '../../storage/inspect/printable.ts';
+import { fieldLines } from '../../backup/changed-fields.ts';
 import type { LiveChange, LiveLeases, LiveValue } from './live-keys.ts';
 
 const mostCharacters = 200;

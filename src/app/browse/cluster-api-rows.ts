@@ -2,13 +2,13 @@ import { clusterApiTree, type ClusterApiFacts } from '../../kubernetes/cluster-a
 import type { ClusterApiRow } from '../../kubernetes/cluster-api/row.ts';
 import type { FactName, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
-import { clusterApiFacts } from './describe-cluster.ts';
+import { clusterApiFacts } from '../kubernetes/describe-cluster.ts';
 import type { Collected } from '../../engine/collect.ts';
-import { needed } from './facts-of.ts';
-import type { OpenCluster } from './open-cluster.ts';
-import type { WorkloadName } from './workload-name.ts';
+import { needed } from '../kubernetes/facts-of.ts';
+import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
+import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import type { Row } from './rows.ts';
-import { workloadFactsOf } from './workload-facts.ts';
+import { workloadFactsOf } from '../kubernetes/workload-facts.ts';
 
 export interface ClusterApiHost {
 	readonly signal: AbortSignal;

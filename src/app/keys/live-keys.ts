@@ -1,21 +1,21 @@
-import { ExpectedError, messageOf } from '../base/errors.ts';
-import { t } from '../base/localize.ts';
-import { orAborted } from '../base/or-aborted.ts';
-import { sleep } from '../etcd/client/ask.ts';
-import { secureContextOf, type Access } from '../net/access.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
-import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../etcd/client/etcd3.ts';
-import { GrpcError } from '../net/grpc-codes.ts';
-import { MemberClient } from '../etcd/client/member-client.ts';
-import { silenceOfCall } from '../net/silence.ts';
-import { openSocket } from '../net/socket.ts';
-import { changedFields, type FieldChange } from '../backup/object-versions.ts';
-import type { KubeObject } from '../model/kubernetes.ts';
-import { decodeValue } from '../storage/format/decoded-value.ts';
-import { mapKeyOf } from '../storage/format/live-keys.ts';
-import type { KeyTreeRow } from '../storage/format/key-tree.ts';
-import { shownValue } from '../storage/inspect/shown-value.ts';
-import { accessOf, givenUrls, type Secrets } from './connect.ts';
+import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { orAborted } from '../../base/or-aborted.ts';
+import { sleep } from '../../etcd/client/ask.ts';
+import { secureContextOf, type Access } from '../../net/access.ts';
+import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../../etcd/client/etcd3.ts';
+import { GrpcError } from '../../net/grpc-codes.ts';
+import { MemberClient } from '../../etcd/client/member-client.ts';
+import { silenceOfCall } from '../../net/silence.ts';
+import { openSocket } from '../../net/socket.ts';
+import { changedFields, type FieldChange } from '../../backup/object-versions.ts';
+import type { KubeObject } from '../../model/kubernetes.ts';
+import { decodeValue } from '../../storage/format/decoded-value.ts';
+import { mapKeyOf } from '../../storage/format/live-keys.ts';
+import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
+import { shownValue } from '../../storage/inspect/shown-value.ts';
+import { accessOf, givenUrls, type Secrets } from '../connect.ts';
 
 /** Keys and folders below a prefix. Names are those of `mapKeyOf`. */
 export interface LiveKeyPage {
@@ -98,7 +98,7 @@ export class LiveKeys {
 		const access = await accessOf(connection, secrets);
 		const urls = await givenUrls(connection, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
 		const sockets = new MemberSockets(urls, access, timeoutMs);
-		const { openEtcd3 } = await import('../etcd/client/etcd3.ts');
+		const { openEtcd3 } = await import('../../etcd/client/etcd3.ts');
 		return new LiveKeys(openEtcd3(sockets), sockets);
 	}
 

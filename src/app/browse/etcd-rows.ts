@@ -1,6 +1,6 @@
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import type { MemberSummary } from '../../model/members.ts';
-import type { OpenCluster } from './open-cluster.ts';
+import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { rowsOf, type Row } from './rows.ts';
 
 /** Namespaces and labels of etcd pods: kubeadm and RKE2, then OpenShift. */

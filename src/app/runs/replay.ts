@@ -1,9 +1,9 @@
-import { ExpectedError } from '../base/errors.ts';
-import type { ComponentSpec } from '../model/facts.ts';
-import { parseRecording } from '../report/recording.ts';
-import { t } from '../base/localize.ts';
-import { readText } from '../base/node/read-file.ts';
-import { judgeRun, type DiagnoseOptions, type Run } from './diagnose.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import type { ComponentSpec } from '../../model/facts.ts';
+import { parseRecording } from '../../report/recording.ts';
+import { t } from '../../base/localize.ts';
+import { readText } from '../../base/node/read-file.ts';
+import { judgeRun, type DiagnoseOptions, type Run } from '../diagnose.ts';
 
 /** A run from a recording or from reports of other tools. */
 export interface ReadRun extends Run {

@@ -1,10 +1,10 @@
-import { ApiClient, type ApiHost, type ApiReader } from '../../kubernetes/client/api-client.ts';
-import { Discovery } from '../../kubernetes/client/discovery.ts';
-import type { EtcdCertificates } from '../../kubernetes/client/etcd-routes.ts';
-import { accessOfContext, type KubeAccess } from '../../kubernetes/client/kube-access.ts';
-import { readKubeconfig, type KubeContext, type Kubeconfig } from '../../kubernetes/client/kubeconfig.ts';
-import { KubeconfigFiles, kubeconfigPaths } from '../../kubernetes/client/kubeconfig-files.ts';
-import { Lists } from '../../kubernetes/client/lists.ts';
+import { ApiClient, type ApiHost, type ApiReader } from './api-client.ts';
+import { Discovery } from './discovery.ts';
+import type { EtcdCertificates } from './etcd-routes.ts';
+import { accessOfContext, type KubeAccess } from './kube-access.ts';
+import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
+import { KubeconfigFiles, kubeconfigPaths } from './kubeconfig-files.ts';
+import { Lists } from './lists.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 

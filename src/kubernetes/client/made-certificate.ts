@@ -1,8 +1,8 @@
-import type { EtcdCertificates } from '../../kubernetes/client/etcd-routes.ts';
-import { demand } from '../../kubernetes/client/reviews.ts';
-import { secretFields } from '../../kubernetes/client/secret-fields.ts';
+import type { EtcdCertificates } from './etcd-routes.ts';
+import { demand } from './reviews.ts';
+import { secretFields } from './secret-fields.ts';
 import { makeClientCertificate } from '../../net/client-certificate.ts';
-import { madeCertificate } from '../../kubernetes/analysis/made-certificate.ts';
+import { madeCertificate } from '../analysis/made-certificate.ts';
 import { t } from '../../base/localize.ts';
 import type { OpenCluster } from './open-cluster.ts';
 import type { WorkloadName } from './workload-name.ts';

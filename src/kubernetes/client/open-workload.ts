@@ -1,6 +1,6 @@
-import type { ApiHost } from '../../kubernetes/client/api-client.ts';
-import { accessOfText } from '../../kubernetes/client/kube-access.ts';
-import { secretFields } from '../../kubernetes/client/secret-fields.ts';
+import type { ApiHost } from './api-client.ts';
+import { accessOfText } from './kube-access.ts';
+import { secretFields } from './secret-fields.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { certificateMadeFor } from './made-certificate.ts';

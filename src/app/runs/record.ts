@@ -1,6 +1,6 @@
-import { anonymize } from '../report/anonymize.ts';
-import { printRecording, recordingOf } from '../report/recording.ts';
-import type { Run } from './diagnose.ts';
+import { anonymize } from '../../report/anonymize.ts';
+import { printRecording, recordingOf } from '../../report/recording.ts';
+import type { Run } from '../diagnose.ts';
 
 export interface RecordOptions {
 	/** Version of this program. */

@@ -1,5 +1,5 @@
-import { KubeconfigFiles, kubeconfigPaths, type FoundKubeconfig } from '../../kubernetes/client/kubeconfig-files.ts';
-import type { KubeContext } from '../../kubernetes/client/kubeconfig.ts';
+import { KubeconfigFiles, kubeconfigPaths, type FoundKubeconfig } from './kubeconfig-files.ts';
+import type { KubeContext } from './kubeconfig.ts';
 import { t } from '../../base/localize.ts';
 import type { WorkloadName } from './workload-name.ts';
 

@@ -1,18 +1,18 @@
-import { t } from '../base/localize.ts';
-import { findingsOf, type Report } from '../engine/diagnose.ts';
-import { newestOf, sampleValue } from '../etcd/analysis/counters.ts';
-import { containerStatusesOf } from '../kubernetes/analysis/pods.ts';
-import { eventsOf } from '../kubernetes/events/events.ts';
-import { groupEvents } from '../kubernetes/events/groups.ts';
-import type { Facts } from '../model/facts.ts';
-import type { Severity } from '../model/finding.ts';
-import { objectLabel as labelOfObject, referenceOf } from '../model/kubernetes.ts';
-import { answersOf } from '../model/reply.ts';
-import type { TimelineEntry } from '../report/page/timeline-page.ts';
-import { subjectName } from '../report/subject.ts';
-import { logChecks } from '../logs/checks/index.ts';
-import { parseLogLine, type LogLevel } from '../logs/log-line.ts';
-import { idOfLogLine, recognizeLogLine, type LogLineRow } from '../logs/log-lines.ts';
+import { t } from '../../base/localize.ts';
+import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { newestOf, sampleValue } from '../../etcd/analysis/counters.ts';
+import { containerStatusesOf } from '../../kubernetes/analysis/pods.ts';
+import { eventsOf } from '../../kubernetes/events/events.ts';
+import { groupEvents } from '../../kubernetes/events/groups.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Severity } from '../../model/finding.ts';
+import { objectLabel as labelOfObject, referenceOf } from '../../model/kubernetes.ts';
+import { answersOf } from '../../model/reply.ts';
+import type { TimelineEntry } from '../../report/page/timeline-page.ts';
+import { subjectName } from '../../report/subject.ts';
+import { logChecks } from '../../logs/checks/index.ts';
+import { parseLogLine, type LogLevel } from '../../logs/log-line.ts';
+import { idOfLogLine, recognizeLogLine, type LogLineRow } from '../../logs/log-lines.ts';
 
 /** Findings, restarts, log lines and events of a recorded run. */
 export function timelineOf(facts: Partial<Facts>, report: Report): TimelineEntry[] {

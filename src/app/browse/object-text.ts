@@ -4,7 +4,7 @@ import { kubernetesResources, type KubernetesResource } from '../../model/kubern
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
 import { printPlainYaml } from '../../config/parse/plain-yaml.ts';
-import type { ReadableCluster } from './open-cluster.ts';
+import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** The object as YAML, to compare it with a file. Secrets are removed. `source` is the first comment. */
 export async function objectText(

@@ -1,16 +1,16 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ExpectedError } from '../base/errors.ts';
-import { t } from '../base/localize.ts';
-import { readTextIfExists } from '../base/node/read-file.ts';
-import { stateFolder } from '../base/node/state-folder.ts';
-import { ignoreMissing, writeOwnFile, writing } from '../base/node/write-file.ts';
-import type { Collected } from '../engine/collect.ts';
-import type { Facts } from '../model/facts.ts';
-import { clusterIdOf, sameUrl } from '../model/members.ts';
-import type { Report } from '../engine/diagnose.ts';
-import { isRunOfCluster, keptRunOf, parseKeptRun, printKeptRun, type KeptRun } from '../report/kept-run.ts';
-import { withHistory } from '../report/since.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { readTextIfExists } from '../../base/node/read-file.ts';
+import { stateFolder } from '../../base/node/state-folder.ts';
+import { ignoreMissing, writeOwnFile, writing } from '../../base/node/write-file.ts';
+import type { Collected } from '../../engine/collect.ts';
+import type { Facts } from '../../model/facts.ts';
+import { clusterIdOf, sameUrl } from '../../model/members.ts';
+import type { Report } from '../../engine/diagnose.ts';
+import { isRunOfCluster, keptRunOf, parseKeptRun, printKeptRun, type KeptRun } from '../../report/kept-run.ts';
+import { withHistory } from '../../report/since.ts';
 
 /** Limit for all runs of a cluster. */
 const mostBytes = 20_000_000;

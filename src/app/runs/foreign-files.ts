@@ -1,12 +1,12 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createGunzip } from 'node:zlib';
-import { formatBytes, GiB, MiB } from '../base/bytes.ts';
-import { ExpectedError, messageOf } from '../base/errors.ts';
-import { t } from '../base/localize.ts';
-import { readStandardInput, ReadError, readWithLimits, streamFile } from '../base/node/read-file.ts';
-import { filesOfTar } from '../base/node/tar.ts';
-import { mayBeForeign } from '../etcd/import/read.ts';
+import { formatBytes, GiB, MiB } from '../../base/bytes.ts';
+import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { readStandardInput, ReadError, readWithLimits, streamFile } from '../../base/node/read-file.ts';
+import { filesOfTar } from '../../base/node/tar.ts';
+import { mayBeForeign } from '../../etcd/import/read.ts';
 
 export interface ForeignFile {
 	/** As specified by the user. */

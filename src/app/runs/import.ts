@@ -1,10 +1,10 @@
-import { mergeFound } from '../etcd/import/merge.ts';
-import { readForeign } from '../etcd/import/read.ts';
-import { ExpectedError } from '../base/errors.ts';
-import type { ComponentSpec } from '../model/facts.ts';
-import { withoutSecrets } from '../engine/redact.ts';
-import { t } from '../base/localize.ts';
-import { judgeRun, type DiagnoseOptions } from './diagnose.ts';
+import { mergeFound } from '../../etcd/import/merge.ts';
+import { readForeign } from '../../etcd/import/read.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import type { ComponentSpec } from '../../model/facts.ts';
+import { withoutSecrets } from '../../engine/redact.ts';
+import { t } from '../../base/localize.ts';
+import { judgeRun, type DiagnoseOptions } from '../diagnose.ts';
 import { foreignFilesAt, type ForeignFile } from './foreign-files.ts';
 import type { ReadRun } from './replay.ts';
 
