@@ -6,8 +6,8 @@ const mocha = join('node_modules', 'mocha', 'bin', 'mocha.js');
 const flags = ['--no-config', '--extension', 'ts', '--timeout', '3600000'];
 const files = [
 	'test/fuzz/**/*.test.ts',
-	'test/unit/manifest/mutations.test.ts',
-	'test/unit/recording/recording.test.ts',
+	'test/unit/config/parse/mutations.test.ts',
+	'test/unit/app/runs/recording.test.ts',
 ];
 const { status } = spawnSync(process.execPath, [mocha, ...flags, ...files], {
 	stdio: 'inherit',

@@ -37,10 +37,10 @@ function fail(message: string): never {
 
 function testFile(): string {
 	const tests: Partial<Record<CheckKind, string>> = {
-		etcd: `test/unit/checks/etcd/${name}.test.ts`,
+		etcd: `test/unit/etcd/checks/${name}.test.ts`,
 		config: 'test/unit/config/fixtures.test.ts',
 	};
-	return (isCheckKind(kind) && tests[kind]) || 'test/unit/checks/kubernetes/scenes.test.ts';
+	return (isCheckKind(kind) && tests[kind]) || 'test/unit/kubernetes/checks/scenes.test.ts';
 }
 
 function etcdFiles(): ReadonlyMap<string, string> {

@@ -7,7 +7,7 @@ import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { headlineOf } from '../../../src/report/headline.ts';
 import { each, except, factsOf, now, silent, statusOf } from '../../support/facts.ts';
-import { etcdPod, setOf } from '../manifest/sample.ts';
+import { etcdPod, setOf } from '../config/parse/sample.ts';
 
 /** A run with the manifests of m0 and m2; the latter has an unknown flag. */
 async function reportFor(facts: Parameters<typeof factsOf>[0]) {

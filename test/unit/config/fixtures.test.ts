@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { configChecks } from '../../../src/config/checks/index.ts';
-import { marksOf } from '../manifest/marks.ts';
+import { marksOf } from './parse/marks.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { findings, fixturesOf, lintText, lintWorkspace, workspacesOf } from './lint-of.ts';
 

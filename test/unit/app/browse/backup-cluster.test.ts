@@ -1,0 +1,63 @@
+import assert from 'node:assert/strict';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { BackupCluster } from '../../../../src/app/browse/backup-cluster.ts';
+import { compareClusters } from '../../../../src/app/kubernetes/compare-clusters.ts';
+import { objectText } from '../../../../src/app/browse/object-text.ts';
+import { openBackup, type OpenBackup } from '../../../../src/backup/node/open-backup.ts';
+import { objectLabel } from '../../../../src/model/kubernetes.ts';
+import { backupBytes, beforeDeletion, canary } from '../../../support/kubernetes-backup.ts';
+
+describe('a backup in the sidebar', () => {
+	const folder = mkdtempSync(join(tmpdir(), 'quorum-sidebar-'));
+	const { signal } = new AbortController();
+	let backup: OpenBackup;
+
+	before(async () => {
+		const path = join(folder, 'snapshot.db');
+		writeFileSync(path, backupBytes);
+		backup = await openBackup(path, signal);
+	});
+	after(() => {
+		backup.close();
+		rmSync(folder, { recursive: true });
+	});
+
+	it('has the objects of the chosen moment, and its time', async () => {
+		const [before, newest] = [new BackupCluster('a', backup, String(beforeDeletion)), new BackupCluster('b', backup)];
+		const names = async (cluster: BackupCluster) =>
+			(await cluster.watched('namespaces')).objects.map(({ metadata }) => metadata.name);
+		assert.ok((await names(before)).includes('shop-system'));
+		assert.ok(!(await names(newest)).includes('shop-system'));
+		assert.equal(new Date(newest.now()).toISOString().slice(0, 19), '2026-12-17T17:43:59');
+		assert.ok(before.now() < newest.now());
+	});
+
+	it('compares two moments by who wrote the objects', async () => {
+		const [before, newest] = [new BackupCluster('a', backup, String(beforeDeletion)), new BackupCluster('b', backup)];
+		const { found, gaps } = await compareClusters(before.opened(), newest.opened(), signal);
+		assert.deepEqual(gaps, []);
+		assert.deepEqual(found.map(({ object, what }) => `${what} ${objectLabel(object)}`).sort(), [
+			'deleted ConfigMap/kube-system/coredns',
+			'deleted ConfigMap/shop-system/billing',
+			'deleted Deployment/shop-system/billing',
+			'deleted Namespace/shop-system',
+			'deleted Secret/shop-system/bootstrap-token-yugl1i',
+			'deleted ServiceAccount/shop-system/billing',
+		]);
+		const back = await compareClusters(newest.opened(), before.opened(), signal);
+		assert.deepEqual(new Set(back.found.map(({ what }) => what)), new Set(['created']));
+	});
+
+	it('never shows the value of a Secret', async () => {
+		const { lists, client, discovery } = new BackupCluster('a', backup, String(beforeDeletion)).opened();
+		const secret = { apiVersion: 'v1', kind: 'Secret', namespace: 'shop-system', name: 'bootstrap-token-yugl1i' };
+		const text = await objectText({ lists, client, discovery }, secret, signal, 'source');
+		assert.match(text, /kind: Secret/);
+		const { text: list } = await client.text({ verb: 'GET', path: '/api/v1/secrets' }, signal);
+		for (const shown of [text, list]) {
+			assert.ok(!shown.includes(canary) && !shown.includes(btoa(canary)));
+		}
+	});
+});

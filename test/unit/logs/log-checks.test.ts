@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import { checkIds } from '../../../scripts/check-files.ts';
+import { newLogTally } from '../../../src/logs/log-of.ts';
+import { logChecks } from '../../../src/logs/checks/index.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
+import { diagnose, findingsOf } from '../../../src/engine/diagnose.ts';
+import type { LogDigest } from '../../../src/model/log-facts.ts';
+import { idOfLogLine, logLines } from '../../../src/logs/log-lines.ts';
+import { now } from '../../support/facts.ts';
+
+const line = (msg: string, more: object = {}, level = 'warn') =>
+	JSON.stringify({ level, ts: '2026-08-20T12:00:00Z', msg, ...more });
+
+function digestOf(document: string, ...lines: readonly string[]): LogDigest {
+	const tally = newLogTally();
+	lines.forEach(each => tally.add(each));
+	return tally.digest(document);
+}
+
+const judge = (...logs: readonly LogDigest[]) =>
+	diagnose(logChecks, { facts: { now, logs }, gaps: {} }, defaultSettings, { name: '', takenAt: now });
+const verdictOf = (id: string, ...logs: readonly LogDigest[]) =>
+	judge(...logs).verdicts.find(({ check }) => check === id)?.verdict;
+
+const sound = digestOf('sound.log', line('ready to serve client requests', {}, 'info'));
+
+describe('log checks', () => {
+	it('are registered, and have a title and a remedy', () => {
+		assert.deepEqual(logChecks.map(({ id }) => id).sort(), checkIds('log'));
+		for (const { id, title, remedy } of logChecks) {
+			assert.match(title, /^\S.*[^.\s]$/, id);
+			assert.match(remedy, /^\S.*\.$/, id);
+		}
+	});
+
+	it('pass for a normal log', () => {
+		assert.deepEqual(findingsOf(judge(sound)), []);
+	});
+
+	it('report each line of the table with its severity', () => {
+		for (const row of logLines.filter(({ topic }) => topic !== 'normal')) {
+			const group = { line: idOfLogLine(row), count: row.often ?? 1, lineNumber: 7, details: [] };
+			const [finding, ...more] = findingsOf(judge({ ...sound, groups: [group] }));
+			assert.equal(more.length, 0);
+			assert.equal(finding?.check, `log/${row.topic}`);
+			assert.equal(finding?.severity, row.severity ?? logChecks.find(({ id }) => id === finding?.check)?.severity);
+		}
+	});
+
+	it('report count, time, duration, and subject', () => {
+		const lines = ['a', 'a', 'b'].map(to =>
+			line('leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk', {
+				to,
+				'exceeded-duration': '2s',
+			}),
+		);
+		const [finding] = findingsOf(judge(digestOf('x.log', ...lines)));
+		assert.match(
+			finding?.message ?? '',
+			/x\.log: “leader failed.*3 times, first.*line 1; 2026-08-20T12:00:00\.000Z; longest 2 s; to: a.*b/,
+		);
+	});
+
+	it('ignore one election and report many', () => {
+		const elections = (count: number) =>
+			digestOf('x', ...Array.from({ length: count }, () => line('ab became leader at term 3')));
+		assert.deepEqual(findingsOf(judge(elections(1))), []);
+		assert.equal(findingsOf(judge(elections(5)))[0]?.severity, 'warning');
+	});
+
+	it('are unknown for other logs', () => {
+		const { verdicts } = judge(digestOf('x', 'hello', 'world'));
+		assert.ok(verdicts.every(({ verdict }) => verdict.kind === 'unknown' || verdict.kind === 'notApplicable'));
+		assert.equal(verdictOf('log/slow-disk', digestOf('empty'))?.kind, 'unknown');
+	});
+
+	it('report a crash as an error unless a successful start follows', () => {
+		const crash = line('never seen', { error: 'why' }, 'panic');
+		const ready = line('ready to serve client requests', {}, 'info');
+		const severityOf = (...lines: readonly string[]) => findingsOf(judge(digestOf('x', ...lines)))[0]?.severity;
+		assert.equal(severityOf(ready, crash), 'error');
+		assert.equal(severityOf(crash, ready), 'info');
+		const known = line('failed to recover v3 backend from snapshot', {}, 'panic');
+		assert.equal(severityOf(known), 'error');
+		assert.equal(severityOf(known, ready), 'info');
+	});
+
+	it('ignore waiting during a successful start', () => {
+		const starting = line('starting an etcd server', {}, 'info');
+		const waiting = line('prober detected unhealthy status', { error: 'connection refused' });
+		const ready = line('ready to serve client requests', {}, 'info');
+		assert.deepEqual(findingsOf(judge(digestOf('x', starting, waiting, ready))), []);
+		assert.equal(findingsOf(judge(digestOf('x', starting, waiting, starting, waiting))).length, 1);
+		assert.equal(findingsOf(judge(digestOf('x', starting, ready, waiting))).length, 1);
+	});
+
+	it('report the certificate from any matching line', () => {
+		const error = 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+		const [finding] = findingsOf(judge(digestOf('x', line('prober detected unhealthy status', { error }))));
+		assert.match(finding?.remedy ?? '', /^Renew the certificate/);
+	});
+
+	it('report retried errors that persist or are in an excerpt, but not those of a start', () => {
+		const klog = (level: string, text: string) => `${level}0112 08:00:00.000001    9 a.go:1] ${text}`;
+		const errors = (length: number) => Array.from({ length }, (_, at) => klog('E', `attempt ${at} failed`));
+		const quiet = Array.from({ length: 20 }, () => klog('I', 'synced'));
+		const started = klog('I', '"Started kubelet"');
+		const severities = (...lines: readonly string[]) =>
+			findingsOf(judge(digestOf('x', ...lines))).map(({ severity }) => severity);
+		assert.deepEqual(severities(...errors(2)), ['info']);
+		assert.deepEqual(severities(started, ...quiet, ...errors(12)), ['warning']);
+		assert.deepEqual(severities(started, ...errors(12), ...quiet), []);
+		assert.deepEqual(severities(...errors(12), started, ...errors(2)), []);
+	});
+
+	it('report unknown errors', () => {
+		const verdict = verdictOf('log/other-errors', digestOf('x', line('never seen', { error: 'why' }, 'error')));
+		assert.match(verdict?.kind === 'failed' ? (verdict.findings[0]?.message ?? '') : '', /never seen.*error: why/);
+	});
+
+	it('compare the hashes that members logged at each compaction', () => {
+		const log = (name: string, hash: number, revision = 10) =>
+			digestOf(name, line('finished scheduled compaction', { 'compact-revision': revision, hash }, 'info'));
+		const id = 'log/compaction-hashes-differ';
+		assert.equal(verdictOf(id, log('a', 1), log('b', 1))?.kind, 'passed');
+		assert.equal(verdictOf(id, log('a', 1), log('b', 2))?.kind, 'failed');
+		assert.equal(verdictOf(id, log('a', 1), log('b', 2, 11))?.kind, 'unknown');
+		assert.equal(verdictOf(id, log('a', 1))?.kind, 'notApplicable');
+	});
+});
