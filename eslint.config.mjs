@@ -1,25 +1,27 @@
 import tseslint from 'typescript-eslint';
-import { noImportCycles } from './scripts/import-cycles.ts';
 
 /**
  * The folders of src in order of dependency: a folder imports only from itself and from rows above it. `packages` are the npm
- * packages that it may import. `node` names the folders that may use Node modules, `process` and the clock.
+ * packages that it may import. `node` names the folders or files that may use Node modules, `process` and the clock.
  */
 const layers = [
 	{ name: 'base', packages: [], node: ['base/node'] },
 	{ name: 'model', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
+	{ name: 'net', packages: ['socks'], node: ['net'] },
 	{
 		name: 'etcd',
-		packages: ['jsonc-parser', 'lossless-json', 'etcd3', 'cockatiel', '@grpc/grpc-js(/build/src/transport\\.js)?'],
+		packages: ['jsonc-parser', 'lossless-json', 'etcd3', 'cockatiel', '@grpc/grpc-js'],
 		node: ['etcd/client'],
 	},
+	{ name: 'logs', packages: [], node: ['logs/log-{source,of}.ts'] },
 	{ name: 'report', packages: [], node: [] },
 	{ name: 'config', packages: ['yaml'], node: ['config/node'] },
-	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/logs', 'storage/inspect'] },
-	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'] },
+	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
+	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },
+	{ name: 'backup', packages: [], node: ['backup/node'] },
 	{ name: 'app', packages: [], node: ['app'] },
-	{ name: 'operations', packages: ['@kubernetes/client-node/dist/[a-z/]+\\.js'], node: ['operations/run'] },
+	{ name: 'operations', packages: ['@kubernetes/client-node'], node: ['operations/run'] },
 	{ name: 'mcp', packages: ['@modelcontextprotocol/sdk/[a-z/]+\\.js'], node: ['mcp'] },
 	{ name: 'cli', packages: ['commander'], node: ['cli'] },
 	{ name: 'vscode', packages: ['vscode'], node: ['vscode'], not: ['cli'] },
@@ -31,47 +33,68 @@ function otherPackages(packages, node) {
 	return allowed.length === 0 ? '^(?!\\.{1,2}/)' : `^(?!\\.{1,2}/)(?!(${allowed.join('|')})$)`;
 }
 
-function importRule({ name, packages, not = [] }, index, node) {
-	const forbidden = [...layers.slice(index + 1).map(layer => layer.name), ...not];
-	return {
-		'no-restricted-imports': [
-			'error',
-			{
-				patterns: [
-					...forbidden.map(other => ({
-						regex: `^(\\.\\./)+${other}/`,
-						message: `${name}/ does not import from ${other}/.`,
-					})),
-					{ regex: otherPackages(packages, node), message: `${name}/ does not use this package.` },
-					{ regex: '^node:child_process$', message: 'Use startProgram: it starts nothing in an untrusted workspace.' },
-				],
-			},
-		],
-	};
+/** Reports the syntax that its options select. */
+const forbidSyntax = {
+	meta: { schema: false },
+	create: context =>
+		Object.fromEntries(
+			context.options.map(({ selector, message }) => [selector, node => context.report({ node, message })]),
+		),
+};
+
+/** Each guard is a rule of its own, because a later block replaces the options that an earlier one gave to the same rule. */
+const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'terminal'];
+
+const anyImport =
+	':matches(ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration, ImportExpression, TSImportType)';
+
+/** Selects static, dynamic and type imports of the modules that match a regular expression. */
+function importOf(pattern) {
+	return `${anyImport} > Literal.source[value=/${pattern.replaceAll('/', '\\x2f')}/]`;
 }
 
-/** Rules of one layer: pure everywhere except in the folders that `node` names. */
+function importRule({ name, packages, not = [] }, index, node) {
+	const forbidden = [...layers.slice(index + 1).map(layer => layer.name), ...not];
+	return [
+		'error',
+		...forbidden.map(other => ({
+			selector: importOf(`^(\\.\\./)+${other}/`),
+			message: `${name}/ does not import from ${other}/.`,
+		})),
+		{ selector: importOf(otherPackages(packages, node)), message: `${name}/ does not use this package.` },
+		{
+			selector: importOf('^node:child_process$'),
+			message: 'Use startProgram: it starts nothing in an untrusted workspace.',
+		},
+		{ selector: "ImportExpression[source.type!='Literal']", message: 'Import a fixed path, which lint can check.' },
+	];
+}
+
+/** Rules of one layer: pure everywhere except in the places that `node` names. */
 function layerRules(layer, index) {
 	const { name, node } = layer;
 	return [
 		{
 			files: [`src/${name}/**/*.ts`],
 			rules: {
-				...importRule(layer, index, false),
+				'quorum/layers': importRule(layer, index, false),
 				'no-restricted-globals': ['error', 'process', 'Buffer', 'setTimeout', 'fetch', 'console'],
-				'no-restricted-syntax': [
+				'quorum/clock': [
 					'error',
 					{ selector: "NewExpression[callee.name='Date'][arguments.length=0]", message: 'The clock is a fact.' },
-					{ selector: "MemberExpression[object.name='Date'][property.name='now']", message: 'The clock is a fact.' },
+					{
+						selector: "MemberExpression[object.name=/^(Date|performance)$/][property.name='now']",
+						message: 'The clock is a fact.',
+					},
 				],
 			},
 		},
-		...node.map(folder => ({
-			files: [`src/${folder}/**/*.ts`],
+		...node.map(place => ({
+			files: [place.endsWith('.ts') ? `src/${place}` : `src/${place}/**/*.ts`],
 			rules: {
-				...importRule(layer, index, true),
+				'quorum/layers': importRule(layer, index, true),
 				'no-restricted-globals': 'off',
-				'no-restricted-syntax': 'off',
+				'quorum/clock': 'off',
 			},
 		})),
 	];
@@ -110,6 +133,13 @@ const boundaries = [
 			'src/config/parse/limits.ts',
 		],
 		rules: {
+			'quorum/file-modules': [
+				'error',
+				{
+					selector: 'ImportExpression[source.value=/^(node:fs|yaml$)/]',
+					message: 'Import its functions by name, which lint can check.',
+				},
+			],
 			'@typescript-eslint/no-restricted-imports': [
 				'error',
 				...['node:fs', 'node:fs/promises'].flatMap(name => [
@@ -128,7 +158,7 @@ const boundaries = [
 		files: ['src/vscode/**/*.ts'],
 		ignores: ['src/vscode/{read,write}-uri.ts'],
 		rules: {
-			'no-restricted-syntax': [
+			'quorum/workspace-files': [
 				'error',
 				{
 					selector: "MemberExpression[object.property.name='fs'][property.name=/^(read|write)File$/]",
@@ -141,7 +171,7 @@ const boundaries = [
 		files: ['src/*/**/*.ts'],
 		ignores: ['src/cli/print.ts', 'src/operations/run/ssh/askpass.ts', 'src/vscode/**'],
 		rules: {
-			'no-restricted-syntax': [
+			'quorum/terminal': [
 				'error',
 				{
 					selector: "MemberExpression[object.property.name=/^std(out|err)$/][property.name='write']",
@@ -161,7 +191,7 @@ export default tseslint.config(
 	{ ignores: ['dist', 'out', 'node_modules'] },
 	...tseslint.configs.recommended,
 	{
-		files: ['**/*.ts'],
+		files: ['**/*.{ts,mjs,cjs}'],
 		rules: {
 			'@typescript-eslint/no-explicit-any': 'error',
 			'@typescript-eslint/no-non-null-assertion': 'error',
@@ -174,8 +204,8 @@ export default tseslint.config(
 	},
 	{
 		files: ['src/**/*.ts'],
-		plugins: { quorum: { rules: { 'no-import-cycles': noImportCycles } } },
-		rules: { 'no-console': 'error', 'quorum/no-import-cycles': 'error' },
+		plugins: { quorum: { rules: Object.fromEntries(guards.map(name => [name, forbidSyntax])) } },
+		rules: { 'no-console': 'error' },
 	},
 	...layers.flatMap(layerRules),
 	...boundaries,

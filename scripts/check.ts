@@ -4,11 +4,6 @@ import { join } from 'node:path';
 /** Fast checks before a commit: types, lint, format, generated files, and unit tests. */
 const bin = (name: string) => join('node_modules', ...name.split('/'));
 const steps: readonly (readonly [name: string, script: string, ...args: string[]])[] = [
-	['types', bin('typescript/bin/tsc'), '-p', '.'],
-	['types of webviews', bin('typescript/bin/tsc'), '-p', join('src', 'webview')],
-	['lint', bin('eslint/bin/eslint.js'), '.', '--cache', '--cache-location', 'node_modules/.cache/eslint'],
-	['format', bin('prettier/bin/prettier.cjs'), '--check', '.', '--cache', '--log-level', 'warn'],
-	['generated files', join('scripts', 'generate.ts'), '--check'],
 	[
 		'unit tests',
 		bin('mocha/bin/mocha.js'),
@@ -17,9 +12,15 @@ const steps: readonly (readonly [name: string, script: string, ...args: string[]
 		'--reporter-option',
 		'style=dot',
 	],
+	['types', bin('typescript/bin/tsc'), '-p', '.'],
+	['types of webviews', bin('typescript/bin/tsc'), '-p', join('src', 'webview')],
+	['lint', bin('eslint/bin/eslint.js'), '.', '--cache', '--cache-location', 'node_modules/.cache/eslint'],
+	['import cycles', bin('dependency-cruiser/bin/dependency-cruiser.mjs'), 'src'],
+	['format', bin('prettier/bin/prettier.cjs'), '--check', '.', '--cache', '--log-level', 'warn'],
+	['generated files', join('scripts', 'generate.ts'), '--check'],
 ];
 
-async function runSteps(some: typeof steps): Promise<void> {
+async function runSteps(some: Iterable<(typeof steps)[number]>): Promise<void> {
 	for (const [name, script, ...args] of some) {
 		const since = performance.now();
 		const code = await run(script, args);
@@ -31,8 +32,9 @@ async function runSteps(some: typeof steps): Promise<void> {
 	}
 }
 
-// The unit tests take as long as all other steps together.
-await Promise.all([runSteps(steps.slice(0, -1)), runSteps(steps.slice(-1))]);
+// Two at a time from one queue, which starts with the longest step.
+const queue = steps.values();
+await Promise.all([runSteps(queue), runSteps(queue)]);
 
 function run(script: string, args: readonly string[]): Promise<number> {
 	return new Promise((resolve, reject) => {

@@ -1,4 +1,4 @@
-// eslint-disable-next-line no-restricted-imports -- The only place that starts programs.
+// eslint-disable-next-line quorum/layers -- The only place that starts programs.
 import { spawn, type SpawnOptions } from 'node:child_process';
 import { ExpectedError } from '../errors.ts';
 import { t } from '../localize.ts';

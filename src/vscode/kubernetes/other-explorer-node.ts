@@ -7,9 +7,13 @@ import { ActionNode } from '../tree/action-node.ts';
 import { treeItem } from '../tree/item.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
 import { contextStateInWords } from './context-node.ts';
-import type { ExplorerNode } from './other-explorer.ts';
 import { RowNode } from './row-node.ts';
 import { noteNode } from './section-node.ts';
+
+export interface ExplorerNode {
+	getTreeItem(): TreeItem;
+	getChildren(): Promise<ExplorerNode[]>;
+}
 
 /** The etcd node below a cluster of the other explorer. Connects when the user expands it. */
 export function etcdNode(app: App, context: string, kubeconfig: string | undefined): ExplorerNode {

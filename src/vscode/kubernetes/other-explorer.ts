@@ -1,5 +1,6 @@
-import { Disposable, extensions, type Extension, type TreeItem } from 'vscode';
+import { Disposable, extensions, type Extension } from 'vscode';
 import type { App } from '../app.ts';
+import type { ExplorerNode } from './other-explorer-node.ts';
 
 /** The parts of the Kubernetes extension's public API that are used here; version 1 of both. */
 const otherExtension = 'ms-kubernetes-tools.vscode-kubernetes-tools';
@@ -9,11 +10,6 @@ interface Broker {
 		component: string,
 		version: 'v1',
 	): { readonly available: true; readonly api: unknown } | { readonly available: false };
-}
-
-export interface ExplorerNode {
-	getTreeItem(): TreeItem;
-	getChildren(): Promise<ExplorerNode[]>;
 }
 
 /** `context` is the active one; the others cannot be expanded there. */
