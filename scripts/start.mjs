@@ -4,13 +4,14 @@
  */
 import { join } from 'node:path';
 import { desktopCode } from './setup/desktop.mjs';
+import { defaultEtcdVersion } from './setup/etcd.mjs';
 import { step } from './setup/exec.mjs';
 import { setUp } from './setup/index.mjs';
 import { runWithNode24 } from './setup/node-modules.mjs';
 import { root } from './setup/paths.mjs';
 
 const headless = process.argv.includes('--headless');
-await setUp({ etcd: ['3.6'], kubernetes: [], vscode: !headless && desktopCode() === undefined, chromium: false });
+await setUp({ etcd: [defaultEtcdVersion], vscode: !headless && desktopCode() === undefined });
 await step('build', async () => {
 	if ((await runWithNode24('node', ['--run', 'build'])) !== 0) throw new Error('The build failed.');
 });

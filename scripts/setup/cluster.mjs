@@ -18,8 +18,13 @@ const packages = [
 	...['iptables', 'iproute2', 'procps', 'mount', 'kmod', 'conntrack', 'socat', 'ethtool'],
 ];
 
+export async function assertClusterCanRun() {
+	const problem = await clusterProblem();
+	if (problem !== undefined) throw new Error(`The kubeadm cluster cannot run here: ${problem}.`);
+}
+
 /** Why this machine cannot run a kubeadm cluster; undefined if it can. */
-export async function clusterProblem() {
+async function clusterProblem() {
 	if (process.platform !== 'linux' || process.getuid() !== 0) return 'it requires root on Linux';
 	if (!existsSync('/sys/fs/cgroup/memory')) return 'it requires cgroup v1';
 	if (!(await hasDebian())) return 'it requires the package sources of Debian';

@@ -8,6 +8,14 @@ const keyring = '/usr/share/keyrings/debian-archive-keyring.gpg';
 /** The Debian mirror of this machine; undefined on other systems. */
 async function debianMirror() {
 	if (!which('apt-get') || !which('dpkg') || !existsSync(keyring)) return undefined;
+	const mirror = await listedMirror();
+	if (mirror !== undefined || process.getuid() !== 0) return mirror;
+	// A new machine has no package lists yet.
+	await inTurn(() => run('apt-get', ['-q', 'update']));
+	return listedMirror();
+}
+
+async function listedMirror() {
 	const targets = await run('apt-get', [
 		'indextargets',
 		'--format',
@@ -91,7 +99,12 @@ export async function aptInstall(names, why) {
 			: `${names.join(', ')} (names of Debian packages)`;
 		throw new Error(`${why} Install: ${how}`);
 	}
-	const next = installing.then(() => install(names));
+	await inTurn(() => install(names));
+}
+
+/** One at a time, because apt does not wait for the lock on its lists. */
+async function inTurn(work) {
+	const next = installing.then(work);
 	// The caller gets the error; later installations continue.
 	installing = next.catch(() => undefined);
 	await next;
@@ -99,7 +112,6 @@ export async function aptInstall(names, why) {
 
 let installing = Promise.resolve();
 
-/** Sequentially, because apt does not wait for the lock on its lists. */
 async function install(names) {
 	const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
 	const args = ['-o', 'DPkg::Lock::Timeout=300', 'install', '-q', '-y', '--no-install-recommends', ...names];

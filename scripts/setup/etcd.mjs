@@ -1,12 +1,17 @@
 import { chmodSync, copyFileSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasDebian, unpackDebian } from './debian.mjs';
+import { downloadEtcd } from './etcd-release.mjs';
 import { run } from './exec.mjs';
 import { buildGo, pinnedVersion } from './go-build.mjs';
 import { cacheDir, exeSuffix, isExecutable, which } from './paths.mjs';
 import { publish } from './publish.mjs';
 
-export const etcdVersions = ['3.4', '3.5', '3.6', '3.7'];
+export const allEtcdVersions = ['3.4', '3.5', '3.6', '3.7'];
+export const defaultEtcdVersion = '3.6';
+
+/** The versions that tests repeat themselves for: those that the running suite has set up. */
+export const etcdVersions = process.env.QUORUM_TEST_ETCD ? process.env.QUORUM_TEST_ETCD.split(',') : allEtcdVersions;
 
 /** Debian packages install in seconds; other versions are built from source. */
 const debianSuites = { 3.4: 'bookworm', 3.5: 'trixie' };
@@ -27,7 +32,7 @@ async function withVersion(files) {
 	return { ...files, version };
 }
 
-/** etcd of one minor version: configured by the developer, else from the PATH, the cache, Debian, or a build. */
+/** etcd of one minor version: configured by the developer, else from the PATH, the cache, Debian, a build, or a download. */
 export async function ensureEtcd(version) {
 	const named = process.env.QUORUM_ETCD_BINARIES;
 	if (named) {
@@ -61,7 +66,22 @@ async function ensureCached(version) {
 		);
 	}
 	const dir = join(cacheDir(), 'etcd', pinned);
-	return { dir, fresh: await publish(dir, draft => buildEtcd(version, draft)) };
+	const build = draft => buildEtcd(version, draft);
+	const download = draft => downloadEtcd(pinned, draft);
+	const errors = [];
+	// Without Go, a build has to fetch the compiler first.
+	for (const fill of which('go') ? [build, download] : [download, build]) {
+		try {
+			return { dir, fresh: await publish(dir, fill) };
+		} catch (error) {
+			console.log(`  etcd ${version}: ${error.message}`);
+			errors.push(error);
+		}
+	}
+	throw new AggregateError(
+		errors,
+		`Cannot build or download etcd ${pinned}. Put its programs into <dir>/${version} and set QUORUM_ETCD_BINARIES=<dir>.`,
+	);
 }
 
 async function takeFromDebian(suite, draft) {

@@ -1,10 +1,11 @@
 import { ensureChromium } from './chromium.mjs';
-import { ensureCluster } from './cluster.mjs';
+import { assertClusterCanRun, ensureCluster } from './cluster.mjs';
 import { ensureCodeServer } from './code-server.mjs';
 import { ensureDiskTools } from './disk-tools.mjs';
-import { ensureEtcd, etcdVersions } from './etcd.mjs';
+import { ensureEtcd } from './etcd.mjs';
 import { seconds, step } from './exec.mjs';
 import { ensureKubernetes } from './kubernetes.mjs';
+import { ensureNamespaces } from './namespaces.mjs';
 import { ensureNodeModules } from './node-modules.mjs';
 import { ensureSshd } from './sshd.mjs';
 import { ensureStrace } from './strace.mjs';
@@ -51,12 +52,13 @@ async function servers(versions, kubernetes, diskTools, cluster) {
 	await Promise.all([chain(), ...versions.filter(version => !built.includes(version)).map(one)]);
 }
 
-/** Everything that the test suites need. All steps are idempotent and run to their end, to report all errors. */
+/** Installs what the options name. All steps are idempotent and run to their end, to report all errors. */
 export async function setUp({
-	etcd = etcdVersions,
-	kubernetes = kubernetesCommands,
-	vscode = true,
-	chromium = true,
+	etcd = [],
+	kubernetes = false,
+	vscode = false,
+	chromium = false,
+	namespaces = false,
 	diskTools = false,
 	strace = false,
 	sshd = false,
@@ -64,12 +66,17 @@ export async function setUp({
 } = {}) {
 	const since = performance.now();
 	console.log('Set-up');
-	await step('packages', ensureNodeModules);
+	// Before the long builds, because no installation can provide them.
+	if (cluster) await assertClusterCanRun();
+	if (namespaces) await step('namespaces', ensureNamespaces);
+	const packages = step('packages', ensureNodeModules);
 	const results = await Promise.allSettled([
-		servers(etcd, kubernetes, diskTools, cluster),
+		packages,
+		servers(etcd, kubernetes ? kubernetesCommands : [], diskTools, cluster),
 		...(vscode
 			? [
 					step('VS Code server', async () => {
+						await packages;
 						const { version, fresh } = await ensureCodeServer();
 						return `${version} (${fresh ? 'made' : 'cache'})`;
 					}),
@@ -83,5 +90,3 @@ export async function setUp({
 	if (failures.length > 0) throw new AggregateError(failures, failures.map(String).join('\n\n'));
 	console.log(`Set-up took ${seconds(since)}\n`);
 }
-
-if (process.argv[1]?.endsWith('index.mjs')) await setUp();

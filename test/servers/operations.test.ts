@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { quorum, type Ran } from '../support/command-line.ts';
-import { startCluster, type Cluster, type EtcdVersion, type Member } from '../support/etcd-cluster.ts';
+import { startCluster, type Cluster, type Member } from '../support/etcd-cluster.ts';
 import { Writer } from '../support/load.ts';
 import { clusterIdOf, contents, planIds, raiseQuota, readPlan, until } from '../support/operations.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
@@ -11,7 +12,7 @@ const MiB = 1024 * 1024;
 const quotaBytes = 24 * MiB;
 const largerQuota = 64 * MiB;
 
-for (const version of ['3.4', '3.5', '3.6', '3.7'] satisfies readonly EtcdVersion[]) {
+for (const version of etcdVersions) {
 	describe(`operations on etcd ${version}`, function () {
 		this.timeout(120_000);
 		let cluster: Cluster;

@@ -43,7 +43,7 @@ describe('A diagnosis', function () {
 		assert.deepEqual(await state(), before);
 	});
 
-	it('does not crash etcd 3.4 members in a cluster with newer versions', async () => {
+	it('does not crash etcd 3.4 members in a cluster with newer versions @integration', async () => {
 		const mixed = await startCluster({ versions: ['3.4', '3.4', '3.5'] });
 		try {
 			await mixed.decided('3.4');

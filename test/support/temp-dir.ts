@@ -1,4 +1,4 @@
-import { accessSync, constants, mkdtempSync, readdirSync, rmSync, statfsSync } from 'node:fs';
+import { accessSync, constants, mkdtempSync, readdirSync, rmSync, statfsSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -33,7 +33,10 @@ function sweep(): void {
 	swept = true;
 	for (const name of readdirSync(base())) {
 		const pid = /^quorum-(\d+)-/.exec(name)?.[1];
-		if (pid !== undefined && !isAlive(Number(pid))) rmSync(join(base(), name), { recursive: true, force: true });
+		if (pid === undefined || isAlive(Number(pid))) continue;
+		const path = join(base(), name);
+		const isOwn = statSync(path, { throwIfNoEntry: false })?.uid === (process.getuid?.() ?? 0);
+		if (isOwn) rmSync(path, { recursive: true, force: true });
 	}
 }
 

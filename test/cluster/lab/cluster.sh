@@ -2,7 +2,7 @@
 # A kubeadm cluster of three control planes on one machine, without Docker, systemd or virtual machines. Each node has its own
 # namespaces, cgroups and file system in memory. The network of the machine and ~/.kube do not change. As root:
 #
-#   cluster.sh up               start a new cluster (about a minute); `npm test -- cluster` prepares what it needs
+#   cluster.sh up               start a new cluster (about a minute); `npm run test:lab` prepares what it needs
 #   cluster.sh down             stop it and delete its data
 #   cluster.sh on cp1 COMMAND   run a command on a node
 #   cluster.sh halt cp1         power off a node; its disk stays

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
+import { etcdVersions } from '../../../scripts/setup/etcd.mjs';
 import { diagnose, idsOf } from '../../support/command-line.ts';
-import { always, faults, versions, type Fault, type Scene } from './faults.ts';
+import { always, faults, type Fault, type Scene } from './faults.ts';
 import type { EtcdVersion } from '../../support/etcd-cluster.ts';
 
 /** Causes every fault on a real cluster of every version: the report must contain exactly the expected findings. */
@@ -8,29 +9,27 @@ describe('fault matrix', function () {
 	this.timeout(90_000);
 	// On a busy machine a healthy cluster can have other problems. A retry uses a new cluster.
 	this.retries(1);
-	const early = new Map<string, Promise<Scene>>();
-
-	before(() => {
-		for (const version of versions) {
-			for (const fault of faults.filter(each => each.early)) {
-				const scene = fault.make(version);
-				// The test of the fault reports a failure. Until then it must not crash the process.
-				scene.catch(() => undefined);
-				early.set(`${version} ${fault.fault}`, scene);
-			}
-		}
-	});
-	after(async () => {
-		// Closes clusters that no test used, for example with a filter.
-		await Promise.allSettled([...early.values()].map(async scene => (await scene).cluster.close()));
-	});
-	for (const version of versions) {
+	for (const version of etcdVersions) {
 		describe(`etcd ${version}`, () => {
-			for (const fault of faults.filter(each => each.versions?.includes(version) ?? true)) {
-				it(`${fault.group}: ${fault.fault}`, function () {
-					const key = `${version} ${fault.fault}`;
-					const scene = early.get(key);
-					early.delete(key);
+			for (const fault of faults.filter(each => !each.early && (each.versions?.includes(version) ?? true))) {
+				it(`${fault.group}: ${fault.fault}`, () => tryFault(fault, version));
+			}
+		});
+	}
+	for (const fault of faults.filter(each => each.early)) {
+		// Mocha runs these hooks only if a filter leaves one of the tests.
+		describe(`${fault.group}: ${fault.fault}`, () => {
+			const scenes = new Map<EtcdVersion, Promise<Scene>>();
+			before(async () => {
+				for (const version of etcdVersions) scenes.set(version, fault.make(version));
+				// The test of the version reports a failure.
+				await Promise.allSettled(scenes.values());
+			});
+			after(() => Promise.allSettled([...scenes.values()].map(async scene => (await scene).cluster.close())));
+			for (const version of etcdVersions) {
+				it(`etcd ${version}`, () => {
+					const scene = scenes.get(version);
+					scenes.delete(version);
 					return tryFault(fault, version, scene);
 				});
 			}
@@ -38,7 +37,7 @@ describe('fault matrix', function () {
 	}
 });
 
-async function tryFault(fault: Fault, version: EtcdVersion, early: Promise<Scene> | undefined): Promise<void> {
+async function tryFault(fault: Fault, version: EtcdVersion, early?: Promise<Scene>): Promise<void> {
 	const scene = await (early ?? fault.make(version));
 	const running = () => scene.cluster.members.filter(member => member.running).map(({ name }) => name);
 	const before = running();

@@ -1,5 +1,6 @@
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { etcdVersions } from '../../../scripts/setup/etcd.mjs';
 import { startCluster, type Cluster, type ClusterOptions, type EtcdVersion } from '../../support/etcd-cluster.ts';
 import { reached } from '../../support/load.ts';
 import { makePki } from '../../support/pki.ts';
@@ -23,7 +24,7 @@ export interface Fault {
 	/** Default: all versions. */
 	readonly versions?: readonly EtcdVersion[];
 	make(version: EtcdVersion): Promise<Scene>;
-	/** Whether to start it with the suite, because the fault takes long to have an effect. */
+	/** Whether to start it for all versions at once, because the fault takes long to have an effect. */
 	readonly early?: boolean;
 	/**
 	 * The IDs of all expected findings, in addition to those of every cluster of the version (`always`).
@@ -33,8 +34,6 @@ export interface Fault {
 	/** Versions in which this fault hides the findings of `always`. */
 	readonly hidesIn?: readonly EtcdVersion[];
 }
-
-export const versions: readonly EtcdVersion[] = ['3.4', '3.5', '3.6', '3.7'];
 
 /** The findings of healthy clusters, which have no corruption checks and run old patch versions with bugs. */
 export const always: Readonly<Record<EtcdVersion, readonly string[]>> = {
@@ -125,7 +124,7 @@ export const faults: readonly Fault[] = [
 	{ group: 'none', fault: 'idle', make: healthy(), expect: [] },
 	{
 		group: 'none',
-		fault: 'under 1,500 puts/s during the diagnosis',
+		fault: 'under 1,500 puts/s during the diagnosis @integration',
 		make: after(async cluster => {
 			const load = cluster.startLoad(1500);
 			await reached(load, 1200);
@@ -284,7 +283,7 @@ export const faults: readonly Fault[] = [
 		] as const
 	).map(([old, young]): Fault => ({
 		group: 'versions',
-		fault: `${old} and ${young} mixed`,
+		fault: `${old} and ${young} mixed @integration`,
 		versions: [young],
 		make: async () => {
 			const cluster = await startCluster({ versions: [old, old, young] });
@@ -315,7 +314,7 @@ export const faults: readonly Fault[] = [
 			{ tls: true },
 		),
 		expect: ['etcd/tls-refused'],
-		hidesIn: versions,
+		hidesIn: etcdVersions,
 	},
 	{
 		group: 'TLS',
@@ -324,7 +323,7 @@ export const faults: readonly Fault[] = [
 			tls: { client: { notAfter: new Date(Date.now() - 24 * 3_600_000) } },
 		}),
 		expect: ['etcd/tls-refused', 'etcd/certificate-expires'],
-		hidesIn: versions,
+		hidesIn: etcdVersions,
 	},
 	{
 		group: 'TLS',
@@ -333,7 +332,7 @@ export const faults: readonly Fault[] = [
 			tls: { server: { dnsNames: ['etcd.example'], ipAddresses: ['127.0.0.9'] } },
 		}),
 		expect: ['etcd/tls-refused', 'etcd/certificate-names-mismatch'],
-		hidesIn: versions,
+		hidesIn: etcdVersions,
 	},
 	{
 		group: 'access',
@@ -393,7 +392,7 @@ export const faults: readonly Fault[] = [
 	},
 	{
 		group: 'speed',
-		fault: 'slow disk',
+		fault: 'slow disk @integration',
 		make: after(async cluster => {
 			const slow = await slowDown(cluster, 1);
 			const load = cluster.startLoad(100);
@@ -409,7 +408,7 @@ export const faults: readonly Fault[] = [
 	},
 	{
 		group: 'speed',
-		fault: 'slow peer',
+		fault: 'slow peer @integration',
 		// etcd measures the round-trip time some seconds after the start and then every 30 s. The check needs four samples.
 		early: true,
 		make: after(() => settle(38_000), { peerDelayMs: { 2: 250 } }),
