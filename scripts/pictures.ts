@@ -9,7 +9,7 @@ import { actionsOf } from '../src/vscode/finding-actions.ts';
 import { startBrowser } from '../test/support/browser-window.ts';
 import { root } from './setup/paths.mjs';
 
-/** Creates the pictures of the README and the walkthrough: the cluster page of the sample as VS Code shows it. */
+/** Creates the pictures of the walkthrough: the cluster page of the sample as VS Code shows it. */
 const folder = join(root, 'media', 'sample');
 const files = globSync('*.yaml', { cwd: folder }).sort();
 const set = parseFiles(
@@ -38,7 +38,6 @@ const browser = await startBrowser();
 try {
 	const tab = await browser.newPage({ viewport: { width: 1200, height: 800 }, colorScheme: 'light' });
 	await tab.setContent(page);
-	await tab.screenshot({ path: join(root, 'media', 'screenshot.png') });
 	const walkthrough = (name: string) => ({ path: join(root, 'media', 'walkthrough', `${name}.png`) });
 	await tab.locator('#members').screenshot(walkthrough('diagnose'));
 	const fix = tab.locator('.card', { has: tab.locator('del') }).first();
