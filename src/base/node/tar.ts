@@ -1,4 +1,10 @@
 import { Buffer } from 'node:buffer';
+import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { extract } from 'tar-stream';
+import { ExpectedError } from '../errors.ts';
+import { t } from '../localize.ts';
+import { detailsOf } from './errors.ts';
 
 export interface TarFile {
 	readonly name: string;
@@ -11,66 +17,43 @@ const blockBytes = 512;
 
 /**
  * Yields the regular files of a tar archive one at a time, in bounded memory. Files larger than `mostBytes` are
- * skipped. Supports long names of GNU tar and pax (POSIX.1-2001).
+ * skipped. Throws `ExpectedError` if the archive is incomplete or damaged, possibly after some files.
  */
 export async function* filesOfTar(source: AsyncIterable<Uint8Array>, mostBytes: number): AsyncGenerator<TarFile> {
-	const read = readerOf(source);
-	let longName: string | undefined;
-	for (
-		let header = await read(blockBytes);
-		header && header.some(byte => byte !== 0);
-		header = await read(blockBytes)
-	) {
-		const size = Number.parseInt(textOf(header, 124, 12), 8) || 0;
-		const type = textOf(header, 156, 1);
-		const padded = Math.ceil(size / blockBytes) * blockBytes;
-		const isWanted = size <= mostBytes;
-		const content = await read(padded, isWanted);
-		if (!content) {
-			return;
-		}
-		const bytes = content.subarray(0, size);
-		if (type === 'L') {
-			longName = textOf(bytes, 0, size);
-		} else if (type === 'x') {
-			longName = /(?:^|\n)\d+ path=(.*)\n/.exec(textOf(bytes, 0, size))?.[1];
-		} else {
-			const prefix = textOf(header, 257, 5) === 'ustar' ? textOf(header, 345, 155) : '';
-			const name = longName ?? [prefix, textOf(header, 0, 100)].filter(part => part !== '').join('/');
-			longName = undefined;
-			if (isWanted && (type === '0' || type === '')) {
-				yield { name, bytes, modifiedAt: (Number.parseInt(textOf(header, 136, 12), 8) || 0) * 1000 };
+	// The library's types lack this option, which accepts the v7 format, and its compatibility with streams of Node.js.
+	const entries = extract({ allowUnknownFormat: true } as object);
+	const input = Readable.from(source, { objectMode: false });
+	input.pipe(entries as unknown as NodeJS.WritableStream);
+	input.on('error', error => entries.destroy(error));
+	let total = 0;
+	let lastBlock = Buffer.alloc(0);
+	input.on('data', (chunk: Buffer) => {
+		total += chunk.length;
+		lastBlock = Buffer.concat([lastBlock, chunk.subarray(-blockBytes)]).subarray(-blockBytes);
+	});
+	let endOfEntries = 0;
+	try {
+		for await (const entry of entries) {
+			const { name, type, size, mtime } = entry.header;
+			endOfEntries = entry.offset + blockBytes + (type === 'directory' ? 0 : size);
+			if (type === 'file' && size <= mostBytes) {
+				yield { name, bytes: await buffer(entry as AsyncIterable<Uint8Array>), modifiedAt: mtime.getTime() || 0 };
+			} else {
+				entry.resume();
 			}
 		}
+	} catch (error) {
+		// Errors of the source are kept, except those of zlib.
+		throw input.errored && !detailsOf(error).code.startsWith('Z_') ? input.errored : incomplete();
+	} finally {
+		input.destroy();
+	}
+	// The library accepts an archive that was cut between two entries. A complete one ends with blocks of zeros.
+	if (total < endOfEntries + blockBytes || lastBlock.some(byte => byte !== 0)) {
+		throw incomplete();
 	}
 }
 
-function textOf(bytes: Uint8Array, start: number, length: number): string {
-	return Buffer.from(bytes.subarray(start, start + length))
-		.toString('utf8')
-		.replace(/\0[^]*$/, '')
-		.trim();
-}
-
-/** Returns the next `length` bytes, or undefined at the end. Skipped bytes are returned as an empty array. */
-function readerOf(source: AsyncIterable<Uint8Array>) {
-	const chunks = source[Symbol.asyncIterator]();
-	let rest: Uint8Array = new Uint8Array();
-	return async (length: number, isWanted = true): Promise<Uint8Array | undefined> => {
-		const parts: Uint8Array[] = [];
-		for (let missing = length; missing > 0;) {
-			if (rest.length === 0) {
-				const { value, done } = await chunks.next();
-				if (done) {
-					return undefined;
-				}
-				rest = value;
-			}
-			const part = rest.subarray(0, missing);
-			rest = rest.subarray(part.length);
-			missing -= part.length;
-			parts.push(...(isWanted ? [part] : []));
-		}
-		return Buffer.concat(parts);
-	};
+function incomplete(): ExpectedError {
+	return new ExpectedError(t('the archive is incomplete, damaged or not in tar format. Copy or create it again.'));
 }
