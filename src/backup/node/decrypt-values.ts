@@ -1,16 +1,18 @@
 import { createDecipheriv } from 'node:crypto';
+import { xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readText } from '../../base/node/read-file.ts';
 import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import type { Decrypt } from '../../storage/format/kept-history.ts';
-import { openSecretbox } from '../../storage/format/secretbox.ts';
 
-type Cipher = (sealed: Uint8Array, secret: Uint8Array, key: string) => Uint8Array | undefined;
+type Cipher = (sealed: Uint8Array, secret: Uint8Array, key: string) => Uint8Array;
 
 const ciphers: Readonly<Record<string, Cipher>> = {
-	secretbox: openSecretbox,
+	secretbox(sealed, secret) {
+		return xsalsa20poly1305(secret, sealed.subarray(0, 24)).decrypt(sealed.subarray(24));
+	},
 	aescbc(sealed, secret) {
 		const cipher = createDecipheriv(`aes-${secret.length * 8}-cbc`, secret, sealed.subarray(0, 16));
 		return Buffer.concat([cipher.update(sealed.subarray(16)), cipher.final()]);
