@@ -1,9 +1,9 @@
+import type { Duplex } from 'node:stream';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { ProbeError } from '../../net/silence.ts';
 import type { Opened } from '../../net/socket.ts';
 import { apiCalls } from './calls.ts';
-import { lengthOfHead, readUntil } from '../../net/proxy.ts';
 
 /**
  * Asks the API server at the other end of a new connection whether it is ready, like a load balancer does. Returns the
@@ -40,4 +40,42 @@ function lengthOfReady(bytes: Buffer): number | undefined {
 		throw new ProbeError('protocol', t('The API server does not keep connections.'));
 	}
 	return start + Number(length);
+}
+
+function lengthOfHead(bytes: Buffer): number | undefined {
+	const end = bytes.indexOf('\r\n\r\n');
+	return end === -1 ? undefined : end + 4;
+}
+
+/** Reads until the response is complete, as determined by `lengthOf`; later bytes stay unread. */
+async function readUntil(socket: Duplex, lengthOf: (bytes: Buffer) => number | undefined): Promise<Buffer> {
+	let bytes: Buffer = Buffer.alloc(0);
+	while (bytes.length < 65_536) {
+		const length = lengthOf(bytes);
+		if (length !== undefined && bytes.length >= length) {
+			socket.unshift(bytes.subarray(length));
+			return bytes.subarray(0, length);
+		}
+		bytes = Buffer.concat([bytes, await nextChunk(socket)]);
+	}
+	throw new Error(t('its response is too long'));
+}
+
+function nextChunk(socket: Duplex): Promise<Buffer> {
+	return new Promise((resolve, reject) => {
+		const done = (act: () => void) => () => {
+			socket.off('readable', onReadable).off('close', onClose);
+			act();
+		};
+		const onReadable = () => {
+			// A socket without an encoding returns buffers.
+			const chunk = socket.read() as Buffer | null;
+			if (chunk !== null) {
+				done(() => resolve(chunk))();
+			}
+		};
+		const onClose = done(() => reject(new Error(t('it closed the connection'))));
+		socket.on('readable', onReadable).on('close', onClose);
+		onReadable();
+	});
 }

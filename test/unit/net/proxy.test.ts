@@ -3,8 +3,6 @@ import { once } from 'node:events';
 import { createServer, connect, type AddressInfo, type Server, type Socket } from 'node:net';
 import { dialThrough, proxyFor } from '../../../src/net/proxy.ts';
 
-const signal = AbortSignal.timeout(60_000);
-
 async function listening(onSocket: (socket: Socket) => void): Promise<{ server: Server; port: number }> {
 	const server = createServer(socket => onSocket(socket.on('error', () => socket.destroy())));
 	server.listen(0, '127.0.0.1');
@@ -25,7 +23,7 @@ describe('A proxy', () => {
 	});
 	after(() => servers.forEach(server => server.close()));
 
-	const roundTrip = async (proxy: string): Promise<string> => {
+	const roundTrip = async (proxy: string, signal = AbortSignal.timeout(20_000)): Promise<string> => {
 		const socket = await dialThrough(proxy)('api.example', target, signal);
 		socket.write('hello');
 		// A stream without an encoding returns buffers.
@@ -79,11 +77,67 @@ describe('A proxy', () => {
 			assert.match(error.message, /did not connect: it closed the connection/);
 			return !/canary/.test(error.message);
 		});
-		await assert.rejects(roundTrip('http://127.0.0.1:1'), /connect ECONNREFUSED/);
+		await once(ending.server.close(), 'close');
+		await assert.rejects(roundTrip(`http://127.0.0.1:${ending.port}`), /connect ECONNREFUSED/);
 		assert.throws(
 			() => dialThrough('ftp://me:canary@h'),
 			(error: Error) => /ftp:/.test(error.message) && !/canary/.test(error.message),
 		);
+	});
+
+	/** A double of a proxy, which gives these replies in turn and then closes the connection. */
+	const replying = async (...replies: (string | number[])[]): Promise<string> => {
+		const { server, port } = await listening(socket =>
+			socket.on('data', request => {
+				asked.push(request.toString());
+				const reply = replies.shift();
+				return reply ? socket.write(Buffer.from(reply)) : socket.end();
+			}),
+		);
+		servers.push(server);
+		return `127.0.0.1:${port}`;
+	};
+
+	it('signs in with SOCKS5, and gives the reason of a refusal', async () => {
+		const result = (code: number) => [5, code, 0, 1, 0, 0, 0, 0, 0, 0];
+		assert.equal(await roundTrip(`socks5://me:p%40ss@${await replying([5, 2], [1, 0], result(0), 'hi')}`), 'hi');
+		assert.ok(asked.includes('\x01\x02me\x04p@ss'));
+		await assert.rejects(roundTrip(`socks5://me:x@${await replying([5, 2], [1, 1])}`), /rejected the user name/);
+		await assert.rejects(roundTrip(`socks5://${await replying([5, 255])}`), /requires an authentication method/);
+		await assert.rejects(roundTrip(`socks5://${await replying([5, 0], result(5))}`), /ConnectionRefused/);
+	});
+
+	it('keeps the bytes after the response to CONNECT, and limits its length', async () => {
+		assert.equal(await roundTrip(await replying('HTTP/1.0 200 OK\r\n\r\nearly')), 'early');
+		await assert.rejects(roundTrip(await replying(`HTTP/1.1 200 OK\r\nX: ${'x'.repeat(70_000)}`)), /Header overflow/);
+	});
+
+	it('is named without its login, however that is written', async () => {
+		const address = await replying();
+		for (const scheme of ['', 'http://', 'socks5://', 'ftp://']) {
+			for (const password of ['canary', 'a@canary', 'a/canary', 'canary#a', 'canary%']) {
+				await assert.rejects(
+					roundTrip(`${scheme}bob:${password}@${address}`),
+					({ message }: Error) => message.includes(address) && !/bob|canary/.test(message),
+				);
+			}
+		}
+		assert.throws(() => dialThrough(`bob:12/canary@${address}`), /percent-encoded/);
+	});
+
+	for (const scheme of ['http', 'https', 'socks5']) {
+		it(`is disconnected at the deadline if it does not respond to ${scheme}`, async () => {
+			const deadline = new AbortController();
+			const { server, port } = await listening(socket => socket.on('data', () => deadline.abort()));
+			await assert.rejects(roundTrip(`${scheme}://127.0.0.1:${port}`, deadline.signal), /proxy 127\.0\.0\.1/i);
+			await once(server.close(), 'close');
+		});
+	}
+
+	it('is read from the lowercase variable if the uppercase one is empty', () => {
+		const env = { HTTPS_PROXY: '', https_proxy: 'http://p:1', NO_PROXY: '', no_proxy: 'inner.example' };
+		assert.equal(proxyFor(new URL('https://api.example'), undefined, env), 'http://p:1');
+		assert.equal(proxyFor(new URL('https://inner.example'), undefined, env), undefined);
 	});
 
 	it('is read from the kubeconfig, else from the environment, unless the host is exempt', () => {
