@@ -1,4 +1,16 @@
-import { isAlias, isMap, isSeq, parseAllDocuments, type Document, type DocumentOptions, type ParseOptions } from 'yaml';
+import {
+	Composer,
+	isAlias,
+	isMap,
+	isSeq,
+	Lexer,
+	parseAllDocuments,
+	Parser,
+	type CST,
+	type Document,
+	type DocumentOptions,
+	type ParseOptions,
+} from 'yaml';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { anchorsOf } from './anchors.ts';
@@ -8,19 +20,94 @@ const maxDepth = 500;
 const maxAliases = 5000;
 /** Maximum number of nodes that aliases expand to. A few hundred bytes can expand to billions. */
 const maxAliasedNodes = 10_000;
+/** Bounds the memory. A kubeconfig has about 100 tokens for each context. */
+const maxTokens = 3_000_000;
+/** Duplicate keys are valid in Kubernetes, which uses the last one. */
+const options = { uniqueKeys: false, strict: false, prettyErrors: false, logLevel: 'silent' } as const;
 
 /** Parses YAML with positions. Throws `ExpectedError` for a text for which the YAML library would need minutes. */
 export function parseYaml(text: string, more: ParseOptions & DocumentOptions = {}): readonly Document[] {
+	checkText(text);
+	const parsed = parseAllDocuments(text, { ...options, ...more });
+	const documents = Array.isArray(parsed) ? parsed : [];
+	checkAliases(text, documents);
+	return documents;
+}
+
+/** `parseYaml` for the first document of a large text in YAML 1.1, in short steps. `onPart` sees each node once. */
+export function* parseYamlInSteps(
+	text: string,
+	onPart?: (part: Document) => void,
+): Generator<void, Document | undefined> {
+	checkText(text);
+	const tokens = yield* tokensOf(text);
+	const compose = (source: readonly CST.Token[]): Document | undefined => {
+		const [part] = new Composer({ ...options, version: '1.1' }).compose(source, true);
+		if (part) {
+			onPart?.(part);
+		}
+		return part;
+	};
+	// The library composes a document in one step, so the items of the top-level lists are composed apart.
+	const root = tokens.find(token => token.type === 'document')?.value;
+	const lists = new Map<number | undefined, CST.BlockSequence>();
+	for (const { value } of root?.type === 'block-map' ? root.items : []) {
+		if (value?.type === 'block-seq') {
+			lists.set(value.offset, { ...value, items: value.items.splice(1) });
+		}
+	}
+	const document = compose(tokens);
+	if (!document) {
+		return undefined;
+	}
+	for (const { value } of isMap(document.contents) ? document.contents.items : []) {
+		const list = isSeq(value) && lists.get(value.range?.[0]);
+		if (!list) {
+			continue;
+		}
+		for (const item of list.items) {
+			const offset = item.start[0]?.offset ?? item.value?.offset ?? list.offset;
+			const part = compose([{ type: 'document', offset, start: [], value: { ...list, offset, items: [item] } }]);
+			if (isSeq(part?.contents) && value.range && part.contents.range) {
+				value.items.push(...part.contents.items);
+				value.range = [list.offset, part.contents.range[1], part.contents.range[2]];
+			}
+			document.errors.push(...(part?.errors.slice(0, 1) ?? []));
+			yield;
+		}
+	}
+	document.errors.sort((a, b) => a.pos[0] - b.pos[0]);
+	checkAliases(text, [document]);
+	return document;
+}
+
+function* tokensOf(text: string): Generator<void, CST.Token[]> {
+	const parser = new Parser();
+	const tokens: CST.Token[] = [];
+	let count = 0;
+	for (const lexeme of new Lexer().lex(text)) {
+		if (++count > maxTokens) {
+			throw new ExpectedError(t('The YAML has more than {0} tokens.', maxTokens));
+		}
+		tokens.push(...parser.next(lexeme));
+		if (tokens.at(-1)?.type === 'error') {
+			break;
+		}
+		yield;
+	}
+	return [...tokens, ...parser.end()];
+}
+
+function checkText(text: string): void {
 	if (flowDepth(text) > maxDepth || /(?:[-?:][ \t]+){500}/.test(text)) {
 		throw new ExpectedError(t('The YAML is nested deeper than {0} levels.', maxDepth));
 	}
 	if ((text.match(/[\s,[:]\*\w/g)?.length ?? 0) > maxAliases) {
 		throw new ExpectedError(t('The YAML has more than {0} aliases.', maxAliases));
 	}
-	// Duplicate keys are valid in Kubernetes, which uses the last one.
-	const options = { uniqueKeys: false, strict: false, prettyErrors: false, logLevel: 'silent' } as const;
-	const parsed = parseAllDocuments(text, { ...options, ...more });
-	const documents = Array.isArray(parsed) ? parsed : [];
+}
+
+function checkAliases(text: string, documents: readonly Document[]): void {
 	if (
 		text.includes('*') &&
 		text.includes('&') &&
@@ -28,7 +115,6 @@ export function parseYaml(text: string, more: ParseOptions & DocumentOptions = {
 	) {
 		throw new ExpectedError(t('The YAML aliases stand for more than {0} values.', maxAliasedNodes));
 	}
-	return documents;
 }
 
 /** Also counts brackets in strings, which are balanced or few. */

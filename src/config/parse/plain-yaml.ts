@@ -1,21 +1,51 @@
-import { stringify } from 'yaml';
+import { isScalar, stringify, visit, YAMLError, type Document } from 'yaml';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { parseYaml } from './limits.ts';
+import { parseYaml, parseYamlInSteps } from './limits.ts';
 
 /** Parses a YAML document to plain values, if no positions are needed. */
 export function readPlainYaml(text: string): unknown {
 	try {
 		// Kubernetes uses YAML 1.1, where `yes` is true.
-		const [document] = parseYaml(text, { version: '1.1', prettyErrors: true });
-		const [error] = document?.errors ?? [];
-		if (error) {
-			throw error;
-		}
-		return document?.toJS({ maxAliasCount: 100 }) ?? null;
+		return plainValueOf(parseYaml(text, { version: '1.1' })[0]);
 	} catch (error) {
-		throw new ExpectedError(t('Invalid YAML: {0}', messageOf(error).split('\n')[0] ?? ''));
+		throw invalidYaml(error, text);
 	}
+}
+
+/** `readPlainYaml` for a large text, in short steps. Values of `textKeys` are never dates, numbers or booleans. */
+export function* readPlainYamlInSteps(text: string, textKeys: ReadonlySet<unknown>): Generator<void, unknown> {
+	const keepTexts = (part: Document): void =>
+		visit(part, {
+			Pair(_key, { key, value }) {
+				if (isScalar(key) && textKeys.has(key.value) && isScalar(value) && value.value !== null) {
+					value.value = value.source;
+				}
+			},
+		});
+	try {
+		return plainValueOf(yield* parseYamlInSteps(text, keepTexts));
+	} catch (error) {
+		throw invalidYaml(error, text);
+	}
+}
+
+function plainValueOf(document: Document | undefined): unknown {
+	const [error] = document?.errors ?? [];
+	if (error) {
+		throw error;
+	}
+	return document?.toJS({ maxAliasCount: 100 }) ?? null;
+}
+
+/** The text can contain secrets. The library quotes it after a colon, as an escape sequence, or as a tag. */
+function invalidYaml(error: unknown, text: string): ExpectedError {
+	const reason = messageOf(error).replace(/(?:(?<=\S): | \\).*| !\S*/gs, '');
+	if (error instanceof YAMLError) {
+		const line = text.slice(0, error.pos[0]).split('\n').length;
+		return new ExpectedError(t('Invalid YAML in line {0}: {1}', line, reason));
+	}
+	return new ExpectedError(t('Invalid YAML: {0}', reason));
 }
 
 export function printPlainYaml(value: unknown): string {

@@ -7,7 +7,7 @@ import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './exec-plugin.ts';
 import type { OpenIdLogin } from './openid.ts';
-import { readNamed, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
+import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
 
 /** Address and credentials of a context. Contains secrets: never show or store it. */
 export interface KubeAccess {
@@ -48,9 +48,10 @@ export async function accessOfContext(
 			t('Context {0} refers to cluster "{1}", which is not defined in any kubeconfig.', context.name, context.cluster),
 		);
 	}
-	const cluster = innerOf((await readNamed(clusterFile, { clusters: context.cluster })).clusters, 'cluster');
-	const user =
-		userFile === undefined ? {} : innerOf((await readNamed(userFile, { users: context.user })).users, 'user');
+	const inClusterFile = await readItems(clusterFile);
+	const inUserFile = userFile === undefined || userFile === clusterFile ? inClusterFile : await readItems(userFile);
+	const cluster = innerOf(inClusterFile('clusters', context.cluster), 'cluster');
+	const user = userFile === undefined ? {} : innerOf(inUserFile('users', context.user), 'user');
 	return accessOf(context, { cluster, clusterFile, user, userFile: userFile ?? '' });
 }
 

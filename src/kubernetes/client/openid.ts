@@ -2,12 +2,13 @@ import { constants } from 'node:fs';
 import { access as checkAccess, realpath } from 'node:fs/promises';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { readText } from '../../base/node/read-file.ts';
 import { replaceFile } from '../../base/node/write-file.ts';
+import { finish } from '../../base/node/yielding.ts';
 import { isObject } from '../../base/shapes.ts';
 import { secureContextOf } from '../../net/access.ts';
 import { PageReader, type Form } from '../../net/http.ts';
 import { SignInError, type Credential } from './exec-plugin.ts';
+import { readKubeconfigText } from './kubeconfig-text.ts';
 import { dialThrough, proxyFor } from '../../net/proxy.ts';
 
 /** `auth-provider: {name: oidc}` of a kubeconfig user. */
@@ -41,20 +42,29 @@ export async function openIdCredential(
 	}
 	try {
 		const file = await realpath(login.file);
-		const isCurrent = (await readText(file)).includes(login.refreshToken);
+		// A token that cannot be saved must not be used up.
 		await checkAccess(file, constants.W_OK);
-		if (login.refreshToken === '' || !isCurrent) {
-			throw new ExpectedError(t('the kubeconfig has no valid refresh token'));
-		}
+		await withTokens(file, login, login.idToken, login.refreshToken);
 		const { token, refreshToken } = await renew(login, env, signal);
-		const text = (await readText(file)).replaceAll(login.refreshToken, () => refreshToken);
-		await replaceFile(file, login.idToken === '' ? text : text.replaceAll(login.idToken, () => token));
+		await replaceFile(file, await withTokens(file, login, token, refreshToken));
 		return { token, expiresAt: expiryOf(token), login: { ...login, idToken: token, refreshToken } };
 	} catch (error) {
 		throw new SignInError(
 			t('The OpenID Connect token has expired and cannot be renewed. Log in again. ({0})', messageOf(error)),
 		);
 	}
+}
+
+/** The current content of the kubeconfig with other tokens for this login. */
+async function withTokens(file: string, login: OpenIdLogin, idToken: string, refreshToken: string): Promise<Buffer> {
+	const { replaceValues } = await import('../../config/parse/replace-values.ts');
+	const content = await readKubeconfigText(file);
+	const where = { key: 'refresh-token', value: login.refreshToken };
+	const text = await finish(replaceValues(content.text, where, { 'id-token': idToken, 'refresh-token': refreshToken }));
+	if (login.refreshToken === '' || text === undefined) {
+		throw new ExpectedError(t('the kubeconfig has no valid refresh token'));
+	}
+	return content.encode(text);
 }
 
 async function renew(login: OpenIdLogin, env: NodeJS.ProcessEnv, signal: AbortSignal) {

@@ -11,7 +11,7 @@ describe('A kubeconfig', () => {
 	before(() => (dir = makeTempDir('kubeconfig')));
 	after(() => removeTempDir(dir));
 
-	const write = (name: string, text: string): string => {
+	const write = (name: string, text: string | Buffer): string => {
 		const file = join(dir, name);
 		mkdirSync(join(file, '..'), { recursive: true });
 		writeFileSync(file, text);
@@ -58,7 +58,7 @@ describe('A kubeconfig', () => {
 		'',
 	].join('\n');
 
-	it("is parsed in kubectl's format, with single items that need a YAML parser", async () => {
+	it("is parsed in kubectl's format, with single items in flow style", async () => {
 		const config = await readKubeconfig(write('plain', asKubectl));
 		assert.equal(config.currentContext, 'flow');
 		assert.deepEqual(config.contexts, [
@@ -106,6 +106,63 @@ describe('A kubeconfig', () => {
 			assert.deepEqual([...config.users], ['u']);
 		});
 	}
+
+	for (const [form, content] of Object.entries({
+		'a folded current context': asKubectl.replace('current-context: ', 'current-context: >-\n  '),
+		'dashes on their own lines': asKubectl.replace(/^- /gm, '-\n  '),
+		'comments between items': asKubectl.replace(/^(?=\S)/gm, '\n# comment\n'),
+		'a merged item': asKubectl
+			.replace('- context:\n', '- context: &first\n')
+			.replace('{cluster: one, user: me}', '{<<: *first, namespace: null}'),
+		'a byte order mark': `\ufeff${asKubectl}`,
+		'UTF-16LE': Buffer.from(`\ufeff${asKubectl}`, 'utf16le'),
+		'UTF-16BE': Buffer.from(`\ufeff${asKubectl}`, 'utf16le').swap16(),
+	})) {
+		it(`gives the same names and access with ${form}`, async () => {
+			const read = async (text: string | Buffer) => {
+				const config = await readKubeconfig(write('same', text));
+				return [config, await accessOfContext(contextOf(config, 'flow'), config, [config])];
+			};
+			assert.deepEqual(await read(content), await read(asKubectl));
+		});
+	}
+
+	it('keeps names that look like numbers, dates or booleans', async () => {
+		for (const name of ['e2', '007', '1.30', '2026-01-01', 'no']) {
+			const config = await readKubeconfig(write('names', asKubectl.replace(/\b(?:flow|one|me)\b/g, name)));
+			assert.equal(config.currentContext, name);
+			assert.equal((await accessOfContext(contextOf(config, name), config, [config])).user.kind, 'exec');
+		}
+	});
+
+	it('is read with thousands of items in any style', async () => {
+		const users = Array.from(
+			{ length: 2000 },
+			(_, index) => `- {name: u${index}, user: {token: ${'x'.repeat(1500)}}}\n`,
+		);
+		const config = await readKubeconfig(write('large', `${asKubectl.replace('users:', '"users":')}${users.join('')}`));
+		assert.equal(config.users.size, 2002);
+		assert.equal([...config.users].at(-1), 'u1999');
+	});
+
+	it('is never quoted in an error, which names the line', async () => {
+		for (const token of [
+			'|canary',
+			'"\\Ucanary00"',
+			'!canary!',
+			'!a!canary b',
+			'canary: b',
+			'"a" canary',
+			'"canary',
+			'*canary',
+		]) {
+			const file = write('secret', `users:\n- name: a\n- name: b\n  user:\n    token: ${token}`);
+			await assert.rejects(readKubeconfig(file), ({ message }: Error) => {
+				assert.match(message, token.startsWith('*') ? /Unresolved alias/ : /Invalid YAML in line 5: /);
+				return !message.includes('canary');
+			});
+		}
+	});
 
 	it('is rejected with a reason if it is invalid, within the time limit', async () => {
 		const bomb = [

@@ -224,6 +224,43 @@ describe('With an API server that misbehaves', function () {
 			assert.deepEqual(saved.config, { ...config, 'id-token': fresh, 'refresh-token': 'second' });
 		});
 
+		for (const [encoding, encode] of Object.entries({
+			'UTF-8': (text: string) => Buffer.from(`\ufeff${text}`),
+			'UTF-16LE': (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
+			'UTF-16BE': (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
+			'Latin-1': (text: string) => Buffer.from(text, 'latin1'),
+		})) {
+			it(`is saved without another change to a kubeconfig in ${encoding}`, async () => {
+				const fresh = idToken(3600);
+				const answer = { token_endpoint: `${server.url}/dex/token`, id_token: fresh, refresh_token: '*a: #b' };
+				server.answer = (_request, response, url) =>
+					url.pathname.startsWith('/dex') && Boolean(response.end(JSON.stringify(answer)));
+				const content = (id: string, refresh: string) =>
+					encode(
+						[
+							'current-context: first # café',
+							`clusters: [{name: old, cluster: {server: "${server.url}", certificate-authority: ca.crt}}]`,
+							'contexts: [{name: first, context: {cluster: old, user: me}}]',
+							'users:',
+							'- {name: other, user: {auth-provider: {config: {id-token: old, refresh-token: other}}}}',
+							'- name: me',
+							'  user:',
+							'    auth-provider:',
+							'      name: oidc',
+							'      config:',
+							`        refresh-token: ${refresh} # works once`,
+							`        id-token: ${id}`,
+							`        idp-issuer-url: ${server.url}/dex`,
+							'        idp-certificate-authority: ca.crt',
+						].join('\r\n'),
+					);
+				const file = join(server.dir, 'kubeconfig');
+				writeFileSync(file, content('>-\r\n          old', 'first'));
+				await (await server.openFile(file)).client.text(version, inTime());
+				assert.deepEqual(readFileSync(file), content(`"${fresh}"`, '"*a: #b"'));
+			});
+		}
+
 		it('is used from the kubeconfig if the token file is missing', async () => {
 			const { client } = await server.open({ tokenFile: 'missing', token: 'beside' });
 			await client.text(version, inTime());
