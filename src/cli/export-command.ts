@@ -1,7 +1,6 @@
 import { Command, InvalidArgumentError, Option } from 'commander';
-import { diagnosisCronJob, type DiagnosisCronJob } from '../app/kubernetes/diagnosis-cronjob.ts';
+import type { DiagnosisCronJob } from '../app/kubernetes/diagnosis-cronjob.ts';
 import { t } from '../base/localize.ts';
-import { yamlText } from '../base/yaml-text.ts';
 import { defaultSettings } from '../engine/check.ts';
 import { dashboardOf } from '../report/alerts/dashboard.ts';
 import { alertRules, watchedChecks } from '../report/alerts/rules.ts';
@@ -18,9 +17,15 @@ const rulesFor = (selector: string) => alertRules(selector, defaultSettings);
 const dashboardFor = (selector: string) =>
 	`${JSON.stringify(dashboardOf(watchedChecks(selector, defaultSettings)), undefined, 2)}\n`;
 
+/** The yaml library is not loaded at the start of every command. */
+async function yamlDocuments(objects: readonly object[]): Promise<string> {
+	const { yamlText } = await import('../base/yaml-text.ts');
+	return objects.map(yamlText).join('---\n');
+}
+
 const alertFormats = {
 	kubernetes: (selector: string, labels: NonNullable<AlertFlags['label']>) =>
-		[
+		yamlDocuments([
 			{
 				apiVersion: 'monitoring.coreos.com/v1',
 				kind: 'PrometheusRule',
@@ -34,10 +39,8 @@ const alertFormats = {
 				metadata: { name: 'quorum-etcd-dashboard', labels: { grafana_dashboard: '1', ...labels } },
 				data: { 'quorum-etcd.json': dashboardFor(selector) },
 			},
-		]
-			.map(yamlText)
-			.join('---\n'),
-	prometheus: (selector: string) => yamlText(rulesFor(selector)),
+		]),
+	prometheus: (selector: string) => yamlDocuments([rulesFor(selector)]),
 	grafana: dashboardFor,
 };
 
@@ -64,7 +67,7 @@ export function exportCommand(exit: (code: number) => void): Command {
 		)
 		.option('--output <file>', t('write the result to a file'))
 		.action(async ({ format, selector, label: labels = {}, output }: AlertFlags) => {
-			await print(alertFormats[format](selector, labels), output);
+			await print(await alertFormats[format](selector, labels), output);
 			exit(0);
 		});
 	const cronjob = new Command('cronjob')
@@ -74,6 +77,7 @@ export function exportCommand(exit: (code: number) => void): Command {
 		.option('--schedule <cron>', t('schedule in cron format'), '17 * * * *')
 		.option('--metrics', t('also read the metrics of etcd; the role can then connect to the pods in kube-system'))
 		.action(async (options: DiagnosisCronJob) => {
+			const { diagnosisCronJob } = await import('../app/kubernetes/diagnosis-cronjob.ts');
 			await print(diagnosisCronJob(options));
 			exit(0);
 		});

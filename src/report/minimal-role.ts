@@ -2,7 +2,8 @@ import type { Refused } from '../engine/diagnose.ts';
 import type { FactName } from '../model/facts.ts';
 import type { Permission } from '../model/permission.ts';
 import { t } from '../base/localize.ts';
-import { yamlText, type JsonObject } from '../base/yaml-text.ts';
+import { needsYamlQuotes, yamlQuoted } from '../base/yaml-quoting.ts';
+import type { JsonObject } from '../base/yaml-text.ts';
 
 const api = 'rbac.authorization.k8s.io';
 
@@ -45,20 +46,19 @@ export function roleFor({ user, permissions }: Refused, facts?: readonly FactNam
 	);
 }
 
+/** A template, because each report imports this file, and loading the yaml library would slow down each diagnosis. */
 function objectsFor(namespace: string | undefined, rules: readonly JsonObject[], user: string): string[] {
 	const kind = namespace === undefined ? 'ClusterRole' : 'Role';
 	const name = `quorum-${fingerprint(JSON.stringify([rules, user]))}`;
-	const metadata = { name, ...(namespace !== undefined && { namespace }) };
-	return [
-		`${yamlText({ apiVersion: `${api}/v1`, kind, metadata })}rules:\n${rules.map(ruleLine).join('')}`,
-		yamlText({
-			apiVersion: `${api}/v1`,
-			kind: `${kind}Binding`,
-			metadata,
-			roleRef: { apiGroup: api, kind, name },
-			subjects: [{ apiGroup: api, kind: 'User', name: user }],
-		}),
-	];
+	const scope = namespace === undefined ? '' : `  namespace: ${nameText(namespace)}\n`;
+	const head = (of: string): string => `apiVersion: ${api}/v1\nkind: ${of}\nmetadata:\n  name: ${name}\n${scope}`;
+	const roleRef = `roleRef:\n  apiGroup: ${api}\n  kind: ${kind}\n  name: ${name}\n`;
+	const subjects = `subjects:\n- apiGroup: ${api}\n  kind: User\n  name: ${nameText(user)}\n`;
+	return [`${head(kind)}rules:\n${rules.map(ruleLine).join('')}`, `${head(`${kind}Binding`)}${roleRef}${subjects}`];
+}
+
+function nameText(name: string): string {
+	return /^\w[\w.:@/-]*(?<!:)$/.test(name) && !needsYamlQuotes(name) ? name : yamlQuoted(name);
 }
 
 /** One rule per line, because there can be many. JSON is valid YAML. */

@@ -3,7 +3,7 @@ import type { ObjectReference } from '../../model/kubernetes.ts';
 import { kubernetesResources, type KubernetesResource } from '../../model/kubernetes-resources.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
-import { printPlainYaml } from '../../config/parse/plain-yaml.ts';
+import { yamlText } from '../../base/yaml-text.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** The object as YAML, to compare it with a file. Secrets are removed. `source` is the first comment. */
@@ -24,7 +24,7 @@ export async function objectText(
 		const object = await lists.one(resource, reference.namespace, reference.name, signal);
 		return object === undefined
 			? `# ${t('This object no longer exists.')}\n`
-			: `# ${source}\n${withoutSecretsIn(printPlainYaml(object))}`;
+			: `# ${source}\n${withoutSecretsIn(yamlText(object))}`;
 	} catch (error) {
 		if (error instanceof ExpectedError) {
 			return `# ${error.message}\n`;

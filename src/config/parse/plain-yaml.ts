@@ -1,4 +1,4 @@
-import { isScalar, stringify, visit, YAMLError, type Document } from 'yaml';
+import { isScalar, visit, YAMLError, type Document } from 'yaml';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { parseYaml, parseYamlInSteps } from './limits.ts';
@@ -46,8 +46,4 @@ function invalidYaml(error: unknown, text: string): ExpectedError {
 		return new ExpectedError(t('Invalid YAML in line {0}: {1}', line, reason));
 	}
 	return new ExpectedError(t('Invalid YAML: {0}', reason));
-}
-
-export function printPlainYaml(value: unknown): string {
-	return stringify(value, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false });
 }

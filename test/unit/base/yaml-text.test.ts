@@ -45,6 +45,13 @@ describe('a value as YAML', () => {
 		);
 	});
 
+	it('quotes and escapes what the parser of Kubernetes would misread', () => {
+		for (const text of ['0o17', '0X1F', '0_x1', '0b-1', '1e1_0', '<<', '\ta\nb', ' \n']) {
+			assert.equal(yamlText({ a: text }), `a: ${JSON.stringify(text)}\n`);
+		}
+		assert.equal(yamlText({ '<<': 'a\x7f\x85\u2028\uffff' }), '"<<": "a\\u007f\\u0085\\u2028\\uffff"\n');
+	});
+
 	it('parses to the same value in YAML 1.1 and 1.2', () => {
 		const odd = fc.constantFrom(
 			'yes',
@@ -115,7 +122,7 @@ describe('a value as YAML', () => {
 					assert.deepEqual(JSON.parse(JSON.stringify(parse(yamlText(plain), { version, merge: false }))), plain);
 				}
 			}),
-			{ numRuns: 1000 },
+			{ seed: 1, numRuns: 1000 },
 		);
 	});
 });

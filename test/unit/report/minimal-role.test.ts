@@ -25,6 +25,14 @@ function granted(permissions: readonly Permission[]): unknown[] {
 }
 
 describe('The minimal role', () => {
+	it('keeps any name of a user or namespace', () => {
+		for (const name of ['system:node:a', 'no', '123', 'a: b', 'a:', 'a #b', '*', 'a\n- kind: Group']) {
+			const binding = parseAllDocuments(minimalRole([list('pods', name)], name), { version: '1.1' })[1]?.toJS();
+			assert.equal(binding.metadata.namespace, name);
+			assert.deepEqual(binding.subjects, [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'User', name }]);
+		}
+	});
+
 	it('is one per namespace and one for the cluster', () => {
 		const page: Permission = { verbs: ['get'], page: '/metrics' };
 		assert.deepEqual(granted([list('pods'), forward, list('nodes'), page, list('pods')]), [
