@@ -9,6 +9,7 @@ import { factsOf, type Check } from '../src/engine/check.ts';
 import { inputSchemaOf, type Tool } from '../src/mcp/tool.ts';
 import { tools } from '../src/mcp/tools/index.ts';
 import { severities } from '../src/model/finding.ts';
+import { idsOf } from '../src/model/former-check-ids.ts';
 import { etcdSchema, kubeadmSchema } from '../src/config/schema/json-schema.ts';
 import { cliPage } from './cli-page.ts';
 import { configExamples } from './examples.ts';
@@ -81,10 +82,12 @@ function severitySetting(): Json {
 	return {
 		...objectSetting(1, '%setting.severity%'),
 		properties: Object.fromEntries(
-			checks.map(({ id }) => [
-				id,
-				{ type: 'string', enum: [...severities, 'off'], markdownDescription: `%severity.${id}%` },
-			]),
+			checks.flatMap(({ id }) =>
+				idsOf(id).map(name => [
+					name,
+					{ type: 'string', enum: [...severities, 'off'], markdownDescription: `%severity.${id}%` },
+				]),
+			),
 		),
 	};
 }

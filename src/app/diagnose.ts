@@ -13,6 +13,7 @@ import { readingEvents } from '../kubernetes/events/events.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { notesOn, unreachableIn } from '../kubernetes/analysis/etcd-route-facts.ts';
 import type { ComponentSpec, FactName, LiveProbes, Probes } from '../model/facts.ts';
+import { presentIdOf } from '../model/former-check-ids.ts';
 import { removingSecrets } from '../engine/redact.ts';
 import { t } from '../base/localize.ts';
 import { allCauses, allChecks, checksFor } from './checks-for.ts';
@@ -183,11 +184,12 @@ function withHiddenEtcd(report: Report, { facts }: Collected): Report {
 }
 
 export function chooseChecks(only: readonly string[], all: readonly Check[] = checks): readonly Check[] {
-	const stranger = only.find(id => !allChecks.some(check => check.id === id));
+	const ids = only.map(presentIdOf);
+	const stranger = ids.find(id => !allChecks.some(check => check.id === id));
 	if (stranger !== undefined) {
 		throw new ExpectedError(t('Unknown check "{0}".', stranger));
 	}
-	return only.length === 0 ? all : all.filter(check => only.includes(check.id));
+	return only.length === 0 ? all : all.filter(check => ids.includes(check.id));
 }
 
 /** Runs the probes that the checks and causes need, and reports the progress. */

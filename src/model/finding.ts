@@ -70,6 +70,8 @@ export interface Problem {
 	readonly proposal?: Proposal;
 	/** ID of the other member involved, such as the peer that is not connected. */
 	readonly peerId?: string;
+	/** The check for files that reported this problem in an earlier release. Comments and settings for it still apply. */
+	readonly formerCheck?: string;
 }
 
 /** A change to the configuration, in terms of the cluster: only `config` knows the files. */

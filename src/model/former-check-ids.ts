@@ -9,3 +9,8 @@ const formerIds: Readonly<Record<string, readonly string[]>> = {
 export function idsOf(check: string): readonly string[] {
 	return [check, ...(formerIds[check] ?? [])];
 }
+
+/** The present ID of a check that a user names by any of its IDs. */
+export function presentIdOf(id: string): string {
+	return Object.keys(formerIds).find(check => idsOf(check).includes(id)) ?? id;
+}

@@ -23,10 +23,11 @@ export default configCheck({
 				const isDenied =
 					deniedByTalos[name]?.includes(flag) || (isNew && name === 'kube-apiserver' && deniedSinceTalos14.test(flag));
 				if (isTalos && isDenied) {
-					yield problemAt(nameSite, t('Talos sets "{0}" itself.', flag), {
+					const problem = problemAt(nameSite, t('Talos sets "{0}" itself.', flag), {
 						part: namePart,
 						fix: removeSetting(t('Remove the argument'), setting),
 					});
+					yield name === 'etcd' ? { ...problem, formerCheck: 'config/talos-etcd-invalid' } : problem;
 				} else if (own !== undefined) {
 					const message = t('Set "{0}" instead: K3s and RKE2 use it for all components that need the value.', own);
 					yield problemAt(nameSite, message, { part: namePart, severity: 'warning' });

@@ -84,11 +84,14 @@ function* unknownItems(component: Component, setting: Setting, text: string) {
 			whole === undefined || setting.isField
 				? undefined
 				: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
-		yield problemAt(setting.site, message, {
+		const problem = problemAt(setting.site, message, {
 			fix,
 			...(allowed &&
 				allowed.length <= mostListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
 			...((minor ?? 0) > newestMinor && { severity: 'warning' as const }),
 		});
+		yield setting.flag === 'storage-backend'
+			? { ...problem, formerCheck: 'config/apiserver-storage-unusual' }
+			: problem;
 	}
 }

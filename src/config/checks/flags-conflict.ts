@@ -28,7 +28,10 @@ export default configCheck({
 					minor === undefined ? since <= oldestMinor && last >= newestMinor : since <= minor && minor <= last;
 				const problem = isInForce && isConcerned(component, rule) ? problemOf(component, rule) : undefined;
 				if (problem) {
-					yield { ...problem, ...(rule.read && { severity: 'warning' as const }) };
+					const found = { ...problem, ...(rule.read && { severity: 'warning' as const }) };
+					yield rule.flags[0] === 'encryption-provider-config-automatic-reload'
+						? { ...found, formerCheck: 'config/apiserver-file-unmounted' }
+						: found;
 				}
 			}
 		}

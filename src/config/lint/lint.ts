@@ -16,6 +16,7 @@ import {
 	type ParsedFile,
 	type SourceFile,
 } from '../parse/index.ts';
+import { withFormerSeverities } from './former-severities.ts';
 import { lintedWorkspace, placeInWorkspace } from './place.ts';
 import { withoutDocumentSecrets } from './secrets.ts';
 
@@ -58,7 +59,7 @@ export function lintParsed(
 	const notes = isNothing && !isUnreadable ? [t('No control plane configuration files found.')] : [];
 	const about = { name: '', takenAt: options.now, notes };
 	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
-	const report = withoutDocumentSecrets(judged, facts.documents);
+	const report = withoutDocumentSecrets(withFormerSeverities(judged, options.settings), facts.documents);
 	const placed = placeInWorkspace(
 		isNothing ? withoutPassed(report, isUnreadable) : report,
 		lintedWorkspace(set, skipped),

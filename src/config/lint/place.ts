@@ -93,7 +93,7 @@ function placeFinding(
 	if (place === undefined) {
 		return { finding };
 	}
-	const line = suppressionOf(finding.check, place, set, finding.message);
+	const line = suppressionOf(finding.check, place, set, finding.message, finding.formerCheck);
 	return {
 		finding: { ...finding, location: locationOf(place, set) },
 		...(line !== undefined && { suppressedAt: `${place.path}:${line}` }),

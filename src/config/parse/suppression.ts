@@ -15,20 +15,26 @@ export function isSuppressed(check: string, place: Place, set: ManifestSet, mess
  * YAML language server: `# yaml-language-server-disable` above the line, for all messages or for those that contain
  * certain words.
  */
-export function suppressionOf(check: string, place: Place, set: ManifestSet, message = ''): number | undefined {
+export function suppressionOf(
+	check: string,
+	place: Place,
+	set: ManifestSet,
+	message = '',
+	formerCheck?: string,
+): number | undefined {
 	const source = sourceFileOf(place.path, set);
 	if (!hasComments(source)) {
 		return undefined;
 	}
 	const starts = lineStartsOf(source);
 	const lineAt = (index: number) => source.text.slice(starts[index] ?? 0, starts[index + 1]).replace(/\r?\n$/, '');
-	const ids = idsOf(check);
+	const ids = formerCheck === undefined ? idsOf(check) : [...idsOf(check), ...idsOf(formerCheck)];
 	const names = (index: number, comment: RegExp) =>
 		index >= 0 && idsIn(lineAt(index), comment).some(id => ids.includes(id));
 	const line = positionIn(source, place.start).line - 1;
 	const found = names(line, behind)
 		? line
-		: names(line - 1, ofNextLine) || isDisabled(lineAt(line - 1), `${check} ${message}`)
+		: names(line - 1, ofNextLine) || isDisabled(lineAt(line - 1), `${ids.join(' ')} ${message}`)
 			? line - 1
 			: starts.findIndex((_start, index) => names(index, ofFile));
 	return found === -1 ? undefined : found + 1;
