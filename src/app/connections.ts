@@ -1,7 +1,7 @@
 import {
 	loadConnections,
 	loadTeamConnections,
-	saveConnections,
+	replaceConnection,
 	userConnectionsFile,
 } from '../etcd/client/connections.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
@@ -13,15 +13,13 @@ export function userConnections(): Promise<Connection[]> {
 	return loadConnections(userConnectionsFile());
 }
 
-/** Adds the connection, or replaces the one with the same name. */
-export async function saveUserConnection(connection: Connection): Promise<void> {
-	const others = (await userConnections()).filter(each => each.name !== connection.name);
-	await saveConnections(userConnectionsFile(), [...others, connection]);
+/** Adds the connection, or replaces the one with the same or the former name. */
+export function saveUserConnection(connection: Connection, formerName = connection.name): Promise<void> {
+	return replaceConnection(userConnectionsFile(), formerName, connection);
 }
 
-export async function removeUserConnection(name: string): Promise<void> {
-	const others = (await userConnections()).filter(each => each.name !== name);
-	await saveConnections(userConnectionsFile(), others);
+export function removeUserConnection(name: string): Promise<void> {
+	return replaceConnection(userConnectionsFile(), name);
 }
 
 /** Finds a connection by name: the user's own, or one from the repository of `folder`, with its file. */

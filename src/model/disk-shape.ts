@@ -1,38 +1,31 @@
+import * as v from 'valibot';
+import { flag, number, objectOf, text, texts } from '../base/schema.ts';
 import type * as D from './disk-facts.ts';
-import type { Member } from './facts.ts';
-import { flag, list, number, object, oneOf, optional, text } from '../base/shapes.ts';
+import { member } from './shared-shape.ts';
 
 type Unread = D.MemberDisk['unread'][number];
 type Alarm = D.StoredDatabase['alarms'][number];
 type Hash = NonNullable<D.StoredDatabase['hash']>;
 type V2Member = D.V2Store['members'][number];
 
-const part = oneOf('database', 'wal', 'snap');
-const voting = object<D.Voting>({ voters: list(text), learners: list(text) });
-const keyUses = list(object<D.KeyUse>({ key: text, revisions: number, bytes: number, liveBytes: number }));
+const part = v.picklist(['database', 'wal', 'snap']);
+const voting = objectOf<D.Voting>()({ voters: texts, learners: texts });
+const keyUses = v.array(objectOf<D.KeyUse>()({ key: text, revisions: number, bytes: number, liveBytes: number }));
 
-const member = object<Member>({
-	id: text,
-	name: text,
-	peerUrls: list(text),
-	clientUrls: list(text),
-	isLearner: flag,
-});
-
-const damage = object<D.DiskDamage>({
+const damage = objectOf<D.DiskDamage>()({
 	part,
 	file: text,
 	offset: number,
-	page: optional(number),
+	page: v.exactOptional(number),
 	message: text,
-	atEnd: optional(flag),
-	isCut: optional(flag),
+	atEnd: v.exactOptional(v.literal(true)),
+	isCut: v.exactOptional(v.literal(true)),
 });
 
-const database = object<D.StoredDatabase>({
+const database = objectOf<D.StoredDatabase>()({
 	path: text,
 	isAlone: flag,
-	trailer: oneOf('right', 'wrong', 'none'),
+	trailer: v.picklist(['right', 'wrong', 'none']),
 	pageSize: number,
 	txid: number,
 	sizeBytes: number,
@@ -41,20 +34,25 @@ const database = object<D.StoredDatabase>({
 	entries: number,
 	revision: number,
 	compactRevision: number,
-	consistentIndex: optional(number),
-	term: optional(number),
-	confState: optional(voting),
-	storageVersion: optional(text),
-	clusterVersion: optional(text),
-	downgradeTarget: optional(text),
-	freedSecrets: optional(list(text)),
-	createdAt: optional(text),
-	members: list(member),
-	removedMembers: list(text),
-	alarms: list(object<Alarm>({ memberId: text, alarm: text })),
+	consistentIndex: v.exactOptional(number),
+	term: v.exactOptional(number),
+	confState: v.exactOptional(voting),
+	storageVersion: v.exactOptional(text),
+	clusterVersion: v.exactOptional(text),
+	downgradeTarget: v.exactOptional(text),
+	freedSecrets: v.exactOptional(texts),
+	createdAt: v.exactOptional(text),
+	members: v.array(member),
+	removedMembers: texts,
+	alarms: v.array(objectOf<Alarm>()({ memberId: text, alarm: text })),
 	leases: number,
-	auth: object<D.StoredDatabase['auth']>({ enabled: flag, users: number, roles: number, revision: optional(number) }),
-	keySpace: object<D.KeySpace>({
+	auth: objectOf<D.StoredDatabase['auth']>()({
+		enabled: flag,
+		users: number,
+		roles: number,
+		revision: v.exactOptional(number),
+	}),
+	keySpace: objectOf<D.KeySpace>()({
 		keys: number,
 		revisions: number,
 		bytes: number,
@@ -62,52 +60,52 @@ const database = object<D.StoredDatabase>({
 		hottest: keyUses,
 		largest: keyUses,
 	}),
-	hash: optional(object<Hash>({ hash: number, revision: number, compactRevision: number })),
+	hash: v.exactOptional(objectOf<Hash>()({ hash: number, revision: number, compactRevision: number })),
 });
 
-const log = object<D.StoredLog>({
-	firstIndex: optional(number),
-	lastIndex: optional(number),
-	lastTerm: optional(number),
-	term: optional(number),
-	commitIndex: optional(number),
-	vote: optional(text),
-	snapshotIndex: optional(number),
-	confState: optional(voting),
-	gapAfter: optional(number),
-	lastChangeIndex: optional(number),
-	uncommitted: object<D.StoredLog['uncommitted']>({
+const log = objectOf<D.StoredLog>()({
+	firstIndex: v.exactOptional(number),
+	lastIndex: v.exactOptional(number),
+	lastTerm: v.exactOptional(number),
+	term: v.exactOptional(number),
+	commitIndex: v.exactOptional(number),
+	vote: v.exactOptional(text),
+	snapshotIndex: v.exactOptional(number),
+	confState: v.exactOptional(voting),
+	gapAfter: v.exactOptional(number),
+	lastChangeIndex: v.exactOptional(number),
+	uncommitted: objectOf<D.StoredLog['uncommitted']>()({
 		count: number,
-		kept: list(object<D.UncommittedEntry>({ index: number, term: number, request: text, keys: list(text) })),
+		kept: v.array(objectOf<D.UncommittedEntry>()({ index: number, term: number, request: text, keys: texts })),
 	}),
 });
 
-const snap = object<D.StoredSnap>({
+const snap = objectOf<D.StoredSnap>()({
 	index: number,
 	term: number,
-	confState: optional(voting),
-	v2: optional(
-		object<D.V2Store>({
-			members: list(object<V2Member>({ id: text, isLearner: flag })),
-			removedMembers: list(text),
+	confState: v.exactOptional(voting),
+	v2: v.exactOptional(
+		objectOf<D.V2Store>()({
+			members: v.array(objectOf<V2Member>()({ id: text, isLearner: flag })),
+			removedMembers: texts,
 			keys: number,
-			examples: list(text),
+			examples: texts,
 		}),
 	),
 });
 
-export const diskShape = object<D.MemberDisk>({
+export const diskShape = objectOf<D.MemberDisk>()({
 	document: text,
-	memberId: optional(text),
-	clusterId: optional(text),
-	memberName: optional(text),
-	database: optional(database),
-	log: optional(log),
-	snap: optional(snap),
+	memberId: v.exactOptional(text),
+	clusterId: v.exactOptional(text),
+	memberName: v.exactOptional(text),
+	database: v.exactOptional(database),
+	log: v.exactOptional(log),
+	snap: v.exactOptional(snap),
 	walFiles: number,
 	snapFiles: number,
-	leftovers: list(text),
-	damages: object<D.DiskDamages>({ count: number, kept: list(damage) }),
-	unread: list(object<Unread>({ part, reason: text })),
+	leftovers: texts,
+	damages: objectOf<D.DiskDamages>()({ count: number, kept: v.array(damage) }),
+	unread: v.array(objectOf<Unread>()({ part, reason: text })),
 	isMixed: flag,
 });

@@ -1,51 +1,31 @@
+import * as v from 'valibot';
+import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
 import type * as F from './facts.ts';
 import { kubernetesShapes } from './kubernetes-shape.ts';
 import { diskShape } from './disk-shape.ts';
 import type { LogTail } from './log-facts.ts';
 import { logShape } from './log-shape.ts';
-import {
-	date,
-	flag,
-	isObject,
-	list,
-	moment,
-	number,
-	object,
-	oneOf,
-	optional,
-	recordShape,
-	text,
-	type Fields,
-	type Shape,
-} from '../base/shapes.ts';
+import { certificate, handshake, member, samples } from './shared-shape.ts';
+import { isObject } from '../base/shapes.ts';
 
-const from = { endpoint: text, memberId: optional(text), memberName: optional(text) };
-const stage = oneOf('dns', 'tcp', 'tls', 'protocol', 'authentication', 'permission', 'deadline', 'etcd');
-const silence = object<F.Silence>({
+const from = objectOf<F.From>()({ endpoint: text, memberId: v.exactOptional(text), memberName: v.exactOptional(text) });
+const stage = v.picklist(['dns', 'tcp', 'tls', 'protocol', 'authentication', 'permission', 'deadline', 'etcd']);
+const silence = objectOf<F.Silence>()({
 	stage,
 	message: text,
-	cause: optional(oneOf('unsupported', 'too-large', 'lagging', 'omitted')),
+	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted'])),
 });
 
 /** Exactly one of `answer` and `silence`: checks distinguish them by which one is present. */
-function replies(answer: Shape): Shape {
-	const answered = object<F.From & { answer: unknown }>({ ...from, answer });
-	const silent = object<F.From & { silence: unknown }>({ ...from, silence });
-	return list((value, path) => {
-		const hasAnswer = isObject(value) && 'answer' in value;
-		return isObject(value) && hasAnswer === 'silence' in value ? path : (hasAnswer ? answered : silent)(value, path);
-	});
+function replies<T>(answer: v.GenericSchema<T>): v.GenericSchema<readonly F.Reply<T>[]> {
+	const answered = v.object({ answer, silence: v.exactOptional(v.never()) });
+	const silent = v.object({ silence });
+	const outcome = v.lazy(reply => (isObject(reply) && 'answer' in reply ? answered : silent));
+	// The compiler cannot infer the fields of an object with a type parameter.
+	return v.array(v.intersect([from, outcome])) as v.GenericSchema as v.GenericSchema<readonly F.Reply<T>[]>;
 }
 
-const member = object<F.Member>({
-	id: text,
-	name: text,
-	peerUrls: list(text),
-	clientUrls: list(text),
-	isLearner: flag,
-});
-
-const status = object<F.Status>({
+const status = objectOf<F.Status>()({
 	memberId: text,
 	clusterId: text,
 	version: text,
@@ -57,113 +37,106 @@ const status = object<F.Status>({
 	raftAppliedIndex: number,
 	dbSizeBytes: number,
 	dbSizeInUseBytes: number,
-	errors: list(text),
-	storageVersion: optional(text),
-	quotaBytes: optional(number),
-	downgradeTarget: optional(text),
+	errors: texts,
+	storageVersion: v.exactOptional(text),
+	quotaBytes: v.exactOptional(number),
+	downgradeTarget: v.exactOptional(text),
 });
 
-const samples = list(object<F.Sample>({ name: text, labels: recordShape(text), value: number }));
-const page = optional(object<F.HealthPage>({ ok: flag, reason: text }));
+const page = v.exactOptional(objectOf<F.HealthPage>()({ ok: flag, reason: text }));
 
-const certificate = object<F.Certificate>({
-	subject: text,
-	issuer: text,
-	names: list(text),
-	notBefore: date,
-	notAfter: date,
-	serverAuth: flag,
-	clientAuth: flag,
-});
-
-const handshake = object<F.Handshake>({
-	protocol: text,
-	serverName: text,
-	chain: list(certificate),
-	nameMismatch: optional(text),
-	untrusted: optional(text),
-});
-
-/** A node that is neither a map nor a list is a scalar. */
-const node: Shape = (value, path) => {
-	const kind = isObject(value) ? value['kind'] : undefined;
-	return kind === 'map' ? map(value, path) : kind === 'list' ? items(value, path) : scalar(value, path);
-};
-const kind = oneOf('map', 'list', 'scalar');
-const map = object<{ kind: 'map'; entries: unknown }>({
-	kind,
-	entries: list(object<F.ConfigEntry>({ key: text, value: node, overrides: optional(flag) })),
-});
-const items = object<{ kind: 'list'; items: unknown }>({ kind, items: list(node) });
-const scalar = object<F.ConfigScalar>({
-	kind,
-	type: oneOf('string', 'bool', 'int', 'float', 'null'),
-	text,
-	opaque: optional(flag),
-});
+const child: v.GenericSchema<F.ConfigNode> = v.lazy(() => node);
+const entry = objectOf<F.ConfigEntry>()({ key: text, value: child, overrides: v.exactOptional(v.literal(true)) });
+const node = schemaOf<F.ConfigNode>()(
+	v.variant('kind', [
+		v.object({ kind: v.literal('map'), entries: v.array(entry) }),
+		v.object({ kind: v.literal('list'), items: v.array(child) }),
+		v.object({
+			kind: v.literal('scalar'),
+			type: v.picklist(['string', 'bool', 'int', 'float', 'null']),
+			text,
+			opaque: v.exactOptional(v.literal(true)),
+		}),
+	]),
+);
 
 /** Shapes of all facts, to validate recordings. */
-export const factShapes: Fields<F.Facts> = {
+export const factShapes = {
 	now: moment,
-	endpoints: list(object<F.Endpoint>({ url: text, source: oneOf('given', 'discovered') })),
-	memberLists: replies(object<F.MemberList>({ clusterId: text, members: list(member) })),
+	endpoints: v.array(objectOf<F.Endpoint>()({ url: text, source: v.picklist(['given', 'discovered']) })),
+	memberLists: replies(objectOf<F.MemberList>()({ clusterId: text, members: v.array(member) })),
 	statuses: replies(status),
 	statusesLater: replies(status),
-	alarms: replies(list(object<F.Alarm>({ memberId: text, alarm: oneOf('NOSPACE', 'CORRUPT') }))),
+	alarms: replies(v.array(objectOf<F.Alarm>()({ memberId: text, alarm: v.picklist(['NOSPACE', 'CORRUPT']) }))),
 	hashes: replies(
-		object<F.DataHash>({ hash: number, hashRevision: number, compactRevision: number, revision: number }),
+		objectOf<F.DataHash>()({ hash: number, hashRevision: number, compactRevision: number, revision: number }),
 	),
-	serializableReads: replies(object<F.TimedRead>({ tookMs: number, denied: optional(flag) })),
-	linearizableReads: replies(object<F.TimedRead>({ tookMs: number, denied: optional(flag) })),
-	metrics: replies(object<F.MetricsWindow>({ url: text, windowMs: number, first: samples, second: optional(samples) })),
-	health: replies(object<F.Health>({ health: page, livez: page, readyz: page })),
-	versions: replies(object<F.VersionAnswer>({ server: text, cluster: text })),
+	serializableReads: replies(objectOf<F.TimedRead>()({ tookMs: number, denied: v.exactOptional(flag) })),
+	linearizableReads: replies(objectOf<F.TimedRead>()({ tookMs: number, denied: v.exactOptional(flag) })),
+	metrics: replies(
+		objectOf<F.MetricsWindow>()({ url: text, windowMs: number, first: samples, second: v.exactOptional(samples) }),
+	),
+	health: replies(objectOf<F.Health>()({ health: page, livez: page, readyz: page })),
+	versions: replies(objectOf<F.VersionAnswer>()({ server: text, cluster: text })),
 	certificates: replies(handshake),
 	peerConnections: replies(
-		object<F.PeerConnection>({ status: optional(number), clusterId: optional(text), handshake: optional(handshake) }),
+		objectOf<F.PeerConnection>()({
+			status: v.exactOptional(number),
+			clusterId: v.exactOptional(text),
+			handshake: v.exactOptional(handshake),
+		}),
 	),
-	ownCertificates: list(object<F.OwnCertificate>({ use: oneOf('client', 'authority'), certificate })),
-	clocks: replies(object<F.Clock>({ offsetMs: number, uncertaintyMs: number })),
-	authentication: replies(object<F.Authentication>({ enabled: flag, authRevision: number })),
-	anonymousReads: replies(object<F.AnonymousRead>({ accepted: flag, refusedBy: optional(stage) })),
-	earlierSizes: list(object<F.EarlierSize>({ takenAt: moment, memberId: text, dbSizeBytes: number })),
-	snapshots: list(
-		object<F.KnownSnapshot>({
+	ownCertificates: v.array(objectOf<F.OwnCertificate>()({ use: v.picklist(['client', 'authority']), certificate })),
+	clocks: replies(objectOf<F.Clock>()({ offsetMs: number, uncertaintyMs: number })),
+	authentication: replies(objectOf<F.Authentication>()({ enabled: flag, authRevision: number })),
+	anonymousReads: replies(objectOf<F.AnonymousRead>()({ accepted: flag, refusedBy: v.exactOptional(stage) })),
+	earlierSizes: v.array(objectOf<F.EarlierSize>()({ takenAt: moment, memberId: text, dbSizeBytes: number })),
+	snapshots: v.array(
+		objectOf<F.KnownSnapshot>()({
 			clusterId: text,
 			file: text,
 			takenAt: moment,
 			sizeBytes: number,
-			state: oneOf('good', 'missing', 'changed'),
+			state: v.picklist(['good', 'missing', 'changed']),
 		}),
 	),
-	manifests: list(
-		object<F.ComponentSpec>({
+	manifests: v.array(
+		objectOf<F.ComponentSpec>()({
 			document: text,
 			component: text,
-			memberName: optional(text),
-			flags: recordShape(text),
-			version: optional(text),
-			isPartial: optional(flag),
+			memberName: v.exactOptional(text),
+			flags: textsByName,
+			version: v.exactOptional(text),
+			isPartial: v.exactOptional(flag),
 		}),
 	),
-	documents: list(
-		object<F.ConfigDocument>({
+	documents: v.array(
+		objectOf<F.ConfigDocument>()({
 			id: text,
 			kind: text,
 			apiVersion: text,
 			bundle: text,
 			root: node,
-			errors: list(text),
-			isPart: optional(flag),
-			kubernetes: optional(text),
-			folder: optional(text),
-			distribution: optional(text),
+			errors: texts,
+			isPart: v.exactOptional(v.literal(true)),
+			kubernetes: v.exactOptional(text),
+			folder: v.exactOptional(text),
+			distribution: v.exactOptional(v.picklist(['k3s', 'rke2'])),
 		}),
 	),
-	certificateFiles: list(object<F.CertificateFile>({ document: text, flag: text, certificate })),
-	targets: object<F.Targets>({ kubernetes: optional(text), etcd: optional(text) }),
-	...kubernetesShapes({ certificate, handshake, samples }),
-	disks: list(diskShape),
-	logs: list(logShape),
-	logTails: list(object<LogTail>({ document: text, lines: list(text) })),
+	certificateFiles: v.array(objectOf<F.CertificateFile>()({ document: text, flag: text, certificate })),
+	targets: objectOf<F.Targets>()({ kubernetes: v.exactOptional(text), etcd: v.exactOptional(text) }),
+	...kubernetesShapes,
+	disks: v.array(diskShape),
+	logs: v.array(logShape),
+	logTails: v.array(objectOf<LogTail>()({ document: text, lines: texts })),
 };
+
+// `Object.fromEntries` loses the names. `v.partial` would also allow `undefined`.
+const optionalFacts = Object.fromEntries(
+	Object.entries(factShapes).map(([name, shape]) => [name, v.exactOptional(shape)]),
+) as {
+	[K in keyof typeof factShapes]: v.ExactOptionalSchema<(typeof factShapes)[K], undefined>;
+};
+
+export const factsShape = schemaOf<Partial<F.Facts>>()(v.object(optionalFacts));

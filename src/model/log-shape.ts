@@ -1,34 +1,37 @@
+import * as v from 'valibot';
+import { moment, number, objectOf, text } from '../base/schema.ts';
 import type { LogDigest, LogGroup } from './log-facts.ts';
-import { flag, list, moment, number, object, optional, text } from '../base/shapes.ts';
 
-const groups = list(
-	object<LogGroup>({
+const groups = v.array(
+	objectOf<LogGroup>()({
 		line: text,
-		text: optional(text),
+		text: v.exactOptional(text),
 		count: number,
 		lineNumber: number,
-		first: optional(moment),
-		last: optional(moment),
-		longestMs: optional(number),
-		isFatal: optional(flag),
-		isBeforeStart: optional(flag),
-		details: list(object<LogGroup['details'][number]>({ field: text, value: text, count: number })),
+		first: v.exactOptional(moment),
+		last: v.exactOptional(moment),
+		longestMs: v.exactOptional(number),
+		isFatal: v.exactOptional(v.literal(true)),
+		isBeforeStart: v.exactOptional(v.literal(true)),
+		details: v.array(objectOf<LogGroup['details'][number]>()({ field: text, value: text, count: number })),
 	}),
 );
 
-export const logShape = object<LogDigest>({
+export const logShape = objectOf<LogDigest>()({
 	document: text,
 	lines: number,
 	foreign: number,
-	unread: optional(text),
-	program: optional(text),
-	memberId: optional(text),
-	initialCluster: optional(text),
-	first: optional(moment),
-	last: optional(moment),
+	unread: v.exactOptional(text),
+	program: v.exactOptional(text),
+	memberId: v.exactOptional(text),
+	initialCluster: v.exactOptional(text),
+	first: v.exactOptional(moment),
+	last: v.exactOptional(moment),
 	groups,
 	otherErrors: groups,
-	retriedErrors: optional(groups),
-	defragmented: optional(object<NonNullable<LogDigest['defragmented']>>({ sizeBytes: number, inUseBytes: number })),
-	compactions: list(object<LogDigest['compactions'][number]>({ revision: number, hash: text })),
+	retriedErrors: v.exactOptional(groups),
+	defragmented: v.exactOptional(
+		objectOf<NonNullable<LogDigest['defragmented']>>()({ sizeBytes: number, inUseBytes: number }),
+	),
+	compactions: v.array(objectOf<LogDigest['compactions'][number]>()({ revision: number, hash: text })),
 });

@@ -1,23 +1,12 @@
+import { demandReadable, jsonIn, parseStored, withVersion } from '../base/stored-format.ts';
+import { journalFormat, type JournalEntry } from './journal-format.ts';
 import type { Plan, Step } from './plan.ts';
 
-/** One line of a journal. The first contains the plan; each step has a line before its start and one after its end. */
-export type JournalEntry =
-	| { readonly kind: 'plan'; readonly at: number; readonly plan: Plan }
-	/** The user approved the plan; required again after each interruption. */
-	| { readonly kind: 'approved'; readonly at: number }
-	| { readonly kind: 'before'; readonly at: number; readonly step: string }
-	| {
-			readonly kind: 'after';
-			readonly at: number;
-			readonly step: string;
-			readonly outcome: StepOutcome;
-			readonly reported?: string;
-	  }
-	| { readonly kind: 'end'; readonly at: number; readonly outcome: PlanOutcome };
+export type { JournalEntry };
 
 /** `was-done`: the action was not necessary. */
-export type StepOutcome = 'done' | 'was-done' | 'failed' | 'cancelled';
-export type PlanOutcome = 'completed' | 'cancelled' | 'failed';
+export type StepOutcome = Extract<JournalEntry, { kind: 'after' }>['outcome'];
+export type PlanOutcome = Extract<JournalEntry, { kind: 'end' }>['outcome'];
 
 export interface Journal {
 	readonly plan: Plan;
@@ -40,26 +29,24 @@ export function isFinished({ plan, entries }: Journal): boolean {
 	return plan.steps.every(step => standingOf({ entries }, step) === 'done');
 }
 
-/** Parses a journal; `undefined` without a plan. Ignores a last line that a crash truncated. */
-export function parseJournal(text: string): Journal | undefined {
-	const lines = text.split('\n').filter(line => line !== '');
-	const entries = lines.flatMap((line, index) => parseEntry(line, index === lines.length - 1));
+/**
+ * Parses a journal; `undefined` without a plan. Ignores a last line that a crash truncated. Throws `ExpectedError` for any
+ * other unreadable line: without it, a step could run twice.
+ */
+export function parseJournal(text: string, path = ''): Journal | undefined {
+	const lines = text.split('\n');
+	const entries = (hasTruncatedLine(text) ? lines.slice(0, -1) : lines).flatMap((line, index) =>
+		line.trim() === '' ? [] : [demandReadable(parseStored(journalFormat, line), `${path}:${index + 1}`)],
+	);
 	const [first] = entries;
 	return first?.kind === 'plan' ? { plan: first.plan, entries } : undefined;
 }
 
-function parseEntry(line: string, isLast: boolean): JournalEntry[] {
-	try {
-		// Written by `lineOf`; the file belongs to the user.
-		return [JSON.parse(line) as JournalEntry];
-	} catch (error) {
-		if (isLast && error instanceof SyntaxError) {
-			return [];
-		}
-		throw error;
-	}
+export function hasTruncatedLine(text: string): boolean {
+	const last = text.slice(text.lastIndexOf('\n') + 1);
+	return last !== '' && jsonIn(last) === undefined;
 }
 
 export function lineOf(entry: JournalEntry): string {
-	return `${JSON.stringify(entry)}\n`;
+	return `${JSON.stringify(withVersion(journalFormat, entry))}\n`;
 }

@@ -1,17 +1,12 @@
 import { atOnce } from '../base/at-once.ts';
-import { isObject } from '../base/shapes.ts';
 import type { Report } from '../engine/diagnose.ts';
 import { latenciesOf } from '../etcd/analysis/latency.ts';
 import type { Facts } from '../model/facts.ts';
 import { clusterIdOf } from '../model/members.ts';
 import { answersOf } from '../model/reply.ts';
 
-/** Format version. Runs of others are not used. */
-export const keptRunFormat = 1;
-
 /** A run as stored on this machine, so that later runs can show what changed. */
 export interface KeptRun {
-	readonly format: typeof keptRunFormat;
 	/** Also has the size, the size in use and the quota of each database. */
 	readonly report: Report;
 	readonly measured: readonly Measured[];
@@ -43,27 +38,12 @@ export function keptRunOf(report: Report, facts: Partial<Facts>): KeptRun {
 			...(backendCommitMs !== undefined && { backendCommitMs }),
 		};
 	});
-	return { format: keptRunFormat, report, measured };
+	return { report, measured };
 }
 
 function latencies({ metrics = [], now = 0 }: Partial<Facts>, family: string): Map<string, number> {
 	const found = atOnce(latenciesOf({ metrics, now }, family, () => ''));
 	return new Map(found.map(({ reply, p99 }) => [reply.endpoint, p99.estimate * 1000]));
-}
-
-export function printKeptRun(run: KeptRun): string {
-	return `${JSON.stringify(run)}\n`;
-}
-
-/** Undefined if the text is damaged or has another format. */
-export function parseKeptRun(text: string): KeptRun | undefined {
-	try {
-		const value: unknown = JSON.parse(text);
-		// Written by `printKeptRun` into the user's own folder.
-		return isObject(value) && value['format'] === keptRunFormat ? (value as unknown as KeptRun) : undefined;
-	} catch {
-		return undefined;
-	}
 }
 
 /**

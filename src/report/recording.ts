@@ -1,17 +1,17 @@
+import type { GenericSchema } from 'valibot';
 import type { Collected } from '../engine/collect.ts';
 import { ExpectedError } from '../base/errors.ts';
-import { factShapes } from '../model/facts-shape.ts';
+import { factShapes, factsShape } from '../model/facts-shape.ts';
 import { withoutSecrets } from '../engine/redact.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
-import { flag, isObject, moment, object, recordShape, text, type Shape } from '../base/shapes.ts';
+import { flag, moment, objectOf, text, textsByName } from '../base/schema.ts';
+import { isObject } from '../base/shapes.ts';
+import { jsonIn, readStored, withVersion, type StoredFields, type StoredFormat } from '../base/stored-format.ts';
 import { t } from '../base/localize.ts';
-
-/** Format version. Others are rejected, because their facts can have another meaning. */
-export const recordingFormat = 1;
 
 /** The facts of a run without its verdicts, so that newer checks can judge it again. */
 export interface Recording extends Pick<Collected, 'facts' | 'gaps'> {
-	readonly format: typeof recordingFormat;
+	readonly format: number;
 	/** Version of the program that made the recording. */
 	readonly quorum: string;
 	/** Milliseconds since 1970. */
@@ -19,19 +19,33 @@ export interface Recording extends Pick<Collected, 'facts' | 'gaps'> {
 	readonly connection: { readonly name: string; readonly skipVerify: boolean };
 }
 
+type Recorded = Omit<Recording, 'format'>;
+
+export const recordingFormat: StoredFormat<Recorded> = {
+	version: 1,
+	schema: objectOf<Recorded>()({
+		quorum: text,
+		takenAt: moment,
+		connection: objectOf<Recording['connection']>()({ name: text, skipVerify: flag }),
+		facts: factsShape,
+		// Can also name the facts of a newer version.
+		gaps: textsByName as GenericSchema<Recording['gaps']>,
+	}),
+	upgrade: withPresentCauses,
+};
+
 /** Creates a recording without secrets. */
 export function recordingOf(
 	collected: Collected,
 	about: { readonly quorum: string; readonly takenAt: number; readonly name: string; readonly skipVerify: boolean },
 ): Recording {
 	const { quorum, takenAt, name, skipVerify } = about;
-	return {
-		format: recordingFormat,
+	return withVersion(recordingFormat, {
 		quorum,
 		takenAt,
 		connection: { name: withoutSecretsIn(name), skipVerify },
 		...withoutSecrets(collected),
-	};
+	});
 }
 
 export function printRecording(recording: Recording): string {
@@ -40,62 +54,39 @@ export function printRecording(recording: Recording): string {
 
 /** Parses and validates a recording. Throws `ExpectedError` with the reason. */
 export function parseRecording(source: string): Recording {
-	const value = parseJson(source);
-	if (!isObject(value) || value['format'] === undefined) {
-		throw new ExpectedError(t('This is not a recording: it has no format number.'));
-	}
-	if (value['format'] !== recordingFormat) {
-		throw new ExpectedError(
-			t(
-				'This recording has format {0}. This version of Quorum reads format {1}.',
-				String(value['format']).slice(0, 20),
-				recordingFormat,
-			),
-		);
-	}
-	const problem = recordingShape(value, '');
-	if (problem !== undefined) {
-		throw new ExpectedError(t('This recording is damaged: "{0}" is missing or has the wrong type.', problem));
-	}
-	// Safe because `recordingShape` validated every field.
-	const { facts, ...rest } = value as unknown as Recording;
-	// Facts of a newer version are not validated and not used.
-	const known = Object.entries(facts).filter(([name]) => name in factShapes);
-	return { ...rest, facts: Object.fromEntries(known) };
-}
-
-function parseJson(source: string): unknown {
-	try {
-		return JSON.parse(source);
-	} catch {
+	const value = jsonIn(source);
+	if (value === undefined) {
 		throw new ExpectedError(
 			/^\s*\{/.test(source)
 				? t('This recording is truncated or damaged: it is not valid JSON.')
 				: t('This is not a recording: it is not JSON.'),
 		);
 	}
+	if (!isObject(value) || value['format'] === undefined) {
+		throw new ExpectedError(t('This is not a recording: it has no format number.'));
+	}
+	const read = readStored(recordingFormat, value);
+	if ('problem' in read) {
+		throw new ExpectedError(read.problem);
+	}
+	// Facts of a newer version are not validated and not used.
+	const known = Object.entries(read.value.facts).filter(([name]) => Object.hasOwn(factShapes, name));
+	return withVersion(recordingFormat, { ...read.value, facts: Object.fromEntries(known) });
 }
 
-const connection = object<Recording['connection']>({ name: text, skipVerify: flag });
-
-const factsShape: Shape = (value, path) => {
-	if (!isObject(value)) {
-		return path;
+/** The cause `omitted` of a missing answer was also stored as `untold`. */
+function withPresentCauses(fields: StoredFields): StoredFields {
+	if (!isObject(fields['facts'])) {
+		// A list would pass as an object without facts.
+		return { ...fields, facts: undefined };
 	}
-	for (const [name, shape] of Object.entries(factShapes)) {
-		const problem = value[name] === undefined ? undefined : shape(value[name], `${path}.${name}`);
-		if (problem !== undefined) {
-			return problem;
-		}
-	}
-	return undefined;
-};
-
-const recordingShape = object<Recording>({
-	format: (value, path) => (value === recordingFormat ? undefined : path),
-	quorum: text,
-	takenAt: moment,
-	connection,
-	facts: factsShape,
-	gaps: recordShape(text),
-});
+	const upgraded = (reply: unknown): unknown =>
+		isObject(reply) && isObject(reply['silence']) && reply['silence']['cause'] === 'untold'
+			? { ...reply, silence: { ...reply['silence'], cause: 'omitted' } }
+			: reply;
+	const facts = Object.entries(fields['facts']).map(([name, fact]) => [
+		name,
+		Array.isArray(fact) ? fact.map(upgraded) : fact,
+	]);
+	return { ...fields, facts: Object.fromEntries(facts) };
+}

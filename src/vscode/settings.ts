@@ -10,7 +10,7 @@ import { severities, type Severity } from '../model/finding.ts';
 import type { Scheduled } from '../operations/snapshot-schedule.ts';
 import { parseVersion } from '../base/version.ts';
 import { t } from '../base/localize.ts';
-import { parseSetting, workspaceConnection, type SavedConnection } from './connection/saved-connection.ts';
+import { workspaceConnection, type SavedConnection } from './connection/saved-connection.ts';
 
 /** All settings are read in this file. */
 export interface RunSettings {
@@ -108,12 +108,14 @@ export function readTargets(): Targets {
 }
 
 /** The connections in the settings of each folder, and problems with invalid ones. */
-export function readConnections(): { readonly saved: SavedConnection[]; readonly problems: string[] } {
+export async function readConnections(): Promise<{ readonly saved: SavedConnection[]; readonly problems: string[] }> {
 	const folders = workspace.workspaceFolders ?? [undefined];
 	const saved = new Map<string, SavedConnection>();
 	const problems = new Set<string>();
 	for (const folder of folders) {
 		for (const [index, value] of listOf('quorum.connections', folder?.uri).entries()) {
+			// Keeps the schema library out of the activation.
+			const { parseSetting } = await import('./connection/parse-setting.ts');
 			const parsed = parseSetting(value, index);
 			if (typeof parsed === 'string') {
 				problems.add(parsed);

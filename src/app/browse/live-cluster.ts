@@ -168,7 +168,12 @@ export class LiveCluster implements ShownCluster {
 		const history =
 			this.#history ?? (await EventHistory.of(cluster, AbortSignal.timeout(historyMs), stateFolder(this.#host.env)));
 		this.#history = history;
-		return history.add(eventsOf(reported), now);
+		const shown = history.notes();
+		const kept = await history.add(eventsOf(reported), now);
+		for (const note of history.notes().filter(each => !shown.includes(each))) {
+			this.#host.onMessage(note);
+		}
+		return kept;
 	}
 
 	/** They are not watched, but refreshed periodically while visible. */

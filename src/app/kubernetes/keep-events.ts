@@ -3,7 +3,6 @@ import { readEventHistory, writeEventHistory } from '../../kubernetes/client/eve
 import { stateFolder } from '../../base/node/state-folder.ts';
 import type { KubeEvent } from '../../kubernetes/events/events.ts';
 import { type KeptEvent, mergeHistory, withinLimits } from '../../kubernetes/events/history.ts';
-import { t } from '../../base/localize.ts';
 import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** Limits disk writes; an API server keeps events for longer than this. */
@@ -13,7 +12,7 @@ const betweenWritesMs = 60_000;
 export class EventHistory {
 	readonly #folder: string;
 	readonly #cluster: string;
-	readonly #unreadable: number;
+	#notes: readonly string[] = [];
 	#kept: readonly KeptEvent[];
 	#writtenAt = -Infinity;
 
@@ -21,7 +20,6 @@ export class EventHistory {
 		this.#folder = folder;
 		this.#cluster = cluster;
 		this.#kept = read.events;
-		this.#unreadable = read.unreadable;
 	}
 
 	static async of(cluster: OpenCluster, signal: AbortSignal, folder = stateFolder()): Promise<EventHistory> {
@@ -34,13 +32,13 @@ export class EventHistory {
 		this.#kept = withinLimits(mergeHistory(this.#kept, reported), now);
 		if (now - this.#writtenAt >= betweenWritesMs) {
 			this.#writtenAt = now;
-			await writeEventHistory(this.#folder, this.#cluster, this.#kept);
+			this.#notes = await writeEventHistory(this.#folder, this.#cluster, this.#kept);
 		}
 		return this.#kept;
 	}
 
-	/** Messages for the user. */
-	notes(): string[] {
-		return this.#unreadable > 0 ? [t('{0} lines of the event history cannot be read.', this.#unreadable)] : [];
+	/** Messages for the user about the last write. */
+	notes(): readonly string[] {
+		return this.#notes;
 	}
 }

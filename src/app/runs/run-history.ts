@@ -5,11 +5,13 @@ import { t } from '../../base/localize.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { ignoreMissing, writeOwnFile, writing } from '../../base/node/write-file.ts';
+import { demandReadable, parseStored, withVersion } from '../../base/stored-format.ts';
 import type { Collected } from '../../engine/collect.ts';
 import type { Facts } from '../../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../../model/members.ts';
 import type { Report } from '../../engine/diagnose.ts';
-import { isRunOfCluster, keptRunOf, parseKeptRun, printKeptRun, type KeptRun } from '../../report/kept-run.ts';
+import { isRunOfCluster, keptRunOf, type KeptRun } from '../../report/kept-run.ts';
+import { runFormat } from '../../report/run-format.ts';
 import { withHistory } from '../../report/since.ts';
 
 /** Limit for all runs of a cluster. */
@@ -21,6 +23,8 @@ export interface RunHistory {
 	readonly sizes: Facts['earlierSizes'];
 	/** Files that could not be read. They do not affect the diagnosis. */
 	readonly notes: readonly string[];
+	/** Paths of these files. They do not count toward the limits. */
+	readonly unreadable?: ReadonlySet<string>;
 	/** Folder for this run; missing if no member responded. */
 	readonly folder?: string;
 }
@@ -37,14 +41,15 @@ export async function readRunHistory(
 		return { earlier: earlier ?? [], sizes: [], notes };
 	}
 	const folder = join(root, id.replace(/\W/g, '_'));
-	const runs = await noting(notes, () => readRuns(folder, notes));
+	const unreadable = new Set<string>();
+	const runs = await noting(notes, () => readRuns(folder, notes, unreadable));
 	const earlier = (runs ?? []).filter(run => isRunOfCluster(run, { statuses }));
 	const sizes = earlier.flatMap(({ report: { takenAt, members } }) =>
 		members.flatMap(({ id: memberId, dbSizeBytes }) =>
 			dbSizeBytes === undefined ? [] : [{ takenAt, memberId, dbSizeBytes }],
 		),
 	);
-	return { earlier, sizes, notes, folder };
+	return { earlier, sizes, notes, unreadable, folder };
 }
 
 /** If no member responds, its cluster is the one that was last seen at the same endpoints. */
@@ -69,13 +74,13 @@ interface Judged {
 /** Compares a run with the earlier ones, and stores it if the user allows that. A run of some checks only is not stored. */
 export async function addToHistory<R extends Judged>(
 	run: R,
-	{ earlier, notes: problems, folder }: RunHistory,
+	{ earlier, notes: problems, unreadable = new Set(), folder }: RunHistory,
 	{ keepRuns = 0, only }: { readonly keepRuns?: number; readonly only: readonly string[] },
 ): Promise<R & { readonly earlier: readonly KeptRun[] }> {
 	const notes = [...problems];
 	if (folder !== undefined && keepRuns > 0 && only.length === 0) {
 		const kept = keptRunOf(run.report, run.collected.facts);
-		await noting(notes, () => writing(folder, () => store(folder, kept, keepRuns)));
+		await noting(notes, () => writing(folder, () => store(folder, kept, keepRuns, unreadable)));
 	}
 	const before = earlier.map(({ report }) => report).filter(({ takenAt }) => takenAt < run.report.takenAt);
 	const report = withHistory({ ...run.report, notes: [...run.report.notes, ...notes] }, before);
@@ -94,13 +99,12 @@ async function noting<T>(notes: string[], work: () => Promise<T>): Promise<T | u
 	}
 }
 
-async function readRuns(folder: string, notes: string[]): Promise<KeptRun[]> {
+async function readRuns(folder: string, notes: string[], unreadable?: Set<string>): Promise<KeptRun[]> {
 	const runs = await Promise.all(
 		(await pathsIn(folder)).map(async path => {
-			const text = await readTextIfExists(path);
-			const run = text === undefined ? undefined : parseKeptRun(text);
-			if (text !== undefined && run === undefined) {
-				notes.push(t('An earlier run was ignored, because its file is damaged or of another version: {0}', path));
+			const run = await noting(notes, () => readRun(path));
+			if (run === undefined) {
+				unreadable?.add(path);
 			}
 			return run ?? [];
 		}),
@@ -108,14 +112,23 @@ async function readRuns(folder: string, notes: string[]): Promise<KeptRun[]> {
 	return runs.flat();
 }
 
+/** Undefined if another process has deleted the file. */
+async function readRun(path: string): Promise<KeptRun | undefined> {
+	const text = await readTextIfExists(path);
+	return text === undefined ? undefined : demandReadable(parseStored(runFormat, text), path);
+}
+
 /** The name is unique, because several processes can store a run at the same time. */
-async function store(folder: string, run: KeptRun, keep: number): Promise<void> {
+async function store(folder: string, run: KeptRun, keep: number, unreadable: ReadonlySet<string>): Promise<void> {
 	const time = new Date(run.report.takenAt).toISOString().replaceAll(':', '');
-	await writeOwnFile(join(folder, `${time}-${process.pid}.json`), printKeptRun(run));
+	await writeOwnFile(join(folder, `${time}-${process.pid}.json`), `${JSON.stringify(withVersion(runFormat, run))}\n`);
 	let bytes = 0;
-	for (const [index, path] of (await pathsIn(folder)).reverse().entries()) {
+	const paths = (await pathsIn(folder)).filter(path => !unreadable.has(path));
+	for (const [index, path] of paths.reverse().entries()) {
 		bytes += (await stat(path).catch(ignoreMissing))?.size ?? 0;
 		if (index >= keep || (bytes > mostBytes && index > 0)) {
+			// Throws if another version has stored the file in the meantime.
+			await readRun(path);
 			await rm(path, { force: true });
 		}
 	}

@@ -4,7 +4,7 @@ import { isFinished } from '../../operations/journal.ts';
 import { clusterLabel } from '../../operations/plan.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { resume } from './operate.ts';
-import { print, printLines } from '../print.ts';
+import { notify, print, printLines } from '../print.ts';
 
 export function planCommand(exit: (code: number) => void): Command {
 	const command = new Command('plan').description(t('Show and resume plans that were run from this machine'));
@@ -25,12 +25,14 @@ export function planCommand(exit: (code: number) => void): Command {
 
 async function printPlans(): Promise<number> {
 	const { allJournals } = await import('../../operations/run/plans.ts');
-	for (const journal of await allJournals()) {
+	const unreadable: string[] = [];
+	for (const journal of await allJournals(undefined, message => unreadable.push(message))) {
 		const { id, title, cluster } = journal.plan;
 		const standing = isFinished(journal) ? t('completed') : t('not completed');
 		await printLines([[id, clusterLabel(cluster), title, standing].join('  ')]);
 	}
-	return 0;
+	notify(...unreadable);
+	return unreadable.length > 0 ? 2 : 0;
 }
 
 async function printPlan(id: string): Promise<number> {

@@ -2,6 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { formatBytes } from '../../base/bytes.ts';
 import { formatDuration } from '../../base/duration.ts';
+import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
@@ -13,6 +14,7 @@ import { terminalHost } from '../terminal.ts';
 
 interface SaveFlags extends OperationFlags {
 	readonly member?: string;
+	readonly output?: string;
 	readonly keep?: number;
 }
 
@@ -21,6 +23,7 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 	withOperationFlags(command.command('save', { isDefault: true }))
 		.description(t('Save a snapshot, verify it and add it to the snapshot catalog'))
 		.argument('[file]', t('path of the snapshot file (default: a new file in your snapshot folder)'))
+		.option('--output <file>', t('same as the file argument'))
 		.option('--member <member>', t('member to take the snapshot from (default: a follower)'))
 		.option(
 			'--keep <number>',
@@ -63,7 +66,11 @@ function withBackupFlags(command: Command): Command {
 		.option('--image <image>', t('etcd image of the cluster'), usualBackup.image);
 }
 
-async function save(file: string | undefined, { member, keep, ...flags }: SaveFlags): Promise<number> {
+async function save(argument: string | undefined, { output, member, keep, ...flags }: SaveFlags): Promise<number> {
+	const file = argument ?? output;
+	if (output !== undefined && output !== file) {
+		throw new ExpectedError(t('Specify the snapshot file either as an argument or with --output, not both.'));
+	}
 	const { snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath, snapshotFolder } = await import('../../operations/run/maintenance.ts');
 	return operate(flags, state =>
@@ -92,10 +99,11 @@ async function rehearseSnapshot(file: string, flags: { readonly programs?: strin
 	return 0;
 }
 
-/** 1 if a file has changed since it was verified. */
+/** 1 if a file has changed since it was verified, 2 if a record cannot be read. */
 async function printSnapshots(format: 'text' | 'json'): Promise<number> {
 	const { allSnapshots } = await import('../../operations/run/plans.ts');
-	const snapshots = await allSnapshots();
+	const unreadable: string[] = [];
+	const snapshots = await allSnapshots(undefined, message => unreadable.push(message));
 	const now = Date.now();
 	const lines = snapshots.map(snapshot =>
 		format === 'json'
@@ -111,6 +119,10 @@ async function printSnapshots(format: 'text' | 'json'): Promise<number> {
 				].join('  '),
 	);
 	await printLines(lines);
+	if (unreadable.length > 0) {
+		notify(...unreadable);
+		return 2;
+	}
 	return snapshots.every(({ state }) => state === 'good') ? 0 : 1;
 }
 

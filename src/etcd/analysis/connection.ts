@@ -1,4 +1,3 @@
-import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 
 /** A saved connection to one cluster: paths, never file contents. Passwords and passphrases are stored elsewhere. */
@@ -68,49 +67,4 @@ export function endpointProblem(text: string): string | undefined {
 
 export function isSecure(connection: Pick<Connection, 'caFile' | 'certFile' | 'skipVerify'>): boolean {
 	return Boolean(connection.caFile ?? connection.certFile ?? connection.skipVerify);
-}
-
-const textFields = ['discoverySrv', 'caFile', 'certFile', 'keyFile', 'serverName', 'user'] as const;
-
-/** Parses connections from a file or setting. Throws an error that names `where` and the invalid entry. */
-export function parseConnections(value: unknown, where: string): Connection[] {
-	if (!Array.isArray(value)) {
-		throw new ExpectedError(t('{0}: connections must be a list.', where));
-	}
-	return value.map((entry: unknown, index) => parseConnection(entry, t('{0}, connection {1}', where, index + 1)));
-}
-
-function parseConnection(value: unknown, where: string): Connection {
-	// Safe because every property is validated before use.
-	const entry = Object(value) as Record<string, unknown>;
-	const { name, endpoints = [], paths, skipVerify, discover, access, isProduction } = entry;
-	if (typeof name !== 'string' || name === '' || !isTexts(endpoints)) {
-		throw new ExpectedError(t('{0}: a connection must have a name and a list of endpoints.', where));
-	}
-	const secret = ['password', 'passphrase', 'token'].find(field => field in entry);
-	if (secret !== undefined) {
-		throw new ExpectedError(
-			t(
-				'{0}: "{1}" must not be stored in a file. Quorum asks for it and keeps it in the secret storage.',
-				where,
-				secret,
-			),
-		);
-	}
-	return {
-		name,
-		endpoints,
-		...Object.fromEntries(
-			textFields.flatMap(field => (typeof entry[field] === 'string' ? [[field, entry[field]]] : [])),
-		),
-		...(skipVerify === true && { skipVerify: true }),
-		...(typeof discover === 'boolean' && { discover }),
-		...(isTexts(paths) && { paths }),
-		...(access === 'operations' && { access }),
-		...(isProduction === true && { isProduction }),
-	};
-}
-
-function isTexts(value: unknown): value is readonly string[] {
-	return Array.isArray(value) && value.every(item => typeof item === 'string');
 }

@@ -1,7 +1,9 @@
 import { access, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
-import { asGuest, parseConnections, type Connection } from '../analysis/connection.ts';
+import { asGuest, type Connection } from '../analysis/connection.ts';
+import { connectionFormat, parseConnections } from '../analysis/connection-format.ts';
+import { withVersion, type StoredFields } from '../../base/stored-format.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
@@ -19,8 +21,24 @@ export async function loadConnections(file: string): Promise<Connection[]> {
 	return value === undefined ? [] : parseConnections(value, file);
 }
 
-export async function saveConnections(file: string, connections: readonly Connection[]): Promise<void> {
-	await writeOwnFile(file, `${JSON.stringify(connections, undefined, '\t')}\n`);
+/**
+ * Replaces the connection called `name`, adds it, or removes it. Other entries and unknown fields stay. Throws `ExpectedError`
+ * and writes nothing if an entry cannot be read.
+ */
+export async function replaceConnection(file: string, name: string, connection?: Connection): Promise<void> {
+	const value = await readJsonWithComments(file);
+	const known = value === undefined ? [] : parseConnections(value, file);
+	// Safe because `parseConnections` accepted it.
+	const stored = (value ?? []) as readonly StoredFields[];
+	const entries = stored.filter(entry => entry['name'] !== name && entry['name'] !== connection?.name);
+	if (connection) {
+		const index = known.findIndex(each => each.name === name);
+		const unknown = Object.entries(stored[index] ?? {}).filter(
+			([key]) => key !== 'format' && !Object.hasOwn(known[index] ?? {}, key),
+		);
+		entries.push(withVersion(connectionFormat, { ...Object.fromEntries(unknown), ...connection }));
+	}
+	await writeOwnFile(file, `${JSON.stringify(entries, undefined, '\t')}\n`);
 }
 
 /** Connections from a repository, and the file that contains them. */
@@ -81,7 +99,7 @@ async function readJsonWithComments(file: string): Promise<unknown> {
 		return undefined;
 	}
 	const errors: ParseError[] = [];
-	const value: unknown = parse(text, errors, { allowTrailingComma: true });
+	const value: unknown = parse(text.replace(/^\uFEFF/, ' '), errors, { allowTrailingComma: true });
 	const [error] = errors;
 	if (error) {
 		throw new ExpectedError(

@@ -1,4 +1,6 @@
-import { flag, moment, number, object, optional, text, type Shape } from '../../base/shapes.ts';
+import * as v from 'valibot';
+import { flag, moment, number, objectOf, text } from '../../base/schema.ts';
+import { parseStored, withRenamed, withVersion, type StoredFormat, type Unreadable } from '../../base/stored-format.ts';
 import type { KubeEvent } from './events.ts';
 import { plain } from '../../base/plain.ts';
 
@@ -42,6 +44,7 @@ function continued(former: KeptEvent, event: KubeEvent): KeptEvent {
 	// A lower count means that counting restarted.
 	const grown = event.count >= former.reported ? event.count - former.reported : event.count;
 	return {
+		...former,
 		...event,
 		count: former.count + grown,
 		reported: event.count,
@@ -55,65 +58,61 @@ function continued(former: KeptEvent, event: KubeEvent): KeptEvent {
 const longestMessage = 1000;
 
 export function lineOfEvent(event: KeptEvent): string {
-	return `${JSON.stringify({ ...event, message: plain(event.message, longestMessage) })}\n`;
+	return `${JSON.stringify(withVersion(eventFormat, { ...event, message: plain(event.message, longestMessage) }))}\n`;
+}
+
+export interface UnreadableLine extends Unreadable {
+	/** From 1. */
+	readonly line: number;
 }
 
 export interface ReadHistory {
 	readonly events: readonly KeptEvent[];
-	readonly unreadable: number;
+	readonly unreadable: readonly UnreadableLine[];
 }
 
-/** Parses stored events; skips and counts damaged lines. */
-export function* historyOfLines(text: string): Generator<void, ReadHistory> {
+export function* historyOfLines(source: string): Generator<void, ReadHistory> {
 	const events: KeptEvent[] = [];
-	let unreadable = 0;
-	for (const line of text.split('\n').filter(each => each.trim() !== '')) {
-		const event = parsed(line);
-		if (event) {
-			events.push(event);
+	const unreadable: UnreadableLine[] = [];
+	for (const [index, line] of source.split('\n').entries()) {
+		if (line.trim() === '') {
+			continue;
+		}
+		const read = parseStored(eventFormat, line);
+		if ('value' in read) {
+			events.push(read.value);
 		} else {
-			unreadable++;
+			unreadable.push({ ...read, line: index + 1 });
 		}
 		yield;
 	}
 	return { events, unreadable };
 }
 
-const shape = object<KeptEvent>({
-	uid: text,
-	object: eventObject(),
-	related: optional(eventObject()),
-	reason: text,
-	type: text,
-	message: text,
-	source: text,
-	node: optional(text),
-	first: moment,
-	last: moment,
-	count: number,
-	isLossy: flag,
-	reported: number,
+const eventObject = objectOf<KubeEvent['object']>()({
+	apiVersion: text,
+	kind: text,
+	namespace: v.exactOptional(text),
+	name: text,
+	uid: v.exactOptional(text),
 });
 
-function eventObject(): Shape {
-	return object<KubeEvent['object']>({
-		apiVersion: text,
-		kind: text,
-		namespace: optional(text),
-		name: text,
-		uid: optional(text),
-	});
-}
-
-function parsed(line: string): KeptEvent | undefined {
-	try {
-		const value: unknown = JSON.parse(line);
-		// `shape` has checked the type.
-		return shape(value, '') === undefined ? (value as KeptEvent) : undefined;
-	} catch (error) {
-		if (error instanceof SyntaxError) {
-			return undefined;
-		}
-		throw error;
-	}
-}
+export const eventFormat: StoredFormat<KeptEvent> = {
+	version: 1,
+	schema: objectOf<KeptEvent>()({
+		uid: text,
+		object: eventObject,
+		related: v.exactOptional(eventObject),
+		reason: text,
+		type: text,
+		message: text,
+		source: text,
+		node: v.exactOptional(text),
+		first: moment,
+		last: moment,
+		count: number,
+		isLossy: flag,
+		reported: number,
+	}),
+	upgrade: fields => withRenamed(fields, 'told', 'reported'),
+};

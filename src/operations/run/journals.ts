@@ -2,10 +2,10 @@ import { open, readdir, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { lineOf, parseJournal, type Journal, type JournalEntry } from '../journal.ts';
+import { hasTruncatedLine, lineOf, parseJournal, type Journal, type JournalEntry } from '../journal.ts';
 import type { Plan } from '../plan.ts';
 import { detailsOf } from '../../base/node/errors.ts';
-import { readText, readTextIfExists } from '../../base/node/read-file.ts';
+import { readTextIfExists, readWithLimits } from '../../base/node/read-file.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { makeOwnFolder, syncFolder, writeOwnFile, writing } from '../../base/node/write-file.ts';
 
@@ -34,15 +34,23 @@ export function createJournal(folder: string, plan: Plan, at: number): Promise<O
 	});
 }
 
-/** Continues a journal and removes a truncated last line. */
+/** Continues a journal that was read. A truncated last line moves to a file next to it. */
 export function continueJournal(folder: string, id: string): Promise<OpenJournal> {
 	const path = pathOf(folder, id);
 	return writing(path, async () => {
-		const text = await readText(path);
+		const { bytes } = await readWithLimits(path);
+		const whole = bytes.lastIndexOf('\n') + 1;
+		const isTruncated = hasTruncatedLine(bytes.toString());
+		if (isTruncated) {
+			await writeOwnFile(`${path}.${Date.now()}.truncated`, bytes.subarray(whole));
+		}
 		const file = await open(path, 'r+', 0o600);
-		const whole = Buffer.byteLength(text.slice(0, text.lastIndexOf('\n') + 1));
-		await file.truncate(whole);
-		return journalIn(path, file, whole);
+		if (isTruncated) {
+			await file.truncate(whole);
+		} else if (whole < bytes.length) {
+			await file.write('\n', bytes.length);
+		}
+		return journalIn(path, file, (await file.stat()).size);
 	});
 }
 
@@ -52,15 +60,9 @@ export async function readJournal(folder: string, id: string): Promise<Journal> 
 	if (text === undefined) {
 		throw new ExpectedError(t('No journal found for plan "{0}".', id));
 	}
-	try {
-		const journal = parseJournal(text);
-		if (journal) {
-			return journal;
-		}
-	} catch (error) {
-		throw error instanceof SyntaxError
-			? new ExpectedError(t('Cannot read journal {0}: {1}', path, messageOf(error)))
-			: error;
+	const journal = parseJournal(text, path);
+	if (journal) {
+		return journal;
 	}
 	throw new ExpectedError(t('{0} does not contain a plan.', path));
 }

@@ -3,12 +3,14 @@ import { readFileSync, readlinkSync } from 'node:fs';
 import { link, open, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import * as v from 'valibot';
+import { objectOf } from '../../base/schema.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
 import { ignoreMissing, makeOwnFolder, writing } from '../../base/node/write-file.ts';
-import { isObject } from '../../base/shapes.ts';
+import { parseStored, withVersion, type StoredFormat } from '../../base/stored-format.ts';
 
 /** Another plan is running on the cluster. */
 export class ClusterBusy extends ExpectedError {}
@@ -25,7 +27,7 @@ const expiresMs = 60_000;
 export async function lockCluster(folder: string, clusterId: string, planId: string): Promise<() => Promise<void>> {
 	const path = join(folder, `${clusterId.replace(/[^\w.-]/g, '_')}.lock`);
 	const own = `${path}.${randomUUID()}`;
-	const text = `${JSON.stringify({ planId, host: hostname(), ...holderOf(process.pid) })}\n`;
+	const text = `${JSON.stringify(withVersion(lockFormat, { planId, host: hostname(), ...holderOf(process.pid) }))}\n`;
 	await makeOwnFolder(folder);
 	return writing(path, async () => {
 		const file = await open(own, 'w', 0o600);
@@ -124,20 +126,24 @@ async function refuseHeld(path: string, text: string, own: string): Promise<void
 	}
 }
 
-/** Locks of older versions have another format and are judged by their age. */
-function parseLock(text: string): Readonly<Record<'planId' | 'host' | 'pid' | 'space' | 'startedAt', string>> {
-	let lock: unknown;
-	try {
-		lock = JSON.parse(text);
-	} catch {
-		lock = undefined;
-	}
-	const field = (name: string) => String((isObject(lock) ? lock[name] : undefined) ?? '?');
-	return {
-		planId: field('planId'),
-		host: field('host'),
-		pid: field('pid'),
-		space: field('space'),
-		startedAt: field('startedAt'),
-	};
+interface Lock extends Holder {
+	readonly planId: string;
+	readonly host: string;
+}
+
+export const lockFormat: StoredFormat<Lock> = {
+	version: 1,
+	schema: objectOf<Lock>()({
+		planId: v.string(),
+		host: v.string(),
+		pid: v.number(),
+		space: v.string(),
+		startedAt: v.string(),
+	}),
+};
+
+/** Locks of other versions are judged by their age. */
+function parseLock(text: string): Lock | Record<keyof Lock, '?'> {
+	const read = parseStored(lockFormat, text);
+	return 'value' in read ? read.value : { planId: '?', host: '?', pid: '?', space: '?', startedAt: '?' };
 }

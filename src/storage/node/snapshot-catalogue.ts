@@ -3,6 +3,8 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { allReadable, demandReadable, parseStored, withVersion, type OnUnreadable } from '../../base/stored-format.ts';
+import { snapshotFormat } from '../analysis/snapshot-format.ts';
 import type { SnapshotRecord } from '../analysis/snapshot-record.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
 import { ignoreMissing, writeOwnFile } from '../../base/node/write-file.ts';
@@ -13,15 +15,19 @@ export interface Catalogued extends SnapshotRecord {
 }
 
 /** Every verified snapshot, newest first. */
-export async function readCatalogue(folder: string): Promise<Catalogued[]> {
+export async function readCatalogue(folder: string, onUnreadable?: OnUnreadable): Promise<Catalogued[]> {
 	const names = await readdir(catalogueOf(folder)).catch(ignoreMissing);
-	const records = await Promise.all((names ?? []).filter(isRecordName).map(name => readRecord(folder, name)));
-	return records.flat().sort((a, b) => b.takenAt - a.takenAt);
+	const paths = (names ?? []).filter(isRecordName).map(name => join(catalogueOf(folder), name));
+	const records = await allReadable(paths.map(readRecord), onUnreadable);
+	return records.sort((a, b) => b.takenAt - a.takenAt);
 }
 
 /** Adds a snapshot to the catalog. The caller must have verified the whole file. */
 export async function addToCatalogue(folder: string, record: SnapshotRecord): Promise<void> {
-	await writeOwnFile(recordPath(folder, record.path), `${JSON.stringify(record, undefined, '\t')}\n`);
+	const path = recordPath(folder, record.path);
+	// Throws if an unreadable record would be overwritten.
+	await readRecord(path);
+	await writeOwnFile(path, `${JSON.stringify(withVersion(snapshotFormat, record), undefined, '\t')}\n`);
 }
 
 /** Removes the snapshot before its record, so that an interruption leaves a record without a file, which is detected. */
@@ -30,8 +36,12 @@ export async function removeFromCatalogue(folder: string, { path }: SnapshotReco
 	await rm(recordPath(folder, path), { force: true });
 }
 
+/** Throws only if the record of this snapshot is unreadable. */
 export async function findInCatalogue(folder: string, path: string): Promise<Catalogued | undefined> {
-	return (await readCatalogue(folder)).find(each => each.path === resolve(path));
+	const record = await readRecord(recordPath(folder, path));
+	// A record whose path was edited has another name.
+	const candidates = record ? [record] : await readCatalogue(folder, () => undefined);
+	return candidates.find(each => each.path === resolve(path));
 }
 
 /** The catalog is in the folder of the snapshots. */
@@ -48,16 +58,14 @@ function isRecordName(name: string): boolean {
 	return /^[0-9a-f]{16}\.json$/.test(name);
 }
 
-async function readRecord(folder: string, name: string): Promise<Catalogued[]> {
-	const path = join(catalogueOf(folder), name);
+async function readRecord(path: string): Promise<Catalogued | undefined> {
 	const text = await readTextIfExists(path);
 	if (text === undefined) {
-		return [];
+		return undefined;
 	}
+	const record = demandReadable(parseStored(snapshotFormat, text), path);
 	try {
-		// Written by `addToCatalogue` into the user's own folder.
-		const record = JSON.parse(text) as SnapshotRecord;
-		return [{ ...record, state: await stateOf(record) }];
+		return { ...record, state: await stateOf(record) };
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read snapshot record {0}: {1}', path, messageOf(error)));
 	}

@@ -9,7 +9,8 @@ import type { App } from '../app.ts';
 /** Lists the unfinished plans, newest first, and resumes the selected one. */
 export default async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 	const { allJournals } = await import('../../operations/run/plans.ts');
-	const open = (await allJournals()).filter(journal => !isFinished(journal)).reverse();
+	const journals = await allJournals(undefined, message => void window.showWarningMessage(message));
+	const open = journals.filter(journal => !isFinished(journal)).reverse();
 	if (open.length === 0) {
 		throw new ExpectedError(t('No interrupted plans found.'));
 	}

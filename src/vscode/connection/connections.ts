@@ -5,14 +5,14 @@ import { Emitter, type Ending } from '../emitter.ts';
 import { secretName, userConnection, type SavedConnection } from './saved-connection.ts';
 
 interface FromSettings {
-	read(): { readonly saved: readonly SavedConnection[]; readonly problems: readonly string[] };
+	read(): Promise<{ readonly saved: readonly SavedConnection[]; readonly problems: readonly string[] }>;
 	onDidChange(listener: () => void): Ending;
 }
 
 /** The file with the user's connections; opened on first use. */
 interface UserFile {
 	userConnections(): Promise<readonly Connection[]>;
-	saveUserConnection(connection: Connection): Promise<void>;
+	saveUserConnection(connection: Connection, formerName?: string): Promise<void>;
 	removeUserConnection(name: string): Promise<void>;
 }
 
@@ -36,12 +36,12 @@ export class Connections {
 	/** Read each time, because the command line can change the file. */
 	async all(): Promise<SavedConnection[]> {
 		const own = await (await this.#file()).userConnections();
-		return [...own.map(userConnection), ...this.#settings.read().saved];
+		return [...own.map(userConnection), ...(await this.#settings.read()).saved];
 	}
 
 	/** Problems with connections in the settings, which `all` omits. */
-	problems(): readonly string[] {
-		return this.#settings.read().problems;
+	async problems(): Promise<readonly string[]> {
+		return (await this.#settings.read()).problems;
 	}
 
 	/** Finds a connection by key, else by name; user connections first. */
@@ -54,19 +54,20 @@ export class Connections {
 	async save(connection: Connection, secrets: Secrets, before?: SavedConnection): Promise<SavedConnection> {
 		const saved = userConnection(connection);
 		const file = await this.#file();
+		// Throws for an unreadable file, before a secret is replaced.
+		await file.userConnections();
 		await this.saveSecrets(saved, secrets);
-		await file.saveUserConnection(connection);
+		await file.saveUserConnection(connection, before?.connection.name);
 		if (before && before.key !== saved.key) {
 			await this.saveSecrets(before, {});
-			await file.removeUserConnection(before.connection.name);
 		}
 		this.refresh();
 		return saved;
 	}
 
 	async remove(saved: SavedConnection): Promise<void> {
-		await this.saveSecrets(saved, {});
 		await (await this.#file()).removeUserConnection(saved.connection.name);
+		await this.saveSecrets(saved, {});
 		this.refresh();
 	}
 

@@ -1,6 +1,4 @@
-import { asGuest, parseConnections, type Connection } from '../../etcd/analysis/connection.ts';
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
+import { asGuest, type Connection } from '../../etcd/analysis/connection.ts';
 
 /** A connection and its location: with the user, or in the settings of the workspace. */
 export interface SavedConnection {
@@ -28,16 +26,4 @@ export function secretName({ key, origin, connection }: SavedConnection, kind: '
 	const { endpoints, discoverySrv, caFile, serverName, skipVerify, user, keyFile } = connection;
 	const receiver = [endpoints, discoverySrv, caFile, serverName, skipVerify, user, keyFile].map(each => each ?? '');
 	return `quorum.${kind}:${key}${origin === 'workspace' ? `:${JSON.stringify(receiver)}` : ''}`;
-}
-
-/** Parses one entry of the setting; returns a sentence if it is invalid. */
-export function parseSetting(entry: unknown, index: number): readonly Connection[] | string {
-	try {
-		return parseConnections([entry], t('Setting quorum.connections, entry {0}', index + 1));
-	} catch (error) {
-		if (error instanceof ExpectedError) {
-			return error.message;
-		}
-		throw error;
-	}
 }

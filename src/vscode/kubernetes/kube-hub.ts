@@ -7,8 +7,6 @@ import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
 
-const favoritesKey = 'favoriteContexts';
-
 /**
  * The contexts of all kubeconfigs, and the state of opened clusters. Reading the names does not connect to clusters; the
  * files are watched after the first read.
@@ -17,6 +15,8 @@ export class KubeHub {
 	readonly #log: Log;
 	/** Keeps the favorites of the user for all workspaces. */
 	readonly #memento: Memento;
+	/** As read with the contexts. */
+	#favorites: readonly string[] = [];
 	/** Opened workload clusters, for the lifetime of the window. */
 	readonly #workloads = new Map<string, ContextEntry>();
 	readonly #clusters = new Map<string, LiveCluster>();
@@ -37,6 +37,9 @@ export class KubeHub {
 		const { listContexts } = await import('../../kubernetes/client/contexts.ts');
 		const list = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
 		this.#watch(list.paths);
+		const { readFavorites } = await import('./favorites.ts');
+		const { keys, problem } = readFavorites(this.#memento);
+		this.#favorites = keys;
 		// A kubeconfig can send any local file as credentials to any server.
 		const isRefused = (file: string) =>
 			!workspace.isTrusted && workspace.getWorkspaceFolder(Uri.file(file)) !== undefined;
@@ -48,6 +51,7 @@ export class KubeHub {
 			entries: entries.sort((one, other) => rank(one) - rank(other)),
 			problems: [
 				...list.problems,
+				...(problem === undefined ? [] : [problem]),
 				...[...refused].map(file => t('{0} is not used because this workspace is not trusted.', file)),
 			],
 		};
@@ -63,17 +67,13 @@ export class KubeHub {
 	}
 
 	isFavorite(key: string): boolean {
-		return this.#favorites().includes(key);
+		return this.#favorites.includes(key);
 	}
 
 	async toggleFavorite(key: string): Promise<void> {
-		const others = this.#favorites().filter(each => each !== key);
-		await this.#memento.update(favoritesKey, this.isFavorite(key) ? others : [...others, key]);
+		const { toggleFavorite } = await import('./favorites.ts');
+		this.#favorites = await toggleFavorite(this.#memento, key);
 		this.#changed.fire(undefined);
-	}
-
-	#favorites(): readonly string[] {
-		return this.#memento.get<readonly string[]>(favoritesKey, []);
 	}
 
 	async addWorkload(manager: ContextEntry, cluster: WorkloadName): Promise<ContextEntry> {

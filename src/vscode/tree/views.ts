@@ -28,7 +28,7 @@ function registerClusters(app: App): Disposable {
 	const rootsOrReason = async () => {
 		try {
 			const nodes = await clusterNodes(app);
-			view.message = app.connections.problems().join('\n');
+			view.message = (await app.connections.problems()).join('\n');
 			return nodes;
 		} catch (error) {
 			// Shown in the view, because there is no command that could report the error.

@@ -45,7 +45,8 @@ async function prune(
 	catalogue: string,
 	{ folder, clusterId, keep }: Extract<FileAction, { operation: 'prune-snapshots' }>,
 ): Promise<string> {
-	const all = (await readCatalogue(catalogue)).filter(
+	const unreadable: string[] = [];
+	const all = (await readCatalogue(catalogue, message => unreadable.push(message))).filter(
 		({ clusterId: id, state, path }) => id === clusterId && state === 'good' && dirname(path) === resolve(folder),
 	);
 	const [newest] = all;
@@ -55,7 +56,7 @@ async function prune(
 	for (const record of old) {
 		await removeFromCatalogue(catalogue, record);
 	}
-	return t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length);
+	return [t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length), ...unreadable].join(' ');
 }
 
 /** The file has its final name only if it is complete. */

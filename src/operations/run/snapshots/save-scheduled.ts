@@ -60,6 +60,7 @@ function demandEntry(connection: Connection, { password }: Secrets): void {
 
 /** Time of the newest valid snapshot of a connection. Ignores times in the future, caused by a wrong clock. */
 export async function newestGoodOf(name: string, now: number, folder = stateFolder()): Promise<number | undefined> {
-	const all = await allSnapshots(folder);
+	// An unreadable record must not stop backups. The step that deletes old snapshots reports it.
+	const all = await allSnapshots(folder, () => undefined);
 	return all.find(({ cluster, state, takenAt }) => cluster === name && state === 'good' && takenAt <= now)?.takenAt;
 }

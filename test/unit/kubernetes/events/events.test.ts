@@ -241,8 +241,12 @@ describe('the history of events', () => {
 	it('is restored from its lines, except for truncated ones', () => {
 		const kept = mergeHistory([], [event]);
 		const lines = [...kept, ...kept].map(lineOfEvent).join('');
-		assert.deepEqual(atOnce(historyOfLines(lines.slice(0, -9))), { events: kept, unreadable: 1 });
-		assert.deepEqual(atOnce(historyOfLines('{"uid":"x"}\n')), { events: [], unreadable: 1 });
+		const { events, unreadable } = atOnce(historyOfLines(`${lines.slice(0, -9)}\n{"uid":"x"}\n`));
+		assert.deepEqual(events, kept);
+		assert.deepEqual(
+			unreadable.map(({ line }) => line),
+			[2, 3],
+		);
 	});
 
 	it('never drops current events', () => {

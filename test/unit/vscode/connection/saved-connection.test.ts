@@ -1,10 +1,6 @@
 import assert from 'node:assert/strict';
-import {
-	parseSetting,
-	secretName,
-	userConnection,
-	workspaceConnection,
-} from '../../../../src/vscode/connection/saved-connection.ts';
+import { parseSetting } from '../../../../src/vscode/connection/parse-setting.ts';
+import { secretName, userConnection, workspaceConnection } from '../../../../src/vscode/connection/saved-connection.ts';
 
 const connection = { name: 'prod', endpoints: ['https://10.0.0.1:2379'], user: 'root' };
 

@@ -1,0 +1,46 @@
+import * as v from 'valibot';
+import { isObject } from './shapes.ts';
+
+/** A type without `readonly`, in which an optional field counts for assignments like a required one. */
+type Comparable<T> = T extends readonly (infer Item)[]
+	? Comparable<Item>[]
+	: T extends object
+		? { [K in keyof T]-?: Comparable<T[K]> | (object extends Pick<T, K> ? typeof absent : never) }
+		: T;
+declare const absent: unique symbol;
+
+type Agreement<T, S extends v.GenericSchema> = [Comparable<T>] extends [Comparable<v.InferOutput<S>>]
+	? [Comparable<v.InferOutput<S>>] extends [Comparable<T>]
+		? unknown
+		: { readonly schemaLacksFieldOrAllowsMoreThan: T }
+	: { readonly schemaDiffersFrom: T };
+
+/** `schemaOf<T>()(schema)` compiles only if both have the same fields, optional fields, and values. */
+export function schemaOf<T>(): <S extends v.GenericSchema>(schema: S & NoInfer<Agreement<T, S>>) => v.GenericSchema<T> {
+	// Safe because of `Agreement`.
+	return schema => schema as v.GenericSchema as v.GenericSchema<T>;
+}
+
+/** `schemaOf` for the fields of an object. */
+export function objectOf<T>(): <E extends v.ObjectEntries>(
+	entries: E & NoInfer<Agreement<T, v.ObjectSchema<E, undefined>>>,
+) => v.GenericSchema<T> {
+	// Safe because of `Agreement`.
+	return entries => v.object(entries) as v.GenericSchema as v.GenericSchema<T>;
+}
+
+export const text = v.string();
+export const texts = v.array(text);
+export const flag = v.boolean();
+export const number = v.custom<number>(Number.isFinite);
+
+/** Milliseconds since 1970, in the range of `Date`. */
+export const moment = v.pipe(v.number(), v.minValue(-8.64e15), v.maxValue(8.64e15));
+
+export const date = v.pipe(
+	text,
+	v.check(value => !Number.isNaN(Date.parse(value))),
+);
+
+/** `v.record` alone also accepts a list. */
+export const textsByName = v.pipe(v.custom<Record<string, string>>(isObject), v.record(text, text));

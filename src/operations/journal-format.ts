@@ -1,0 +1,53 @@
+import * as v from 'valibot';
+import { moment, text } from '../base/schema.ts';
+import { isObject } from '../base/shapes.ts';
+import { withRenamed, type StoredFields, type StoredFormat } from '../base/stored-format.ts';
+import { etcdctl } from './etcdctl.ts';
+import { actionShape, planShape } from './plan-shape.ts';
+
+const entry = v.variant('kind', [
+	v.object({ kind: v.literal('plan'), at: moment, plan: planShape }),
+	// The user approved the plan; required again after each interruption.
+	v.object({ kind: v.literal('approved'), at: moment }),
+	v.object({ kind: v.literal('before'), at: moment, step: text }),
+	v.object({
+		kind: v.literal('after'),
+		at: moment,
+		step: text,
+		outcome: v.picklist(['done', 'was-done', 'failed', 'cancelled']),
+		reported: v.exactOptional(text),
+	}),
+	v.object({ kind: v.literal('end'), at: moment, outcome: v.picklist(['completed', 'cancelled', 'failed']) }),
+]);
+
+/** One line of a journal. The first contains the plan; each step has a line before its start and one after its end. */
+export type JournalEntry = Readonly<v.InferOutput<typeof entry>>;
+
+export const journalFormat: StoredFormat<JournalEntry> = { version: 1, schema: entry, upgrade };
+
+function upgrade(fields: StoredFields): StoredFields {
+	const { plan } = fields;
+	return isObject(plan) && Array.isArray(plan['steps'])
+		? { ...fields, plan: { ...plan, cluster: withRevision(plan['cluster']), steps: plan['steps'].map(withUndoAsText) } }
+		: withRenamed(fields, 'told', 'reported');
+}
+
+/** If no member reported a revision, it is `Infinity`, which JSON stores as `null`. Any later revision fits. */
+function withRevision(cluster: unknown): unknown {
+	return isObject(cluster) && isObject(cluster['identity']) && cluster['identity']['revision'] === null
+		? { ...cluster, identity: { ...cluster['identity'], revision: 0 } }
+		: cluster;
+}
+
+/** Early journals of `member update` have an action as `undo`. */
+function withUndoAsText(step: unknown): unknown {
+	if (!isObject(step)) {
+		return step;
+	}
+	const { undo } = step;
+	if (!v.is(actionShape, undo) || undo.kind !== 'etcd' || undo.call.name !== 'member-update') {
+		return step;
+	}
+	const words = ['member', 'update', undo.call.memberId, `--peer-urls=${undo.call.peerUrls.join(',')}`];
+	return { ...step, undo: etcdctl({ etcdctlFlags: [] }, undo.endpoint, ...words) };
+}
