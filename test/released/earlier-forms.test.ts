@@ -1,0 +1,139 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { atOnce } from '../../src/base/at-once.ts';
+import { lint } from '../../src/config/lint/lint.ts';
+import type { CheckSettings } from '../../src/engine/check.ts';
+import { findingsOf } from '../../src/engine/diagnose.ts';
+import { historyOfLines } from '../../src/kubernetes/events/history.ts';
+import { parseJournal } from '../../src/operations/journal.ts';
+import { parseRecording } from '../../src/report/recording.ts';
+import { readFavorites } from '../../src/vscode/kubernetes/favorites.ts';
+import { planOf, stepOf } from '../support/plans.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
+import { stateDouble } from './doubles.ts';
+import { quorum, releasesFolder } from './release.ts';
+
+function textsOf(pattern: string): string[] {
+	const paths = globSync(join(releasesFolder, '{6f5de89c,7a79f0e3}', pattern)).sort();
+	assert.ok(paths.length > 0, pattern);
+	return paths.map(path => (path.endsWith('.gz') ? gunzipSync(readFileSync(path)) : readFileSync(path)).toString());
+}
+
+function linesOf(text: string): unknown[] {
+	return text
+		.replaceAll('"told":', '"reported":')
+		.trim()
+		.split('\n')
+		.map((line): unknown => JSON.parse(line));
+}
+
+describe('Data in an earlier form opens whole:', () => {
+	it('events', () => {
+		for (const text of textsOf('events.jsonl')) {
+			assert.deepEqual(atOnce(historyOfLines(text)), { events: linesOf(text), unreadable: [] });
+		}
+	});
+
+	it('recordings', () => {
+		for (const text of textsOf('recording*')) {
+			assert.deepEqual(parseRecording(text), JSON.parse(text.replaceAll('"untold"', '"omitted"')));
+		}
+	});
+
+	it('journals', () => {
+		for (const text of textsOf('state/quorum/plans/*')) {
+			assert.deepEqual(parseJournal(text)?.entries, linesOf(text));
+		}
+	});
+
+	it('a journal with an action as undo, and without a known revision', () => {
+		const undo = {
+			kind: 'etcd',
+			endpoint: 'http://a:2379',
+			call: { name: 'member-update', memberId: 'a1', peerUrls: ['http://a:2380'] },
+		};
+		const cluster = { ...planOf([]).cluster, identity: { clusterId: 'c1', memberIds: [], revision: Infinity } };
+		const plan = { ...planOf([]), cluster, steps: [{ ...stepOf(1), undo }] };
+		const read = parseJournal(JSON.stringify({ kind: 'plan', at: 1, plan }))?.plan;
+		assert.match(read?.steps[0]?.undo ?? '', /^etcdctl .*a:2379 member update a1 --peer-urls=http:\/\/a:2380$/);
+		assert.equal(read?.cluster.identity?.revision, 0);
+	});
+
+	it('favorites', () => {
+		assert.deepEqual(readFavorites(stateDouble({ favoriteContexts: ['a', 'b'] })), { keys: ['a', 'b'] });
+	});
+});
+
+function kubeadm(name: string, value: string): string {
+	return `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.35.1\napiServer:\n  extraArgs:\n    - name: ${name}\n      value: "${value}"\n`;
+}
+
+function pod(flag: string): string {
+	return `apiVersion: v1\nkind: Pod\nmetadata:\n  name: kube-apiserver\nspec:\n  containers:\n    - name: kube-apiserver\n      image: registry.k8s.io/kube-apiserver:v1.35.1\n      command: [kube-apiserver, ${flag}]\n`;
+}
+
+function talos(component: string, flag: string): string {
+	return `version: v1alpha1\nmachine:\n  type: controlplane\ncluster:\n  ${component}:\n    extraArgs:\n      ${flag}: /a\n`;
+}
+
+/** Former ID, present ID, a file with the finding, and one with a finding that never had the former ID. */
+const moved = [
+	['config/apiserver-flag-unknown', 'config/flag-unknown', kubeadm('insecure-port', '0'), undefined],
+	[
+		'config/talos-etcd-invalid',
+		'config/flag-set-by-distribution',
+		talos('etcd', 'data-dir'),
+		talos('apiServer', 'etcd-cafile'),
+	],
+	[
+		'config/apiserver-storage-unusual',
+		'config/flag-value-invalid',
+		kubeadm('storage-backend', 'etcd2'),
+		kubeadm('audit-log-format', 'xml'),
+	],
+	[
+		'config/apiserver-file-unmounted',
+		'config/flags-conflict',
+		pod('--encryption-provider-config-automatic-reload=true'),
+		pod('--oidc-client-id=a'),
+	],
+] as const;
+
+for (const [former, present, file, other] of moved) {
+	describe(`The former ID ${former}`, () => {
+		const comment = `# quorum-ignore-file: ${former}\n`;
+		const severitiesOf = (text: string, severity: CheckSettings['severity'] = {}): string[] => {
+			const { report } = lint([{ path: 'a.yaml', text }], { settings: { severity, params: {} }, targets: {}, now: 0 });
+			return findingsOf(report)
+				.filter(({ check }) => check === present)
+				.map(finding => finding.severity);
+		};
+
+		it('works in a comment', () => {
+			assert.deepEqual(severitiesOf(file), ['error']);
+			assert.deepEqual(severitiesOf(comment + file), []);
+		});
+
+		it('works in a setting, unless the present ID has one', () => {
+			assert.deepEqual(severitiesOf(file, { [former]: 'off' }), []);
+			assert.deepEqual(severitiesOf(file, { [former]: 'info' }), ['info']);
+			assert.deepEqual(severitiesOf(file, { [former]: 'off', [present]: 'warning' }), ['warning']);
+		});
+
+		if (other !== undefined) {
+			it(`hides no other finding of ${present}`, () => {
+				assert.deepEqual(severitiesOf(comment + other, { [former]: 'off' }), ['error']);
+			});
+		}
+	});
+}
+
+describe('snapshot save --output', () => {
+	it('refuses a second file name', async () => {
+		const { code, stderr } = await quorum(makeTempDir('output'), 'snapshot save a.db --output b.db --connection none');
+		assert.equal(code, 2);
+		assert.match(stderr, /not both/);
+	}).timeout(60_000);
+});
