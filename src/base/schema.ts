@@ -1,13 +1,12 @@
 import * as v from 'valibot';
 import { isObject } from './shapes.ts';
 
-/** A type without `readonly`, in which an optional field counts for assignments like a required one. */
+/** A type without `readonly`, in which optional fields are required and marked with `symbol`, which JSON does not have. */
 type Comparable<T> = T extends readonly (infer Item)[]
 	? Comparable<Item>[]
 	: T extends object
-		? { [K in keyof T]-?: Comparable<T[K]> | (object extends Pick<T, K> ? typeof absent : never) }
+		? { [K in keyof T]-?: Comparable<T[K]> | (object extends Pick<T, K> ? symbol : never) }
 		: T;
-declare const absent: unique symbol;
 
 type Agreement<T, S extends v.GenericSchema> = [Comparable<T>] extends [Comparable<v.InferOutput<S>>]
 	? [Comparable<v.InferOutput<S>>] extends [Comparable<T>]

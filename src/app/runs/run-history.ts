@@ -11,7 +11,6 @@ import type { Facts } from '../../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../../model/members.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import { isRunOfCluster, keptRunOf, type KeptRun } from '../../report/kept-run.ts';
-import { runFormat } from '../../report/run-format.ts';
 import { withHistory } from '../../report/since.ts';
 
 /** Limit for all runs of a cluster. */
@@ -114,12 +113,15 @@ async function readRuns(folder: string, notes: string[], unreadable?: Set<string
 
 /** Undefined if another process has deleted the file. */
 async function readRun(path: string): Promise<KeptRun | undefined> {
+	// Loaded on first use, because most runs on the command line have no history.
+	const { runFormat } = await import('../../report/run-format.ts');
 	const text = await readTextIfExists(path);
 	return text === undefined ? undefined : demandReadable(parseStored(runFormat, text), path);
 }
 
 /** The name is unique, because several processes can store a run at the same time. */
 async function store(folder: string, run: KeptRun, keep: number, unreadable: ReadonlySet<string>): Promise<void> {
+	const { runFormat } = await import('../../report/run-format.ts');
 	const time = new Date(run.report.takenAt).toISOString().replaceAll(':', '');
 	await writeOwnFile(join(folder, `${time}-${process.pid}.json`), `${JSON.stringify(withVersion(runFormat, run))}\n`);
 	let bytes = 0;
