@@ -7,6 +7,7 @@ import { defaultSettings } from '../src/engine/check.ts';
 import { findingsOf } from '../src/engine/diagnose.ts';
 import type { ParsedFile } from '../src/config/parse/index.ts';
 import { equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
+import '../test/support/fail-on-bugs.ts';
 
 /**
  * Compares the linter with the validation of yaml-language-server, using an equivalent schema, alternating in one process.

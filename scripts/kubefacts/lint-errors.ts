@@ -1,6 +1,7 @@
 import { lint } from '../../src/config/lint/lint.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf } from '../../src/engine/diagnose.ts';
+import '../../test/support/fail-on-bugs.ts';
 
 /** Errors of lint for a pod that runs a command line and can read all files of the node. */
 export function lintErrors(line: string, version: string): string[] {

@@ -177,7 +177,7 @@ function withHiddenEtcd(report: Report, { facts }: Collected): Report {
 		return report;
 	}
 	const hidden = ({ check, verdict }: CheckVerdict): CheckVerdict =>
-		check.startsWith('etcd/') && verdict.kind === 'unknown'
+		check.startsWith('etcd/') && verdict.kind === 'unknown' && !report.crashed?.includes(check)
 			? { check, verdict: { kind: 'notApplicable', reason } }
 			: { check, verdict };
 	return { ...report, verdicts: report.verdicts.map(hidden) };

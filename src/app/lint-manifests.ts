@@ -3,7 +3,7 @@ import type { Workspace } from '../config/lint/place.ts';
 import { readCertificateFiles } from '../config/node/certificate-files.ts';
 import { certificatePathsOf, nodeOf } from '../config/parse/index.ts';
 import { defaultSettings } from '../engine/check.ts';
-import { findingsOf, type CheckVerdict, type Report } from '../engine/diagnose.ts';
+import { crashNotesOf, findingsOf, type CheckVerdict, type Report } from '../engine/diagnose.ts';
 import memberDown from '../etcd/causes/member-down.ts';
 import { containerStatusesOf, controlPlanePods } from '../kubernetes/analysis/pods.ts';
 import { componentSpecsOf } from '../kubernetes/analysis/component-specs.ts';
@@ -36,8 +36,13 @@ export async function withLint(
 ): Promise<Report> {
 	const certificateFiles = await readCertificateFiles(certificatePathsOf(set), paths, signal);
 	const options = { settings: defaultSettings, targets: {}, now: report.takenAt, certificateFiles };
-	const errors = lintParsed(set.files, options).report.verdicts.flatMap(errorsOf);
+	const linted = lintParsed(set.files, options).report;
+	const errors = linted.verdicts.flatMap(each => (linted.crashed?.includes(each.check) ? [each] : errorsOf(each)));
 	const merged = { ...report, verdicts: [...errors, ...report.verdicts] };
+	if (linted.crashed) {
+		merged.crashed = [...linted.crashed, ...(report.crashed ?? [])];
+		merged.notes = [...crashNotesOf(linted), ...report.notes];
+	}
 	const causes = specs
 		.filter(spec => !isRunning(spec, facts))
 		.flatMap(spec => causeOf(spec, nodeOf(spec.document, set), findingsOf(merged)));

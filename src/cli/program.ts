@@ -3,6 +3,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t, setTranslations } from '../base/localize.ts';
 import { version } from './product.ts';
 import { ignoreClosedPipe, notify, notifyOfBug } from './print.ts';
+import { onBug } from '../base/bugs.ts';
 
 /** Creates a command that reports its exit code. */
 export type MakeCommand = (exit: (code: number) => void) => Command;
@@ -11,6 +12,7 @@ export type MakeCommand = (exit: (code: number) => void) => Command;
 export async function runProgram(args: readonly string[], makers: readonly MakeCommand[]): Promise<number> {
 	await speakLanguageOf(process.env);
 	ignoreClosedPipe();
+	const stopLogging = onBug(notifyOfBug);
 	let code = 0;
 	const program = new Command('quorum')
 		.description(t('Diagnose, maintain and recover etcd clusters'))
@@ -30,6 +32,8 @@ export async function runProgram(args: readonly string[], makers: readonly MakeC
 		return code;
 	} catch (error) {
 		return exitCodeOf(error);
+	} finally {
+		stopLogging();
 	}
 }
 

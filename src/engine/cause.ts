@@ -2,6 +2,7 @@ import type { Explanation, FoundCause } from '../model/cause.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import type { Crashes } from './crashes.ts';
 
 /** A cause answers "why, and what do I do first?"; a check answers "what is wrong?". One file each. */
 export interface Cause<Need extends FactName = FactName, Use extends FactName = FactName> {
@@ -33,25 +34,32 @@ export function* findCauses(
 	causes: readonly Cause[],
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
+	crashes: Crashes,
 ): Generator<void, FoundCause[]> {
 	const found: FoundCause[] = [];
 	for (const each of causes) {
-		const possible = findings.filter(({ check }) => each.explains.includes(check));
-		if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
-			// Safe because every fact of `needs` is present.
-			for (const { explains = possible, ...explanation } of each.find(facts as Facts, possible)) {
-				if (explains.length > 0) {
-					found.push({
-						...explanation,
-						cause: each.id,
-						title: t(each.title),
-						isFallback: each.isFallback ?? false,
-						explains: explains.map(findingKey),
-					});
-				}
+		found.push(...(yield* crashes.contain(each.id, findCause(each, facts, findings), () => [])));
+	}
+	return found;
+}
+
+function* findCause(each: Cause, facts: Partial<Facts>, findings: readonly Finding[]): Generator<void, FoundCause[]> {
+	const found: FoundCause[] = [];
+	const possible = findings.filter(({ check }) => each.explains.includes(check));
+	if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
+		// Safe because every fact of `needs` is present.
+		for (const { explains = possible, ...explanation } of each.find(facts as Facts, possible)) {
+			if (explains.length > 0) {
+				found.push({
+					...explanation,
+					cause: each.id,
+					title: t(each.title),
+					isFallback: each.isFallback ?? false,
+					explains: explains.map(findingKey),
+				});
 			}
 		}
-		yield;
 	}
+	yield;
 	return found;
 }

@@ -8,6 +8,7 @@ import { severities, type Finding, type Outcome, type Problem, type Severity, ty
 import { clusterIdOf, summarizeMembers, type MemberSummary } from '../model/members.ts';
 import type { Permission } from '../model/permission.ts';
 import { t } from '../base/localize.ts';
+import { Crashes } from './crashes.ts';
 
 export interface CheckVerdict {
 	readonly check: string;
@@ -31,6 +32,8 @@ export interface Report {
 	readonly changes?: readonly string[];
 	/** Remarks about the run itself, for example that TLS was not verified. */
 	readonly notes: readonly string[];
+	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */
+	readonly crashed?: readonly string[];
 	/** What the API server denied, and to which user. */
 	readonly refused?: Refused;
 	/** The stored run before this one, and its findings that are resolved now. */
@@ -52,9 +55,11 @@ interface About {
 	readonly changes?: readonly string[];
 	/** Evaluated after the checks. Of equally good causes, the first is preferred. */
 	readonly causes?: readonly Cause[];
+	/** Secrets that are still in the facts, to remove them from the error of a check that throws. */
+	readonly secrets?: () => readonly string[];
 }
 
-/** Runs every enabled check whose facts are available. The others are unknown, with the reason. */
+/** Runs every enabled check whose facts are available. The others, and those that throw, are unknown, with the reason. */
 export function diagnose(
 	checks: readonly Check[],
 	collected: Collected,
@@ -73,11 +78,14 @@ export function* diagnosing(
 ): Generator<void, Report> {
 	const { facts } = collected;
 	const verdicts: CheckVerdict[] = [];
+	const crashes = new Crashes(about.secrets);
+	const unknown = (reason: string): Verdict => ({ kind: 'unknown', missing: [], reason });
 	for (const check of checks.filter(each => isEnabled(each, settings))) {
-		verdicts.push({ check: check.id, verdict: yield* judging(check, collected, settings) });
+		const verdict = yield* crashes.contain(check.id, judging(check, collected, settings), unknown);
+		verdicts.push({ check: check.id, verdict });
 		yield;
 	}
-	const causes = yield* findCauses(about.causes ?? [], facts, findingsOf({ verdicts }));
+	const causes = yield* findCauses(about.causes ?? [], facts, findingsOf({ verdicts }), crashes);
 	return {
 		takenAt: about.takenAt,
 		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name: about.name },
@@ -87,7 +95,8 @@ export function* diagnosing(
 		...(about.kubernetes && { kubernetes: about.kubernetes }),
 		causes,
 		...(about.changes && { changes: about.changes }),
-		notes: about.notes ?? [],
+		notes: [...crashes.notes.values(), ...(about.notes ?? [])],
+		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};
 }
 
@@ -150,6 +159,11 @@ export function findingsOf(report: Pick<Report, 'verdicts'>): Finding[] {
 	return report.verdicts
 		.flatMap(({ verdict }) => (verdict.kind === 'failed' ? verdict.findings : []))
 		.sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
+}
+
+/** The notes about checks and causes that threw, for a report that takes over only a part of this one. */
+export function crashNotesOf({ crashed = [], notes }: Report): string[] {
+	return notes.filter(note => crashed.some(id => note.includes(id)));
 }
 
 /** Whether no check had the data that it needs: such a run proves nothing. */

@@ -14,6 +14,7 @@ export interface Explained {
 	/** Possible improvements, which break nothing now. */
 	readonly hygiene: readonly ProblemGroup[];
 	readonly unknown: number;
+	readonly crashed?: Report['crashed'];
 }
 
 export interface ExplainedCause extends FoundCause {
@@ -46,6 +47,7 @@ export function explain(report: Report): Explained {
 		risks: groups.filter(group => !isHygiene(group)),
 		hygiene: groups.filter(isHygiene),
 		unknown: report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length,
+		crashed: report.crashed,
 	};
 }
 

@@ -3,10 +3,14 @@ import type { Explained, ExplainedCause } from '../engine/explain.ts';
 import type { ClusterState, KubernetesState } from '../model/cause.ts';
 import { t } from '../base/localize.ts';
 
-type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes'>;
+type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed'>;
 
 /** State and first cause in one sentence; undefined if both are missing. */
-export function headlineOf({ state, kubernetes, causes: [first] }: Known): string | undefined {
+export function headlineOf({ state, kubernetes, causes: [first], crashed }: Known): string | undefined {
+	const isFailing = state?.reads === 'fail' || state?.writes === 'fail' || kubernetes?.isReady === false;
+	if (crashed && !first && !isFailing) {
+		return t('The result is incomplete because of a bug in Quorum.');
+	}
 	if (kubernetes && (state === undefined || state.reads === 'unknown')) {
 		const works = worksOf(kubernetes);
 		if (!kubernetes.isReady && first?.impact === 'outage') {

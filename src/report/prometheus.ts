@@ -29,7 +29,7 @@ export function toPrometheus({ report }: { readonly report: Report }): string {
 	const working = { work: 1, fail: 0, none: undefined, unknown: undefined };
 	const of = (value: number | undefined): Values => (value === undefined ? [] : [[value, cluster]]);
 	return pageOf({
-		quorum_diagnosis_success: of(Number(isChecked)),
+		quorum_diagnosis_success: of(Number(isChecked && !report.crashed)),
 		quorum_diagnosis_timestamp_seconds: of(report.takenAt / 1000),
 		quorum_checks: (['failed', 'passed', 'notApplicable', 'unknown'] as const).map(result => [
 			results.get(result)?.length ?? 0,

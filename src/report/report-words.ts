@@ -9,8 +9,11 @@ export function severityWord(severity: Severity): string {
 }
 
 /** Text for a report without findings; "healthy" requires that checks ran. */
-export function nothingFound(report: Pick<Report, 'verdicts'>): string {
+export function nothingFound(report: Pick<Report, 'verdicts' | 'crashed'>): string {
 	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
+	if (report.crashed) {
+		return t('Could not check everything.');
+	}
 	if (report.verdicts.length === 0) {
 		return t('No checks ran.');
 	}

@@ -25,7 +25,7 @@ function sarifRunOf({ report, checks }: ReportedRun, quorum: string): Record<str
 		columnKind: 'utf16CodeUnits',
 		invocations: [
 			{
-				executionSuccessful: true,
+				executionSuccessful: !report.crashed,
 				startTimeUtc: new Date(report.takenAt).toISOString(),
 				toolExecutionNotifications: notificationsOf(report),
 			},

@@ -1,11 +1,13 @@
 import { window, type Disposable, type LogOutputChannel } from 'vscode';
 import { ExpectedError } from '../base/errors.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
+import { onBug } from '../base/bugs.ts';
 
 /** The output channel; secrets are redacted. */
 export class Log implements Disposable {
 	readonly #channel: LogOutputChannel = window.createOutputChannel('Quorum', { log: true });
 	readonly #secrets = new Set<string>();
+	readonly #stopListening = onBug(text => this.bug(text));
 
 	/** Redacts this text from now on. */
 	hide(secret: string | undefined): void {
@@ -43,6 +45,7 @@ export class Log implements Disposable {
 	}
 
 	dispose(): void {
+		this.#stopListening();
 		this.#channel.dispose();
 	}
 }

@@ -27,6 +27,9 @@ export function foundInWords(report: Report): string {
 	if (counts !== '' || !isAnyReachable(report)) {
 		return counts === '' ? t('no member responded') : counts;
 	}
+	if (report.crashed) {
+		return t('incomplete because of a bug');
+	}
 	return isMostlyUnknown(report) ? t('most checks could not run') : t('no problems found');
 }
 
@@ -40,6 +43,7 @@ export function stateInWords(reports: readonly Report[]): string {
 	const unseen = reports.filter(report => !isAnyReachable(report));
 	const silent = unseen.map(({ cluster }) => t('{0}: no member responded', cluster.name));
 	const found = [countsInWords(reports.flatMap(findingsOf)), ...silent].filter(part => part !== '').join(', ');
-	const doubtful = reports.find(report => unknownInWords(report) !== '') ?? reports[0];
+	const doubtful =
+		reports.find(report => report.crashed) ?? reports.find(report => unknownInWords(report) !== '') ?? reports[0];
 	return found !== '' || !doubtful ? found : summaryInWords(doubtful);
 }

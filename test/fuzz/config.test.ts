@@ -7,6 +7,7 @@ import { isEnvironment, isUnit } from '../../src/config/analysis/relevance.ts';
 import { applyEdits, editsOf } from '../../src/config/parse/index.ts';
 import { fuzzRuns } from '../support/fuzz-runs.ts';
 import { findings, fixturesOf, lintText } from '../unit/config/lint-of.ts';
+import '../support/fail-on-bugs.ts';
 
 const fixtures = [...fixturesOf('config').values(), ...fixturesOf('config-silent').values()];
 const words = [

@@ -9,6 +9,7 @@ import { isResource, stagedFacts, type Staging } from '../scenes/scene.ts';
 import { findingsIn } from '../support/facts.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { KubeStage } from '../support/kube-stage.ts';
+import '../support/fail-on-bugs.ts';
 
 /** The API server sets the status of an APIService itself. */
 const excluded = 'kubernetes/api-service-unavailable';

@@ -2,14 +2,13 @@ import { finish } from '../../base/node/yielding.ts';
 import { clusterChecks } from '../../kubernetes/checks/index.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import type { Collected } from '../../engine/collect.ts';
-import { diagnosing, findingsOf } from '../../engine/diagnose.ts';
+import { diagnosing, findingsOf, type Report } from '../../engine/diagnose.ts';
 import {
 	eventFacts,
 	eventReportOf,
 	type EventReport,
 	type EventReportOptions,
 } from '../../kubernetes/events/report.ts';
-import type { Finding } from '../../model/finding.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
 import { eventsToJson } from '../../kubernetes/report/events-json.ts';
 import { eventsToMarkdown } from '../../kubernetes/report/events-markdown.ts';
@@ -41,24 +40,27 @@ export function eventsOfCluster(
 		};
 		const history = options.history ? await EventHistory.of(cluster, host.signal) : undefined;
 		const kept = await history?.add(eventsOf(facts.kubeEvents.objects), facts.now);
-		const findings = await findingsIn(collected, facts.now, host.signal);
+		const judged = await runChecks(collected, facts.now, host.signal);
 		const { filter, grouping } = options;
 		const report = eventReportOf(facts, {
 			cluster: cluster.context.name,
-			findings,
+			findings: findingsOf(judged),
 			...(filter && { filter }),
 			...(grouping && { grouping }),
 			...(kept && { kept }),
 		});
-		return { ...report, notes: [...report.notes, ...(history?.notes() ?? []), ...ownerNotes(collected.gaps)] };
+		return {
+			...report,
+			notes: [...judged.notes, ...report.notes, ...(history?.notes() ?? []), ...ownerNotes(collected.gaps)],
+		};
 	});
 }
 
-/** Findings of the checks whose facts were already read for the rows. */
-async function findingsIn({ facts }: Collected, takenAt: number, signal: AbortSignal): Promise<Finding[]> {
+/** Runs the checks whose facts were already read for the rows. */
+async function runChecks({ facts }: Collected, takenAt: number, signal: AbortSignal): Promise<Report> {
 	const able = clusterChecks.filter(check => check.needs.every(name => facts[name] !== undefined));
 	const run = diagnosing(able, { facts, gaps: {} }, defaultSettings, { name: '', takenAt });
-	return findingsOf(await finish(run, signal, 1));
+	return finish(run, signal, 1);
 }
 
 /** Without permission to list owners, related pods are in separate rows. */

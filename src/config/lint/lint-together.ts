@@ -5,6 +5,7 @@ import { configDocumentsOf, manifestSetOf, type ParsedFile } from '../parse/inde
 import { processKinds } from '../schema/components.ts';
 import type { LintOptions } from './lint.ts';
 import { placeAnew } from './place.ts';
+import { secretsOf } from './secrets.ts';
 
 /** Rules that compare files. */
 export const idsOfSeveral: ReadonlySet<string> = new Set(checksOfSeveral.map(({ id }) => id));
@@ -24,8 +25,9 @@ export function* lintTogether(
 ): Generator<readonly Finding[]> {
 	const set = manifestSetOf(files);
 	const facts = { documents: configDocumentsOf(set), targets, now, certificateFiles };
+	const about = { name: '', takenAt: now, secrets: () => facts.documents.flatMap(secretsOf) };
 	for (const check of checksOfSeveral) {
-		const report = diagnose([check], { facts, gaps: {} }, settings, { name: '', takenAt: now });
+		const report = diagnose([check], { facts, gaps: {} }, settings, about);
 		yield placeAnew(findingsOf(report), set);
 	}
 }

@@ -18,7 +18,7 @@ import {
 } from '../parse/index.ts';
 import { withFormerSeverities } from './former-severities.ts';
 import { lintedWorkspace, placeInWorkspace } from './place.ts';
-import { withoutDocumentSecrets } from './secrets.ts';
+import { secretsOf, withoutDocumentSecrets } from './secrets.ts';
 
 export interface LintOptions {
 	readonly settings: CheckSettings;
@@ -57,7 +57,7 @@ export function lintParsed(
 	const isNothing = !facts.documents.some(({ kind }) => !/^(?:other\/|empty$)/.test(kind));
 	const isUnreadable = problemsOf(set).some(({ kind }) => kind === 'unreadable');
 	const notes = isNothing && !isUnreadable ? [t('No control plane configuration files found.')] : [];
-	const about = { name: '', takenAt: options.now, notes };
+	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };
 	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
 	const report = withoutDocumentSecrets(withFormerSeverities(judged, options.settings), facts.documents);
 	const placed = placeInWorkspace(

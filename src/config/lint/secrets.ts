@@ -25,7 +25,7 @@ export function withoutDocumentSecrets(report: Report, documents: readonly Confi
 }
 
 /** Cached, because an edit changes only one document. */
-const secretsOf = memoize(({ root }: ConfigDocument): readonly string[] => [...new Set(secretsIn(root))]);
+export const secretsOf = memoize(({ root }: ConfigDocument): readonly string[] => [...new Set(secretsIn(root))]);
 
 function* secretsIn(node: ConfigNode): Generator<string> {
 	if (node.kind === 'map') {

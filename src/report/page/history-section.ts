@@ -82,10 +82,11 @@ function sparkline(values: readonly number[]): Html {
 
 function runLink(report: Report, now: Report, { compareWith }: PageLinks): Html {
 	const severity = findingsOf(report)[0]?.severity;
-	const worst = (severity ?? 'info') === 'info' && isMostlyUnknown(report) ? 'unknown' : severity;
+	const worst = (severity ?? 'info') === 'info' && (report.crashed || isMostlyUnknown(report)) ? 'unknown' : severity;
 	const sign = { error: '✕', warning: '!', unknown: '?', info: '✓', none: '✓' }[worst ?? 'none'];
 	const age = t('{0} ago', formatDuration(now.takenAt - report.takenAt));
-	const title = worst ? `${age}: ${worst === 'unknown' ? t('Most checks could not run.') : severityWord(worst)}` : age;
+	const doubt = report.crashed ? t('Could not check everything.') : t('Most checks could not run.');
+	const title = worst ? `${age}: ${worst === 'unknown' ? doubt : severityWord(worst)}` : age;
 	const content = html`<span class="visually-hidden">${title}</span><span aria-hidden="true">${sign}</span>`;
 	return compareWith
 		? html`<li class="${worst ?? ''}">

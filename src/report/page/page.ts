@@ -93,7 +93,9 @@ function lookOf(
 	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
 		return { kind: 'warning', sign: '!' };
 	}
-	return !isMostlyUnknown(report) && (state?.reads === 'work' || (state === undefined && kubernetes?.isReady))
+	return !report.crashed &&
+		!isMostlyUnknown(report) &&
+		(state?.reads === 'work' || (state === undefined && kubernetes?.isReady))
 		? { kind: 'healthy', sign: '✓' }
 		: { kind: 'unknown', sign: '?' };
 }
