@@ -106,9 +106,9 @@ function placeOf({ anchor, subject }: Finding, set: ManifestSet): Place | undefi
 	return anchors.map(each => locate(each, set)).find(place => place !== undefined);
 }
 
-/** A flag on a node is in the file of that node. */
+/** A flag or image on a node is in the file of that node. */
 function onNode(anchor: Anchor, subject: Subject): Anchor {
-	if (anchor.kind !== 'flag' || anchor.member !== undefined || subject.kind !== 'object') {
+	if ((anchor.kind !== 'flag' && anchor.kind !== 'image') || anchor.member !== undefined || subject.kind !== 'object') {
 		return anchor;
 	}
 	const { kindName, name } = subject;
