@@ -146,7 +146,7 @@ function objectFiles(kind: CheckKind): ReadonlyMap<string, string> {
 		[
 			fileOfCheck(id),
 			`import { check } from '${up}engine/check.ts';
-import { called, problemWith } from '${analysis}/problem.ts';
+import { called, fieldAnchor, problemWith } from '${analysis}/problem.ts';
 import { fieldOf } from '${up}model/kubernetes.ts';
 import { t } from '${up}base/localize.ts';
 
@@ -160,7 +160,9 @@ export default check({
 	*run({ nodes }) {
 		for (const node of nodes.objects) {
 			if (fieldOf(node, 'spec', 'providerID') === 'example') {
-				yield problemWith(node, t('The provider ID of {0} is an example.', called(node)));
+				yield problemWith(node, t('The provider ID of {0} is an example.', called(node)), {
+					anchor: fieldAnchor(node, 'spec', 'providerID'),
+				});
 			}
 		}
 	},
@@ -173,12 +175,12 @@ export default check({
 import { nodeOf } from '../support/kubernetes-objects.ts';
 import { scene, type Scene } from './scene.ts';
 
-/** Objects on which the check passes, then objects on which it fails, with the expected message. */
-export const ${sceneName()}: Scene = scene(
-	check,
-	[{ nodes: [nodeOf('w-1')] }],
-	[{ nodes: [nodeOf('w-1', { spec: { providerID: 'example' } })] }, /w-1/],
-);
+/** Objects on which the check passes, then objects on which it fails, with the expected findings. */
+export const ${sceneName()}: Scene = scene(check, [{ nodes: [nodeOf('w-1')] }], {
+	name: 'the provider ID is an example',
+	given: { nodes: [nodeOf('w-1', { spec: { providerID: 'example' } })] },
+	findings: [{ severity: 'warning', message: /w-1/, anchor: 'Node/w-1 spec.providerID' }],
+});
 `,
 		],
 	]);

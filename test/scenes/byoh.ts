@@ -43,56 +43,89 @@ function clusterAt(host: string): KubeObject {
 }
 
 export const byohScenes: readonly Scene[] = [
-	scene(byohUnmaintained, [{ byoHosts: notServed }], [{ byoHosts: [] }, /BYOH.*is installed/]),
+	scene(byohUnmaintained, [{ byoHosts: notServed }], {
+		name: 'the provider is installed',
+		given: { byoHosts: [] },
+		findings: [{ severity: 'info', message: /BYOH.*is installed/ }],
+	}),
 	scene(
 		byohNoFreeHost,
 		[{ byoMachines: [of('ByoMachine', 'm-1', { states: { BYOHostReady: 'True' } })] }, { byoMachines: notServed }],
-		[
-			{ byoMachines: [without], byoHosts: [hostOf({ meta: { labels: { site: 'b' } } })] },
-			/No host.*0 of 1 free hosts match/,
-		],
+		{
+			name: 'no host matches',
+			given: { byoMachines: [without], byoHosts: [hostOf({ meta: { labels: { site: 'b' } } })] },
+			findings: [{ severity: 'error', message: /No host.*0 of 1 free hosts match/ }],
+		},
 	),
-	scene(
-		byohHostFailing,
-		[{ byoHosts: [hostOf({ states: { K8sComponentsInstallationSucceeded: 'True' } })] }],
-		[
+	scene(byohHostFailing, [{ byoHosts: [hostOf({ states: { K8sComponentsInstallationSucceeded: 'True' } })] }], {
+		name: 'the installation failed',
+		given: {
+			byoHosts: [
+				hostOf({
+					states: {
+						K8sComponentsInstallationSucceeded: ['False/Info', 'K8sComponentsInstallationFailed', 'no socat'],
+					},
+				}),
+			],
+		},
+		findings: [
 			{
-				byoHosts: [
-					hostOf({
-						states: {
-							K8sComponentsInstallationSucceeded: ['False/Info', 'K8sComponentsInstallationFailed', 'no socat'],
-						},
-					}),
-				],
+				severity: 'error',
+				message: /K8sComponentsInstallationSucceeded is False: K8sComponentsInstallationFailed, no socat/,
 			},
-			/K8sComponentsInstallationSucceeded is False: K8sComponentsInstallationFailed, no socat/,
 		],
-	),
+	}),
 	scene(
 		byohHostHeld,
 		[{ byoHosts: [hostOf()] }, { byoHosts: [heldBy('m-1')], byoMachines: [of('ByoMachine', 'm-1')] }],
-		[{ byoHosts: [heldBy('m-9')] }, /ByoMachine fleet\/m-9, which/],
+		{
+			name: 'its machine is gone',
+			given: { byoHosts: [heldBy('m-9')] },
+			findings: [{ severity: 'warning', message: /ByoMachine fleet\/m-9, which/ }],
+		},
 	),
 	scene(
 		byohHostUnsuitable,
 		[{ byoHosts: [hostOf({ status: known })] }],
-		[
-			{
+		{
+			name: 'the system is unsupported',
+			given: {
 				byoHosts: [
 					hostOf({ status: { ...known, hostinfo: { osimage: 'Debian GNU/Linux 13', architecture: 'amd64' } } }),
 				],
 			},
-			/runs Debian GNU\/Linux 13 on amd64/,
-		],
-		[{ byoHosts: [hostOf({ status: { ...known, network: [{ isDefault: false }] } })] }, /has no default network/],
+			findings: [{ severity: 'warning', message: /runs Debian GNU\/Linux 13 on amd64/ }],
+		},
+		{
+			name: 'it has no default network',
+			given: { byoHosts: [hostOf({ status: { ...known, network: [{ isDefault: false }] } })] },
+			findings: [{ severity: 'warning', message: /has no default network/ }],
+		},
 	),
 	scene(
 		byohEndpointDiffers,
 		[{ byoClusters: [byoClusterOf('10.0.0.100')], clusters: [clusterAt('10.0.0.100')] }],
-		[
-			{ byoClusters: [byoClusterOf('10.0.0.7')], clusters: [clusterAt('10.0.0.100')] },
-			/has the endpoint 10\.0\.0\.7.*its Cluster.*10\.0\.0\.100/,
-		],
-		[{ byoClusters: [byoClusterOf('')] }, /endpoint/],
+		{
+			name: 'the Cluster has another endpoint',
+			given: { byoClusters: [byoClusterOf('10.0.0.7')], clusters: [clusterAt('10.0.0.100')] },
+			findings: [
+				{
+					severity: 'error',
+					message: /has the endpoint 10\.0\.0\.7.*its Cluster.*10\.0\.0\.100/,
+					anchor: 'ByoCluster.infrastructure.cluster.x-k8s.io/fleet/prod spec.controlPlaneEndpoint',
+				},
+			],
+		},
+		{
+			name: 'it has no endpoint',
+			given: { byoClusters: [byoClusterOf('')] },
+			findings: [
+				{
+					severity: 'error',
+					message: /endpoint/,
+					anchor: 'ByoCluster.infrastructure.cluster.x-k8s.io/fleet/prod spec.controlPlaneEndpoint',
+				},
+			],
+		},
 	),
 ];

@@ -59,22 +59,46 @@ const ingress = namespacedOf('networking.k8s.io/v1', 'Ingress', 'web', {
 const w1 = nodeOf('w-1');
 
 export const certificateScenes: readonly Scene[] = [
-	scene(
-		apiServerCertificateExpires,
-		[shown(certificateOf())],
-		[shown(soon), /certificate of the API server https:\/\/10.0.0.1:6443 expires in 3.5 d, on 2026-08-24/],
-	),
+	scene(apiServerCertificateExpires, [shown(certificateOf())], {
+		name: 'it expires within days',
+		given: shown(soon),
+		findings: [
+			{
+				severity: 'error',
+				message: /certificate of the API server https:\/\/10.0.0.1:6443 expires in 3.5 d, on 2026-08-24/,
+				anchor: 'kube-apiserver --tls-cert-file --client-ca-file',
+			},
+		],
+	}),
 	scene(
 		apiServerCertificateMismatch,
 		[shown(certificateOf())],
-		[shown(certificateOf(), { nameMismatch: 'it names cp-1 alone' }), /it names cp-1/],
-		[shown(certificateOf(), { untrusted: 'SELF_SIGNED_CERT_IN_CHAIN' }), /is not signed by the CA in/],
+		{
+			name: 'it lacks the name',
+			given: shown(certificateOf(), { nameMismatch: 'it names cp-1 alone' }),
+			findings: [{ severity: 'error', message: /it names cp-1/, anchor: 'kube-apiserver --tls-cert-file' }],
+		},
+		{
+			name: 'another CA signed it',
+			given: shown(certificateOf(), { untrusted: 'SELF_SIGNED_CERT_IN_CHAIN' }),
+			findings: [
+				{ severity: 'error', message: /is not signed by the CA in/, anchor: 'kube-apiserver --tls-cert-file' },
+			],
+		},
 	),
 	scene(
 		clientCertificateExpires,
 		[client(certificateOf())],
-		[client(soon), /expires in 3.5 d/],
-		[client(certificateOf({ clientAuth: false })), /does not have the extended key usage/],
+		{
+			name: 'it expires within days',
+			given: client(soon),
+			findings: [{ severity: 'error', message: /expires in 3.5 d/ }],
+		},
+		{
+			name: 'it is not for clients',
+			given: client(certificateOf({ clientAuth: false })),
+			findings: [{ severity: 'error', message: /does not have the extended key usage/ }],
+		},
 	),
 	scene(
 		signingRequestPending,
@@ -86,7 +110,11 @@ export const certificateScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[{ certificateSigningRequests: [requestOf(90, {})] }, /kubernetes\.io\/kubelet-serving is not approved/],
+		{
+			name: 'nobody approves a request',
+			given: { certificateSigningRequests: [requestOf(90, {})] },
+			findings: [{ severity: 'warning', message: /kubernetes\.io\/kubelet-serving is not approved/ }],
+		},
 	),
 	scene(
 		tlsSecretExpires,
@@ -96,43 +124,46 @@ export const certificateScenes: readonly Scene[] = [
 				ingresses: [ingress],
 			},
 		],
-		[{ secretCertificates: [secretWith(soon)] }, /The certificate in data\[tls\.crt\] of/],
-		[{ secretCertificates: [secretWith(certificateOf(), false)] }, /key.*its certificate/],
-		[
-			{ secretCertificates: [secretWith(certificateOf({ names: ['other.example'] }))], ingresses: [ingress] },
-			/a host of an Ingress that uses/,
-		],
+		{
+			name: 'it expires within days',
+			given: { secretCertificates: [secretWith(soon)] },
+			findings: [{ severity: 'warning', message: /The certificate in data\[tls\.crt\] of/ }],
+		},
+		{
+			name: 'the key does not match',
+			given: { secretCertificates: [secretWith(certificateOf(), false)] },
+			findings: [{ severity: 'error', message: /key.*its certificate/ }],
+		},
+		{
+			name: 'it lacks an Ingress host',
+			given: { secretCertificates: [secretWith(certificateOf({ names: ['other.example'] }))], ingresses: [ingress] },
+			findings: [{ severity: 'warning', message: /a host of an Ingress that uses/ }],
+		},
 	),
-	scene(
-		trustBundleExpired,
-		[{ bundleCertificates: [secretWith(certificateOf())] }],
-		[
-			{
-				bundleCertificates: [
-					{
-						...secretWith(soon),
-						object: {
-							apiVersion: 'admissionregistration.k8s.io/v1',
-							kind: 'ValidatingWebhookConfiguration',
-							name: 'hook',
-						},
+	scene(trustBundleExpired, [{ bundleCertificates: [secretWith(certificateOf())] }], {
+		name: 'a webhook CA expires within days',
+		given: {
+			bundleCertificates: [
+				{
+					...secretWith(soon),
+					object: {
+						apiVersion: 'admissionregistration.k8s.io/v1',
+						kind: 'ValidatingWebhookConfiguration',
+						name: 'hook',
 					},
-				],
-			},
-			/ValidatingWebhookConfiguration\/hook/,
-		],
-	),
-	scene(
-		clockSkew,
-		[{ apiServerClock: { offsetMs: -20_000, uncertaintyMs: 500 } }],
-		[{ apiServerClock: { offsetMs: -90_000, uncertaintyMs: 500 } }, /1.5 min behind/],
-	),
-	scene(
-		distributionCertificatesExpire,
-		[{ kubeEvents: [kubeEventOf('Starting', w1)] }],
-		[
-			{ kubeEvents: [kubeEventOf('CertificateExpirationWarning', w1, 'kubelet: expires soon')] },
-			/Node\/w-1: kubelet: expires soon/,
-		],
-	),
+				},
+			],
+		},
+		findings: [{ severity: 'warning', message: /ValidatingWebhookConfiguration\/hook/ }],
+	}),
+	scene(clockSkew, [{ apiServerClock: { offsetMs: -20_000, uncertaintyMs: 500 } }], {
+		name: 'the API server is behind',
+		given: { apiServerClock: { offsetMs: -90_000, uncertaintyMs: 500 } },
+		findings: [{ severity: 'warning', message: /1.5 min behind/ }],
+	}),
+	scene(distributionCertificatesExpire, [{ kubeEvents: [kubeEventOf('Starting', w1)] }], {
+		name: 'a node warns of expiry',
+		given: { kubeEvents: [kubeEventOf('CertificateExpirationWarning', w1, 'kubelet: expires soon')] },
+		findings: [{ severity: 'warning', message: /Node\/w-1: kubelet: expires soon/ }],
+	}),
 ];

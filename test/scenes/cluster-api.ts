@@ -141,26 +141,34 @@ export const clusterApiScenes: readonly Scene[] = [
 	scene(
 		clusterNotAvailable,
 		[{ clusters: [clusterOf({ states: { Available: 'True' } })] }, notServedAtAll],
-		[
-			{
+		{
+			name: 'the control plane is unavailable',
+			given: {
 				clusters: [
 					clusterOf({ states: { Available: ['False', 'NotAvailable', 'see'], ControlPlaneAvailable: 'False' } }),
 				],
 			},
-			/Cluster\/fleet\/prod is not available: ControlPlaneAvailable: NotAvailable, see/,
-		],
-		[
-			{ clusters: [clusterOf({ contract: 'v1beta1', states: { Ready: ['False/Error', 'X', 'old'] } })] },
-			/prod is not available: X, old/,
-		],
+			findings: [
+				{
+					severity: 'error',
+					message: /Cluster\/fleet\/prod is not available: ControlPlaneAvailable: NotAvailable, see/,
+				},
+			],
+		},
+		{
+			name: 'an older condition fails',
+			given: { clusters: [clusterOf({ contract: 'v1beta1', states: { Ready: ['False/Error', 'X', 'old'] } })] },
+			findings: [{ severity: 'error', message: /prod is not available: X, old/ }],
+		},
 	),
 	scene(
 		workloadUnreachable,
 		[{ clusters: [clusterOf({ states: { RemoteConnectionProbe: 'True' } })], machines: three }],
-		[
-			{ clusters: [clusterOf({ states: { RemoteConnectionProbe: ['False', 'ProbeFailed', 'no response'] } })] },
-			/is not reachable: ProbeFailed, no response/,
-		],
+		{
+			name: 'the probe fails',
+			given: { clusters: [clusterOf({ states: { RemoteConnectionProbe: ['False', 'ProbeFailed', 'no response'] } })] },
+			findings: [{ severity: 'error', message: /is not reachable: ProbeFailed, no response/ }],
+		},
 	),
 	scene(
 		paused,
@@ -170,187 +178,199 @@ export const clusterApiScenes: readonly Scene[] = [
 				clusters: [clusterOf({ spec: { paused: true }, status: { conditions: conditionsAs({ Paused: 'True' }, 5) } })],
 			},
 		],
-		[
-			{
+		{
+			name: 'a Cluster stays paused',
+			given: {
 				clusters: [
 					clusterOf({ spec: { paused: true }, status: { conditions: conditionsAs({ Paused: 'True' }, 500) } }),
 				],
 			},
-			/paused since/,
-		],
+			findings: [
+				{ severity: 'warning', message: /paused since/, anchor: 'Cluster.cluster.x-k8s.io/fleet/prod spec.paused' },
+			],
+		},
 	),
-	scene(
-		deletionStuck,
-		[{ clusters: [clusterOf()], machines: three }],
-		[
-			{
-				clusters: [clusterOf()],
-				machines: [
-					of('Machine', 'w-1', { meta: deleted, states: { Deleting: ['True', 'DrainingNode', 'Pods blocked'] } }),
-				],
-			},
-			/since.*DrainingNode, Pods blocked/,
-		],
-	),
+	scene(deletionStuck, [{ clusters: [clusterOf()], machines: three }], {
+		name: 'a drain does not end',
+		given: {
+			clusters: [clusterOf()],
+			machines: [
+				of('Machine', 'w-1', { meta: deleted, states: { Deleting: ['True', 'DrainingNode', 'Pods blocked'] } }),
+			],
+		},
+		findings: [{ severity: 'warning', message: /since.*DrainingNode, Pods blocked/ }],
+	}),
 	scene(
 		drainBlocked,
 		[{ machines: [worker], nodes: [nodeOf('w-1')], pods: [guarded], podDisruptionBudgets: [budget] }],
-		[
-			{
+		{
+			name: 'a budget allows no eviction',
+			given: {
 				machines: [of('Machine', 'w-1', { meta: deleted, status: { nodeRef: { name: 'w-1' } } })],
 				nodes: [nodeOf('w-1')],
 				pods: [guarded],
 				podDisruptionBudgets: [budget],
 			},
-			/PodDisruptionBudget\/default\/web.*Machine\/fleet\/w-1/,
-		],
+			findings: [{ severity: 'error', message: /PodDisruptionBudget\/default\/web.*Machine\/fleet\/w-1/ }],
+		},
 	),
 	scene(
 		topologyNotReconciled,
 		[{ clusters: [clusterOf({ states: { TopologyReconciled: 'True' } })] }],
-		[
-			{ clusters: [clusterOf({ states: { TopologyReconciled: ['False', 'ReconcileFailed', 'bad patch'] } })] },
-			/ReconcileFailed, bad patch/,
-		],
+		{
+			name: 'a hook holds it back',
+			given: { clusters: [clusterOf({ states: { TopologyReconciled: ['False', 'LifecycleHookBlocking'] } })] },
+			findings: [{ severity: 'info', message: /LifecycleHookBlocking/ }],
+		},
+		{
+			name: 'its class is outdated',
+			given: { clusters: [clusterOf({ states: { TopologyReconciled: ['False', 'ClusterClassNotReconciled'] } })] },
+			findings: [{ severity: 'warning', message: /ClusterClassNotReconciled/ }],
+		},
+		{
+			name: 'a patch fails',
+			given: { clusters: [clusterOf({ states: { TopologyReconciled: ['False', 'ReconcileFailed', 'bad patch'] } })] },
+			findings: [{ severity: 'error', message: /ReconcileFailed, bad patch/ }],
+		},
 	),
 	scene(
 		etcdUnhealthy,
 		[{ kubeadmControlPlanes: [of('KubeadmControlPlane', 'prod-cp', { states: { EtcdClusterHealthy: 'True' } })] }],
-		[
-			{
+		{
+			name: 'a member has no quorum',
+			given: {
 				kubeadmControlPlanes: [
 					of('KubeadmControlPlane', 'prod-cp', {
 						states: { EtcdClusterHealthy: ['False', 'NotHealthy', 'cp-2 has no quorum'] },
 					}),
 				],
 			},
-			/The etcd.*NotHealthy/,
-		],
+			findings: [{ severity: 'error', message: /The etcd.*NotHealthy/ }],
+		},
 	),
-	scene(
-		controlPlaneUnhealthy,
-		[{ kubeadmControlPlanes: [controlPlane], machines: three }],
-		[
+	scene(controlPlaneUnhealthy, [{ kubeadmControlPlanes: [controlPlane], machines: three }], {
+		name: 'the scheduler crashes',
+		given: {
+			kubeadmControlPlanes: [controlPlane],
+			machines: [cpMachine('cp-1', { SchedulerPodHealthy: ['False', 'PodFailed', 'crash'] })],
+		},
+		findings: [{ severity: 'error', message: /SchedulerPodHealthy is False: PodFailed, crash/ }],
+	}),
+	scene(membersAndMachinesDiffer, [{ kubeadmControlPlanes: [controlPlane], machines: three }], {
+		name: 'the lists differ',
+		given: {
+			kubeadmControlPlanes: [
+				of('KubeadmControlPlane', 'prod-cp', {
+					states: {
+						Available: [
+							'False',
+							'NotAvailable',
+							'* The list of etcd members does not match the list of Machines and Nodes',
+						],
+					},
+				}),
+			],
+		},
+		findings: [{ severity: 'error', message: /does not match the list/ }],
+	}),
+	scene(controlPlaneHeldBack, [{ kubeadmControlPlanes: [controlPlane] }], {
+		name: 'preflight checks fail',
+		given: {
+			kubeadmControlPlanes: [controlPlane],
+			kubeEvents: [
+				kubeEventOf('ControlPlaneUnhealthy', controlPlane, 'Waiting for control plane to pass preflight checks'),
+			],
+		},
+		findings: [{ severity: 'warning', message: /is blocked: Waiting for control plane to/ }],
+	}),
+	scene(remediationBlocked, [{ kubeadmControlPlanes: [controlPlane], machines: three }], {
+		name: 'quorum would be lost',
+		given: {
+			kubeadmControlPlanes: [controlPlane],
+			machines: [cpMachine('cp-1', unwell), cpMachine('cp-2', { EtcdMemberHealthy: 'False' }), cpMachine('cp-3', well)],
+		},
+		findings: [
 			{
-				kubeadmControlPlanes: [controlPlane],
-				machines: [cpMachine('cp-1', { SchedulerPodHealthy: ['False', 'PodFailed', 'crash'] })],
+				severity: 'warning',
+				message: /to be replaced.*etcd keeps quorum without.*1 of the other 2/,
+				anchor: 'KubeadmControlPlane.controlplane.cluster.x-k8s.io/fleet/prod-cp spec.replicas',
 			},
-			/SchedulerPodHealthy is False: PodFailed, crash/,
 		],
-	),
-	scene(
-		membersAndMachinesDiffer,
-		[{ kubeadmControlPlanes: [controlPlane], machines: three }],
-		[
+	}),
+	scene(remediationDeadlock, [{ kubeadmControlPlanes: [controlPlane], machines: three }], {
+		name: 'leadership cannot move',
+		given: {
+			kubeadmControlPlanes: [controlPlane],
+			machines: [
+				cpMachine('cp-1', {
+					...unwell,
+					OwnerRemediated: ['False', 'RemediationFailed', 'failed to move etcd leader'],
+				}),
+				...three.slice(1),
+			],
+		},
+		findings: [{ severity: 'error', message: /etcd.*cannot be moved/ }],
+	}),
+	scene(healthCheckSuspended, [{ machineHealthChecks: [healthCheckOf('a', { RemediationAllowed: 'True' })] }], {
+		name: 'too many Machines are unhealthy',
+		given: {
+			machineHealthChecks: [healthCheckOf('a', { RemediationAllowed: ['False', 'TooManyUnhealthy', '3 of 4'] })],
+		},
+		findings: [
 			{
-				kubeadmControlPlanes: [
-					of('KubeadmControlPlane', 'prod-cp', {
-						states: {
-							Available: [
-								'False',
-								'NotAvailable',
-								'* The list of etcd members does not match the list of Machines and Nodes',
-							],
-						},
-					}),
-				],
+				severity: 'warning',
+				message: /TooManyUnhealthy, 3 of 4/,
+				anchor: 'MachineHealthCheck.cluster.x-k8s.io/fleet/a spec.remediation.triggerIf.unhealthyLessThanOrEqualTo',
 			},
-			/does not match the list/,
 		],
-	),
-	scene(
-		controlPlaneHeldBack,
-		[{ kubeadmControlPlanes: [controlPlane] }],
-		[
-			{
-				kubeadmControlPlanes: [controlPlane],
-				kubeEvents: [
-					kubeEventOf('ControlPlaneUnhealthy', controlPlane, 'Waiting for control plane to pass preflight checks'),
-				],
-			},
-			/is blocked: Waiting for control plane to/,
-		],
-	),
-	scene(
-		remediationBlocked,
-		[{ kubeadmControlPlanes: [controlPlane], machines: three }],
-		[
-			{
-				kubeadmControlPlanes: [controlPlane],
-				machines: [
-					cpMachine('cp-1', unwell),
-					cpMachine('cp-2', { EtcdMemberHealthy: 'False' }),
-					cpMachine('cp-3', well),
-				],
-			},
-			/to be replaced.*etcd keeps quorum without.*1 of the other 2/,
-		],
-	),
-	scene(
-		remediationDeadlock,
-		[{ kubeadmControlPlanes: [controlPlane], machines: three }],
-		[
-			{
-				kubeadmControlPlanes: [controlPlane],
-				machines: [
-					cpMachine('cp-1', {
-						...unwell,
-						OwnerRemediated: ['False', 'RemediationFailed', 'failed to move etcd leader'],
-					}),
-					...three.slice(1),
-				],
-			},
-			/etcd.*cannot be moved/,
-		],
-	),
-	scene(
-		healthCheckSuspended,
-		[{ machineHealthChecks: [healthCheckOf('a', { RemediationAllowed: 'True' })] }],
-		[
-			{ machineHealthChecks: [healthCheckOf('a', { RemediationAllowed: ['False', 'TooManyUnhealthy', '3 of 4'] })] },
-			/TooManyUnhealthy, 3 of 4/,
-		],
-	),
+	}),
 	scene(
 		healthCheckSelection,
 		[{ machineHealthChecks: [healthCheckOf('a')], machines: [worker] }],
-		[
-			{ machineHealthChecks: [healthCheckOf('a', {}, { matchLabels: { pool: 'none' } })], machines: [worker] },
-			/a selects no Machine/,
-		],
-		[{ machineHealthChecks: [healthCheckOf('a'), healthCheckOf('b')], machines: [worker] }, /1 Machines are.*a, b/],
+		{
+			name: 'nothing is selected',
+			given: { machineHealthChecks: [healthCheckOf('a', {}, { matchLabels: { pool: 'none' } })], machines: [worker] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /a selects no Machine/,
+					anchor: 'MachineHealthCheck.cluster.x-k8s.io/fleet/a spec.selector',
+				},
+			],
+		},
+		{
+			name: 'a Machine is selected twice',
+			given: { machineHealthChecks: [healthCheckOf('a'), healthCheckOf('b')], machines: [worker] },
+			findings: [{ severity: 'warning', message: /1 Machines are.*a, b/ }],
+		},
 	),
-	scene(
-		machineWithoutNode,
-		[{ machines: [worker, of('Machine', 'new', { meta: { creationTimestamp: ago(5) } })] }],
-		[
-			{
-				machines: [
-					of('Machine', 'w-2', {
-						states: { InfrastructureReady: ['False', 'NoHost', 'none free'] },
-						status: { phase: 'Provisioning' },
-						meta: { creationTimestamp: ago(60) },
-					}),
-				],
-			},
-			/has no node yet.*in phase Provisioning: InfrastructureReady: NoHost, none free/,
+	scene(machineWithoutNode, [{ machines: [worker, of('Machine', 'new', { meta: { creationTimestamp: ago(5) } })] }], {
+		name: 'no host is free',
+		given: {
+			machines: [
+				of('Machine', 'w-2', {
+					states: { InfrastructureReady: ['False', 'NoHost', 'none free'] },
+					status: { phase: 'Provisioning' },
+					meta: { creationTimestamp: ago(60) },
+				}),
+			],
+		},
+		findings: [
+			{ severity: 'error', message: /has no node yet.*in phase Provisioning: InfrastructureReady: NoHost, none free/ },
 		],
-	),
-	scene(
-		machineNodeUnhealthy,
-		[{ machines: [worker] }],
-		[
-			{
-				machines: [
-					of('Machine', 'w-1', {
-						states: { NodeHealthy: ['False', 'NodeNotHealthy', 'kubelet stopped'] },
-						status: { nodeRef: { name: 'w-1' } },
-					}),
-				],
-			},
-			/Node w-1 of.*NodeNotHealthy, kubelet stopped/,
-		],
-	),
+	}),
+	scene(machineNodeUnhealthy, [{ machines: [worker] }], {
+		name: 'the kubelet stopped',
+		given: {
+			machines: [
+				of('Machine', 'w-1', {
+					states: { NodeHealthy: ['False', 'NodeNotHealthy', 'kubelet stopped'] },
+					status: { nodeRef: { name: 'w-1' } },
+				}),
+			],
+		},
+		findings: [{ severity: 'error', message: /Node w-1 of.*NodeNotHealthy, kubelet stopped/ }],
+	}),
 	scene(
 		machineRolloutStuck,
 		[
@@ -361,61 +381,77 @@ export const clusterApiScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{
+		{
+			name: 'a rollout takes hours',
+			given: {
 				machineDeployments: [
 					of('MachineDeployment', 'md', {
 						status: { conditions: conditionsAs({ RollingOut: ['True', 'RollingOut', '1 of 3'] }, 500) },
 					}),
 				],
 			},
-			/RollingOut.*since.*1 of 3/,
+			findings: [{ severity: 'warning', message: /RollingOut.*since.*1 of 3/ }],
+		},
+	),
+	scene(inPlaceUpdateFailed, [{ machines: three }], {
+		name: 'an update failed',
+		given: { machines: [cpMachine('cp-1', { Updating: ['False', 'InPlaceUpdateFailed', 'x'] })] },
+		findings: [{ severity: 'error', message: /failed: InPlaceUpdateFailed, x/ }],
+	}),
+	scene(controlPlaneReplicas, [{ kubeadmControlPlanes: [controlPlane] }], {
+		name: 'there are four Machines',
+		given: { kubeadmControlPlanes: [of('KubeadmControlPlane', 'prod-cp', { spec: { replicas: 4 } })] },
+		findings: [
+			{
+				severity: 'warning',
+				message: /has 4 Machines/,
+				anchor: 'KubeadmControlPlane.controlplane.cluster.x-k8s.io/fleet/prod-cp spec.replicas',
+			},
 		],
-	),
-	scene(
-		inPlaceUpdateFailed,
-		[{ machines: three }],
-		[
-			{ machines: [cpMachine('cp-1', { Updating: ['False', 'InPlaceUpdateFailed', 'x'] })] },
-			/failed: InPlaceUpdateFailed, x/,
+	}),
+	scene(oldContract, [{ customResourceDefinitions: [widget] }], {
+		name: 'a provider has only v1beta1',
+		given: { customResourceDefinitions: [definitionOf('Gadget', 'gadgets', infraGroup, both)] },
+		findings: [{ severity: 'warning', message: /Provider infrastructure-other.*the contract v1beta1/ }],
+	}),
+	scene(providerMissing, [{ clusters: [withWidget], customResourceDefinitions: [widget] }], {
+		name: 'a kind is not installed',
+		given: { clusters: [withWidget], customResourceDefinitions: [] },
+		findings: [
+			{
+				severity: 'error',
+				message: /refers to.*Widget.*other\.cluster\.x-k8s\.io/,
+				anchor: 'Cluster.cluster.x-k8s.io/fleet/prod spec.infrastructureRef.kind',
+			},
 		],
-	),
-	scene(
-		controlPlaneReplicas,
-		[{ kubeadmControlPlanes: [controlPlane] }],
-		[{ kubeadmControlPlanes: [of('KubeadmControlPlane', 'prod-cp', { spec: { replicas: 4 } })] }, /has 4 Machines/],
-	),
-	scene(
-		oldContract,
-		[{ customResourceDefinitions: [widget] }],
-		[
-			{ customResourceDefinitions: [definitionOf('Gadget', 'gadgets', infraGroup, both)] },
-			/Provider infrastructure-other.*the contract v1beta1/,
-		],
-	),
-	scene(
-		providerMissing,
-		[{ clusters: [withWidget], customResourceDefinitions: [widget] }],
-		[{ clusters: [withWidget], customResourceDefinitions: [] }, /refers to.*Widget.*other\.cluster\.x-k8s\.io/],
-	),
-	scene(
-		controllersDown,
-		[{ deployments: [controllerOfProvider(1)] }],
-		[{ deployments: [controllerOfProvider(0)] }, /capi-controller-manager has 0 of 1 pods ready/],
-	),
+	}),
+	scene(controllersDown, [{ deployments: [controllerOfProvider(1)] }], {
+		name: 'no controller pod is ready',
+		given: { deployments: [controllerOfProvider(0)] },
+		findings: [{ severity: 'error', message: /capi-controller-manager has 0 of 1 pods ready/ }],
+	}),
 	scene(
 		machineOrphaned,
 		[{ clusters: [clusterOf()], machines: three }],
-		[{ clusters: [clusterOf()], machines: [worker] }, /w-1 has no controller/],
-		[{ clusters: [], machines: [worker] }, /Cluster prod, which/],
+		{
+			name: 'it has no controller',
+			given: { clusters: [clusterOf()], machines: [worker] },
+			findings: [{ severity: 'warning', message: /w-1 has no controller/ }],
+		},
+		{
+			name: 'its Cluster is gone',
+			given: { clusters: [], machines: [worker] },
+			findings: [{ severity: 'warning', message: /Cluster prod, which/ }],
+		},
 	),
 	scene(
 		machineCertificatesExpire,
 		[{ machines: [cpMachine('cp-1', {}, { status: { certificatesExpiryDate: '2027-08-20T00:00:00Z' } })] }],
-		[
-			{ machines: [cpMachine('cp-1', {}, { status: { certificatesExpiryDate: '2026-08-24T00:00:00Z' } })] },
-			/of Machine\/fleet\/cp-1 expires in 3\.5 d/,
-		],
+		{
+			name: 'one expires within days',
+			given: { machines: [cpMachine('cp-1', {}, { status: { certificatesExpiryDate: '2026-08-24T00:00:00Z' } })] },
+			findings: [{ severity: 'error', message: /of Machine\/fleet\/cp-1 expires in 3\.5 d/ }],
+		},
 	),
 	scene(
 		clusterCertificatesExpire,
@@ -425,29 +461,36 @@ export const clusterApiScenes: readonly Scene[] = [
 				secretCertificates: [secretOf('kubeconfig', '2027-07-20T00:00:00Z'), secretOf('ca', '2035-01-01T00:00:00Z')],
 			},
 		],
-		[
-			{ clusters: [clusterOf()], secretCertificates: [secretOf('kubeconfig', '2026-09-30T00:00:00Z')] },
-			/certificate in Secret\/fleet\/prod-kubeconfig expires/,
-		],
+		{
+			name: 'the kubeconfig expires within weeks',
+			given: { clusters: [clusterOf()], secretCertificates: [secretOf('kubeconfig', '2026-09-30T00:00:00Z')] },
+			findings: [{ severity: 'warning', message: /certificate in Secret\/fleet\/prod-kubeconfig expires/ }],
+		},
 	),
-	scene(
-		upgradeSkipsMinor,
-		[{ kubeadmControlPlanes: [controlPlane] }],
-		[
+	scene(upgradeSkipsMinor, [{ kubeadmControlPlanes: [controlPlane] }], {
+		name: 'the target is two versions ahead',
+		given: {
+			kubeadmControlPlanes: [
+				of('KubeadmControlPlane', 'prod-cp', { spec: { version: 'v1.36.0' }, status: { version: 'v1.34.1' } }),
+			],
+		},
+		findings: [
 			{
-				kubeadmControlPlanes: [
-					of('KubeadmControlPlane', 'prod-cp', { spec: { version: 'v1.36.0' }, status: { version: 'v1.34.1' } }),
-				],
+				severity: 'error',
+				message: /v1\.36\.0.*runs v1\.34\.1/,
+				anchor: 'KubeadmControlPlane.controlplane.cluster.x-k8s.io/fleet/prod-cp spec.version',
 			},
-			/v1\.36\.0.*runs v1\.34\.1/,
 		],
-	),
-	scene(
-		workloadVersionUnsupported,
-		[{ kubeadmControlPlanes: [controlPlane] }],
-		[
-			{ kubeadmControlPlanes: [of('KubeadmControlPlane', 'prod-cp', { status: { version: 'v1.29.1' } })] },
-			/runs v1\.29\.1.*its management cluster/,
+	}),
+	scene(workloadVersionUnsupported, [{ kubeadmControlPlanes: [controlPlane] }], {
+		name: 'the workload cluster is too old',
+		given: { kubeadmControlPlanes: [of('KubeadmControlPlane', 'prod-cp', { status: { version: 'v1.29.1' } })] },
+		findings: [
+			{
+				severity: 'warning',
+				message: /runs v1\.29\.1.*its management cluster/,
+				anchor: 'KubeadmControlPlane.controlplane.cluster.x-k8s.io/fleet/prod-cp spec.version',
+			},
 		],
-	),
+	}),
 ];

@@ -170,63 +170,82 @@ const lease = leaseOf('kube-system', 'kube-scheduler', 3);
 const dying = { deletionTimestamp: ago(90), finalizers: ['example.org/wait'] };
 
 export const controlPlaneScenes: readonly Scene[] = [
-	scene(
-		cacheNewerThanEtcd,
-		[{ cacheSample: [{ name: 'a', cached: 90, stored: 90 }] }],
-		[
-			{ cacheSample: [{ name: 'a', cached: 90, stored: 70 }] },
-			/revision 90 in the cache of the API server, but 70 in etcd/,
-		],
-	),
+	scene(cacheNewerThanEtcd, [{ cacheSample: [{ name: 'a', cached: 90, stored: 90 }] }], {
+		name: 'etcd is behind the cache',
+		given: { cacheSample: [{ name: 'a', cached: 90, stored: 70 }] },
+		findings: [{ severity: 'error', message: /revision 90 in the cache of the API server, but 70 in etcd/ }],
+	}),
 	scene(
 		apiServerNotReady,
 		[
 			{ apiServerHealth: { livez: page(true), readyz: page(true) } },
 			{ apiServerHealth: { livez: page(false, 'etcd'), readyz: page(false, 'etcd') } },
 		],
-		[{ apiServerHealth: { livez: page(true), readyz: page(false, 'informer-sync') } }, /not ready: informer-sync/],
-		[{ apiServerHealth: { livez: page(false, 'ping'), readyz: page(false, 'ping') } }, /neither ready nor/],
+		{
+			name: 'readyz fails',
+			given: { apiServerHealth: { livez: page(true), readyz: page(false, 'informer-sync') } },
+			findings: [{ severity: 'error', message: /not ready: informer-sync/ }],
+		},
+		{
+			name: 'livez fails too',
+			given: { apiServerHealth: { livez: page(false, 'ping'), readyz: page(false, 'ping') } },
+			findings: [{ severity: 'error', message: /neither ready nor/ }],
+		},
 	),
-	scene(
-		apiServerLosesEtcd,
-		[{ apiServerHealth: { livez: page(true), readyz: page(true) } }],
-		[{ apiServerHealth: { livez: page(false, 'etcd'), readyz: page(false, 'etcd') } }, /"etcd" fails/],
-	),
+	scene(apiServerLosesEtcd, [{ apiServerHealth: { livez: page(true), readyz: page(true) } }], {
+		name: 'the etcd check fails',
+		given: { apiServerHealth: { livez: page(false, 'etcd'), readyz: page(false, 'etcd') } },
+		findings: [{ severity: 'error', message: /"etcd" fails/ }],
+	}),
 	scene(
 		apiServerMissing,
 		[
 			{ nodes, leases: identityLeases(5, 6, 7) },
 			{ nodes, leases: [] },
 		],
-		[{ nodes, leases: identityLeases(5, 6, 900) }, /2 of 3 API servers/],
+		{
+			name: 'one lease is stale',
+			given: { nodes, leases: identityLeases(5, 6, 900) },
+			findings: [{ severity: 'warning', message: /2 of 3 API servers/ }],
+		},
 	),
-	scene(
-		leaderLost,
-		[{ leases: [lease] }],
-		[{ leases: [leaseOf('kube-system', 'kube-scheduler', 300)] }, /kube-scheduler has no leader.*5 min/],
-	),
+	scene(leaderLost, [{ leases: [lease] }], {
+		name: 'the scheduler lease is stale',
+		given: { leases: [leaseOf('kube-system', 'kube-scheduler', 300)] },
+		findings: [{ severity: 'error', message: /kube-scheduler has no leader.*5 min/ }],
+	}),
 	scene(
 		leaderFlaps,
 		[{ leases: [lease], kubeEvents: [kubeEventOf('LeaderElection', lease, 'x became leader')] }],
-		[
-			{ leases: [lease], kubeEvents: [kubeEventOf('LeaderElection', lease, 'x became leader', { count: 4 })] },
-			/changed.*4 times/,
-		],
-		[
-			{
+		{
+			name: 'a lease changes its holder often',
+			given: { leases: [lease], kubeEvents: [kubeEventOf('LeaderElection', lease, 'x became leader', { count: 4 })] },
+			findings: [{ severity: 'warning', message: /changed.*4 times/ }],
+		},
+		{
+			name: 'an event counts etcd elections',
+			given: {
 				pods: [staticPodOf('etcd', 'cp-1')],
 				kubeEvents: [
 					kubeEventOf('EtcdLeaderChangeMetrics', staticPodOf('etcd', 'cp-1'), 'Detected leader change increase of 3'),
 				],
 			},
-			/etcd.*Detected leader change increase of 3/,
-		],
+			findings: [{ severity: 'warning', message: /etcd.*Detected leader change increase of 3/ }],
+		},
 	),
 	scene(
 		controlPlanePodCrashing,
 		[{ pods }, { pods: [staticPodOf('kube-scheduler', 'cp-1', { running: restarted({}, 1) })] }],
-		[{ pods: [staticPodOf('kube-apiserver', 'cp-1', { running: crashing({ exitCode: 127 }) })] }, /127/],
-		[{ pods: [staticPodOf('kube-scheduler', 'cp-1', { running: restarted({}, 4) })] }, /restarted 4 times/],
+		{
+			name: 'it is in a crash loop',
+			given: { pods: [staticPodOf('kube-apiserver', 'cp-1', { running: crashing({ exitCode: 127 }) })] },
+			findings: [{ severity: 'error', message: /127/, anchor: 'kube-apiserver' }],
+		},
+		{
+			name: 'it runs again after a crash',
+			given: { pods: [staticPodOf('kube-scheduler', 'cp-1', { running: restarted({}, 4) })] },
+			findings: [{ severity: 'warning', message: /restarted 4 times/, anchor: 'kube-scheduler' }],
+		},
 	),
 	scene(
 		controlPlanePodMissing,
@@ -235,7 +254,11 @@ export const controlPlaneScenes: readonly Scene[] = [
 			{ nodes, pods: [] },
 			{ nodes, pods: pods.filter(pod => pod.metadata.labels?.['component'] !== 'etcd') },
 		],
-		[{ nodes, pods: pods.filter(pod => pod.metadata.name !== 'kube-scheduler-cp-2') }, /Node\/cp-2.*kube-scheduler/],
+		{
+			name: 'a node has no scheduler',
+			given: { nodes, pods: pods.filter(pod => pod.metadata.name !== 'kube-scheduler-cp-2') },
+			findings: [{ severity: 'error', message: /Node\/cp-2.*kube-scheduler/, anchor: 'kube-scheduler' }],
+		},
 	),
 	scene(
 		controlPlanePodsDiffer,
@@ -248,30 +271,40 @@ export const controlPlaneScenes: readonly Scene[] = [
 				),
 			},
 		],
-		[
-			{
+		{
+			name: 'a flag differs',
+			given: {
 				pods: [
 					staticPodOf('kube-apiserver', 'cp-1'),
 					staticPodOf('kube-apiserver', 'cp-2', { flags: { 'event-ttl': '3h' } }),
 				],
 			},
-			/--event-ttl of kube-apiserver differs.*–.*3h/,
-		],
-		[
-			{
+			findings: [
+				{
+					severity: 'warning',
+					message: /--event-ttl of kube-apiserver differs.*–.*3h/,
+					anchor: 'kube-apiserver --event-ttl',
+				},
+			],
+		},
+		{
+			name: 'the images differ',
+			given: {
 				pods: [
 					staticPodOf('kube-scheduler', 'cp-1'),
 					staticPodOf('kube-scheduler', 'cp-2', { image: 'registry.k8s.io/kube-scheduler:v1.35.0' }),
 				],
 			},
-			/different images.*v1.35.0 \(cp-2\)/,
-		],
+			findings: [
+				{ severity: 'warning', message: /different images.*v1.35.0 \(cp-2\)/, anchor: 'kube-scheduler image' },
+			],
+		},
 	),
-	scene(
-		apiServiceUnavailable,
-		[{ apiServices: [apiServiceOf('True')] }],
-		[{ apiServices: [apiServiceOf('False')] }, /v1beta1.metrics.example.org is not available: MissingEndpoints/],
-	),
+	scene(apiServiceUnavailable, [{ apiServices: [apiServiceOf('True')] }], {
+		name: 'it has no endpoints',
+		given: { apiServices: [apiServiceOf('False')] },
+		findings: [{ severity: 'error', message: /v1beta1.metrics.example.org is not available: MissingEndpoints/ }],
+	}),
 	scene(
 		webhookWithoutEndpoints,
 		[
@@ -281,18 +314,32 @@ export const controlPlaneScenes: readonly Scene[] = [
 				endpointSlices: [sliceOf('hook', true)],
 			},
 		],
-		[
-			{ validatingWebhookConfigurations: [webhookOf('Fail', noSystem)] },
-			/pods\.guard\.example is.*Service default\/hook/,
-		],
-		[
-			{
+		{
+			name: 'its Service is missing',
+			given: { validatingWebhookConfigurations: [webhookOf('Fail', noSystem)] },
+			findings: [
+				{
+					severity: 'error',
+					message: /pods\.guard\.example is.*Service default\/hook/,
+					anchor: 'ValidatingWebhookConfiguration.admissionregistration.k8s.io/guard webhooks.0.failurePolicy',
+				},
+			],
+		},
+		{
+			name: 'its Service has no ready endpoints',
+			given: {
 				validatingWebhookConfigurations: [webhookOf('Ignore', noSystem)],
 				services: [serviceOfName('hook')],
 				endpointSlices: [sliceOf('hook', false)],
 			},
-			/no ready endpoint/,
-		],
+			findings: [
+				{
+					severity: 'warning',
+					message: /no ready endpoint/,
+					anchor: 'ValidatingWebhookConfiguration.admissionregistration.k8s.io/guard webhooks.0.failurePolicy',
+				},
+			],
+		},
 	),
 	scene(
 		webhookGuardsControlPlane,
@@ -300,62 +347,96 @@ export const controlPlaneScenes: readonly Scene[] = [
 			{ validatingWebhookConfigurations: [webhookOf('Fail', noSystem)] },
 			{ validatingWebhookConfigurations: [webhookOf('Ignore')] },
 		],
-		[{ validatingWebhookConfigurations: [webhookOf('Fail')] }, /pods in kube-system, default/],
+		{
+			name: 'it covers kube-system',
+			given: { validatingWebhookConfigurations: [webhookOf('Fail')] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /pods in kube-system, default/,
+					anchor: 'ValidatingWebhookConfiguration.admissionregistration.k8s.io/guard webhooks.0.namespaceSelector',
+				},
+			],
+		},
 	),
-	scene(
-		namespaceStuck,
-		[{ namespaces: [objectOf('v1', 'Namespace', 'team-a')] }],
-		[
-			{
-				namespaces: [
-					objectOf(
-						'v1',
-						'Namespace',
-						'team-a',
-						{
-							status: {
-								phase: 'Terminating',
-								conditions: conditionsAs({
-									NamespaceFinalizersRemaining: ['True', 'SomeFinalizersRemain', 'example.org/x in 1 resource'],
-								}),
-							},
+	scene(namespaceStuck, [{ namespaces: [objectOf('v1', 'Namespace', 'team-a')] }], {
+		name: 'a finalizer remains',
+		given: {
+			namespaces: [
+				objectOf(
+					'v1',
+					'Namespace',
+					'team-a',
+					{
+						status: {
+							phase: 'Terminating',
+							conditions: conditionsAs({
+								NamespaceFinalizersRemaining: ['True', 'SomeFinalizersRemain', 'example.org/x in 1 resource'],
+							}),
 						},
-						dying,
-					),
-				],
-			},
-			/team-a.*since.*example\.org\/x in 1 resource/,
-		],
-	),
-	scene(
-		requestsRejected,
-		[{ apiServerMetrics: someMetrics }],
-		[
-			{
-				apiServerMetrics: [
-					metric('apiserver_flowcontrol_rejected_requests_total', 30, {
-						flow_schema: 'catch-all',
-						reason: 'queue-full',
-					}),
-				],
-			},
-			/30 requests of the.*catch-all/,
-		],
-	),
+					},
+					dying,
+				),
+			],
+		},
+		findings: [{ severity: 'warning', message: /team-a.*since.*example\.org\/x in 1 resource/ }],
+	}),
+	scene(requestsRejected, [{ apiServerMetrics: someMetrics }], {
+		name: 'a FlowSchema rejects requests',
+		given: {
+			apiServerMetrics: [
+				metric('apiserver_flowcontrol_rejected_requests_total', 30, {
+					flow_schema: 'catch-all',
+					reason: 'queue-full',
+				}),
+			],
+		},
+		findings: [{ severity: 'warning', message: /30 requests of the.*catch-all/ }],
+	}),
 	scene(
 		etcdCallsSlow,
 		[{ apiServerMetrics: latencyOf(0.025) }],
-		[{ apiServerMetrics: latencyOf(0.1) }, /"get".*100 ms/],
-		[{ apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50) }, /1 s \(since/],
-		[{ apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50, 50) }, /no recent request was slow/],
+		{
+			name: 'requests take over 100 ms',
+			given: { apiServerMetrics: latencyOf(0.1) },
+			findings: [{ severity: 'warning', message: /"get".*100 ms/ }],
+		},
+		{
+			name: 'requests take over 1 s',
+			given: { apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50) },
+			findings: [{ severity: 'error', message: /1 s \(since/ }],
+		},
+		{
+			name: 'only old requests were slow',
+			given: { apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50, 50) },
+			findings: [{ severity: 'info', message: /no recent request was slow/ }],
+		},
 	),
 	scene(
 		storageNearQuota,
 		[{ pods, apiServerMetrics: [metric('apiserver_storage_size_bytes', 5e8, { storage_cluster_id: 'etcd-0' })] }],
-		[
-			{ pods, apiServerMetrics: [metric('apiserver_storage_size_bytes', 1.7e9, { storage_cluster_id: 'etcd-0' })] },
-			/etcd-0.*79 % of its.*quota.*of 2/,
-		],
+		{
+			name: 'the quota is nearly exhausted',
+			given: {
+				pods,
+				apiServerMetrics: [metric('apiserver_storage_size_bytes', 2.1e9, { storage_cluster_id: 'etcd-0' })],
+			},
+			findings: [{ severity: 'error', message: /9\d % of its/, anchor: 'etcd --quota-backend-bytes --data-dir' }],
+		},
+		{
+			name: 'most of the quota is used',
+			given: {
+				pods,
+				apiServerMetrics: [metric('apiserver_storage_size_bytes', 1.7e9, { storage_cluster_id: 'etcd-0' })],
+			},
+			findings: [
+				{
+					severity: 'warning',
+					message: /etcd-0.*79 % of its.*quota.*of 2/,
+					anchor: 'etcd --quota-backend-bytes --data-dir',
+				},
+			],
+		},
 	),
 	scene(
 		manyObjects,
@@ -367,61 +448,71 @@ export const controlPlaneScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{
+		{
+			name: 'one type has many objects',
+			given: {
+				apiServerMetrics: [metric('apiserver_resource_objects', 20_000, { group: 'example.org', resource: 'reports' })],
+			},
+			findings: [{ severity: 'warning', message: /20000 objects/ }],
+		},
+		{
+			name: 'one type has very many objects',
+			given: {
 				apiServerMetrics: [
 					metric('apiserver_resource_objects', 160_000, { group: 'example.org', resource: 'reports' }),
 				],
 			},
-			/160000 objects of.*reports\.example\.org/,
-		],
+			findings: [{ severity: 'error', message: /160000 objects of.*reports\.example\.org/ }],
+		},
 	),
-	scene(
-		eventsFillStorage,
-		[{ apiServerMetrics: someMetrics }],
-		[
+	scene(eventsFillStorage, [{ apiServerMetrics: someMetrics }], {
+		name: 'nearly all objects are events',
+		given: {
+			apiServerMetrics: [
+				...someMetrics,
+				metric('apiserver_resource_objects', 60_000, { group: '', resource: 'events' }),
+			],
+		},
+		findings: [
 			{
-				apiServerMetrics: [
-					...someMetrics,
-					metric('apiserver_resource_objects', 60_000, { group: '', resource: 'events' }),
-				],
+				severity: 'warning',
+				message: /60000 stored objects are events/,
+				anchor: 'kube-apiserver --event-ttl --etcd-servers-overrides --etcd-servers',
 			},
-			/60000 stored objects are events/,
 		],
-	),
-	scene(
-		objectsUndecodable,
-		[{ apiServerMetrics: someMetrics }],
-		[
-			{ apiServerMetrics: [metric('apiserver_storage_decode_errors_total', 2, { group: '', resource: 'secrets' })] },
-			/2 times.*objects of.*secrets/,
-		],
-	),
-	scene(
-		deprecatedApiRequested,
-		[{ apiServerMetrics: someMetrics }],
-		[
+	}),
+	scene(objectsUndecodable, [{ apiServerMetrics: someMetrics }], {
+		name: 'Secrets cannot be decoded',
+		given: {
+			apiServerMetrics: [metric('apiserver_storage_decode_errors_total', 2, { group: '', resource: 'secrets' })],
+		},
+		findings: [
 			{
-				apiServerMetrics: [
-					metric('apiserver_requested_deprecated_apis', 1, {
-						group: 'policy',
-						version: 'v1beta1',
-						resource: 'poddisruptionbudgets',
-						removed_release: '1.25',
-					}),
-				],
+				severity: 'error',
+				message: /2 times.*objects of.*secrets/,
+				anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
 			},
-			/poddisruptionbudgets.*policy\/v1beta1.*1\.25/,
 		],
-	),
-	scene(
-		storedVersionOld,
-		[{ customResourceDefinitions: [definitionOf({}, ['v1'])] }],
-		[
-			{ customResourceDefinitions: [definitionOf({}, ['v1alpha1', 'v1'])] },
-			/may.*stored as v1alpha1, which is.*served/,
-		],
-	),
+	}),
+	scene(deprecatedApiRequested, [{ apiServerMetrics: someMetrics }], {
+		name: 'a client uses a beta API',
+		given: {
+			apiServerMetrics: [
+				metric('apiserver_requested_deprecated_apis', 1, {
+					group: 'policy',
+					version: 'v1beta1',
+					resource: 'poddisruptionbudgets',
+					removed_release: '1.25',
+				}),
+			],
+		},
+		findings: [{ severity: 'warning', message: /poddisruptionbudgets.*policy\/v1beta1.*1\.25/ }],
+	}),
+	scene(storedVersionOld, [{ customResourceDefinitions: [definitionOf({}, ['v1'])] }], {
+		name: 'a stored version is not served',
+		given: { customResourceDefinitions: [definitionOf({}, ['v1alpha1', 'v1'])] },
+		findings: [{ severity: 'warning', message: /may.*stored as v1alpha1, which is.*served/ }],
+	}),
 	scene(
 		conversionWebhookBroken,
 		[
@@ -431,16 +522,25 @@ export const controlPlaneScenes: readonly Scene[] = [
 				endpointSlices: [sliceOf('hook', true)],
 			},
 		],
-		[
-			{ customResourceDefinitions: [definitionOf(converted, ['v1'])] },
-			/things\.example\.org cannot be converted.*Service/,
-		],
+		{
+			name: 'its Service is missing',
+			given: { customResourceDefinitions: [definitionOf(converted, ['v1'])] },
+			findings: [{ severity: 'error', message: /things\.example\.org cannot be converted.*Service/ }],
+		},
 	),
 	scene(
 		controlPlaneNodeCount,
 		[{ nodes, pods }],
-		[{ nodes: nodes.slice(0, 2), pods }, /on 2 nodes/],
-		[{ nodes: nodes.slice(0, 1), pods }, /single node/],
+		{
+			name: 'there are two nodes',
+			given: { nodes: nodes.slice(0, 2), pods },
+			findings: [{ severity: 'warning', message: /on 2 nodes/ }],
+		},
+		{
+			name: 'there is one node',
+			given: { nodes: nodes.slice(0, 1), pods },
+			findings: [{ severity: 'info', message: /single node/ }],
+		},
 	),
 	scene(
 		kubeletAccessDenied,
@@ -451,7 +551,11 @@ export const controlPlaneScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[{ clusterRoleBindings: [] }, /kubeadm:apiserver-kubelet-client is missing/],
+		{
+			name: 'the binding is missing',
+			given: { clusterRoleBindings: [] },
+			findings: [{ severity: 'error', message: /kubeadm:apiserver-kubelet-client is missing/ }],
+		},
 	),
 	scene(
 		etcdAccessBroad,
@@ -464,16 +568,18 @@ export const controlPlaneScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{ clusterRoles: [execRole, readRole], clusterRoleBindings: [bindingOf('debug', 'debugger', 'ann')] },
-			/gives ann access to the pods or/,
-		],
-		[
-			{
+		{
+			name: 'one user has access',
+			given: { clusterRoles: [execRole, readRole], clusterRoleBindings: [bindingOf('debug', 'debugger', 'ann')] },
+			findings: [{ severity: 'info', message: /gives ann access to the pods or/ }],
+		},
+		{
+			name: 'every user has access',
+			given: {
 				clusterRoles: [execRole, readRole],
 				clusterRoleBindings: [bindingOf('all', 'debugger', 'system:authenticated', 'Group')],
 			},
-			/system:authenticated/,
-		],
+			findings: [{ severity: 'error', message: /system:authenticated/ }],
+		},
 	),
 ];

@@ -95,45 +95,59 @@ function withHandlers(userNamespaces: boolean): KubeObject {
 }
 
 export const deviceScenes: readonly Scene[] = [
-	scene(
-		deviceUnhealthy,
-		[{ pods: [withDevice('Healthy')] }],
-		[{ pods: [withDevice('Unhealthy')] }, /container main has unhealthy devices: vendor.example\/gpu gpu-0/],
-	),
+	scene(deviceUnhealthy, [{ pods: [withDevice('Healthy')] }], {
+		name: 'a GPU is unhealthy',
+		given: { pods: [withDevice('Unhealthy')] },
+		findings: [{ severity: 'error', message: /container main has unhealthy devices: vendor.example\/gpu gpu-0/ }],
+	}),
 	scene(
 		devicesLost,
 		[{ nodes: [offering('2', '2')], pods: [podOf('train', { container: gpu })] }],
-		[{ nodes: [offering('2', '1')] }, /1 of 2 vendor\.example\/gpu/],
-		[{ nodes: [nodeOf('w-1')], pods: [podOf('train', { container: gpu })] }, /vendor\.example\/gpu/],
+		{
+			name: 'some devices are lost',
+			given: { nodes: [offering('2', '1')] },
+			findings: [{ severity: 'warning', message: /1 of 2 vendor\.example\/gpu/ }],
+		},
+		{
+			name: 'all devices are lost',
+			given: { nodes: [nodeOf('w-1')], pods: [podOf('train', { container: gpu })] },
+			findings: [{ severity: 'error', message: /vendor\.example\/gpu/ }],
+		},
 	),
-	scene(devicePluginDown, [{ daemonSets: [pluginOn(2)] }], [{ daemonSets: [pluginOn(1)] }, /on 1 of 2 nodes/]),
-	scene(
-		podRefusedDevices,
-		[{ pods: [podOf('train')] }],
-		[
-			{
-				pods: [
-					podOf('train', {
-						phase: 'Failed',
-						status: {
-							reason: 'UnexpectedAdmissionError',
-							message: 'Allocate failed due to no healthy devices',
-							containerStatuses: [],
-						},
-					}),
-				],
-			},
-			/by its node: Allocate failed/,
-		],
-	),
+	scene(devicePluginDown, [{ daemonSets: [pluginOn(2)] }], {
+		name: 'it is down on one node',
+		given: { daemonSets: [pluginOn(1)] },
+		findings: [{ severity: 'warning', message: /on 1 of 2 nodes/ }],
+	}),
+	scene(podRefusedDevices, [{ pods: [podOf('train')] }], {
+		name: 'the allocation failed',
+		given: {
+			pods: [
+				podOf('train', {
+					phase: 'Failed',
+					status: {
+						reason: 'UnexpectedAdmissionError',
+						message: 'Allocate failed due to no healthy devices',
+						containerStatuses: [],
+					},
+				}),
+			],
+		},
+		findings: [{ severity: 'error', message: /by its node: Allocate failed/ }],
+	}),
 	scene(
 		resourceClaimStuck,
 		[{ resourceClaims: [claimOf('gpu.example', { creationTimestamp: ago(1) })], deviceClasses: [gpuClass] }],
-		[
-			{ resourceClaims: [claimOf('gpu.example', { creationTimestamp: ago(30) })], deviceClasses: [gpuClass] },
-			/device: no driver publishes/,
-		],
-		[{ resourceClaims: [claimOf('gone.example')] }, /gone\.example/],
+		{
+			name: 'no driver has devices',
+			given: { resourceClaims: [claimOf('gpu.example', { creationTimestamp: ago(30) })], deviceClasses: [gpuClass] },
+			findings: [{ severity: 'warning', message: /device: no driver publishes/ }],
+		},
+		{
+			name: 'its class is missing',
+			given: { resourceClaims: [claimOf('gone.example')] },
+			findings: [{ severity: 'error', message: /gone\.example/ }],
+		},
 	),
 	scene(
 		claimedDeviceUnfit,
@@ -142,16 +156,21 @@ export const deviceScenes: readonly Scene[] = [
 			// The other slices of the pool are not published yet.
 			{ resourceClaims: [holding('gpu-7')], resourceSlices: [sliceWith([], 2)] },
 		],
-		[
-			{ resourceClaims: [holding('gpu-7')], resourceSlices: [sliceWith()] },
-			/device gpu\.example\/w-1\/gpu-7, which.*driver/,
-		],
-		[
-			{ resourceClaims: [holding('gpu-0')], resourceSlices: [sliceWith([broken])] },
-			/device gpu\.example\/w-1\/gpu-0, which is tainted: example\.com\/broken/,
-		],
-		[
-			{
+		{
+			name: 'the device is gone',
+			given: { resourceClaims: [holding('gpu-7')], resourceSlices: [sliceWith()] },
+			findings: [{ severity: 'error', message: /device gpu\.example\/w-1\/gpu-7, which.*driver/ }],
+		},
+		{
+			name: 'the device is tainted',
+			given: { resourceClaims: [holding('gpu-0')], resourceSlices: [sliceWith([broken])] },
+			findings: [
+				{ severity: 'warning', message: /device gpu\.example\/w-1\/gpu-0, which is tainted: example\.com\/broken/ },
+			],
+		},
+		{
+			name: 'binding failed',
+			given: {
 				resourceClaims: [
 					holding(
 						'gpu-0',
@@ -161,46 +180,45 @@ export const deviceScenes: readonly Scene[] = [
 				],
 				resourceSlices: [sliceWith()],
 			},
-			/could not be bound: gpu.example\/failed no fabric/,
-		],
+			findings: [{ severity: 'error', message: /could not be bound: gpu.example\/failed no fabric/ }],
+		},
 	),
-	scene(
-		nodeNameBypassesClaims,
-		[{ jobs: [jobOf({})] }],
-		[
-			{ jobs: [jobOf({ nodeName: 'w-1', resourceClaims: [{ name: 'g', resourceClaimName: 'gpu' }] })] },
-			/w-1 and.*claims.*devices/,
-		],
-	),
+	scene(nodeNameBypassesClaims, [{ jobs: [jobOf({})] }], {
+		name: 'a Job names its node',
+		given: { jobs: [jobOf({ nodeName: 'w-1', resourceClaims: [{ name: 'g', resourceClaimName: 'gpu' }] })] },
+		findings: [{ severity: 'error', message: /w-1 and.*claims.*devices/ }],
+	}),
 	scene(
 		userNamespacesUnsupported,
 		[
 			{ pods: [podOf('safe', confined)], nodes: [withHandlers(true)] },
 			{ pods: [podOf('plain')], nodes: [withHandlers(false)] },
 		],
-		[{ pods: [podOf('safe', confined)], nodes: [withHandlers(false)] }, /the runtime of Node\/w-1/],
-		[
-			{
+		{
+			name: 'the runtime lacks support',
+			given: { pods: [podOf('safe', confined)], nodes: [withHandlers(false)] },
+			findings: [{ severity: 'error', message: /the runtime of Node\/w-1/ }],
+		},
+		{
+			name: 'the kernel is too old',
+			given: {
 				pods: [podOf('safe', confined)],
 				nodes: [nodeOf('w-1', { status: { nodeInfo: nodeInfoOf('v1.36.3', { kernelVersion: '5.15.0-91-generic' }) } })],
 			},
-			/kernel 5\.15/,
-		],
+			findings: [{ severity: 'error', message: /kernel 5\.15/ }],
+		},
 	),
-	scene(
-		userNamespacesVolume,
-		[{ pods: [podOf('safe', confined)] }],
-		[
-			{
-				pods: [
-					podOf('safe', {
-						spec: { hostUsers: false, volumes: [{ name: 'share', nfs: { server: 'nfs', path: '/' } }] },
-					}),
-				],
-			},
-			/requests a user namespace and mounts an/,
-		],
-	),
+	scene(userNamespacesVolume, [{ pods: [podOf('safe', confined)] }], {
+		name: 'a volume uses NFS',
+		given: {
+			pods: [
+				podOf('safe', {
+					spec: { hostUsers: false, volumes: [{ name: 'share', nfs: { server: 'nfs', path: '/' } }] },
+				}),
+			],
+		},
+		findings: [{ severity: 'warning', message: /requests a user namespace and mounts an/ }],
+	}),
 ];
 
 function jobOf(spec: Readonly<Record<string, Json>>): KubeObject {

@@ -31,20 +31,32 @@ export const etcdPodScenes: readonly Scene[] = [
 			{ nodes, pods },
 			{ nodes: [], pods: [] },
 		],
-		[{ nodes: nodes.slice(0, 2), pods: pods.slice(0, 2) }, /Member m2 has no node/],
-		[
-			{ nodes: [...nodes, controlPlaneNodeOf('m3')], pods: [...pods, staticPodOf('etcd', 'm3')] },
-			/The etcd.*Node\/m3 is.*member/,
-		],
+		{
+			name: 'a member has no node',
+			given: { nodes: nodes.slice(0, 2), pods: pods.slice(0, 2) },
+			findings: [{ severity: 'warning', message: /Member m2 has no node/ }],
+		},
+		{
+			name: 'a node has no member',
+			given: { nodes: [...nodes, controlPlaneNodeOf('m3')], pods: [...pods, staticPodOf('etcd', 'm3')] },
+			findings: [{ severity: 'warning', message: /The etcd.*Node\/m3 is.*member/ }],
+		},
 	),
 	scene(
 		etcdUpgradeTrap,
 		[{ pods }],
-		[{ pods: [staticPodOf('etcd', 'm0', { image: 'registry.k8s.io/etcd:3.5.24-0' })] }, /etcd 3\.5\.24.*3\.5\.32/],
-		[
-			{ pods: [staticPodOf('etcd', 'm0', { image: 'registry.k8s.io/etcd:3.5.26-0' }), staticPodOf('etcd', 'm1')] },
-			/Some.*3\.6/,
-		],
+		{
+			name: 'the patch release is too old',
+			given: { pods: [staticPodOf('etcd', 'm0', { image: 'registry.k8s.io/etcd:3.5.24-0' })] },
+			findings: [{ severity: 'info', message: /etcd 3\.5\.24.*3\.5\.32/, anchor: 'etcd@m0 image' }],
+		},
+		{
+			name: 'an upgrade is unfinished',
+			given: {
+				pods: [staticPodOf('etcd', 'm0', { image: 'registry.k8s.io/etcd:3.5.26-0' }), staticPodOf('etcd', 'm1')],
+			},
+			findings: [{ severity: 'warning', message: /Some.*3\.6/ }],
+		},
 	),
 	scene(
 		etcdProbeKills,
@@ -56,29 +68,50 @@ export const etcdPodScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[{ pods: [staticPodOf('etcd', 'm0', { container: probing('/health') })] }, /whenever \/health fails/],
+		{
+			name: 'the probe uses /health',
+			given: { pods: [staticPodOf('etcd', 'm0', { container: probing('/health') })] },
+			findings: [{ severity: 'warning', message: /whenever \/health fails/, anchor: 'etcd' }],
+		},
 	),
 	scene(
 		etcdPodRestarted,
 		[{ pods }, { pods: [staticPodOf('etcd', 'm0', { running: restarted({ exitCode: 0 }) })] }],
-		[
-			{ pods: [staticPodOf('etcd', 'm0', { running: restarted({ exitCode: 137, reason: 'OOMKilled' }) })] },
-			/restarted 3 times.*of memory/,
-		],
+		{
+			name: 'etcd exited with an error',
+			given: { pods: [staticPodOf('etcd', 'm0', { running: restarted({ exitCode: 1 }) })] },
+			findings: [{ severity: 'warning', message: /exited with code 1/ }],
+		},
+		{
+			name: 'etcd ran out of memory',
+			given: { pods: [staticPodOf('etcd', 'm0', { running: restarted({ exitCode: 137, reason: 'OOMKilled' }) })] },
+			findings: [{ severity: 'error', message: /restarted 3 times.*of memory/ }],
+		},
 	),
-	scene(
-		etcdUnsafeFlag,
-		[{ pods }],
-		[{ pods: [staticPodOf('etcd', 'm0', { flags: { 'force-new-cluster': 'true' } })] }, /--force-new-cluster/],
-	),
+	scene(etcdUnsafeFlag, [{ pods }], {
+		name: 'a recovery flag remains',
+		given: { pods: [staticPodOf('etcd', 'm0', { flags: { 'force-new-cluster': 'true' } })] },
+		findings: [{ severity: 'error', message: /--force-new-cluster/, anchor: 'etcd --force-new-cluster' }],
+	}),
 	scene(
 		etcdClientAuthOff,
 		[{ pods }],
-		[
-			{ pods: [staticPodOf('etcd', 'm0', { flags: { 'client-cert-auth': 'false' } })] },
-			/does not require client certificates/,
-		],
-		[{ pods: [staticPodOf('etcd', 'm0', { flags: { 'listen-client-urls': 'http://10.0.0.1:2379' } })] }, /without TLS/],
+		{
+			name: 'no certificate is required',
+			given: { pods: [staticPodOf('etcd', 'm0', { flags: { 'client-cert-auth': 'false' } })] },
+			findings: [
+				{
+					severity: 'error',
+					message: /does not require client certificates/,
+					anchor: 'etcd --client-cert-auth --trusted-ca-file',
+				},
+			],
+		},
+		{
+			name: 'TLS is off',
+			given: { pods: [staticPodOf('etcd', 'm0', { flags: { 'listen-client-urls': 'http://10.0.0.1:2379' } })] },
+			findings: [{ severity: 'error', message: /without TLS/, anchor: 'etcd --listen-client-urls' }],
+		},
 	),
 	scene(
 		compactionOff,
@@ -91,16 +124,23 @@ export const etcdPodScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{ pods: [...pods, staticPodOf('kube-apiserver', 'm0', { flags: { 'etcd-compaction-interval': '0s' } })] },
-			/Neither the API servers nor etcd itself/,
-		],
+		{
+			name: 'nothing compacts',
+			given: { pods: [...pods, staticPodOf('kube-apiserver', 'm0', { flags: { 'etcd-compaction-interval': '0s' } })] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /Neither the API servers nor etcd itself/,
+					anchor: 'kube-apiserver --etcd-compaction-interval',
+				},
+			],
+		},
 	),
-	scene(
-		etcdDataNotMounted,
-		[{ pods }],
-		[{ pods: [staticPodOf('etcd', 'm0', { flags: { 'data-dir': '/data' } })] }, /its data in \/data/],
-	),
+	scene(etcdDataNotMounted, [{ pods }], {
+		name: 'no volume covers the data',
+		given: { pods: [staticPodOf('etcd', 'm0', { flags: { 'data-dir': '/data' } })] },
+		findings: [{ severity: 'error', message: /its data in \/data/, anchor: 'etcd --data-dir' }],
+	}),
 	scene(
 		etcdMembersInOneZone,
 		[
@@ -108,12 +148,13 @@ export const etcdPodScenes: readonly Scene[] = [
 			{ pods, nodes },
 			{ pods, nodes: inZones('a', 'a', 'b') },
 		],
-		[
-			{
+		{
+			name: 'one zone has the majority',
+			given: {
 				pods,
 				nodes: [...inZones('a', 'a', 'b'), nodeOf('w-1', { meta: { labels: { 'topology.kubernetes.io/zone': 'c' } } })],
 			},
-			/2 of 3 etcd.*are in zone a/,
-		],
+			findings: [{ severity: 'warning', message: /2 of 3 etcd.*are in zone a/ }],
+		},
 	),
 ];

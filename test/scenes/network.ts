@@ -138,8 +138,16 @@ export const networkScenes: readonly Scene[] = [
 	scene(
 		serviceWithoutEndpoints,
 		[{ services: [service, serviceOfName('headless')], endpointSlices: [sliceOf('web', true)], pods: [web] }],
-		[{ services: [service], pods: [web], endpointSlices: [sliceOf('web', false)] }, /selects 1 pods.*is ready/],
-		[{ services: [service] }, /does not select any pods/],
+		{
+			name: 'no pod is ready',
+			given: { services: [service], pods: [web], endpointSlices: [sliceOf('web', false)] },
+			findings: [{ severity: 'error', message: /selects 1 pods.*is ready/ }],
+		},
+		{
+			name: 'no pod is selected',
+			given: { services: [service] },
+			findings: [{ severity: 'warning', message: /does not select any pods/ }],
+		},
 	),
 	scene(
 		servicePortMismatch,
@@ -149,64 +157,105 @@ export const networkScenes: readonly Scene[] = [
 				pods: [web],
 			},
 		],
-		[
-			{
+		{
+			name: 'no pod has the named port',
+			given: {
 				services: [serviceOfName('web', { selector: labels, ports: [{ port: 80, targetPort: 'grpc' }] })],
 				pods: [web],
 			},
-			/but pod web has no port with/,
-		],
+			findings: [
+				{
+					severity: 'warning',
+					message: /but pod web has no port with/,
+					anchor: 'Service/default/web spec.ports.0.targetPort',
+				},
+			],
+		},
 	),
 	scene(
 		gatewayNotProgrammed,
 		[{ gateways: [gatewayWith('True')], httpRoutes: [routeWith('True')] }],
-		[
-			{ gateways: [gatewayWith('False')], httpRoutes: [routeWith('True')] },
-			/Gateway\/default\/front.*Programmed is False: Why because/,
-			/Gateway\/default\/front, listener https.*ResolvedRefs is False: InvalidCertificateRef/,
-		],
-		[
-			{ gateways: [gatewayWith('True')], httpRoutes: [routeWith('False')] },
-			/HTTPRoute\/default\/web.*Gateway front.*ResolvedRefs is False: BackendNotFound/,
-		],
+		{
+			name: 'a Gateway and its listener fail',
+			given: { gateways: [gatewayWith('False')], httpRoutes: [routeWith('True')] },
+			findings: [
+				{ severity: 'error', message: /Gateway\/default\/front.*Programmed is False: Why because/ },
+				{
+					severity: 'error',
+					message: /Gateway\/default\/front, listener https.*ResolvedRefs is False: InvalidCertificateRef/,
+				},
+			],
+		},
+		{
+			name: 'a route has no backend',
+			given: { gateways: [gatewayWith('True')], httpRoutes: [routeWith('False')] },
+			findings: [
+				{
+					severity: 'error',
+					message: /HTTPRoute\/default\/web.*Gateway front.*ResolvedRefs is False: BackendNotFound/,
+				},
+			],
+		},
 	),
 	scene(
 		ingressBackendMissing,
 		[{ ingresses: [ingressTo('web')], services: [service], secrets: [tls] }],
-		[{ ingresses: [ingressTo('gone')], services: [service], secrets: [tls] }, /Service gone/],
-		[{ ingresses: [ingressTo('web')], services: [service] }, /Secret web-tls/],
+		{
+			name: 'a Service is missing',
+			given: { ingresses: [ingressTo('gone')], services: [service], secrets: [tls] },
+			findings: [{ severity: 'error', message: /Service gone/ }],
+		},
+		{
+			name: 'a Secret is missing',
+			given: { ingresses: [ingressTo('web')], services: [service] },
+			findings: [{ severity: 'error', message: /Secret web-tls/ }],
+		},
 	),
-	scene(clusterDnsDown, [{ deployments: [dnsOf(2)] }], [{ deployments: [dnsOf(0)] }, /coredns has 0 of 2 pods ready/]),
 	scene(
-		nodeAgentDown,
-		[{ daemonSets: [proxy], nodes: [nodeOf('w-1')], pods: [proxyPod({})] }],
-		[
-			{ daemonSets: [proxy], nodes: [nodeOf('w-1')], pods: [proxyPod({ Ready: 'False' })] },
-			/kube-proxy is not ready on w-1/,
+		clusterDnsDown,
+		[{ deployments: [dnsOf(2)] }],
+		{
+			name: 'one CoreDNS pod is left',
+			given: { deployments: [dnsOf(1)] },
+			findings: [{ severity: 'warning', message: /1 of 2 pods/ }],
+		},
+		{
+			name: 'no CoreDNS pod is ready',
+			given: { deployments: [dnsOf(0)] },
+			findings: [{ severity: 'error', message: /coredns has 0 of 2 pods ready/ }],
+		},
+	),
+	scene(nodeAgentDown, [{ daemonSets: [proxy], nodes: [nodeOf('w-1')], pods: [proxyPod({})] }], {
+		name: 'kube-proxy is down on a node',
+		given: { daemonSets: [proxy], nodes: [nodeOf('w-1')], pods: [proxyPod({ Ready: 'False' })] },
+		findings: [{ severity: 'error', message: /kube-proxy is not ready on w-1/ }],
+	}),
+	scene(loadBalancerPending, [{ services: [balancer(1)] }], {
+		name: 'no address is assigned',
+		given: { services: [balancer(30)] },
+		findings: [{ severity: 'warning', message: /address/ }],
+	}),
+	scene(networkPolicyBlocksDns, [{ networkPolicies: [policyOf([{ port: 53, protocol: 'UDP' }])], pods: [web] }], {
+		name: 'a policy allows no DNS',
+		given: { networkPolicies: [policyOf([{ port: 443, protocol: 'TCP' }])], pods: [web] },
+		findings: [{ severity: 'warning', message: /1 pods/ }],
+	}),
+	scene(apiEndpointsDiffer, [{ pods: [server], endpointSlices: [kubernetesSlice('10.0.0.1')] }], {
+		name: 'the endpoint has another address',
+		given: { pods: [server], endpointSlices: [kubernetesSlice('10.0.0.7')] },
+		findings: [
+			{ severity: 'warning', message: /to 10\.0\.0\.7/ },
+			{ severity: 'warning', message: /API server at 10\.0\.0\.1/ },
 		],
-	),
-	scene(loadBalancerPending, [{ services: [balancer(1)] }], [{ services: [balancer(30)] }, /address/]),
-	scene(
-		networkPolicyBlocksDns,
-		[{ networkPolicies: [policyOf([{ port: 53, protocol: 'UDP' }])], pods: [web] }],
-		[{ networkPolicies: [policyOf([{ port: 443, protocol: 'TCP' }])], pods: [web] }, /1 pods/],
-	),
-	scene(
-		apiEndpointsDiffer,
-		[{ pods: [server], endpointSlices: [kubernetesSlice('10.0.0.1')] }],
-		[{ pods: [server], endpointSlices: [kubernetesSlice('10.0.0.7')] }, /to 10\.0\.0\.7/, /API server at 10\.0\.0\.1/],
-	),
-	scene(
-		sandboxCreationFails,
-		[{ pods: [web], kubeEvents: [kubeEventOf('Pulled', web)] }],
-		[
-			{ pods: [web], kubeEvents: [kubeEventOf('FailedCreatePodSandBox', web, 'no addresses left', { count: 9 })] },
-			/9 times on w-1: no addresses/,
-		],
-	),
-	scene(
-		kubeProxySkew,
-		[{ daemonSets: [proxy] }],
-		[{ daemonSets: [proxyOf('registry.k8s.io/kube-proxy:v1.30.0')] }, /the API server/],
-	),
+	}),
+	scene(sandboxCreationFails, [{ pods: [web], kubeEvents: [kubeEventOf('Pulled', web)] }], {
+		name: 'no addresses are left',
+		given: { pods: [web], kubeEvents: [kubeEventOf('FailedCreatePodSandBox', web, 'no addresses left', { count: 9 })] },
+		findings: [{ severity: 'error', message: /9 times on w-1: no addresses/ }],
+	}),
+	scene(kubeProxySkew, [{ daemonSets: [proxy] }], {
+		name: 'kube-proxy is too old',
+		given: { daemonSets: [proxyOf('registry.k8s.io/kube-proxy:v1.30.0')] },
+		findings: [{ severity: 'warning', message: /the API server/ }],
+	}),
 ];

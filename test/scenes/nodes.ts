@@ -62,8 +62,16 @@ export const nodeScenes: readonly Scene[] = [
 	scene(
 		nodeNotReady,
 		[{ nodes: [w1, cp1] }],
-		[{ nodes: [inState('Ready', 'False', 'KubeletNotReady', 'PLEG is not healthy')] }, /Node\/w-1 is not ready: PLEG/],
-		[{ nodes: [inState('Ready', 'Unknown')] }, /the kubelet has not reported its status/],
+		{
+			name: 'the kubelet reports a fault',
+			given: { nodes: [inState('Ready', 'False', 'KubeletNotReady', 'PLEG is not healthy')] },
+			findings: [{ severity: 'error', message: /Node\/w-1 is not ready: PLEG/ }],
+		},
+		{
+			name: 'the kubelet is silent',
+			given: { nodes: [inState('Ready', 'Unknown')] },
+			findings: [{ severity: 'error', message: /the kubelet has not reported its status/ }],
+		},
 	),
 	scene(
 		nodeProblem,
@@ -84,8 +92,16 @@ export const nodeScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[{ nodes: [inState('KernelDeadlock', 'True')] }, /w-1: KernelDeadlock, because/],
-		[{ nodes: [inState('StorageReady', 'False')] }, /StorageReady is False/],
+		{
+			name: 'the kernel is deadlocked',
+			given: { nodes: [inState('KernelDeadlock', 'True')] },
+			findings: [{ severity: 'error', message: /w-1: KernelDeadlock, because/ }],
+		},
+		{
+			name: 'a custom condition fails',
+			given: { nodes: [inState('StorageReady', 'False')] },
+			findings: [{ severity: 'warning', message: /StorageReady is False/ }],
+		},
 	),
 	scene(
 		nodeProblemEvents,
@@ -98,10 +114,16 @@ export const nodeScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{ nodes: [w1], kubeEvents: [kubeEventOf('SystemOOM', w1, 'killed java', { count: 3 })] },
-			/SystemOOM ×3: killed java/,
-		],
+		{
+			name: 'the disk of an etcd node fails',
+			given: { nodes: [cp1], pods: [staticPodOf('etcd', 'cp-1')], kubeEvents: [kubeEventOf('IOError', cp1, 'sda')] },
+			findings: [{ severity: 'error', message: /IOError/ }],
+		},
+		{
+			name: 'the kernel kills processes',
+			given: { nodes: [w1], kubeEvents: [kubeEventOf('SystemOOM', w1, 'killed java', { count: 3 })] },
+			findings: [{ severity: 'warning', message: /SystemOOM ×3: killed java/ }],
+		},
 	),
 	scene(
 		nodeLeaseStale,
@@ -109,70 +131,106 @@ export const nodeScenes: readonly Scene[] = [
 			{ nodes: [w1], leases: [kubeletLease(12)] },
 			{ nodes: [inState('Ready', 'False')], leases: [kubeletLease(300)] },
 		],
-		[{ nodes: [w1], leases: [kubeletLease(70)] }, /renewed its lease 1\.17 min ago/],
+		{
+			name: 'the lease is late',
+			given: { nodes: [w1], leases: [kubeletLease(70)] },
+			findings: [{ severity: 'warning', message: /renewed its lease 1\.17 min ago/ }],
+		},
 	),
-	scene(nodeUnderPressure, [{ nodes: [w1] }], [{ nodes: [inState('DiskPressure', 'True')] }, /DiskPressure, because/]),
+	scene(
+		nodeUnderPressure,
+		[{ nodes: [w1] }],
+		{
+			name: 'a control plane node is short of disk',
+			given: { nodes: [controlPlaneNodeOf('cp-1', { states: { DiskPressure: 'True' } })] },
+			findings: [{ severity: 'error', message: /DiskPressure/ }],
+		},
+		{
+			name: 'the disk is filling up',
+			given: { nodes: [inState('DiskPressure', 'True')] },
+			findings: [{ severity: 'warning', message: /DiskPressure, because/ }],
+		},
+	),
 	scene(
 		nodeNetworkUnavailable,
 		[{ nodes: [w1, nodeOf('w-2', { states: { NetworkUnavailable: 'False' } })] }],
-		[{ nodes: [inState('NetworkUnavailable', 'True', 'NoRouteCreated', 'no route')] }, /network.*no route/],
-		[
-			{ nodes: [inState('Ready', 'False', 'KubeletNotReady', 'cni plugin not initialized')] },
-			/cni plugin not initialized/,
-		],
+		{
+			name: 'a route is missing',
+			given: { nodes: [inState('NetworkUnavailable', 'True', 'NoRouteCreated', 'no route')] },
+			findings: [{ severity: 'error', message: /network.*no route/ }],
+		},
+		{
+			name: 'CNI is not initialized',
+			given: { nodes: [inState('Ready', 'False', 'KubeletNotReady', 'cni plugin not initialized')] },
+			findings: [{ severity: 'error', message: /cni plugin not initialized/ }],
+		},
 	),
-	scene(
-		nodeCordoned,
-		[{ nodes: [w1] }],
-		[{ nodes: [nodeOf('w-1', { spec: { unschedulable: true } })] }, /has been cordoned since \?/],
-	),
-	scene(nodeFull, [{ nodes: [w1], pods: [asking('3')] }], [{ nodes: [w1], pods: [asking('3900m')] }, /97 % of.*cpu/]),
+	scene(nodeCordoned, [{ nodes: [w1] }], {
+		name: 'a node is unschedulable',
+		given: { nodes: [nodeOf('w-1', { spec: { unschedulable: true } })] },
+		findings: [{ severity: 'info', message: /w-1 is cordoned\./ }],
+	}),
+	scene(nodeFull, [{ nodes: [w1], pods: [asking('3')] }], {
+		name: 'nearly all CPU is requested',
+		given: { nodes: [w1], pods: [asking('3900m')] },
+		findings: [{ severity: 'info', message: /97 % of.*cpu/ }],
+	}),
 	scene(
 		nodeUsageHigh,
 		[
 			{ nodes: [w1], nodeMetrics: [metricsOf('1200m')] },
 			{ nodes: [w1], nodeMetrics: notServed },
 		],
-		[{ nodes: [w1], nodeMetrics: [metricsOf('3900m')] }, /uses 97 % of its.*cpu/],
+		{
+			name: 'nearly all CPU is used',
+			given: { nodes: [w1], nodeMetrics: [metricsOf('3900m')] },
+			findings: [{ severity: 'warning', message: /uses 97 % of its.*cpu/ }],
+		},
 	),
-	scene(
-		nodeTooSmall,
-		[{ nodes: [cp1, nodeOf('w-9', { status: { capacity: { cpu: '1', memory: '1Gi' } } })] }],
-		[{ nodes: [controlPlaneNodeOf('cp-1', { status: { capacity: { cpu: '1', memory: '8Gi' } } })] }, /1/],
-	),
+	scene(nodeTooSmall, [{ nodes: [cp1, nodeOf('w-9', { status: { capacity: { cpu: '1', memory: '1Gi' } } })] }], {
+		name: 'a control plane node has one CPU',
+		given: { nodes: [controlPlaneNodeOf('cp-1', { status: { capacity: { cpu: '1', memory: '8Gi' } } })] },
+		findings: [{ severity: 'warning', message: /1/ }],
+	}),
 	scene(
 		controlPlaneUntainted,
 		[{ nodes: [cp1, controlPlaneNodeOf('cp-2')] }, { nodes: [controlPlaneNodeOf('cp-1', { spec: {}, ...tainted() })] }],
-		[{ nodes: [cp1, controlPlaneNodeOf('cp-2', tainted())] }, /cp-2 lacks the taint/],
+		{
+			name: 'one node lacks the taint',
+			given: { nodes: [cp1, controlPlaneNodeOf('cp-2', tainted())] },
+			findings: [{ severity: 'warning', message: /cp-2 lacks the taint/ }],
+		},
 	),
-	scene(
-		nodeUninitialized,
-		[{ nodes: [w1] }],
-		[
-			{
-				nodes: [
-					nodeOf('w-1', {
-						...tainted('node.cloudprovider.kubernetes.io/uninitialized'),
-						meta: { creationTimestamp: ago(30) },
-					}),
-				],
-			},
-			/for the cloud-controller-manager/,
-		],
-	),
-	scene(
-		tooManyOpenFiles,
-		[{ pods: [podOf('web')] }],
-		[
-			{ pods: [podOf('web', { running: crashing({ message: 'inotify_init: too many open files' }) })] },
-			/Pod\/default\/web failed with "too many open files"/,
-		],
-	),
+	scene(nodeUninitialized, [{ nodes: [w1] }], {
+		name: 'the cloud taint remains',
+		given: {
+			nodes: [
+				nodeOf('w-1', {
+					...tainted('node.cloudprovider.kubernetes.io/uninitialized'),
+					meta: { creationTimestamp: ago(30) },
+				}),
+			],
+		},
+		findings: [{ severity: 'error', message: /for the cloud-controller-manager/ }],
+	}),
+	scene(tooManyOpenFiles, [{ pods: [podOf('web')] }], {
+		name: 'a pod hit the limit',
+		given: { pods: [podOf('web', { running: crashing({ message: 'inotify_init: too many open files' }) })] },
+		findings: [{ severity: 'warning', message: /Pod\/default\/web failed with "too many open files"/ }],
+	}),
 	scene(
 		kubeletSkew,
 		[{ nodes: [w1, nodeOf('w-2', { version: 'v1.33.1' })] }],
-		[{ nodes: [nodeOf('w-1', { version: 'v1.32.0' })] }, /kubelet v1\.32\.0; the API server.*v1\.36\.3/],
-		[{ nodes: [nodeOf('w-1', { version: 'v1.37.0' })] }, /kubelet v1.37.0/],
+		{
+			name: 'the kubelet is too old',
+			given: { nodes: [nodeOf('w-1', { version: 'v1.32.0' })] },
+			findings: [{ severity: 'error', message: /kubelet v1\.32\.0; the API server.*v1\.36\.3/ }],
+		},
+		{
+			name: 'the kubelet is too new',
+			given: { nodes: [nodeOf('w-1', { version: 'v1.37.0' })] },
+			findings: [{ severity: 'error', message: /kubelet v1.37.0/ }],
+		},
 	),
 	scene(
 		etcdVoterState,
@@ -198,20 +256,27 @@ export const nodeScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{ nodes: [nodeOf('s-1', { states: { EtcdIsVoter: ['False', 'MemberIsUnhealthy', 'no quorum'] } })] },
-			/s-1: MemberIsUnhealthy, no quorum/,
-		],
-		[
-			{ nodes: [nodeOf('s-1', { meta: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } })] },
-			/has the etcd role label but no/,
-		],
+		{
+			name: 'a member stays a learner',
+			given: { nodes: [nodeOf('s-1', { states: { EtcdIsVoter: ['False', 'MemberIsLearner', 'waits'] } })] },
+			findings: [{ severity: 'warning', message: /MemberIsLearner/ }],
+		},
+		{
+			name: 'a member is unhealthy',
+			given: { nodes: [nodeOf('s-1', { states: { EtcdIsVoter: ['False', 'MemberIsUnhealthy', 'no quorum'] } })] },
+			findings: [{ severity: 'error', message: /s-1: MemberIsUnhealthy, no quorum/ }],
+		},
+		{
+			name: 'the condition is missing',
+			given: { nodes: [nodeOf('s-1', { meta: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } })] },
+			findings: [{ severity: 'warning', message: /has the etcd role label but no/ }],
+		},
 	),
-	scene(
-		rke1InUse,
-		[{ nodes: [w1] }],
-		[{ nodes: [nodeOf('w-1', { meta: { annotations: { 'rke.cattle.io/internal-ip': '10.0.0.1' } } })] }, /by RKE1/],
-	),
+	scene(rke1InUse, [{ nodes: [w1] }], {
+		name: 'RKE1 created the nodes',
+		given: { nodes: [nodeOf('w-1', { meta: { annotations: { 'rke.cattle.io/internal-ip': '10.0.0.1' } } })] },
+		findings: [{ severity: 'warning', message: /by RKE1/ }],
+	}),
 	scene(
 		podCidrMissing,
 		[
@@ -220,12 +285,19 @@ export const nodeScenes: readonly Scene[] = [
 				pods: [staticPodOf('kube-controller-manager', 'cp-1', { flags: { 'allocate-node-cidrs': 'true' } })],
 			},
 		],
-		[
-			{
+		{
+			name: 'a node has no range',
+			given: {
 				nodes: [objectOf('v1', 'Node', 'w-1', {}), cp1],
 				pods: [staticPodOf('kube-controller-manager', 'cp-1', { flags: { 'allocate-node-cidrs': 'true' } })],
 			},
-			/has no pod CIDR/,
-		],
+			findings: [
+				{
+					severity: 'warning',
+					message: /has no pod CIDR/,
+					anchor: 'kube-controller-manager --cluster-cidr --allocate-node-cidrs',
+				},
+			],
+		},
 	),
 ];

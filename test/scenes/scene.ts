@@ -1,5 +1,7 @@
+import assert from 'node:assert/strict';
 import type { Check } from '../../src/engine/check.ts';
 import type { Facts } from '../../src/model/facts.ts';
+import type { Anchor, Finding, Severity } from '../../src/model/finding.ts';
 import type { KubeObject, Listing } from '../../src/model/kubernetes.ts';
 import { resourceNames, type ResourceName } from '../../src/model/kubernetes-resources.ts';
 import { factsOf } from '../support/facts.ts';
@@ -16,15 +18,48 @@ export type Staging = {
 export interface Scene {
 	readonly check: Check;
 	readonly silent: readonly Staging[];
-	readonly speaking: readonly { readonly staging: Staging; readonly says: readonly RegExp[] }[];
+	readonly faults: readonly Fault[];
 }
 
-export function scene(
-	check: Check,
-	silent: readonly Staging[],
-	...speaking: readonly (readonly [staging: Staging, ...says: readonly RegExp[]])[]
-): Scene {
-	return { check, silent, speaking: speaking.map(([staging, ...says]) => ({ staging, says })) };
+export interface Fault {
+	readonly name: string;
+	readonly given: Staging;
+	/** All findings, most severe first. */
+	readonly findings: readonly ExpectedFinding[];
+}
+
+interface ExpectedFinding {
+	readonly severity: Severity;
+	readonly message: RegExp;
+	/**
+	 * `etcd --data-dir`, `etcd@m0 image` or `Service/default/web spec.ports.0`. If it is missing, the finding must have no
+	 * anchor: it is shown on the name of its object.
+	 */
+	readonly anchor?: string;
+}
+
+export function scene(check: Check, silent: readonly Staging[], ...faults: readonly Fault[]): Scene {
+	return { check, silent, faults };
+}
+
+export function assertFindings(actual: readonly Finding[], expected: readonly ExpectedFinding[]): void {
+	assert.equal(actual.length, expected.length, actual.map(({ message }) => message).join('\n') || 'No findings.');
+	expected.forEach(({ message }, index) => assert.match(actual[index]?.message ?? '', message));
+	assert.deepEqual(
+		actual.map(({ severity, anchor }) => ({ severity, anchor: anchor && formatAnchor(anchor) })),
+		expected.map(({ severity, anchor }) => ({ severity, anchor })),
+	);
+}
+
+function formatAnchor(anchor: Anchor): string {
+	if (anchor.kind === 'object-field') {
+		const { kindName, group, namespace, name, path } = anchor;
+		const kind = group === '' ? kindName : `${kindName}.${group}`;
+		return `${[kind, namespace, name].filter(Boolean).join('/')} ${path.join('.')}`;
+	}
+	assert.ok(anchor.kind === 'flag' || anchor.kind === 'image', 'A check of objects knows no files.');
+	const owner = anchor.member === undefined ? anchor.component : `${anchor.component}@${anchor.member}`;
+	return anchor.kind === 'image' ? `${owner} image` : [owner, ...anchor.flags].join(' --');
 }
 
 export function stagedFacts(staging: Staging): Facts {

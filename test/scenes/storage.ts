@@ -71,51 +71,65 @@ export const storageScenes: readonly Scene[] = [
 			{ persistentVolumeClaims: [claimOf('fast', { phase: 'Bound' })], storageClasses: [fast] },
 			{ persistentVolumeClaims: [claimOf('lazy', { phase: 'Pending' })], storageClasses: [lazy] },
 		],
-		[
-			{
+		{
+			name: 'provisioning fails',
+			given: {
 				persistentVolumeClaims: [open],
 				storageClasses: [fast],
 				kubeEvents: [kubeEventOf('ProvisioningFailed', open, 'quota exceeded')],
 			},
-			/quota exceeded/,
-		],
-		[{ persistentVolumeClaims: [claimOf('fast', { phase: 'Lost' })] }, /has lost its volume/],
+			findings: [{ severity: 'warning', message: /quota exceeded/ }],
+		},
+		{
+			name: 'the volume is lost',
+			given: { persistentVolumeClaims: [claimOf('fast', { phase: 'Lost' })] },
+			findings: [{ severity: 'error', message: /has lost its volume/ }],
+		},
 	),
-	scene(
-		volumeNotReclaimed,
-		[{ persistentVolumes: [volumeOf({ phase: 'Bound' })] }],
-		[
-			{ persistentVolumes: [volumeOf({ phase: 'Failed', message: 'no deleter' })] },
-			/could not be reclaimed: no deleter/,
-		],
-	),
+	scene(volumeNotReclaimed, [{ persistentVolumes: [volumeOf({ phase: 'Bound' })] }], {
+		name: 'deletion fails',
+		given: { persistentVolumes: [volumeOf({ phase: 'Failed', message: 'no deleter' })] },
+		findings: [{ severity: 'warning', message: /could not be reclaimed: no deleter/ }],
+	}),
 	scene(
 		defaultStorageClass,
 		[{ storageClasses: [defaultClass('a'), fast] }, { storageClasses: [fast] }],
-		[{ storageClasses: [defaultClass('a'), defaultClass('b')] }, /default: a, b/],
-		[
-			{ storageClasses: [fast], persistentVolumeClaims: [claimOf(undefined, { phase: 'Pending' })] },
-			/There is no default StorageClass, but a/,
+		{
+			name: 'there are two defaults',
+			given: { storageClasses: [defaultClass('a'), defaultClass('b')] },
+			findings: [{ severity: 'warning', message: /default: a, b/ }],
+		},
+		{
+			name: 'there is no default',
+			given: { storageClasses: [fast], persistentVolumeClaims: [claimOf(undefined, { phase: 'Pending' })] },
+			findings: [{ severity: 'warning', message: /There is no default StorageClass, but a/ }],
+		},
+	),
+	scene(storageClassMissing, [{ storageClasses: [fast], persistentVolumeClaims: [open] }], {
+		name: 'a claim names an unknown class',
+		given: { persistentVolumeClaims: [open] },
+		findings: [
+			{ severity: 'error', message: /fast, which/, anchor: 'PersistentVolumeClaim/default/data spec.storageClassName' },
 		],
-	),
-	scene(
-		storageClassMissing,
-		[{ storageClasses: [fast], persistentVolumeClaims: [open] }],
-		[{ persistentVolumeClaims: [open] }, /fast, which/],
-	),
+	}),
 	scene(
 		volumeAttachFails,
 		[{ volumeAttachments: [attachmentOf('w-1')], nodes: [w1] }],
-		[
-			{
+		{
+			name: 'attaching fails',
+			given: {
 				volumeAttachments: [
 					attachmentOf('w-1', { attached: false, attachError: { message: 'no device', time: ago(5) } }),
 				],
 				nodes: [w1],
 			},
-			/att-1 on w-1: no device/,
-		],
-		[{ volumeAttachments: [attachmentOf('gone')], nodes: [w1] }, /a volume.*gone, which/],
+			findings: [{ severity: 'error', message: /att-1 on w-1: no device/ }],
+		},
+		{
+			name: 'the node is gone',
+			given: { volumeAttachments: [attachmentOf('gone')], nodes: [w1] },
+			findings: [{ severity: 'error', message: /a volume.*gone, which/ }],
+		},
 	),
 	scene(
 		volumeResizeStuck,
@@ -126,8 +140,9 @@ export const storageScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{
+		{
+			name: 'it waits for a pod',
+			given: {
 				persistentVolumeClaims: [
 					claimOf('fast', {
 						phase: 'Bound',
@@ -135,12 +150,16 @@ export const storageScenes: readonly Scene[] = [
 					}),
 				],
 			},
-			/FileSystemResizePending waiting for a pod/,
-		],
+			findings: [{ severity: 'warning', message: /FileSystemResizePending waiting for a pod/ }],
+		},
 	),
 	scene(
 		csiDriverMissing,
 		[{ csiNodes: [csiNodeOf('csi.example')], volumeAttachments: [attachmentOf('w-1')], nodes: [w1] }],
-		[{ csiNodes: [csiNodeOf()], volumeAttachments: [attachmentOf('w-1')], nodes: [w1] }, /has volumes.*csi\.example/],
+		{
+			name: 'a node lacks the driver',
+			given: { csiNodes: [csiNodeOf()], volumeAttachments: [attachmentOf('w-1')], nodes: [w1] },
+			findings: [{ severity: 'error', message: /has volumes.*csi\.example/ }],
+		},
 	),
 ];

@@ -75,51 +75,90 @@ export const versionScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[{ pods: [at('kube-apiserver', 'cp-1', '1.36.3'), at('kube-apiserver', 'cp-2', '1.34.1')] }, /2 minor versions/],
-		[
-			{ pods: [at('kube-apiserver', 'cp-1', '1.35.3'), at('kube-scheduler', 'cp-1', '1.36.0')] },
-			/version 1\.36; the API servers.*1\.35 to 1\.35/,
+		{
+			name: 'the API servers are far apart',
+			given: { pods: [at('kube-apiserver', 'cp-1', '1.36.3'), at('kube-apiserver', 'cp-2', '1.34.1')] },
+			findings: [{ severity: 'error', message: /2 minor versions/, anchor: 'kube-apiserver image' }],
+		},
+		{
+			name: 'the scheduler is too new',
+			given: { pods: [at('kube-apiserver', 'cp-1', '1.35.3'), at('kube-scheduler', 'cp-1', '1.36.0')] },
+			findings: [
+				{
+					severity: 'error',
+					message: /version 1\.36; the API servers.*1\.35 to 1\.35/,
+					anchor: 'kube-scheduler image',
+				},
+			],
+		},
+	),
+	scene(etcdOlderThanKubeadm, [{ pods: [staticPodOf('etcd', 'cp-1')] }], {
+		name: 'etcd is a minor version behind',
+		given: { pods: [staticPodOf('etcd', 'cp-1', { image: 'registry.k8s.io/etcd:3.5.24-0' })] },
+		findings: [
+			{ severity: 'warning', message: /runs.*kubeadm.*Kubernetes v1\.36\.3.*3\.6\.8-0/, anchor: 'etcd image' },
 		],
-	),
-	scene(
-		etcdOlderThanKubeadm,
-		[{ pods: [staticPodOf('etcd', 'cp-1')] }],
-		[
-			{ pods: [staticPodOf('etcd', 'cp-1', { image: 'registry.k8s.io/etcd:3.5.24-0' })] },
-			/runs.*kubeadm.*Kubernetes v1\.36\.3.*3\.6\.8-0/,
-		],
-	),
-	scene(
-		eventStorm,
-		[{ kubeEvents: [kubeEventOf('BackOff', w1, 'x', { count: 100 })] }],
-		[{ kubeEvents: [kubeEventOf('Sync', w1, 'x', { count: 5000 })] }, /Sync Node: 5000 events.*278.*minute/],
-	),
+	}),
+	scene(eventStorm, [{ kubeEvents: [kubeEventOf('BackOff', w1, 'x', { count: 100 })] }], {
+		name: 'one source floods events',
+		given: { kubeEvents: [kubeEventOf('Sync', w1, 'x', { count: 5000 })] },
+		findings: [{ severity: 'warning', message: /Sync Node: 5000 events.*278.*minute/ }],
+	}),
 	scene(
 		etcdSnapshotFailed,
 		[{ etcdSnapshotFiles: [snapshotOf('a', 3)] }, { etcdSnapshotFiles: notServed }],
-		[
-			{
+		{
+			name: 'a snapshot failed',
+			given: {
 				etcdSnapshotFiles: [
 					snapshotOf('a', 3),
 					snapshotOf('b', 1, { readyToUse: false, error: { message: 'no space', time: ago(60) } }),
 				],
 			},
-			/Snapshot b failed: no space/,
-		],
-		[{ etcdSnapshotFiles: [snapshotOf('a', 72)] }, /newest etcd.*is 3 d old/],
-		[{ etcdSnapshotFiles: [snapshotOf('a', 3, {}, 'file:///var/lib/a')] }, /on the servers themselves/],
+			findings: [{ severity: 'error', message: /Snapshot b failed: no space/ }],
+		},
+		{
+			name: 'the newest snapshot is old',
+			given: { etcdSnapshotFiles: [snapshotOf('a', 72)] },
+			findings: [{ severity: 'warning', message: /newest etcd.*is 3 d old/ }],
+		},
+		{
+			name: 'all snapshots are local',
+			given: { etcdSnapshotFiles: [snapshotOf('a', 3, {}, 'file:///var/lib/a')] },
+			findings: [{ severity: 'info', message: /on the servers themselves/ }],
+		},
 	),
-	scene(
-		etcdSnapshotTokenDiffers,
-		[{ etcdSnapshotFiles: [snapshotOf('a', 3), snapshotOf('b', 9)] }],
-		[{ etcdSnapshotFiles: [snapshotOf('a', 3), snapshotOf('b', 9, {}, 's3://b', 'other')] }, /2 different tokens/],
-	),
+	scene(etcdSnapshotTokenDiffers, [{ etcdSnapshotFiles: [snapshotOf('a', 3), snapshotOf('b', 9)] }], {
+		name: 'the token has changed',
+		given: { etcdSnapshotFiles: [snapshotOf('a', 3), snapshotOf('b', 9, {}, 's3://b', 'other')] },
+		findings: [{ severity: 'warning', message: /2 different tokens/ }],
+	}),
 	scene(
 		k3kClusterUnready,
 		[{ k3kClusters: [k3kOf({})] }],
-		[{ k3kClusters: [k3kOf({}, 'Failed')] }, /inner is not ready: Failed/],
-		[{ k3kClusters: [k3kOf({ persistence: { type: 'ephemeral' } })] }, /loses its data/],
-		[{ k3kClusters: [k3kOf({ servers: 2 })] }, /has 2 servers/],
+		{
+			name: 'the cluster failed',
+			given: { k3kClusters: [k3kOf({}, 'Failed')] },
+			findings: [{ severity: 'error', message: /inner is not ready: Failed/ }],
+		},
+		{
+			name: 'its storage is ephemeral',
+			given: { k3kClusters: [k3kOf({ persistence: { type: 'ephemeral' } })] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /loses its data/,
+					anchor: 'Cluster.k3k.io/default/inner spec.persistence.type',
+				},
+			],
+		},
+		{
+			name: 'it has two servers',
+			given: { k3kClusters: [k3kOf({ servers: 2 })] },
+			findings: [
+				{ severity: 'warning', message: /has 2 servers/, anchor: 'Cluster.k3k.io/default/inner spec.servers' },
+			],
+		},
 	),
 	scene(
 		etcdOperatorDegraded,
@@ -131,23 +170,38 @@ export const versionScenes: readonly Scene[] = [
 				druidEtcds: [druidOf({ Ready: 'True', BackupReady: 'True' })],
 			},
 		],
-		[
-			{ openshiftEtcds: [openshiftOf({ EtcdMembersDegraded: ['True', 'UnhealthyMembers', 'm2 is unhealthy'] })] },
-			/Etcd\/cluster: EtcdMembersDegraded UnhealthyMembers: m2/,
-		],
-		[
-			{ druidEtcds: [druidOf({ Ready: ['False', 'QuorumLost', 'gone'] })] },
-			/Etcd\/default\/main: Ready QuorumLost: gone/,
-		],
-		[
-			{
+		{
+			name: 'a member is degraded',
+			given: {
+				openshiftEtcds: [openshiftOf({ EtcdMembersDegraded: ['True', 'UnhealthyMembers', 'm2 is unhealthy'] })],
+			},
+			findings: [{ severity: 'error', message: /Etcd\/cluster: EtcdMembersDegraded UnhealthyMembers: m2/ }],
+		},
+		{
+			name: 'quorum is lost',
+			given: { druidEtcds: [druidOf({ Ready: ['False', 'QuorumLost', 'gone'] })] },
+			findings: [{ severity: 'error', message: /Etcd\/default\/main: Ready QuorumLost: gone/ }],
+		},
+		{
+			name: 'only backups fail',
+			given: { druidEtcds: [druidOf({ BackupReady: 'False' })] },
+			findings: [{ severity: 'warning', message: /BackupReady/ }],
+		},
+		{
+			name: 'only a controller is degraded',
+			given: { openshiftEtcds: [openshiftOf({ DefragControllerDegraded: 'True' })] },
+			findings: [{ severity: 'warning', message: /DefragControllerDegraded/ }],
+		},
+		{
+			name: 'a task failed',
+			given: {
 				druidTasks: [
 					namespacedOf('druid.gardener.cloud/v1alpha1', 'EtcdOpsTask', 'snapshot', {
 						status: { state: 'Failed', lastErrors: [{ description: 'no bucket' }] },
 					}),
 				],
 			},
-			/EtcdOpsTask\/default\/snapshot failed: Failed, no bucket/,
-		],
+			findings: [{ severity: 'warning', message: /EtcdOpsTask\/default\/snapshot failed: Failed, no bucket/ }],
+		},
 	),
 ];

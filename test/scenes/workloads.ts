@@ -128,12 +128,14 @@ export const workloadScenes: readonly Scene[] = [
 	scene(
 		containerWaiting,
 		[{ pods: [web, podOf('new', waitingFor('ContainerCreating', ''))] }],
-		[
-			{ pods: [podOf('web', { running: crashing({ exitCode: 127 }) })] },
-			/container main.*with code 127.*command was not/,
-		],
-		[
-			{
+		{
+			name: 'a container keeps crashing',
+			given: { pods: [podOf('web', { running: crashing({ exitCode: 127 }) })] },
+			findings: [{ severity: 'error', message: /container main.*with code 127.*command was not/ }],
+		},
+		{
+			name: 'an image cannot be pulled',
+			given: {
 				pods: ['b7zsp', 'x2kvq'].map(suffix =>
 					podOf(`web-6d5f7c8b9d-${suffix}`, {
 						...waitingFor('ImagePullBackOff', 'manifest unknown'),
@@ -141,17 +143,20 @@ export const workloadScenes: readonly Scene[] = [
 					}),
 				),
 			},
-			/Deployment\/default\/web \(web-6d5f7c8b9d-b7zsp, web-6d5f7c8b9d-x2kvq\): .*cannot be pulled.*manifest unknown/,
-		],
+			findings: [
+				{
+					severity: 'error',
+					message:
+						/Deployment\/default\/web \(web-6d5f7c8b9d-b7zsp, web-6d5f7c8b9d-x2kvq\): .*cannot be pulled.*manifest unknown/,
+				},
+			],
+		},
 	),
-	scene(
-		containerOutOfMemory,
-		[{ pods: [web] }],
-		[
-			{ pods: [podOf('web', { running: restarted({ reason: 'OOMKilled', exitCode: 137 }) })] },
-			/container main.*of memory/,
-		],
-	),
+	scene(containerOutOfMemory, [{ pods: [web] }], {
+		name: 'a container was killed',
+		given: { pods: [podOf('web', { running: restarted({ reason: 'OOMKilled', exitCode: 137 }) })] },
+		findings: [{ severity: 'warning', message: /container main.*of memory/ }],
+	}),
 	scene(
 		podStuckCreating,
 		[
@@ -161,46 +166,45 @@ export const workloadScenes: readonly Scene[] = [
 				],
 			},
 		],
-		[
-			{
+		{
+			name: 'a mount fails',
+			given: {
 				pods: [starting],
 				kubeEvents: [kubeEventOf('FailedMount', starting, 'no such share'), kubeEventOf('Pulled', starting, 'x')],
 			},
-			/slow does not start: FailedMount: no such share/,
-		],
-		[{ pods: [starting] }, /does not start: no event shows the/],
+			findings: [{ severity: 'error', message: /slow does not start: FailedMount: no such share/ }],
+		},
+		{
+			name: 'no event has the cause',
+			given: { pods: [starting] },
+			findings: [{ severity: 'error', message: /does not start: no event shows the/ }],
+		},
 	),
-	scene(
-		podUnschedulable,
-		[{ pods: [web, pending('0/1 nodes are available', 1)] }],
-		[
-			{ pods: [pending('0/1 nodes are available: 1 Insufficient cpu.', 20)] },
-			/scheduled: 0\/1 nodes are available: 1 Insufficient cpu/,
-		],
-	),
-	scene(
-		podNotReady,
-		[{ pods: [web] }],
-		[{ pods: [podOf('web', { states: { Ready: ['False', 'ContainersNotReady', 'unready'] } })] }, /not ready: unready/],
-	),
-	scene(
-		podStuckTerminating,
-		[{ pods: [web], nodes: [w1] }],
-		[{ pods: [podOf('web', { meta: doomed })], nodes: [w1] }, /for the finalizers example\.org\/hold/],
-	),
-	scene(
-		failedPodsLeft,
-		[{ pods: [web] }],
-		[
-			{ pods: [failedPod('Evicted', 'The node was low on resource: memory.')] },
-			/left failed: Evicted: The node was low/,
-		],
-	),
-	scene(
-		containerRestartsOften,
-		[{ pods: [podOf('web', { running: restarted({}, 3) })] }],
-		[{ pods: [podOf('web', { running: restarted({}, 9) })] }, /restarted 9 times; it.*with code 1/],
-	),
+	scene(podUnschedulable, [{ pods: [web, pending('0/1 nodes are available', 1)] }], {
+		name: 'no node has enough CPU',
+		given: { pods: [pending('0/1 nodes are available: 1 Insufficient cpu.', 20)] },
+		findings: [{ severity: 'warning', message: /scheduled: 0\/1 nodes are available: 1 Insufficient cpu/ }],
+	}),
+	scene(podNotReady, [{ pods: [web] }], {
+		name: 'a running pod is unready',
+		given: { pods: [podOf('web', { states: { Ready: ['False', 'ContainersNotReady', 'unready'] } })] },
+		findings: [{ severity: 'warning', message: /not ready: unready/ }],
+	}),
+	scene(podStuckTerminating, [{ pods: [web], nodes: [w1] }], {
+		name: 'a finalizer remains',
+		given: { pods: [podOf('web', { meta: doomed })], nodes: [w1] },
+		findings: [{ severity: 'warning', message: /for the finalizers example\.org\/hold/ }],
+	}),
+	scene(failedPodsLeft, [{ pods: [web] }], {
+		name: 'a pod was evicted',
+		given: { pods: [failedPod('Evicted', 'The node was low on resource: memory.')] },
+		findings: [{ severity: 'warning', message: /left failed: Evicted: The node was low/ }],
+	}),
+	scene(containerRestartsOften, [{ pods: [podOf('web', { running: restarted({}, 3) })] }], {
+		name: 'a container restarted nine times',
+		given: { pods: [podOf('web', { running: restarted({}, 9) })] },
+		findings: [{ severity: 'warning', message: /restarted 9 times; it.*with code 1/ }],
+	}),
 	scene(
 		rolloutStuck,
 		[
@@ -211,74 +215,103 @@ export const workloadScenes: readonly Scene[] = [
 				daemonSets: [workloadOfKind('DaemonSet', daemonStatus(2, 2))],
 			},
 		],
-		[
-			{
+		{
+			name: 'a Deployment missed its deadline',
+			given: {
 				deployments: [
 					workloadOfKind('Deployment', {
 						conditions: conditionsAs({ Progressing: ['False', 'ProgressDeadlineExceeded', 'timed out progressing'] }),
 					}),
 				],
 			},
-			/Deployment\/default\/web.*timed out/,
-		],
-		[
-			{ statefulSets: [workloadOfKind('StatefulSet', { replicas: 3, readyReplicas: 1 })] },
-			/StatefulSet\/default\/web has 1 of 3 pods ready/,
-		],
+			findings: [{ severity: 'error', message: /Deployment\/default\/web.*timed out/ }],
+		},
+		{
+			name: 'a StatefulSet is partly ready',
+			given: { statefulSets: [workloadOfKind('StatefulSet', { replicas: 3, readyReplicas: 1 })] },
+			findings: [{ severity: 'warning', message: /StatefulSet\/default\/web has 1 of 3 pods ready/ }],
+		},
 	),
-	scene(
-		podsRefused,
-		[{ kubeEvents: [kubeEventOf('FailedCreate', w1, 'x')] }],
-		[
-			{
-				kubeEvents: [
-					kubeEventOf(
-						'FailedCreate',
-						namespacedOf('apps/v1', 'ReplicaSet', 'web-1'),
-						'pods "web-1-x" is forbidden: exceeded quota: small',
-					),
-				],
-			},
-			/ReplicaSet\/default\/web-1 cannot.*pods/,
-		],
-	),
-	scene(
-		jobFailed,
-		[{ jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: {} })] }],
-		[
-			{ jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: failedJob() })] },
-			/backup failed: BackoffLimitExceeded/,
-		],
-	),
+	scene(podsRefused, [{ kubeEvents: [kubeEventOf('FailedCreate', w1, 'x')] }], {
+		name: 'a quota is exceeded',
+		given: {
+			kubeEvents: [
+				kubeEventOf(
+					'FailedCreate',
+					namespacedOf('apps/v1', 'ReplicaSet', 'web-1'),
+					'pods "web-1-x" is forbidden: exceeded quota: small',
+				),
+			],
+		},
+		findings: [{ severity: 'error', message: /ReplicaSet\/default\/web-1 cannot.*pods/ }],
+	}),
+	scene(jobFailed, [{ jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: {} })] }], {
+		name: 'the backoff limit is reached',
+		given: { jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: failedJob() })] },
+		findings: [{ severity: 'error', message: /backup failed: BackoffLimitExceeded/ }],
+	}),
 	scene(
 		autoscalerStuck,
 		[{ horizontalPodAutoscalers: [autoscalerOf({ AbleToScale: 'True', ScalingActive: 'True' })] }],
-		[
-			{
+		{
+			name: 'metrics are missing',
+			given: {
 				horizontalPodAutoscalers: [
 					autoscalerOf({ AbleToScale: 'True', ScalingActive: ['False', 'FailedGetResourceMetric', 'no metrics'] }),
 				],
 			},
-			/cannot read.*no metrics/,
-		],
+			findings: [{ severity: 'warning', message: /cannot read.*no metrics/ }],
+		},
 	),
 	scene(
 		disruptionBudgetBlocks,
 		[{ podDisruptionBudgets: [budgetOf('web', { minAvailable: 1 }, 1, 2)], pods: [web] }],
-		[{ podDisruptionBudgets: [budgetOf('web', { minAvailable: 2 }, 0, 2)], pods: [web] }, /all of its 2 pods/],
-		[{ podDisruptionBudgets: [budgetOf('web', { minAvailable: 1 }, 0)], pods: [web] }, /has 1 healthy pods and.*1/],
-	),
-	scene(
-		disruptionBudgetsOverlap,
-		[{ podDisruptionBudgets: [budgetOf('web', { minAvailable: 1 }, 1)], pods: [web] }],
-		[
-			{
-				podDisruptionBudgets: [budgetOf('a', { minAvailable: 1 }, 1), budgetOf('b', { minAvailable: 1 }, 1)],
+		{
+			name: 'it requires every pod',
+			given: { podDisruptionBudgets: [budgetOf('web', { minAvailable: 2 }, 0, 2)], pods: [web] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /all of its 2 pods/,
+					anchor: 'PodDisruptionBudget.policy/default/web spec.minAvailable',
+				},
+			],
+		},
+		{
+			name: 'a node is being drained',
+			given: {
+				podDisruptionBudgets: [budgetOf('web', { maxUnavailable: 1 }, 0)],
 				pods: [web],
+				nodes: [nodeOf('w-1', { spec: { unschedulable: true } })],
 			},
-			/is selected by several PodDisruptionBudgets \(a, b\)/,
-		],
+			findings: [
+				{
+					severity: 'error',
+					message: /none can be evicted now/,
+					anchor: 'PodDisruptionBudget.policy/default/web spec.maxUnavailable',
+				},
+			],
+		},
+		{
+			name: 'no healthy pod is spare',
+			given: { podDisruptionBudgets: [budgetOf('web', { minAvailable: 1 }, 0)], pods: [web] },
+			findings: [
+				{
+					severity: 'warning',
+					message: /has 1 healthy pods and.*1/,
+					anchor: 'PodDisruptionBudget.policy/default/web spec.minAvailable',
+				},
+			],
+		},
 	),
+	scene(disruptionBudgetsOverlap, [{ podDisruptionBudgets: [budgetOf('web', { minAvailable: 1 }, 1)], pods: [web] }], {
+		name: 'two budgets select one pod',
+		given: {
+			podDisruptionBudgets: [budgetOf('a', { minAvailable: 1 }, 1), budgetOf('b', { minAvailable: 1 }, 1)],
+			pods: [web],
+		},
+		findings: [{ severity: 'warning', message: /is selected by several PodDisruptionBudgets \(a, b\)/ }],
+	}),
 	scene(
 		disruptionBudgetAboveAutoscaler,
 		[
@@ -288,14 +321,21 @@ export const workloadScenes: readonly Scene[] = [
 				deployments: [workloadOfKind('Deployment')],
 			},
 		],
-		[
-			{
+		{
+			name: 'it requires the minimum of replicas',
+			given: {
 				podDisruptionBudgets: [budgetOf('web', { minAvailable: 2 }, 1)],
 				horizontalPodAutoscalers: [autoscalerOf({}, 2)],
 				deployments: [workloadOfKind('Deployment')],
 			},
-			/2.*pods.*scales down to 2/,
-		],
+			findings: [
+				{
+					severity: 'warning',
+					message: /2.*pods.*scales down to 2/,
+					anchor: 'PodDisruptionBudget.policy/default/web spec.minAvailable',
+				},
+			],
+		},
 	),
 	scene(
 		referenceMissing,
@@ -311,8 +351,9 @@ export const workloadScenes: readonly Scene[] = [
 				secrets: [namespacedOf('v1', 'Secret', 'there')],
 			},
 		],
-		[
-			{
+		{
+			name: 'a Secret is missing',
+			given: {
 				deployments: [
 					workloadOfKind(
 						'Deployment',
@@ -328,8 +369,8 @@ export const workloadScenes: readonly Scene[] = [
 					),
 				],
 			},
-			/Secret gone, which/,
-		],
+			findings: [{ severity: 'error', message: /Secret gone, which/ }],
+		},
 	),
 	scene(
 		configurationMissing,
@@ -354,8 +395,9 @@ export const workloadScenes: readonly Scene[] = [
 				serviceAccounts: [namespacedOf('v1', 'ServiceAccount', 'robot')],
 			},
 		],
-		[
-			{
+		{
+			name: 'three objects are missing',
+			given: {
 				deployments: [
 					workloadOfKind(
 						'Deployment',
@@ -370,10 +412,12 @@ export const workloadScenes: readonly Scene[] = [
 					),
 				],
 			},
-			/ConfigMap gone, which/,
-			/ServiceAccount robot, which/,
-			/ResourceClaimTemplate one-gpu, which.*not/,
-		],
+			findings: [
+				{ severity: 'error', message: /ConfigMap gone, which/ },
+				{ severity: 'error', message: /ServiceAccount robot, which/ },
+				{ severity: 'error', message: /ResourceClaimTemplate one-gpu, which.*not/ },
+			],
+		},
 	),
 ];
 

@@ -2,10 +2,11 @@ import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-
 import assert from 'node:assert/strict';
 import type { Check } from '../../src/engine/check.ts';
 import type { Facts } from '../../src/model/facts.ts';
+import type { Finding } from '../../src/model/finding.ts';
 import { kubernetesResources, type ResourceName } from '../../src/model/kubernetes-resources.ts';
 import type { KubeObject, Listing } from '../../src/model/kubernetes.ts';
 import { scenes } from '../scenes/index.ts';
-import { isResource, stagedFacts, type Staging } from '../scenes/scene.ts';
+import { assertFindings, isResource, stagedFacts, type Staging } from '../scenes/scene.ts';
 import { findingsIn } from '../support/facts.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { KubeStage } from '../support/kube-stage.ts';
@@ -26,9 +27,7 @@ describe('Kubernetes checks with objects from a real API server', function () {
 		server = await startKubeApiServer();
 		stage = new KubeStage(server);
 		await stage.define(
-			scenes
-				.flatMap(({ silent, speaking }) => [...silent, ...speaking.map(({ staging }) => staging)])
-				.flatMap(stagedOf),
+			scenes.flatMap(({ silent, faults }) => [...silent, ...faults.map(({ given }) => given)]).flatMap(stagedOf),
 		);
 		await server.createAll(['fleet'].map(name => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } })));
 		cluster = await openCluster({ file: server.kubeconfig() }, { env: {}, timeoutMs: 30_000, requestMs: 30_000 });
@@ -78,26 +77,24 @@ describe('Kubernetes checks with objects from a real API server', function () {
 		return { ...listing, served: listing.served || written.length === 0, objects };
 	}
 
-	/** Returns the messages of the check for a scene. */
-	async function messagesFor(check: Check, staging: Staging): Promise<readonly string[]> {
+	/** Returns the findings of the check for a scene. */
+	async function findingsFor(check: Check, staging: Staging): Promise<readonly Finding[]> {
 		const staged = stagedOf(staging);
 		try {
 			await stage.put(staged);
-			return findingsIn(check, await factsOn(check, staging)).map(({ message }) => message);
+			return findingsIn(check, await factsOn(check, staging));
 		} finally {
 			await stage.clear(staged);
 		}
 	}
 
-	for (const { check, silent, speaking } of scenes.filter(each => each.check.id !== excluded)) {
+	for (const { check, silent, faults } of scenes.filter(each => each.check.id !== excluded)) {
 		it(check.id, async () => {
 			for (const staging of silent.filter(isServed)) {
-				assert.deepEqual(await messagesFor(check, staging), []);
+				assert.deepEqual(await findingsFor(check, staging), []);
 			}
-			for (const { staging, says } of speaking) {
-				const messages = await messagesFor(check, staging);
-				assert.equal(messages.length, says.length, messages.join('\n') || 'no findings');
-				says.forEach((pattern, index) => assert.match(messages[index] ?? '', pattern));
+			for (const { given, findings } of faults) {
+				assertFindings(await findingsFor(check, given), findings);
 			}
 		});
 	}

@@ -16,7 +16,13 @@ export default check({
 				const since = itemsOf(node, 'spec', 'taints').find(
 					taint => textOf(taint, 'key') === 'node.kubernetes.io/unschedulable',
 				);
-				yield problemWith(node, t('{0} has been cordoned since {1}.', called(node), textOf(since, 'timeAdded') ?? '?'));
+				const time = textOf(since, 'timeAdded');
+				yield problemWith(
+					node,
+					time === undefined
+						? t('{0} is cordoned.', called(node))
+						: t('{0} has been cordoned since {1}.', called(node), time),
+				);
 			}
 		}
 	},

@@ -3,11 +3,11 @@ import { clusterChecks } from '../../../../src/kubernetes/checks/index.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose, findingsOf } from '../../../../src/engine/diagnose.ts';
 import { scenes } from '../../../scenes/index.ts';
-import { stagedFacts } from '../../../scenes/scene.ts';
+import { assertFindings, stagedFacts } from '../../../scenes/scene.ts';
 import { factsOf, findingsIn, now, verdictOf } from '../../../support/facts.ts';
 
 describe('Kubernetes checks with example objects', () => {
-	for (const { check, silent, speaking } of scenes) {
+	for (const { check, silent, faults } of scenes) {
 		describe(check.id, () => {
 			silent.forEach((staging, index) =>
 				it(`passes (${index + 1})`, () => {
@@ -16,25 +16,23 @@ describe('Kubernetes checks with example objects', () => {
 					assert.notEqual(verdict.kind, 'unknown', JSON.stringify(verdict));
 				}),
 			);
-			for (const { staging, says } of speaking) {
-				it(`reports ${says.join(' and ')}`, () => {
-					const messages = findingsIn(check, stagedFacts(staging)).map(({ message }) => message);
-					assert.equal(messages.length, says.length, messages.join('\n') || 'It says nothing.');
-					says.forEach((pattern, index) => assert.match(messages[index] ?? '', pattern));
-				});
+			for (const { name, given, findings } of faults) {
+				it(`fails if ${name}`, () => assertFindings(findingsIn(check, stagedFacts(given)), findings));
 			}
-			it('is unknown without its facts', () => {
-				assert.equal(verdictOf(check, {}).kind, 'unknown');
-			});
 		});
 	}
 
 	it('all have a passing and a failing scene', () => {
 		const staged = new Set(
-			scenes.filter(each => each.silent.length > 0 && each.speaking.length > 0).map(each => each.check.id),
+			scenes.filter(each => each.silent.length > 0 && each.faults.length > 0).map(each => each.check.id),
 		);
 		const unstaged = clusterChecks.map(({ id }) => id).filter(id => !staged.has(id) && !ofTestsOfTheirOwn.has(id));
 		assert.deepEqual(unstaged, []);
+	});
+
+	it('are unknown without facts', () => {
+		const known = clusterChecks.filter(check => verdictOf(check, {}).kind !== 'unknown');
+		assert.deepEqual(known, []);
 	});
 
 	it('report only information for an empty cluster', () => {
