@@ -134,6 +134,8 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		],
 		['failed to get read index from Raft', error],
 		['timed out sending read state'],
+		pattern('waiting for ReadIndex response took too long (3.4)', /^waiting for ReadIndex response took too long, /),
+		pattern('timed out waiting for read index response (3.4)', /^timed out waiting for read index response /),
 	],
 	'requests-failing': [
 		['failed to apply request', { fields: ['request', 'error'] }],
@@ -270,6 +272,7 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 	'clusters-mixed': [
 		['request cluster ID mismatch', { fields: ['remote-peer-id', 'remote-peer-cluster-id'] }],
 		['request sent was ignored by remote peer due to cluster ID mismatch', peer],
+		['request sent was ignored due to cluster ID mismatch', peer],
 		['rejected Raft message to mismatch member', { fields: ['remote-peer-id', 'mismatch-member-id'] }],
 		['ignored streaming request; ID mismatch', { fields: ['remote-peer-id', 'remote-peer-id-header'] }],
 		// Some are normal when a member stops.
@@ -339,14 +342,19 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		),
 		pattern(
 			'scheme is http or unix while …; ignoring …',
-			/^(?:scheme is (?:http|HTTP)|The scheme of \S+ url is http)[^;]*while .*ignor/i,
+			/^(?:scheme is (?:http|HTTP)|The scheme of \S+ url \S+ is HTTP)[^;]*while .*ignor/i,
 			{ fields: ['client-url', 'peer-url'] },
 		),
 		['automatically generate certificates', info],
 		['rejecting HTTP request to prevent DNS rebinding attacks', { fields: ['host'] }],
-		pattern('directory … exist, but the permission is …', /^directory ".*" exist, but the permission is /, {
-			remedy: remedies.dataDirectoryMode,
-		}),
+		pattern(
+			'directory … exist, but the permission is …',
+			/^(?:check file permission: )?directory ".*" exist, but the permission is /,
+			{
+				inError: true,
+				remedy: remedies.dataDirectoryMode,
+			},
+		),
 	],
 	'authentication-failing': [
 		['invalid authentication was requested', { fields: ['user-name'] }],
@@ -367,7 +375,11 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		answer('mvcc: database space exceeded'),
 		pattern('alarm:NOSPACE', /\balarm:NOSPACE\b/),
 	],
-	'quota-doubtful': [['quota exceeds the maximum value', { fields: ['quota-size-bytes'] }], ['disabled backend quota']],
+	'quota-doubtful': [
+		['quota exceeds the maximum value', { fields: ['quota-size-bytes'] }],
+		pattern('backend quota … exceeds maximum (3.4)', /^backend quota \d+ exceeds maximum recommended quota/),
+		['disabled backend quota'],
+	],
 	'health-failing': [
 		['serving /health false; no leader'],
 		['serving /health false; Range fails', error],
@@ -458,6 +470,7 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		pattern('member … has already been bootstrapped', /^member \S+ has already been bootstrapped/),
 		['bootstrap failed', error],
 		['discovery failed', error],
+		['failed to start etcd', error],
 		pattern('member count is unequal', /member count is unequal/, { inError: true }),
 		pattern('PeerURLs: no match found for existing member', /PeerURLs: no match found for existing member/, {
 			inError: true,
@@ -498,10 +511,7 @@ const lines: Readonly<Record<LogTopic, readonly Row[]>> = {
 		),
 		['invalid datadir; both member and proxy directories exist', { fields: ['data-dir'] }],
 		['found invalid file under data directory', { ...asWarning, fields: ['filename'] }],
-		[
-			'Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set',
-			{ fields: ['architecture'] },
-		],
+		['Refusing to run etcd on unsupported architecture since ETCD_UNSUPPORTED_ARCH is not set', { fields: ['arch'] }],
 		['creating peer listener failed', error],
 		pattern('bind: address already in use', /bind: address already in use|cannot assign requested address/, {
 			inError: true,

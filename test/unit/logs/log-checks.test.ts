@@ -5,7 +5,7 @@ import { logChecks } from '../../../src/logs/checks/index.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { diagnose, findingsOf } from '../../../src/engine/diagnose.ts';
 import type { LogDigest } from '../../../src/model/log-facts.ts';
-import { idOfLogLine, logLines } from '../../../src/logs/log-lines.ts';
+import recorded from '../../fixtures/etcd-log-lines.json' with { type: 'json' };
 import { now } from '../../support/facts.ts';
 
 const line = (msg: string, more: object = {}, level = 'warn') =>
@@ -37,15 +37,18 @@ describe('log checks', () => {
 		assert.deepEqual(findingsOf(judge(sound)), []);
 	});
 
-	it('report each line of the table with its severity', () => {
-		for (const row of logLines.filter(({ topic }) => topic !== 'normal')) {
-			const group = { line: idOfLogLine(row), count: row.often ?? 1, lineNumber: 7, details: [] };
-			const [finding, ...more] = findingsOf(judge({ ...sound, groups: [group] }));
-			assert.equal(more.length, 0);
-			assert.equal(finding?.check, `log/${row.topic}`);
-			assert.equal(finding?.severity, row.severity ?? logChecks.find(({ id }) => id === finding?.check)?.severity);
-		}
-	});
+	// Written by real members that were paused, killed, filled, misconfigured and damaged. Results are model-labelled.
+	for (const [result, lines] of Object.entries(recorded)) {
+		it(`judge recorded lines as ${result}`, () => {
+			for (const { etcd, line: text } of lines) {
+				// Some lines count only if they are repeated.
+				const log = digestOf('etcd.log', ...Array<string>(5).fill(text));
+				const found = findingsOf(judge(log)).map(({ check, severity }) => `${check} ${severity}`);
+				assert.deepEqual(found, result === 'normal' ? [] : [result], `etcd ${etcd}: ${text}`);
+				assert.equal(log.groups.length, 1, `not recognized: ${text}`);
+			}
+		});
+	}
 
 	it('report count, time, duration, and subject', () => {
 		const lines = ['a', 'a', 'b'].map(to =>

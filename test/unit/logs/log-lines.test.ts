@@ -52,12 +52,6 @@ describe('the table of log lines', () => {
 		);
 	});
 
-	it('finds a line by its text', () => {
-		for (const row of logLines.filter(({ msg }) => typeof msg === 'string')) {
-			assert.equal(recognizeLogLine(String(row.msg)), row);
-		}
-	});
-
 	for (const [topic, msg] of logged) {
 		it(`matches ${msg.slice(0, 60)}`, () => assert.equal(recognizeLogLine(msg)?.topic, topic));
 	}
@@ -67,9 +61,10 @@ describe('the table of log lines', () => {
 		assert.equal(recognizeLogLine('x', 'became leader at term 4'), undefined);
 	});
 
-	it('is fast for a long message without a match', () => {
-		const since = performance.now();
-		recognizeLogLine('a '.repeat(500_000), 'took too long ('.repeat(100_000));
-		assert.ok(performance.now() - since < 200);
+	it('searches only the start of a long message or error', () => {
+		const after = (length: number) => `${'a'.repeat(length)} no space left on device`;
+		assert.equal(recognizeLogLine(after(1900))?.topic, 'disk-full');
+		assert.equal(recognizeLogLine('x', after(1900))?.topic, 'disk-full');
+		assert.equal(recognizeLogLine(after(2000), after(2000)), undefined);
 	});
 });
