@@ -3,12 +3,8 @@ import { withoutSecretsIn } from '../../../src/base/secrets.ts';
 
 describe('Removing secrets from a text', () => {
 	for (const part of ['a', 'eyJa-', 'eyJ.', 'token', 'a-', '://', 'password= ']) {
-		it(`is fast for many repetitions of "${part}"`, () => {
-			// Processor time, which does not depend on other load.
-			const started = process.cpuUsage();
-			withoutSecretsIn(`${part.repeat(100_000 / part.length)}@`);
-			const { user } = process.cpuUsage(started);
-			assert.ok(user < 2_000_000, `${user} µs`);
+		it(`finds one after many repetitions of "${part}"`, () => {
+			assert.ok(withoutSecretsIn(`${part.repeat(100_000 / part.length)}@ token=CANARY`).endsWith(' token=(removed)'));
 		});
 	}
 

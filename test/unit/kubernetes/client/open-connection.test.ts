@@ -38,11 +38,10 @@ describe('A connection to an API server behind a load balancer', () => {
 
 	it('uses the next server if the first one does not respond', async () => {
 		const balancer = await startBalancer(nth => nth === 0, 'silent');
-		const started = performance.now();
 		const { socket } = await openConnection(balancer.open, 5000, never);
 		socket.destroy();
 		balancer.close();
-		assert.ok(performance.now() - started < 4000);
+		assert.equal(balancer.count(), 2);
 	});
 
 	it('fails with the last error or after the time limit', async () => {

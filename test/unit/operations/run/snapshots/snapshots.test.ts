@@ -9,18 +9,22 @@ import { snapshotsKnownHere } from '../../../../../src/storage/inspect/snapshots
 import { ExpectedError } from '../../../../../src/base/errors.ts';
 import { diskFixture } from '../../../../support/disk-fixture.ts';
 import { makeTempDir, removeTempDir } from '../../../../support/temp-dir.ts';
+import type { StepRun } from '../../../../../src/operations/executor.ts';
 
 describe('The snapshot catalog', () => {
 	let folder: string;
 	beforeEach(() => (folder = makeTempDir('catalogue')));
 	afterEach(() => removeTempDir(folder));
 
-	const run = {
-		deadline: AbortSignal.timeout(60_000),
-		timeoutMs: 60_000,
-		cancelled: new AbortController().signal,
-		tell: () => undefined,
-	};
+	let run: StepRun;
+	beforeEach(() => {
+		run = {
+			deadline: AbortSignal.timeout(60_000),
+			timeoutMs: 60_000,
+			cancelled: new AbortController().signal,
+			tell: () => undefined,
+		};
+	});
 	const aboutOf = (takenAt: number, more = {}) => ({
 		cluster: 'prod',
 		clusterId: 'c1',
