@@ -3,6 +3,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { ageOf } from '../analysis/time.ts';
 import { fieldOf, type KubeObject, numberOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
+import { quorumOf } from '../../etcd/analysis/quorum.ts';
 
 /** A condition that KubeadmControlPlane requires before it replaces an unhealthy Machine. */
 export interface RemediationRule {
@@ -46,7 +47,7 @@ export function remediationRules(
 /** etcd must keep quorum without the member of this Machine. */
 function quorumRule(others: readonly KubeObject[]): RemediationRule {
 	const healthy = others.filter(each => clusterApiCondition(each, 'EtcdMemberHealthy')?.status === 'True').length;
-	const quorum = Math.floor(others.length / 2) + 1;
+	const quorum = quorumOf(others.length);
 	return {
 		isMet: others.length > 0 && healthy >= quorum,
 		words: t(

@@ -5,6 +5,7 @@ import {
 	type RankedDisk,
 } from '../../storage/analysis/disk-comparison.ts';
 import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
+import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
 import { isAssessed, type Assessed, type Assessment, type HostRank } from './assessment.ts';
 import { lossesOfForce, lossesOfNewClusters, unreachedLosses } from './losses.ts';
@@ -95,7 +96,7 @@ function waysOf(
 	if (!best) {
 		return [restore];
 	}
-	const needed = Math.floor(voters / 2) + 1;
+	const needed = quorumOf(voters);
 	const startable = sound.filter(({ host }) => !isCut(seen, host) && !isFolder(seen, host));
 	const running = startable.filter(({ host }) => seen.some(each => each.host.name === host && isRunning(each)));
 	const force: Way = {

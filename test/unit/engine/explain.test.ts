@@ -109,4 +109,27 @@ describe('explain', () => {
 			[['new'], ['old', 'fyi']],
 		);
 	});
+
+	for (const [graver, milder] of [
+		['error', 'warning'],
+		['error', 'info'],
+		['warning', 'info'],
+	] as const) {
+		it(`prefers the cause of one ${graver} to that of two findings of severity ${milder}`, () => {
+			const { causes } = explained(
+				[failing('shared'), failing('a', graver), failing('b', milder), failing('c', milder)],
+				[
+					claiming({ id: 'mild', explains: ['shared', 'b', 'c'] }),
+					claiming({ id: 'grave', explains: ['shared', 'a'] }),
+				],
+			);
+			assert.deepEqual(
+				causes.map(each => [each.cause, each.findings.length]),
+				[
+					['grave', 2],
+					['mild', 2],
+				],
+			);
+		});
+	}
 });

@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { actHostOf, type ActHost } from '../../../src/operations/recovery/act-host.ts';
 import type { Decision } from '../../../src/operations/recovery/decide.ts';
+import { backUpStep } from '../../../src/operations/recovery/force-plan.ts';
 import { planSummary } from '../../../src/operations/plan-summary.ts';
 import { readLook, type HostLook } from '../../../src/operations/recovery/look.ts';
 import { recoveryPlan, type PlanOrder } from '../../../src/operations/recovery/recovery-plan.ts';
-import { restoreToolOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
+import { restoreSteps, restoreToolOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
 import { runbook } from '../../../src/operations/runbook.ts';
 
 function lookOf(entries: Readonly<Record<string, string>>): HostLook {
@@ -191,6 +192,23 @@ spec:
 			lines.includes('- cp1 is not used: it has no etcd data.') && lines.includes('- cp4 is not used: No route.'),
 		);
 		assert.deepEqual(lines.slice(-2), ['Possible data loss', '- Some writes.']);
+	});
+
+	it('checks before it copies or moves data, and before it adds a voter', () => {
+		const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasTrailer: true };
+		const host = { ...hostOf(lookOf(debian)), hasData: true };
+		const steps = [...plan.steps, backUpStep(host), ...restoreSteps(host, file, { kind: 'etcdutl' }, 'plan')];
+		const precheckOf = (prefix: string) => JSON.stringify(steps.find(({ id }) => id.startsWith(prefix))?.precheck);
+		assert.match(precheckOf('back-up-'), /enough space for the copy/);
+		assert.match(precheckOf('bring-'), /enough space for the snapshot/);
+		assert.match(precheckOf('clear-'), /etcd is not running/);
+		assert.match(precheckOf('add-'), /"healthy"/);
+		assert.match(precheckOf('promote-'), /"caught-up"/);
+	});
+
+	it('ends only if all members are healthy voters with the same data', () => {
+		const { postcheck } = plan.steps.find(({ id }) => id === 'healthy') ?? {};
+		assert.match(JSON.stringify(postcheck), /"healthy".*"member-listed".*"CORRUPT".*"same-data"/);
 	});
 
 	it('does not stop a member with a leader, and restarts all control planes before it waits for one', () => {
