@@ -1,7 +1,10 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import files from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { join, resolve } from 'node:path';
+import { mock } from 'node:test';
 import { ClusterBusy, lockCluster } from '../../../src/operations/run/plan-lock.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
@@ -65,5 +68,17 @@ describe('lockCluster', () => {
 		changeLock({ planId: 'second' });
 		await release();
 		assert.match(readFileSync(lock, 'utf8'), /second/);
+	});
+
+	it('refuses if another plan takes a released lock first', async () => {
+		// A double of `link` that always loses the race.
+		mock.method(files, 'link', () => Promise.reject(Object.assign(new Error('exists'), { code: 'EEXIST' })));
+		syncBuiltinESMExports();
+		try {
+			await assert.rejects(lockCluster(folder, 'c1', 'new'), /Another plan for this cluster is starting/);
+		} finally {
+			mock.restoreAll();
+			syncBuiltinESMExports();
+		}
 	});
 });
