@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { Script } from 'node:vm';
+import { cacheFolder } from '../base/node/state-folder.ts';
 
 type Wrapper = (module: { exports: unknown }, folder: string) => void;
 
@@ -11,7 +11,7 @@ type Wrapper = (module: { exports: unknown }, folder: string) => void;
  * function that a run called, which saves a tenth of a diagnosis. V8 rejects code of another version.
  */
 export function loadKept(file: string): unknown {
-	const kept = join(keptFolder(), nameFor(file));
+	const kept = join(cacheFolder(), 'code', nameFor(file));
 	const cachedData = readKept(kept);
 	const script = new Script(`(function (module, __dirname) {${readFileSync(file, 'utf8')}\n})`, {
 		filename: file,
@@ -20,24 +20,16 @@ export function loadKept(file: string): unknown {
 	if (cachedData === undefined || script.cachedDataRejected) {
 		process.once('exit', () => keep(kept, basename(file), script.createCachedData()));
 	}
-	const module = { exports: undefined as unknown };
+	const module = { exports: {} as unknown };
 	// Safe because the script above is this function.
 	(script.runInThisContext() as Wrapper)(module, dirname(file));
 	return module.exports;
 }
 
-/** V8 checks versions and flags, but only the length of the source. */
+/** V8 checks versions and flags, but only the length of the source. All files of npm packages have the same `mtime`. */
 function nameFor(file: string): string {
-	const { size, mtimeMs } = statSync(file);
-	return `${basename(file)}-${process.version}-${size}-${Math.round(mtimeMs)}`;
-}
-
-/** A folder that only this user can write: its content is executed. */
-function keptFolder(env: NodeJS.ProcessEnv = process.env): string {
-	const isWindows = process.platform === 'win32';
-	const base = isWindows ? env['LOCALAPPDATA'] : env['XDG_CACHE_HOME'];
-	const usual = isWindows ? join(homedir(), 'AppData', 'Local') : join(homedir(), '.cache');
-	return join(base === undefined || base === '' ? usual : base, 'quorum', 'code');
+	const { size, ctimeMs } = statSync(file);
+	return `${basename(file)}-${process.version}-${size}-${Math.round(ctimeMs)}`;
 }
 
 /** Undefined if there is none, or if it is not readable or belongs to another user: the script is then compiled again. */
