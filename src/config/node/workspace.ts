@@ -1,12 +1,15 @@
 import { readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
+import { isRelevant } from '../analysis/relevance.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { ReadError, readText } from '../../base/node/read-file.ts';
-import type { SourceFile } from '../parse/index.ts';
+import { configDocumentsOf, parseFiles, problemsOf, type SourceFile } from '../parse/index.ts';
 
 const largestBytes = 1024 * 1024;
+/** Parsing takes about a second per MiB. */
+const maxParsedBytes = 8 * largestBytes;
 const mostFiles = 5000;
 const atOnce = 32;
 
@@ -88,10 +91,31 @@ async function readOne(found: Found, skipped: string[], signal: AbortSignal): Pr
 		const text = (await readText(path, { ...found, maxBytes: largestBytes, signal })).replace(/^\uFEFF/, '');
 		return within === undefined || isOfInterest(path, text) ? [{ path, text }] : [];
 	} catch (error) {
-		if (within === undefined || !(error instanceof ReadError)) {
+		if (!(error instanceof ReadError)) {
+			throw error;
+		}
+		if (within === undefined) {
+			// A hook names every changed file, also a large lock file.
+			if (await isLargeAndUnrelated(path, signal)) {
+				return [];
+			}
 			throw error;
 		}
 		skipped.push(error.message);
 		return [];
 	}
+}
+
+/** Whether a file is over the limit and has no configuration. Keywords are not enough: any hash can contain "etcd". */
+async function isLargeAndUnrelated(path: string, signal: AbortSignal): Promise<boolean> {
+	const about = await stat(path);
+	if (!about.isFile() || about.size <= largestBytes) {
+		return false;
+	}
+	const text = await readText(path, { isRegular: true, signal });
+	if (about.size > maxParsedBytes) {
+		return !isRelevant(text);
+	}
+	const set = parseFiles([{ path, text }]);
+	return problemsOf(set).length === 0 && configDocumentsOf(set).every(({ kind }) => /^(?:other\/|empty$)/.test(kind));
 }

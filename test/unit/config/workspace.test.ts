@@ -33,6 +33,25 @@ describe('readWorkspace', () => {
 		}
 	});
 
+	it('skips a large file that the user named only if it has no configuration', async function () {
+		this.timeout(60_000);
+		const read = (name: string, text: string) => {
+			writeFileSync(join(folder, name), text);
+			return readWorkspace([join(folder, name)], signal);
+		};
+		const hash = `sha512-eTcD${'a'.repeat(2000)}`;
+		const names = Array.from({ length: 600 }, (_, index) => `etcd${index}`);
+		const lock = { packages: Object.fromEntries(names.map(name => [name, { integrity: hash }])) };
+		const nothing = { files: [], skipped: [] };
+		assert.deepEqual(await read('package-lock.json', JSON.stringify(lock, undefined, 2)), nothing);
+		assert.deepEqual(await read('pnpm-lock.yaml', names.map(name => `${name}: ${hash}\n`).join('')), nothing);
+		assert.deepEqual(await read('data.json', JSON.stringify('a'.repeat(9_000_000))), nothing);
+		const comments = `# ${hash}\n`.repeat(600);
+		const kubeadm = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n';
+		await assert.rejects(read('kubeadm.yaml', comments + kubeadm), /larger than 1 MiB/);
+		await assert.rejects(read('etcd.env', `${comments}ETCD_NAME=a\nETCD_DATA_DIR=/a\n`), /larger than 1 MiB/);
+	});
+
 	it('reads files given by the user, also through a link, and throws if it cannot', async () => {
 		writeFileSync(join(folder, 'target'), 'a: 1');
 		symlinkSync('target', join(folder, 'link'));

@@ -55,7 +55,7 @@ describe('readManifests', () => {
 	});
 
 	it('reports missing paths and files that are too large', async () => {
-		write('large.yaml', ' '.repeat(1024 * 1024 + 1));
+		write('large.yaml', 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n'.padEnd(1024 * 1024 + 1));
 		const missing = join(folder, 'missing');
 		await assert.rejects(
 			readManifests([missing], signal),
