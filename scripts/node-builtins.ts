@@ -1,15 +1,20 @@
-import { builtinModules } from 'node:module';
+import { builtinModules, createRequire } from 'node:module';
 import type { Plugin } from 'esbuild';
 
 /**
  * Loads Node.js modules with `process.getBuiltinModule` on first use instead of `import`. An import evaluates all exports of
- * a module, including lazy ones: `import 'node:http'` loads undici, which takes about 25 ms.
+ * a module, including lazy ones: `import 'node:http'` loads undici, which takes about 25 ms. A module has the exports of the
+ * Node.js that builds, so an export that Node.js 20 lacks must be taken from `process.getBuiltinModule` directly.
  */
 export const nodeBuiltins: Plugin = {
 	name: 'node-builtins',
 	setup(build) {
 		const names = new Set(builtinModules.map(name => name.replace(/^node:/, '')));
-		build.onResolve({ filter: /^(node:)?[a-z0-9_]+(\/[a-z0-9_]+)?$/ }, ({ path }) => {
+		build.onResolve({ filter: /^(node:)?[a-z0-9_]+(\/[a-z0-9_]+)?$/ }, ({ path, kind }) => {
+			if (path === 'node:module' && kind === 'dynamic-import') {
+				// Provides the replacement of `process.getBuiltinModule` where that is missing.
+				return { path, external: true };
+			}
 			const name = path.replace(/^node:/, '');
 			return names.has(name) ? { path: name, namespace: 'node-builtin', sideEffects: false } : undefined;
 		});
@@ -19,7 +24,7 @@ export const nodeBuiltins: Plugin = {
 
 function contentsFor(name: string): string {
 	const taken = `process.getBuiltinModule(${JSON.stringify(`node:${name}`)})`;
-	const known: unknown = process.getBuiltinModule(name);
+	const known: unknown = createRequire(import.meta.url)(`node:${name}`);
 	if (typeof known === 'function') {
 		return `module.exports = ${taken};`;
 	}

@@ -1,8 +1,14 @@
+#!/usr/bin/env node
+import { completeOlderNode } from './cli/older-node.ts';
+
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-if (major < 22 || (major === 22 && minor < 15)) {
-	process.stderr.write(`quorum: needs Node 22.15 or newer; this is ${process.versions.node}.\n`);
+if (major < 22 && !(major === 20 && minor >= 19)) {
+	process.stderr.write(`quorum: needs Node.js 20.19, 22 or newer; this is ${process.versions.node}.\n`);
 	process.exitCode = 2;
 } else {
+	if (major < 24) {
+		await completeOlderNode();
+	}
 	const args = process.argv.slice(2);
 	// In the build, both are separate scripts that use cached compiled code.
 	const { run } = await (args[0] === 'diagnose' ? import('./cli/diagnose-main.ts') : import('./cli/main.ts'));

@@ -1,5 +1,5 @@
-import type { Readable } from 'node:stream';
-import { createGunzip, createZstdDecompress } from 'node:zlib';
+import type { Readable, Transform } from 'node:stream';
+import { createGunzip } from 'node:zlib';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
@@ -101,6 +101,7 @@ export async function* logLines(
 		throw new ExpectedError(t('Cannot read file {0}: {1}', path, messageOf(error)));
 	} finally {
 		signal.removeEventListener('abort', stop);
+		source.destroy();
 	}
 }
 
@@ -108,9 +109,19 @@ function unpacked(source: Readable, head: Uint8Array): Readable {
 	if (!beginsWith(head, gzipMagic) && !beginsWith(head, zstdMagic)) {
 		return source;
 	}
-	const unpacking = beginsWith(head, gzipMagic) ? createGunzip() : createZstdDecompress();
+	const unpacking = beginsWith(head, gzipMagic) ? createGunzip() : createUnzstd();
 	source.on('error', error => unpacking.destroy(error));
 	return source.pipe(unpacking);
+}
+
+function createUnzstd(): Transform {
+	const { createZstdDecompress } = process.getBuiltinModule('node:zlib');
+	if (typeof createZstdDecompress !== 'function') {
+		throw new ExpectedError(
+			t('zstd needs Node.js 22.15 or later; this is {0}. Unpack the file with `zstd -d` first.', process.versions.node),
+		);
+	}
+	return createZstdDecompress();
 }
 
 async function* linesIn(source: Readable): AsyncGenerator<readonly string[]> {

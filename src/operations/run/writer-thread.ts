@@ -16,7 +16,7 @@ interface Failure {
 /** Writes and hashes a file in a worker thread. Shared buffers must not change until `write` resolves. */
 export class WriterThread {
 	readonly #fd: number;
-	readonly #worker = new Worker(`(${work.toString()})()`, { eval: true });
+	readonly #worker = new Worker(`(${work.toString()})(require)`, { eval: true });
 	readonly #waiting: PromiseWithResolvers<Uint8Array>[] = [];
 
 	constructor({ fd }: FileHandle) {
@@ -56,10 +56,10 @@ function errorOf({ message, details }: Failure): Error {
 }
 
 /** Passed to the thread as source text, so it cannot use anything else in this file. */
-function work(): void {
-	const { createHash } = process.getBuiltinModule('node:crypto');
-	const { writeSync } = process.getBuiltinModule('node:fs');
-	const { parentPort } = process.getBuiltinModule('node:worker_threads');
+function work(load: typeof process.getBuiltinModule): void {
+	const { createHash } = load('node:crypto');
+	const { writeSync } = load('node:fs');
+	const { parentPort } = load('node:worker_threads');
 	const hash = createHash('sha256');
 	const done = new Uint8Array();
 	const carryOut = ({ fd, bytes, summed }: Order): Uint8Array => {

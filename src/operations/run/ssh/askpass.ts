@@ -61,9 +61,9 @@ async function answer(socket: Socket, token: string, { password, passphrase }: H
  * Gets the answer to a prompt from the process that started `ssh`, and prints it. Runs in a separate process, from its
  * source text. The token is in the environment, because other users can read arguments.
  */
-export function askForAnswer(prompt: string | undefined): void {
+export function askForAnswer(prompt: string | undefined, load: typeof process.getBuiltinModule): void {
 	const [port, token] = (process.env['QUORUM_ASKPASS'] ?? '').split(' ');
-	const net = process.getBuiltinModule('node:net');
+	const net = load('node:net');
 	const socket = net.connect(Number(port), '127.0.0.1', () => socket.end(`${token} ${prompt}`));
 	let answer = '';
 	socket.on('data', data => (answer += String(data)));
@@ -73,6 +73,6 @@ export function askForAnswer(prompt: string | undefined): void {
 
 /** In VS Code, `process.execPath` is Electron, which needs `ELECTRON_RUN_AS_NODE` to run as Node.js. */
 function scriptFor(port: number, token: string): string {
-	const command = shellCommand([process.execPath, '-e', `(${askForAnswer.toString()})(process.argv[1])`]);
+	const command = shellCommand([process.execPath, '-e', `(${askForAnswer.toString()})(process.argv[1], require)`]);
 	return `#!/bin/sh\nQUORUM_ASKPASS='${port} ${token}' ELECTRON_RUN_AS_NODE=1 exec ${command} -- "$1"\n`;
 }
