@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { dirname, join, relative, resolve } from 'node:path';
+import { relative, resolve } from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import protobuf from 'protobufjs';
 import { nodeBuiltins } from './node-builtins.ts';
@@ -17,6 +17,7 @@ export const entries = {
 	'cli-mcp': 'src/mcp/server.ts',
 	'library-client-node': 'src/operations/run/kubernetes/client-node.ts',
 	'library-etcd3': 'src/etcd/client/etcd3.ts',
+	'library-polyfills': 'src/cli/polyfills.ts',
 	'library-ws': 'src/kubernetes/client/ws.ts',
 	extension: 'src/extension.ts',
 	webview: 'src/webview/main.ts',
@@ -30,6 +31,7 @@ const apartFiles = [
 	{ source: /\/mcp\/server\.ts$/, file: 'cli-mcp', exports: 'serve' },
 	{ source: /\/client-node\.ts$/, file: 'library-client-node', exports: 'applyObject' },
 	{ source: /\/etcd3\.ts$/, file: 'library-etcd3', exports: 'openEtcd3' },
+	{ source: /\/polyfills\.ts$/, file: 'library-polyfills', exports: '' },
 	{ source: /\/ws\.ts$/, file: 'library-ws', exports: 'Receiver, Sender' },
 ];
 
@@ -84,33 +86,32 @@ const oneStartupChunk: Plugin = {
 	},
 };
 
-/** Changes libraries so that they need no other files and no environment variables. */
+/** Chooses among the files that libraries publish. Their code is bundled as it is. */
 export const libraries: Plugin = {
 	name: 'libraries',
 	setup(build) {
-		// etcd3 reads the protocol from a file next to its own code.
-		build.onLoad({ filter: /etcd3[/\\]lib[/\\]connection-pool\.js$/ }, async ({ path }) => {
-			const file = join(dirname(path), '..', 'proto', 'rpc.proto');
-			const protocol = JSON.stringify(new protobuf.Root().loadSync(file, { keepCase: true }).toJSON());
-			const code = await readFile(path, 'utf8');
-			const contents = code.replace(/loadSync\)\(`[^`]+`/, () => `fromJSON)(${protocol}`);
-			if (contents === code) {
-				throw new Error(`${path} reads its protocol in another way.`);
-			}
-			return { contents };
+		// For each token, yaml's build for Node.js reads a variable that makes it print the file, which can be a kubeconfig.
+		// Its default build reads none.
+		build.onResolve({ filter: /^yaml(\/|$)/ }, ({ path }) => {
+			const { exports } = JSON.parse(readFileSync('node_modules/yaml/package.json', 'utf8'));
+			return { path: resolve('node_modules/yaml', exports[path.replace('yaml', '.')].default) };
 		});
-		// For each token, yaml reads a variable that makes it print the file, which can be a kubeconfig. That is also slow.
-		build.onLoad({ filter: /yaml[/\\]dist[/\\]\w+[/\\](parser|composer)\.js$/ }, async ({ path }) => ({
-			contents: (await readFile(path, 'utf8')).replace(/node_process\.env\.LOG_\w+/g, 'false'),
-		}));
-		// client-node uses our connections. Its own would need undici, which is twice as large as the rest.
-		build.onResolve({ filter: /^undici$/ }, ({ path }) => ({ path, namespace: 'unused' }));
-		build.onLoad({ filter: /.*/, namespace: 'unused' }, () => ({ contents: 'export const fetch = undefined;' }));
+		// Lets esbuild omit the modules of client-node of which nothing is used, as "sideEffects" in its package.json would.
+		// Among them is its own transport with undici, which does not load on Node.js 20.
+		build.onResolve({ filter: /^\..*\.js$/ }, ({ path, resolveDir }) =>
+			/@kubernetes[/\\]client-node[/\\]dist/.test(resolveDir)
+				? { path: resolve(resolveDir, path), sideEffects: false }
+				: undefined,
+		);
 	},
 };
 
+const etcdProtocol = new protobuf.Root().loadSync('node_modules/etcd3/proto/rpc.proto', { keepCase: true });
 const { version } = JSON.parse(readFileSync('package.json', 'utf8')) as { version: string };
-const constants = { QUORUM_VERSION: JSON.stringify(version) };
+const constants = {
+	QUORUM_VERSION: JSON.stringify(version),
+	QUORUM_ETCD_PROTOCOL: JSON.stringify(JSON.stringify(etcdProtocol)),
+};
 
 export function bundleOptions(name: keyof typeof entries): BuildOptions & { metafile: true } {
 	return { ...common(name), ...(name === 'web' && forBrowser), ...(/^(cli|library)-/.test(name) && forScripts) };
@@ -141,7 +142,7 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		// Runs in a webview without Node.js modules.
 		...(name === 'webview'
 			? { platform: 'browser', format: 'iife', target: 'es2024' }
-			: { platform: 'node', format: 'esm', target: 'node22' }),
+			: { platform: 'node', format: 'esm', target: 'node20.19' }),
 		splitting: name === 'extension',
 		minify: true,
 		legalComments: 'none',

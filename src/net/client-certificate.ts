@@ -53,6 +53,32 @@ export function makeClientCertificate(
 		publicKey.export({ type: 'spki', format: 'der' }),
 		der.explicit(3, der.sequence(...clientExtensions, authorityKeyOf(issuer))),
 	);
+	return signed(body, signer, privateKey);
+}
+
+/** A certificate for a server and its client in this process. It is valid at any time, so that a wrong clock has no effect. */
+export function makeSelfSignedCertificate(hostName: string): { readonly cert: Buffer; readonly key: Buffer } {
+	const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+	const names = der.sequence(der.oid('2.5.29.17'), der.octets(der.sequence(der.implicit(2, Buffer.from(hostName)))));
+	const body = der.sequence(
+		der.explicit(0, der.integer(Buffer.of(2))),
+		der.integer(serialNumber()),
+		algorithmOf(privateKey).id,
+		nameOf(hostName),
+		der.sequence(der.utcTime(new Date(0)), der.noExpiry),
+		nameOf(hostName),
+		publicKey.export({ type: 'spki', format: 'der' }),
+		der.explicit(3, der.sequence(names)),
+	);
+	return signed(body, privateKey, privateKey);
+}
+
+function signed(
+	body: Buffer,
+	signer: KeyObject,
+	privateKey: KeyObject,
+): { readonly cert: Buffer; readonly key: Buffer } {
+	const algorithm = algorithmOf(signer);
 	const whole = der.sequence(body, algorithm.id, der.bits(sign(algorithm.hash, body, signer)));
 	return {
 		cert: Buffer.from(new X509Certificate(whole).toString()),

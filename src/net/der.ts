@@ -12,6 +12,8 @@ export const der = {
 	utf8: (text: string): Buffer => tlv(0x0c, Buffer.from(text)),
 	/** `YYMMDDhhmmssZ`: the format that X.509 requires until 2049. */
 	utcTime: (date: Date): Buffer => tlv(0x17, Buffer.from(date.toISOString().replace(/^..|[-:T]|\.\d+/g, ''))),
+	/** RFC 5280, 4.1.2.5. */
+	noExpiry: tlv(0x18, Buffer.from('99991231235959Z')),
 	explicit: (tag: number, part: Buffer): Buffer => tlv(0xa0 | tag, part),
 	implicit: (tag: number, bytes: Buffer): Buffer => tlv(0x80 | tag, bytes),
 } as const;

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
+import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster, type EtcdVersion } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
 
@@ -51,4 +53,63 @@ describe('The keys of a running cluster', function () {
 			);
 		});
 	}
+
+	it('are read and watched with a password, also after a restart made the token invalid', async () => {
+		// A member restores the tokens that were issued after its last snapshot.
+		cluster = await startCluster({ size: 1, flags: ['--snapshot-count=1'] });
+		await cluster.etcdctl(['user', 'add', 'root:not-real']);
+		await cluster.etcdctl(['auth', 'enable']);
+		const connection = { name: '', endpoints: cluster.endpoints, user: 'root' };
+		keys = await LiveKeys.open(connection, { password: 'wrong' }, 20_000);
+		await assert.rejects(keys.count('/'), /invalid user ID or password/);
+		keys.close();
+		keys = await LiveKeys.open(connection, { password: 'not-real' }, 20_000);
+		const seen: string[] = [];
+		const host = {
+			onChange: ({ what }: LiveChange) => seen.push(what),
+			onState: () => undefined,
+			onEnd: (reason: string) => seen.push(reason),
+		};
+		await keys.watch('/a', false, host, new AbortController().signal);
+		await cluster.etcdctl(['--user=root:not-real', 'put', 'other', '1']);
+		await cluster.member(0).restart();
+		await cluster.etcdctl(['--user=root:not-real', 'put', '/a', '1']);
+		await until('the change after the restart', () => seen.length > 0, 60_000);
+		assert.deepEqual(seen, ['created']);
+		assert.equal(await keys.count('/'), 1);
+	});
+
+	it('are watched over one connection for longer than the time limit', async () => {
+		cluster = await startCluster({ size: 1 });
+		const timeoutMs = 3000;
+		keys = await LiveKeys.open({ name: '', endpoints: cluster.endpoints }, {}, timeoutMs);
+		const states: unknown[] = [];
+		const host = { onChange: () => undefined, onState: (state: unknown) => states.push(state), onEnd: assert.fail };
+		await keys.watch('/a', false, host, new AbortController().signal);
+		await sleep(timeoutMs + 500);
+		assert.deepEqual(states, []);
+	});
+
+	it('are read by the built command line although proxy variables are set', async () => {
+		cluster = await startCluster({ size: 1 });
+		await cluster.etcdctl(['put', '/a', 'the value']);
+		// etcd is no proxy, so using it as one fails.
+		const url = cluster.member(0).clientUrl;
+		const env = { grpc_proxy: url, https_proxy: url, http_proxy: url, no_proxy: '', no_grpc_proxy: '' };
+		const { stdout, stderr } = await quorum(['keys', 'get', '/a', '--endpoints', url], env);
+		assert.match(stdout, /the value/, stderr);
+	});
+
+	it('name the stage at which the connection to the member failed', async () => {
+		cluster = await startCluster({ size: 1, tls: true });
+		const refusal = async (files: { caFile?: string }, reason: RegExp) => {
+			keys?.close();
+			keys = await LiveKeys.open({ name: '', endpoints: cluster?.endpoints ?? [], ...files }, {}, 20_000);
+			await assert.rejects(keys.count('/'), reason);
+		};
+		await refusal({}, /server certificate is not trusted/);
+		await refusal({ caFile: cluster.tls?.ca ?? '' }, /requires a client certificate/);
+		await cluster.member(0).kill();
+		await refusal({}, /TCP connection failed/);
+	});
 });

@@ -1,3 +1,4 @@
+import type { Duplex } from 'node:stream';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { orAborted } from '../../base/or-aborted.ts';
@@ -7,8 +8,9 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../../etcd/client/etcd3.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
 import { MemberClient } from '../../etcd/client/member-client.ts';
+import { openRelay, type Relay } from '../../net/relay.ts';
 import { silenceOfCall } from '../../net/silence.ts';
-import { openSocket } from '../../net/socket.ts';
+import { openSocket, silenceOfTls } from '../../net/socket.ts';
 import { changedFields, type FieldChange } from '../../backup/object-versions.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { decodeValue } from '../../storage/format/decoded-value.ts';
@@ -88,8 +90,10 @@ const shortestRestMs = 5;
 export class LiveKeys {
 	readonly #client: Etcd3;
 	readonly #sockets: MemberSockets;
+	readonly #relay: Relay;
 
-	private constructor(client: Etcd3, sockets: MemberSockets) {
+	private constructor(client: Etcd3, sockets: MemberSockets, relay: Relay) {
+		this.#relay = relay;
 		this.#client = client;
 		this.#sockets = sockets;
 	}
@@ -99,11 +103,13 @@ export class LiveKeys {
 		const urls = await givenUrls(connection, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
 		const sockets = new MemberSockets(urls, access, timeoutMs);
 		const { openEtcd3 } = await import('../../etcd/client/etcd3.ts');
-		return new LiveKeys(openEtcd3(sockets), sockets);
+		const relay = await openRelay(() => sockets.open());
+		return new LiveKeys(openEtcd3(relay, sockets), sockets, relay);
 	}
 
 	close(): void {
 		this.#client.close();
+		this.#relay.close();
 		this.#sockets.close();
 	}
 
@@ -254,11 +260,17 @@ class MemberSockets implements Etcd3Host {
 		this.#closed.abort();
 	}
 
-	open(): ReturnType<Etcd3Host['open']> {
+	open(): Promise<Duplex> {
 		return this.#first(async (url, signal) => {
-			const isSecure = url.startsWith('https:');
-			const context = isSecure ? secureContextOf(this.#access) : undefined;
-			return { isSecure, ...(await openSocket(new URL(url), this.#access, context, 'h2', signal)) };
+			const context = url.startsWith('https:') ? secureContextOf(this.#access) : undefined;
+			const { socket } = await openSocket(new URL(url), this.#access, context, 'h2', signal);
+			// The library only sees that the relay disconnects. TLS 1.3 rejects a client certificate after the handshake.
+			let hasResponded = false;
+			socket.pause().once('data', () => (hasResponded = true));
+			return socket.on('error', error => {
+				const reason = context && !hasResponded ? silenceOfTls(error, this.#access) : error;
+				this.failure = new ExpectedError(t('{0}: {1}', url, reason.message));
+			});
 		});
 	}
 
@@ -279,13 +291,17 @@ class MemberSockets implements Etcd3Host {
 	async #first<T>(work: (url: string, signal: AbortSignal) => Promise<T>): Promise<T> {
 		const reasons: string[] = [];
 		for (const url of this.#urls) {
+			// The signal also ends an open connection, so the time limit must not outlast the attempt.
+			const late = new AbortController();
+			const timer = setTimeout(() => late.abort(), this.timeoutMs).unref();
 			try {
-				const signal = AbortSignal.any([this.#closed.signal, AbortSignal.timeout(this.timeoutMs)]);
-				const result = await work(url, signal);
+				const result = await work(url, AbortSignal.any([this.#closed.signal, late.signal]));
 				this.failure = undefined;
 				return result;
 			} catch (error) {
 				reasons.push(t('{0}: {1}', url, messageOf(error)));
+			} finally {
+				clearTimeout(timer);
 			}
 		}
 		this.failure = new ExpectedError([t('No member responded.'), ...reasons].join(' '));

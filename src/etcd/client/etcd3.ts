@@ -1,16 +1,15 @@
+// Must precede etcd3.
+import './etcd3-protocol.ts';
 import { InterceptingCall, status, type Interceptor, type StatusObject } from '@grpc/grpc-js';
-import { Http2SubchannelConnector } from '@grpc/grpc-js/build/src/transport.js';
 import { ExponentialBackoff, noop } from 'cockatiel';
 import { Etcd3 } from 'etcd3';
-import type { Duplex } from 'node:stream';
+import type { Relay } from '../../net/relay.ts';
 import { livePaths } from './live-paths.ts';
 
 export type { Etcd3, IKeyValue, Watcher } from 'etcd3';
 
-/** What etcd3 must not decide by itself: how to connect, and who the user is. */
+/** What etcd3 must not decide by itself: who the user is, and how long to wait. */
 export interface Etcd3Host {
-	/** Opens a connection to a member; called again when it is lost. */
-	open(): Promise<{ readonly socket: Duplex; readonly isSecure: boolean }>;
 	/** The token for each call; undefined without a user. */
 	token(): Promise<string | undefined>;
 	/** The member does not accept the token any more. */
@@ -27,30 +26,16 @@ const [shortestPauseMs, longestPauseMs] = [200, 5000];
 /** etcd accepts requests of up to 1.5 MiB by default, so a page of keys with values is smaller. */
 const mostBytes = 64 * 1024 * 1024;
 
-interface Connector {
-	createSession(opened: { socket: Duplex; secure: boolean }, address: unknown, options: unknown): Promise<never>;
-}
-
-const { connect } = Http2SubchannelConnector.prototype;
-
-/** grpc-js has no option for own sockets. */
-Http2SubchannelConnector.prototype.connect = async function (address, credentials, options) {
-	const host = options['quorum.host'] as Etcd3Host | undefined;
-	if (!host) {
-		// Other code in this process uses grpc-js, too.
-		return connect.call(this, address, credentials, options);
-	}
-	const { socket, isSecure } = await host.open();
-	return (this as unknown as Connector).createSession({ socket, secure: isSecure }, address, options);
-};
-
 /** The library with our connections. This file is a bundle of its own, so it has no text for users. */
-export function openEtcd3(host: Etcd3Host): Etcd3 {
+export function openEtcd3({ port, serverName, cert, key }: Relay, host: Etcd3Host): Etcd3 {
 	return new Etcd3({
-		// Not resolved: `open` chooses the endpoint.
-		hosts: 'unix:etcd',
+		hosts: `ipv4:127.0.0.1:${port}`,
+		credentials: { rootCertificate: cert, certChain: cert, privateKey: key },
 		grpcOptions: {
-			'quorum.host': host,
+			'grpc.ssl_target_name_override': serverName,
+			'grpc.default_authority': serverName,
+			// A proxy cannot reach the relay.
+			'grpc.enable_http_proxy': 0,
 			'grpc.use_local_subchannel_pool': 1,
 			'grpc.keepalive_time_ms': keepAliveMs,
 			'grpc.keepalive_timeout_ms': host.timeoutMs,
@@ -82,6 +67,8 @@ function withToken(host: Etcd3Host, isStream: boolean): Interceptor {
 				if (isStream) {
 					// Otherwise, the watch of a member without a leader stays open and silent.
 					metadata.set('hasleader', 'true');
+					// A watch with an expired token is canceled for good, unlike other calls, which are repeated.
+					host.forgetToken();
 				}
 				const listener = {
 					onReceiveStatus(end: StatusObject, report: (end: StatusObject) => void) {
@@ -98,7 +85,11 @@ function withToken(host: Etcd3Host, isStream: boolean): Interceptor {
 						}
 						start(metadata, listener);
 					},
-					(error: Error) => call.cancelWithStatus(status.UNAUTHENTICATED, error.message),
+					(error: Error) => {
+						// A call that has not started reports no status, so it would never end.
+						start(metadata, listener);
+						call.cancelWithStatus(status.UNAUTHENTICATED, error.message);
+					},
 				);
 			},
 		});

@@ -1,7 +1,10 @@
-import { ResponseContext, wrapHttpLibrary } from '@kubernetes/client-node/dist/gen/http/http.js';
-import { ServerConfiguration } from '@kubernetes/client-node/dist/gen/servers.js';
-import { KubernetesObjectApi } from '@kubernetes/client-node/dist/object.js';
-import { PatchStrategy } from '@kubernetes/client-node/dist/patch.js';
+import {
+	KubernetesObjectApi,
+	PatchStrategy,
+	ResponseContext,
+	ServerConfiguration,
+	wrapHttpLibrary,
+} from '@kubernetes/client-node';
 
 /** A request of the library. */
 export interface ObjectRequest {
