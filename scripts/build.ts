@@ -1,9 +1,12 @@
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
-import { build } from 'esbuild';
+import { build, type Metafile } from 'esbuild';
 import { bundleOptions, entries } from './bundles.ts';
+import { noticeOf } from './notice.ts';
 
 /** Builds all bundles into `dist`; the metafiles list their content. */
-const sourcemap = process.argv.includes('--production') ? false : 'linked';
+const isProduction = process.argv.includes('--production');
+const sourcemap = isProduction ? false : 'linked';
+const metafiles: Metafile[] = [];
 
 await rm('dist', { recursive: true, force: true });
 await mkdir('dist/meta', { recursive: true });
@@ -16,4 +19,8 @@ for (const name of Object.keys(entries) as (keyof typeof entries)[]) {
 		await writeFile(path, (await readFile(path, 'utf8')).replace(/[\u0080-\uffff]/g, escape));
 	}
 	await writeFile(`dist/meta/${name}.json`, JSON.stringify(metafile));
+	metafiles.push(metafile);
+}
+if (isProduction) {
+	await writeFile('dist/THIRD_PARTY_NOTICES.txt', await noticeOf(metafiles));
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { copyFile, mkdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rename, stat, writeFile } from 'node:fs/promises';
 import { basename, join, resolve } from 'node:path';
 import { build, type Metafile } from 'esbuild';
 import { bundleOptions, libraries } from './bundles.ts';
@@ -10,7 +10,7 @@ import { run } from './setup/exec.mjs';
 import { which } from './setup/paths.mjs';
 
 /**
- * `npm run executables [-- npm|linux-x64|linux-arm64]`: the command line as a package for npx, and as one file for hosts without Node.js.
+ * `npm run executables [-- npm|linux-x64|linux-arm64]`: the command line as the file of `npm pack`, and as one file for hosts without Node.js.
  * The latter take minutes. `strip` makes them a fifth smaller. Node.js must compile its own
  * code cache, so that of another architecture runs in an `emulator`.
  */
@@ -34,16 +34,19 @@ if (unknown !== undefined) {
 	throw new Error(`Unknown target ${unknown}. Use npm, linux-x64 or linux-arm64.`);
 }
 
-const { version, license, engines, devDependencies } = JSON.parse(await readFile('package.json', 'utf8'));
+const { version, devDependencies } = JSON.parse(await readFile('package.json', 'utf8'));
 const out = resolve('dist', 'executables');
-await rm(out, { recursive: true, force: true });
-await mkdir(out, { recursive: true });
+const npmPackage = `quorum-${version}.tgz`;
+// Comes first, because its build empties `dist`.
+await run('npm', ['pack', '--ignore-scripts=false']);
+await mkdir(out);
+await rename(npmPackage, join(out, npmPackage));
 
 const script = join(out, 'quorum.cjs');
 const metafile = await bundle();
 const notice = `${await noticeOf([metafile])}\nThe executables also contain Node.js. Its license: https://github.com/nodejs/node/blob/v${devDependencies.node}/LICENSE\n`;
 const sbom = JSON.stringify(await sbomOf(metafile), undefined, 2);
-const files = [await npmPackage()];
+const files = [join(out, npmPackage)];
 for (const target of targets.filter(({ name }) => isWanted(name))) {
 	files.push(await executable(target));
 }
@@ -65,7 +68,7 @@ async function bundle(): Promise<Metafile> {
 		import { askForAnswer } from './operations/run/ssh/askpass.ts';
 		if (process.env.QUORUM_ASKPASS) {
 			// An executable cannot run other code with -e.
-			askForAnswer(process.argv.at(-1));
+			askForAnswer(process.argv.at(-1), process.getBuiltinModule);
 		} else {
 			void run(process.argv.slice(2)).then(code => { process.exitCode = code; });
 		}`;
@@ -85,20 +88,6 @@ async function fill(folder: string, program: string): Promise<void> {
 	await writeFile(join(folder, 'THIRD_PARTY_NOTICES.txt'), notice);
 	await writeFile(join(folder, 'sbom.cdx.json'), sbom);
 	await copyFile(program, join(folder, 'bin', basename(program)));
-}
-
-/** A package file for `npx` and `npm install --global` without a registry. */
-async function npmPackage(): Promise<string> {
-	const folder = join(out, 'package');
-	await fill(folder, script);
-	const program = join('bin', basename(script));
-	await writeFile(join(folder, program), `#!/usr/bin/env node\n${await readFile(script, 'utf8')}`);
-	const { node } = engines;
-	const manifest = { name: 'quorum', version, license, engines: { node }, bin: { quorum: program } };
-	await writeFile(join(folder, 'package.json'), JSON.stringify(manifest, undefined, 2));
-	const packed = join(out, `quorum-${version}.tgz`);
-	await run('tar', ['-czf', packed, '-C', out, 'package']);
-	return packed;
 }
 
 async function executable({ name, strip, emulator, packages }: (typeof targets)[number]): Promise<string> {

@@ -1,10 +1,7 @@
 import { spawn } from 'node:child_process';
-import { readFile, stat, writeFile } from 'node:fs/promises';
+import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createVSIX } from '@vscode/vsce';
-import type { Metafile } from 'esbuild';
-import { entries } from './bundles.ts';
-import { noticeOf } from './notice.ts';
 import { problemsOfTranslation } from './words.ts';
 
 /** `npm run package`: creates a VSIX from production bundles, and on Linux the executables. `-- vsix` skips them. */
@@ -13,15 +10,11 @@ if (untranslated.length > 0) {
 	throw new Error(`Sentences without a Chinese translation:\n${untranslated.join('\n')}`);
 }
 
-const maxBytes = 3_000_000;
+const maxBytes = 5_000_000;
 const { name, version } = JSON.parse(await readFile('package.json', 'utf8')) as { name: string; version: string };
 const packagePath = `${name}-${version}.vsix`;
 
 await buildForProduction();
-const metafiles = await Promise.all(
-	Object.keys(entries).map(async each => JSON.parse(await readFile(`dist/meta/${each}.json`, 'utf8')) as Metafile),
-);
-await writeFile('dist/THIRD_PARTY_NOTICES.txt', await noticeOf(metafiles));
 await createVSIX({
 	packagePath,
 	dependencies: false,

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Runs the command line from a checkout, for the GitHub Action and the pre-commit hook. Needs Node.js 22.18 or later.
+# Runs the command line from a checkout, for the GitHub Action and the pre-commit hook. Needs Node.js 20.19 or later.
 set -eu
 root=$(cd "$(dirname "$0")/.." && pwd)
-# npm writes this file when an installation is complete.
-[ -e "$root/node_modules/.package-lock.json" ] || npm ci --prefix "$root" --omit=dev --ignore-scripts --silent >&2
-exec node --disable-warning=ExperimentalWarning "$root/src/cli.ts" "$@"
+# The production build writes this file last.
+[ -e "$root/dist/THIRD_PARTY_NOTICES.txt" ] || node "$root/scripts/prepare.mjs" >&2
+exec node "$root/dist/cli.js" "$@"

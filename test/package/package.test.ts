@@ -66,9 +66,9 @@ describe('The package', () => {
 		return join(root, `${name}-${version}.vsix`);
 	};
 
-	it('is one file of at most 3 MB', () => {
+	it('is one file of at most 5 MB', () => {
 		const { size } = statSync(vsix());
-		assert.ok(size > 100_000 && size <= 3_000_000, `${size} bytes`);
+		assert.ok(size > 100_000 && size <= 5_000_000, `${size} bytes`);
 	});
 
 	it('contains all required files, and neither npm packages nor sources', () => {
@@ -134,6 +134,12 @@ describe('The package', () => {
 		const flags = ['--endpoints', endpoints, '--window', '0', '--timeout', '2s', ...only];
 		const text = await run(node24, [join(folder, 'cli.js'), 'diagnose', ...flags], { cwd: dir });
 		assert.match(text, /etcd\/member-unreachable/);
+	});
+
+	it('reads keys with etcd3, which has no files of its own there', async () => {
+		await cluster?.etcdctl(['put', '/a', 'the value']);
+		const args = ['keys', 'get', '/a', '--endpoints', cluster?.member(0).clientUrl ?? ''];
+		assert.match(await run(node24, [join(installed, 'dist', 'cli.js'), ...args], { cwd: dir }), /the value/);
 	});
 
 	it('diagnoses a real cluster after installation', async () => {

@@ -8,22 +8,18 @@ import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 const root = join(import.meta.dirname, '..', '..', '..');
 const text = (file: string) => readFileSync(join(root, file), 'utf8');
 
-/** A checkout with only the packages that `npm ci --omit=dev` installs. */
+/** A checkout with its packages, but without a build. `test/package` starts from a fresh clone. */
 function makeCheckout(folder: string): string {
 	const checkout = join(folder, 'checkout');
-	for (const each of ['src', 'l10n', 'scripts/quorum.sh', 'scripts/github-matcher.json', 'package.json']) {
+	for (const each of ['src', 'l10n', 'schemas', 'scripts', 'package.json']) {
 		cpSync(join(root, each), join(checkout, each), { recursive: true });
 	}
-	mkdirSync(join(checkout, 'node_modules'));
-	writeFileSync(join(checkout, 'node_modules', '.package-lock.json'), '{}');
-	for (const name of Object.keys(JSON.parse(text('package.json')).dependencies)) {
-		symlinkSync(join(root, 'node_modules', name), join(checkout, 'node_modules', name), 'junction');
-	}
+	symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'), 'junction');
 	return checkout;
 }
 
 describe('Lint in CI', function () {
-	this.timeout(60_000);
+	this.timeout(120_000);
 	const folder = makeTempDir('ci');
 	const workspace = join(folder, 'workspace');
 	let checkout = '';

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { build, type Metafile } from 'esbuild';
+import { satisfies } from 'semver';
 import { bundleOptions, entries } from '../../../scripts/bundles.ts';
 import { bundledPackages } from '../../../scripts/notice.ts';
 
@@ -53,16 +55,71 @@ const libraries = {
 	'cli-mcp': 'node_modules/@modelcontextprotocol/sdk',
 	'library-client-node': 'node_modules/@kubernetes/client-node',
 	'library-etcd3': 'node_modules/etcd3',
+	'library-polyfills': 'node_modules/core-js',
 	'library-ws': 'node_modules/ws',
 } as const;
 
-describe('A large library', () => {
-	it('is in one file, without the libraries of other files', async function () {
+describe('A shipped library', () => {
+	const metafiles = new Map<string, Metafile>();
+
+	before(async function () {
 		this.timeout(120_000);
-		const places = new Map<string, string[]>();
 		// The keys of the object literal match its type.
 		for (const name of Object.keys(entries) as (keyof typeof entries)[]) {
-			const { metafile } = await build({ ...bundleOptions(name), write: false });
+			metafiles.set(name, (await build({ ...bundleOptions(name), write: false })).metafile);
+		}
+	});
+
+	/** What our sources import from packages, as they write it. */
+	const imported = (): string[] =>
+		[...metafiles.values()]
+			.flatMap(({ inputs }) => Object.entries(inputs))
+			.flatMap(([file, { imports }]) => (file.startsWith('src/') ? imports : []))
+			.filter(({ path }) => path.includes('node_modules/'))
+			.map(({ original, path }) => original ?? path);
+	const packageOf = (path: string): string => path.split('/', path.startsWith('@') ? 2 : 1).join('/');
+	const readJson = (file: string) => JSON.parse(readFileSync(file, 'utf8'));
+
+	it('is in "dependencies", or is needed by one that is', () => {
+		const { dependencies } = readJson('package.json');
+		assert.ok(imported().includes('etcd3') && imported().includes('@kubernetes/client-node'));
+		assert.deepEqual(
+			imported().filter(path => !(packageOf(path) in dependencies)),
+			[],
+		);
+		const { packages } = readJson('package-lock.json');
+		const bundled = [...metafiles.values()].flatMap(bundledPackages);
+		assert.deepEqual(
+			bundled.filter(folder => packages[folder].dev),
+			[],
+		);
+	});
+
+	it('is imported only through its public entry points', () => {
+		// esbuild enforces "exports". core-js has none, and documents one entry point per feature.
+		const isPublic = (path: string) =>
+			path === packageOf(path) ||
+			path.startsWith('core-js/es/') ||
+			path.startsWith('core-js/stable/') ||
+			'exports' in readJson(`node_modules/${packageOf(path)}/package.json`);
+		assert.deepEqual(
+			imported().filter(path => !isPublic(path)),
+			[],
+		);
+	});
+
+	it('supports the oldest Node.js that Quorum supports', () => {
+		const bundled = new Set([...metafiles.values()].flatMap(bundledPackages));
+		const supports = (folder: string) => satisfies('20.19.0', readJson(`${folder}/package.json`).engines?.node ?? '*');
+		assert.deepEqual(
+			[...bundled].filter(folder => !supports(folder)),
+			[],
+		);
+	});
+
+	it('is in one file if it is large, without the libraries of other files', () => {
+		const places = new Map<string, string[]>();
+		for (const [name, metafile] of metafiles) {
 			for (const folder of new Set(bundledPackages(metafile))) {
 				places.set(folder, [...(places.get(folder) ?? []), name]);
 			}

@@ -1,0 +1,2 @@
+export const oldestNodeVersions: readonly string[];
+export function ensureNode(version: string): Promise<string>;

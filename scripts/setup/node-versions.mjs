@@ -1,0 +1,22 @@
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { run } from './exec.mjs';
+import { cacheDir, exeSuffix } from './paths.mjs';
+import { publish } from './publish.mjs';
+
+/** The first supported release of each line before 24. A later release of a line only adds features. */
+export const oldestNodeVersions = ['20.19.0', '22.0.0'];
+
+/** The executable of a Node.js release, from the package that npm's package `node` installs on this system. */
+export async function ensureNode(version) {
+	const folder = join(cacheDir(), 'node', version);
+	const program = `package/bin/node${exeSuffix}`;
+	await publish(folder, async draft => {
+		const system = `${process.platform === 'win32' ? 'win' : process.platform}-${process.arch}`;
+		const name = system === 'darwin-arm64' ? `node-bin-${system}` : `node-${system}`;
+		const file = (await run('npm', ['pack', '--silent', `${name}@${version}`], { cwd: draft })).trim();
+		await run('tar', ['-xzf', file, program], { cwd: draft });
+		rmSync(join(draft, file));
+	});
+	return join(folder, program);
+}
