@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
-import { startCluster, type Cluster, type EtcdVersion } from '../support/etcd-cluster.ts';
+import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
-
-const versions: readonly EtcdVersion[] = ['3.4', '3.5', '3.6', '3.7'];
 
 describe('The keys of a running cluster', function () {
 	this.timeout(120_000);
@@ -17,7 +16,7 @@ describe('The keys of a running cluster', function () {
 		await cluster?.close();
 	});
 
-	for (const version of versions) {
+	for (const version of etcdVersions) {
 		it(`are listed and watched with etcd ${version} over TLS, without missing a change while the member restarts`, async () => {
 			cluster = await startCluster({ version, size: 1, tls: true });
 			const put = (key: string, value: string) => cluster?.etcdctl(['put', key, value]);

@@ -11,7 +11,7 @@ const text = (file: string) => readFileSync(join(root, file), 'utf8');
 /** A checkout with its packages, but without a build. `test/package` starts from a fresh clone. */
 function makeCheckout(folder: string): string {
 	const checkout = join(folder, 'checkout');
-	for (const each of ['src', 'l10n', 'schemas', 'scripts', 'package.json']) {
+	for (const each of ['src', 'l10n', 'schemas', 'scripts', 'package.json', 'tsconfig.json']) {
 		cpSync(join(root, each), join(checkout, each), { recursive: true });
 	}
 	symlinkSync(join(root, 'node_modules'), join(checkout, 'node_modules'), 'junction');
