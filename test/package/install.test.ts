@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { zstdCompressSync } from 'node:zlib';
+import { Client } from '@modelcontextprotocol/sdk/client/index.js';
+import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { run } from '../../scripts/setup/exec.mjs';
 import { ensureNode, oldestNodeVersions } from '../../scripts/setup/node-versions.mjs';
 import { node24, root } from '../../scripts/setup/paths.mjs';
@@ -29,7 +31,6 @@ describe('Installed with npm, without root', function () {
 	interface Options {
 		readonly cwd?: string;
 		readonly env?: NodeJS.ProcessEnv;
-		readonly input?: string;
 	}
 
 	/** Runs a command with that Node.js, and without what the npm of this test run has added to the environment. */
@@ -154,17 +155,11 @@ describe('Installed with npm, without root', function () {
 				const granted = await server?.request('GET', `/apis/${role.apiVersion}/clusterroles/on-${version}`);
 				assert.equal(granted?.status, 200);
 
-				const about = { protocolVersion: '2025-06-18', capabilities: {}, clientInfo: { name: 'test', version: '1' } };
-				const calls = [
-					{ id: 1, method: 'initialize', params: about },
-					{
-						id: 2,
-						method: 'tools/call',
-						params: { name: 'explain_check', arguments: { check: 'etcd/alarm-nospace' } },
-					},
-				];
-				const input = calls.map(call => `${JSON.stringify({ jsonrpc: '2.0', ...call })}\n`).join('');
-				assert.match(await output(['mcp'], { input }), /rejects writes/);
+				const client = new Client({ name: 'test', version: '1' });
+				const [command = '', ...args] = [...asUser, at('node', version, 'node'), quorum, 'mcp'];
+				await client.connect(new StdioClientTransport({ command, args, cwd: home, env: { HOME: home } }));
+				const call = { name: 'explain_check', arguments: { check: 'etcd/alarm-nospace' } };
+				assert.match(JSON.stringify(await client.callTool(call).finally(() => client.close())), /rejects writes/);
 			});
 
 			it(`keeps a time limit through a garbage collection on Node.js ${version}`, async () => {
