@@ -2,16 +2,16 @@ import tseslint from 'typescript-eslint';
 
 /**
  * The folders of src in order of dependency: a folder imports only from itself and from rows above it. `packages` are the npm
- * packages that it may import. `node` names the folders or files that may use Node modules, `process` and the clock.
+ * packages that it may import, besides valibot. `node` names the folders or files that may use Node modules, `process` and the clock.
  */
 const layers = [
-	{ name: 'base', packages: [], node: ['base/node'] },
+	{ name: 'base', packages: ['yaml', 'tar-stream'], node: ['base/node'] },
 	{ name: 'model', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
 	{ name: 'net', packages: ['socks'], node: ['net'] },
 	{
 		name: 'etcd',
-		packages: ['jsonc-parser', 'lossless-json', 'etcd3', 'cockatiel', '@grpc/grpc-js'],
+		packages: ['jsonc-parser', 'lossless-json', 'etcd3', 'cockatiel', 'protobufjs', '@grpc/grpc-js'],
 		node: ['etcd/client'],
 	},
 	{ name: 'logs', packages: [], node: ['logs/log-{source,of}.ts'] },
@@ -19,18 +19,18 @@ const layers = [
 	{ name: 'config', packages: ['yaml'], node: ['config/node'] },
 	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
 	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },
-	{ name: 'backup', packages: [], node: ['backup/node'] },
+	{ name: 'backup', packages: ['@noble/ciphers/salsa\\.js'], node: ['backup/node'] },
 	{ name: 'app', packages: [], node: ['app'] },
 	{ name: 'operations', packages: ['@kubernetes/client-node'], node: ['operations/run'] },
 	{ name: 'mcp', packages: ['@modelcontextprotocol/sdk/[a-z/]+\\.js'], node: ['mcp'] },
-	{ name: 'cli', packages: ['commander'], node: ['cli'] },
+	{ name: 'cli', packages: ['commander', 'core-js/(es|stable)/.+'], node: ['cli'] },
 	{ name: 'vscode', packages: ['vscode'], node: ['vscode'], not: ['cli'] },
 ];
 
 /** Matches imports that are neither relative nor allowed in the layer. */
 function otherPackages(packages, node) {
-	const allowed = [...packages, ...(node ? ['node:[a-z0-9_/]+'] : [])];
-	return allowed.length === 0 ? '^(?!\\.{1,2}/)' : `^(?!\\.{1,2}/)(?!(${allowed.join('|')})$)`;
+	const allowed = ['valibot', ...packages, ...(node ? ['node:[a-z0-9_/]+'] : [])];
+	return `^(?!\\.{1,2}/)(?!(${allowed.join('|')})$)`;
 }
 
 /** Reports the syntax that its options select. */

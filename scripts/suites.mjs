@@ -21,7 +21,13 @@ export const sizes = {
 function mocha(...args) {
 	const reporter = join('test', 'support', 'reporter.ts');
 	const flags = ['--no-config', '--extension', 'ts', '--forbid-only', '--timeout', '60000', '--reporter', reporter];
-	return [join(root, 'node_modules', 'mocha', 'bin', 'mocha.js'), ...flags, ...args];
+	return [
+		join(root, 'node_modules', 'mocha', 'bin', 'mocha.js'),
+		...flags,
+		'--require',
+		'./test/support/fail-on-bugs.ts',
+		...args,
+	];
 }
 
 /** Tests with real servers or windows are retried once, and listed at the end. */

@@ -75,6 +75,7 @@ const report = objectOf<Report>()({
 	causes: v.exactOptional(v.array(cause)),
 	changes: v.exactOptional(texts),
 	notes: texts,
+	crashed: v.exactOptional(texts),
 	refused: v.exactOptional(
 		objectOf<Refused>()({ user: v.exactOptional(text), permissions: v.record(factNameShape, permission) }),
 	),

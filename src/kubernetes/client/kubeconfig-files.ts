@@ -1,15 +1,15 @@
 import { stat } from 'node:fs/promises';
-import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
 import { readKubeconfig, type Kubeconfig } from './kubeconfig.ts';
 import { serviceAccountToken } from './service-account.ts';
+import { homeFolder } from '../../base/node/state-folder.ts';
 
 /** The files that kubectl reads (`KUBECONFIG`, else the default file or the pod's service account), and `more`. */
 export function kubeconfigPaths(env: NodeJS.ProcessEnv, more: readonly string[] = []): string[] {
 	const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter(path => path !== '');
-	const own = listed.length > 0 ? listed : [join(homedir(), '.kube', 'config'), ...serviceAccountToken(env)];
-	return [...new Set([...own, ...more].map(path => resolve(path.replace(/^~(?=[/\\]|$)/, homedir()))))];
+	const own = listed.length > 0 ? listed : [join(homeFolder(), '.kube', 'config'), ...serviceAccountToken(env)];
+	return [...new Set([...own, ...more].map(path => resolve(path.replace(/^~(?=[/\\]|$)/, homeFolder()))))];
 }
 
 /** The content of a file, or the reason why it could not be read. */

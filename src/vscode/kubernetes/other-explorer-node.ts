@@ -1,4 +1,4 @@
-import { ThemeIcon } from 'vscode';
+import { ThemeIcon, type TreeItem } from 'vscode';
 import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
