@@ -17,7 +17,7 @@ type CollectFlags = Omit<Flags, 'logs'> & { readonly logs: readonly string[] };
 
 export function collectCommand(exit: (code: number) => void): Command {
 	const command = new Command('collect').description(
-		t('Save everything that a diagnosis reads, with events and logs but without secrets, in one file for support'),
+		t('Save everything that a diagnosis reads, with events and logs, redacted, in one file for support'),
 	);
 	return withDiagnosisFlags(command)
 		.argument('[file]', t('file to create (default: a new file in the current folder)'))

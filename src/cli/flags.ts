@@ -85,7 +85,7 @@ export function withFlags(command: Command): Command {
 		.addOption(new Option('--format <format>', t('report format')).choices(Object.keys(formats)).default('text'))
 		.option('--details', t('list every finding and every check that could not run (text format)'))
 		.option('--output <file>', t('write the report to a file'))
-		.option('--record <file>', t('save the collected data, without secrets, to a recording for --replay'))
+		.option('--record <file>', t('save the collected data, redacted, to a recording for --replay'))
 		.option('--anonymize', t('also remove names and addresses from the recording'))
 		.addOption(
 			new Option(
