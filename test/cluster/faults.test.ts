@@ -2,8 +2,10 @@ import assert from 'node:assert/strict';
 import { cluster, type NodeName } from '../support/kubeadm-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { renewCommand } from '../../src/operations/maintenance/renew-certificates.ts';
+import { recordScenario, type Scenario } from './scenarios.ts';
 
 interface Fault {
+	readonly scenario: Scenario;
 	readonly name: string;
 	readonly node: NodeName;
 	/** Shell commands on the node, in `/etc/kubernetes`. */
@@ -12,8 +14,6 @@ interface Fault {
 	readonly until: string;
 	/** Makes the cluster healthy again: shell commands on the node, or steps elsewhere. */
 	readonly undo: string | ((node: NodeName) => Promise<unknown>);
-	/** The first sentence of the report. */
-	readonly first: RegExp;
 	/** A line of the report. */
 	readonly at?: RegExp;
 	/** A line of `recover assess`, which reads the log over ssh. */
@@ -55,63 +55,65 @@ async function replaceMember(node: NodeName): Promise<void> {
 
 const faults: readonly Fault[] = [
 	{
+		scenario: 'etcd-flag',
 		name: 'an unknown flag in an etcd manifest',
 		node: 'cp2',
 		make: addFlag('etcd', '--quota-backend-byte=8589934592'),
 		until: '! pgrep -x etcd',
 		undo: restore('etcd'),
-		first: /etcd on cp2 does not start: etcd has no flag "quota-backend-byte"/,
 		at: /cp2\/etc\/kubernetes\/manifests\/etcd\.yaml:15:7/,
 	},
 	{
+		scenario: 'apiserver-flag',
 		name: 'an unknown flag in an API server manifest',
 		node: 'cp2',
 		make: addFlag('kube-apiserver', '--etcd-server=https://127.0.0.1:2379'),
 		until: '! pgrep -x kube-apiserver',
 		undo: restore('kube-apiserver'),
-		first: /kube-apiserver on cp2 does not start: .*"etcd-server"/,
 		at: /cp2\/etc\/kubernetes\/manifests\/kube-apiserver\.yaml:15:7/,
 	},
+	// Before the expired certificates: while their errors are in the log, Quorum names them as the cause.
 	{
-		name: 'expired certificates of a member',
-		node: 'cp3',
-		make: expire,
-		until: 'sleep 5',
-		undo: renewCommand,
-		first: /etcd on cp3 does not start: .*expired/,
-	},
-	{
+		scenario: 'peer-port-blocked',
 		name: 'a blocked peer port',
 		node: 'cp3',
 		make: peerPort('-I'),
 		until: 'sleep 10',
 		undo: peerPort('-D'),
-		first: /cp3/,
 	},
 	{
+		scenario: 'certificates-expired',
+		name: 'expired certificates of a member',
+		node: 'cp3',
+		make: expire,
+		until: 'sleep 5',
+		undo: renewCommand,
+	},
+	{
+		scenario: 'kubelet-stopped',
 		name: 'a stopped kubelet',
 		node: 'cp3',
 		make: 'systemctl stop kubelet',
 		until: 'sleep 50',
 		undo: 'systemctl start kubelet',
-		first: /the kubelet on cp3 has stopped reporting/,
 	},
 	{
+		scenario: 'quota-used-up',
 		name: 'a used-up space quota',
 		node: 'cp1',
 		make: `${addFlag('etcd', '--quota-backend-bytes=6000000')}
 			export ETCDCTL_CACERT=pki/etcd/ca.crt ETCDCTL_CERT=pki/etcd/server.crt ETCDCTL_KEY=pki/etcd/server.key
 			until curl -s http://127.0.0.1:2381/metrics | grep -q 'quota_backend_bytes 6e+06'; do sleep 1; done
-			until etcdctl alarm list | grep -q NOSPACE; do head -c 900000 /dev/urandom | base64 -w0 | etcdctl put fill || true; done`,
+			until etcdctl alarm list | grep -q NOSPACE; do head -c 100000 /dev/urandom | base64 -w0 | etcdctl put fill || true; done`,
 		until: 'true',
 		undo: `${restore('etcd')}
 			until curl -s http://127.0.0.1:2381/metrics | grep -q 'quota_backend_bytes 2'; do sleep 1; done
 			export ETCDCTL_CACERT=pki/etcd/ca.crt ETCDCTL_CERT=pki/etcd/server.crt ETCDCTL_KEY=pki/etcd/server.key
 			until etcdctl alarm disarm; do sleep 1; done
 			sleep 30 # until kubelets and controllers have renewed their leases`,
-		first: /Writes fail because .*NOSPACE/,
 	},
 	{
+		scenario: 'data-lost',
 		name: 'a first node without its data',
 		node: 'cp1',
 		// A member that was the leader recovers by itself: the new leader sends it everything.
@@ -120,7 +122,6 @@ const faults: readonly Fault[] = [
 			rm -rf /var/lib/etcd/member; pkill -9 -x etcd || true`,
 		until: "grep -q 'out of range' /var/log/pods/kube-system_etcd-*/etcd/*.log",
 		undo: replaceMember,
-		first: /because cp1 has lost its data directory/,
 		overSsh: /Cause: cp1 has lost its data directory/,
 	},
 ];
@@ -129,14 +130,16 @@ describe('The first sentence of the report on a kubeadm cluster', function () {
 	this.timeout(240_000);
 	before(() => cluster.start());
 
-	for (const { name, node, make, until, undo, first, at, overSsh } of faults) {
-		it(`names ${name}`, async () => {
+	for (const { scenario, name, node, make, until, undo, at, overSsh } of faults) {
+		it(`names ${name} (${scenario})`, async () => {
 			await cluster.on(node, `cd /etc/kubernetes; ${make}`);
 			try {
 				await cluster.on(node, `for i in $(seq 60); do if ${until}; then exit 0; fi; sleep 1; done; exit 1`);
-				const { stdout } = await cluster.diagnoseAll('--window', '3s');
-				const [sentence = ''] = stdout.split('\n\n');
-				assert.match(sentence.replaceAll('\n', ' '), first, stdout);
+				const stdout = await recordScenario(
+					scenario,
+					record => cluster.diagnoseAll('--window', '3s', ...record),
+					cluster.manifests,
+				);
 				if (at) assert.match(stdout, at);
 				if (overSsh)
 					assert.match((await cluster.quorum({}, 'recover', 'assess', '--hosts', cluster.hosts)).stdout, overSsh);

@@ -3,17 +3,26 @@ import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { cluster } from '../support/kubeadm-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
+import { recordScenario, type Scenario } from './scenarios.ts';
 
 interface Loss {
+	readonly scenario: Scenario;
 	readonly name: string;
 	/** Causes it while a client writes. */
 	make(): Promise<unknown>;
+	/** A second fault after the recording, for which only the recovery is tested. */
+	worsen?(): Promise<unknown>;
 	/** The plans that recover from it. */
 	readonly plan: RegExp;
 }
 
 /** Like an administrator who stops a static pod. */
 const remove = 'mv /etc/kubernetes/manifests/etcd.yaml /root/; while pgrep -x etcd; do sleep 0.5; done';
+
+/** A replacement or recovery of cp1 has changed the flags of `kubeadm init`, with which an empty member starts its own cluster. */
+const restoreInitFlags = `cd /etc/kubernetes/manifests; own=--initial-cluster=cp1=https://10.77.0.11:2380
+sed -e '/--initial-cluster-state=/d' -e "s|- .*--initial-cluster=.*|- $own|" etcd.yaml >/root/new && cp /root/new etcd.yaml
+until pgrep -ax etcd | grep -v initial-cluster-state | grep -qE -- "$own( |$)"; do sleep 1; done`;
 
 /** Otherwise, the last member could lead the empty one, which then gets the data again. */
 async function startEmptyCluster(): Promise<void> {
@@ -27,19 +36,27 @@ async function startEmptyCluster(): Promise<void> {
 
 const losses: readonly Loss[] = [
 	{
+		scenario: 'majority-stopped',
 		name: 'two of three members stopped, with their data',
 		make: () => Promise.all([cluster.on('cp2', remove), cluster.on('cp3', remove)]),
 		plan: /Start the members that are down/,
 	},
 	{
+		scenario: 'majority-wiped',
 		name: 'two of three members without data',
 		make: () =>
 			Promise.all((['cp1', 'cp2'] as const).map(node => cluster.on(node, `${remove}; rm -rf /var/lib/etcd/member`))),
 		plan: /Start a new cluster from cp3/,
 	},
 	{
+		scenario: 'node-off',
 		name: 'the first node without data while the second is off',
-		make: () => cluster.halt('cp2').then(startEmptyCluster),
+		async make() {
+			await cluster.on('cp1', restoreInitFlags);
+			await cluster.healthy();
+			await cluster.halt('cp2');
+		},
+		worsen: startEmptyCluster,
 		plan: /Start a new cluster from cp3/,
 	},
 ];
@@ -49,14 +66,18 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 	this.timeout(720_000);
 	before(() => cluster.start());
 
-	for (const { name, make, plan } of losses) {
-		it(`keeps or lists every acknowledged write: ${name}`, async () => {
+	for (const { scenario, name, make, worsen, plan } of losses) {
+		it(`keeps or lists every acknowledged write: ${name} (${scenario})`, async () => {
 			const id = await cluster.id();
-			const client = new WritingClient();
+			await using client = new WritingClient();
 			await client.hasWritten(20);
 			await make();
 			// The last member knows that it has no leader after an election timeout.
 			await setTimeout(3000);
+			await recordScenario(scenario, record =>
+				cluster.quorum({}, 'diagnose', ...cluster.endpoints, ...cluster.certificates, '--window', '0', ...record),
+			);
+			await worsen?.().then(() => setTimeout(3000));
 			const onDisk = await cluster.on('cp3', `grep -haoE '${client.prefix}[0-9]+' /var/lib/etcd/member/wal/*.wal`);
 			const options = ['--yes', '--cluster', id, '--unlock', '--by-hand-done'];
 			const { code, stdout, stderr } = await cluster.quorum(
@@ -97,6 +118,10 @@ class WritingClient {
 		this.#isStopped = true;
 		await this.#writing;
 		return this.#acknowledged;
+	}
+
+	async [Symbol.asyncDispose](): Promise<void> {
+		await this.stop();
 	}
 
 	async #write(): Promise<void> {
