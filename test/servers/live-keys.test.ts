@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
+import { run } from '../../scripts/setup/exec.mjs';
 import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -87,6 +88,17 @@ describe('The keys of a running cluster', function () {
 		await keys.watch('/a', false, host, new AbortController().signal);
 		await sleep(timeoutMs + 500);
 		assert.deepEqual(states, []);
+	});
+
+	it('let the process end if they are closed during a watch', async () => {
+		cluster = await startCluster({ size: 1 });
+		const script = `const { LiveKeys } = await import('./src/app/keys/live-keys.ts');
+			const keys = await LiveKeys.open({ name: '', endpoints: [process.argv[1]] }, {}, 20_000);
+			await keys.watch('/a', false, { onState() {} }, new AbortController().signal);
+			keys.close();
+			process.on('beforeExit', () => console.log('ended'));
+			setTimeout(process.exit, 20_000).unref();`;
+		assert.equal(await run(process.execPath, ['--input-type=module', '-e', script, ...cluster.endpoints]), 'ended\n');
 	});
 
 	it('are read by the built command line although proxy variables are set', async () => {

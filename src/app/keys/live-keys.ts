@@ -91,6 +91,7 @@ export class LiveKeys {
 	readonly #client: Etcd3;
 	readonly #sockets: MemberSockets;
 	readonly #relay: Relay;
+	readonly #watchers = new Set<Watcher>();
 
 	private constructor(client: Etcd3, sockets: MemberSockets, relay: Relay) {
 		this.#relay = relay;
@@ -108,6 +109,8 @@ export class LiveKeys {
 	}
 
 	close(): void {
+		// The library would try to reconnect them forever.
+		this.#watchers.forEach(watcher => this.#cancel(watcher));
 		this.#client.close();
 		this.#relay.close();
 		this.#sockets.close();
@@ -175,8 +178,15 @@ export class LiveKeys {
 		const inTime = AbortSignal.any([signal, AbortSignal.timeout(this.#sockets.timeoutMs)]);
 		const watcher = await this.#ask(() => orAborted(place.create(), inTime));
 		report(watcher, host, error => this.#sockets.failure?.message ?? error.message);
-		// Fails only if the connection is closed, which also ends the watch.
-		signal.addEventListener('abort', () => void watcher.cancel().catch(() => undefined), { once: true });
+		this.#watchers.add(watcher);
+		signal.addEventListener('abort', () => this.#cancel(watcher), { once: true });
+	}
+
+	#cancel(watcher: Watcher): void {
+		if (this.#watchers.delete(watcher)) {
+			// Fails only if the connection is closed, which also ends the watch.
+			watcher.cancel().catch(() => undefined);
+		}
 	}
 
 	async leases(): Promise<LiveLeases> {
