@@ -1,120 +1,112 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync } from 'node:fs';
+import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { isFinished, type JournalEntry } from '../../src/operations/journal.ts';
+import { isFinished } from '../../src/operations/journal.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { clusterIdOf, contents, planIds, raiseQuota, readPlan, until } from '../support/operations.ts';
-import { startQuorum, type Started } from '../support/started-command.ts';
+import { startQuorum } from '../support/started-command.ts';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 
 const MiB = 1024 * 1024;
 const quotaBytes = 16 * MiB;
 
-/** Kills the command line after every journal entry, and a member during a snapshot. */
+const killer = `--import=${new URL('../support/kill-at-journal.ts', import.meta.url).href}`;
+const moments = ['after its start is recorded', 'before its end is recorded', 'after its end is recorded'];
+
+/** Kills the command line at each step and during a snapshot, and a member during a snapshot. */
 describe('interrupted operations', function () {
-	this.timeout(120_000);
+	this.timeout(180_000);
 	let cluster: Cluster;
+	let proxy: TcpProxy;
 	let state: string;
 	let flags: readonly string[];
 
-	before(async () => {
+	beforeEach(async () => {
 		state = makeTempDir('state');
 		cluster = await startCluster({ version: '3.6', size: 1, quotaBytes });
-		flags = ['--endpoints', cluster.endpoints.join(), '--yes', '--cluster', await clusterIdOf(cluster), '--unlock'];
+		proxy = await startTcpProxy({ port: Number(new URL(cluster.member(0).clientUrl).port) });
+		const endpoint = `http://127.0.0.1:${proxy.port}`;
+		flags = ['--endpoints', endpoint, '--yes', '--cluster', await clusterIdOf(cluster), '--unlock'];
 	});
-	after(async () => {
+	afterEach(async () => {
+		await proxy.close();
 		await cluster.close();
 		removeTempDir(state);
 	});
 
-	const start = (...args: string[]) => startQuorum([...args, ...flags], { XDG_STATE_HOME: state });
+	const start = (args: readonly string[], env = {}) =>
+		startQuorum([...args, ...flags], { XDG_STATE_HOME: state, ...env });
+	const resume = () => ['plan', 'resume', planIds(state)[0] ?? ''];
+
+	/** Kills and resumes the plan at each moment of each step. Returns the result of the process that was not killed. */
+	async function killAtEachMoment(first: readonly string[]) {
+		for (let kills = 0; ; kills++) {
+			const env = { NODE_OPTIONS: killer, QUORUM_TEST_KILL: moments[kills % moments.length] };
+			const ended = await start(kills === 0 ? first : resume(), env).ended;
+			if (ended.code !== -1) {
+				return { ...ended, kills };
+			}
+		}
+	}
+
+	/** Starts a snapshot, and holds back its data as soon as its partial file exists. */
+	async function startStalledSnapshot() {
+		const folder = join(state, 'backups');
+		mkdirSync(folder);
+		// Longer than the pause of `until`, whose timer therefore fires first.
+		proxy.delayMs = 50;
+		const running = start(['snapshot', 'save', join(folder, 'cut.db')]);
+		await until(async () => readdirSync(folder).length > 0, 'the partial file');
+		proxy.stalled = true;
+		return { folder, running };
+	}
+
+	async function onlySnapshot(): Promise<{ readonly path: string; readonly state: string }> {
+		return JSON.parse((await quorum(['snapshot', 'list', '--format', 'json'], { XDG_STATE_HOME: state })).stdout);
+	}
 
 	it('have the same result after they are resumed', async () => {
 		await assert.rejects(cluster.fill({ bytes: 2 * quotaBytes, keys: 8 }));
 		await until(async () => (await cluster.etcdctl(['alarm', 'list'])).includes('NOSPACE'), 'the alarm');
 		const before = await contents(cluster);
-		const first = start('alarm', 'resolve', '--quota', String(4 * quotaBytes));
-		await until(async () => existsSync(join(state, 'quorum', 'plans')) && planIds(state).length === 1, 'the plan');
-		const [id = ''] = planIds(state);
-		const entries = () => readPlan(state, id)?.entries ?? [];
-		const resume = () => start('plan', 'resume', id);
-		const begun = await killAtEachEntry(first, 3, resume, entries);
+		const begun = await killAtEachMoment(['alarm', 'resolve', '--quota', String(4 * quotaBytes)]);
 		// Only the quota requires a manual step.
 		assert.equal(begun.code, 1, begun.stderr);
 		assert.match(begun.stderr, /Raise the space quota of m0/);
 		await raiseQuota(cluster, 4 * quotaBytes);
-		const ended = await killAtEachEntry(resume(), entries().length + 2, resume, entries);
+		const ended = await killAtEachMoment(resume());
 		assert.equal(ended.code, 0, ended.stderr);
-		const journal = readPlan(state, id);
+		const journal = readPlan(state, planIds(state)[0] ?? '');
 		assert.ok(journal && isFinished(journal));
-		assert.ok(begun.kills >= 6 && ended.kills >= 2, `${begun.kills} and ${ended.kills} kills`);
+		// The manual step starts twice.
+		assert.equal(begun.kills + ended.kills, moments.length * journal.plan.steps.length + 1);
 		assert.equal((await cluster.etcdctl(['alarm', 'list'])).trim(), '');
 		assert.deepEqual(await contents(cluster), before, 'the data is unchanged');
-		const listed = await quorum(['snapshot', 'list', '--format', 'json'], { XDG_STATE_HOME: state });
-		// The output of the command is one snapshot as JSON.
-		const snapshot = JSON.parse(listed.stdout) as { readonly path: string; readonly state: string };
+		const snapshot = await onlySnapshot();
 		assert.equal(snapshot.state, 'good');
 		assert.equal(readdirSync(join(snapshot.path, '..')).length, 1, 'no partial file is left');
 	});
 
-	it('leave no partial snapshot if the member fails', async () => {
-		const path = join(state, 'cut.db');
-		const running = start('snapshot', 'save', path);
-		await until(async () => existsSync(`${path}.part`) || existsSync(path), 'the file');
-		await cluster.member(0).kill();
-		const { code } = await running.ended;
-		// The download may have finished before the kill. Then the snapshot is complete.
-		assert.equal(existsSync(path), code === 0 || (await isVerifying(state)));
-		assert.ok(!existsSync(`${path}.part`));
-	});
-});
-
-/** Whether the last plan stopped after the snapshot was saved. */
-async function isVerifying(state: string): Promise<boolean> {
-	const entries = readPlan(state, planIds(state).at(-1) ?? '')?.entries ?? [];
-	return entries.some(entry => entry.kind === 'after' && entry.step === 'snapshot' && entry.outcome === 'done');
-}
-
-type Entries = () => readonly JournalEntry[];
-
-/**
- * Kills the process after the journal entry that starts a step, and the next process after the entry that ends it. So each step
- * is interrupted while it runs and after it. Returns the result of the process that was not killed.
- */
-async function killAtEachEntry(
-	first: Started,
-	firstWanted: number,
-	resume: () => Started,
-	entries: Entries,
-): Promise<{ readonly code: number; readonly stderr: string; readonly kills: number }> {
-	let running = first;
-	let wanted = firstWanted;
-	for (let kills = 0; ;) {
-		if (!(await reachesEntry(wanted, entries, running.ended))) {
-			return { ...(await running.ended), kills };
-		}
+	it('delete the partial snapshot of a killed process when they are resumed', async () => {
+		const { folder, running } = await startStalledSnapshot();
 		running.child.kill('SIGKILL');
 		await running.ended;
-		kills++;
-		// Each process writes one entry for the approval, then one before and one after each step.
-		wanted = entries().length + (kills % 2 === 0 ? 2 : 3);
-		running = resume();
-	}
-}
+		assert.match(readdirSync(folder).join(), /^\.cut\.db\.[^,]+$/);
+		proxy.stalled = false;
+		const { code, stderr } = await start(resume()).ended;
+		assert.equal(code, 0, stderr);
+		assert.deepEqual(readdirSync(folder), ['cut.db']);
+		assert.equal((await onlySnapshot()).state, 'good');
+	});
 
-/** False if the process exited first, for example at a manual step. */
-async function reachesEntry(wanted: number, entries: Entries, ended: Promise<unknown>): Promise<boolean> {
-	let isOver = false;
-	void ended.then(() => (isOver = true));
-	for (;;) {
-		const last = entries().at(-1);
-		if (isOver || (last?.kind === 'after' && last.outcome === 'cancelled')) {
-			return false;
-		}
-		if (entries().length >= wanted) {
-			return true;
-		}
-		await new Promise(resolve => setTimeout(resolve, 2));
-	}
-}
+	it('leave no partial snapshot if the member fails', async () => {
+		const { folder, running } = await startStalledSnapshot();
+		await cluster.member(0).kill();
+		proxy.stalled = false;
+		const { code, stderr } = await running.ended;
+		assert.notEqual(code, 0, stderr);
+		assert.deepEqual(readdirSync(folder), []);
+	});
+});

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
-import { access, lstat, mkdir, open, readlink, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import { access, lstat, mkdir, open, readdir, readlink, rename, rm, stat, type FileHandle } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { ExpectedError } from '../errors.ts';
 import { t } from '../localize.ts';
@@ -64,13 +64,41 @@ export async function syncFolder(folder: string): Promise<void> {
 }
 
 /** The kubelet starts each file in its manifest directory as a pod, except files whose names begin with a dot. */
+function draftPrefixOf(path: string): string {
+	return `.${basename(path).slice(0, 100)}.quorum-`;
+}
+
+const draftName = /^(\..+\.quorum-)[0-9a-f]{12}$/;
+/** A draft that has not grown for this long has no writer any more. */
+const abandonedMs = 3_600_000;
+
+/**
+ * Deletes what killed calls of `replaceFile` left in the folder of `path`: every draft of that file, and the user's abandoned
+ * drafts of other files. The caller must be the only writer of `path`.
+ */
+export function removeDrafts(path: string): Promise<void> {
+	const folder = dirname(path);
+	return writing(folder, async () => {
+		for (const name of await readdir(folder)) {
+			const prefix = draftName.exec(name)?.[1];
+			const draft = prefix === undefined ? undefined : await lstat(join(folder, name)).catch(ignoreMissing);
+			if (!draft?.isFile() || draft.uid !== (process.getuid?.() ?? draft.uid)) {
+				continue;
+			}
+			if (prefix === draftPrefixOf(path) || Date.now() - draft.mtimeMs > abandonedMs) {
+				await rm(join(folder, name), { force: true });
+			}
+		}
+	});
+}
+
 async function writeAndRename(
 	path: string,
 	content: Content,
 	old: Stats | undefined,
 	{ isPrivate }: WriteOptions,
 ): Promise<void> {
-	const draft = join(dirname(path), `.${basename(path).slice(0, 100)}.${randomBytes(6).toString('hex')}`);
+	const draft = join(dirname(path), draftPrefixOf(path) + randomBytes(6).toString('hex'));
 	try {
 		{
 			await using file = await open(draft, 'wx', isPrivate || old ? 0o600 : 0o666);

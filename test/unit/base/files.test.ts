@@ -8,12 +8,13 @@ import {
 	readFileSync,
 	statSync,
 	symlinkSync,
+	utimesSync,
 	writeFileSync,
 } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { ExpectedError } from '../../../src/base/errors.ts';
 import { readText, readTextIfExists } from '../../../src/base/node/read-file.ts';
-import { replaceFile, writeOwnFile } from '../../../src/base/node/write-file.ts';
+import { removeDrafts, replaceFile, writeOwnFile } from '../../../src/base/node/write-file.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 let folder: string;
@@ -86,6 +87,29 @@ describe('replaceFile', () => {
 	it('reports in one sentence that a directory cannot be created', async () => {
 		writeFileSync(at('file'), '');
 		assert.match(await refusal(writeOwnFile(at('file/state/x.json'), '')), /^Cannot write to .*file\/state/);
+	});
+});
+
+describe('removeDrafts', () => {
+	it('deletes drafts of the file and abandoned ones, and nothing else', async () => {
+		const fresh = ['.a.db.quorum-0123456789ab', '.running.db.quorum-0123456789ab'];
+		const old = [
+			'.killed.db.quorum-0123456789ab',
+			'.a.db.0123456789ab',
+			'.a.db.quorum-notes',
+			'a.db.quorum-0123456789ab',
+		];
+		[...fresh, ...old].forEach(name => writeFileSync(at(name), ''));
+		old.forEach(name => utimesSync(at(name), 0, 0));
+		symlinkSync(at('a.db.quorum-0123456789ab'), at('.a.db.quorum-aaaaaaaaaaaa'));
+		await removeDrafts(at('a.db'));
+		assert.deepEqual(readdirSync(folder).sort(), [
+			'.a.db.0123456789ab',
+			'.a.db.quorum-aaaaaaaaaaaa',
+			'.a.db.quorum-notes',
+			'.running.db.quorum-0123456789ab',
+			'a.db.quorum-0123456789ab',
+		]);
 	});
 });
 

@@ -5,7 +5,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import type { Message } from '../../../base/protobuf.ts';
 import { t } from '../../../base/localize.ts';
 import type { StepRun } from '../../executor.ts';
-import { makeOwnFolder, replaceFile } from '../../../base/node/write-file.ts';
+import { makeOwnFolder, removeDrafts, replaceFile } from '../../../base/node/write-file.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { snapshotPath } from './changing-calls.ts';
@@ -28,6 +28,8 @@ const stallMs = 60_000;
 export async function saveSnapshot(client: MemberClient, path: string, run: StepRun): Promise<string> {
 	await refuseExisting(path);
 	await makeOwnFolder(dirname(path));
+	// A partial snapshot contains Secrets, and can take the space that this one needs.
+	await removeDrafts(path);
 	let sizeBytes = 0;
 	const save = async (file: FileHandle) => (sizeBytes = await receive(client, file, dirname(path), run));
 	await replaceFile(path, save, { isPrivate: true });
