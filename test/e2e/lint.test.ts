@@ -100,7 +100,9 @@ for (const host of ['extension host', 'web worker host'] as const) {
 
 		it('fixes all errors at once', async () => {
 			const { page } = window;
-			await page.locator('.editor-instance .view-lines').first().click();
+			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
+			// VS Code looks for quick fixes 250 ms after the cursor has moved, which cancels a Fix All that has begun.
+			await page.locator('.editor-instance [class*="light"][class*="bulb"]:visible').first().waitFor();
 			await window.runCommand('Fix All');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
 			await window.runCommand('File: Save');
