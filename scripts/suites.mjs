@@ -30,7 +30,7 @@ function mocha(...args) {
 	];
 }
 
-/** Tests with real servers or windows are retried once, and listed at the end. */
+/** For tests that each start their own cluster, so that one can be retried without the rest of its file. */
 const mochaWithRetry = (...args) => mocha(...args, '--retries', '1');
 
 const faultMatrix = 'test/servers/fault-matrix/**/*.test.ts';
@@ -69,11 +69,11 @@ export const suites = {
 		needs: oneEtcd,
 	},
 	released: { size: 'quick', args: mocha('test/released/*.test.ts'), beside: 'etcd-faults' },
-	etcd: { size: 'quick', args: mochaWithRetry(...quickOnly, ...etcdFiles), needs: oneEtcd, beside: 'etcd-faults' },
+	etcd: { size: 'quick', args: mocha(...quickOnly, ...etcdFiles), needs: oneEtcd, beside: 'etcd-faults' },
 	busy: { size: 'integration', args: mochaWithRetry('--grep', busy, faultMatrix), needs: allEtcd },
 	servers: {
 		size: 'integration',
-		args: mochaWithRetry('--ignore', faultMatrix, 'test/servers/**/*.test.ts'),
+		args: mocha('--ignore', faultMatrix, 'test/servers/**/*.test.ts'),
 		needs: { ...servers, diskTools: true, namespaces: true },
 	},
 	faults: {
@@ -84,15 +84,14 @@ export const suites = {
 	},
 	e2e: {
 		size: 'integration',
-		args: mochaWithRetry('test/e2e/**/*.test.ts'),
+		args: mocha('test/e2e/**/*.test.ts'),
 		needs: { ...window, namespaces: true },
 		beside: 'servers',
 	},
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window },
 	fuzz: { size: 'integration', args: mocha('test/fuzz/**/*.test.ts'), beside: 'extension' },
 	// Builds again, so nothing runs in parallel with it.
-	package: { size: 'integration', args: mochaWithRetry('test/package/**/*.test.ts'), needs: window },
-	// Its tests change the cluster, so only the whole suite is retried, with a new one.
+	package: { size: 'integration', args: mocha('test/package/**/*.test.ts'), needs: window },
 	cluster: { size: 'lab', args: mocha('test/cluster/**/*.test.ts'), needs: { ...oneEtcd, cluster: true } },
 };
 

@@ -31,6 +31,6 @@ for (const test of tests) {
 	if (test.error !== undefined) console.log(test.error.replace(/^/gm, '      '));
 }
 const count = (state: keyof typeof marks): number => tests.filter(test => test.state === state).length;
-const counts = { passed: count('passed'), failed: count('failed'), skipped: count('skipped') };
-addCounts(counts);
-process.exitCode = counts.failed > 0 ? 1 : 0;
+const failures = tests.filter(test => test.state === 'failed').map(({ title, error = '' }) => ({ title, error }));
+addCounts({ passed: count('passed'), skipped: count('skipped'), failures, retried: [] });
+process.exitCode = failures.length > 0 ? 1 : 0;

@@ -1,16 +1,23 @@
 import { appendFileSync } from 'node:fs';
 
-export interface Counts {
-	passed: number;
-	failed: number;
-	skipped: number;
-	/** Full titles of tests that needed a second attempt. */
-	retried?: readonly string[];
-	/** Failures of hooks, which mocha does not retry. */
-	failedHooks?: number;
+interface Failure {
+	title: string;
+	error: string;
+	/** Whether mocha has already run the test a second time. */
+	wasRetried?: boolean;
 }
 
-/** Adds a suite's counts to the file for the whole run, if there is one. */
+export interface Counts {
+	/** The test file; missing for errors outside of one, and for runners that do not know it. */
+	file?: string | undefined;
+	passed: number;
+	skipped: number;
+	failures: Failure[];
+	/** Full titles of tests that needed a second attempt. */
+	retried: string[];
+}
+
+/** Adds counts to the file for the whole run, if there is one. */
 export function addCounts(counts: Counts): void {
 	const file = process.env.QUORUM_TEST_COUNTS;
 	if (file) appendFileSync(file, `${JSON.stringify(counts)}\n`);

@@ -13,8 +13,8 @@ describe('incidents', function () {
 
 				after(() => cluster?.close());
 				afterEach(async function () {
-					// After a failure, the state of the cluster is not known.
-					if (this.currentTest?.state === 'failed') {
+					// After a failure, the state of the cluster is not known. A test that will be retried has no state.
+					if (this.currentTest?.state !== 'passed') {
 						await cluster?.close();
 						cluster = undefined;
 					}
