@@ -65,7 +65,9 @@ export async function syncFolder(folder: string): Promise<void> {
 
 /** The kubelet starts each file in its manifest directory as a pod, except files whose names begin with a dot. */
 function draftPrefixOf(path: string): string {
-	return `.${basename(path).slice(0, 100)}.quorum-`;
+	// The whole name of a draft must fit into 255 bytes.
+	const name = Buffer.from(basename(path).slice(0, 100)).toString('utf8', 0, 230);
+	return `.${name}.quorum-`;
 }
 
 const draftName = /^(\..+\.quorum-)[0-9a-f]{12}$/;

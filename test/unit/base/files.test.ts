@@ -69,6 +69,12 @@ describe('replaceFile', () => {
 		assert.deepEqual(readdirSync(folder), ['etcd.yaml']);
 	});
 
+	it('writes a file with the longest name that the system allows', async () => {
+		const names = ['a'.repeat(255), '备'.repeat(85), `abc${'💾'.repeat(63)}`];
+		for (const name of names) await replaceFile(at(name), 'new');
+		assert.deepEqual(readdirSync(folder).sort(), names.sort());
+	});
+
 	it('rejects a link and names its target', async () => {
 		writeFileSync(at('target'), 'old');
 		symlinkSync(at('target'), at('link'));
