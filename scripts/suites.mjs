@@ -30,7 +30,7 @@ function mocha(...args) {
 	];
 }
 
-/** For tests that each start their own cluster, so that one can be retried without the rest of its file. */
+/** For tests that get a new cluster after a failure, so that one can be retried without the rest of its file. */
 const mochaWithRetry = (...args) => mocha(...args, '--retries', '1');
 
 const faultMatrix = 'test/servers/fault-matrix/**/*.test.ts';
