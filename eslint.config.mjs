@@ -18,6 +18,7 @@ const layers = [
 	{ name: 'report', packages: [], node: [] },
 	{ name: 'config', packages: ['yaml'], node: ['config/node'] },
 	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
+	{ name: 'host', packages: [], node: ['host/node'] },
 	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },
 	{ name: 'backup', packages: ['@noble/ciphers/salsa\\.js'], node: ['backup/node'] },
 	{ name: 'app', packages: [], node: ['app'] },
@@ -169,7 +170,7 @@ const boundaries = [
 	},
 	{
 		files: ['src/*/**/*.ts'],
-		ignores: ['src/cli/print.ts', 'src/operations/run/ssh/askpass.ts', 'src/vscode/**'],
+		ignores: ['src/cli/print.ts', 'src/net/ssh/askpass.ts', 'src/vscode/**'],
 		rules: {
 			'quorum/terminal': [
 				'error',

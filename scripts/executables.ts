@@ -65,7 +65,7 @@ async function bundle(): Promise<Metafile> {
 	const { entryPoints: _, outdir: __, outExtension: ___, ...options } = bundleOptions('cli-main');
 	const contents = `
 		import { run } from './cli/main.ts';
-		import { askForAnswer } from './operations/run/ssh/askpass.ts';
+		import { askForAnswer } from './net/ssh/askpass.ts';
 		if (process.env.QUORUM_ASKPASS) {
 			// An executable cannot run other code with -e.
 			askForAnswer(process.argv.at(-1), process.getBuiltinModule);

@@ -1,6 +1,7 @@
 import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
 import type { EtcdQuestion, MemberRef } from './etcd-call.ts';
+import { kubernetesConditionInWords } from './kubernetes-step.ts';
 import type { Condition } from './plan.ts';
 
 /** The description of a condition in the runbook. */
@@ -11,7 +12,7 @@ export function conditionInWords(condition: Condition): string {
 		case 'ssh':
 			return condition.holds;
 		case 'kubernetes':
-			return t('the API server accepts {0} {1} in a dry run', condition.object.kind, condition.object.metadata.name);
+			return kubernetesConditionInWords(condition);
 		case 'all':
 			return condition.conditions.map(conditionInWords).join('; ');
 		case 'file':

@@ -3,8 +3,9 @@ import { flag, moment, number, objectOf, schemaOf, text, texts } from '../base/s
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import type { EtcdCall, EtcdQuestion, MemberRef } from './etcd-call.ts';
-import type { SshHost } from './host.ts';
-import type { Action, AppliedObject, Condition, Plan, PlanCluster, Step } from './plan.ts';
+import type { SshHost } from '../net/ssh/ssh-host.ts';
+import { kubernetesActionShape, kubernetesConditionShape } from './kubernetes-step.ts';
+import type { Action, Condition, Plan, PlanCluster, Step } from './plan.ts';
 
 const alarm = v.picklist(['NOSPACE', 'CORRUPT']);
 const member = schemaOf<MemberRef>()(v.union([v.object({ id: text }), v.object({ peerUrl: text })]));
@@ -46,14 +47,6 @@ const question = schemaOf<EtcdQuestion>()(
 	]),
 );
 
-/** The API server validates the other fields. */
-const applied: v.GenericSchema<AppliedObject> = objectOf<Pick<AppliedObject, 'apiVersion' | 'kind' | 'metadata'>>()({
-	apiVersion: text,
-	kind: text,
-	metadata: v.object({ name: text, namespace: v.exactOptional(text) }),
-});
-
-const kubernetes = v.object({ kind: v.literal('kubernetes'), object: applied });
 const ssh = { kind: v.literal('ssh'), host: text, argv: texts, stdin: v.exactOptional(text) };
 
 export const actionShape = schemaOf<Action>()(
@@ -75,7 +68,7 @@ export const actionShape = schemaOf<Action>()(
 				keep: number,
 			}),
 		]),
-		kubernetes,
+		kubernetesActionShape,
 		v.object({ kind: v.literal('manual'), instructions: texts }),
 	]),
 );
@@ -86,7 +79,7 @@ const condition = schemaOf<Condition>()(
 		v.object({ kind: v.literal('etcd'), endpoints: texts, question }),
 		v.object({ ...ssh, expect: v.exactOptional(text), holds: text, fails: text }),
 		v.object({ kind: v.literal('file'), question: v.picklist(['snapshot-saved', 'snapshot-verified']), path: text }),
-		kubernetes,
+		kubernetesConditionShape,
 		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),
 	]),
 );

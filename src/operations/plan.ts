@@ -1,8 +1,8 @@
-import type { JsonObject } from '../base/yaml-text.ts';
 import type { EtcdCall, EtcdQuestion } from './etcd-call.ts';
+import type { KubernetesAction, KubernetesCondition } from './kubernetes-step.ts';
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
 import type { SnapshotOrigin } from '../storage/analysis/snapshot-record.ts';
-import type { SshHost } from './host.ts';
+import type { SshHost } from '../net/ssh/ssh-host.ts';
 
 /** Changes to a cluster as data that can be shown, approved, executed, and resumed. JSON without secrets. */
 export interface Plan {
@@ -99,18 +99,6 @@ export type FileAction =
 			readonly keep: number;
 	  };
 
-/** Creates or updates an object like `kubectl apply --server-side`. */
-export interface KubernetesAction {
-	readonly kind: 'kubernetes';
-	readonly object: AppliedObject;
-}
-
-export interface AppliedObject extends JsonObject {
-	readonly apiVersion: string;
-	readonly kind: string;
-	readonly metadata: { readonly name: string; readonly namespace?: string };
-}
-
 export type Condition = EtcdCondition | SshCondition | FileCondition | KubernetesCondition | AllOf;
 
 /** Checked in order until one does not hold. */
@@ -143,12 +131,6 @@ export interface FileCondition {
 	readonly kind: 'file';
 	readonly question: 'snapshot-saved' | 'snapshot-verified';
 	readonly path: string;
-}
-
-/** Holds if the API server accepts the object in a dry run. */
-export interface KubernetesCondition {
-	readonly kind: 'kubernetes';
-	readonly object: AppliedObject;
 }
 
 /** Whether the plan does more than save a snapshot, which only reads the cluster. */

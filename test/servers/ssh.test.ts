@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runOnHost } from '../../src/operations/run/ssh/ssh.ts';
-import type { SshHost } from '../../src/operations/host.ts';
+import { runOnHost } from '../../src/net/ssh/ssh.ts';
+import type { SshHost } from '../../src/net/ssh/ssh-host.ts';
 import { startSshHosts, type SshHosts } from '../support/ssh-hosts.ts';
 
 describe('runOnHost', () => {

@@ -3,7 +3,7 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
-import { shellCommand } from '../../operations/shell-command.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { enterOf, enterWithoutEndpoints } from '../sources.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';

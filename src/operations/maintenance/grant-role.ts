@@ -4,8 +4,9 @@ import { t } from '../../base/localize.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { parseYaml } from '../../config/parse/limits.ts';
 import { risksOf, unknownUser } from '../../report/minimal-role.ts';
-import type { AppliedObject, Plan, PlanCluster, Step } from '../plan.ts';
-import { shellCommandOf, shellCommand } from '../shell-command.ts';
+import type { AppliedObject } from '../kubernetes-step.ts';
+import type { Plan, PlanCluster, Step } from '../plan.ts';
+import { shellCommandOf, shellCommand } from '../../base/shell-command.ts';
 import { callMs, planId } from './parts.ts';
 
 const kinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding'];

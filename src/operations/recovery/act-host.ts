@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import type { SshHost } from '../host.ts';
+import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { dataDirOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import type { HostLook } from './look.ts';
 import { staticPod } from './static-pod-scripts.ts';

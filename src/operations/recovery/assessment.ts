@@ -1,7 +1,7 @@
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
 import type { Certificate } from '../../model/facts.ts';
-import type { SshHost } from '../host.ts';
+import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { HostData, HostLook } from './look.ts';
 
 /** Location of a member's files: a host, or a local folder. */

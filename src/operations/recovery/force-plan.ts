@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
 import type { EtcdCondition, SshCondition, Step } from '../plan.ts';
-import { shellCommandOf, shellCommand } from '../shell-command.ts';
+import { shellCommandOf, shellCommand } from '../../base/shell-command.ts';
 import type { ActHost } from './act-host.ts';
 import {
 	apiServerReady,

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { HostSecrets } from '../host.ts';
+import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import type { RecoveryHost } from './assessment.ts';
 
 /** Hosts and, separately, their credentials. */

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../shell-command.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import type { Plan, PlanCluster, Step } from '../plan.ts';
 import { isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';

@@ -5,7 +5,7 @@ import { isUnlocked, type Connection } from '../../etcd/analysis/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Executors } from '../executor.ts';
-import type { HostSecrets } from '../host.ts';
+import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
 import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';

@@ -4,7 +4,7 @@ import { stateFolder } from '../../base/node/state-folder.ts';
 import { sshExecutor } from './ssh/ssh-executor.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { Executors } from '../executor.ts';
-import type { HostSecrets } from '../host.ts';
+import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { isForApiServer, type Plan } from '../plan.ts';
 import { accessOf, type Secrets } from '../../app/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';

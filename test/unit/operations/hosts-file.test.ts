@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTrust } from '../../../src/base/trust.ts';
 import { recoverCommand } from '../../../src/cli/operations/recover-command.ts';
 import { parseHostsFile } from '../../../src/operations/recovery/hosts-file.ts';
-import { runOnHost } from '../../../src/operations/run/ssh/ssh.ts';
+import { runOnHost } from '../../../src/net/ssh/ssh.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 describe('An untrusted hosts.json', () => {

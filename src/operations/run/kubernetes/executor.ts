@@ -3,7 +3,7 @@ import { t } from '../../../base/localize.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { Executor, StepRun } from '../../executor.ts';
-import type { KubernetesAction, KubernetesCondition } from '../../plan.ts';
+import type { KubernetesAction, KubernetesCondition } from '../../kubernetes-step.ts';
 import type { ObjectRequest } from './client-node.ts';
 
 /** Applies objects to exactly one cluster. Only the plan runner may use it. */

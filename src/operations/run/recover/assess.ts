@@ -4,7 +4,7 @@ import { copyMember, probeLeader, lookAtData, lookAtHost, type Looker } from '..
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { MemberDisk } from '../../../model/disk-facts.ts';
-import type { HostSecrets } from '../../host.ts';
+import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
 import {
 	dataDirOf,
 	type Assessed,

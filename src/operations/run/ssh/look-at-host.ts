@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { writeOwnFile } from '../../../base/node/write-file.ts';
-import type { HostSecrets, SshHost } from '../../host.ts';
+import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
 import {
 	dataScript,
 	leaderArguments,
@@ -11,7 +11,7 @@ import {
 	type HostData,
 	type HostLook,
 } from '../../recovery/look.ts';
-import { runOnHost, succeedOnHost } from './ssh.ts';
+import { runOnHost, succeedOnHost } from '../../../net/ssh/ssh.ts';
 
 export interface Looker {
 	readonly host: SshHost;

@@ -1,9 +1,9 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { Executor, StepRun } from '../../executor.ts';
-import type { HostSecrets, SshHost } from '../../host.ts';
+import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { SshAction, SshCondition } from '../../plan.ts';
-import { runOnHost, succeedOnHost } from './ssh.ts';
+import { runOnHost, succeedOnHost } from '../../../net/ssh/ssh.ts';
 
 /** Runs commands on the hosts of the plan only. Only the plan runner may use it. */
 export function sshExecutor(

@@ -5,9 +5,9 @@ import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { writeOwnFile } from '../../../base/node/write-file.ts';
-import type { HostSecrets } from '../../host.ts';
-import { shellCommand } from '../../shell-command.ts';
+import { writeOwnFile } from '../../base/node/write-file.ts';
+import type { HostSecrets } from './ssh-host.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 
 export interface Prompts {
 	readonly env: NodeJS.ProcessEnv;

@@ -1,13 +1,13 @@
 import { mkdir } from 'node:fs/promises';
 import type { Readable, Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { ExpectedError, messageOf } from '../../../base/errors.ts';
-import { t } from '../../../base/localize.ts';
-import type { HostSecrets, SshHost } from '../../host.ts';
-import { shellCommand } from '../../shell-command.ts';
-import { detailsOf } from '../../../base/node/errors.ts';
-import { streamFile } from '../../../base/node/read-file.ts';
-import { startProgram } from '../../../base/node/start-program.ts';
+import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { HostSecrets, SshHost } from './ssh-host.ts';
+import { shellCommand } from '../../base/shell-command.ts';
+import { detailsOf } from '../../base/node/errors.ts';
+import { streamFile } from '../../base/node/read-file.ts';
+import { startProgram } from '../../base/node/start-program.ts';
 import { answerPrompts } from './askpass.ts';
 
 export interface Ran {

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { createConnection } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import { answerPrompts } from '../../../src/operations/run/ssh/askpass.ts';
+import { answerPrompts } from '../../../src/net/ssh/askpass.ts';
 
 const run = promisify(execFile);
 
