@@ -1,6 +1,7 @@
-import { fieldOf, itemsOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
+import { fieldOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 import { sourceOfChange, type ChangeSource, type KeptHistory } from '../storage/format/kept-history.ts';
 import { isUnreadable, storedObject } from './stored-object.ts';
+import { creatorsOf, lastRecordedWrite, unknownWriters, writersOfChange, type Writers } from './writers.ts';
 
 export interface FieldChange {
 	/** `spec.containers[web].image` */
@@ -11,15 +12,11 @@ export interface FieldChange {
 	readonly after: string | undefined;
 }
 
-export interface ObjectVersion {
+export interface ObjectVersion extends Writers {
 	readonly revision: number;
 	readonly source: ChangeSource;
 	/** `known` is the oldest version in the file, if it is not the first one. */
 	readonly what: 'created' | 'known' | 'changed' | 'deleted' | 'unreadable';
-	/** RFC 3339 time, as the API server wrote it into the object. */
-	readonly writtenAt?: string;
-	/** Names of the programs that wrote it, such as kubectl-edit or argocd-controller. User names are not stored. */
-	readonly managers: readonly string[];
 	readonly changes: readonly FieldChange[];
 }
 
@@ -32,7 +29,7 @@ export function* objectVersions(history: KeptHistory, key: string): Generator<Ob
 		const pair = isTombstone ? undefined : history.read(key, change);
 		const object = pair && storedObject(pair);
 		if (isTombstone || object === undefined || isUnreadable(object)) {
-			yield { revision, source, what: isTombstone ? 'deleted' : 'unreadable', managers: [], changes: [] };
+			yield { revision, source, what: isTombstone ? 'deleted' : 'unreadable', ...unknownWriters, changes: [] };
 			before = undefined;
 			continue;
 		}
@@ -41,23 +38,18 @@ export function* objectVersions(history: KeptHistory, key: string): Generator<Ob
 			revision,
 			source,
 			what,
-			...writersOf(object),
+			...writersOf(what, before, object),
 			changes: before && what === 'changed' ? changedFields(before, object) : [],
 		};
 		before = object;
 	}
 }
 
-/** Each write sets the time of its manager: several within one second cannot be distinguished. */
-export function writersOf(object: KubeObject): Pick<ObjectVersion, 'managers' | 'writtenAt'> {
-	const entries = itemsOf(object, 'metadata', 'managedFields');
-	const writtenAt = entries
-		.map(entry => textOf(entry, 'time') ?? '')
-		.sort()
-		.at(-1);
-	const last = entries.filter(entry => textOf(entry, 'time') === writtenAt);
-	const managers = new Set(last.map(entry => textOf(entry, 'manager') ?? ''));
-	return { managers: [...managers].filter(name => name !== ''), ...(writtenAt && { writtenAt }) };
+function writersOf(what: ObjectVersion['what'], before: KubeObject | undefined, object: KubeObject): Writers {
+	if (what === 'created') {
+		return creatorsOf(object);
+	}
+	return before ? writersOfChange(before, object) : { managers: [], writtenAt: lastRecordedWrite(object) };
 }
 
 /** Different in every version. */

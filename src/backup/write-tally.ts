@@ -1,8 +1,9 @@
-import type { KeptHistory } from '../storage/format/kept-history.ts';
+import type { KubeObject } from '../model/kubernetes.ts';
+import type { KeptChange, KeptHistory } from '../storage/format/kept-history.ts';
 import { loggedValue } from '../storage/format/logged-changes.ts';
-import { writersOf } from './object-versions.ts';
 import { builtInAt } from './resources.ts';
 import { isUnreadable, storedObject } from './stored-object.ts';
+import { creatorsOf, lastRecordedWrite, unknownWriters, writersOfChange, type Writers } from './writers.ts';
 
 export interface Writes {
 	count: number;
@@ -13,7 +14,7 @@ export interface Writes {
 	readonly minutes: Map<number, number>;
 }
 
-/** `manager` is the program that wrote an object, as it names itself; `prefix` includes the namespace. */
+/** `manager` is the program that wrote an object, as it names itself, or empty if unknown; `prefix` includes the namespace. */
 export const writeGroups = ['manager', 'resource', 'prefix', 'object'] as const;
 export type WriteGroup = (typeof writeGroups)[number];
 
@@ -25,6 +26,8 @@ export interface WriteTally {
 interface Write {
 	readonly name: string;
 	readonly isFailed: boolean;
+	/** Revision of the version that it replaces; 0 if it creates the object, undefined if unknown. */
+	base(): number | undefined;
 	/** Undefined for a deletion. */
 	read(): Uint8Array | undefined;
 }
@@ -37,11 +40,12 @@ export function* writeTally(history: KeptHistory, root: string): Generator<undef
 	const plurals = new Map(builtInAt(root).map(each => [each.prefix, each.plural]));
 	// A deletion has no time: it has that of the write before.
 	let minute = 0;
-	for (const { name, isFailed, read } of writesIn(history, root)) {
+	for (const { name, isFailed, base, read } of writesIn(history, root)) {
 		yield;
 		const value = read();
-		const { managers, writtenAt = '' } = writersIn(value);
-		minute = Math.floor(Date.parse(writtenAt) / 60_000) || minute;
+		const object = objectIn(value);
+		const { managers } = object ? writersOf(history, name, base(), object) : unknownWriters;
+		minute = Math.floor(Date.parse((object && lastRecordedWrite(object)) ?? '') / 60_000) || minute;
 		const parts = name.slice(root.length).split('/');
 		const stored = parts.slice(0, parts[0]?.includes('.') || parts[0] === 'services' ? 2 : 1).join('/');
 		const resource = plurals.get(`${root}${stored}/`) ?? stored;
@@ -67,24 +71,42 @@ function writesIn(history: KeptHistory, root: string): Write[] {
 	const applied = Array.from(history.range(root)).flatMap(name =>
 		history
 			.changes(name)
-			.filter(({ main }) => main >= history.oldest)
-			.map(change => ({
+			.map((change, index, changes) => ({
 				name,
 				main: change.main,
 				isFailed: false,
+				base: () => (isCreation(history, name, change) ? 0 : changes[index + 1]?.main),
 				read: () => (change.isTombstone ? undefined : history.read(name, change).value),
-			})),
+			}))
+			.filter(({ main }) => main >= history.oldest),
 	);
 	const failed = history.failed.filter(({ key }) => key.startsWith(root));
 	return [
 		...applied.sort((a, b) => a.main - b.main),
-		...failed.map(change => ({ name: change.key, isFailed: true, read: () => loggedValue(change) })),
+		...failed.map(change => ({
+			name: change.key,
+			isFailed: true,
+			base: () => change.expected,
+			read: () => loggedValue(change),
+		})),
 	];
 }
 
-function writersIn(value: Uint8Array | undefined): ReturnType<typeof writersOf> {
+function isCreation(history: KeptHistory, name: string, change: KeptChange): boolean {
+	return !change.isTombstone && history.read(name, change).createRevision === change.main;
+}
+
+function writersOf(history: KeptHistory, name: string, base: number | undefined, object: KubeObject): Writers {
+	if (base === 0) {
+		return creatorsOf(object);
+	}
+	const before = base === undefined ? undefined : objectIn(history.at(name, base)?.value);
+	return before ? writersOfChange(before, object) : unknownWriters;
+}
+
+function objectIn(value: Uint8Array | undefined): KubeObject | undefined {
 	const object = value && storedObject({ value, modRevision: 0 });
-	return object && !isUnreadable(object) ? writersOf(object) : { managers: [] };
+	return object && !isUnreadable(object) ? object : undefined;
 }
 
 function newWrites(): Writes {

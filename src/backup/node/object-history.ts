@@ -66,7 +66,7 @@ function linesOf({ revision, source, what, managers, changes }: ObjectVersion, t
 	const words = {
 		created: t('created'),
 		known: t('oldest known version'),
-		changed: t('changed'),
+		changed: managers.length > 0 ? t('changed') : t('changed, writer unknown'),
 		deleted: t('deleted'),
 		unreadable: t('content not available'),
 	};

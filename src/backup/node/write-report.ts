@@ -23,7 +23,7 @@ export async function writeReport({ history, root, times }: OpenBackup, signal: 
 }
 
 function tableOf(title: string, tallies: ReadonlyMap<string, Writes>, peak: number): string[] {
-	const known = new Map([...tallies].filter(([name]) => name !== ''));
+	const known = new Map([...tallies].map(([name, writes]) => [name || t('(unknown)'), writes]));
 	const most = new Map([...top(known, ({ count }) => count, mostRows), ...top(known, ({ bytes }) => bytes, mostRows)]);
 	const rows = top(most, ({ count }) => count, Infinity).map(([name, { count, bytes, failed, minutes }]) => [
 		...[String(count), String(minutes.get(peak) ?? 0), String(failed), formatBytes(bytes), name],
