@@ -5,13 +5,13 @@ import tseslint from 'typescript-eslint';
  * packages that it may import, besides valibot. `node` names the folders or files that may use Node modules, `process` and the clock.
  */
 const layers = [
-	{ name: 'base', packages: ['yaml', 'tar-stream'], node: ['base/node'] },
+	{ name: 'base', packages: ['yaml', 'tar-stream', 'lossless-json'], node: ['base/node'] },
 	{ name: 'model', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
 	{ name: 'net', packages: ['socks'], node: ['net'] },
 	{
 		name: 'etcd',
-		packages: ['jsonc-parser', 'lossless-json', 'etcd3', 'cockatiel', 'protobufjs', '@grpc/grpc-js'],
+		packages: ['jsonc-parser', 'etcd3', 'cockatiel', 'protobufjs', '@grpc/grpc-js'],
 		node: ['etcd/client'],
 	},
 	{ name: 'logs', packages: [], node: ['logs/log-{source,of}.ts'] },

@@ -5,7 +5,7 @@ import { groupList, apiGroupAnswer, groupsOf, resourceList, versionPage } from '
 import { indexedTermOf, selecting } from './request-selectors.ts';
 import { groupVersionOf, type StoredResource } from './resources.ts';
 import type { StoredCluster } from './stored-cluster.ts';
-import { isUnreadable, type Unreadable } from './stored-object.ts';
+import { isUnreadable, markedIncomplete, type Unreadable } from './stored-object.ts';
 import { metadataAlone, tableOf } from './tables.ts';
 
 /** A GET request to an API server. */
@@ -182,7 +182,11 @@ function readable(
 	}
 	const metadata = object.metadata ?? { name, uid: '', ...(namespace !== undefined && { namespace }) };
 	const annotations = { ...metadata.annotations, 'quorum/unreadable': object.reason };
-	return { apiVersion: groupVersionOf(resource), kind: resource.kind, metadata: { ...metadata, annotations } };
+	return {
+		apiVersion: groupVersionOf(resource),
+		kind: resource.kind,
+		metadata: markedIncomplete({ ...metadata, annotations }),
+	};
 }
 
 /** Converts objects to the format that the client accepts: complete, metadata only, or a table. */

@@ -6,10 +6,22 @@ type Groups = ReadonlyMap<string, readonly string[]>;
 /** The versions of each group, including aggregated ones, whose objects are not in etcd. */
 export function groupsOf(cluster: StoredCluster): Groups {
 	const groups = new Map(cluster.aggregated);
-	for (const { group, version } of cluster.resources) {
+	for (const { group, version } of cluster.served) {
 		groups.set(group, [...new Set([...(groups.get(group) ?? []), version])]);
 	}
-	return groups;
+	return new Map([...groups].map(([group, versions]) => [group, versions.toSorted(byPriority)]));
+}
+
+/** As Kubernetes prefers versions: stable before beta before alpha, higher numbers first, then other names. */
+function byPriority(a: string, b: string): number {
+	const [first, second] = [rankOf(a), rankOf(b)];
+	const differences = first.map((part, index) => (second[index] ?? 0) - part);
+	return differences.find(each => each !== 0) ?? (a < b ? -1 : 1);
+}
+
+function rankOf(version: string): readonly number[] {
+	const [, major, stage, minor = '0'] = /^v(\d+)(?:(alpha|beta)(\d+))?$/.exec(version) ?? [];
+	return major === undefined ? [-1, 0, 0] : [['alpha', 'beta', undefined].indexOf(stage), Number(major), Number(minor)];
 }
 
 export function groupList(groups: Groups): object {
@@ -27,7 +39,7 @@ export function apiGroupAnswer(name: string, versions: readonly string[]): objec
 }
 
 export function resourceList(cluster: StoredCluster, group: string, version: string): object {
-	const own = cluster.resources.filter(each => each.group === group && each.version === version);
+	const own = cluster.served.filter(each => each.group === group && each.version === version);
 	return {
 		kind: 'APIResourceList',
 		apiVersion: 'v1',

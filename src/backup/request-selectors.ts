@@ -57,8 +57,26 @@ function termOf(text: string): Term {
 	return valueOf => (valueOf(label) === undefined) === (not === '!');
 }
 
-/** A field that is missing equals the empty text, as for an API server. */
+/** Selectable fields of built-in kinds that are not texts. Objects omit their zero value. */
+const zeroValues: Readonly<Record<string, string>> = {
+	'Node spec.unschedulable': 'false',
+	'Pod spec.hostNetwork': 'false',
+	'ReplicaSet status.replicas': '0',
+	'ReplicationController status.replicas': '0',
+	'Job status.successful': '0',
+};
+
+/** Selectable fields with another name in the object. The first that is set counts. */
+const aliases: Readonly<Record<string, readonly string[]>> = {
+	'Job status.successful': ['status.succeeded'],
+	'Event source': ['source.component', 'reportingComponent'],
+};
+
+/** Any other field that is missing equals the empty text, as for an API server. */
 function fieldText(object: KubeObject, path: string): string {
-	const value: Json | null | undefined = fieldOf(object, ...path.split('.'));
-	return value === undefined || value === null ? '' : String(value);
+	const name = `${object.kind} ${path}`;
+	const values: (Json | null | undefined)[] = (aliases[name] ?? [path]).map(each =>
+		fieldOf(object, ...each.split('.')),
+	);
+	return String(values.find(value => (value ?? '') !== '') ?? zeroValues[name] ?? '');
 }

@@ -1,8 +1,9 @@
 import { fieldOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import type { KeptHistory } from '../storage/format/kept-history.ts';
-import { decodeTextField } from '../storage/format/kubernetes-object.ts';
+import { decodeApiVersion, decodeTextField } from '../storage/format/kubernetes-object.ts';
 import { imageOf } from '../kubernetes/analysis/pods.ts';
 import { asServed } from './as-served.ts';
+import { eventGroup, groupedEvent } from './event-group.ts';
 import type { RequiredField } from './request-selectors.ts';
 import { builtInAt, definedBy, groupVersionOf, type StoredResource } from './resources.ts';
 import { isUnreadable, storedObject, withoutSecretData, type Unreadable } from './stored-object.ts';
@@ -10,6 +11,8 @@ import { isUnreadable, storedObject, withoutSecretData, type Unreadable } from '
 export interface ClusterOptions {
 	/** If false, the values of Secrets are replaced. */
 	readonly showSecrets: boolean;
+	/** Serve built-in objects only in their stored versions: a typed client such as `kubectl describe` reads another one as empty. */
+	readonly onlyStoredVersions?: boolean;
 }
 
 /** Keys that show the prefix of an API server. */
@@ -36,6 +39,7 @@ export class StoredCluster {
 	readonly #options: ClusterOptions;
 	/** Field path → key → value of the field. The first query for a field fills it. */
 	readonly #indexes = new Map<string, Map<string, string | undefined>>();
+	#served: readonly StoredResource[] | undefined;
 
 	constructor(history: KeptHistory, root: string, revision: number, options: ClusterOptions) {
 		this.revision = revision;
@@ -48,8 +52,42 @@ export class StoredCluster {
 		this.aggregated = this.#aggregated();
 	}
 
+	/** What discovery lists. */
+	get served(): readonly StoredResource[] {
+		this.#served ??= this.resources.flatMap(resource => this.#servedAs(resource));
+		return this.#served;
+	}
+
+	#servedAs(resource: StoredResource): StoredResource[] {
+		if (resource.group === '') {
+			return resource.kind === 'Event' ? [resource, { ...resource, group: eventGroup }] : [resource];
+		}
+		const stored = this.#options.onlyStoredVersions && !resource.printerColumns ? this.#storedVersions(resource) : [];
+		return stored.length > 0 ? stored : [resource];
+	}
+
+	#storedVersions(resource: StoredResource): StoredResource[] {
+		const examples = new Map<string | undefined, string>();
+		for (const key of this.#history.range(resource.prefix)) {
+			const value = this.#history.at(key, this.revision)?.value;
+			if (value) {
+				examples.set(decodeApiVersion(value) ?? this.#versionOf(resource, key), key);
+			}
+		}
+		const versions = new Set([...examples.values()].flatMap(key => this.#versionOf(resource, key) ?? []));
+		return [...versions].map(each => {
+			const [version = '', group = ''] = each.split('/').reverse();
+			return { ...resource, group, version };
+		});
+	}
+
+	#versionOf(resource: StoredResource, key: string): string | undefined {
+		const object = this.#read(resource, key);
+		return object && !isUnreadable(object) ? object.apiVersion : undefined;
+	}
+
 	find(group: string, version: string, plural: string): StoredResource | undefined {
-		return this.resources.find(each => each.group === group && each.version === version && each.plural === plural);
+		return this.served.find(each => each.group === group && each.version === version && each.plural === plural);
 	}
 
 	/** Finds a resource by any name that kubectl accepts: `deploy`, `deployments`, `Deployment`. */
@@ -101,13 +139,16 @@ export class StoredCluster {
 		if (stored === undefined || isUnreadable(stored)) {
 			return stored;
 		}
+		if (resource.group === eventGroup) {
+			return groupedEvent(stored);
+		}
 		const served = resource.printerColumns === undefined ? asServed(stored) : stored;
 		const object = resource.isConvertible ? { ...served, apiVersion: groupVersionOf(resource) } : served;
 		return this.#options.showSecrets ? object : withoutSecretData(object);
 	}
 
 	#aggregated(): ReadonlyMap<string, readonly string[]> {
-		const resource = this.find('apiregistration.k8s.io', 'v1', 'apiservices');
+		const resource = this.resources.find(({ plural }) => plural === 'apiservices');
 		const remote = resource ? this.#readable(resource).filter(each => fieldOf(each, 'spec', 'service')) : [];
 		const groups = Map.groupBy(remote, each => textOf(each, 'spec', 'group') ?? '');
 		return new Map([...groups].map(([group, all]) => [group, all.map(each => textOf(each, 'spec', 'version') ?? '')]));

@@ -1,6 +1,7 @@
+import { parseExactJson } from '../base/exact-json.ts';
 import { t } from '../base/localize.ts';
 import { isObject } from '../base/shapes.ts';
-import { fieldOf, type KubeObject } from '../model/kubernetes.ts';
+import type { KubeObject } from '../model/kubernetes.ts';
 import type { KeyValue } from '../storage/format/key-value.ts';
 import { decodeKubernetes, isKubernetes } from '../storage/format/kubernetes-object.ts';
 import { decodeText, valueKindOf } from '../storage/format/value-kind.ts';
@@ -43,7 +44,7 @@ export function isUnreadable(object: KubeObject | Unreadable): object is Unreada
 
 function jsonOf(value: Uint8Array): unknown {
 	try {
-		return JSON.parse(decodeText(value) ?? '');
+		return parseExactJson(decodeText(value) ?? '');
 	} catch (error) {
 		if (error instanceof SyntaxError) {
 			return undefined;
@@ -54,20 +55,27 @@ function jsonOf(value: Uint8Array): unknown {
 
 /** Replaces values of Secrets; typed clients require base64. */
 const hiddenValue = btoa('hidden');
-const copyAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';
+/** Not a valid name of an annotation, so an API server rejects every object that has it, and shows it as the reason. */
+const incompleteMark = 'quorum/values are hidden or missing, do not apply';
 
-/** The object without the values of a Secret, and without the copy of them that `kubectl apply` keeps. */
+/** Metadata for an object whose content is not the real one, so that it cannot replace the real one. */
+export function markedIncomplete(metadata: KubeObject['metadata']): KubeObject['metadata'] {
+	return { ...metadata, annotations: { ...metadata.annotations, [incompleteMark]: 'true' } };
+}
+
+/** The object without the values of a Secret. Its annotations are hidden too: tools keep copies of the values there. */
 export function withoutSecretData(object: KubeObject): KubeObject {
 	if (object.kind !== 'Secret') {
 		return object;
 	}
-	const { [copyAnnotation]: _, ...annotations } = Object(fieldOf(object, 'metadata', 'annotations'));
-	const data = Object.keys(Object(object['data'])).map(key => [key, hiddenValue]);
-	const { stringData: __, ...rest } = object;
+	const replaced = (values: unknown, by: string) =>
+		Object.fromEntries(Object.keys(Object(values)).map(key => [key, by]));
+	const { stringData: _, ...rest } = object;
+	const annotations = replaced(object.metadata.annotations, 'hidden');
 	// The spread keeps the three fields that every object has.
 	return {
 		...rest,
-		metadata: { ...object.metadata, annotations },
-		data: Object.fromEntries(data),
+		metadata: markedIncomplete({ ...object.metadata, annotations }),
+		data: replaced(object['data'], hiddenValue),
 	} as KubeObject;
 }

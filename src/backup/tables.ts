@@ -1,3 +1,4 @@
+import { exactJsonText } from '../base/exact-json.ts';
 import { fieldOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 import { kubectlAge } from './kubectl-age.ts';
 import { ageColumn, column, nameColumn, type AgeOf, type Column, type Columns } from './columns/column.ts';
@@ -5,6 +6,7 @@ import { coreColumns } from './columns/core.ts';
 import { networkColumns } from './columns/network.ts';
 import { storageColumns } from './columns/storage.ts';
 import { workloadColumns } from './columns/workloads.ts';
+import { coreEvent, eventGroup } from './event-group.ts';
 import type { StoredResource } from './resources.ts';
 
 /** The columns of `kubectl get` for built-in resources. Others have name and age. */
@@ -42,6 +44,12 @@ export function metadataAlone({ metadata }: KubeObject): object {
 }
 
 function columnsOf({ plural, group, printerColumns }: StoredResource): readonly Column[] {
+	if (group === eventGroup) {
+		return (coreColumns['events'] ?? []).map(each => ({
+			...each,
+			cellOf: (event, ageOf) => each.cellOf(coreEvent(event), ageOf),
+		}));
+	}
 	if (printerColumns === undefined) {
 		return builtInColumns[group === '' ? plural : `${plural}.${group}`] ?? [nameColumn, ageColumn];
 	}
@@ -58,7 +66,7 @@ function definedColumn(definition: Json): Column {
 		if (value === undefined || value === null) {
 			return null;
 		}
-		return type === 'date' ? ageOf(String(value)) : typeof value === 'object' ? JSON.stringify(value) : value;
+		return type === 'date' ? ageOf(String(value)) : typeof value === 'object' ? exactJsonText(value) : value;
 	};
 	return column(textOf(definition, 'name') ?? '', cellOf, { type, priority });
 }

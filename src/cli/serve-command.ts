@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, fstatSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
@@ -15,6 +15,16 @@ interface ServeFlags {
 	readonly at: readonly string[];
 	readonly output?: string;
 	readonly showSecrets?: boolean;
+}
+
+/** Whether standard output is a file that other users can read, as after `>` with the usual umask. */
+function canOthersReadOutput(): boolean {
+	const output = fstatSync(process.stdout.fd);
+	return process.platform !== 'win32' && output.isFile() && (output.mode & 0o044) !== 0;
+}
+
+function readableWarning(): string {
+	return t('Other users can read this kubeconfig, and with it the backup. Stop, and use --output instead of >.');
 }
 
 export function serveCommand(exit: (code: number) => void): Command {
@@ -59,6 +69,7 @@ export function serveCommand(exit: (code: number) => void): Command {
 				);
 				notify(
 					...served.warnings.map(warning => `! ${warning}`),
+					...(output === undefined && canOthersReadOutput() ? [`! ${readableWarning()}`] : []),
 					...lines,
 					t('Read it with: kubectl --kubeconfig {0} get pods -A', output ?? 'FILE'),
 					reading.showSecrets

@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
+import { exactJsonText } from '../../base/exact-json.ts';
 import { t } from '../../base/localize.ts';
 import { answerRead, RequestError } from '../../backup/answer.ts';
 import type { StoredResource } from '../../backup/resources.ts';
@@ -35,20 +36,10 @@ class BackupReader extends ApiReader {
 		try {
 			const request = { path: pathname, query, accept };
 			const body = answerRead(this.#cluster, request, { now: this.#now, unreadable: 'fail' });
-			return { status: 200, text: jsonText(body), date: undefined, tookMs: 0, at: this.#now };
+			return { status: 200, text: exactJsonText(body), date: undefined, tookMs: 0, at: this.#now };
 		} catch (error) {
 			throw error instanceof RequestError ? new ApiError(error.status, error.message, { ...error.body }) : error;
 		}
-	}
-}
-
-/** Integers beyond 2^53 lose their last digits, as in any JavaScript client. */
-export function jsonText(body: object): string {
-	try {
-		return JSON.stringify(body);
-	} catch {
-		// An integer above 2^53 is a bigint. It is rare, and the replacer is several times slower.
-		return JSON.stringify(body, (_, value: unknown) => (typeof value === 'bigint' ? Number(value) : value));
 	}
 }
 

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { exactJsonText, parseExactJson } from '../../base/exact-json.ts';
 import { t } from '../../base/localize.ts';
 import { answerRead, RequestError } from '../../backup/answer.ts';
 import { versionPage } from '../../backup/discovery-answers.ts';
 import { patched } from '../../backup/patched.ts';
 import { StoredCluster } from '../../backup/stored-cluster.ts';
-import { jsonText } from './diagnose-backup.ts';
 import { openBackup, resolveRevision, type BackupOptions, type OpenBackup } from '../../backup/node/open-backup.ts';
 
 /** The cluster at one revision. */
@@ -82,7 +82,7 @@ interface Served {
 
 function servedAt({ history, root }: OpenBackup, { revision, writtenAt }: Moment, showSecrets: boolean): Served {
 	return {
-		cluster: new StoredCluster(history, root, revision, { showSecrets }),
+		cluster: new StoredCluster(history, root, revision, { showSecrets, onlyStoredVersions: true }),
 		showSecrets,
 		now: writtenAt ?? Date.now(),
 	};
@@ -117,7 +117,7 @@ async function respond(clusters: Clusters, request: IncomingMessage, response: S
 		// Nothing changes in a backup: the client waits for as long as it wants.
 		response.flushHeaders();
 	} else {
-		response.end(body && jsonText(body));
+		response.end(body && exactJsonText(body));
 	}
 }
 
@@ -138,6 +138,9 @@ function answerOf(clusters: Clusters, { method, url = '', headers }: IncomingMes
 			throw new RequestError(401, 'Unauthorized', t('Use the address in the kubeconfig that quorum serve printed.'));
 		}
 		({ now } = served);
+		if (Object.keys(headers).some(header => header.startsWith('impersonate-'))) {
+			throw new RequestError(403, 'Forbidden', t('A backup does not evaluate RBAC, so --as is not supported.'));
+		}
 		if (path === '/openapi/v2') {
 			// An empty schema: kubectl reads it before it writes, and shows its own error instead of ours if there is none.
 			return { status: 200 };
@@ -188,7 +191,7 @@ function dryRun(stored: object, mediaType: string, sent: string): object {
 			t('A backup supports only the dry run of kubectl diff, without --server-side.'),
 		);
 	}
-	return Object(patched(stored, JSON.parse(sent)));
+	return Object(patched(stored, parseExactJson(sent)));
 }
 
 /**

@@ -1,5 +1,5 @@
-import { parse } from 'lossless-json';
 import { ExpectedError } from '../../base/errors.ts';
+import { parseExactJson } from '../../base/exact-json.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 
@@ -16,7 +16,7 @@ export class Json {
 	/** Integers that a double cannot represent become bigints, so that 64-bit IDs stay exact. */
 	static parse(text: string): Json {
 		try {
-			return new Json(parse(text, null, numberOf));
+			return new Json(parseExactJson(text));
 		} catch {
 			throw new ExpectedError(t('the JSON is not valid. It may be truncated or mixed with other output.'));
 		}
@@ -120,9 +120,4 @@ export class Json {
 	#stranger(): ExpectedError {
 		return new ExpectedError(t('"{0}" has an unexpected type.', this.#path || t('top level')));
 	}
-}
-
-function numberOf(digits: string): number | bigint {
-	const value = Number(digits);
-	return /^-?\d+$/.test(digits) && !Number.isSafeInteger(value) ? BigInt(digits) : value;
 }

@@ -19,7 +19,8 @@ export interface KubernetesObject {
 const magic = [0x6b, 0x38, 0x73, 0x00];
 /** No separate limit: the size of the value limits the number of fields. */
 const mostFields = Infinity;
-const decoder = new TextDecoder();
+/** A byte order mark at the start of a value is part of it. */
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export function isKubernetes(value: Uint8Array): boolean {
 	return magic.every((byte, at) => value[at] === byte);
@@ -43,6 +44,11 @@ export function decodeTextField(value: Uint8Array, path: readonly string[]): str
 		}
 		return type === 's' ? decoder.decode(raw) : undefined;
 	});
+}
+
+/** The stored API version, without decoding the object. */
+export function decodeApiVersion(value: Uint8Array): string | undefined {
+	return readValue(value, bytes => unwrap(bytes).apiVersion);
 }
 
 function readValue<T>(value: Uint8Array, read: (bytes: Uint8Array) => T): T | undefined {

@@ -33,6 +33,14 @@ describe('an encrypted object in a backup', () => {
 		);
 	});
 
+	it('has a mark that keeps its empty form from replacing the real object', () => {
+		const marked = list('list').items.filter(({ metadata }) => /do not apply/.test(JSON.stringify(metadata)));
+		assert.deepEqual(
+			marked.map(({ metadata }) => metadata.name),
+			['etcd-cp1'],
+		);
+	});
+
 	it('is not taken for a healthy one: a list for checks fails', () => {
 		assert.throws(() => list('fail'), RequestError);
 		const names = list('fail', 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1');
