@@ -54,8 +54,11 @@ export function readIdentity(
 	signal: AbortSignal,
 ): Promise<ClusterIdentity> {
 	return withClients(connection, secrets, timeoutMs, signal, async clients => {
-		const { clusterId, members } = await fromFirst(clients, client => client.call(calls.memberList));
-		const answers = await Promise.allSettled(clients.map(client => client.call(calls.firstNamespace)));
+		// In parallel, because a member that does not respond uses the whole time limit.
+		const [{ clusterId, members }, answers] = await Promise.all([
+			fromFirst(clients, client => client.call(calls.memberList)),
+			Promise.allSettled(clients.map(client => client.call(calls.firstNamespace))),
+		]);
 		const seen = answers.flatMap(each => (each.status === 'fulfilled' ? [each.value] : []));
 		const createdAt = seen.flatMap(({ value }) => (value && createdAtOf(value)) ?? [])[0];
 		return {
@@ -102,18 +105,17 @@ async function withClients<T>(
 	}
 }
 
-/** The result of the first member that answers completely. */
+/** Asks all members at once. Returns the answer of the first in the list that has one. */
 async function fromFirst<T>(clients: readonly MemberClient[], ask: (client: MemberClient) => Promise<T>): Promise<T> {
 	const reasons: string[] = [];
-	for (const client of clients) {
-		try {
-			return await ask(client);
-		} catch (error) {
-			if (!(error instanceof ProbeError)) {
-				throw error;
-			}
-			reasons.push(`${client.endpoint}: ${error.message}`);
+	for (const [index, answer] of (await Promise.allSettled(clients.map(ask))).entries()) {
+		if (answer.status === 'fulfilled') {
+			return answer.value;
 		}
+		if (!(answer.reason instanceof ProbeError)) {
+			throw answer.reason;
+		}
+		reasons.push(`${clients[index]?.endpoint}: ${answer.reason.message}`);
 	}
 	throw new ExpectedError(t('No member responded. {0}', reasons.join(' ')));
 }
