@@ -3,6 +3,7 @@ import { record } from '../app/runs/record.ts';
 import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
+import { shellCommand } from '../base/shell-command.ts';
 import { isAnyReachable, type Report } from '../engine/diagnose.ts';
 import { explain } from '../engine/explain.ts';
 import { headlineOf } from '../report/headline.ts';
@@ -49,7 +50,7 @@ async function collectFromTerminal(
 	await printLines([
 		headlineOf(explain(report)) ?? t('The state of the cluster is not known.'),
 		t('Saved {0} ({1}). VS Code shows it as a timeline.', path, formatBytes(Buffer.byteLength(text))),
-		t('To check it again: {0}', `quorum diagnose --replay ${path}`),
+		t('To check it again: {0}', shellCommand(['quorum', 'diagnose', '--replay', path])),
 	]);
 	if (!isAnyReachable(report)) {
 		notify(t('No member responded.'));

@@ -22,7 +22,7 @@ describe('quorum collect', function () {
 
 	before(async () => {
 		dir = makeTempDir('collect');
-		file = join(dir, 'prod.recording.json');
+		file = join(dir, 'my prod.recording.json');
 		server = await startKubeApiServer({ users: ['reader'] });
 		const metadata = { name: 'web', namespace: 'default' };
 		const time = new Date().toISOString();
@@ -60,6 +60,7 @@ describe('quorum collect', function () {
 		const { code, stdout, stderr } = await quorum(['collect', file, ...given, '--window', '1s']);
 		assert.equal(code, 0, stderr);
 		assert.match(stdout, /Saved .*prod\.recording\.json/);
+		assert.ok(stdout.includes(`quorum diagnose --replay '${file}'`), stdout);
 		assert.equal(statSync(file).mode & 0o777, 0o600);
 		const text = readFileSync(file, 'utf8');
 		assert.ok(!text.includes(canary), text.slice(text.indexOf(canary) - 300, text.indexOf(canary) + 50));

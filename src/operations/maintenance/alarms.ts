@@ -15,8 +15,8 @@ import {
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
-import { defragmentSteps, membersToDefragment } from './defragment.ts';
-import { callMs, clusterCondition, ofMember, planFor, settleMs } from './parts.ts';
+import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
+import { callMs, clusterCondition, healthy, ofMember, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Disarms active alarms of one kind, optionally of one member only. */
@@ -44,7 +44,7 @@ export function disarmPlan(state: ClusterState, alarm: Alarm['alarm'], wanted?: 
 			alarm === 'CORRUPT'
 				? [
 						t(
-							'This alarm means that the data of a member differs. If you disarm it, clients can read wrong data. Replace the member first.',
+							'This alarm means that the data of a member differs. If you disarm it, clients can read wrong data. First run `quorum member replace NAME` for that member.',
 						),
 					]
 				: [],
@@ -113,10 +113,23 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 	if (quotaBytes !== undefined) {
 		demandLarger(members, quotaBytes);
 	}
+	// A compaction frees pages on every member.
+	const fragmented = revision === undefined ? members.filter(gainsSpace) : members;
+	const skipped = members.filter(member => !fragmented.includes(member)).map(nameOrId);
+	if (fragmented.length === 0 && raised.length === 0 && quotaBytes === undefined) {
+		throw new ExpectedError(t('No member has enough free pages to gain space. {0}', members.map(usage).join(' ')));
+	}
 	return planFor(state, 'nospace', {
 		title: raised.length === 0 ? t('Free space') : t('Free space and disarm the NOSPACE alarm'),
 		notes: [
 			...members.map(usage),
+			...(skipped.length === 0
+				? []
+				: [t('Not defragmented, because there is little to gain: {0}.', skipped.join(', '))]),
+			...(fragmented.length === 0 ? [] : defragmentationNotes(state, fragmented)),
+			...(quotaBytes !== undefined && members.length < 3
+				? [t('The cluster tolerates no failure, so it is not available while a member restarts with the new quota.')]
+				: []),
 			...(revision === undefined ? [] : compactionNotes(revision, revision)),
 			...othersNote(state, raised),
 			...(quotaBytes !== undefined && quotaBytes > largestQuotaBytes
@@ -126,8 +139,8 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 		steps: [
 			...snapshotSteps(state, memberToAsk(state, undefined), options.snapshotPath),
 			...(revision === undefined ? [] : [compactStep(state, revision)]),
-			...defragmentSteps(state, members),
-			...(quotaBytes === undefined ? [] : members.map(member => quotaStep(member, quotaBytes, options))),
+			...defragmentSteps(state, fragmented),
+			...(quotaBytes === undefined ? [] : members.map(member => quotaStep(state, member, quotaBytes, options))),
 			...raised.map(alarm => disarmStep(state, alarm)),
 		],
 		losses: revision === undefined ? [] : [compactionLoss(revision)],
@@ -156,7 +169,7 @@ function demandLarger(members: readonly LiveMember[], quotaBytes: number): void 
 }
 
 /** A manual step, because the file is on the member's host. The postcheck detects when the quota is active. */
-function quotaStep(member: LiveMember, quotaBytes: number, { placeOf }: NospaceOptions): Step {
+function quotaStep(state: ClusterState, member: LiveMember, quotaBytes: number, { placeOf }: NospaceOptions): Step {
 	const place = placeOf(member);
 	const inForce = ofMember(member, { name: 'quota-at-least', bytes: quotaBytes });
 	const flag = `--quota-backend-bytes=${quotaBytes}`;
@@ -180,8 +193,9 @@ function quotaStep(member: LiveMember, quotaBytes: number, { placeOf }: NospaceO
 				t('All members must have the same space quota.'),
 			],
 		},
-		command: flag,
+		command: '',
 		doneWhen: inForce,
+		precheck: healthy(state),
 		postcheck: {
 			kind: 'all',
 			conditions: [inForce, ofMember(member, { name: 'healthy', despite: ['NOSPACE'] })],

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { demandQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
-import { etcdctl } from '../etcdctl.ts';
+import { etcdctl, longTimeout } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { healthy, clusterCondition, planFor } from './parts.ts';
 
@@ -55,7 +55,7 @@ export function compactStep(state: ClusterState, revision: number): Step {
 		id: 'compact',
 		title: t('Compact to revision {0}', revision),
 		action: { kind: 'etcd', endpoint, call: { name: 'compact', revision, physical: true } },
-		command: etcdctl(state, endpoint, 'compact', String(revision), '--physical'),
+		command: etcdctl(state, endpoint, 'compact', String(revision), '--physical', longTimeout),
 		doneWhen: clusterCondition(state, { name: 'compacted', revision }),
 		precheck: healthy(state),
 		postcheck: clusterCondition(state, { name: 'compacted', revision }),

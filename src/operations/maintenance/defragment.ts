@@ -1,4 +1,4 @@
-import { formatBytes } from '../../base/bytes.ts';
+import { formatBytes, MiB } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
@@ -14,7 +14,7 @@ import {
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
-import { etcdctl } from '../etcdctl.ts';
+import { etcdctl, longTimeout } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import { healthy, ofMember, planFor, settleMs } from './parts.ts';
@@ -27,7 +27,7 @@ export function defragmentPlan(state: ClusterState, wanted: readonly string[] = 
 			members.length === 1
 				? t('Defragment {0}', nameOrId(members[0] ?? { name: '', id: '' }))
 				: t('Defragment {0} members', members.length),
-		notes: [...gains(members), ...warnings(state, members)],
+		notes: [...gains(members), ...defragmentationNotes(state, members)],
 		steps: defragmentSteps(state, members),
 		losses: [],
 	});
@@ -74,7 +74,7 @@ function defragmentStep(state: ClusterState, member: LiveMember): Step {
 		id: `defragment-${member.id}`,
 		title: t('Defragment {0}', nameOrId(member)),
 		action: { kind: 'etcd', endpoint: member.endpoint, memberId: member.id, call: { name: 'defragment' } },
-		command: etcdctl(state, member.endpoint, 'defrag'),
+		command: etcdctl(state, member.endpoint, 'defrag', longTimeout),
 		precheck: isAlone ? precheck : { kind: 'all', conditions: [precheck, ofMember(member, { name: 'not-leader' })] },
 		postcheck: healthy(state),
 		undo: t('Nothing to undo: only free pages are released.'),
@@ -84,8 +84,17 @@ function defragmentStep(state: ClusterState, member: LiveMember): Step {
 	};
 }
 
+function freeOf({ status }: LiveMember): number {
+	return Math.max(0, status.dbSizeBytes - status.dbSizeInUseBytes);
+}
+
+/** Whether the free pages justify blocking the member: a tenth of its file, and 1 MiB or a tenth of its quota. */
+export function gainsSpace(member: LiveMember): boolean {
+	const leastBytes = Math.min(MiB, (member.quotaBytes ?? Infinity) / 10);
+	return freeOf(member) >= Math.max(leastBytes, member.status.dbSizeBytes / 10);
+}
+
 function gains(members: readonly LiveMember[]): string[] {
-	const freeOf = ({ status }: LiveMember) => Math.max(0, status.dbSizeBytes - status.dbSizeInUseBytes);
 	const total = members.reduce((sum, member) => sum + freeOf(member), 0);
 	return [
 		...members.map(member =>
@@ -101,16 +110,25 @@ function gains(members: readonly LiveMember[]): string[] {
 	];
 }
 
-function warnings(state: ClusterState, members: readonly LiveMember[]): string[] {
+export function defragmentationNotes(state: ClusterState, members: readonly LiveMember[]): string[] {
 	return [
-		voters(state).length === 1
-			? t('The cluster has only one member. Reads and writes are blocked during defragmentation.')
-			: t(
-					'Each member stops serving requests while it is defragmented; the other members continue. Clients that retry are not affected.',
-				),
+		interruptionNote(state),
 		t('Each member needs as much free disk space as its database has in use.'),
 		...bugNote(members),
 	];
+}
+
+function interruptionNote(state: ClusterState): string {
+	switch (voters(state).length) {
+		case 1:
+			return t('The cluster has only one member. Reads and writes are blocked during defragmentation.');
+		case 2:
+			return t('Two voters tolerate no failure. Reads and writes can be blocked during each defragmentation.');
+		default:
+			return t(
+				'Each member stops serving requests while it is defragmented; the other members continue. Clients that retry are not affected.',
+			);
+	}
 }
 
 /** Source: etcd changelogs 3.4.38, 3.5.23 and 3.6.5. */

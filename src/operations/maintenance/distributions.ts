@@ -1,5 +1,6 @@
 import { documentOf } from '../../report/markdown-text.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 
 export const distributions = ['k3s', 'rke2', 'cluster-api'] as const;
 export type Distribution = (typeof distributions)[number];
@@ -42,32 +43,47 @@ function rancher(name: 'k3s' | 'rke2'): Advice[] {
 			title: t('Defragment and disarm the NOSPACE alarm'),
 			command: `systemctl restart ${service}`,
 			reason: t(
-				'The server defragments its member and disarms alarms when it starts. Restart one server at a time, and wait until it is ready.',
+				'The server defragments its member and disarms alarms when it starts. Restart one server at a time, and only while the cluster tolerates a failure.',
 			),
 		},
 		{
 			title: t('Raise the space quota'),
 			command: `# /etc/rancher/${name}/config.yaml\netcd-arg:\n  - quota-backend-bytes=8589934592`,
-			reason: t('The server overwrites the etcd configuration at each start. Changes in that file are lost.'),
+			reason: t(
+				'The server overwrites the etcd configuration at each start. Changes in that file are lost. Restart one server at a time, and only while the cluster tolerates a failure.',
+			),
 		},
 		{
 			title: t('Remove or replace a member'),
 			command: 'kubectl delete node NODE',
 			reason: t(
-				'The server removes the member of a deleted node, and a new server adds itself when it joins. A member that you remove by hand comes back.',
+				'The server removes the member of a deleted node, and a new server adds itself when it joins. A member that you remove by hand comes back. Delete one node at a time, and a healthy one only while the cluster tolerates a failure.',
 			),
 		},
 		{
 			title: t('Recover from quorum loss'),
-			command: `systemctl stop ${service}\n${name} server --cluster-reset`,
-			reason: t('This resets the cluster to this single server. The other servers rejoin with empty data directories.'),
+			command: 'quorum recover run --hosts hosts.json --dry-run',
+			reason: t(
+				'This compares the data of the servers, and prints the commands that reset the cluster to the best one, with what would be lost. hosts.json says how to connect to each server.',
+			),
 		},
 	];
 }
 
 function clusterApi(): Advice[] {
 	const pause = (value: boolean) =>
-		`kubectl patch cluster NAME -n NAMESPACE --type merge -p '{"spec":{"paused":${value}}}'`;
+		shellCommand([
+			'kubectl',
+			'patch',
+			'cluster',
+			'NAME',
+			'-n',
+			'NAMESPACE',
+			'--type',
+			'merge',
+			'-p',
+			`{"spec":{"paused":${value}}}`,
+		]);
 	return [
 		{
 			title: t('Before manual changes'),
@@ -85,7 +101,7 @@ function clusterApi(): Advice[] {
 		},
 		{
 			title: t('Raise the space quota'),
-			command: `kubectl patch kubeadmcontrolplane NAME -n NAMESPACE --type json -p '[{"op":"add","path":"/spec/kubeadmConfigSpec/clusterConfiguration/etcd/local/extraArgs/quota-backend-bytes","value":"8589934592"}]'`,
+			command: `kubectl patch kubeadmcontrolplanes.v1beta1.controlplane.cluster.x-k8s.io NAME -n NAMESPACE --type merge -p '{"spec":{"kubeadmConfigSpec":{"clusterConfiguration":{"etcd":{"local":{"extraArgs":{"quota-backend-bytes":"8589934592"}}}}}}}'`,
 			reason: t(
 				'This rolls out new Machines (v1beta1; in v1beta2, extraArgs is a list). A manifest that you change on a node is lost when its Machine is replaced.',
 			),

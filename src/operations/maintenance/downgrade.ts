@@ -49,7 +49,7 @@ export function cancelDowngradePlan(state: ClusterState): Plan {
 		doneWhen: isOver,
 		precheck: healthy(state),
 		postcheck: isOver,
-		undo: t('Start it again: etcdctl downgrade enable {0}', target),
+		undo: etcdctl(state, endpoint, 'downgrade', 'enable', target.split('.', 2).join('.')),
 		canRepeat: true,
 		timeoutMs: callMs,
 	};

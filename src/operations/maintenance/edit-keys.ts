@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { isSecretKey } from '../../storage/format/value-secrets.ts';
 import { demandQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
 import type { EtcdCall } from '../etcd-call.ts';
-import { etcdctl } from '../etcdctl.ts';
+import { etcdctl, operands } from '../etcdctl.ts';
 import type { Plan } from '../plan.ts';
 import { callMs, healthy, planFor } from './parts.ts';
 
@@ -26,14 +26,14 @@ export function putPlan(state: ClusterState, key: string, value: string, stored:
 	const call = { name: 'put', key, value, revision, unless } as const;
 	return editPlan(state, call, {
 		title: t('Set the value of {0}', key),
-		args: ['put', key, value],
+		args: ['put', ...operands(key, value)],
 		losses: count === 0 ? [] : [t('The current value of {0} is replaced.', key)],
 		undo:
 			count === 0
-				? etcdctl(state, endpointOf(state), 'del', key)
+				? etcdctl(state, endpointOf(state), 'del', ...operands(key))
 				: text === undefined
 					? undefined
-					: etcdctl(state, endpointOf(state), 'put', key, text),
+					: etcdctl(state, endpointOf(state), 'put', ...operands(key, text)),
 	});
 }
 
@@ -47,7 +47,7 @@ export function deletePlan(state: ClusterState, key: string, isPrefix: boolean, 
 	const call = { name: 'delete', key, isPrefix, revision, unless } as const;
 	return editPlan(state, call, {
 		title: isPrefix ? t('Delete {0} keys with the prefix {1}', count, key) : t('Delete {0}', key),
-		args: ['del', key, ...(isPrefix ? ['--prefix'] : [])],
+		args: ['del', ...(isPrefix ? ['--prefix'] : []), ...operands(key)],
 		losses: [t('{0} keys are deleted with their values.', count)],
 		undo: undefined,
 	});

@@ -15,16 +15,12 @@ import {
 	type LiveMember,
 	type MemberState,
 } from '../cluster-state.ts';
-import { etcdctl } from '../etcdctl.ts';
+import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
+import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import { callMs, healthy, clusterCondition, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
-
-/** Minimum progress for promotion. Source: etcd, `readyPercentThreshold`. */
-const readyRatio = 0.9;
-/** Allows for a large database and a slow network. */
-const catchUpMs = 1_800_000;
 
 /** `3 voters, 2 needed, 1 failure survived`. */
 export function arithmetic(count: number): string {
@@ -74,7 +70,7 @@ export function promotePlan(state: ClusterState, wanted: string): Plan {
 			matchNote(state, member),
 			t('Current: {0}. After the change: {1}.', arithmetic(voters(state).length), arithmetic(voters(state).length + 1)),
 		],
-		steps: [promoteStep(state, nameOrId(member), member.peerUrls[0] ?? '')],
+		steps: [promoteStep(state, nameOrId(member), member.peerUrls[0] ?? '', member.id)],
 		losses: [],
 	});
 }
@@ -140,7 +136,7 @@ export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 		steps: removeSteps(state, member),
 		losses: [
 			t(
-				'The data on the disk of {0} cannot be used again. Empty the data directory before you start a member there.',
+				'{0} cannot rejoin with its data. Move its data directory aside before you start a member there.',
 				nameOrId(member),
 			),
 		],
@@ -190,12 +186,12 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 		steps: [
 			...snapshotSteps(state, memberToAsk(without(state, member), undefined), options.snapshotPath),
 			...removeSteps(state, member),
-			emptyStep(member),
+			moveDataAsideStep(member),
 			...addSteps(without(state, member), name, peerUrl, others),
 		],
 		losses: [
 			t(
-				'The data directory of {0} is moved aside. Entries that exist only there were never committed.',
+				'The data directory of {0} is moved aside. If the other members lost data before, only that directory has it: keep it.',
 				nameOrId(member),
 			),
 		],
@@ -226,7 +222,7 @@ function removeSteps(state: ClusterState, member: MemberState): Step[] {
 		doneWhen: isGone,
 		precheck: clusterCondition(without(state, member), { name: 'quorum-without', memberId: member.id }),
 		postcheck: { kind: 'all', conditions: [isGone, healthy(without(state, member))] },
-		undo: t('Add it again as a new member, with an empty data directory.'),
+		undo: t('Move its data directory aside, and add it again as a new member.'),
 		canRepeat: false,
 		timeoutMs: settleMs,
 	};
@@ -252,28 +248,6 @@ function refuseLosingQuorum(state: ClusterState, member: MemberState): void {
 	}
 }
 
-function emptyStep(member: MemberState): Step {
-	return {
-		id: 'empty',
-		title: t('Stop the old member and move its data aside'),
-		action: {
-			kind: 'manual',
-			instructions: [
-				t(
-					'On the host of {0}, stop etcd. To stop a static pod, move its manifest out of /etc/kubernetes/manifests.',
-					nameOrId(member),
-				),
-				t('In its data directory, move the member folder aside (/var/lib/etcd/member with kubeadm). Do not delete it.'),
-				t('If the host is lost, skip this step.'),
-			],
-		},
-		command: 'mv /var/lib/etcd/member "/var/lib/etcd-member-$(date -u +%Y%m%dT%H%M%SZ)"',
-		undo: t('etcd no longer uses this folder. You can move it back to its original path.'),
-		canRepeat: true,
-		timeoutMs: callMs,
-	};
-}
-
 function addSteps(state: ClusterState, name: string, peerUrl: string, others: readonly MemberState[]): Step[] {
 	const endpoint = endpointToAsk(state, undefined);
 	const ref = { peerUrl };
@@ -282,11 +256,11 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 			id: 'member-add',
 			title: t('Add {0} as a learner', name),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-add', peerUrls: [peerUrl], isLearner: true } },
-			command: etcdctl(state, endpoint, 'member', 'add', name, '--learner', `--peer-urls=${peerUrl}`),
+			command: etcdctl(state, endpoint, 'member', 'add', '--learner', `--peer-urls=${peerUrl}`, ...operands(name)),
 			doneWhen: clusterCondition(state, { name: 'member-listed', member: ref }),
 			precheck: healthy(state),
 			postcheck: clusterCondition(state, { name: 'member-listed', member: ref }),
-			undo: t('Remove the member: quorum member remove.'),
+			undo: t('Run `quorum member remove ID`. `quorum member list` shows the ID.'),
 			canRepeat: false,
 			timeoutMs: callMs,
 		},
@@ -295,41 +269,8 @@ function addSteps(state: ClusterState, name: string, peerUrl: string, others: re
 	];
 }
 
-function startStep(state: ClusterState, name: string, peerUrl: string, others: readonly MemberState[]): Step {
-	const initial = [...others.map(each => `${nameOrId(each)}=${each.peerUrls[0] ?? ''}`), `${name}=${peerUrl}`].join(
-		',',
-	);
-	const flags = [
-		`--name=${name}`,
-		`--initial-advertise-peer-urls=${peerUrl}`,
-		`--initial-cluster=${initial}`,
-		'--initial-cluster-state=existing',
-	];
-	const hasStarted = clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: 0 });
-	return {
-		id: 'start',
-		title: t('Start {0}', name),
-		action: {
-			kind: 'manual',
-			instructions: [
-				t('On the host of {0}, make sure that the data directory is empty and that the certificates exist.', name),
-				t('Start etcd with {0}. Set the other flags as on the other members.', flags.join(' ')),
-				t(
-					'With kubeadm, add the flags to the manifest, then move it into /etc/kubernetes/manifests from a folder on the same file system.',
-				),
-			],
-		},
-		command: ['etcd', ...flags].join(' '),
-		doneWhen: hasStarted,
-		postcheck: clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio }),
-		undo: t('Stop etcd, then remove the member: quorum member remove.'),
-		canRepeat: true,
-		timeoutMs: catchUpMs,
-	};
-}
-
 /** Waits until the learner has caught up, because etcd rejects an earlier promotion. */
-function promoteStep(state: ClusterState, name: string, peerUrl: string): Step {
+function promoteStep(state: ClusterState, name: string, peerUrl: string, id?: string): Step {
 	const endpoint = endpointToAsk(state, undefined);
 	const member = { peerUrl };
 	const isVoter = clusterCondition(state, { name: 'member-listed', member, isLearner: false });
@@ -337,11 +278,12 @@ function promoteStep(state: ClusterState, name: string, peerUrl: string): Step {
 		id: 'member-promote',
 		title: t('Promote {0} to a voter', name),
 		action: { kind: 'etcd', endpoint, call: { name: 'member-promote', member } },
-		command: etcdctl(state, endpoint, 'member', 'promote', t('ID of {0}', name)),
+		command:
+			id === undefined ? promoteByUrl(state, endpoint, peerUrl) : etcdctl(state, endpoint, 'member', 'promote', id),
 		doneWhen: isVoter,
 		precheck: clusterCondition(state, { name: 'caught-up', member, ratio: readyRatio }),
 		postcheck: { kind: 'all', conditions: [isVoter, healthy(state)] },
-		undo: t('A voter cannot become a learner again. Remove the member, then add it again.'),
+		undo: t('A voter cannot become a learner again. To remove it, run `quorum member remove ID`.'),
 		canRepeat: true,
 		timeoutMs: settleMs,
 	};

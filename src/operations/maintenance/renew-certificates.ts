@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
 import type { Plan } from '../plan.ts';
 import { healthy, planFor, settleMs } from './parts.ts';
@@ -6,7 +7,7 @@ import { healthy, planFor, settleMs } from './parts.ts';
 /** The certificates that kubeadm issues from the CA of etcd on each node, all on the same day. */
 const certificates = ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client'];
 
-export const renewCommand = certificates.map(each => `kubeadm certs renew ${each}`).join(' && ');
+export const renewCommand = certificates.map(each => shellCommand(['kubeadm', 'certs', 'renew', each])).join(' && ');
 
 /** The user renews the certificates, because that needs the key of the CA. Throws `ExpectedError` for an unknown member. */
 export function renewCertificatesPlan(state: ClusterState, member: string): Plan {

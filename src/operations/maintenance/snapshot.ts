@@ -1,6 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import {
 	isLive,
 	leaderOf,
@@ -10,7 +11,7 @@ import {
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
-import { etcdctl, quoted } from '../etcdctl.ts';
+import { etcdctl, operands } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { planFor } from './parts.ts';
 
@@ -54,9 +55,9 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 			id: 'snapshot',
 			title: t('Save the database of {0}', nameOrId(member)),
 			action: { kind: 'etcd', endpoint, memberId: member.id, call: { name: 'snapshot', path } },
-			command: etcdctl(state, endpoint, 'snapshot', 'save', path),
+			command: etcdctl(state, endpoint, 'snapshot', 'save', ...operands(path)),
 			doneWhen: { kind: 'file', question: 'snapshot-saved', path },
-			undo: t('Delete the file.'),
+			undo: t('Nothing to undo: the cluster is not changed.'),
 			canRepeat: true,
 			timeoutMs,
 		},
@@ -77,7 +78,7 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 					atLeastRevision: status.revision,
 				},
 			},
-			command: `quorum inspect ${quoted(path)} check`,
+			command: shellCommand(['quorum', 'inspect', ...operands(path), 'check']),
 			postcheck: { kind: 'file', question: 'snapshot-verified', path },
 			canRepeat: true,
 			timeoutMs,
@@ -90,7 +91,7 @@ function pruneStep({ id }: ClusterState, folder: string, keep: number): Step {
 		id: 'prune-snapshots',
 		title: t('Keep the latest {0} snapshots of this cluster in {1} and delete older ones', keep, folder),
 		action: { kind: 'file', operation: 'prune-snapshots', folder, clusterId: id, keep },
-		command: `ls -t ${quoted(folder)}`,
+		command: shellCommand(['ls', '-t', ...operands(folder)]),
 		canRepeat: true,
 		timeoutMs: 60_000,
 	};

@@ -51,7 +51,7 @@ describe('Maintenance plans', () => {
 			assert.equal(new Set(idsOf(plan)).size, plan.steps.length, plan.title);
 			assert.match(plan.id, /^20260102-030405-678-[a-z-]+$/);
 			for (const step of plan.steps.filter(({ action }) => action.kind === 'etcd')) {
-				assert.match(step.command, /^etcdctl --endpoints=https:\S+ '--cacert=\/etc\/my ca\.crt' /, step.id);
+				assert.match(step.command, /^etcdctl --endpoints=https:\S+ '--cacert=\/etc\/my ca\.crt' /m, step.id);
 				assert.ok(step.canRepeat || step.doneWhen, `${step.id} can neither be repeated nor asked about`);
 			}
 		}
@@ -159,6 +159,37 @@ describe('Maintenance plans', () => {
 		refused(() => nospacePlan(stateOf({ alarms }), { snapshotPath, placeOf, quotaBytes: 1024 }), /already/);
 	});
 
+	describe('to free space without a compaction', () => {
+		const options = { snapshotPath, placeOf: () => undefined, isEarly: true };
+		const compact = (number: number, dbSizeBytes = 40 * 1024 ** 2) =>
+			memberOf(number, { status: { ...statusOf(number), dbSizeBytes, dbSizeInUseBytes: dbSizeBytes - 4096 } });
+
+		it('skip members with little to gain, and leave the leader in place', () => {
+			const plan = nospacePlan(stateOf({ members: [compact(0), compact(1, 20_480), memberOf(2)] }), options);
+			assert.deepEqual(idsOf(plan), ['snapshot', 'verify-snapshot', 'defragment-2a']);
+			assert.match(plan.notes.join(), /little to gain: m1, m0\./);
+		});
+
+		it('only disarm the alarm if no member gains space, and are rejected without an alarm', () => {
+			const members = [compact(0), compact(1), compact(2)];
+			const alarms = [{ memberId: '1a', alarm: 'NOSPACE' }] as const;
+			assert.deepEqual(idsOf(nospacePlan(stateOf({ members, alarms }), options)).slice(2), ['disarm-1a-NOSPACE']);
+			refused(() => nospacePlan(stateOf({ members }), options), /No member has enough free pages/);
+		});
+
+		it('restart a member for a new quota only while all are healthy, and warn if two voters tolerate no failure', () => {
+			const plan = nospacePlan(stateOf({ members: [memberOf(0), memberOf(1)] }), { ...options, quotaBytes: 1e9 });
+			assert.match(JSON.stringify(plan.steps.at(-1)?.precheck), /10\.0\.0\.1:2379.*"healthy"/);
+			assert.match(plan.notes.join(), /Two voters tolerate no failure.*not available while a member restarts/);
+		});
+	});
+
+	it('give etcdctl the time that a large database needs', () => {
+		for (const plan of [defragmentPlan(stateOf(), ['m1']), compactPlan(stateOf())]) {
+			assert.match(plan.steps[0]?.command ?? '', / --command-timeout=10m$/);
+		}
+	});
+
 	it('to disarm warn about the cause of the alarm', () => {
 		const alarms = [{ memberId: '1a', alarm: 'CORRUPT' }] as const;
 		assert.match(disarmPlan(stateOf({ alarms }), 'CORRUPT').losses.join(), /wrong data/);
@@ -209,6 +240,12 @@ describe('Maintenance plans', () => {
 				() => addMemberPlan(stateOf({ members: [...stateOf().members, learner] }), 'm4', 'https://10.0.0.4:2380'),
 				/still a learner/,
 			);
+		});
+
+		it('list every peer URL of the other members for the new one, as etcd requires', () => {
+			const members = [memberOf(0, { peerUrls: ['https://a:2380', 'https://b:2380'] })];
+			const [, start] = addMemberPlan(stateOf({ members }), 'm3', 'https://c:2380').steps;
+			assert.match(start?.command ?? '', /=m0=https:\/\/a:2380,m0=https:\/\/b:2380,m3=/);
 		});
 
 		it('show the progress of a learner', () => {

@@ -1,0 +1,75 @@
+import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
+import { nameOrId, type ClusterState, type MemberState } from '../cluster-state.ts';
+import type { Step } from '../plan.ts';
+import { callMs, clusterCondition } from './parts.ts';
+
+/** Minimum progress for promotion. Source: etcd, `readyPercentThreshold`. */
+export const readyRatio = 0.9;
+/** Allows for a large database and a slow network. */
+const catchUpMs = 1_800_000;
+
+export function moveDataAsideStep(member: MemberState): Step {
+	return {
+		id: 'empty',
+		title: t('Stop the old member and move its data aside'),
+		action: {
+			kind: 'manual',
+			instructions: [
+				t(
+					'On the host of {0}, stop etcd. To stop a static pod, move its manifest out of /etc/kubernetes/manifests.',
+					nameOrId(member),
+				),
+				t('In its data directory, move the member folder aside (/var/lib/etcd/member with kubeadm). Do not delete it.'),
+				t('If the host is lost, skip this step.'),
+			],
+		},
+		// A member that is started without its data can form a new, empty cluster. etcd locks its database while it runs.
+		command: [
+			'test ! -e /etc/kubernetes/manifests/etcd.yaml &&',
+			'flock -n /var/lib/etcd/member/snap/db mv /var/lib/etcd/member "/var/lib/etcd-member-$(date -u +%Y%m%dT%H%M%SZ)" ||',
+			shellCommand(['echo', t('Not moved. Stop etcd first, and check the path of its data directory.')]),
+		].join('\n'),
+		undo: t('etcd no longer uses this folder. You can move it back to its original path.'),
+		canRepeat: true,
+		timeoutMs: callMs,
+	};
+}
+
+export function startStep(state: ClusterState, name: string, peerUrl: string, others: readonly MemberState[]): Step {
+	const initial = [
+		...others.flatMap(each => each.peerUrls.map(url => `${nameOrId(each)}=${url}`)),
+		`${name}=${peerUrl}`,
+	].join(',');
+	const flags = [
+		`--name=${name}`,
+		`--initial-advertise-peer-urls=${peerUrl}`,
+		`--initial-cluster=${initial}`,
+		'--initial-cluster-state=existing',
+	];
+	const hasStarted = clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: 0 });
+	return {
+		id: 'start',
+		title: t('Start {0}', name),
+		action: {
+			kind: 'manual',
+			instructions: [
+				t(
+					'On the host of {0}, make sure that the certificates exist. If the data directory has content, move it aside.',
+					name,
+				),
+				t('Start etcd with {0}. Set the other flags as on the other members.', shellCommand(flags)),
+				t(
+					'With kubeadm, add the flags to the manifest, then move it into /etc/kubernetes/manifests from a folder on the same file system.',
+				),
+			],
+		},
+		// The shell refuses the command without the flags that only the user knows.
+		command: `${shellCommand(['etcd', ...flags])} \${OTHER_FLAGS:?${t('set it to the flags for the data directory, the listen and client URLs, and TLS')}}`,
+		doneWhen: hasStarted,
+		postcheck: clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio }),
+		undo: t('Stop this learner, then run `quorum member remove ID`.'),
+		canRepeat: true,
+		timeoutMs: catchUpMs,
+	};
+}
