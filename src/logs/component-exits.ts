@@ -5,7 +5,9 @@ import { remedies } from './log-remedies.ts';
 import { t } from '../base/localize.ts';
 
 const wrongArgument = () =>
-	t('Correct or remove it. It may be removed in this version. `quorum lint` shows the line of the configuration file.');
+	t(
+		'Correct or remove it. It may be removed in this version. `quorum lint FILE` shows the line of the configuration file.',
+	);
 
 function remedyFor(name: keyof typeof remedies): string {
 	const row = { remedy: remedies[name] };
@@ -83,7 +85,9 @@ export const componentExits: readonly KnownExit[] = [
 		/open (\/var\/lib\/kubelet\/config\.yaml): no such file/,
 		(name, path = '') => ({
 			because: t('{0} has no {1}: this node was not initialized or joined', name, path),
-			action: t('Run `kubeadm init` or `kubeadm join`, which creates the file.'),
+			action: t(
+				'On a new node, run `kubeadm init` or `kubeadm join`, which creates the file. If this node was in a cluster, copy the file from another node instead. Do not run `kubeadm reset`: it deletes the etcd data and the certificates of this node.',
+			),
 		}),
 	],
 	[
@@ -91,7 +95,7 @@ export const componentExits: readonly KnownExit[] = [
 		name => ({
 			because: t('the client certificate of {0} has expired or is missing', name),
 			action: t(
-				'Create a new /etc/kubernetes/kubelet.conf: run `kubeadm init phase kubeconfig kubelet` on a control plane node, or join the node again. Then restart kubelet.',
+				'On a control plane node, run `kubeadm kubeconfig user --org system:nodes --client-name system:node:NODE --config FILE`, with the name of this node and the kubeadm configuration of the cluster. On this node, move /etc/kubernetes/kubelet.conf and /var/lib/kubelet/pki/kubelet-client* aside, save the output as kubelet.conf, and restart kubelet. When kubelet-client-current.pem exists again, set it as client-certificate and client-key in kubelet.conf, so that it is rotated.',
 			),
 		}),
 	],
@@ -99,7 +103,7 @@ export const componentExits: readonly KnownExit[] = [
 		/(?:encryption provider configuration|kubelet config) file(?:, path:)? "?([^\s",]+)"?[:,] (?:error:? (?=failed))?(.*)/i,
 		(name, path = '', error = '') => ({
 			because: t('{0} cannot use {1}: {2}', name, path, error),
-			action: t('Correct the file. `quorum lint` shows the line.'),
+			action: t('Correct the file. `quorum lint FILE` shows the line.'),
 		}),
 	],
 	[
@@ -124,7 +128,7 @@ export const componentExits: readonly KnownExit[] = [
 				name,
 			),
 			action: t(
-				'Use the same cluster-cidr, service-cidr, cluster-dns, cluster-domain, disable, flannel-backend and secrets-encryption on all servers. `quorum lint` compares their files.',
+				'Use the same cluster-cidr, service-cidr, cluster-dns, cluster-domain, disable, flannel-backend and secrets-encryption on all servers. `quorum lint FOLDER` compares their files.',
 			),
 		}),
 	],
@@ -133,7 +137,7 @@ export const componentExits: readonly KnownExit[] = [
 		(name, members = '') => ({
 			because: t('{0} is not a member of the etcd cluster: {1}', name, members),
 			action: t(
-				'If the address of this node changed, restore the old address or set `node-ip`. On the only server, run `server --cluster-reset`. Otherwise, if the other servers are healthy, delete server/db of this server and let it join again.',
+				'If the address of this node changed, restore the old address or set `node-ip`. On the only server, copy server/db to a safe place, and run `server --cluster-reset`. Otherwise, if the other servers are healthy and have all data, move server/db of this server aside, set `server` to one of them, and let it join again.',
 			),
 		}),
 	],
@@ -163,14 +167,14 @@ export const componentExits: readonly KnownExit[] = [
 		/unknown 'kubernetes\.io' or 'k8s\.io' labels specified with --node-labels: \[([^\]]*)\]/,
 		(name, labels = '') => ({
 			because: t('{0} cannot set the label {1}', name, labels),
-			action: t('Remove it from --node-labels, and set it with `kubectl label node`.'),
+			action: t('Remove it from --node-labels, and set it with `kubectl label node NODE KEY=VALUE`.'),
 		}),
 	],
 	[
 		/(?<!\S)(\/[^\s:]+): couldn't parse as pod\((.*)\), please check/,
 		(name, path = '', error = '') => ({
 			because: t('{0} cannot use {1}: {2}', name, path, error),
-			action: t('Correct the file. `quorum lint` shows the line.'),
+			action: t('Correct the file. `quorum lint FILE` shows the line.'),
 		}),
 	],
 	[

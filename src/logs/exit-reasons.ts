@@ -5,6 +5,8 @@ export interface ExitReason {
 	/** Completes a sentence that begins with the member's name. */
 	readonly because: string;
 	readonly action: string;
+	/** The cure is to remove the member and add it again. */
+	readonly needsReplacement?: true;
 }
 
 /** A pattern of a log line, and the reason that it shows. `found` are the groups of the pattern. */
@@ -12,7 +14,7 @@ export type KnownExit = readonly [pattern: RegExp, say: (name: string, ...found:
 
 const replace = (name: string) =>
 	t(
-		'Run `etcdctl member remove` for the ID of {0}, delete its data directory, run `etcdctl member add`, and start it with `--initial-cluster-state=existing`.',
+		'If the other members have quorum, run `quorum member replace NAME` for {0}. Its plan moves the data directory aside.',
 		name,
 	);
 
@@ -21,12 +23,13 @@ const reasons: readonly KnownExit[] = [
 	[
 		// A new data directory already has one entry for each member in --initial-cluster.
 		/tocommit\(\d+\) is out of range \[lastIndex\(\d{2}/,
-		name => ({ because: t('{0} was started with old data', name), action: replace(name) }),
+		name => ({ because: t('{0} was started with old data', name), action: replace(name), needsReplacement: true }),
 	],
 	[
 		/tocommit\(\d+\) is out of range|has already been bootstrapped|raft log corrupted, truncated, or lost/,
 		name => ({
 			because: t('{0} has lost its data directory', name),
+			needsReplacement: true,
 			action: t(
 				'{0} If a majority has lost its data, start no member with an empty data directory: its vote can lose acknowledged writes.',
 				replace(name),
@@ -38,7 +41,7 @@ const reasons: readonly KnownExit[] = [
 		name => ({
 			because: t('{0} was removed from the cluster', name),
 			action: t(
-				'Stop it. To use it again, delete its data directory, run `etcdctl member add`, and start it with `--initial-cluster-state=existing`.',
+				'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`. To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
 			),
 		}),
 	],
@@ -59,15 +62,23 @@ const reasons: readonly KnownExit[] = [
 	],
 	[
 		/found data inconsistency with peers/,
-		name => ({ because: t('the data of {0} differs from the data of its peers', name), action: replace(name) }),
+		name => ({
+			because: t('the data of {0} differs from the data of its peers', name),
+			needsReplacement: true,
+			action: t(
+				'Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, run `quorum member replace NAME` for {0}.',
+				name,
+			),
+		}),
 	],
 	[
 		// `fault` is an error of Go: the database file is shorter than its memory map.
 		/(?:crc mismatch|wal: .*corrupt|invalid database|failed to find database snapshot|^fault$|panic: .*(?:page|freelist|meta))/i,
 		name => ({
 			because: t('the data directory of {0} is damaged', name),
+			needsReplacement: true,
 			action: t(
-				'Keep a copy of the data directory. If the other members have quorum, replace this member: remove it, delete its data, and add it again.',
+				'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
 			),
 		}),
 	],
@@ -90,7 +101,7 @@ const reasons: readonly KnownExit[] = [
 		name => ({
 			because: t('the other members reject the peer certificate of {0}', name),
 			action: t(
-				'Compare its CA and dates with those of the other members: `openssl x509 -noout -issuer -dates -in FILE`. Then issue a new one and restart the member.',
+				'Compare its CA and dates with those of the other members: `openssl x509 -noout -issuer -dates -in FILE`. Then issue a new one. etcd loads it without a restart.',
 			),
 		}),
 	],
@@ -99,7 +110,7 @@ const reasons: readonly KnownExit[] = [
 		name => ({
 			because: t('{0} and one of its peers belong to different clusters', name),
 			action: t(
-				'Run `etcdctl endpoint status --write-out=fields` for all members. The one with another cluster ID must be removed, emptied and added again.',
+				'Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, run `quorum member replace NAME`.',
 			),
 		}),
 	],
@@ -116,7 +127,9 @@ const reasons: readonly KnownExit[] = [
 		/certificate has expired or is not yet valid|expired certificate/,
 		name => ({
 			because: t('a certificate between {0} and its peers has expired', name),
-			action: t('Renew the certificates (with kubeadm: `kubeadm certs renew all` on each node), then restart etcd.'),
+			action: t(
+				'Renew the certificates (with kubeadm: `kubeadm certs renew all` on each node). etcd loads them without a restart. Restart the other static pods on one node at a time.',
+			),
 		}),
 	],
 	[

@@ -3,15 +3,16 @@ import { sentences } from '../base/localize.ts';
 /** Remedies for lines where that of the check is not specific enough. */
 export const remedies = sentences({
 	dataDirectoryMode: 'Set the permissions of the data directory to 0700.',
-	downgrade: 'Downgrade by one minor version, in this order: validate, enable, wait, replace the members.',
+	downgrade:
+		'Downgrade by one minor version: run `quorum downgrade validate VERSION`, then `etcdctl downgrade enable VERSION`, and wait for the storage version. Then restart the members with the older etcd one at a time, and only while the cluster tolerates a failure.',
 	replaceMember:
-		'Replace the member while the other members have quorum: remove it, delete its data directory and add it again. If it is the only member, restore a snapshot.',
+		'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
 	learnersAfterUpgrade:
-		'Start etcd 3.5 again on this data, upgrade to the latest 3.5 patch release, restart every member, and then upgrade to 3.6. Old 3.5 releases did not store the promotion of learners.',
+		'Start etcd 3.5 again on this data, update every member to the latest 3.5 patch release, and then upgrade to 3.6. Restart one member at a time, and only while the cluster tolerates a failure. Old 3.5 releases did not store the promotion of learners.',
 	certificateNames:
-		'Issue a new certificate that is valid for this address, and restart the member. With kubeadm: delete the certificate and its key, then run `kubeadm init phase certs etcd-peer` or `etcd-server`.',
+		'Issue a new certificate that is valid for this address. With kubeadm, add the address to the SANs in its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-peer --config FILE` on that node (or the phase etcd-server or apiserver). It is loaded without a restart.',
 	certificateExpired:
-		'Renew the certificate and restart the component. With kubeadm: `kubeadm certs renew all`. If the certificate is new, check the clocks.',
+		'Renew the certificates. With kubeadm: `kubeadm certs renew all`. etcd loads them without a restart. Restart the other static pods on one node at a time. If the certificate is new, check the clocks.',
 	certificateAuthority: 'Use certificates of the same CA on both sides, and the CA file that issued them.',
 	executable: 'Check that the program in ExecStart exists, can be executed, and is for this architecture.',
 	embeddedKubelet: 'Read agent/logs/kubelet.log in the data directory. Then correct `kubelet-arg` and `node-label`.',

@@ -112,7 +112,7 @@ function refusal({ untrusted, nameMismatch, chain: [leaf] }: Handshake, access: 
 		return new ProbeError(
 			'tls',
 			t(
-				'The server certificate has expired: {0}. Renew it on the server. With kubeadm, run `kubeadm certs renew all` on each control plane node, then restart its static pods.',
+				'The server certificate has expired: {0}. Renew it on the server. With kubeadm, run `kubeadm certs renew all` on each control plane node. etcd loads it without a restart. Restart the other static pods on one node at a time.',
 				shown,
 			),
 		);

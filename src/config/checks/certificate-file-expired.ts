@@ -9,7 +9,8 @@ const dayMs = 86_400_000;
 export default check({
 	id: 'config/certificate-file-expired',
 	title: 'Certificate file has expired or expires soon',
-	remedy: 'Renew the certificate. If kubeadm created it, run `kubeadm certs renew`.',
+	remedy:
+		'Renew the certificate. If kubeadm created it, run `kubeadm certs renew all` on its node. That does not renew a CA.',
 	severity: 'error',
 	comparesFiles: true,
 	needs: ['documents', 'targets', 'certificateFiles', 'now'],

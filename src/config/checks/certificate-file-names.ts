@@ -16,7 +16,7 @@ export default check({
 	id: 'config/certificate-file-names',
 	title: 'Certificate file lacks a SAN or an extended key usage',
 	remedy:
-		'Reissue the certificate with all names and addresses that clients use: set serverCertSANs, peerCertSANs or certSANs.',
+		'Reissue the certificate with all names and addresses that clients use: set serverCertSANs, peerCertSANs or certSANs. With kubeadm, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE` (or the phase etcd-peer or apiserver).',
 	severity: 'error',
 	comparesFiles: true,
 	needs: ['documents', 'targets', 'certificateFiles'],

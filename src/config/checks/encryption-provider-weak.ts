@@ -11,7 +11,8 @@ const reasons: Readonly<Record<string, () => string>> = {
 export default configCheck({
 	id: 'config/encryption-provider-weak',
 	title: 'Encryption provider is weak',
-	remedy: 'Use kms with version v2, or secretbox, for new data.',
+	remedy:
+		'Use kms with version v2, or secretbox, for new data. Put it first, and keep the old provider until all objects are written again: without it, they cannot be read.',
 	// Source: the table of providers in the documentation of Kubernetes, "Encrypting Confidential Data at Rest".
 	severity: 'info',
 	kinds: ['apiserver/EncryptionConfiguration'],

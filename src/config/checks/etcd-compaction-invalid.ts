@@ -28,7 +28,7 @@ export default configCheck({
 						},
 					),
 					remedy: t(
-						'Set auto-compaction-retention, for example to 1h. Otherwise the database grows to its space quota.',
+						'Set auto-compaction-retention, for example to 1h. Otherwise the database grows to its space quota. Compaction permanently deletes older values of keys.',
 					),
 				};
 			}

@@ -7,7 +7,8 @@ import { etcdProcessesOf, processKinds, settingOf } from '../schema/components.t
 export default configCheck({
 	id: 'config/etcd-data-dir-temporary',
 	title: 'etcd data directory is in a temporary location',
-	remedy: 'Use /var/lib/etcd or a dedicated disk.',
+	remedy:
+		'Use /var/lib/etcd or a dedicated disk. An existing member loses its data unless you stop it and move the files to the new path. Stop one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	kinds: [...processKinds, 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {

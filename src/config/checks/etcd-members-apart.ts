@@ -8,7 +8,8 @@ import { listedMemberLabel, peersOf } from '../schema/etcd-clusters.ts';
 export default configCheck({
 	id: 'config/etcd-members-apart',
 	title: 'etcd members are more than one minor version apart',
-	remedy: 'Upgrade all members to the same minor version before you upgrade any member further.',
+	remedy:
+		'Upgrade all members to the same minor version before you upgrade any member further. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's guides to upgrades; a member checks the versions of the others before it joins.
 	severity: 'warning',
 	comparesFiles: true,

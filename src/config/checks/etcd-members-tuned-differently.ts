@@ -17,7 +17,8 @@ const flags = [
 export default configCheck({
 	id: 'config/etcd-members-tuned-differently',
 	title: 'etcd members have different settings',
-	remedy: 'Use the same values for all members.',
+	remedy:
+		'Use the same values for all members. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	comparesFiles: true,
 	kinds: processKinds,

@@ -7,7 +7,8 @@ import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 export default configCheck({
 	id: 'config/etcd-wal-inside-data',
 	title: 'etcd WAL directory is inside the data directory',
-	remedy: 'Set wal-dir to a directory on another disk than data-dir, or remove it.',
+	remedy:
+		'Set wal-dir to a directory on another disk than data-dir, or remove it. An existing member loses its data unless you stop it and move the files to the new path. Stop one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	kinds: etcdKinds,
 	*each(root, around) {

@@ -11,7 +11,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/advertised-url-unusable',
 	title: 'Advertised client URL is not usable',
-	remedy: 'Set --advertise-client-urls to an address that clients can reach.',
+	remedy:
+		'Set --advertise-client-urls to an address that clients can reach. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

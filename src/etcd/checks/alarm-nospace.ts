@@ -9,7 +9,7 @@ export default check({
 	id: 'etcd/alarm-nospace',
 	title: 'NOSPACE alarm is active',
 	remedy:
-		'Compact, then defragment one member at a time (the leader last). When the database size is below the quota, disarm the alarm.',
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.',
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],

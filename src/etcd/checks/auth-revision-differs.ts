@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/auth-revision-differs',
 	title: 'Authentication state differs between members',
-	remedy: 'Restart the member that lags behind. If the difference remains, replace the member.',
+	remedy:
+		'Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, run `quorum member replace NAME`.',
 	severity: 'error',
 	needs: ['authentication'],
 	helps: ['statuses', 'memberLists'],

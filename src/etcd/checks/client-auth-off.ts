@@ -11,7 +11,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/client-auth-off',
 	title: 'Any client can read the data',
-	remedy: 'Set --client-cert-auth and --trusted-ca-file, or enable authentication.',
+	remedy:
+		'Set --client-cert-auth and --trusted-ca-file, or enable authentication. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's operations guide on transport security.
 	severity: 'error',
 	isHygiene: true,

@@ -9,7 +9,7 @@ export default check({
 	id: 'etcd/cluster-ids-differ',
 	title: 'Endpoints belong to different clusters',
 	remedy:
-		'Remove the endpoint of the other cluster. If the member should belong to this cluster, run `etcdctl member remove`, delete its data directory, and add it again with --initial-cluster-state=existing.',
+		'Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, run `quorum member replace NAME`.',
 	severity: 'error',
 	needs: ['statuses'],
 	*run({ statuses }) {

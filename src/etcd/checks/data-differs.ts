@@ -17,7 +17,7 @@ export default check({
 	id: 'etcd/data-differs',
 	title: 'Members have different data',
 	remedy:
-		'Stop writes if you can, and take a snapshot of each side. Replace the members of the minority one at a time. Do not disarm the alarm before that.',
+		'Stop writes if you can. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. Do not disarm the alarm before that.',
 	severity: 'error',
 	needs: ['hashes'],
 	helps: ['statuses', 'memberLists'],

@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/database-fragmented',
 	title: 'Database is mostly free space',
 	remedy:
-		'Run `etcdctl defrag` on one member at a time, the leader last. Each member blocks requests during its defragmentation.',
+		'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.',
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

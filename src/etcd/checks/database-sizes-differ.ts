@@ -17,7 +17,7 @@ export default check({
 	id: 'etcd/database-sizes-differ',
 	title: 'Database sizes differ between members',
 	remedy:
-		'Compare the hashes and the compaction of the two members. If the hashes match, defragment the larger database.',
+		'Compare the members at one revision with `quorum diagnose --deep`. If the hashes match, run `quorum defrag NAME` for the larger database.',
 	severity: 'info',
 	needs: ['statuses'],
 	helps: ['memberLists'],

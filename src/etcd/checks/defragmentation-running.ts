@@ -11,7 +11,7 @@ const name = 'etcd_disk_defrag_inflight';
 export default check({
 	id: 'etcd/defragmentation-running',
 	title: 'Defragmentation is in progress',
-	remedy: 'Wait until it finishes. Defragment one member at a time, the leader last.',
+	remedy: 'Wait until it finishes. Do not restart or defragment another member before that.',
 	severity: 'info',
 	needs: ['metrics'],
 	*run({ metrics }) {

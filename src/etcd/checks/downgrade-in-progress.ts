@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/downgrade-in-progress',
 	title: 'Downgrade is in progress',
 	remedy:
-		'Downgrade the members to the target version one at a time, the leader last, or run `etcdctl downgrade cancel`.',
+		'To cancel it, run `quorum downgrade cancel`. To finish it, restart the members with the target version one at a time, the leader last, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	needs: ['statuses'],
 	*run({ statuses }) {

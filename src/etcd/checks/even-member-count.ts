@@ -8,7 +8,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/even-member-count',
 	title: 'Cluster has an even number of voters',
-	remedy: 'Add a voter or remove one.',
+	remedy: 'Add a voter with `quorum member add NAME PEER-URL`, or remove one with `quorum member remove ID`.',
 	// Source: etcd's FAQ, "Why an odd number of cluster members?".
 	severity: 'warning',
 	isHygiene: true,

@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/file-descriptors-low',
 	title: 'Member is running out of file descriptors',
-	remedy: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
+	remedy:
+		'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['metrics'],
 	params: {

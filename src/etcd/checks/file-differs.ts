@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/file-differs',
 	title: 'Configuration file does not match the running etcd',
-	remedy: 'Apply the file, for example with `kubeadm upgrade`, or correct it.',
+	remedy:
+		'Correct the file, or apply it to the members. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	isHygiene: true,
 	needs: ['statuses', 'manifests'],

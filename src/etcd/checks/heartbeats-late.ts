@@ -8,7 +8,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/heartbeats-late',
 	title: 'Leader heartbeats are late',
-	remedy: 'Check disk latency and CPU usage on the leader’s host. To gain time, move the leader to another member.',
+	remedy: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.',
 	// Source: etcd's raft.go. Only the leader sends heartbeats, so these counters do not change on other members.
 	severity: 'warning',
 	needs: ['metrics'],

@@ -9,7 +9,7 @@ export default check({
 	id: 'etcd/leader-changes',
 	title: 'Leader changes often',
 	remedy:
-		'Check for slow disks, CPU starvation, and a slow or lossy network. Raise --election-timeout only after that.',
+		'Check for slow disks, CPU starvation, and a slow or lossy network. Raise --election-timeout only after that. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: alert etcdHighNumberOfLeaderChanges of etcd's mixin.
 	severity: 'warning',
 	needs: ['metrics', 'now'],

@@ -9,7 +9,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/learner-not-promoted',
 	title: 'Learner has not been promoted',
-	remedy: 'Promote it with `etcdctl member promote` once it is in sync, or remove it.',
+	remedy: 'Run `quorum member promote NAME` once it is in sync, or remove it with `quorum member remove ID`.',
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

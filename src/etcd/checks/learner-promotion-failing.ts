@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/learner-promotion-failing',
 	title: 'Learner promotion failed',
 	remedy:
-		'Wait until the learner has caught up with the leader, then promote it again. If it does not catch up, check its disk and network.',
+		'Wait until the learner has caught up with the leader, then run `quorum member promote NAME`. If it does not catch up, check its disk and network.',
 	// Source: the counter etcd_server_learner_promote_failures, which is absent until the first failure.
 	severity: 'warning',
 	needs: ['metrics', 'now'],

@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/member-lists-differ',
 	title: 'Members have different member lists',
 	remedy:
-		'Wait until a lagging member has caught up. If the difference remains, replace the member whose list is wrong.',
+		'Wait until a lagging member has caught up. If the difference remains, run `quorum member replace NAME` for the member whose list is wrong.',
 	severity: 'error',
 	needs: ['memberLists'],
 	helps: ['statuses'],

@@ -11,7 +11,7 @@ export default check({
 	id: 'etcd/member-name-ambiguous',
 	title: 'Member name is duplicated or the default',
 	remedy:
-		'Set a unique --name for each member, and use the same name in --initial-cluster. It takes effect when the member restarts.',
+		'Set a unique --name for each member, and use the same name in --initial-cluster. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's log "it isn't recommended to use default name" and its panic "two member with same name found".
 	severity: 'warning',
 	needs: ['memberLists'],
@@ -28,7 +28,7 @@ export default check({
 				yield {
 					message: t('Members {0} have the same name, "{1}".', ids, name),
 					remedy: t(
-						'Set a unique --name. If one of them is left from a restore, remove it with `etcdctl member remove`.',
+						'Set a unique --name. If one of them is left from a restore, save a snapshot, and review the plan of `quorum member remove ID` for it.',
 					),
 					severity: 'error',
 					subject: { kind: 'cluster' },

@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/member-not-started',
 	title: 'Member was added but never started',
-	remedy: 'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it.',
+	remedy:
+		'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it with `quorum member remove ID`.',
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/metrics-exposed',
 	title: 'Metrics are readable by any client on the network',
-	remedy: 'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port.',
+	remedy:
+		'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	isHygiene: true,
 	needs: ['metrics'],

@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/no-compaction',
 	title: 'Old revisions are not compacted',
-	remedy: 'Set --auto-compaction-retention. With Kubernetes, check why the API server does not compact.',
+	remedy:
+		'With Kubernetes, check why the API server does not compact. Otherwise, set --auto-compaction-retention. Compaction permanently deletes older values of keys. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	needs: ['now', 'statuses', 'metrics'],
 	helps: ['hashes', 'manifests'],

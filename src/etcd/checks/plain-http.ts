@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/plain-http',
 	title: 'Client connections do not use TLS',
-	remedy: 'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs.',
+	remedy:
+		'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's log "serving client traffic insecurely; this is strongly discouraged!".
 	severity: 'error',
 	isHygiene: true,

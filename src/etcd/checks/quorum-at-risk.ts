@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/quorum-at-risk',
 	title: 'One more failure loses quorum',
-	remedy: 'Restore the missing voter, or remove and replace it, before any maintenance on the other members.',
+	remedy:
+		'Start the missing voter again, or run `quorum member replace NAME` for it, before any maintenance on the other members.',
 	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.
 	severity: 'warning',
 	needs: ['memberLists'],

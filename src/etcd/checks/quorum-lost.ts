@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/quorum-lost',
 	title: 'Cluster has lost quorum',
-	remedy: 'Restore the failed members if possible. If not, recover from the best surviving member or from a snapshot.',
+	remedy:
+		'Start the failed members again with their data. If that is not possible, `quorum recover assess --hosts hosts.json` shows the ways to recover and what each loses.',
 	severity: 'error',
 	needs: ['memberLists'],
 	helps: ['statuses', 'linearizableReads', 'peerConnections', 'metrics'],

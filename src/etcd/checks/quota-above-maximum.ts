@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/quota-above-maximum',
 	title: 'Space quota is above the recommended maximum',
 	remedy:
-		'Keep the database small: compact, delete data that is not needed, or split the data across several clusters.',
+		'Keep the database small: delete keys that are not needed, run `quorum compact`, or split the data across several clusters. Compaction permanently deletes older values of keys.',
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

@@ -11,7 +11,8 @@ import { quotaOf } from '../../model/members.ts';
 export default check({
 	id: 'etcd/quota-near-limit',
 	title: 'Database size is close to its quota',
-	remedy: 'Compact and defragment, delete data that is not needed, or raise --quota-backend-bytes on every member.',
+	remedy:
+		'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['statuses'],
 	helps: ['metrics'],
@@ -59,7 +60,7 @@ export default check({
 					),
 					...(fitsAfterDefragmentation(dbSizeInUseBytes, quota) && {
 						remedy: t(
-							'Run `etcdctl defrag` on this member, which frees {0}.',
+							'Run `quorum defrag NAME` for this member, which frees {0}.',
 							formatBytes(dbSizeBytes - dbSizeInUseBytes),
 						),
 					}),

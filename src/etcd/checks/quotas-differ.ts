@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/quotas-differ',
 	title: 'Members have different space quotas',
-	remedy: 'Set --quota-backend-bytes to the same value on every member.',
+	remedy:
+		'Set --quota-backend-bytes to the same value on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'error',
 	needs: ['statuses'],
 	helps: ['metrics', 'memberLists'],

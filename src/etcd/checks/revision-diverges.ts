@@ -14,7 +14,8 @@ import { unconfirmed } from '../analysis/unconfirmed.ts';
 export default check({
 	id: 'etcd/revision-diverges',
 	title: 'Members have different revisions at the same raft index',
-	remedy: 'Compare the data hashes, find the minority, and replace its members one at a time.',
+	remedy:
+		'Compare the members at one revision with `quorum diagnose --deep`. If they differ, save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time.',
 	// Source: etcd issues 13766 and 12535.
 	severity: 'error',
 	needs: ['statuses'],

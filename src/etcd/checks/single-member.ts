@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/single-member',
 	title: 'Cluster has a single voter',
-	remedy: 'For production, add two members on separate hosts, and take snapshots.',
+	remedy:
+		'For production, add two members on separate hosts with `quorum member add NAME PEER-URL`, and take snapshots.',
 	// Source: the failure-tolerance table of etcd's FAQ.
 	severity: 'info',
 	isHygiene: true,

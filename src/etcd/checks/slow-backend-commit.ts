@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/slow-backend-commit',
 	title: 'Backend commits are slow',
-	remedy: 'Move etcd to a dedicated, fast local disk (SSD or NVMe), or move other workloads off its disk.',
+	remedy:
+		'Move other workloads off the disk of etcd, or move etcd with its data directory to a dedicated, fast local disk (SSD or NVMe). Stop one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's FAQ and mixin.
 	severity: 'warning',
 	needs: ['metrics', 'now'],

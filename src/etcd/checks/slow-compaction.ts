@@ -11,7 +11,8 @@ const family = 'etcd_debugging_mvcc_db_compaction_total_duration_milliseconds';
 export default check({
 	id: 'etcd/slow-compaction',
 	title: 'Compaction is slow',
-	remedy: 'Check disk latency, and compact more often so that each compaction has less to do.',
+	remedy:
+		'Check disk latency, and compact more often so that each compaction has less to do. Compaction permanently deletes older values of keys.',
 	severity: 'warning',
 	needs: ['metrics', 'now'],
 	params: {

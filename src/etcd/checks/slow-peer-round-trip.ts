@@ -19,7 +19,7 @@ export default check({
 	id: 'etcd/slow-peer-round-trip',
 	title: 'Network latency between members is high',
 	remedy:
-		'Check the network between the two hosts. If the distance is intended, raise --heartbeat-interval and --election-timeout on every member.',
+		'Check the network between the two hosts. If the distance is intended, raise --heartbeat-interval and --election-timeout on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: alert etcdMemberCommunicationSlow of etcd's mixin, and etcd's tuning guide.
 	severity: 'warning',
 	needs: ['metrics', 'now'],

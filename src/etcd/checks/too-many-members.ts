@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/too-many-members',
 	title: 'Cluster has too many voters',
-	remedy: 'Remove voters. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
+	remedy:
+		'Remove voters one at a time with `quorum member remove ID`. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['memberLists'],

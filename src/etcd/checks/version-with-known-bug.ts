@@ -13,7 +13,8 @@ const shown = 3;
 export default check({
 	id: 'etcd/version-with-known-bug',
 	title: 'etcd version has known bugs',
-	remedy: 'Update the members one at a time to the latest patch release of their minor version.',
+	remedy:
+		'Update the members to the latest patch release of their minor version. Restart one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/api-server-certificate-expires',
 	title: 'API server certificate is expired or expires soon',
-	remedy: 'Run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.',
+	remedy:
+		'On one control plane node at a time, run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.',
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/api-server-certificate-mismatch',
 	title: 'API server certificate fails verification',
-	remedy: 'Add the name to apiServer.certSANs, and renew the certificate.',
+	remedy:
+		'Add the name to apiServer.certSANs in the kubeadm configuration FILE. On one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`. A renewal keeps the old names.',
 	severity: 'error',
 	needs: ['kubernetesCertificates'],
 	*run({ kubernetesCertificates: { handshake, server } }) {

@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/client-certificate-expires',
 	title: 'Client certificate in kubeconfig expires soon or is invalid',
-	remedy: 'Create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user`.',
+	remedy:
+		'On a control plane node, create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user --client-name NAME --org GROUP --config FILE`. Then copy it to your kubeconfig.',
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/compaction-off',
 	title: 'etcd compaction is disabled',
-	remedy: 'Enable compaction in the API server (--etcd-compaction-interval) or in etcd (--auto-compaction-retention).',
+	remedy:
+		'Enable compaction in the API server (--etcd-compaction-interval) or in etcd (--auto-compaction-retention). Compaction permanently deletes older values of keys. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['pods'],
 	*run({ pods }) {

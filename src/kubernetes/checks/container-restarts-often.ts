@@ -10,7 +10,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/container-restarts-often',
 	title: 'Container restarts often',
-	remedy: 'Check the log of its last run with `kubectl logs --previous`.',
+	remedy: 'Check the log of its last run with `kubectl logs POD -n NAMESPACE -c CONTAINER --previous`.',
 	severity: 'warning',
 	needs: ['pods', 'now'],
 	params: {

@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/control-plane-pods-differ',
 	title: 'Control plane component differs between nodes',
-	remedy: 'Finish the upgrade, or align the manifests of all nodes.',
+	remedy:
+		'Finish the upgrade, or align the manifests of all nodes. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['pods'],
 	*run({ pods }) {

@@ -38,7 +38,11 @@ export default check({
 				yield problemWith(
 					definition,
 					t('The names of {0} are not accepted: {1}', definition.metadata.name, refused.message),
-					{ remedy: t('Rename the resource, or delete the CustomResourceDefinition that uses the name.') },
+					{
+						remedy: t(
+							'Rename the resource, or delete the CustomResourceDefinition that uses the name. That also deletes all of its objects.',
+						),
+					},
 				);
 			}
 		}

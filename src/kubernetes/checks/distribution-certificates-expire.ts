@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/distribution-certificates-expire',
 	title: 'K3s or RKE2 certificates expire soon',
-	remedy: 'Restart the K3s or RKE2 service on the node. It renews certificates that expire in less than 120 days.',
+	remedy:
+		'Restart the K3s or RKE2 service on the node. It renews certificates that expire in less than 120 days. Restart one server at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['kubeEvents'],
 	*run({ kubeEvents }) {

@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/etcd-client-auth-off',
 	title: 'etcd accepts clients without a certificate',
-	remedy: 'Set --client-cert-auth=true and --trusted-ca-file, and use only https:// listen URLs.',
+	remedy:
+		'Set --client-cert-auth=true and --trusted-ca-file, and use only https:// listen URLs. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'error',
 	needs: ['pods'],
 	*run({ pods }) {

@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/etcd-data-not-mounted',
 	title: 'etcd data directory is not on a host volume',
-	remedy: 'Mount the data directory from the host.',
+	remedy:
+		'Run `quorum snapshot save` first: the data of this member is lost when its manifest changes. Then mount the data directory from the host while you run `quorum member replace NAME`, one member at a time. If it is the only member, restore the snapshot instead.',
 	severity: 'error',
 	needs: ['pods'],
 	*run({ pods }) {

@@ -11,7 +11,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/etcd-member-without-node',
 	title: 'etcd members and control plane nodes do not match',
-	remedy: 'Remove the member that has no node, or let the node finish joining.',
+	remedy: 'Let the node finish joining. If the node is gone, run `quorum member remove ID` for its member.',
 	severity: 'warning',
 	needs: ['memberLists', 'nodes', 'pods'],
 	*run({ memberLists, nodes, pods }) {

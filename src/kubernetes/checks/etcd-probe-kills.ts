@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/etcd-probe-kills',
 	title: 'etcd liveness probe restarts healthy members',
-	remedy: 'Use /livez for the liveness probe and /readyz for the readiness probe, as kubeadm 1.31 does.',
+	remedy:
+		'Use /livez for the liveness probe and /readyz for the readiness probe, as kubeadm 1.31 does. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['pods'],
 	// Source: kubernetes/kubernetes #124465, etcd #14497

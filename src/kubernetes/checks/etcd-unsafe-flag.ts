@@ -10,7 +10,8 @@ const unsafe: Readonly<Record<string, string>> = { 'unsafe-no-fsync': 'true', 'f
 export default check({
 	id: 'kubernetes/etcd-unsafe-flag',
 	title: 'etcd runs with an unsafe flag',
-	remedy: 'Remove the flag from the manifest on the node.',
+	remedy:
+		'Remove the flag from the manifest on the node. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'error',
 	needs: ['pods'],
 	*run({ pods }) {

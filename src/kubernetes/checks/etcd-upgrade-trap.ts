@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/etcd-upgrade-trap',
 	title: 'etcd must be updated before an upgrade to 3.6',
-	remedy: 'Update to etcd 3.5.32 or later first.',
+	remedy:
+		'Update to etcd 3.5.32 or later first. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['pods'],
 	// Source: etcd.io, upgrading etcd from v3.5 to v3.6

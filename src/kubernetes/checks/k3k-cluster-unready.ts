@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/k3k-cluster-unready',
 	title: 'K3k cluster is not ready or has no persistent storage',
-	remedy: 'Check the server pods. Set persistence.type to dynamic and use an odd number of servers.',
+	remedy:
+		'Check the server pods. Set persistence.type to dynamic and use an odd number of servers. Save a snapshot first: a server with ephemeral storage loses its data when it restarts.',
 	severity: 'warning',
 	needs: ['k3kClusters'],
 	*run({ k3kClusters }) {

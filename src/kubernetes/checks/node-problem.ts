@@ -8,7 +8,8 @@ import { goodWhenTrue, problemsWhenTrue } from '../analysis/node-conditions.ts';
 export default check({
 	id: 'kubernetes/node-problem',
 	title: 'Node condition reports a problem',
-	remedy: 'Drain the node and check its kernel log. A read-only file system or a kernel deadlock requires a reboot.',
+	remedy:
+		'Drain the node and check its kernel log. A read-only file system or a kernel deadlock requires a reboot. Reboot control plane nodes one at a time, and a working one only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['nodes'],
 	// Source: node-problem-detector, configuration

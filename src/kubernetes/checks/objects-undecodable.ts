@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/objects-undecodable',
 	title: 'Stored objects cannot be decoded',
-	remedy: 'Restore the encryption keys that the objects were written with, or delete the damaged objects.',
+	remedy:
+		'Restore the encryption keys that the objects were written with. Delete an object only if it is damaged or its key is lost, and run `quorum snapshot save` first.',
 	severity: 'error',
 	needs: ['apiServerMetrics'],
 	*run({ apiServerMetrics }) {

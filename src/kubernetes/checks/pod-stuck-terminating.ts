@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/pod-stuck-terminating',
 	title: 'Pod is stuck in Terminating',
-	remedy: 'Bring the node back or delete it, or fix the controller that owns the finalizer.',
+	remedy:
+		'Bring the node back, or fix the controller that owns the finalizer. Delete the node only if its machine is shut down: otherwise the pod can run twice.',
 	severity: 'warning',
 	needs: ['pods', 'nodes', 'now'],
 	params: {

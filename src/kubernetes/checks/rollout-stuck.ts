@@ -8,7 +8,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/rollout-stuck',
 	title: 'Workload is not fully rolled out',
-	remedy: 'Check the newest pods of the workload. If they cannot start, roll back with `kubectl rollout undo`.',
+	remedy:
+		'Check the newest pods of the workload. If they cannot start, roll back with `kubectl rollout undo KIND/NAME -n NAMESPACE`.',
 	severity: 'error',
 	needs: ['deployments', 'statefulSets', 'daemonSets', 'now'],
 	params: {

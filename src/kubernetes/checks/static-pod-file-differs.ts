@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/static-pod-file-differs',
 	title: 'Static pod file differs from the running pod',
-	remedy: 'Compare the file with the manifest on the node, and update the one that is wrong.',
+	remedy:
+		'Compare the file with the manifest on the node, and update the one that is wrong. Change one node at a time, and only while the cluster tolerates a failure.',
 	severity: 'info',
 	needs: ['pods', 'manifests'],
 	*run({ pods, manifests }) {

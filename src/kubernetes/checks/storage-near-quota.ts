@@ -10,7 +10,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/storage-near-quota',
 	title: 'API server reports a database size close to its quota',
-	remedy: 'Compact and defragment, delete data that is not needed, or raise --quota-backend-bytes on every member.',
+	remedy:
+		'Delete objects that are not needed with kubectl, and run `quorum defrag` after ten minutes. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['apiServerMetrics', 'pods'],
 	params: {

@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'kubernetes/volume-not-reclaimed',
 	title: 'PersistentVolume is released or could not be reclaimed',
-	remedy: 'Keep or delete the data. To make a released volume available again, remove its claimRef.',
+	remedy:
+		'Check whether the data is still needed. To bind a released volume again, set its claimRef to the new claim, without a uid. Without a claimRef, any claim can get its data.',
 	severity: 'warning',
 	needs: ['persistentVolumes'],
 	*run({ persistentVolumes }) {

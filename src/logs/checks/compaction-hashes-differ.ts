@@ -10,7 +10,8 @@ import { readable } from '../log-check.ts';
 export default check({
 	id: 'log/compaction-hashes-differ',
 	title: 'Members have different hashes for the same revision',
-	remedy: 'Compare the members with `etcdctl endpoint hashkv`, then replace the members in the minority one at a time.',
+	remedy:
+		'Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time.',
 	severity: 'error',
 	needs: ['logs'],
 	*run({ logs }) {

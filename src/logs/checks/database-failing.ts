@@ -5,6 +5,6 @@ export default logCheck({
 	id: 'log/database-failing',
 	title: 'Database could not be opened or defragmented',
 	remedy:
-		'Make sure that no other etcd process uses the data directory. If none does, replace the member and check the disk.',
+		'Make sure that no other etcd process uses the data directory. If none does, check the disk, and run `quorum member replace NAME`.',
 	severity: 'error',
 });

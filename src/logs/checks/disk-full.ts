@@ -4,6 +4,7 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/disk-full',
 	title: 'Disk is full',
-	remedy: 'Free disk space, or move the data directory to a larger disk, before you start etcd again.',
+	remedy:
+		'Free disk space, or move the data directory to a larger disk, before you start etcd again. Do not delete files in the data directory.',
 	severity: 'error',
 });

@@ -5,6 +5,6 @@ export default logCheck({
 	id: 'log/forced-new-cluster',
 	title: 'etcd was started with --force-new-cluster',
 	remedy:
-		'Remove --force-new-cluster from the flags immediately, then add the other members with empty data directories.',
+		'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, add them with `quorum member add NAME PEER-URL`.',
 	severity: 'warning',
 });

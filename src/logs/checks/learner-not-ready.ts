@@ -4,6 +4,7 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/learner-not-ready',
 	title: 'Learner is not ready to be promoted',
-	remedy: 'Wait until the learner has caught up, then promote it. If it does not catch up, check its network.',
+	remedy:
+		'Wait until the learner has caught up, then run `quorum member promote NAME`. If it does not catch up, check its network.',
 	severity: 'info',
 });

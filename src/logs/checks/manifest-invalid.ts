@@ -4,6 +4,6 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/manifest-invalid',
 	title: 'Kubelet cannot read a static pod manifest',
-	remedy: 'Correct the file. `quorum lint` shows the line.',
+	remedy: 'Correct the file. `quorum lint FILE` shows the line.',
 	severity: 'error',
 });

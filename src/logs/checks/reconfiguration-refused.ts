@@ -4,6 +4,7 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/reconfiguration-refused',
 	title: 'Membership change was rejected',
-	remedy: 'Start the members that are down, then try again. Remove failed members before you add new ones.',
+	remedy:
+		'Start the members that are down, then try again. For a member that is lost, run `quorum member replace NAME` before you add others.',
 	severity: 'warning',
 });

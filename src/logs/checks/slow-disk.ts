@@ -5,6 +5,6 @@ export default logCheck({
 	id: 'log/slow-disk',
 	title: 'Disk was too slow for etcd',
 	remedy:
-		'Use a dedicated local SSD for etcd. Until then, find other processes that write to the disk, and move the leader to another host.',
+		'Use a dedicated local SSD for etcd. Until then, find other processes that write to the disk. If this member is the leader, run `quorum move-leader`.',
 	severity: 'warning',
 });

@@ -4,6 +4,7 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/snapshot-damaged',
 	title: 'Snapshot could not be read',
-	remedy: 'Replace the member while the other members have quorum.',
+	remedy:
+		'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
 	severity: 'error',
 });

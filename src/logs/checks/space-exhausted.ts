@@ -11,12 +11,12 @@ export default logCheck({
 	id: 'log/space-exhausted',
 	title: 'Space quota was exceeded',
 	remedy:
-		'Compact the history, defragment one member at a time, and check that the database is below the quota. Then disarm the alarm. Raise the quota if all data is needed.',
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
 	severity: 'error',
 	remedyFor: ({ defragmented }: LogDigest) =>
 		defragmented && defragmented.sizeBytes - defragmented.inUseBytes < defragmented.sizeBytes * leastFreeShare
 			? t(
-					'Defragmentation does not help: {0} of {1} are in use. Raise --quota-backend-bytes on every member or delete data that is not needed. Then disarm the alarm.',
+					'Defragmentation does not help: {0} of {1} are in use. Delete keys that are not needed, or raise the quota: `quorum alarm resolve --quota SIZE`. Its plan also compacts. Compaction permanently deletes older values of keys.',
 					formatBytes(defragmented.inUseBytes),
 					formatBytes(defragmented.sizeBytes),
 				)

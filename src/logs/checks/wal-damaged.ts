@@ -5,6 +5,6 @@ export default logCheck({
 	id: 'log/wal-damaged',
 	title: 'WAL could not be read',
 	remedy:
-		'Replace the member while the other members have quorum. Do not delete WAL files. After a repair, check the disk.',
+		'If the other members have quorum, run `quorum member replace NAME`. Do not delete WAL files. After a repair, check the disk.',
 	severity: 'error',
 });

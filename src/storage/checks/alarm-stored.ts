@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/alarm-stored',
 	title: 'Alarm is stored in the database',
-	remedy: 'Start etcd, compact, defragment, then disarm the alarm.',
+	remedy:
+		'Start etcd, then run `quorum alarm resolve`. It compacts if necessary. Compaction permanently deletes older values of keys.',
 	severity: 'warning',
 	needs: ['disks'],
 	*run({ disks }) {
@@ -17,7 +18,9 @@ export default check({
 					subject: diskSubject(disk),
 					...(alarm === 'CORRUPT' && {
 						severity: 'error',
-						remedy: t('Compare the data hashes to find the corrupt member before you recover.'),
+						remedy: t(
+							'Before you recover, find the corrupt member: `quorum inspect PATH OTHER` compares the data of members at one revision.',
+						),
 					}),
 				};
 			}

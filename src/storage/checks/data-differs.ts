@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/data-differs',
 	title: 'Members have different data at the same revision',
-	remedy: 'Run `quorum inspect PATH diff OTHER` to see which keys differ, and recover from the data of the majority.',
+	remedy:
+		'Run `quorum inspect PATH diff OTHER` to see which keys differ, and recover from the side with the right data. The majority may be the side that lost data, so keep all copies.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

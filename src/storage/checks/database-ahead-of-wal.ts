@@ -9,7 +9,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/database-ahead-of-wal',
 	title: 'Database is ahead of the WAL',
-	remedy: 'Replace the member. If it is the last one, save the database and restore from it with etcdutl.',
+	remedy:
+		'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

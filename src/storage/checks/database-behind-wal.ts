@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/database-behind-wal',
 	title: 'Database is too old for its WAL',
-	remedy: 'Replace the member. A manually restored database does not match this WAL.',
+	remedy:
+		'If the other members have quorum, run `quorum member replace NAME`. A manually restored database does not match this WAL.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

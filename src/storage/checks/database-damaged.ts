@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/database-damaged',
 	title: 'Database file is corrupt',
-	remedy: 'Do not start a cluster from it. Replace the member or restore a snapshot, and keep the file for analysis.',
+	remedy:
+		'Do not start a cluster from it, and keep the file. If the other members have quorum, run `quorum member replace NAME`. Otherwise, run `quorum recover assess --hosts hosts.json`.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -8,7 +8,7 @@ export default check({
 	id: 'disk/database-fragmented',
 	title: 'Database is mostly free space',
 	remedy:
-		'Run `etcdctl defrag` on one member at a time. If etcd is stopped, run `etcdutl defrag --data-dir` on a copy.',
+		'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. If etcd is stopped, run `etcdutl defrag --data-dir COPY` on a copy of the data directory.',
 	severity: 'info',
 	needs: ['disks'],
 	params: {

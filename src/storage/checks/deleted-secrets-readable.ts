@@ -9,7 +9,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/deleted-secrets-readable',
 	title: 'Deleted Secrets are readable in the snapshot',
-	remedy: 'Run `etcdctl defrag` on the member before you save a snapshot, and encrypt Secrets at rest.',
+	remedy: 'Run `quorum defrag` before you save a snapshot, and encrypt Secrets at rest.',
 	severity: 'info',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -7,7 +7,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/member-removed',
 	title: 'Member is not in its own member list',
-	remedy: 'Do not recover from these files. Add the node as a new member with an empty data directory.',
+	remedy:
+		'Do not recover from these files. Move them aside, then add the node again with `quorum member add NAME PEER-URL`.',
 	// Source: etcd issue 13848, "removed all voters"
 	severity: 'error',
 	needs: ['disks'],

@@ -12,7 +12,7 @@ export default check({
 	id: 'disk/member-stores-differ',
 	title: 'Member lists of v2 store and database differ',
 	remedy:
-		'Before you upgrade to 3.6, update every member to the latest 3.5 patch release, which fixes the lists at startup.',
+		'Before you upgrade to 3.6, update every member to the latest 3.5 patch release, which fixes the lists at startup. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: pull requests 20387, 20793 and 20995 of etcd
 	severity: 'error',
 	needs: ['disks'],

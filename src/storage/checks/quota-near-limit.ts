@@ -8,7 +8,7 @@ export default check({
 	id: 'disk/quota-near-limit',
 	title: 'Database size is close to the space quota',
 	remedy:
-		'Start etcd with a larger --quota-backend-bytes, or compact and defragment. If you do not use the default quota, set the parameter quotaBytes of this check.',
+		'Start etcd with a larger --quota-backend-bytes, or run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. If you do not use the default quota, set the parameter quotaBytes of this check.',
 	severity: 'warning',
 	needs: ['disks'],
 	params: {

@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/snap-damaged',
 	title: 'Raft snapshot file is corrupt',
-	remedy: 'If the member does not start, replace it. etcd itself renames the corrupt file to .broken.',
+	remedy:
+		'If the member does not start, run `quorum member replace NAME`. etcd itself renames the corrupt file to .broken.',
 	severity: 'warning',
 	needs: ['disks'],
 	*run({ disks }) {

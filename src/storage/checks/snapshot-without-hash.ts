@@ -10,7 +10,7 @@ export default check({
 	id: 'disk/snapshot-without-hash',
 	title: 'Snapshot has no checksum',
 	remedy:
-		'Take the backup with `etcdctl snapshot save`, and check the new file. Keep a copied database together with its WAL.',
+		'Take the backup with `quorum snapshot save`, which also verifies the file. Keep a copied database together with its WAL.',
 	severity: 'warning',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -10,7 +10,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/wal-damaged',
 	title: 'WAL is corrupt',
-	remedy: 'Replace the member. Never delete WAL files by hand.',
+	remedy: 'If the other members have quorum, run `quorum member replace NAME`. Never delete WAL files by hand.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/wal-gap',
 	title: 'WAL entries are missing',
-	remedy: 'Replace the member. If it is the last one, look for the missing WAL file first.',
+	remedy:
+		'If the other members have quorum, run `quorum member replace NAME`. If this is the last member, look for the missing WAL file first.',
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -13,7 +13,9 @@ export async function grantRole(app: App, target: unknown): Promise<PlanEnd | un
 	const missing = await missingRole(app, target);
 	const entry = missing && (await chooseContext(app, undefined));
 	if (entry?.workload) {
-		throw new ExpectedError(t('Run `quorum grant` with the kubeconfig of this workload cluster.'));
+		throw new ExpectedError(
+			t('Save the report as JSON, and run `quorum grant FILE` with the kubeconfig of this workload cluster.'),
+		);
 	}
 	if (!missing || !entry) {
 		return undefined;

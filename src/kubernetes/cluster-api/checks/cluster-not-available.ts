@@ -17,7 +17,7 @@ const parts = [
 export default check({
 	id: 'cluster-api/cluster-not-available',
 	title: 'Workload cluster is not available',
-	remedy: 'Run `quorum capi describe` to find the object that causes the problem.',
+	remedy: 'Run `quorum capi describe NAME` to find the object that causes the problem.',
 	severity: 'error',
 	needs: ['clusters', 'now'],
 	params: {

@@ -8,7 +8,8 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/in-place-update-failed',
 	title: 'In-place update of a Machine failed',
-	remedy: 'Check the message of the condition Updating. To replace the Machine, delete it.',
+	remedy:
+		'Check the message of the condition Updating. To replace the Machine, delete it. That destroys its host and disks. Delete control plane Machines one at a time, and only while the cluster tolerates a failure.',
 	severity: 'error',
 	needs: ['machines'],
 	*run({ machines }) {

@@ -9,7 +9,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/machine-node-unhealthy',
 	title: 'Node of a Machine is unhealthy',
-	remedy: 'Run `kubectl describe node` for this node in the workload cluster.',
+	remedy: 'Run `kubectl describe node NODE` in the workload cluster.',
 	severity: 'error',
 	needs: ['machines', 'now'],
 	params: {

@@ -9,7 +9,8 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/machine-orphaned',
 	title: 'Machine has no Cluster or no controller',
-	remedy: 'Restore its owner reference, or delete the Machine.',
+	remedy:
+		'Restore its owner reference, or delete the Machine. That destroys its host and disks. Delete control plane Machines one at a time, and only while the cluster tolerates a failure.',
 	severity: 'warning',
 	needs: ['machines', 'clusters', 'machinePools'],
 	*run({ machines, clusters, machinePools }) {

@@ -9,7 +9,8 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/members-and-machines-differ',
 	title: 'etcd members do not match the Machines',
-	remedy: 'From within the workload cluster, remove the etcd member that has no Machine.',
+	remedy:
+		'With a connection to the workload cluster, run `quorum member remove ID` for the etcd member that has no Machine.',
 	severity: 'error',
 	needs: ['kubeadmControlPlanes', 'machines'],
 	*run({ kubeadmControlPlanes, machines }) {

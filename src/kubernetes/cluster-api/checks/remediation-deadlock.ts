@@ -11,7 +11,8 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'cluster-api/remediation-deadlock',
 	title: 'Machine cannot be replaced because it may be the etcd leader',
-	remedy: 'Move the leadership with `etcdctl move-leader`, then delete the Machine.',
+	remedy:
+		'With a connection to the workload cluster, run `quorum move-leader`. Then delete the Machine, but only while the cluster tolerates a failure.',
 	severity: 'error',
 	needs: ['machines', 'kubeadmControlPlanes', 'now'],
 	params: {

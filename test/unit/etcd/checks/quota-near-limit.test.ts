@@ -51,7 +51,7 @@ describe('etcd/quota-near-limit', () => {
 			const statuses = each(i => statusOf(i));
 			return onlyFinding(check, factsOf({ statuses: except(statuses, 1, answering(1, status)) })).remedy;
 		};
-		assert.match(remedyOf(0.8), /^Run `etcdctl defrag` on this member, which frees 1 GiB\.$/);
+		assert.match(remedyOf(0.8), /^Run `quorum defrag NAME` for this member, which frees 1 GiB\.$/);
 		assert.match(remedyOf(1.7), /^Compact and defragment/);
 		assert.match(remedyOf(0), /^Compact and defragment/, 'not reported');
 	});
