@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'yaml';
+import certificateFileExpired from '../../../src/config/checks/certificate-file-expired.ts';
+import certificateFileNames from '../../../src/config/checks/certificate-file-names.ts';
+import apiServerCertificateMismatch from '../../../src/kubernetes/checks/api-server-certificate-mismatch.ts';
+import { componentExits } from '../../../src/logs/component-exits.ts';
+import { exitReasonIn } from '../../../src/logs/exit-reasons.ts';
+import { remedies } from '../../../src/logs/log-remedies.ts';
+import { commandsInSentence } from '../../support/printed-commands.ts';
+import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
+import { kubeadmOf } from './oracle.ts';
+
+const configWith = (name: string) => `apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+localAPIEndpoint: { advertiseAddress: 192.0.2.10 }
+nodeRegistration: { name: cp-1, criSocket: 'unix:///run/none.sock' }
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: v1.36.3
+encryptionAlgorithm: ECDSA-P256
+controlPlaneEndpoint: api.example:6443
+apiServer: { certSANs: [${name}] }
+etcd: { local: { serverCertSANs: [${name}], peerCertSANs: [${name}] } }
+`;
+
+/** `--rootfs` makes a folder the root of the file system, so the commands run as printed. None contacts a server. */
+describe('Remedies that are followed with the real kubeadm', () => {
+	let file: string;
+	let root: string;
+
+	const kubeadm = (...args: string[]) =>
+		execFileSync(file, [...args, '--rootfs', root], { cwd: root, encoding: 'utf8', stdio: 'pipe' });
+	const follow = (text: string) => {
+		const [command] = commandsInSentence({ place: '', text });
+		assert.ok(command, text);
+		return kubeadm(...command.words.slice(1).map(word => word.replace('FILE', '/c.yaml').replace('NODE', 'worker-1')));
+	};
+	const pki = (name: string) => join(root, 'etc/kubernetes/pki', name);
+	const certificate = (name: string) => new X509Certificate(readFileSync(pki(`${name}.crt`)));
+
+	before(async () => {
+		file = await kubeadmOf('1.36');
+		root = makeTempDir('kubeadm');
+		writeFileSync(join(root, 'c.yaml'), configWith('old.example'));
+		kubeadm('init', 'phase', 'certs', 'all', '--config', '/c.yaml');
+		writeFileSync(join(root, 'c.yaml'), configWith('new.example'));
+	});
+	after(() => removeTempDir(root));
+
+	it('renew a certificate, which keeps its names', () => {
+		const { serialNumber, subjectAltName } = certificate('etcd/server');
+		follow(certificateFileExpired.remedy);
+		assert.notEqual(certificate('etcd/server').serialNumber, serialNumber);
+		assert.equal(certificate('etcd/server').subjectAltName, subjectAltName);
+	});
+
+	for (const [name, remedy] of [
+		['etcd/peer', remedies.certificateNames],
+		['etcd/server', certificateFileNames.remedy],
+		['apiserver', apiServerCertificateMismatch.remedy],
+	] as const) {
+		it(`add a name to ${name}.crt, and keep the address of the node`, () => {
+			assert.match(remedy, /move .* aside/);
+			for (const ending of ['crt', 'key']) renameSync(pki(`${name}.${ending}`), join(root, `old.${ending}`));
+			follow(remedy);
+			assert.match(certificate(name).subjectAltName ?? '', /DNS:new\.example.*IP Address:192\.0\.2\.10/);
+		});
+	}
+
+	it('give the kubelet of another node its own identity and the endpoint of the cluster', () => {
+		const reason = exitReasonIn(['bootstrap-kubelet.conf: no such file or directory'], 'kubelet', componentExits);
+		const { clusters, users } = parse(follow(reason?.action ?? '')) as {
+			clusters: { cluster: { server: string } }[];
+			users: { user: Record<string, string> }[];
+		};
+		const issued = new X509Certificate(Buffer.from(users[0]?.user['client-certificate-data'] ?? '', 'base64'));
+		assert.equal(issued.subject, 'O=system:nodes\nCN=system:node:worker-1');
+		assert.ok(issued.checkIssued(certificate('ca')));
+		assert.equal(clusters[0]?.cluster.server, 'https://api.example:6443');
+	});
+});

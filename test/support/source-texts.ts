@@ -1,0 +1,114 @@
+import { globSync, readFileSync } from 'node:fs';
+import ts from 'typescript';
+
+/** Stands for one word that is known only when the product runs. */
+export const oneWord = '{0}';
+/** Stands for any number of such words. */
+export const anyWords = '{*}';
+
+/** Stands for a value that is inserted without `shellCommand`. */
+export const unquoted = '{?}';
+
+export const programs = ['etcdctl', 'etcdutl', 'kubeadm', 'kubectl', 'quorum'];
+
+export interface SourceText {
+	/** File and line. */
+	readonly place: string;
+	readonly text: string;
+	/** Whether it is translated, so that users read it as a sentence. */
+	readonly isSentence: boolean;
+}
+
+export interface SourceTexts {
+	readonly texts: SourceText[];
+	/** Commands that are written as lists: `['kubectl', 'get', kind]` and `etcdctl(member, 'defrag')`. */
+	readonly lists: { readonly place: string; readonly words: readonly string[] }[];
+}
+
+let ofProduct: SourceTexts | undefined;
+
+/** All strings of the product. */
+export function readSourceTexts(): SourceTexts {
+	if (!ofProduct) {
+		const all = globSync('src/**/*.ts').map(path => textsIn(path.replaceAll('\\', '/'), readFileSync(path, 'utf8')));
+		ofProduct = { texts: all.flatMap(({ texts }) => texts), lists: all.flatMap(({ lists }) => lists) };
+	}
+	return ofProduct;
+}
+
+export function textsIn(path: string, code: string): SourceTexts {
+	const source = ts.createSourceFile(path, code, ts.ScriptTarget.Latest, true);
+	const found: SourceTexts = { texts: [], lists: [] };
+	const placeOf = (node: ts.Node) => `${path}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}`;
+	const visit = (node: ts.Node) => {
+		const text = textOf(node);
+		if (text?.includes(' ')) {
+			found.texts.push({ place: placeOf(node), text, isSentence: isSentence(node) });
+		}
+		const words = listOf(node);
+		if (words) {
+			found.lists.push({ place: placeOf(node), words });
+		}
+		ts.forEachChild(node, visit);
+	};
+	visit(source);
+	return found;
+}
+
+function textOf(node: ts.Node): string | undefined {
+	if (ts.isTemplateExpression(node)) {
+		return (
+			node.head.text + node.templateSpans.map(({ expression, literal }) => markOf(expression) + literal.text).join('')
+		);
+	}
+	if (!ts.isStringLiteralLike(node)) {
+		return undefined;
+	}
+	const { parent, text } = node;
+	const values = ts.isCallExpression(parent) && parent.expression.getText() === 't' ? parent.arguments.slice(1) : [];
+	return text.replace(/\{(\d+)\}/g, (whole, index: string) => {
+		const value = values[Number(index)];
+		return value ? markOf(value) : whole;
+	});
+}
+
+function markOf(value: ts.Expression): string {
+	return /^(shellCommand|etcdctl)\(/.test(value.getText()) ? anyWords : unquoted;
+}
+
+function isSentence({ parent }: ts.Node): boolean {
+	const isCallOf = (node: ts.Node, name: string) => ts.isCallExpression(node) && node.expression.getText() === name;
+	return (
+		isCallOf(parent, 't') ||
+		(ts.isPropertyAssignment(parent) &&
+			(/^(title|remedy|description|source)$/.test(parent.name.getText()) ||
+				isCallOf(parent.parent.parent, 'sentences')))
+	);
+}
+
+function listOf(node: ts.Node): string[] | undefined {
+	if (ts.isArrayLiteralExpression(node)) {
+		const words = wordsOf(node.elements);
+		const [program = '', second = ''] = words;
+		// A list of programs is not a command.
+		return programs.includes(program) && words.length > 2 && !/^(etcd|kube|k3s|rke2|host|docker)/.test(second)
+			? words
+			: undefined;
+	}
+	if (ts.isCallExpression(node) && ts.isIdentifier(node.expression)) {
+		const program = programs.find(name => new RegExp(`^${name}(Step)?$`).test(node.expression.getText()));
+		// The arguments before the first word say where the command is sent.
+		const first = node.arguments.findIndex(each => ts.isStringLiteral(each) || ts.isArrayLiteralExpression(each));
+		const start = node.arguments[first];
+		if (program && start) {
+			return [program, ...wordsOf(ts.isArrayLiteralExpression(start) ? start.elements : node.arguments.slice(first))];
+		}
+	}
+	return undefined;
+}
+
+function wordsOf(nodes: readonly ts.Expression[]): string[] {
+	return nodes.map(node =>
+		ts.isSpreadElement(node) ? anyWords : (textOf(node)?.replace(/\{[*?]\}/g, oneWord) ?? oneWord),
+	);
+}
