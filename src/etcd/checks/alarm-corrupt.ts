@@ -9,7 +9,7 @@ export default check({
 	id: 'etcd/alarm-corrupt',
 	title: 'CORRUPT alarm is active',
 	remedy:
-		'Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. Disarm the alarm when all hashes match.',
+		'Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.',
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],

@@ -11,7 +11,7 @@ export default check({
 	id: 'etcd/certificate-names-mismatch',
 	title: "Server certificate has no SAN for the member's address",
 	remedy:
-		'Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member.',
+		'Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member. With kubeadm, add them to its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE`.',
 	severity: 'error',
 	needs: ['certificates'],
 	helps: ['memberLists'],

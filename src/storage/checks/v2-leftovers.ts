@@ -6,7 +6,8 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/v2-leftovers',
 	title: 'etcd v2 keys are left',
-	remedy: 'Migrate or delete them with etcd 3.5 or earlier before you upgrade to 3.6.',
+	remedy:
+		'Migrate or delete them with etcd 3.5 or earlier before you upgrade to 3.6. Export the keys first: a snapshot does not contain v2 data.',
 	// Source: etcd's log "detected disallowed custom content in v2store"
 	severity: 'warning',
 	needs: ['disks'],
