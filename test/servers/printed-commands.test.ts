@@ -57,6 +57,8 @@ describe('Printed commands, compared with the help of the real programs', () => 
 		['`sleep 1 && etcdctl --endpoints=${url} snapshot restore f`', /unknown command restore/],
 		["['kubectl', 'get', kind, '--all-namespace']", /unknown flag --all-namespace/],
 		["etcdctl(state, url, 'move-leader')", /missing/],
+		["onHost('kubeadm', 'certs', 'renew')", /only prints help/],
+		["quorum(voters, 'member', 'replace')", /missing/],
 		["etcdctl(member, ['defrag', '--timeout=10m'])", /unknown flag --timeout/],
 	] as const;
 	for (const [code, problem] of wrong) {

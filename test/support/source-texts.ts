@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
+import { longTimeout } from '../../src/operations/etcdctl.ts';
 
 /** Stands for one word that is known only when the product runs. */
 export const oneWord = '{0}';
@@ -21,7 +22,7 @@ export interface SourceText {
 
 export interface SourceTexts {
 	readonly texts: SourceText[];
-	/** Commands that are written as lists: `['kubectl', 'get', kind]` and `etcdctl(member, 'defrag')`. */
+	/** Commands that are written as lists: `['kubectl', 'get', kind]`, `onHost('kubeadm', 'certs', 'renew', name)` and `etcdctl(member, 'defrag')`. */
 	readonly lists: { readonly place: string; readonly words: readonly string[] }[];
 }
 
@@ -87,28 +88,34 @@ function isSentence({ parent }: ts.Node): boolean {
 }
 
 function listOf(node: ts.Node): string[] | undefined {
-	if (ts.isArrayLiteralExpression(node)) {
-		const words = wordsOf(node.elements);
-		const [program = '', second = ''] = words;
+	const items = ts.isArrayLiteralExpression(node) ? node.elements : ts.isCallExpression(node) ? node.arguments : [];
+	const [first] = items;
+	if (first && ts.isStringLiteral(first) && programs.includes(first.text)) {
+		const words = items.map(wordOf);
 		// A list of programs is not a command.
-		return programs.includes(program) && words.length > 2 && !/^(etcd|kube|k3s|rke2|host|docker)/.test(second)
-			? words
-			: undefined;
+		return words.length > 2 && !/^(etcd|kube|k3s|rke2|host|docker)/.test(words[1] ?? '') ? words : undefined;
 	}
-	if (ts.isCallExpression(node) && ts.isIdentifier(node.expression)) {
-		const program = programs.find(name => new RegExp(`^${name}(Step)?$`).test(node.expression.getText()));
-		// The arguments before the first word say where the command is sent.
-		const first = node.arguments.findIndex(each => ts.isStringLiteral(each) || ts.isArrayLiteralExpression(each));
-		const start = node.arguments[first];
-		if (program && start) {
-			return [program, ...wordsOf(ts.isArrayLiteralExpression(start) ? start.elements : node.arguments.slice(first))];
-		}
+	const called = ts.isCallExpression(node) && ts.isIdentifier(node.expression) ? node.expression.text : '';
+	if (!programs.includes(called)) {
+		return undefined;
 	}
-	return undefined;
+	const words = items.flatMap(item => (ts.isArrayLiteralExpression(item) ? item.elements : item)).map(wordOf);
+	// `{ ...etcdctl(member, 'snapshot', 'save'), output }` adds a word.
+	if (ts.isSpreadAssignment(node.parent)) {
+		words.push(oneWord);
+	}
+	// The arguments before the first word say where the command is sent.
+	const start = words.findIndex(word => word !== oneWord && word !== anyWords);
+	return start < 0 ? undefined : [called, ...words.slice(start)];
 }
 
-function wordsOf(nodes: readonly ts.Expression[]): string[] {
-	return nodes.map(node =>
-		ts.isSpreadElement(node) ? anyWords : (textOf(node)?.replace(/\{[*?]\}/g, oneWord) ?? oneWord),
-	);
+function wordOf(node: ts.Expression): string {
+	const name = ts.isIdentifier(node) ? node.text : '';
+	if (name === 'longTimeout') {
+		return longTimeout;
+	}
+	if (ts.isSpreadElement(node) || /flag$/i.test(name)) {
+		return anyWords;
+	}
+	return textOf(node)?.replace(/\{[*?]\}/g, oneWord) ?? oneWord;
 }

@@ -105,8 +105,7 @@ const rules: readonly { name: string; find: Rule; wrong: readonly string[] }[] =
 	},
 	{
 		name: 'gives etcdctl more than 5 s to defragment',
-		// In a list, the flag can be a constant.
-		find: commands(line => /^etcdctl .*\bdefrag\b(?! \{[0*]\})/.test(line) && !line.includes('--command-timeout')),
+		find: commands(line => /^etcdctl .*\bdefrag\b/.test(line) && !line.includes('--command-timeout')),
 		wrong: ['Run `etcdctl defrag`.'],
 	},
 	{
