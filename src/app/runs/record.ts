@@ -1,3 +1,4 @@
+import { withoutFreeFormValues } from '../../kubernetes/analysis/recorded-values.ts';
 import { anonymize } from '../../report/anonymize.ts';
 import { printRecording, recordingOf } from '../../report/recording.ts';
 import type { Run } from '../diagnose.ts';
@@ -14,6 +15,7 @@ export interface RecordOptions {
 export function record({ collected, report }: Run, options: RecordOptions): string {
 	const { quorum, skipVerify } = options;
 	const { takenAt, cluster } = report;
-	const recording = recordingOf(collected, { quorum, takenAt, name: cluster.name, skipVerify });
+	const facts = withoutFreeFormValues(collected.facts);
+	const recording = recordingOf({ ...collected, facts }, { quorum, takenAt, name: cluster.name, skipVerify });
 	return printRecording(options.anonymize ? anonymize(recording) : recording);
 }

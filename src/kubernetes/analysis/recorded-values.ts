@@ -1,0 +1,89 @@
+import { removed } from '../../base/secrets.ts';
+import { isObject } from '../../base/shapes.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { KubeObject, Listing } from '../../model/kubernetes.ts';
+import { etcdPodsIn } from './etcd-pods.ts';
+import { componentOf, staticComponents } from './pods.ts';
+
+const namesIn = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
+
+/** Fields with names, states, times, addresses and messages of controllers. `parent.field` applies only in that place. */
+const recordedFields = namesIn(`
+	apiVersion apiGroup apiGroups apiVersions group kind uid name names namespace finalizers resource resources verbs scope
+	operations operator effect type phase state status reason message note severity health action component controller
+	manager subresource provisioner attacher driver device pool class image imageID architecture operatingSystem osImage
+	osimage version versions storedVersions strategy protocol scheme port targetPort host hostname hosts ip address addresses
+	username usages holderIdentity providerID resourceID podCIDR podCIDRs reportingComponent reportingController
+	reportingInstance fieldPath failureMessage failureReason bindingFailureConditions policyTypes accessModes medium
+	minAvailable maxUnavailable maxSurge schedule time before startedAt finishedAt certificatesExpiryDate retryPeriod
+	minHealthyPeriod timeout nodeStartupTimeout maxUnhealthy unhealthyRange unhealthyLessThanOrEqualTo unhealthyInRange
+	mountPath subPath hostPath.path spec.location lastErrors.description nonResourceURLs sideEffects topologyKey
+	taint.key taint.value taints.key taints.value tolerations.key tolerations.value
+	matchExpressions.key matchExpressions.values configMapKeyRef.key secretKeyRef.key items.key
+`);
+const recordedEndings = /[a-z](?:Names?|Namespace|Time|Timestamp|Version|Policy|Mode|Type|Class|IPs?)$|^timeAdded$/;
+
+/** Maps of labels and quantities. */
+const recordedMaps = namesIn('labels matchLabels selector nodeSelector limits requests capacity allocatable usage');
+/** Users choose the keys in these, so a key such as `name` proves nothing. */
+const freeMaps = namesIn('annotations data binaryData parameters volumeAttributes options variables value');
+
+const recordedAnnotations =
+	/^(?:storageclass\.kubernetes\.io\/is-default-class|kubeadm\.kubernetes\.io\/etcd\.advertise-client-urls|etcd\.(?:k3s|rke2)\.cattle\.io\/(?:node-name|snapshot-token-hash)|machine\.cluster\.x-k8s\.io\/certificates-expiry|controlplane\.cluster\.x-k8s\.io\/remediation-for)$/;
+
+/** All that is read from the command of a workload: whether it saves snapshots of etcd. */
+const snapshotWords = /\b(?:etcdctl|snapshot|save)\b|etcd-snapshot|etcd-backup|etcdbrctl/g;
+
+/**
+ * The facts for a recording. A secret has no reliable name or format, so each text in a Kubernetes object is replaced
+ * unless it is listed above. Keys, numbers and booleans stay.
+ */
+export function withoutFreeFormValues(facts: Partial<Facts>): Partial<Facts> {
+	const entries = Object.entries(facts).map(([name, fact]) => [
+		name,
+		isListing(fact) ? { ...fact, objects: fact.objects.map(recordedObject) } : fact,
+	]);
+	// Safe because only strings are replaced, by strings.
+	return Object.fromEntries(entries) as Partial<Facts>;
+}
+
+function isListing(fact: unknown): fact is Listing {
+	return isObject(fact) && Array.isArray(fact['objects']);
+}
+
+function recordedObject(object: KubeObject): unknown {
+	const isComponent = staticComponents.some(each => each === componentOf(object)) || etcdPodsIn([object]).length > 0;
+	const textAt = (text: string, path: readonly string[]): string => {
+		const [field = '', parent = ''] = path.toReversed();
+		if (/^(?:initC|c)ontainers$/.test(parent) && (field === 'command' || field === 'args')) {
+			return isComponent ? text : (text.match(snapshotWords)?.join(' ') ?? removed);
+		}
+		return text === '' || isRecorded(path) || (isComponent && parent === 'httpGet' && field === 'path')
+			? text
+			: removed;
+	};
+	const copy = (value: unknown, path: readonly string[]): unknown => {
+		if (Array.isArray(value)) {
+			return value.map(item => copy(item, path));
+		}
+		if (isObject(value)) {
+			return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copy(item, [...path, key])]));
+		}
+		return typeof value === 'string' ? textAt(value, path) : value;
+	};
+	return copy(object, []);
+}
+
+/** `path` has no indexes of lists. */
+function isRecorded(path: readonly string[]): boolean {
+	const [field = '', parent = ''] = path.toReversed();
+	if (path.slice(0, -1).some(step => freeMaps.has(step))) {
+		return parent === 'annotations' && recordedAnnotations.test(field);
+	}
+	return (
+		recordedMaps.has(parent) ||
+		recordedFields.has(field) ||
+		recordedFields.has(`${parent}.${field}`) ||
+		recordedEndings.test(field)
+	);
+}
