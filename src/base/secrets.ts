@@ -1,38 +1,54 @@
 export const removed = '(removed)';
 
-const words = String.raw`(?:pass(?:word|wd|phrase)|pwd|secret|token|(?:api|access|secret|certificate)[-_]?key|authorization)`;
-const quotedOrWord = String.raw`(?:"[^"]*"|'[^']*'|[^\s"',;&]+)`;
+const secretEnding =
+	/(?:pass(?:word|wd|phrase)|pwd|(?<![a-z])pass|secret|token|credentials?|signature|authorization|cookie|(?:api|access|account|secret|certificate|priv(?:ate)?|encryption)[-_]?key|key[-_]?data|^sig)(?:[-_]?(?:data|value|b64|base64|\d{1,3}))?$/i;
+/** Variables have the word at any place: `SECRET_KEY_BASE`. */
+const secretInside = /[Pp]ass(?:word|wd|phrase)|PASS(?:WORD|WD|PHRASE)|(?:^|_)(?:SECRET|TOKEN)_/;
+const aboutSecret = /(?:file|path|dir|name|namespace|ref|ttl|type|policy|authentication|auth|prompts?|stdin)$/i;
+/** The URL of etcd's discovery service ends with a token, and these users include a password. */
+const secretOfEtcd = /(?:^|\.)(?:(?:etcd_)?discovery(?:[-_](?:user|url))?|etcdctl_user)$/i;
 
-/** Repetitions are bounded to keep matching linear: servers choose these texts. */
-const patterns: readonly (readonly [pattern: RegExp, replacement: string])[] = [
+function hasSecretWord(name: string): boolean {
+	return secretEnding.test(name) || secretOfEtcd.test(name) || (secretInside.test(name) && !aboutSecret.test(name));
+}
+
+/**
+ * Whether a flag, variable, header or field (also as a path) contains a secret. One that refers to a secret does not
+ * (`secretName`, `token-auth-file`), nor does etcd's `--auth-token`, which is a token type.
+ */
+export function isSecretName(name: string): boolean {
+	return hasSecretWord(name) && !/(?:^|\.)(?:ETCD_AUTH_TOKEN|auth-token)$/.test(name);
+}
+
+/** Secrets with a format of their own. Repetitions are bounded to keep matching linear: servers choose these texts. */
+const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/-----BEGIN [^-]*-----[\s\S]*?(?:-----END [^-]*-----|$)/g, removed],
+	// The same in base64, as in a kubeconfig.
+	[/\bLS0tLS1CRUdJTi[\w+/=]*/g, removed],
 	// User information ends at the last @ before the next URL: a password can contain a comma or an unescaped slash.
 	[/([a-z][a-z0-9+.-]{0,30}:\/\/)(?:(?!:\/\/)[^\s"'<>])*@/gi, '$1'],
-	// Text of etcd after such a word is not a secret: "etcd wants a user and password: etcdserver: …".
+	// Without a scheme. `oidc:name@example.com` is a user, and `etcd:3.6@sha256:…` an image.
 	[
-		new RegExp(
-			String.raw`(${words}["']?\s*[=:]\s*)(?!etcdserver:|no such file|permission denied)(?:Bearer\s+|Basic\s+)?${quotedOrWord}`,
-			'gi',
-		),
-		`$1${removed}`,
+		/(?<![^\s"'=(,[])([\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@(?=(?:tcp|unix)\w?\(|(?!sha\d)[\w.[\]:-]{1,253}:\d{2,5}\b)/g,
+		`$1${removed}@`,
 	],
-	// The URL of etcd's discovery service ends with a token, and its user can include a password.
-	[/((?:--|\bETCD_)discovery(?:[-_]user)?=["']?|"discovery-(?:url|user)": ?")[^\s"']+/gi, `$1${removed}`],
-	// A value after a space. Messages also name flags, so a word of only lowercase letters is kept.
-	[
-		new RegExp(
-			String.raw`((?<![\w-])--(?:[\w-]{0,40}${words}|discovery) )(?!-|[a-z]+[.,:]?(?:\s|$))${quotedOrWord}`,
-			'g',
-		),
-		`$1${removed}`,
-	],
-	[/(--user[= ]["']?[\w.@-]{1,100}:)[^\s"']+/g, `$1${removed}`],
+	[/(proxy(?:[-_]?url)?\\{0,7}["']?[=:] ?\\{0,7}["']?[\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@/gi, `$1${removed}@`],
+	[/((?:--user[= ]|\s-u )\\{0,7}["']?[\w.@-]{1,100}:)(?:[^\s"'\\]|\\(?![\\"']))+/g, `$1${removed}`],
+	// The token of K3s and RKE2 begins with the hash of the CA.
+	[/(\bK10[0-9a-f]{0,64}::)[^\s"'\\]+/g, `$1${removed}`],
+	// A bootstrap token. The name of an event has the same form, with a time in hexadecimal.
+	[/(?<![\w.-])([a-z0-9]{6}\.)(?!1[0-9a-f]{15})(?=[a-z]{0,15}\d)[a-z0-9]{16}(?![\w-]|\.\w)/g, `$1${removed}`],
+	// kubeadm prints the key on the next line, which can have the prefix of a journal.
+	[/(certificate key:[^\n]{0,8}\n?[^\n]{0,200}?)(?:(?<=\\n)|\b)[0-9a-f]{32,}/gi, `$1${removed}`],
+	// The login for a registry.
+	[/("auth\\{0,7}": ?\\{0,7}")[\w+/=]{8,}/g, `$1${removed}`],
 	[/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${removed}`],
 	[/\beyJ[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*/g, removed],
 ];
 
 /** Fast test before the patterns: most texts contain none of these. */
-export const suspicious = /-----BEGIN|@|pass|pwd|secret|token|key|authorization|bearer|eyJ|discovery|--user/i;
+export const suspicious =
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|credential|sig|cookie|bearer|eyJ|discovery|user|\s-u |K10|\.[a-z0-9]{16}/i;
 
 /** Removes passwords, tokens, keys and the user information of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
@@ -40,16 +56,134 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 	for (const secret of known) {
 		plain = secret === '' ? plain : plain.replaceAll(secret, removed);
 	}
-	return suspicious.test(plain)
-		? patterns.reduce((rest, [pattern, replacement]) => rest.replace(pattern, replacement), plain)
-		: plain;
+	if (!suspicious.test(plain)) {
+		return plain;
+	}
+	return withoutNamedSecrets(formats.reduce((rest, [pattern, to]) => rest.replace(pattern, to), plain));
 }
 
-/** Whether a flag, variable or field (also as a path) contains a secret. `--discovery` does, `--auth-token` (a token type) does not. */
-export function isSecretName(name: string): boolean {
-	return (
-		/pass(?:word|wd|phrase)|secret|token$|(?:api|access|certificate)[-_]?key$|(?:^|\.)(?:etcd_)?discovery(?:[-_]user)?$/i.test(
-			name,
-		) && !/^(?:etcd_)?auth[-_]token$|[-_](?:file|path|dir)$/i.test(name)
-	);
+/** A private key of 8192 bits has 100 lines. */
+export const longestSecretLines = 120;
+
+/** `withoutSecretsIn` for the lines of a stream, where a line can announce a secret in the next ones. */
+export function lineCleaner(): (line: string) => string {
+	let previous = '';
+	let linesOfKey = 0;
+	return line => {
+		const isInKey = linesOfKey > 0;
+		const isOpen = line.lastIndexOf('-----BEGIN ') > line.lastIndexOf('-----END ');
+		linesOfKey = isOpen ? longestSecretLines : line.includes('-----END ') ? 0 : linesOfKey - 1;
+		const both = withoutSecretsIn(`${previous}\n${line}`);
+		previous = isOpen ? '' : line;
+		return isInKey ? removed : both.slice(both.lastIndexOf('\n') + 1);
+	};
+}
+
+/** What can be between a name and its value. Quotes can be escaped several times. */
+const separators = [
+	// A pair in YAML, JSON, or a struct of Go: `name: DB_PASSWORD`, then `value: …`.
+	/\\{0,7}["']?,?\s{0,80}\\{0,7}"?[vV]alue\\{0,7}"?: {0,8}/y,
+	/\\{0,7}["']?[ \t]{0,40}(?:=>?|:)[ \t]{0,40}/y,
+];
+/** A flag and its value can also be two words, two lines of a script, or two items of a list. */
+const afterFlag = /\\{0,7}["'], ?\s{0,80}|["']?\r?\n {0,80}- | {1,8}\\\r?\n\s{0,80}| {1,8}/y;
+/** Words that follow a flag in a sentence. */
+const prose =
+	/(?:-|\\{0,7}["']-|(?:is|are|was|and|or|to|must|may|can|cannot|flags?|options?|argument|with|without|for|in|of|on|at|as|not|has|does|needs|should|requires|required|value|set|when|if|from|the|instead|only|will|provided|specified)[.,:]?(?:\s|$))/y;
+/** Names that also end a phrase in an error: "getting credentials: exec: …". */
+const alsoProse = /^(?:credentials?|signature|sig|pass|discovery)$/i;
+const harmless =
+	/etcdserver:|no such file|permission denied|\(removed|(?:true|false|null|nil|simple|<[\w -]{1,40}>|\$\{?[A-Z_]{1,80}\}?)(?![^\s"'\\,}])|jwt,|\{[\s"\\}]/y;
+const scheme = /\[?(?:(?:Bearer|Basic|Token|Negotiate|NTLM|ApiKey|Digest) {1,8})?/iy;
+const word = /(?:[^\s"'\\,;&]|\\(?![\\"'])|[,;&](?![\s"'\\]|[\w-]{1,40}[=:]|$))+/y;
+
+type Span = readonly [start: number, end: number];
+
+function withoutNamedSecrets(text: string): string {
+	const names = /[\w-]+/g;
+	let result = '';
+	let done = 0;
+	for (let name = names.exec(text); name; name = names.exec(text)) {
+		const value = hasSecretWord(name[0].replace(/^--?/, '')) && valueAfter(text, name[0], names.lastIndex);
+		if (value && value[0] < value[1]) {
+			result += text.slice(done, value[0]) + removed;
+			done = names.lastIndex = value[1];
+		}
+	}
+	return result + text.slice(done);
+}
+
+function valueAfter(text: string, name: string, end: number): Span | undefined {
+	const start = separators.map(each => endOf(each, text, end)).find(each => each !== undefined);
+	if (start === undefined) {
+		const next = name.startsWith('--') ? endOf(afterFlag, text, end) : undefined;
+		return next === undefined || endOf(prose, text, next) !== undefined ? undefined : valueAt(text, next);
+	}
+	const before = text.slice(Math.max(0, end - name.length - 80), end - name.length);
+	const indent = /^ *(?:- )?$/.exec(before.slice(before.lastIndexOf('\n') + 1))?.[0].length;
+	if (text[end] !== ':') {
+		return valueAt(text, start);
+	}
+	if (!indent && alsoProse.test(name)) {
+		return undefined;
+	}
+	const below = endOf(/(?:[|>][+-]?)?\r?\n/y, text, start);
+	if (below !== undefined) {
+		return linesAt(text, below, indent ?? 0, /[|>]/.test(text[start] ?? ''));
+	}
+	const value = valueAt(text, start);
+	// A plain value in YAML can contain spaces.
+	return indent && value?.[0] === start ? [start, endOf(/[^\r\n]*/y, text, start) ?? start] : value;
+}
+
+/** The value on the lines below its name: a block of YAML, or one word that is not the name of another field. */
+function linesAt(text: string, start: number, indent: number, isBlock: boolean): Span | undefined {
+	const first = endOf(/[ \t]*/y, text, start) ?? start;
+	if (!isBlock) {
+		const end = endOf(/\S*[^\s:](?=\r?\n|$)/y, text, first);
+		return end === undefined ? undefined : [first, end];
+	}
+	let end = first;
+	for (let line = start; ;) {
+		const content = endOf(/[ \t]*/y, text, line) ?? line;
+		if (content - line <= indent) {
+			return [first, end];
+		}
+		end = endOf(/[^\r\n]*/y, text, content) ?? content;
+		line = endOf(/[\r\n]+/y, text, end) ?? end;
+	}
+}
+
+/** A word, or what is between quotes. */
+function valueAt(text: string, at: number): Span | undefined {
+	const start = endOf(scheme, text, at) ?? at;
+	const inner = endOf(/\\{0,7}["']/y, text, start);
+	if (endOf(harmless, text, inner ?? start) !== undefined) {
+		return undefined;
+	}
+	return inner === undefined
+		? [start, endOf(word, text, start) ?? start]
+		: [inner, closingQuote(text, inner, inner - start - 1)];
+}
+
+/** Each level of escaping doubles the backslashes and adds one to a quote. A truncated value ends with its line. */
+function closingQuote(text: string, start: number, escapes: number): number {
+	let backslashes = 0;
+	let at = start;
+	for (; at < text.length && text[at] !== '\n'; at++) {
+		if (text[at] === text[start - 1] && backslashes % (2 * escapes + 2) <= escapes) {
+			if (text[at] !== "'" || text[at + 1] !== "'") {
+				return at - Math.min(backslashes, escapes);
+			}
+			// YAML doubles a single quote.
+			at++;
+		}
+		backslashes = text[at] === '\\' ? backslashes + 1 : 0;
+	}
+	return at;
+}
+
+function endOf(sticky: RegExp, text: string, at: number): number | undefined {
+	sticky.lastIndex = at;
+	return sticky.test(text) ? sticky.lastIndex : undefined;
 }

@@ -85,11 +85,7 @@ function isSecretField(object: object, field: string, value: unknown): boolean {
 			// Files that Cluster API writes to a machine.
 			return 'path' in object;
 		default:
-			return (
-				typeof value === 'string' &&
-				/(?:pass(?:word|wd|phrase)|token|client-?secret|key|discovery(?:-user)?)$/i.test(field) &&
-				isSecretName(field)
-			);
+			return typeof value === 'string' && isSecretName(field);
 	}
 }
 

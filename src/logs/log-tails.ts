@@ -1,4 +1,4 @@
-import { withoutSecretsIn } from '../base/secrets.ts';
+import { longestSecretLines, withoutSecretsIn } from '../base/secrets.ts';
 import type { LogTail } from '../model/log-facts.ts';
 import { logLines, logsBelow } from './log-source.ts';
 
@@ -19,11 +19,14 @@ export async function logTailsOf(paths: readonly string[], signal: AbortSignal):
 }
 
 async function lastLinesOf(path: string, signal: AbortSignal): Promise<string[]> {
+	// The first line can be a part of a secret that began before it.
+	const read = mostLines + longestSecretLines;
 	let last: string[] = [];
 	for await (const lines of logLines(path, signal, () => undefined)) {
-		last = [...last, ...lines.slice(-mostLines)].slice(-mostLines);
+		last = [...last, ...lines.slice(-read)].slice(-read);
 	}
 	return withoutSecretsIn(last.join('\n'))
 		.split('\n')
+		.slice(-mostLines)
 		.map(line => line.slice(0, longestLine));
 }

@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline';
 import { BackOff } from '../../base/back-off.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { plain } from '../../base/plain.ts';
-import { withoutSecretsIn } from '../../base/secrets.ts';
+import { lineCleaner } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
 import { sleep } from '../../etcd/client/ask.ts';
 import { apiCalls } from '../../kubernetes/client/calls.ts';
@@ -89,6 +89,7 @@ async function followPod(
 	add: (line: LogLine) => void,
 ): Promise<void> {
 	const backOff = new BackOff();
+	const clean = lineCleaner();
 	let last = '';
 	while (!host.signal.aborted) {
 		const since = performance.now();
@@ -105,7 +106,7 @@ async function followPod(
 				// `sinceTime` is precise to the second, so some lines come again.
 				if (time > last) {
 					last = time;
-					add({ time, pod: name, text: plain(withoutSecretsIn(text), 10_000) });
+					add({ time, pod: name, text: plain(clean(text), 10_000) });
 				}
 			}
 		} catch (error) {

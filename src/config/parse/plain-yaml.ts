@@ -38,9 +38,16 @@ function plainValueOf(document: Document | undefined): unknown {
 	return document?.toJS({ maxAliasCount: 100 }) ?? null;
 }
 
-/** The text can contain secrets. The library quotes it after a colon, as an escape sequence, or as a tag. */
+/**
+ * The message of the YAML library without the text that it quotes, which can be a secret: after a colon, as an escape
+ * sequence, as a tag, or as a directive.
+ */
+export function withoutQuotedText(message: string): string {
+	return message.replace(/(?:(?<=\S): | \\).*| [!%]\S*/gs, '');
+}
+
 function invalidYaml(error: unknown, text: string): ExpectedError {
-	const reason = messageOf(error).replace(/(?:(?<=\S): | \\).*| !\S*/gs, '');
+	const reason = withoutQuotedText(messageOf(error));
 	if (error instanceof YAMLError) {
 		const line = text.slice(0, error.pos[0]).split('\n').length;
 		return new ExpectedError(t('Invalid YAML in line {0}: {1}', line, reason));

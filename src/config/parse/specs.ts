@@ -1,4 +1,4 @@
-import { isSecretName } from '../../base/secrets.ts';
+import { isSecretName, withoutSecretsIn } from '../../base/secrets.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
 import type { Description, Origin } from './description.ts';
 import type { ManifestSet } from './parse.ts';
@@ -17,7 +17,7 @@ function specOf({ document, origin, component, memberName, version, settings }: 
 		...(isPartial(origin, settings) && { isPartial: true }),
 		flags: Object.fromEntries(
 			settings.flatMap(({ flag, value }) =>
-				value === undefined || isSecret(flag) ? [] : [[flag, withoutUser(value)]],
+				value === undefined || isSecretName(flag) ? [] : [[flag, withoutSecretsIn(value)]],
 			),
 		),
 	};
@@ -29,14 +29,4 @@ function isPartial(origin: Origin, settings: Description['settings']): boolean {
 		['kubeadm', 'kubeadm-part', 'k3s', 'systemd-unit', 'environment'].includes(origin) ||
 		settings.some(({ flag }) => flag === 'config-file')
 	);
-}
-
-/** Stricter than `isSecretName`, because no check needs these flags. */
-function isSecret(flag: string): boolean {
-	return isSecretName(flag) || /password|passphrase|token|secret|credential|discovery-proxy/i.test(flag);
-}
-
-/** Removes user information from URLs. */
-function withoutUser(value: string): string {
-	return value.replace(/:\/\/[^\s/@]*@/g, '://');
 }

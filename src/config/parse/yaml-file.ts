@@ -1,4 +1,5 @@
 import { visit, type Document } from 'yaml';
+import { withoutQuotedText } from './plain-yaml.ts';
 import { splitWords } from '../../base/shell-words.ts';
 import { t } from '../../base/localize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
@@ -156,7 +157,7 @@ function parseDocuments(written: string): ParsedDocument[] {
 		contents: document.contents,
 		anchors: anchorsOf(document),
 		errors: [
-			...document.errors.map(({ message, pos: [start, end] }) => ({ message, start, end })),
+			...document.errors.map(({ message, pos: [start, end] }) => ({ message: withoutQuotedText(message), start, end })),
 			...(/(?<!["'])\*/.test(text) ? danglingAliases(document) : []), // Not for "*", which is common.
 			...controlCharacters(document, text),
 		],
@@ -182,7 +183,7 @@ function danglingAliases(document: Document): SyntaxError[] {
 		Alias(_key, node) {
 			if (anchors.follow(node) === undefined && node.range) {
 				const [start, end] = node.range;
-				found.push({ message: t('the anchor "{0}" does not exist.', node.source), start, end });
+				found.push({ message: t('this alias has no anchor. A text that begins with * needs quotes.'), start, end });
 			}
 		},
 	});

@@ -4,6 +4,7 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { replaceFile } from '../../base/node/write-file.ts';
 import { finish } from '../../base/node/yielding.ts';
+import { jsonIn } from '../../base/stored-format.ts';
 import { isObject } from '../../base/shapes.ts';
 import { secureContextOf } from '../../net/access.ts';
 import { PageReader, type Form } from '../../net/http.ts';
@@ -79,7 +80,7 @@ async function renew(login: OpenIdLogin, env: NodeJS.ProcessEnv, signal: AbortSi
 		const reader = new PageReader(url, access, secureContextOf(access));
 		try {
 			const { status, body } = await reader.get(`${url.pathname}${url.search}`, signal, form);
-			const answer: unknown = status === 200 ? JSON.parse(body) : undefined;
+			const answer = status === 200 ? jsonIn(body) : undefined;
 			if (!isObject(answer)) {
 				// The response body can contain secrets.
 				throw new ExpectedError(t('{0} returned HTTP {1}.', url.host, status));

@@ -15,7 +15,7 @@ import { kubernetesResources, resourceNames } from '../../model/kubernetes-resou
 import { silencesOf } from '../../model/reply.ts';
 import { PermissionError } from '../../model/permission.ts';
 import { plain } from '../../base/plain.ts';
-import { withoutSecretsIn } from '../../base/secrets.ts';
+import { lineCleaner } from '../../base/secrets.ts';
 import { onceForRun, sleep } from '../../etcd/client/ask.ts';
 import { clockOf } from '../../etcd/client/front.ts';
 import { ApiError, type ApiClient, type ApiReader } from './api-client.ts';
@@ -127,10 +127,11 @@ async function logOf(
 	const log = { namespace, pod: name, container: 'etcd', previous: false };
 	try {
 		const { text } = await client.text(apiCalls.log(namespace, name, 'etcd', 500, false), signal);
+		const clean = lineCleaner();
 		const lines = text
 			.split('\n')
 			.filter(line => line !== '')
-			.map(line => plain(withoutSecretsIn(line), 2000));
+			.map(line => plain(clean(line), 2000));
 		return { ...log, lines };
 	} catch (error) {
 		if (error instanceof ApiError && error.status === 403) {

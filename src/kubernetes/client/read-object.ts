@@ -1,4 +1,5 @@
 import type { Json, KubeObject } from '../../model/kubernetes.ts';
+import { isSecretName } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
 
 /**
@@ -75,11 +76,8 @@ function withoutNull(value: unknown): Json | undefined {
 
 /** Keeps variables that set etcd flags; others can contain passwords. */
 function withoutValue(variable: unknown): unknown {
-	if (
-		!isObject(variable) ||
-		(/^ETCD_/.test(String(variable['name'])) &&
-			!/PASS|TOKEN|SECRET|DISCOVERY(?:_USER)?$/.test(String(variable['name'])))
-	) {
+	const name = isObject(variable) ? String(variable['name']) : '';
+	if (!isObject(variable) || (name.startsWith('ETCD_') && !isSecretName(name))) {
 		return variable;
 	}
 	return dropped(variable, ['value']);

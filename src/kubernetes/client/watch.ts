@@ -1,8 +1,10 @@
 import type { IncomingMessage } from 'node:http';
 import { BackOff } from '../../base/back-off.ts';
-import { messageOf } from '../../base/errors.ts';
+import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
 import { textOf, type KubeObject } from '../../model/kubernetes.ts';
 import type { KubernetesResource } from '../../model/kubernetes-resources.ts';
+import { jsonIn } from '../../base/stored-format.ts';
 import { isObject } from '../../base/shapes.ts';
 import { sleep } from '../../etcd/client/ask.ts';
 import { ApiError, errorOf, type ApiClient } from './api-client.ts';
@@ -175,7 +177,10 @@ export class Watch {
 
 	/** Applies one change; returns its resource version. */
 	#take(line: string): string | undefined {
-		const event: unknown = JSON.parse(line);
+		const event = jsonIn(line);
+		if (event === undefined) {
+			throw new ExpectedError(t('The API server did not return JSON.'));
+		}
 		const raw = isObject(event) && isObject(event['object']) ? event['object'] : {};
 		const type = isObject(event) ? event['type'] : undefined;
 		if (type === 'ERROR') {

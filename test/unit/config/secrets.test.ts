@@ -46,6 +46,15 @@ describe('The lint report', () => {
 		assert.doesNotMatch(formats.sarif({ report, facts, checks: [] }, '1'), /CANARY/);
 	});
 
+	it('quotes no text around a syntax error', () => {
+		for (const value of ['*CANARY', '|CANARY', '>CANARY', '!a!CANARY', '!<CANARY', '"\\UCANARY12"', '@CANARY']) {
+			const text = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\ncertificateKey: ${value}\n`;
+			const { report } = lint([{ path: 'a.yaml', text }], { settings: defaultSettings, targets: {}, now: 0 });
+			assert.match(toLintText(report), /Invalid YAML/, value);
+			assert.doesNotMatch(JSON.stringify(report), /CANARY/, value);
+		}
+	});
+
 	it('detects secrets by the names of flags, fields, and variables', () => {
 		for (const name of ['discovery', 'discovery-user', 'ETCD_DISCOVERY_TOKEN', 'oidc-client-secret', 'DB_PASSWORD']) {
 			assert.ok(isSecretName(name), name);

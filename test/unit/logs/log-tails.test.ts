@@ -24,3 +24,13 @@ describe('A log that is a link', () => {
 	it('is refused if it leads to a device', () =>
 		assert.rejects(logTailsOf([folderWithLinkTo('/dev/zero')], signal), /not a regular file/));
 });
+
+describe('The end of a log', () => {
+	it('has no secret, also if the line that announces it is cut off', async () => {
+		const path = join(makeTempDir('logs'), 'init.log');
+		const last = String.raw`E1220 a.go:1] "failed" err="token=\"CANARY\""`;
+		writeFileSync(path, `Using certificate key:\n${'ab'.repeat(32)}\n${'a\n'.repeat(4998)}${last}\n`);
+		const lines = (await logTailsOf([path], new AbortController().signal))[0]?.lines ?? [];
+		assert.deepEqual([lines.length, lines[0], lines.at(-1)], [5000, '(removed)', last.replace('CANARY', '(removed)')]);
+	});
+});

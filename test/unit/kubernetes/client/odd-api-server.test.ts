@@ -224,6 +224,18 @@ describe('With an API server that misbehaves', function () {
 			assert.deepEqual(saved.config, { ...config, 'id-token': fresh, 'refresh-token': 'second' });
 		});
 
+		it('is not quoted from a response of the provider that is not JSON', async () => {
+			server.answer = (_request, response, url) => url.pathname.startsWith('/dex') && Boolean(response.end('CANARY'));
+			const config = {
+				'idp-issuer-url': `${server.url}/dex`,
+				'idp-certificate-authority': 'ca.crt',
+				'id-token': idToken(-60),
+				'refresh-token': 'first',
+			};
+			const { client } = await server.open({ 'auth-provider': { name: 'oidc', config } });
+			await assert.rejects(client.text(version, inTime()), ({ message }: Error) => /returned HTTP 200/.test(message));
+		});
+
 		for (const [encoding, encode] of Object.entries({
 			'UTF-8': (text: string) => Buffer.from(`\ufeff${text}`),
 			'UTF-16LE': (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
