@@ -2,6 +2,10 @@ import { completionsAt } from '../src/config/editor/completion.ts';
 import { hintsIn } from '../src/config/editor/hints.ts';
 import { hoverAt } from '../src/config/editor/hover.ts';
 import { pathsIn } from '../src/config/editor/links.ts';
+import { offeredFix } from '../src/config/lint/fix-files.ts';
+import { lintParsed } from '../src/config/lint/lint.ts';
+import { defaultSettings } from '../src/engine/check.ts';
+import { findingsOf } from '../src/engine/diagnose.ts';
 import { parseFile } from '../src/config/parse/index.ts';
 
 /**
@@ -26,12 +30,20 @@ const fullRange = { start: 0, end: text.length };
 const podSubnet = text.indexOf('podSubnet') + 3;
 const typing = text.indexOf('\n---') - 1;
 
+const options = { settings: defaultSettings, targets: {}, now: 0 };
+const misspelled = parseFile({ path: 'kubeadm.yaml', text: text.replace('podSubnet', 'podsubnet') });
+const typo = findingsOf(lintParsed([misspelled], options).report).find(({ message }) => message.includes('podsubnet'));
+
 const tasks: readonly (readonly [name: string, run: (round: number) => unknown])[] = [
 	['parse', parsed],
 	['hover, with a new parse', () => hoverAt(parsed(), podSubnet, {})],
 	['completion', () => completionsAt({ path: 'kubeadm.yaml', text }, typing + 1, {})],
 	['hints of the whole file, with a new parse', () => hintsIn(parsed(), fullRange, {})],
 	['links of the whole file, with a new parse', () => pathsIn(parsed(), {})],
+	[
+		'trial of the quick fix at the cursor, after typing has stopped',
+		() => typo && offeredFix(typo, misspelled, options),
+	],
 ];
 
 console.log(`${lines} lines`);

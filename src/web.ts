@@ -12,7 +12,7 @@ export function activate(context: ExtensionContext): void {
 	const log = new Log();
 	const migrate = commands.registerCommand('quorum.migrateKubeadm', async () => {
 		try {
-			await migrateKubeadm();
+			await migrateKubeadm({ log });
 		} catch (error) {
 			log.failure(error);
 			void window.showErrorMessage(messageOf(error));

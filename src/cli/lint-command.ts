@@ -2,9 +2,10 @@ import { Command, Option } from 'commander';
 import { defaultSettings } from '../engine/check.ts';
 import { isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
+import { decodeFile } from '../base/file-text.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { readStandardInput, readText } from '../base/node/read-file.ts';
+import { readStandardInput, readWithLimits } from '../base/node/read-file.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { failsOn } from './exit-code.ts';
 import { version } from './product.ts';
@@ -51,7 +52,7 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 		throw new ExpectedError(t('--fix and --migrate cannot change standard input. Specify a file.'));
 	}
 	const { files, skipped } = await readFiles(paths);
-	const migrated = flags.migrate ? await migrateAll(files) : files;
+	const migrated = flags.migrate ? await migrateAll(files, options) : files;
 	const fixedFiles = flags.fix ? await fixAll(migrated, options) : migrated;
 	const run = await lintFiles(fixedFiles, paths, options, skipped, terminalHost().signal);
 	await print(renderLint(run, flags.format, version));
@@ -60,50 +61,47 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 
 type Lint = typeof import('../config/lint/lint.ts');
 type Files = Parameters<Lint['lint']>[0];
+type Options = Parameters<Lint['lint']>[1];
 
 async function readFiles(paths: readonly string[]): Promise<{ files: Files; skipped: readonly string[] }> {
 	const { readLintFiles } = await import('../config/lint/lint-files.ts');
 	const named = paths.filter(path => path !== '-');
 	const read = named.length > 0 ? await readLintFiles(named, terminalHost().signal) : { files: [], skipped: [] };
-	const piped = paths.includes('-') ? [{ path: stdin, text: new TextDecoder().decode(await readStandardInput()) }] : [];
+	const piped = paths.includes('-') ? [{ path: stdin, text: decodeFile(await readStandardInput()).text }] : [];
 	return { files: [...read.files, ...piped], skipped: read.skipped };
 }
 
-async function fixAll(files: Files, options: Parameters<Lint['lint']>[1]): Promise<Files> {
-	const { fixFile } = await import('../config/lint/lint.ts');
-	const results: Files[number][] = [];
-	for (const file of files) {
-		const { text, fixed } = fixFile(file, options);
-		results.push({ ...file, text });
-		if (text !== file.text) {
-			await replaceText(file.path, file.text, text);
-			notify(t('{0}: {1} fixed.', file.path, fixed));
+async function fixAll(files: Files, options: Options): Promise<Files> {
+	const { fixFiles } = await import('../config/lint/fix-files.ts');
+	const results = fixFiles(files, options);
+	for (const [index, { file, fixed }] of results.entries()) {
+		const { path, text } = file.source;
+		if (fixed > 0) {
+			await replaceText(path, files[index]?.text, text);
+			notify(t('{0}: {1} fixed.', path, fixed));
 		}
 	}
-	return results;
+	return results.map(({ file }) => file.source);
 }
 
-async function migrateAll(files: Files): Promise<Files> {
-	const { migrateFile, newestKubeadmApi } = await import('../config/lint/migrate.ts');
+async function migrateAll(files: Files, options: Options): Promise<Files> {
+	const { migrateFiles } = await import('../config/lint/migrate.ts');
 	const migrated: Files[number][] = [];
-	for (const file of files) {
-		const { text, refusals } = migrateFile(file);
-		migrated.push({ ...file, text });
-		notify(...refusals.map(refusal => t('{0}: not migrated: {1}', file.path, refusal)));
-		if (text !== file.text) {
-			await replaceText(file.path, file.text, text);
-			notify(t('{0}: migrated to {1}.', file.path, newestKubeadmApi));
+	for (const { source, text, to, refusals } of migrateFiles(files, options)) {
+		migrated.push({ ...source, text });
+		if (text !== source.text) {
+			await replaceText(source.path, source.text, text);
+			notify(t('{0}: migrated to {1}.', source.path, to));
 		}
+		notify(...refusals.map(refusal => t('{0}: not migrated: {1}', source.path, refusal)));
 	}
 	return migrated;
 }
 
-/** The byte order mark is not part of the linted text, but must stay in the file. */
-async function replaceText(path: string, before: string, after: string): Promise<void> {
-	const now = await readText(path);
-	const mark = now.startsWith('\uFEFF') && !before.startsWith('\uFEFF') ? '\uFEFF' : '';
-	if (now !== mark + before) {
+async function replaceText(path: string, before: string | undefined, after: string): Promise<void> {
+	const now = decodeFile((await readWithLimits(path)).bytes);
+	if (now.text !== before) {
 		throw new ExpectedError(t('{0} was changed by another process and was not overwritten.', path));
 	}
-	await replaceFile(path, mark + after);
+	await replaceFile(path, now.encode(after));
 }

@@ -1,6 +1,7 @@
 import { FileType, workspace, type Uri } from 'vscode';
 import { formatBytes } from '../base/bytes.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
+import { decodeFile } from '../base/file-text.ts';
 import { t } from '../base/localize.ts';
 import { orAborted } from '../base/or-aborted.ts';
 
@@ -30,7 +31,7 @@ export async function readUri(uri: Uri, { maxBytes = 64 * 1024 * 1024, isNamed }
 /** Reads text; `undefined` if the file is missing, too large, or not readable. */
 export async function textIfReadable(uri: Uri, limits: UriLimits): Promise<string | undefined> {
 	try {
-		return new TextDecoder().decode(await readUri(uri, limits));
+		return decodeFile(await readUri(uri, limits)).text;
 	} catch {
 		return undefined;
 	}

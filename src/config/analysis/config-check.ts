@@ -164,11 +164,19 @@ export function besides({ folder }: ConfigDocument, documents: Documents): Docum
 	return byFolder(documents).get(folder) ?? [];
 }
 
+/** The versions for a document among others. Without a document, `targets`. */
+export function targetsOf(document: ConfigDocument | undefined, documents: Documents, targets: Targets): Targets {
+	return document ? withVersionOf(besides(document, documents), targets) : targets;
+}
+
+const versionsIn = memoize(
+	(near: Documents) =>
+		new Set(near.flatMap(each => kubernetesIn(each) ?? []).map(each => `${minorOf(each)}.${each.patch}`)),
+);
+
 /** Files that do not specify a Kubernetes version have that of the other files in their folder. */
 function withVersionOf(near: Documents, targets: Targets): Targets {
-	const versions = new Set(
-		near.flatMap(each => kubernetesIn(each) ?? []).map(each => `${minorOf(each)}.${each.patch}`),
-	);
+	const versions = versionsIn(near);
 	const [kubernetes] = versions;
 	return targets.kubernetes !== undefined || kubernetes === undefined || versions.size > 1
 		? targets

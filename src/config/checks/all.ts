@@ -45,6 +45,7 @@ export { default as clusterDnsOutside } from './cluster-dns-outside.ts';
 export { default as componentConfigInvalid } from './component-config-invalid.ts';
 export { default as componentGateInvalid } from './component-gate-invalid.ts';
 export { default as controlPlaneEndpointInvalid } from './control-plane-endpoint-invalid.ts';
+export { default as credentialProviderIncomplete } from './credential-provider-incomplete.ts';
 export { default as criSocketInvalid } from './cri-socket-invalid.ts';
 export { default as discoveryInvalid } from './discovery-invalid.ts';
 export { default as dnsDomainInvalid } from './dns-domain-invalid.ts';

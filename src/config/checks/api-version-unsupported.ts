@@ -2,7 +2,7 @@ import { configCheck, type Surroundings } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { knownApiVersions } from '../schema/config-fields.ts';
+import { apiVersionsOf } from '../schema/config-fields.ts';
 import { migrationOf, newestApi } from '../schema/kubeadm-migration.ts';
 import { oldestMinor } from '../schema/kubernetes-flags.ts';
 import { kubeadmApis, newestKubernetes } from '../schema/kubernetes-versions.ts';
@@ -37,17 +37,17 @@ export default configCheck({
 			return;
 		}
 		if (!kind.startsWith('kubeadm/') || !api) {
-			const right = knownApiVersions.findLast(known => known.startsWith(`${group}/`));
+			const name = kind.split('/')[1] ?? '';
+			const versions = apiVersionsOf(group, name);
+			const right = versions.at(-1);
 			const removed = removedApis[apiVersion];
-			if (
-				right !== undefined &&
-				!knownApiVersions.includes(apiVersion) &&
-				!(removed !== undefined && minor < removed)
-			) {
+			// Other kinds of a group can have other versions, so only a kind with a schema is judged.
+			if (right !== undefined && !versions.includes(apiVersion) && !(removed !== undefined && minor < removed)) {
+				const unknown = kind.startsWith('kubeadm/')
+					? t('{0} does not exist.', apiVersion)
+					: t('{0} has no kind "{1}".', apiVersion, name);
 				const message =
-					removed === undefined
-						? t('{0} does not exist.', apiVersion)
-						: t('{0} was removed in Kubernetes {1}.', apiVersion, `1.${removed}`);
+					removed === undefined ? unknown : t('{0} was removed in Kubernetes {1}.', apiVersion, `1.${removed}`);
 				yield {
 					...problemAt(site, message, { fix: setFix(t('Use "{0}"', right), site, right) }),
 					remedy: t('Use "{0}".', right),

@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
-import { kindsOf } from '../schema/config-fields.ts';
+import { kindsOf, knownApiVersions } from '../schema/config-fields.ts';
 
 /** A document of an unknown kind is rejected or silently ignored. */
 export default configCheck({
@@ -19,6 +19,11 @@ export default configCheck({
 		const site = fieldAt(root, 'kind');
 		if (site && name !== '' && kinds.length > 0 && !kinds.includes(name)) {
 			const meant = nearest(name, kinds);
+			// Only the tables of kubeadm have all kinds of their group.
+			const isOfOtherGroup = knownApiVersions.some(each => kindsOf(each).includes(name));
+			if (meant === undefined && !kind.startsWith('kubeadm/') && !isOfOtherGroup) {
+				return;
+			}
 			const version = apiVersion.split('/')[1] ?? '';
 			const message =
 				meant === undefined

@@ -4,6 +4,7 @@ import { configChecks } from '../checks/index.ts';
 import { formats } from '../../report/index.ts';
 import { toLintText } from '../../report/lint-text.ts';
 import { certificatePathsOf, manifestSetOf, parseFile, type SourceFile } from '../parse/index.ts';
+import { withTriedFixes } from './fix-files.ts';
 import { lintParsed, type LintOptions, type LintRun } from './lint.ts';
 
 export { targetVersion } from './target-version.ts';
@@ -23,7 +24,7 @@ export async function lintFiles(
 ): Promise<LintRun> {
 	const parsed = files.map(file => parseFile(file));
 	const certificateFiles = await readCertificateFiles(certificatePathsOf(manifestSetOf(parsed)), paths, signal);
-	return lintParsed(parsed, { ...options, certificateFiles }, skipped);
+	return withTriedFixes(lintParsed(parsed, { ...options, certificateFiles }, skipped), options);
 }
 
 /** `quorum` is the version of this program. */

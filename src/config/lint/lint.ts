@@ -1,14 +1,11 @@
 import { configChecks } from '../checks/index.ts';
 import type { CheckSettings } from '../../engine/check.ts';
-import { diagnose, findingsOf, type Report } from '../../engine/diagnose.ts';
+import { diagnose, type Report } from '../../engine/diagnose.ts';
 import type { CertificateFile, Facts, Targets } from '../../model/facts.ts';
 import type { Finding, Verdict } from '../../model/finding.ts';
-import type { TextEdit } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
 import {
-	applyEdits,
 	configDocumentsOf,
-	editsOf,
 	manifestSetOf,
 	problemsOf,
 	parseFile,
@@ -92,40 +89,4 @@ function withoutPassed(report: Report, isUnreadable: boolean): Report {
 		? { kind: 'unknown', missing: ['documents'], reason: t('The files could not be parsed.') }
 		: { kind: 'notApplicable', reason: t('No files of this kind found.') };
 	return { ...report, verdicts: report.verdicts.map(({ check }) => ({ check, verdict })) };
-}
-
-/** Fixes can enable other fixes. After this number of rounds, the file is left as it is. */
-const mostRounds = 10;
-
-/** Applies all possible fixes; returns the same text if there are none. */
-export function fixFile(file: SourceFile, options: LintOptions): { readonly text: string; readonly fixed: number } {
-	let text = file.text;
-	let fixed = 0;
-	for (let round = 0; round < mostRounds; round++) {
-		const { report, set } = lint([{ ...file, text }], options);
-		const [parsed] = set.files;
-		const chosen = parsed ? chooseFixes(findingsOf(report), parsed) : [];
-		if (chosen.length === 0) {
-			break;
-		}
-		fixed += chosen.length;
-		text = applyEdits(
-			text,
-			chosen.flat().toSorted((a, b) => a.start - b.start),
-		);
-	}
-	return { text, fixed };
-}
-
-/** Fixes that do not overlap, in the order of the findings. */
-function chooseFixes(findings: readonly Finding[], file: ParsedFile): (readonly TextEdit[])[] {
-	const chosen: (readonly TextEdit[])[] = [];
-	for (const { fix } of findings) {
-		const edits = fix && editsOf(fix, file);
-		const taken = chosen.flat();
-		if (edits && !edits.some(edit => taken.some(other => edit.start <= other.end && other.start <= edit.end))) {
-			chosen.push(edits);
-		}
-	}
-	return chosen;
 }

@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { defaultSettings } from '../../engine/check.ts';
 import type { Finding, Proposal, ShownChange } from '../../model/finding.ts';
 import type { Fix, TextEdit } from '../../model/fix.ts';
 import { rootOf } from '../analysis/config-tree.ts';
@@ -7,6 +8,7 @@ import { settingOf } from '../schema/components.ts';
 import { readComponents } from '../schema/read-components.ts';
 import { addSetting, flagFix } from '../schema/setting-fix.ts';
 import type { Component } from '../schema/settings.ts';
+import { addedErrors, changeOf, nearestFiles } from './added-errors.ts';
 
 /** The edits that fix a finding in one file. */
 export interface ProposedChange {
@@ -16,14 +18,30 @@ export interface ProposedChange {
 	readonly added: readonly string[];
 }
 
-/** The changes of all files that fix a finding; empty if there is no clear fix. */
-export function proposedChanges({ fix, proposal }: Finding, set: ManifestSet): ProposedChange[] {
+/** The changes of all files that fix a finding; empty if there is no clear fix, or if it would add an error. */
+export function proposedChanges(finding: Finding, set: ManifestSet): ProposedChange[] {
+	const { fix, proposal } = finding;
 	const fixes = fix ? [fix] : proposal ? fixesOf(proposal, set) : [];
-	return set.files.flatMap(file => {
+	const changes = set.files.flatMap(file => {
 		const own = fixes.filter(({ edits }) => edits.every(edit => file.documents.some(({ id }) => id === edit.document)));
-		const edits = own.flatMap(each => editsOf(each, file) ?? []);
-		return edits.length === 0 ? [] : [{ path: file.source.path, edits, ...changedLines(file.source.text, edits) }];
+		const edits = own.flatMap(each => editsOf(each, file) ?? []).sort((a, b) => a.start - b.start);
+		return edits.length === 0 ? [] : [{ edits, ...changeOf(file, edits) }];
 	});
+	const [first] = changes;
+	const unchanged = set.files.filter(file => !changes.some(({ before }) => before === file));
+	const context = {
+		settings: defaultSettings,
+		targets: {},
+		others: first ? nearestFiles(first.before, unchanged) : [],
+	};
+	if (!first || addedErrors(changes, context, [finding]).length > 0) {
+		return [];
+	}
+	return changes.map(({ before: { source }, edits }) => ({
+		path: source.path,
+		edits,
+		...changedLines(source.text, edits),
+	}));
 }
 
 /** None if two files start the same member: one of them belongs to another cluster. */

@@ -3,8 +3,9 @@ import { join, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
 import { isRelevant } from '../analysis/relevance.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
-import { ReadError, readText } from '../../base/node/read-file.ts';
+import { ReadError, readText, readWithLimits } from '../../base/node/read-file.ts';
 import { configDocumentsOf, parseFiles, problemsOf, type SourceFile } from '../parse/index.ts';
 
 const largestBytes = 1024 * 1024;
@@ -87,8 +88,7 @@ async function readAll(found: readonly Found[], signal: AbortSignal): Promise<Wo
 async function readOne(found: Found, skipped: string[], signal: AbortSignal): Promise<SourceFile[]> {
 	const { path, within } = found;
 	try {
-		// Editors hide the byte order mark and do not count it in offsets.
-		const text = (await readText(path, { ...found, maxBytes: largestBytes, signal })).replace(/^\uFEFF/, '');
+		const { text } = decodeFile((await readWithLimits(path, { ...found, maxBytes: largestBytes, signal })).bytes);
 		return within === undefined || isOfInterest(path, text) ? [{ path, text }] : [];
 	} catch (error) {
 		if (!(error instanceof ReadError)) {

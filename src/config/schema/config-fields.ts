@@ -20,6 +20,11 @@ export function kindsOf(apiVersion: string): readonly string[] {
 	return Object.keys(tables[apiVersion] ?? {});
 }
 
+/** The versions of an API group in which a kind has a schema, oldest first. */
+export function apiVersionsOf(group: string, kind: string): readonly string[] {
+	return knownApiVersions.filter(version => version.startsWith(`${group}/`) && kindsOf(version).includes(kind));
+}
+
 /** The fields of a document, including common ones such as `metadata`. */
 export function shapeOf(apiVersion: string, kind: string): FieldShapes | undefined {
 	const fields = tables[apiVersion]?.[kind];

@@ -11,5 +11,5 @@ export function isRefusedLabel(label: string): boolean {
 }
 
 export function refusedLabel(label: string): string {
-	return t('The kubelet cannot set "{0}". Use `kubectl label node`.', label.trim());
+	return t('The kubelet cannot set "{0}". Use `kubectl label node NODE KEY=VALUE`.', label.trim());
 }

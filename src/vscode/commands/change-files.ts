@@ -1,33 +1,59 @@
-import { Range, Uri, window, workspace, WorkspaceEdit } from 'vscode';
+import { Range, Uri, window, workspace, WorkspaceEdit, type TextDocument } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../find-finding.ts';
+import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
-/** Changes the files that cause a finding. They stay open and unsaved, so that the user can review or undo it. */
+/**
+ * Shows the changes that fix a finding in VS Code's preview, and returns the files that the user chose there. Without the
+ * preview, Auto Save would write all files at once, and in a live manifest folder restart all members.
+ */
 export default async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
 	const { finding, files } = await findFinding(app, from, key);
 	const [{ proposedChanges }, { parseFiles }] = await Promise.all([
 		import('../../config/lint/proposed-changes.ts'),
 		import('../../config/parse/index.ts'),
 	]);
-	const edit = new WorkspaceEdit();
-	const changes = proposedChanges(finding, parseFiles(files));
-	for (const { path, edits } of changes) {
-		const uri = Uri.parse(files.find(file => file.path === path)?.uri ?? '');
-		const document = await workspace.openTextDocument(uri);
-		edits.forEach(({ start, end, text }) =>
-			edit.replace(uri, new Range(document.positionAt(start), document.positionAt(end)), text),
-		);
+	const documents = new Map<string, TextDocument>();
+	for (const { path } of proposedChanges(finding, parseFiles(files))) {
+		const document = await workspace.openTextDocument(Uri.parse(files.find(file => file.path === path)?.uri ?? ''));
+		const reason = await whyUnsafeToSave(document);
+		if (reason !== undefined) {
+			throw new ExpectedError(reason);
+		}
+		documents.set(path, document);
 	}
-	if (changes.length === 0 || !(await workspace.applyEdit(edit))) {
+	// Offsets must be those of the editor, which can use another encoding.
+	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
+	const edit = new WorkspaceEdit();
+	const preview = {
+		needsConfirmation: true,
+		label: t('Change one member at a time'),
+		description: t('Saving a live manifest restarts its pod. Auto Save saves at once.'),
+	};
+	for (const { path, edits } of proposedChanges(finding, parseFiles(texts))) {
+		const document = documents.get(path);
+		for (const { start, end, text } of edits) {
+			if (document) {
+				edit.replace(document.uri, new Range(document.positionAt(start), document.positionAt(end)), text, preview);
+			}
+		}
+	}
+	if (edit.size === 0) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
-	void window.showInformationMessage(
-		t(
-			'Changed without saving: {0}. Review, save, and apply the files to one member at a time.',
-			changes.map(({ path }) => path).join(', '),
-		),
-	);
-	return changes.map(({ path }) => path);
+	await workspace.applyEdit(edit);
+	const changed = texts
+		.filter(({ path, text }) => (documents.get(path)?.getText() ?? text) !== text)
+		.map(({ path }) => path);
+	if (changed.length > 0) {
+		void window.showInformationMessage(
+			t(
+				'Changed: {0}. Wait until a member is healthy again before you apply the file of the next one.',
+				changed.join(', '),
+			),
+		);
+	}
+	return changed;
 }

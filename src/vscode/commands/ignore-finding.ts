@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../find-finding.ts';
 import { ignoringEdit } from '../language/ignoring-edit.ts';
+import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /** Adds a comment above the line that causes a finding, so that the check is ignored there. */
 export default async function ignoreFinding(app: App, from?: unknown, key?: unknown): Promise<void> {
@@ -19,6 +20,10 @@ export default async function ignoreFinding(app: App, from?: unknown, key?: unkn
 		throw new ExpectedError(
 			t('This line cannot have a comment. Use the setting quorum.severity to disable the check.'),
 		);
+	}
+	const reason = await whyUnsafeToSave(document);
+	if (reason !== undefined) {
+		throw new ExpectedError(reason);
 	}
 	await workspace.applyEdit(edit);
 	await window.showTextDocument(document, { selection: document.lineAt(line).range });

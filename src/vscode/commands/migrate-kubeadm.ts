@@ -1,23 +1,23 @@
-import { window, workspace } from 'vscode';
+import { window } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { migrationOfDocument } from '../language/migration.ts';
 
 /** Migrates the file in the active editor without saving it. */
-export default async function migrateKubeadm(_app?: App): Promise<void> {
+export default async function migrateKubeadm({ log }: Pick<App, 'log'>): Promise<void> {
 	const document = window.activeTextEditor?.document;
 	if (!document) {
 		throw new ExpectedError(t('Open the file that you want to migrate.'));
 	}
-	const { edit, refusals, to } = await migrationOfDocument(document);
-	if (edit) {
-		await workspace.applyEdit(edit);
-	}
+	const { migrateDocument } = await import('../language/migration.ts');
+	const { isChanged, refusals, to } = await migrateDocument(document, log);
 	if (refusals.length > 0) {
-		throw new ExpectedError(t('Automatic migration is not possible: {0}', refusals.join(' ')));
+		const reasons = refusals.join(' ');
+		throw new ExpectedError(
+			isChanged ? t('Migrated to {0}. {1}', to, reasons) : t('Automatic migration is not possible: {0}', reasons),
+		);
 	}
-	if (!edit) {
+	if (!isChanged) {
 		void window.showInformationMessage(t('Nothing to migrate: this file has no API version older than {0}.', to));
 	}
 }

@@ -29,7 +29,7 @@ export function registerEditing(
 	const ours = [...selector];
 	const together = new Together(log, understood, certificates);
 	const findings = new FileFindings(log, understood, together);
-	const fixes = languages.registerCodeActionsProvider(ours, new Fixes(findings, understood), {
+	const fixes = languages.registerCodeActionsProvider(ours, new Fixes(findings, understood, together), {
 		providedCodeActionKinds: Fixes.kinds,
 	});
 	const yamlExtension = new YamlExtension(extensionUri);

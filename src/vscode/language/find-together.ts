@@ -1,4 +1,5 @@
-import type { Disposable, TextDocument } from 'vscode';
+import { workspace, type Disposable, type TextDocument } from 'vscode';
+import { nearestFiles } from '../../config/lint/added-errors.ts';
 import { isHeldAgainstOthers, lintTogether } from '../../config/lint/lint-together.ts';
 import type { Finding } from '../../model/finding.ts';
 import { certificatePathsOf, type ParsedFile } from '../../config/parse/index.ts';
@@ -7,6 +8,7 @@ import { yieldingToEventLoop, type YieldToEventLoop } from './event-loop.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
 import { lintOptions } from './finding-diagnostics.ts';
 import { Neighbours } from './neighbours.ts';
+import { isNear } from './ours.ts';
 import type { Understood } from './understood.ts';
 
 /** Compares open files with their neighbors. Loaded on first use. */
@@ -45,6 +47,15 @@ export class FindTogether {
 			await yieldToEventLoop();
 		}
 		return found;
+	}
+
+	/** The files that a change of this document must agree with. */
+	async around(document: TextDocument, file: ParsedFile): Promise<ParsedFile[]> {
+		const yieldToEventLoop = yieldingToEventLoop(new AbortController().signal);
+		const near = workspace.textDocuments.filter(each => isNear(each.uri));
+		const open = await this.#understoodOf(near, yieldToEventLoop);
+		const saved = await this.#neighbours.of([document], yieldToEventLoop);
+		return nearestFiles(file, [...open.map(each => each.file), ...saved]);
 	}
 
 	dispose(): void {

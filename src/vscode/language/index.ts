@@ -23,9 +23,11 @@ export function registerLanguage(app: App): Disposable {
 		languages.registerCodeActionsProvider([...selector], {
 			async provideCodeActions(document, _range, { diagnostics, only }) {
 				const ours = diagnostics.filter(({ source }) => source === 'etcd');
-				return ours.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))
-					? []
-					: (await import('./actions-at.ts')).actionsAt(app, document, ours);
+				if (ours.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
+					return [];
+				}
+				const actions = (await import('./actions-at.ts')).actionsAt(app, document, ours);
+				return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
 			},
 		}),
 		languages.registerHoverProvider([...selector], {

@@ -1,34 +1,37 @@
-import { Range, WorkspaceEdit, type TextDocument } from 'vscode';
+import { workspace, type TextDocument } from 'vscode';
+import { ExpectedError } from '../../base/errors.ts';
+import { migrateFile, type Migrated } from '../../config/lint/migrate.ts';
+import { parseFile } from '../../config/parse/index.ts';
+import type { Log } from '../log.ts';
+import { replacement } from './code-actions.ts';
+import { FindTogether } from './find-together.ts';
+import { lintOptions } from './finding-diagnostics.ts';
+import { Understood } from './understood.ts';
+import { whyUnsafeToSave } from './unsafe-to-save.ts';
 
-/** Result of migrating a document, with reasons for parts that cannot be migrated. */
-export interface DocumentMigration {
-	/** Undefined without changes. */
-	readonly edit?: WorkspaceEdit;
-	readonly refusals: readonly string[];
-	readonly to: string;
-}
-
-export async function migrationOfDocument(document: TextDocument): Promise<DocumentMigration> {
-	const { migrateFile, newestKubeadmApi: to } = await import('../../config/lint/migrate.ts');
-	const before = document.getText();
-	const { text, refusals } = migrateFile({ path: document.uri.toString(), text: before });
-	return { refusals, to, ...(text !== before && { edit: replacement(document, text) }) };
-}
-
-/** Replaces only the changed range, to keep cursors and folding. */
-export function replacement(document: TextDocument, after: string): WorkspaceEdit {
-	const before = document.getText();
-	const most = Math.min(before.length, after.length);
-	let head = 0;
-	while (head < most && before[head] === after[head]) {
-		head++;
+/** Migrates a document as far as possible, without saving it. */
+export async function migrateDocument(
+	document: TextDocument,
+	log: Log,
+): Promise<Migrated & { readonly isChanged: boolean }> {
+	const sourceNow = () => ({ path: document.uri.toString(), text: document.getText() });
+	const finder = new FindTogether(
+		log,
+		new Understood(),
+		() => Promise.resolve([]),
+		() => undefined,
+	);
+	const [others, unsafe] = await Promise.all([
+		finder.around(document, parseFile(sourceNow())),
+		whyUnsafeToSave(document),
+	]).finally(() => finder.dispose());
+	const migrated = migrateFile(sourceNow(), { ...lintOptions(), others });
+	const isChanged = migrated.text !== document.getText();
+	if (isChanged) {
+		if (unsafe !== undefined) {
+			throw new ExpectedError(unsafe);
+		}
+		await workspace.applyEdit(replacement(document, migrated.text));
 	}
-	let tail = 0;
-	while (tail < most - head && before.at(-1 - tail) === after.at(-1 - tail)) {
-		tail++;
-	}
-	const edit = new WorkspaceEdit();
-	const range = new Range(document.positionAt(head), document.positionAt(before.length - tail));
-	edit.replace(document.uri, range, after.slice(head, after.length - tail));
-	return edit;
+	return { ...migrated, isChanged };
 }

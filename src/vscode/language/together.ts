@@ -1,4 +1,5 @@
 import { Disposable, EventEmitter, languages, Uri, workspace, type TextDocument } from 'vscode';
+import type { ParsedFile } from '../../config/parse/index.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Log } from '../log.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
@@ -51,6 +52,11 @@ export class Together {
 	/** Findings in an open file with their positions at that time; undefined until it is checked. */
 	of({ uri }: TextDocument): readonly Finding[] | undefined {
 		return this.#found.get(uri.toString());
+	}
+
+	/** The files that a change of this document must agree with. */
+	async around(document: TextDocument, file: ParsedFile): Promise<readonly ParsedFile[]> {
+		return isNear(document.uri) ? (await this.#loaded()).around(document, file) : [];
 	}
 
 	dispose(): void {

@@ -70,13 +70,13 @@ describe('migrateFile compared to kubeadm', function () {
 				if (!theirs) {
 					continue;
 				}
-				const { text: ours, refusals } = migrateFile({ path: old, text });
+				const { text: ours, to, refusals } = migrateFile({ path: old, text });
 				assert.deepEqual(refusals, [], text);
 				assert.ok(!ours.includes('v1beta3'), ours);
 				for (const version of ['v1beta1', 'v1beta2']) {
 					const older = asOlder(text, version);
 					if (older !== undefined) {
-						assert.deepEqual(migrateFile({ path: old, text: older }), { text: ours, refusals: [] }, older);
+						assert.deepEqual(migrateFile({ path: old, text: older }), { text: ours, to, refusals: [] }, older);
 						ofOlder += 1;
 					}
 				}

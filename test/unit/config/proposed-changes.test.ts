@@ -43,6 +43,11 @@ describe('Proposed changes', () => {
 		assert.deepEqual(proposedChanges(update, filesOf(pinned)), []);
 	});
 
+	it('are not made if they would add an error', () => {
+		const tooOld = pod('cp-1').replace('3.6.4', '3.5.21');
+		assert.deepEqual(proposedChanges(gates, filesOf(tooOld)), []);
+	});
+
 	it('are not made if two clusters have members with the same name', () => {
 		assert.deepEqual(proposedChanges(gates, filesOf(pod('cp-1'), pod('cp-1'))), []);
 	});

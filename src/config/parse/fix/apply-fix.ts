@@ -8,10 +8,11 @@ import type { YamlValue } from '../yaml-value.ts';
 import { deleteField } from './delete.ts';
 import { writtenField, flowStyle, insert } from './insert.ts';
 import { insertItem } from './insert-item.ts';
+import { keepingLineEnds } from './line-ends.ts';
 import { commentsInLines, editsInLines } from './lines.ts';
 import { take } from './move.ts';
 import { reshape } from './reshape.ts';
-import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf } from './written.ts';
+import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
 
 /** Converts a fix to text edits; undefined if the result would lose a comment or have a new syntax error. */
 export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undefined {
@@ -26,8 +27,12 @@ export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undef
 	}
 	const sorted = edits.toSorted((a, b) => a.start - b.start || a.end - b.end);
 	const isLines = file.documents.some(({ fields }) => fields);
-	const after = applyEdits(file.source.text, sorted);
-	return isDisjoint(sorted) && (isLines ? isSafeInLines : isSafe)(file.source.text, after) ? sorted : undefined;
+	if (!isDisjoint(sorted)) {
+		return undefined;
+	}
+	const { text } = file.source;
+	const result = keepingLineEnds(sorted, text);
+	return (isLines ? isSafeInLines : isSafe)(text, applyEdits(text, result)) ? result : undefined;
 }
 
 export function applyEdits(text: string, edits: readonly TextEdit[]): string {
@@ -189,10 +194,8 @@ function deleteDocument(document: ManifestDocument, text: string): readonly Text
 function appendDocument(lines: readonly string[], text: string): readonly TextEdit[] | undefined {
 	const eol = eolOf(text);
 	const isJson = /^\s*[{[]/.test(text) && !/^---/m.test(text);
-	const end = text.trimEnd().length;
-	const isClosed = /^\.\.\.$/m.test(text.slice(0, end));
-	const separator = /^---$/m.test(text.slice(0, end).split(/\r?\n/).at(-1) ?? '') ? [] : ['---'];
-	return isJson || isClosed
-		? undefined
-		: [{ start: end, end: text.length, text: ['', ...separator, ...lines, ''].join(eol) }];
+	const end = lineEnd(text, text.trimEnd().length);
+	const isClosed = /^\.\.\.[ \t]*$/m.test(text.slice(0, end));
+	const separator = /^---[ \t]*$/m.test(text.slice(0, end).split(/\r?\n/).at(-1) ?? '') ? [] : ['---'];
+	return isJson || isClosed ? undefined : [{ start: end, end, text: ['', ...separator, ...lines].join(eol) }];
 }

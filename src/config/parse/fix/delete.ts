@@ -71,7 +71,7 @@ function deleteInBlock(
 export function linesInPlace(from: number, to: number, lines: readonly string[], text: string): TextEdit {
 	const eol = eolOf(text);
 	if (from === 0) {
-		const withBreak = to + (text.startsWith(eol, to) ? eol.length : 0);
+		const withBreak = to + (/^\r?\n/.exec(text.slice(to, to + 2))?.[0].length ?? 0);
 		return { start: 0, end: withBreak, text: lines.map(line => line + eol).join('') };
 	}
 	const before = from - (text.startsWith('\r\n', from - 2) ? 2 : 1);

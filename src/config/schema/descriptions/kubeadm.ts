@@ -67,7 +67,7 @@ export const kubeadmFields = sentences({
 	'local.serverCertSANs': 'Additional SANs for the etcd server certificate',
 	'local.peerCertSANs': 'Additional SANs for the etcd peer certificate',
 	extraArgs:
-		'Flags for the component, in addition to those that kubeadm sets. To change an existing node, run kubeadm upgrade or edit its manifest.',
+		'Flags for the component, in addition to those that kubeadm sets. To change an existing node, run kubeadm upgrade node or edit its manifest.',
 	'extraArgs.*': 'Value of a flag, as a string',
 	'extraArgs.name': 'Name of the flag, without leading dashes',
 	'extraArgs.value': 'Value of the flag, as a string. Put numbers and booleans in quotes.',
