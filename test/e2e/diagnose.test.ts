@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { startDemoCluster } from '../../scripts/demo/cluster.ts';
 import { writeDemoWorkspace } from '../../scripts/demo/workspace.ts';
@@ -30,7 +30,7 @@ describe('A window with a faulty cluster', () => {
 		writeDemoWorkspace(workspace, cluster);
 		window = await startWindow({
 			workspace,
-			settings: { 'quorum.metricsWindow': '1s', ...plain },
+			settings: { 'quorum.metricsWindow': '1s', 'files.autoSave': 'afterDelay', 'files.autoSaveDelay': 1, ...plain },
 			env: { XDG_CONFIG_HOME: join(dir, 'config') },
 		});
 	});
@@ -93,5 +93,26 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('page');
 		await page.locator('a.place', { hasText: 'etcd-cp-3.yaml' }).last().click();
 		await window.page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().waitFor();
+	});
+
+	it('writes only the file that is chosen in the preview, although Auto Save is on', async () => {
+		const folder = join(dir, 'demo-cluster', 'manifests');
+		const changed = () =>
+			readdirSync(folder).filter(name => readFileSync(join(folder, name), 'utf8').includes('CorruptCheck'));
+		await window.runCommand('Quorum: Show Report');
+		const card = webviewOf(window).locator('.card', { hasText: 'Data corruption checks are disabled' });
+		if (await card.locator('> summary').count()) await card.locator('> summary').click();
+		await card.getByRole('link', { name: /Change \d Files/ }).click();
+		const preview = window.page.locator('.bulk-edit-panel');
+		await preview.getByText('Change one member at a time').waitFor();
+		await window.screenshot('change-files');
+		assert.deepEqual(changed(), []);
+		await preview.locator('.monaco-list-row', { hasText: 'etcd-cp-2.yaml' }).locator('input').check();
+		await preview.getByRole('button', { name: 'Apply' }).click();
+		await notification(window, /Changed: manifests.etcd-cp-2\.yaml\. /);
+		for (const deadline = Date.now() + 30_000; changed().length === 0 && Date.now() < deadline;) {
+			await window.page.waitForTimeout(100);
+		}
+		assert.deepEqual(changed(), ['etcd-cp-2.yaml']);
 	});
 });
