@@ -1,14 +1,17 @@
+import { once } from 'node:events';
 import { mkdir } from 'node:fs/promises';
-import type { Readable, Writable } from 'node:stream';
+import { Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { plain } from '../../base/plain.ts';
 import type { HostSecrets, SshHost } from './ssh-host.ts';
 import { shellCommand } from '../../base/shell-command.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { streamFile } from '../../base/node/read-file.ts';
 import { startProgram } from '../../base/node/start-program.ts';
 import { answerPrompts } from './askpass.ts';
+import { framed, type Frame } from './frame.ts';
 
 export interface Ran {
 	readonly code: number;
@@ -29,21 +32,30 @@ export interface SshRun {
 	readonly into?: (output: Readable) => Promise<void>;
 }
 
-/** Exit code of `ssh` itself; our commands never use it. */
+/** The host did not respond. After any other error of `runOnHost`, it may be running. */
+export class UnreachableError extends ExpectedError {}
+
+/** Exit code of `ssh` itself. */
 const sshFailed = 255;
 /** Limit for output that is read as text. */
 const mostBytes = 64 * 1024 * 1024;
 
 /**
  * Runs one command with the system's `ssh` and its configuration. Rejects unknown and changed host keys. Throws
- * `ExpectedError` if the command could not run; a non-zero exit code is a normal result.
+ * `ExpectedError` if the command did not run to its end; a non-zero exit code is a normal result. The result has nothing
+ * that login scripts print.
  */
 export async function runOnHost(host: SshHost, argv: readonly string[], run: SshRun): Promise<Ran> {
 	run.signal.throwIfAborted();
 	const prompts = await answerPrompts(run.secrets);
 	try {
-		const options = [...(await sharingOptions(run.sharing)), ...optionsOf(host, prompts.isAnswering)];
-		const child = startProgram('ssh', [...options, shellCommand(commandOf(host, argv))], {
+		const options = [
+			...(await sharingOptions(run.sharing)),
+			...(await sessionOptions(run.signal)),
+			...optionsOf(host, prompts.isAnswering),
+		];
+		const frame = framed(argv);
+		const child = startProgram('ssh', [...options, shellCommand(commandOf(host, frame.argv))], {
 			env: { ...process.env, ...prompts.env },
 			stdio: ['pipe', 'pipe', 'pipe'],
 			signal: run.signal,
@@ -53,12 +65,20 @@ export async function runOnHost(host: SshHost, argv: readonly string[], run: Ssh
 			child.once('error', reject);
 			child.once('close', code => resolve(code ?? sshFailed));
 		});
-		const output = run.into ? run.into(child.stdout).then(() => '') : textOf(child.stdout);
-		const [code, stdout, stderr] = await Promise.all([ended, output, textOf(child.stderr), input]);
-		if (code === sshFailed) {
-			throw sshFailure(host, stderr);
+		const inside = Readable.from(frame.stdout.inside(child.stdout));
+		const output = run.into ? run.into(inside).then(() => '') : textOf(inside);
+		const errors = textOf(frame.stderr.inside(child.stderr));
+		const [exit, stdout, stderr] = await Promise.all([ended, output, errors, input]);
+		const { code } = frame.stdout;
+		if (code !== undefined) {
+			return { code, stdout, stderr };
 		}
-		return { code, stdout, stderr };
+		if (frame.stdout.hasBegun) {
+			throw new ExpectedError(
+				t('{0}: the connection was lost while the command ran. {1}', host.name, lastLineOf(stderr)),
+			);
+		}
+		throw exit === sshFailed ? sshFailure(host, frame.stderr.before) : notRun(host, frame.stdout, frame.stderr);
 	} catch (error) {
 		throw inWords(error, host);
 	} finally {
@@ -81,8 +101,7 @@ async function feed(stdin: Writable, { stdin: text = '', file }: SshRun): Promis
 export async function succeedOnHost(host: SshHost, argv: readonly string[], run: SshRun): Promise<string> {
 	const { code, stdout, stderr } = await runOnHost(host, argv, run);
 	if (code !== 0) {
-		const reason = stderr.trim().split('\n').at(-1) ?? '';
-		throw new ExpectedError(t('{0}: the command exited with code {1}: {2}', host.name, code, reason));
+		throw new ExpectedError(t('{0}: the command exited with code {1}: {2}', host.name, code, lastLineOf(stderr)));
 	}
 	return stdout;
 }
@@ -97,6 +116,8 @@ function optionsOf(host: SshHost, isAnswering: boolean): string[] {
 		ServerAliveCountMax: '3',
 		ForwardAgent: 'no',
 		ForwardX11: 'no',
+		ClearAllForwardings: 'yes',
+		PermitLocalCommand: 'no',
 		LogLevel: 'ERROR',
 	};
 	return [
@@ -109,32 +130,48 @@ function optionsOf(host: SshHost, isAnswering: boolean): string[] {
 	];
 }
 
+/** Output of `ssh -V`. */
+let sshVersion: string | undefined;
+
+/** Overrides settings for interactive use. `ssh` rejects options that are newer than itself. Source: its release notes. */
+async function sessionOptions(signal: AbortSignal): Promise<string[]> {
+	if (sshVersion === undefined) {
+		const child = startProgram('ssh', ['-V'], { stdio: ['ignore', 'ignore', 'pipe'], signal });
+		[sshVersion] = await Promise.all([textOf(child.stderr), once(child, 'close')]);
+	}
+	const [, major = 0, minor = 0] = /OpenSSH\D+(\d+)\.(\d+)/.exec(sshVersion)?.map(Number) ?? [];
+	const release = major * 100 + minor;
+	return [
+		...(release >= 706 ? ['-oRemoteCommand=none'] : []),
+		...(release >= 807 ? ['-oSessionType=default', '-oStdinNull=no', '-oForkAfterAuthentication=no'] : []),
+	];
+}
+
 /** The maximum length of a socket path on Linux and macOS; `%C` expands to 40 characters, and ssh appends 17 temporarily. */
 const longestSocketPath = 103;
 
 /** Keeps a connection open for some seconds after a command, because a plan runs many. */
 async function sharingOptions(folder: string | undefined): Promise<string[]> {
-	const tooLong = folder === undefined || `${folder}/`.length + 40 + 17 > longestSocketPath;
-	if (tooLong || process.platform === 'win32') {
+	const tooLong = folder === undefined || Buffer.byteLength(`${folder}/`) + 40 + 17 > longestSocketPath;
+	// Versions of ssh differ in how these characters are escaped.
+	if (tooLong || /["\\$]/.test(folder) || process.platform === 'win32') {
 		return [];
 	}
 	await mkdir(folder, { recursive: true, mode: 0o700 });
-	return ['-oControlMaster=auto', `-oControlPath=${folder}/%C`, '-oControlPersist=15'];
+	return ['-oControlMaster=auto', `-oControlPath="${folder.replaceAll('%', '%%')}/%C"`, '-oControlPersist=15'];
 }
 
 function commandOf({ sudo }: SshHost, argv: readonly string[]): readonly string[] {
 	return sudo ? ['sudo', '-n', '--', ...argv] : argv;
 }
 
-async function textOf(stream: Readable): Promise<string> {
+async function textOf(stream: AsyncIterable<Buffer>): Promise<string> {
 	const chunks: Buffer[] = [];
 	let bytes = 0;
 	for await (const chunk of stream) {
-		// A process stream without an encoding returns buffers.
-		chunks.push(chunk as Buffer);
-		bytes += (chunk as Buffer).length;
+		chunks.push(chunk);
+		bytes += chunk.length;
 		if (bytes > mostBytes) {
-			stream.destroy();
 			throw new ExpectedError(t('The command printed more than {0} bytes.', mostBytes));
 		}
 	}
@@ -153,8 +190,23 @@ function inWords(error: unknown, { name }: SshHost): unknown {
 		: error;
 }
 
+function lastLineOf(text: string): string {
+	return plain(text.trim().split('\n').at(-1)?.trim() ?? '', 500);
+}
+
+/** The login succeeded, but sudo refused, or the account runs no commands. */
+function notRun({ name }: SshHost, stdout: Frame, stderr: Frame): ExpectedError {
+	const refusal = /^.*\bsudo(?:ers)?\b.*$/gm;
+	const sudo = stderr.before.match(refusal)?.at(-1);
+	return new ExpectedError(
+		sudo === undefined
+			? t('{0}: the login did not run the command: {1}', name, lastLineOf(stderr.before) || lastLineOf(stdout.before))
+			: t('{0}: permission denied. Log in as root, or allow sudo without a password. {1}', name, lastLineOf(sudo)),
+	);
+}
+
 function sshFailure({ name, destination }: SshHost, stderr: string): ExpectedError {
-	const last = stderr.trim().split('\n').at(-1) ?? '';
+	const last = lastLineOf(stderr);
 	if (/REMOTE HOST IDENTIFICATION HAS CHANGED/.test(stderr)) {
 		return new ExpectedError(
 			t(
@@ -171,5 +223,8 @@ function sshFailure({ name, destination }: SshHost, stderr: string): ExpectedErr
 	if (/Permission denied/.test(stderr)) {
 		return new ExpectedError(t('{0}: SSH access denied: {1}', name, last));
 	}
-	return new ExpectedError(t('{0} is not reachable: {1}', name, last || t('ssh exited without an error message.')));
+	const message = t('{0} is not reachable: {1}', name, last || t('ssh exited without an error message.'));
+	return /Too many authentication failures|Unable to negotiate|bad configuration|Can't open user config/i.test(stderr)
+		? new ExpectedError(message)
+		: new UnreachableError(message);
 }
