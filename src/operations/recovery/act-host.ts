@@ -1,10 +1,9 @@
 import { t } from '../../base/localize.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import { dataDirOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
-import type { HostLook } from './look.ts';
-import { staticPod } from './static-pod-scripts.ts';
+import { dataDirOf, dataStateOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import { manifestFolder, type HostLook } from './look.ts';
+import { supervisedOf } from './supervised-of.ts';
 import type { Supervised } from './supervised.ts';
-import { systemdUnit } from './systemd-scripts.ts';
 
 /** A host that a plan can change: reachable with ssh, and with a known way to stop and start etcd. */
 export interface ActHost {
@@ -12,7 +11,13 @@ export interface ActHost {
 	readonly ssh: SshHost;
 	readonly look: HostLook;
 	readonly runs: Supervised;
+	/** On the host. */
 	readonly dataDir: string;
+	/** As etcd sees it. */
+	readonly etcdDataDir: string;
+	readonly manifestFolder: string;
+	/** Every file with which the kubelet would start this etcd. */
+	readonly liveManifests: readonly string[];
 	/** Folder for backups and moved files of the plan. */
 	readonly kept: string;
 	readonly hasData: boolean;
@@ -35,6 +40,9 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 	if (!look) {
 		return t('{0}: could not determine how etcd is started.', host.name);
 	}
+	if (look.unclear !== undefined && look.supervisor !== 'none') {
+		return t('{0}: {1}', host.name, look.unclear);
+	}
 	const runs = supervisedOf(host.name, look, planId);
 	if (typeof runs === 'string') {
 		return runs;
@@ -46,6 +54,11 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 	if (name === undefined || peerUrl === undefined || clientUrl === undefined) {
 		return t('{0}: the manifest or unit does not contain the name, peer URL and client URL of the member.', host.name);
 	}
+	const data = dataStateOf(assessment);
+	// A plan would replace files that it cannot copy, or use a directory that is not mounted.
+	if (data.kind === 'unknown' && assessment.data) {
+		return t('{0}: {1}', host.name, data.reason);
+	}
 	const dataDir = dataDirOf(look);
 	return {
 		name: host.name,
@@ -53,35 +66,15 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 		look,
 		runs,
 		dataDir,
+		etcdDataDir: flags['data-dir'] ?? dataDir,
+		manifestFolder: look.manifestFolder ?? manifestFolder,
+		liveManifests: look.liveManifests ?? [],
 		kept: `${dataDir}/quorum-${planId}`,
 		hasData: hasData(assessment),
 		memberName: name,
 		peerUrl,
 		clientUrl,
 	};
-}
-
-function supervisedOf(name: string, look: HostLook, planId: string): Supervised | string {
-	if (look.flags['wal-dir'] !== undefined) {
-		return t('{0}: etcd uses a separate WAL directory (--wal-dir), which recovery plans do not support.', name);
-	}
-	switch (look.supervisor) {
-		case 'static-pod': {
-			const { path = '', text = '' } = look.manifest ?? {};
-			return staticPod(text.endsWith('\n') ? text : `${text}\n`, path, dataDirOf(look), planId);
-		}
-		case 'systemd':
-			return look.execStart === undefined ||
-				look.flags['data-dir'] === undefined ||
-				/ --?config-file[ =]/.test(look.execStart)
-				? t('{0}: the unit starts etcd with a script or with --config-file, so flags cannot be added.', name)
-				: systemdUnit(look.execStart, dataDirOf(look), planId);
-		case 'k3s':
-		case 'rke2':
-			return t('{0}: {1} starts and manages etcd itself.', name, look.supervisor);
-		case 'none':
-			return t('{0}: no manifest or service that starts etcd was found.', name);
-	}
 }
 
 function hasData({ data }: Assessed): boolean {

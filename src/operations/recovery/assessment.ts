@@ -2,39 +2,52 @@ import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
 import type { Certificate } from '../../model/facts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import type { HostData, HostLook } from './look.ts';
+import { t } from '../../base/localize.ts';
+import type { HostData } from '../../host/data-directory.ts';
+import type { EtcdHints } from '../../host/find-etcd.ts';
+import type { HostLook } from '../../host/look.ts';
 
-/** Location of a member's files: a host, or a local folder. */
+/** Location of a member's files: a host, a local folder, or none for a member that is only known as lost. */
 export type RecoveryHost = {
 	readonly name: string;
 	/** The member's name, if it differs from the manifest. */
 	readonly memberName?: string;
-} & (
-	| {
-			readonly ssh: SshHost;
-			/** Location to which its manifest was moved earlier. */
-			readonly manifestBackup?: string;
-	  }
-	| { readonly folder: string }
-);
+	/** The user has given up its data. It is still used if it can be read. */
+	readonly isLost?: boolean;
+} & (({ readonly ssh: SshHost } & EtcdHints) | { readonly folder: string } | { readonly isLost: true });
 
 /** Facts about one host, or the reason why there are none. */
 export type Assessment = { readonly host: RecoveryHost } & (
-	| { readonly unreachable: string }
+	| {
+			readonly unreachable: string;
+			/** The host is there, but the login or a command failed. */
+			readonly responds?: boolean;
+	  }
 	| {
 			readonly look?: HostLook;
 			/** Whether the running etcd has a leader; undefined if none runs or it could not be queried. `learner`: a connected learner names one. */
-			readonly hasLeader?: boolean | 'learner';
+			readonly hasLeader?: boolean | 'learner' | undefined;
+			/** What the members in its member list answered, if they were not asked on their own hosts. */
+			readonly answers?: readonly MemberAnswer[];
 			readonly data?: Omit<HostData, 'certificates'>;
 			readonly certificates: readonly HostCertificate[];
-			/** Undefined if the host has no etcd files. */
-			readonly disk?: MemberDisk;
+			/** `dataStateOf` says what it means if there is none. */
+			readonly disk?: MemberDisk | undefined;
 			/** Count and first keys of writes to a new cluster that the member started without its data. */
 			readonly writes?: { readonly count: number; readonly kept: readonly string[] };
 			/** Why its files could not be read. */
-			readonly unread?: string;
+			readonly unread?: string | undefined;
 	  }
 );
+
+/** The answer of a running voter. */
+export interface MemberAnswer {
+	readonly name: string;
+	readonly url: string;
+	/** Where it was asked. */
+	readonly from: string;
+	readonly hasLeader: boolean;
+}
 
 /** The rank of a member's files among all hosts. */
 export interface HostRank {
@@ -53,7 +66,42 @@ export function isAssessed(assessment: Assessment): assessment is Assessed {
 	return 'certificates' in assessment;
 }
 
-/** The data directory on the host; kubeadm's default if no flag sets it. */
-export function dataDirOf({ flags }: Pick<HostLook, 'flags'>): string {
-	return (flags['data-dir'] ?? '/var/lib/etcd').replace(/(?<!\/)\/+$/, '');
+export function answersOf(assessments: readonly Assessment[]): MemberAnswer[] {
+	return assessments.filter(isAssessed).flatMap(({ answers = [] }) => answers);
+}
+
+export type DataState =
+	| { readonly kind: 'read'; readonly disk: MemberDisk }
+	| { readonly kind: 'none'; readonly dataDir: string }
+	| { readonly kind: 'unknown'; readonly reason: string };
+
+/** A host has no data only if root listed the directory that etcd is set up with, and found no file. */
+export function dataStateOf(assessment: Assessment): DataState {
+	if (!isAssessed(assessment)) {
+		return { kind: 'unknown', reason: assessment.unreachable };
+	}
+	const { look, data, disk, unread } = assessment;
+	if (unread !== undefined) {
+		return { kind: 'unknown', reason: unread };
+	}
+	if (disk) {
+		return { kind: 'read', disk };
+	}
+	if (!look || data?.files.length !== 0) {
+		return { kind: 'unknown', reason: t('Its files were not read.') };
+	}
+	const dataDir = dataDirOf(look);
+	if (look.isDataDirAssumed) {
+		const reason = t(
+			'{0} has no etcd data, but etcd may use another directory. Set "data_dir" in the hosts file.',
+			dataDir,
+		);
+		return { kind: 'unknown', reason };
+	}
+	return { kind: 'none', dataDir };
+}
+
+/** The data directory on the host. Without one, the host is `unclear`, and no plan changes it. */
+export function dataDirOf({ dataDir }: Pick<HostLook, 'dataDir'>): string {
+	return dataDir ?? '?';
 }

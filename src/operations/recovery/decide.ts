@@ -7,15 +7,25 @@ import {
 import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
 import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
-import { isAssessed, type Assessed, type Assessment, type HostRank } from './assessment.ts';
-import { lossesOfForce, lossesOfNewClusters, unreachedLosses } from './losses.ts';
+import type { Member } from '../../model/facts.ts';
+import {
+	answersOf,
+	isAssessed,
+	type Assessed,
+	type Assessment,
+	type HostRank,
+	type MemberAnswer,
+} from './assessment.ts';
+import { lossesOfForce, lossesOfNewClusters, otherDatabaseLosses, unreadLosses } from './losses.ts';
+import { isHostOf, membersOf } from './stored-members.ts';
+import { unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
 
 export type Method = 'stop-new-cluster' | 'start' | 'force-new-cluster' | 'restore-snapshot';
 
 /** A recovery option and its consequences. */
 export interface Way {
-	/** Besides the methods, reasons not to recover: the cluster has quorum, or only connections between members fail. */
-	readonly kind: 'none-needed' | 'replace' | 'connect' | Method;
+	/** Besides the methods, reasons not to recover: the cluster has quorum, only connections between members fail, or hosts must be read first. */
+	readonly kind: 'none-needed' | 'replace' | 'connect' | 'read-hosts' | Method;
 	readonly from?: string;
 	readonly reasons: readonly string[];
 	/** What data could be lost, the most important first and single entries last; empty if none. */
@@ -23,7 +33,7 @@ export interface Way {
 }
 
 export function isRecovery(way: Way): way is Way & { readonly kind: Method } {
-	return !['none-needed', 'replace', 'connect'].includes(way.kind);
+	return !['none-needed', 'replace', 'connect', 'read-hosts'].includes(way.kind);
 }
 
 export interface Decision {
@@ -32,6 +42,12 @@ export interface Decision {
 	readonly ranking: readonly HostRank[];
 	readonly ways: readonly Way[];
 	readonly unknown: readonly string[];
+	/** Voters without an SSH host in the hosts file. They must be stopped by hand before a new cluster starts. */
+	readonly unlisted: readonly Member[];
+	/** Hosts and voters whose data is not known, and that the user has not declared lost. */
+	readonly unread: readonly Unread[];
+	/** Why `ways` lacks methods because of them, and what to do. */
+	readonly withheld?: string | undefined;
 	/** Entries that `--force-new-cluster` would discard, by index; some may have been acknowledged. */
 	readonly discarded: readonly UncommittedEntry[];
 }
@@ -50,32 +66,75 @@ export function decide(assessments: readonly Assessment[]): Decision {
 		sound?.rank.committed ?? 0,
 		withDisk.filter(({ host }) => own.includes(host.name)),
 	);
+	const members = membersOf(assessments, comparison.members);
+	const unknown = unreadOf(assessments, members);
+	const unread = unknown.filter(({ isLost }) => !isLost);
+	const all = waysOf(assessments, { ranking, comparison, discarded, members, unknown });
+	const offered = all.filter(way => !isWithheld(way, all, unread));
+	const withheld = offered.length < all.length ? withheldText(unread) : undefined;
+	const reasons = [...unread.map(({ name, reason }) => t('{0}: {1}', name, reason)), withheld ?? ''];
 	return {
 		comparison,
 		ranking,
-		ways: waysOf(assessments, ranking, comparison, discarded),
-		unknown: unknownOf(assessments, comparison),
+		ways: offered.length > 0 ? offered : [{ kind: 'read-hosts', reasons, losses: [] }],
+		unknown: unknownOf(unknown, comparison),
+		unlisted: unlistedOf(assessments, members),
+		unread,
+		withheld,
 		discarded,
 	};
 }
 
+/**
+ * A restore waits for every host. A new cluster waits only for those that respond: hosts that are down are the usual reason for
+ * it, and it lists them as a possible loss. After `connect`, it runs only if the user names it.
+ */
+function isWithheld({ kind }: Way, [first]: readonly Way[], unread: readonly Unread[]): boolean {
+	return kind === 'restore-snapshot'
+		? unread.length > 0
+		: kind === 'force-new-cluster' && first?.kind !== 'connect' && unread.some(({ responds }) => responds);
+}
+
+/** A restore with its losses, whether or not it is needed. */
+export function restoreWay(
+	assessments: readonly Assessment[],
+	{ ranking, comparison }: Pick<Decision, 'ranking' | 'comparison'>,
+): Way & { readonly kind: 'restore-snapshot' } {
+	const seen = assessments.filter(isAssessed);
+	return {
+		kind: 'restore-snapshot',
+		reasons: [t('An earlier snapshot restores the state at the time when it was saved.')],
+		losses: [
+			t('All data that was written after the snapshot was saved.'),
+			...unreadLosses(unreadOf(assessments, membersOf(assessments, comparison.members))),
+			...otherDatabaseLosses(seen),
+			...lossesOfNewClusters(newClustersOf(seen, ranking)),
+		],
+	};
+}
+
+function newClustersOf(seen: readonly Assessed[], ranking: readonly HostRank[]): Assessed[] {
+	return seen.filter(({ host }) => ranking.some(each => each.host === host.name && isOfNewCluster(each.rank)));
+}
+
+interface Known extends Pick<Decision, 'ranking' | 'comparison' | 'discarded'> {
+	readonly members: readonly Member[];
+	readonly unknown: readonly Unread[];
+}
+
 function waysOf(
 	assessments: readonly Assessment[],
-	ranking: readonly HostRank[],
-	comparison: DiskComparison,
-	discarded: readonly UncommittedEntry[],
+	{ ranking, comparison, discarded, members, unknown }: Known,
 ): Way[] {
 	const seen = assessments.filter(isAssessed);
-	const newClusters = seen.filter(({ host }) =>
-		ranking.some(each => each.host === host.name && isOfNewCluster(each.rank)),
-	);
+	const newClusters = newClustersOf(seen, ranking);
 	const writing = newClusters.filter(isRunning);
 	if (writing.length > 0) {
 		// New writes to this cluster would be lost without being listed.
 		return [stopOf(writing, ranking)];
 	}
 	const lostWrites = lossesOfNewClusters(newClusters);
-	const voters = comparison.members.filter(({ isLearner }) => !isLearner).length;
+	const voters = members.filter(({ isLearner }) => !isLearner).length;
 	// A learner keeps its last leader without a quorum, so it counts only if no voter contradicts it.
 	const isDenied = seen.some(({ hasLeader }) => hasLeader === false);
 	const led = seen
@@ -85,12 +144,13 @@ function waysOf(
 		const reason = t('etcd on {0} has a leader, so a majority of the voters is connected.', led.join(', '));
 		return [{ kind: led.length >= voters ? 'none-needed' : 'replace', reasons: [reason], losses: lostWrites }];
 	}
-	const unreached = unreachedLosses(assessments);
-	const restore: Way = {
-		kind: 'restore-snapshot',
-		reasons: [t('An earlier snapshot restores the state at the time when it was saved.')],
-		losses: [t('All data that was written after the snapshot was saved.'), ...unreached, ...lostWrites],
-	};
+	const answers = answersOf(assessments);
+	const answer = answers.find(({ hasLeader }) => hasLeader);
+	if (answer) {
+		return [ledElsewhere(answer, seen, lostWrites)];
+	}
+	const unreached = unreadLosses(unknown);
+	const restore = restoreWay(assessments, { ranking, comparison });
 	const sound = ranking.filter(each => isUsable(each, comparison));
 	const [best] = sound;
 	if (!best) {
@@ -98,16 +158,23 @@ function waysOf(
 	}
 	const needed = quorumOf(voters);
 	const startable = sound.filter(({ host }) => !isCut(seen, host) && !isFolder(seen, host));
-	const running = startable.filter(({ host }) => seen.some(each => each.host.name === host && isRunning(each)));
+	const running = new Set([
+		...idsOf(startable.filter(({ host }) => seen.some(each => each.host.name === host && isRunning(each)))),
+		...members
+			.filter(member => answers.some(({ url }) => member.clientUrls.includes(url)))
+			.filter(member => !seen.some(each => 'ssh' in each.host && each.disk && isHostOf(each, member)))
+			.map(({ id }) => id),
+	]);
 	const force: Way = {
 		kind: 'force-new-cluster',
 		from: best.host,
 		reasons: [
-			t('{0} of {1} voters have usable files, {2} are required.', sound.length, voters, needed),
+			t('{0} of {1} voters have usable files, {2} are required.', idsOf(sound).size, voters, needed),
 			t('{0} has the latest data: committed up to entry {1}.', best.host, best.rank.committed ?? 0),
 		],
 		losses: [
 			...(comparison.hasMajority ? unreached : []),
+			...otherDatabaseLosses(seen),
 			...(isCut(seen, best.host)
 				? [t('Entries after the end of the log of {0}, which is truncated. Their number is not known.', best.host)]
 				: []),
@@ -120,26 +187,43 @@ function waysOf(
 		reasons: [
 			t(
 				'{0} of {1} voters have usable files, {2} are required. If you start them together, they have quorum.',
-				startable.length,
+				idsOf(startable).size,
 				voters,
 				needed,
 			),
 		],
 		losses: [...unreached, ...lostWrites],
 	};
-	const isAsked = seen.some(each => each.hasLeader !== undefined);
+	const isAsked = answers.length > 0 || seen.some(each => each.hasLeader !== undefined);
 	const connect: Way = {
 		kind: 'connect',
 		reasons: [
-			t('{0} of {1} voters run with usable data, {2} are required.', running.length, voters, needed),
+			t('{0} of {1} voters are running, {2} are required.', running.size, voters, needed),
 			isAsked
 				? t('None of them has a leader. Check the connections between them.')
 				: t('Could not check whether they have a leader: this requires curl or wget on the hosts.'),
 		],
 		losses: [],
 	};
-	const whole = running.length >= needed ? [connect] : startable.length >= needed ? [start] : [];
+	const whole = running.size >= needed ? [connect] : idsOf(startable).size >= needed ? [start] : [];
 	return [...whole, force, restore];
+}
+
+/** Two entries of the hosts file can be the same member. */
+function idsOf(ranks: readonly HostRank[]): Set<string> {
+	return new Set(ranks.map(({ host, rank }) => rank.memberId ?? host));
+}
+
+function ledElsewhere({ name, url, from }: MemberAnswer, seen: readonly Assessed[], losses: readonly string[]): Way {
+	const alone = seen.filter(({ hasLeader }) => hasLeader === false).map(({ host }) => host.name);
+	const reasons = [
+		t('{0} has a leader ({1}, asked from {2}). A recovery would create a second cluster.', name, url, from),
+	];
+	if (alone.length > 0) {
+		reasons.push(t('etcd on {0} has no leader: check its connections to the other members.', alone.join(', ')));
+	}
+	reasons.push(t('To compare the data of all members, list each one in the hosts file.'));
+	return { kind: 'none-needed', reasons, losses };
 }
 
 function stopOf(writing: readonly Assessed[], ranking: readonly HostRank[]): Way {
@@ -191,17 +275,9 @@ function discardedBy(kept: number, disks: readonly WithDisk[]): UncommittedEntry
 	return [...unique.values()].toSorted((a, b) => a.index - b.index || a.term - b.term);
 }
 
-function unknownOf(assessments: readonly Assessment[], { hasMajority, members }: DiskComparison): string[] {
+function unknownOf(unknown: readonly Unread[], { hasMajority, members }: DiskComparison): string[] {
 	return [
-		...assessments.flatMap(each =>
-			isAssessed(each)
-				? [
-						...(each.unread === undefined
-							? []
-							: [t('{0}: the files could not be read: {1}', each.host.name, each.unread)]),
-					]
-				: [t('{0}: {1}', each.host.name, each.unreachable)],
-		),
+		...unknown.map(({ name, reason }) => t('{0}: {1}', name, reason)),
 		...(members.length > 0 && !hasMajority
 			? [t('The files of a minority do not show which writes the other members acknowledged.')]
 			: []),

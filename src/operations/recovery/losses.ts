@@ -2,7 +2,8 @@ import type { UncommittedEntry } from '../../model/disk-facts.ts';
 import { t } from '../../base/localize.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { isOfOtherCluster, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
-import { dataDirOf, isAssessed, type Assessed, type Assessment, type HostRank } from './assessment.ts';
+import { dataDirOf, type Assessed, type HostRank } from './assessment.ts';
+import type { Unread } from './unread.ts';
 
 interface Seen {
 	readonly ranking: readonly HostRank[];
@@ -37,12 +38,19 @@ export function lossesOfForce(best: HostRank, { ranking, comparison, seen, disca
 	];
 }
 
-/** The data of unreachable hosts is unknown, so a loss cannot be excluded. */
-export function unreachedLosses(assessments: readonly Assessment[]): string[] {
-	const names = assessments.filter(each => !isAssessed(each)).map(({ host }) => host.name);
-	return names.length === 0
-		? []
-		: [t('Not known: {0} could not be reached, so its data was not read.', names.join(', '))];
+/** A loss cannot be excluded where data is not known. */
+export function unreadLosses(unread: readonly Unread[]): string[] {
+	const names = unread.map(({ name }) => name);
+	return names.length === 0 ? [] : [t('Not known: the data of {0} was not read.', names.join(', '))];
+}
+
+/** Databases that an administrator or an earlier plan put aside on hosts that have no data now. */
+export function otherDatabaseLosses(seen: readonly Assessed[]): string[] {
+	return seen.flatMap(({ host, data, disk }) =>
+		(disk ? [] : (data?.otherDatabases ?? [])).map(path =>
+			t('Not known: {0} has the database {1}, which was not read and may be newer.', host.name, path),
+		),
+	);
 }
 
 /** Writes to a new cluster that a member started without its data. */

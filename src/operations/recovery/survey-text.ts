@@ -1,7 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
-import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import { dataStateOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import { isRecovery, type Decision, type Way } from './decide.ts';
 
 /** Facts about each host and the recovery options, as text. */
@@ -12,7 +12,8 @@ export function surveyText(
 	foreignSnapshots: readonly SnapshotRecord[],
 ): string {
 	const verdict = decision.ways.find(way => !isRecovery(way));
-	const [best, ...others] = decision.ways.filter(isRecovery);
+	const [best] = verdict ? [] : decision.ways;
+	const others = decision.ways.filter(way => way !== best && isRecovery(way));
 	return [
 		...(verdict ? [wayInWords(verdict.kind), ...wayLines(verdict), ''] : []),
 		...assessments.flatMap(each => [each.host.name, ...factsOf(each, decision).map(line => `  ${line}`), '']),
@@ -22,6 +23,7 @@ export function surveyText(
 		...section(t('Snapshots of another cluster with the same ID (not offered)'), foreignSnapshots.map(snapshotLine)),
 		...(best ? [t('Recommended: {0}', wayInWords(best.kind)), ...wayLines(best), ''] : []),
 		...others.flatMap(way => [t('Alternative: {0}', wayInWords(way.kind)), ...wayLines(way), '']),
+		...section(t('Not offered'), verdict?.kind === 'read-hosts' || !decision.withheld ? [] : [decision.withheld]),
 	].join('\n');
 }
 
@@ -48,9 +50,10 @@ export function wayInWords(kind: Way['kind']): string {
 		'stop-new-cluster': t('stop the new cluster that a member started without its data'),
 		start: t('start the stopped members (start)'),
 		replace: t(
-			'The cluster has quorum, there is nothing to recover. Replace lost members with "quorum member replace".',
+			'The cluster has quorum, there is nothing to recover. Replace lost members with "quorum member replace NAME".',
 		),
 		connect: t('Enough members are running, so a recovery does not help. Run "quorum diagnose" to find the cause.'),
+		'read-hosts': t('No recovery is recommended while the data of a member is not known.'),
 		'force-new-cluster': t('start a new cluster from the best files and rejoin the other members (force-new-cluster)'),
 		'restore-snapshot': t('restore a snapshot (restore-snapshot)'),
 	}[kind];
@@ -75,21 +78,33 @@ function lookLines({ look, data }: Assessed): string[] {
 	if (!look) {
 		return [];
 	}
-	const running = look.process ? t('etcd is running (PID {0})', look.process.pid) : t('etcd is not running');
-	const by = look.supervisor === 'none' ? t('no manifest or service that starts etcd was found') : look.supervisor;
+	const { process, otherProcesses = [], liveManifests = [] } = look;
+	const stopped = look.unclear && otherProcesses.length > 0 ? t('etcd may be running') : t('etcd is not running');
+	const running = process ? t('etcd is running (PID {0})', process.pid) : stopped;
+	const by =
+		look.supervisor === 'none'
+			? t('no manifest or service that starts etcd was found')
+			: (look.unit ?? look.supervisor);
 	return [
 		[running, by, ...(look.version === undefined ? [] : [look.version])].join(', '),
 		...(look.exit ? [t('Cause: {0}.', look.exit.because), t('Log of {0}: {1}', 'etcd', look.exit.line)] : []),
 		...(look.manifest?.isLive === false ? [t('Its manifest was moved to {0}.', look.manifest.path)] : []),
+		...(liveManifests.length > 1
+			? [t('The kubelet reads several manifests of etcd: {0}', liveManifests.join(', '))]
+			: []),
+		...(otherProcesses.length > 0 ? [t('Other etcd processes: PID {0}', otherProcesses.join(', '))] : []),
+		...(look.dataDir === undefined ? [] : [t('Data directory: {0}', look.dataDir)]),
 		...(data?.freeBytes === undefined ? [] : [t('Free disk space: {0}', formatBytes(data.freeBytes))]),
 	];
 }
 
-function diskLines({ host, disk, unread }: Assessed, { ranking }: Decision): string[] {
-	const rank = ranking.find(each => each.host === host.name)?.rank;
-	if (!disk || !rank) {
-		return [unread === undefined ? t('No etcd data files found.') : t('Cannot read the etcd data files: {0}', unread)];
+function diskLines(assessment: Assessed, { ranking }: Decision): string[] {
+	const data = dataStateOf(assessment);
+	const rank = ranking.find(each => each.host === assessment.host.name)?.rank;
+	if (data.kind !== 'read' || !rank) {
+		return [data.kind === 'unknown' ? t('Could not check: {0}', data.reason) : t('No etcd data files found.')];
 	}
+	const { disk } = data;
 	return [
 		t('Member ID {0}, cluster ID {1}', disk.memberId ?? '?', disk.clusterId ?? '?'),
 		t(

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { isAssessed, type Assessment } from './assessment.ts';
+import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
 
 /** A sentence for each member whose data a plan does not use. */
@@ -16,7 +16,8 @@ export function unusedMembers(
 		}
 		const rank = ranking.find(({ host }) => host === name)?.rank;
 		if (!rank) {
-			return [t('{0} is not used: {1}', name, each.unread ?? t('it has no etcd data.'))];
+			const data = dataStateOf(each);
+			return [t('{0} is not used: {1}', name, data.kind === 'unknown' ? data.reason : t('it has no etcd data.'))];
 		}
 		if (rank.obstacles.length > 0) {
 			return [t('{0} is not used: {1}', name, rank.obstacles.map(({ message }) => message).join(' '))];

@@ -9,6 +9,8 @@ export interface Obstacle {
 		| 'other-cluster'
 		| 'new-cluster'
 		| 'removed'
+		| 'not-listed'
+		| 'members-unknown'
 		| 'not-a-voter'
 		| 'corrupt'
 		| 'damaged'
@@ -51,7 +53,7 @@ export interface DiskComparison {
 	readonly ranked: readonly RankedDisk[];
 	/** The best one without obstacles. */
 	readonly best?: RankedDisk;
-	/** From the database with the highest raft index. */
+	/** From the undamaged database with the highest raft index, if there is one. */
 	readonly members: readonly Member[];
 	/** Members without files in this comparison. */
 	readonly unseen: readonly Member[];
@@ -99,13 +101,18 @@ export function committedOf({ log, database }: MemberDisk): number | undefined {
  * Whether a member lost its data and bootstrapped a new cluster with the same ID: it is the only voter although it had
  * joined a cluster, or its Kubernetes is newer than that of another member.
  */
-function isNewCluster({ memberId, database, log }: MemberDisk, others: readonly MemberDisk[]): boolean {
+function isNewCluster(disk: MemberDisk, others: readonly MemberDisk[]): boolean {
+	const { memberId, database, log } = disk;
 	if (!database || memberId === undefined) {
 		return false;
 	}
 	const { members, removedMembers, createdAt, consistentIndex = 0 } = database;
 	const known = [...members.map(({ id }) => id), ...removedMembers];
-	const isAlone = members.length === 1 && known[0] === memberId && (log?.lastChangeIndex ?? 0) <= consistentIndex;
+	const isAlone =
+		hasWholeList(disk) &&
+		members.length === 1 &&
+		known[0] === memberId &&
+		(log?.lastChangeIndex ?? 0) <= consistentIndex;
 	return others.some(({ database: other }) => {
 		const isLater = createdAt !== undefined && other?.createdAt !== undefined && createdAt > other.createdAt;
 		const isJoined = other !== undefined && other.members.length > 1;
@@ -154,9 +161,14 @@ function* obstaclesOf(disk: MemberDisk, clusterId: string | undefined): Generato
 	if (disk.isMixed) {
 		yield { kind: 'being-written', message: t('etcd was writing while the files were read. Stop etcd first.') };
 	}
-	if (log && database && isRemoved(disk)) {
+	const membership = log && database && membershipOf(disk);
+	if (membership === 'removed') {
 		yield { kind: 'removed', message: t('Member {0} was removed from the cluster.', memberId) };
-	} else if (log && database && !isVoter(disk)) {
+	} else if (membership === 'not-listed') {
+		yield { kind: 'not-listed', message: t('Member {0} is not in the member list of its database.', memberId) };
+	} else if (membership === 'unknown') {
+		yield { kind: 'members-unknown', message: t('The member list could not be read.') };
+	} else if (membership === 'listed' && !isVoter(disk)) {
 		yield { kind: 'not-a-voter', message: t('Member {0} is not a voter.', memberId) };
 	}
 	if (database?.alarms.some(alarm => alarm.alarm === 'CORRUPT' && [memberId, '0'].includes(alarm.memberId))) {
@@ -170,13 +182,28 @@ function* obstaclesOf(disk: MemberDisk, clusterId: string | undefined): Generato
 	}
 }
 
-/** Whether the member's own database lists it as removed, or does not list it as a member. */
-export function isRemoved({ memberId, database }: MemberDisk): boolean {
-	return (
-		memberId !== undefined &&
-		database !== undefined &&
-		(database.removedMembers.includes(memberId) || !database.members.some(({ id }) => id === memberId))
-	);
+/** What the member's own database says about it. A damaged database can lack any part of the list. */
+export function membershipOf(disk: MemberDisk): 'listed' | 'removed' | 'not-listed' | 'unknown' {
+	const { memberId, database } = disk;
+	if (memberId === undefined || !database) {
+		return 'unknown';
+	}
+	if (database.removedMembers.includes(memberId)) {
+		return 'removed';
+	}
+	if (database.members.some(({ id }) => id === memberId)) {
+		return 'listed';
+	}
+	return hasWholeList(disk) ? 'not-listed' : 'unknown';
+}
+
+/** Whether the member's own database lists it as removed, or has a complete member list without it. */
+export function isRemoved(disk: MemberDisk): boolean {
+	return ['removed', 'not-listed'].includes(membershipOf(disk));
+}
+
+function hasWholeList({ database, damages, isMixed }: MemberDisk): boolean {
+	return Boolean(database?.members.length) && !isMixed && !damages.kept.some(({ part }) => part === 'database');
 }
 
 function isVoter({ memberId, database }: MemberDisk): boolean {
@@ -208,8 +235,10 @@ function byWorth(a: RankedDisk, b: RankedDisk): number {
 }
 
 function furthestDatabase(disks: readonly MemberDisk[]): StoredDatabase | undefined {
-	const databases = disks.map(({ database }) => database).filter(database => database !== undefined);
-	return databases.sort((a, b) => (b.consistentIndex ?? 0) - (a.consistentIndex ?? 0))[0];
+	const indexOf = ({ database }: MemberDisk) => database?.consistentIndex ?? 0;
+	return disks
+		.filter(({ database }) => database !== undefined)
+		.sort((a, b) => Number(hasWholeList(b)) - Number(hasWholeList(a)) || indexOf(b) - indexOf(a))[0]?.database;
 }
 
 function mostFrequent(values: readonly string[]): string | undefined {

@@ -1,22 +1,26 @@
 import { join } from 'node:path';
-import { certificateOf, parsePem } from '../../../net/certificates.ts';
-import { copyMember, probeLeader, lookAtData, lookAtHost, type Looker } from '../ssh/look-at-host.ts';
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import type { HostData } from '../../../host/data-directory.ts';
+import { tlsFilesOf } from '../../../host/leader.ts';
+import type { HostLook } from '../../../host/look.ts';
+import { lookAtData, lookAtHost, probeLeader } from '../../../host/node/collect.ts';
+import { copyMember, isExactCopy } from '../../../host/node/copy-member.ts';
+import { openRootShell, type HostShell } from '../../../host/node/shell.ts';
 import type { MemberDisk } from '../../../model/disk-facts.ts';
+import type { Access } from '../../../net/access.ts';
+import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
-import {
-	dataDirOf,
-	type Assessed,
-	type Assessment,
-	type HostCertificate,
-	type RecoveryHost,
-} from '../../recovery/assessment.ts';
-import type { HostData, HostLook } from '../../recovery/look.ts';
+import { UnreachableError } from '../../../net/ssh/ssh.ts';
+import { isLogIncomplete } from '../../../storage/analysis/disk-comparison.ts';
 import { readDisks } from '../../../storage/inspect/inspect-report.ts';
+import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
+import { askMembers } from './ask-members.ts';
 
 export interface AssessHost {
 	readonly signal: AbortSignal;
+	/** For requests from this machine to the members. */
+	readonly access?: Access | undefined;
 	progress(host: string, message: string): void;
 }
 
@@ -29,53 +33,101 @@ export interface Folders {
  * Inspects all hosts in parallel and reads a copy of their etcd files. Read-only on the hosts; the copies stay in one folder
  * per host below `copies`. An unreachable host uses its own time limit and stays in the list.
  */
-export function assess(
+export async function assess(
 	hosts: readonly RecoveryHost[],
 	secrets: Readonly<Record<string, HostSecrets>>,
-	folders: Folders,
+	{ copies, sharing }: Folders,
 	face: AssessHost,
 ): Promise<Assessment[]> {
-	return Promise.all(
-		hosts.map(async (host): Promise<Assessment> => {
-			try {
-				return 'folder' in host
-					? { host, certificates: [], ...(await readCopy(host.folder, face.signal)) }
-					: { host, ...(await assessOverSsh(host, secrets[host.name], folders, face)) };
-			} catch (error) {
-				face.signal.throwIfAborted();
-				if (error instanceof ExpectedError) {
-					return { host, unreachable: error.message };
-				}
-				throw error;
+	const { signal } = face;
+	const shells = new Map<string, HostShell>();
+	const assessOne = async (host: RecoveryHost): Promise<Assessment> => {
+		if ('folder' in host) {
+			return { host, certificates: [], ...(await readFolder(host.folder, signal)) };
+		}
+		if (!('ssh' in host)) {
+			return { host, unreachable: t('It was declared lost.') };
+		}
+		try {
+			face.progress(host.name, t('detecting how etcd runs'));
+			const shell = await openRootShell(host.ssh, { secrets: secrets[host.name], signal, sharing });
+			const look = await lookAtHost(shell, host);
+			shells.set(host.name, shell);
+			return {
+				host: { ...host, ssh: shell.host },
+				...(await assessMember(shell, look, join(copies, host.name), face)),
+			};
+		} catch (error) {
+			signal.throwIfAborted();
+			if (error instanceof ExpectedError) {
+				return { host, unreachable: error.message, responds: !(error instanceof UnreachableError) };
 			}
-		}),
-	);
+			throw error;
+		}
+	};
+	return askMembers(await Promise.all(hosts.map(assessOne)), shells, face.access, signal);
 }
 
-async function assessOverSsh(
-	{ name, ssh, manifestBackup }: Extract<RecoveryHost, { readonly ssh: unknown }>,
-	secrets: HostSecrets | undefined,
-	{ copies, sharing }: Folders,
-	{ signal, progress }: AssessHost,
+/** Reads the files of the member on one host through a copy in `folder`, and asks it for its leader. */
+export async function assessMember(
+	shell: HostShell,
+	look: HostLook,
+	folder: string,
+	face: AssessHost,
 ): Promise<Omit<Assessed, 'host'>> {
-	const folder = join(copies, name);
-	const looker: Looker = { host: ssh, secrets, signal, sharing };
-	progress(name, t('detecting how etcd runs'));
-	const look = await lookAtHost(looker, manifestBackup === undefined ? [] : [manifestBackup]);
-	const { certificates, ...data } = await lookAtData(looker, dataDirOf(look), certificateFiles(look));
-	await copyMember(looker, dataDirOf(look), data.files, folder, path => progress(name, t('copying {0}', path)));
-	progress(name, t('reading the copy'));
-	const copy = data.files.length > 0 ? await readCopy(folder, signal) : {};
+	const { isExact, ...files } = await readFiles(shell, look, folder, face);
 	// Checked after the copy, because a cluster with a leader may have written meanwhile.
-	const isLed = await probeLeader(looker, look);
-	return {
-		look,
-		data,
-		certificates: certificates.flatMap(certificateIn),
-		...copy,
-		...(copy.disk && isLed && { disk: asWritten(copy.disk) }),
-		...(isLed !== undefined && { hasLeader: isLed }),
-	};
+	const hasLeader = await probeLeader(shell, look);
+	const { disk, ...assessed } = { look, hasLeader, ...files };
+	if (disk && hasLeader) {
+		return { ...assessed, disk: asWritten(disk) };
+	}
+	if (disk && looksDamaged(disk) && !(await isExact?.())) {
+		return {
+			...assessed,
+			unread: t('The files changed while they were copied. Try again, or stop etcd on this host.'),
+		};
+	}
+	return { ...assessed, disk };
+}
+
+type Files = Pick<Assessed, 'certificates' | 'data' | 'disk' | 'unread'> & {
+	readonly isExact?: () => Promise<boolean>;
+};
+
+async function readFiles(
+	shell: HostShell,
+	look: HostLook,
+	folder: string,
+	{ signal, progress }: AssessHost,
+): Promise<Files> {
+	const { dataDir, walDir, unclear } = look;
+	if (unclear !== undefined || dataDir === undefined) {
+		return { certificates: [], unread: unclear };
+	}
+	const paths = tlsFilesOf(look, ['cert-file', 'peer-cert-file', 'trusted-ca-file']).filter(path => path !== '');
+	const { certificates, problem, ...data } = await lookAtData(shell, { dataDir, walDir }, paths);
+	const listed = { data, certificates: certificates.flatMap(certificateIn) };
+	if (problem !== undefined || data.files.length === 0) {
+		return { ...listed, unread: problem };
+	}
+	try {
+		const onFile = (path: string) => progress(shell.name, t('copying {0}', path));
+		const sums = await copyMember(shell, { dataDir, walDir }, data.files, folder, onFile);
+		progress(shell.name, t('reading the copy'));
+		return { ...listed, ...(await readCopy(folder, signal)), isExact: () => isExactCopy(shell, sums) };
+	} catch (error) {
+		signal.throwIfAborted();
+		if (error instanceof ExpectedError) {
+			return { ...listed, unread: error.message };
+		}
+		throw error;
+	}
+}
+
+function looksDamaged(disk: MemberDisk): boolean {
+	const { damages, unread } = disk;
+	return damages.kept.some(({ atEnd, isCut }) => !atEnd || isCut) || unread.length > 0 || isLogIncomplete(disk);
 }
 
 /** Ignores damaged pages that etcd reused during the copy. */
@@ -83,20 +135,23 @@ function asWritten(disk: MemberDisk): MemberDisk {
 	return disk.damages.count === 0 ? disk : { ...disk, isMixed: true, damages: { count: 0, kept: [] } };
 }
 
+/** A part that cannot be read here may only lack a permission. */
+async function readFolder(folder: string, signal: AbortSignal): Promise<Pick<Assessed, 'disk' | 'unread'>> {
+	const read = await readCopy(folder, signal);
+	const reason = read.disk?.unread[0]?.reason;
+	return reason === undefined ? read : { ...read, unread: reason };
+}
+
 async function readCopy(folder: string, signal: AbortSignal): Promise<Pick<Assessed, 'disk' | 'unread'>> {
 	try {
 		const [disk] = await readDisks([folder], signal);
-		return disk ? { disk } : {};
+		return { disk };
 	} catch (error) {
 		if (error instanceof ExpectedError) {
 			return { unread: messageOf(error) };
 		}
 		throw error;
 	}
-}
-
-function certificateFiles({ flags }: HostLook): string[] {
-	return ['cert-file', 'peer-cert-file', 'trusted-ca-file'].flatMap(flag => flags[flag] ?? []);
 }
 
 function certificateIn({ path, pem }: HostData['certificates'][number]): readonly HostCertificate[] {

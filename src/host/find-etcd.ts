@@ -1,0 +1,223 @@
+import { t } from '../base/localize.ts';
+import { programOf } from '../base/shell-words.ts';
+import { isMember, setupOf, variablesIn, type EtcdSetup } from './etcd-setup.ts';
+import type { HostFacts } from './host-facts.ts';
+import { absolutePath, isInside } from './paths.ts';
+import { filesIn, livePodsOf, movedPodsOf, podOf, type EtcdPod } from './static-pods.ts';
+import { defaultUnit, etcdUnitsOf, type EtcdUnit } from './systemd-unit.ts';
+
+/** What the user says about the etcd of a host. */
+export interface EtcdHints {
+	/** Where its manifest was moved. */
+	readonly manifestBackup?: string | undefined;
+	readonly unit?: string | undefined;
+	/** On the host. */
+	readonly dataDir?: string | undefined;
+}
+
+export interface EtcdProcess extends EtcdSetup {
+	readonly pid: number;
+	readonly argv: readonly string[];
+	/** Device and inode of the database that it has open. */
+	readonly database: string | undefined;
+}
+
+/** The etcd of a host, among all that are set up or run there. */
+export type FoundEtcd = {
+	readonly process?: EtcdProcess | undefined;
+	readonly setup: EtcdSetup;
+} & (
+	| { readonly supervisor: 'static-pod'; readonly setup: EtcdPod; readonly liveManifests: readonly string[] }
+	| { readonly supervisor: 'systemd'; readonly setup: EtcdUnit }
+	| { readonly supervisor: 'k3s' | 'rke2' | 'none' }
+);
+
+export function processesOf(facts: HostFacts): EtcdProcess[] {
+	return facts.all('process').flatMap(({ subject, text }) => {
+		const argv = text.split('\0').filter(word => word !== '');
+		const args = argv.slice(1);
+		const variables = variablesIn(facts.get('variables', subject)?.split('\n') ?? []);
+		const setup = setupOf(facts, { args, variables, directory: facts.get('directory', subject)?.trim() });
+		const database = facts.get('database', subject)?.trim() || undefined;
+		// A zombie has no arguments.
+		return argv.length > 0 && isMember(args) ? [{ ...setup, pid: Number(subject), argv, database }] : [];
+	});
+}
+
+export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): FoundEtcd {
+	const processes = processesOf(facts);
+	const live = isInside(folder, '/var/lib/rancher') ? [] : livePodsOf(facts, folder);
+	const rancher = (['rke2', 'k3s'] as const).find(name => facts.get(name) !== undefined);
+	if (rancher && live.length === 0 && hints.unit === undefined) {
+		return embeddedEtcd(facts, rancher, processes);
+	}
+	const [setup, ...others] = candidatesOf(facts, folder, live, hints);
+	if (setup && others.length > 0) {
+		const names = [setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path));
+		return notFound(t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')));
+	}
+	if (!setup) {
+		return hints.unit === undefined
+			? withoutSupervisor(facts, processes, hints)
+			: notFound(t('The unit {0} was not found.', hints.unit));
+	}
+	if ('unit' in setup) {
+		const process = processes.find(({ pid }) => pid === setup.mainPid) ?? processOf(facts, setup, processes);
+		// What a script passes to etcd is known only while it runs.
+		const actual = process?.dataDir && (setup.isDataDirAssumed || setup.unclear) ? pathsOf(process) : {};
+		return {
+			supervisor: 'systemd',
+			process,
+			setup: verified(facts, declared({ ...setup, ...actual }, hints), process),
+		};
+	}
+	const copies = live.filter(({ name, dataDir }) => name === setup.name || (dataDir && dataDir === setup.dataDir));
+	const process = processOf(facts, setup, processes);
+	const liveManifests = [...new Set([setup, ...copies].filter(each => each.manifest.isLive).map(pathOf))];
+	const unclear = doubtAbout(facts, folder, setup, copies, process) ?? setup.unclear;
+	return {
+		supervisor: 'static-pod',
+		process,
+		liveManifests,
+		setup: verified(facts, declared({ ...setup, unclear }, hints), process),
+	};
+}
+
+/** The setups that can be the cluster's etcd. Each rule narrows them down, unless none would remain. */
+function candidatesOf(
+	facts: HostFacts,
+	folder: string,
+	live: readonly EtcdPod[],
+	{ unit, manifestBackup, dataDir }: EtcdHints,
+): (EtcdPod | EtcdUnit)[] {
+	const units = etcdUnitsOf(facts, unit);
+	if (unit !== undefined) {
+		return units.filter(each => each.unit === unit);
+	}
+	const named = manifestBackup && podOf(facts, manifestBackup, facts.ask('file', manifestBackup) ?? '', folder);
+	const moved = named ? [named] : live.some(({ name }) => name === 'etcd') ? [] : movedPodsOf(facts, folder);
+	const isWanted = (each: EtcdSetup) => dataDir !== undefined && each.dataDir === absolutePath(dataDir);
+	const isOpen = (each: EtcdSetup) => processesOf(facts).some(process => hasOpen(facts, process, each));
+	const pods = [...Map.groupBy([...live, ...moved], ({ name }) => name).values()].flatMap(all => {
+		const copies = narrow(all, ({ manifest }) => manifest.isLive);
+		return narrow(narrow(copies, isOpen), isWanted).slice(0, 1);
+	});
+	const isInUse = (each: EtcdPod | EtcdUnit) => ('unit' in each ? each.mainPid > 0 : each.manifest.isLive);
+	const rules: ((each: EtcdPod | EtcdUnit) => boolean)[] = [
+		isWanted,
+		each => !('unit' in each) && named !== undefined && named !== '' && each.name === named.name,
+		// Debian's package starts an etcd without peers, also if it was installed only for etcdctl.
+		each =>
+			each.flags['initial-advertise-peer-urls'] !== undefined ||
+			!('unit' in each && each.dataDir?.endsWith('/default')),
+		each => ('unit' in each ? each.unit === defaultUnit : each.name === 'etcd'),
+	];
+	const left = rules.reduce(narrow, [...units, ...pods]);
+	// For one data directory, all describe the same member.
+	return left.every(each => each.dataDir === left[0]?.dataDir) ? narrow(left, isInUse).slice(0, 1) : left;
+}
+
+function narrow<T>(all: readonly T[], keep: (each: T) => boolean): T[] {
+	return all.some(keep) ? all.filter(keep) : [...all];
+}
+
+function pathOf({ manifest }: EtcdPod): string {
+	return manifest.path;
+}
+
+function pathsOf({ flags, configFile, dataDir, walDir }: EtcdSetup): EtcdSetup {
+	return { flags, configFile, dataDir, walDir, isDataDirAssumed: true, unclear: undefined };
+}
+
+/** The kubelet starts any one of several manifests of a pod. */
+function doubtAbout(
+	facts: HostFacts,
+	folder: string,
+	pod: EtcdPod,
+	copies: readonly EtcdPod[],
+	process: EtcdProcess | undefined,
+): string | undefined {
+	const other = copies.find(({ dataDir }) => dataDir !== pod.dataDir);
+	if (other && !(process && hasOpen(facts, process, pod))) {
+		return t(
+			'The kubelet reads both {0} and {1}, which have different data directories. Move the outdated one out of {2}.',
+			pathOf(pod),
+			pathOf(other),
+			folder,
+		);
+	}
+	const invalid = filesIn(facts, folder).find(
+		({ subject, text }) =>
+			(subject.endsWith('/etcd.yaml') || yamlNameIn(text) === pod.name) && !podOf(facts, subject, text, folder),
+	);
+	return invalid && t('The manifest {0} is invalid, or does not start etcd directly.', invalid.subject);
+}
+
+function yamlNameIn(text: string): string | undefined {
+	return /^metadata:\n(?:[ \t].*\n)*? {2}name: (\S+)/m.exec(text)?.[1];
+}
+
+function hasOpen(facts: HostFacts, { database }: EtcdProcess, { dataDir }: EtcdSetup): boolean {
+	return (
+		database !== undefined &&
+		dataDir !== undefined &&
+		facts.ask('inode', `${dataDir}/member/snap/db`)?.trim() === database
+	);
+}
+
+/** Paths do not identify a process, because each container has its own. */
+function processOf(facts: HostFacts, setup: EtcdSetup, processes: readonly EtcdProcess[]): EtcdProcess | undefined {
+	const isSame = ({ flags }: EtcdProcess) =>
+		['name', 'initial-advertise-peer-urls'].every(flag => flags[flag] === setup.flags[flag]) &&
+		flags['name'] !== undefined;
+	return processes.find(each => hasOpen(facts, each, setup)) ?? processes.find(isSame);
+}
+
+/** The user's word replaces a guess or a gap, but not what the host clearly says. */
+function declared<T extends EtcdSetup>(setup: T, { dataDir }: EtcdHints): T {
+	if (dataDir === undefined || setup.dataDir === absolutePath(dataDir)) {
+		return setup;
+	}
+	if (setup.dataDir === undefined || setup.isDataDirAssumed) {
+		return { ...setup, dataDir: absolutePath(dataDir), isDataDirAssumed: true, unclear: undefined };
+	}
+	return { ...setup, unclear: t('etcd is set up with the data directory {0}, not {1}.', setup.dataDir, dataDir) };
+}
+
+/** A running etcd shows whether the directory is the right one. */
+function verified<T extends EtcdSetup>(facts: HostFacts, setup: T, process: EtcdProcess | undefined): T {
+	if (process?.database === undefined || setup.unclear !== undefined || hasOpen(facts, process, setup)) {
+		return setup;
+	}
+	const unclear = t(
+		'etcd (PID {0}) uses a database that is not in {1}. Its configuration was changed, or its files were moved or deleted.',
+		process.pid,
+		setup.dataDir ?? '',
+	);
+	return { ...setup, unclear };
+}
+
+function embeddedEtcd(facts: HostFacts, name: 'k3s' | 'rke2', processes: readonly EtcdProcess[]): FoundEtcd {
+	const dataDir = `/var/lib/rancher/${name}/server/db/etcd`;
+	const generated = setupOf(facts, { args: [`--config-file=${dataDir}/config`], variables: {} });
+	const setup = generated.unclear === undefined ? generated : { flags: { 'data-dir': dataDir }, dataDir };
+	const server = processes.find(({ argv }) => programOf(argv[0]).startsWith('k3s'));
+	return { supervisor: name, setup, process: processOf(facts, setup, processes) ?? server };
+}
+
+/** Only a process on a directory of the host counts: any pod on a node can run an etcd. */
+function withoutSupervisor(facts: HostFacts, processes: readonly EtcdProcess[], hints: EtcdHints): FoundEtcd {
+	const given = hints.dataDir === undefined ? undefined : declared<EtcdSetup>({ flags: {} }, hints);
+	const [process, ...others] = processes.filter(each => hasOpen(facts, each, given ?? each));
+	if (given || (process && others.length === 0)) {
+		const setup = { ...(process && pathsOf(process)), ...given, flags: process?.flags ?? {} };
+		return { supervisor: 'none', process, setup };
+	}
+	return notFound(
+		t('It is not known where etcd keeps its data. Set "backedup_manifest", "unit" or "data_dir" in the hosts file.'),
+	);
+}
+
+function notFound(unclear: string): FoundEtcd {
+	return { supervisor: 'none', setup: { flags: {}, unclear } };
+}

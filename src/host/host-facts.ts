@@ -1,0 +1,50 @@
+/** One value that a script printed with `put`. */
+export interface Entry {
+	readonly kind: string;
+	/** A path, a unit or a process ID; can be empty. */
+	readonly subject: string;
+	readonly text: string;
+}
+
+/** Defines `put NAME`, which prints its input as one line for `HostFacts`. */
+export const putFunction = `put() { printf '%s\\t' "$1"; base64 | tr -d '\\n'; echo; }`;
+
+/** What `answerScript` can add about a path. */
+export type Question = 'file' | 'environment' | 'config' | 'folder' | 'moved' | 'inode' | 'version';
+
+/**
+ * The output of the scripts that ran on a host so far. Which files matter is often written in other files, so a reader asks for
+ * what it needs, and the collector repeats it until no question is open.
+ */
+export class HostFacts {
+	/** Questions without an answer, as arguments of `answerScript`. */
+	readonly open = new Set<string>();
+	readonly #entries: readonly Entry[];
+
+	constructor(output: string) {
+		this.#entries = output.split('\n').flatMap(line => {
+			const [, kind, subject = '', base64 = ''] = /^(\w+)(?: (.*))?\t([A-Za-z\d+/]*={0,2})$/.exec(line) ?? [];
+			return kind === undefined || base64.length % 4 !== 0 ? [] : [{ kind, subject, text: decode(base64) }];
+		});
+	}
+
+	all(kind: string): Entry[] {
+		return this.#entries.filter(entry => entry.kind === kind);
+	}
+
+	get(kind: string, subject?: string): string | undefined {
+		return this.all(kind).find(entry => subject === undefined || entry.subject === subject)?.text;
+	}
+
+	/** Undefined if the host has no such thing, or was not asked yet. */
+	ask(question: Question, path: string): string | undefined {
+		if (this.get('asked', `${question} ${path}`) === undefined) {
+			this.open.add(`${question} ${path}`);
+		}
+		return this.get(question, path);
+	}
+}
+
+function decode(base64: string): string {
+	return new TextDecoder().decode(Uint8Array.from(atob(base64), char => char.charCodeAt(0)));
+}

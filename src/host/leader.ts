@@ -1,0 +1,79 @@
+import { putFunction } from './host-facts.ts';
+import type { EtcdSetup } from './etcd-setup.ts';
+import { hostPathOf } from './paths.ts';
+
+/** Defines `page URL`, which prints the metrics of a member. Takes CA, certificate, and key from the arguments. */
+const pageFunction = `
+ca=$1 cert=$2 key=$3
+shift 3
+page() {
+	if command -v curl >/dev/null 2>&1; then
+		curl -q -fsg --noproxy '*' -m 5 \${ca:+--cacert "$ca"} \${cert:+--cert "$cert"} \${key:+--key "$key"} "$1/metrics"
+	else
+		wget -q --no-proxy -T 5 -t 1 -O - \${ca:+--ca-certificate="$ca"} \${cert:+--certificate="$cert"} \${key:+--private-key="$key"} "$1/metrics"
+	fi
+}`;
+
+/**
+ * Sets `value` to the metric `etcd_server_has_leader`, which is 1 only with a quorum; waits for an election to finish.
+ * A learner never starts an election, so it keeps its last leader without a quorum: its value is `learner` if it is still
+ * connected to a peer, and otherwise empty.
+ * Arguments: CA, certificate, and key, or empty, then URLs.
+ */
+export const leaderScript = `${pageFunction}
+for n in 1 2 3 4 5; do
+	value=
+	for url in "$@"; do
+		value=$(page "$url" | sed -n -e 's/^etcd_network_active_peers{.*} 1$/peer/p' \\
+			-e 's/^etcd_server_has_leader //p' -e 's/^etcd_server_is_learner 1$/learner/p')
+		[ -z "$value" ] || break
+	done
+	case $value in
+		*peer*1*learner) value=learner ;;
+		*learner) value= ;;
+		*1) value=1 ;;
+		*0) value=0 ;;
+	esac
+	[ "$value" = 0 ] || break
+	sleep 1
+done
+`;
+
+/** Asks all URLs at once, and prints the lines for `memberStateOf`. Arguments: as for `leaderScript`. */
+export const membersScript = `${putFunction}${pageFunction}
+for url in "$@"; do
+	echo "$(page "$url" | grep -E '^etcd_server_(id|has_leader|is_learner)[ {]' | put "metrics $url")" &
+done
+wait
+`;
+
+/** Uses the server certificate of the running etcd, which kubeadm also issues for client authentication. */
+export function leaderArguments(setup: Pick<EtcdSetup, 'flags' | 'mounts'>): string[] {
+	const urls = ['listen-metrics-urls', 'listen-client-urls', 'advertise-client-urls'].flatMap(
+		flag => setup.flags[flag]?.split(',') ?? [],
+	);
+	return [
+		...tlsFilesOf(setup, ['trusted-ca-file', 'cert-file', 'key-file']),
+		...urls.map(url => url.trim().replace('//0.0.0.0:', '//127.0.0.1:').replace('//[::]:', '//[::1]:')),
+	];
+}
+
+/** The files of these flags on the host; empty for one that is not set. */
+export function tlsFilesOf(setup: Pick<EtcdSetup, 'flags' | 'mounts'>, flags: readonly string[]): string[] {
+	return flags.map(flag => setup.flags[flag]).map(path => (path ? (hostPathOf(setup, path) ?? path) : ''));
+}
+
+/** What a voter says about itself. */
+export interface MemberState {
+	readonly id: string | undefined;
+	readonly hasLeader: boolean;
+}
+
+/** From a page of metrics; undefined if it is not that of a voter. */
+export function memberStateOf(metrics: string): MemberState | undefined {
+	const leader = /^etcd_server_has_leader ([01])$/m.exec(metrics)?.[1];
+	const id = /^etcd_server_id\{server_id="(\w+)"\} 1$/m.exec(metrics)?.[1];
+	return leader === undefined || /^etcd_server_is_learner 1$/m.test(metrics)
+		? undefined
+		: { id, hasLeader: leader === '1' };
+}

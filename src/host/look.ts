@@ -1,0 +1,100 @@
+import { t } from '../base/localize.ts';
+import { plain } from '../base/plain.ts';
+import { withoutSecretsIn } from '../base/secrets.ts';
+import { exitReasonIn } from '../logs/exit-reasons.ts';
+import type { EtcdSetup } from './etcd-setup.ts';
+import { findEtcd, processesOf, type EtcdHints, type FoundEtcd } from './find-etcd.ts';
+import { HostFacts } from './host-facts.ts';
+import { filesIn, staticPodPathOf } from './static-pods.ts';
+
+/** Read-only facts about etcd on a host. `flags` are those of the running process, else of the manifest or unit. */
+export interface HostLook extends EtcdSetup {
+	readonly hostname: string;
+	/** What starts etcd on the host. */
+	readonly supervisor: FoundEtcd['supervisor'];
+	readonly process?: { readonly pid: number; readonly argv: readonly string[] } | undefined;
+	/** PIDs of etcd processes that belong to something else. */
+	readonly otherProcesses?: readonly number[];
+	/** The manifest of the static pod, in the kubelet's folder or where an earlier plan or an administrator moved it. */
+	readonly manifest?: { readonly path: string; readonly text: string; readonly isLive: boolean };
+	/** The kubelet's `staticPodPath`. */
+	readonly manifestFolder?: string;
+	/** Every file with which the kubelet would start this etcd, `manifest` first. */
+	readonly liveManifests?: readonly string[];
+	readonly unit?: string;
+	/** The command line in the systemd unit. */
+	readonly execStart?: string | undefined;
+	readonly version?: string | undefined;
+	/** Programs that can restore a snapshot, with their etcd version; `ctr` can run those in images. */
+	readonly tools: Readonly<Record<string, string>>;
+	/** Whether the host has an API server as a static pod, also one that a plan has stopped. */
+	readonly hasApiServer: boolean;
+	/** The line at the end of its log that says why etcd has exited, if it is a known reason. */
+	readonly exit?: { readonly because: string; readonly line: string } | undefined;
+}
+
+/** From the output of `lookScript` and `answerScript`. */
+export function readLook(output: string, hints: EtcdHints = {}): HostLook {
+	return lookOf(new HostFacts(output), hints);
+}
+
+export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
+	const manifestFolder = staticPodPathOf(facts);
+	const found = findEtcd(facts, manifestFolder, hints);
+	const { supervisor, setup, process } = found;
+	const hostname = facts.get('hostname')?.trim() ?? '';
+	const log = facts.get('log', found.supervisor === 'systemd' ? found.setup.unit : supervisor) ?? '';
+	const exit = exitReasonIn(fatalLinesIn(log), hostname);
+	const [failed] = facts.all('failed');
+	// The configuration file of a process in a container cannot be found by its path.
+	const isOwn =
+		process?.unclear === undefined && setup.configFile === undefined && !['k3s', 'rke2'].includes(supervisor);
+	return {
+		hostname,
+		supervisor,
+		process: process && { pid: process.pid, argv: process.argv },
+		otherProcesses: processesOf(facts).flatMap(({ pid }) => (pid === process?.pid ? [] : [pid])),
+		flags: process && isOwn ? process.flags : setup.flags,
+		mounts: setup.mounts,
+		configFile: setup.configFile,
+		dataDir: setup.dataDir,
+		walDir: setup.walDir,
+		isDataDirAssumed: setup.isDataDirAssumed,
+		unclear: failed ? t('Cannot read {0}.', failed.subject) : setup.unclear,
+		manifestFolder,
+		...supervisorFactsOf(facts, found),
+		tools: Object.fromEntries(facts.all('tool').map(({ subject, text }) => [subject, versionIn(text) ?? ''])),
+		hasApiServer:
+			facts.get('apiserver') !== undefined ||
+			filesIn(facts, manifestFolder).some(
+				({ subject, text }) => subject.endsWith('/kube-apiserver.yaml') || /image"?:.*kube-apiserver/.test(text),
+			),
+		exit: exit && { because: exit.because, line: plain(exit.line, 200) },
+	};
+}
+
+function supervisorFactsOf(facts: HostFacts, found: FoundEtcd): Partial<HostLook> {
+	if (found.supervisor === 'static-pod') {
+		const { manifest, image } = found.setup;
+		return { manifest, liveManifests: found.liveManifests, version: /etcd:v?(\d+\.\d+\.\d+)/.exec(image)?.[1] };
+	}
+	if (found.supervisor !== 'systemd') {
+		return {};
+	}
+	const { unit, execStart, program } = found.setup;
+	const version = execStart === undefined ? undefined : (facts.ask('version', program) ?? facts.get('version', ''));
+	return { unit, execStart, version: versionIn(version ?? '') };
+}
+
+/** Fatal lines since the last successful start or clean stop. */
+function fatalLinesIn(log: string): string[] {
+	const lines = withoutSecretsIn(log).split('\n');
+	const last = lines.findLastIndex(line => /ready to serve client requests|received signal; shutting down/.test(line));
+	return lines
+		.slice(last + 1)
+		.filter(line => /"level":"(?:fatal|panic)"| C \| |panic: |flag provided but|failed to verify flags/.test(line));
+}
+
+function versionIn(text: string): string | undefined {
+	return /(?<!\d)\d+\.\d+\.\d+/.exec(text)?.[0];
+}

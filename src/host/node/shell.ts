@@ -1,0 +1,67 @@
+import { once } from 'node:events';
+import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
+import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { startProgram } from '../../base/node/start-program.ts';
+import type { HostSecrets, SshHost } from '../../net/ssh/ssh-host.ts';
+import { runOnHost, succeedOnHost, type Ran } from '../../net/ssh/ssh.ts';
+
+/** Runs commands on one host. */
+export interface HostShell {
+	readonly name: string;
+	/** `into` receives the output instead of the result. Throws `ExpectedError` if the command did not run to its end. */
+	run(argv: readonly string[], options?: ShellOptions): Promise<Ran>;
+}
+
+interface ShellOptions {
+	readonly timeoutMs?: number;
+	readonly into?: (output: Readable) => Promise<void>;
+}
+
+interface Login {
+	readonly secrets: HostSecrets | undefined;
+	readonly signal: AbortSignal;
+	/** Folder for the sockets of shared connections. */
+	readonly sharing: string;
+}
+
+/** Time limit for commands that do not copy data. */
+export const lookMs = 30_000;
+
+/** A shell of root, who alone sees all files and processes. `host` says whether that takes sudo. */
+export async function openRootShell(given: SshHost, login: Login): Promise<HostShell & { readonly host: SshHost }> {
+	const signal = within(login.signal, lookMs);
+	const user = await succeedOnHost({ ...given, sudo: false }, ['id', '-u'], { ...login, signal });
+	const host = { ...given, sudo: user.trim() !== '0' };
+	return {
+		name: host.name,
+		host,
+		run: (argv, { timeoutMs, ...options } = {}) =>
+			runOnHost(host, argv, { ...login, ...options, signal: within(login.signal, timeoutMs) }),
+	};
+}
+
+/** A shell on this machine, with the rights of this process. */
+export function localShell(name: string, signal: AbortSignal): HostShell {
+	return {
+		name,
+		async run([program = '', ...args], { timeoutMs, into } = {}) {
+			const child = startProgram(program, args, {
+				stdio: ['ignore', 'pipe', 'pipe'],
+				signal: within(signal, timeoutMs),
+			});
+			const output = into ? into(child.stdout).then(() => '') : text(child.stdout);
+			try {
+				const [stdout, stderr] = await Promise.all([output, text(child.stderr), once(child, 'close')]);
+				return { code: child.exitCode ?? 1, stdout, stderr };
+			} catch (error) {
+				throw new ExpectedError(t('{0}: {1}', name, messageOf(error)));
+			}
+		},
+	};
+}
+
+function within(signal: AbortSignal, timeoutMs: number | undefined): AbortSignal {
+	return timeoutMs === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+}

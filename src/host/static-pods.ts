@@ -1,0 +1,161 @@
+import * as v from 'valibot';
+import { t } from '../base/localize.ts';
+import { programOf } from '../base/shell-words.ts';
+import { flagValues } from '../config/parse/command-line.ts';
+import { isMember, setupOf, yamlObjectOf, type EtcdSetup } from './etcd-setup.ts';
+import type { Entry, HostFacts } from './host-facts.ts';
+import { keptManifests, manifestFolder } from './look-scripts.ts';
+import { absolutePath, folderOf, isInside } from './paths.ts';
+import { serviceOf } from './systemd-unit.ts';
+
+/** A manifest that starts etcd. */
+export interface EtcdPod extends EtcdSetup {
+	readonly name: string;
+	readonly image: string;
+	readonly manifest: { readonly path: string; readonly text: string; readonly isLive: boolean };
+}
+
+const words = v.nullish(v.array(v.pipe(v.unknown(), v.transform(String))), []);
+const optionalText = v.nullish(v.string());
+
+const podSchema = v.object({
+	metadata: v.nullish(v.object({ name: optionalText })),
+	spec: v.object({
+		containers: v.array(
+			v.object({
+				image: optionalText,
+				command: words,
+				args: words,
+				workingDir: optionalText,
+				env: v.nullish(v.array(v.object({ name: v.string(), value: v.optional(v.unknown()) })), []),
+				volumeMounts: v.nullish(
+					v.array(
+						v.object({ name: v.string(), mountPath: v.string(), subPath: optionalText, subPathExpr: optionalText }),
+					),
+					[],
+				),
+			}),
+		),
+		volumes: v.nullish(
+			v.array(v.object({ name: v.string(), hostPath: v.nullish(v.object({ path: v.string() })) })),
+			[],
+		),
+	}),
+});
+
+/** The `staticPodPath` of the running kubelet, else of its unit, else that of kubeadm. Its flag overrides its files. */
+export function staticPodPathOf(facts: HostFacts): string {
+	const args =
+		facts.get('kubelet')?.split('\0').slice(1) ??
+		serviceOf(facts, 'kubelet.service', facts.get('unit', 'kubelet.service') ?? '')?.args;
+	const flags = flagValues('kubelet', args ?? []);
+	const { config = '/var/lib/kubelet/config.yaml', 'config-dir': dropIns, 'pod-manifest-path': given } = flags;
+	const texts = [
+		facts.ask('config', config),
+		...(dropIns === undefined ? [] : filesIn(facts, absolutePath(dropIns)))
+			.filter(({ subject }) => subject.endsWith('.conf'))
+			.map(({ text }) => text),
+	];
+	const path = texts.map(text => yamlObjectOf(text)?.['staticPodPath']).findLast(each => typeof each === 'string');
+	return absolutePath(given || path || manifestFolder, folderOf(config));
+}
+
+/** The files that the kubelet reads: all without a leading dot, whatever their extension, but none in subfolders. */
+export function filesIn(facts: HostFacts, folder: string): Entry[] {
+	facts.ask('folder', folder);
+	const files = facts.all('file').filter(({ subject }) => isLive(subject, folder));
+	return [...new Map(files.map(file => [file.subject, file])).values()];
+}
+
+function isLive(path: string, folder: string): boolean {
+	return path === folder || (folderOf(path) === folder && !path.startsWith(`${folder}/.`));
+}
+
+/** Those with the usual extension come first, because the others are copies. */
+export function livePodsOf(facts: HostFacts, folder: string): EtcdPod[] {
+	const rankOf = ({ manifest: { path } }: EtcdPod) => (path.endsWith('/etcd.yaml') ? 0 : /\.ya?ml$/.test(path) ? 1 : 2);
+	return filesIn(facts, folder)
+		.flatMap(({ subject, text }) => podOf(facts, subject, text, folder) ?? [])
+		.toSorted((a, b) => rankOf(a) - rankOf(b));
+}
+
+/**
+ * For each pod, the manifest that was moved out of the kubelet's folder last. Moving a file sets its change time and the
+ * modification time of the folder. A manifest that is older than the folder's last change can be an outdated backup.
+ */
+export function movedPodsOf(facts: HostFacts, folder: string): EtcdPod[] {
+	facts.ask('moved', folder);
+	const changeOf = ({ manifest }: EtcdPod) => timeOf(facts.get('changed', manifest.path));
+	const folderChange = timeOf(facts.get('folder', folder));
+	const isLastChange = (pod: EtcdPod) => Math.abs(changeOf(pod) - folderChange) < sameMomentMs;
+	const pods = facts
+		.all('moved')
+		.filter(({ subject }) => !isLive(subject, folder) && !subject.endsWith('/.quorum-etcd.yaml'))
+		.flatMap(({ subject, text }) => podOf(facts, subject, text, folder) ?? [])
+		.toSorted(
+			(a, b) =>
+				Number(isLastChange(b)) - Number(isLastChange(a)) ||
+				Number(isCopyName(a)) - Number(isCopyName(b)) ||
+				changeOf(b) - changeOf(a),
+		);
+	return [...Map.groupBy(pods, ({ name }) => name).values()].flatMap(all => {
+		// A plan moves the manifest and its copies at the same time.
+		const last = all.find(pod => isLastChange(pod) && !isCopyName(pod)) ?? all[0];
+		if (!last || isLastChange(last)) {
+			return last ?? [];
+		}
+		const { path } = last.manifest;
+		const isBackup = isInside(path, keptManifests) || path.includes('/kubeadm-backup-');
+		const isDoubtful =
+			(isBackup && changeOf(last) < folderChange) || all.some(({ dataDir }) => dataDir !== last.dataDir);
+		const unclear = t(
+			'{0} may not be the manifest with which etcd ran last. Set "backedup_manifest" in the hosts file to the right one.',
+			path,
+		);
+		return isDoubtful ? { ...last, unclear } : last;
+	});
+}
+
+/** The two times of one `rename` can differ by a tick of the kernel's clock. */
+const sameMomentMs = 20;
+
+function isCopyName({ manifest }: EtcdPod): boolean {
+	return isInside(manifest.path, keptManifests) && !manifest.path.endsWith('/etcd.yaml');
+}
+
+/** From the format of `stat` in UTC; 0 if there is none. */
+function timeOf(text = ''): number {
+	return Date.parse(`${text.trim().replace(' ', 'T').replace(/ .*/, '').slice(0, 23)}Z`) || 0;
+}
+
+export function podOf(facts: HostFacts, path: string, text: string, folder: string): EtcdPod | undefined {
+	const parsed = v.safeParse(podSchema, text.includes('etcd') ? yamlObjectOf(text) : undefined);
+	const pod = parsed.success ? parsed.output : undefined;
+	const container = pod?.spec.containers.find(({ command, args }) => programOf([...command, ...args][0]) === 'etcd');
+	if (!pod || !container) {
+		return undefined;
+	}
+	const variables: Record<string, string> = {};
+	const expand = (word: string) => word.replace(/\$\((\w+)\)/g, (all, name: string) => variables[name] ?? all);
+	for (const { name, value } of container.env) {
+		// The value of `valueFrom` is not known, and stays a reference.
+		variables[name] = value === undefined ? `$(${name})` : expand(String(value ?? ''));
+	}
+	const args = [...container.command, ...container.args].slice(1).map(expand);
+	const mounts = container.volumeMounts.map(({ name, mountPath, subPath, subPathExpr }) => {
+		const volume = pod.spec.volumes.find(each => each.name === name)?.hostPath?.path;
+		const below = subPath ?? expand(subPathExpr ?? '');
+		return { path: absolutePath(mountPath), hostPath: volume && absolutePath(`${volume}/${below}`) };
+	});
+	const setup = setupOf(facts, { args, variables, mounts, directory: container.workingDir ?? undefined });
+	const own = {
+		name: pod.metadata?.name ?? 'etcd',
+		image: container.image ?? '',
+		manifest: { path, text, isLive: isLive(path, folder) },
+	};
+	if (setup.dataDir?.includes('$(')) {
+		const unclear = t('The data directory {0} contains a variable whose value is not known.', setup.dataDir);
+		return { ...own, flags: setup.flags, mounts, unclear };
+	}
+	return isMember(args) ? { ...setup, ...own } : undefined;
+}
