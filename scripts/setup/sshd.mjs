@@ -1,12 +1,13 @@
 import { aptInstall } from './debian.mjs';
 import { isExecutable, which } from './paths.mjs';
 
-/** The SSH server for test hosts, which use Linux namespaces. */
+/** The SSH server for test hosts, which use Linux namespaces, and the other programs that they run. */
 export async function ensureSshd() {
-	const found = find();
-	if (found) return found;
+	const missing = ['sudo', 'curl', 'wget'].filter(name => !which(name));
+	if (!find()) missing.push('openssh-server', 'openssh-client');
+	if (!isExecutable('/lib/systemd/systemd')) missing.push('systemd');
 	const why = 'The recovery tests start simulated hosts. Run the suite as root on Linux, for example in a container.';
-	await aptInstall(['openssh-server', 'openssh-client'], why);
+	if (missing.length > 0) await aptInstall(missing, why);
 	return find();
 }
 

@@ -1,9 +1,12 @@
 import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
 import { chmodSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
-import { join } from 'node:path';
+import { createServer, type Server } from 'node:http';
+import { connect, type AddressInfo } from 'node:net';
+import { basename, join } from 'node:path';
 import { endChild, run, start } from '../../scripts/setup/exec.mjs';
 import { ensureSshd } from '../../scripts/setup/sshd.mjs';
+import { cgroupFor, removeCgroup } from './cgroups.ts';
 import { freePort } from './ports.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
 
@@ -15,11 +18,15 @@ export interface SshHostsOptions {
 	readonly commands?: Readonly<Record<string, string>>;
 	/** Disk size per host in the format of `mount`; such a disk is lost when the host stops. Default: the machine's disk. */
 	readonly diskSize?: string;
-	/** Password of root, in addition to the key. */
+	/** Password of all users, in addition to the key. */
 	readonly password?: string;
 }
 
-/** A simulated host: a real sshd with separate namespaces and folders, and a test double of the kubelet. */
+/**
+ * A simulated host: a real sshd and systemd with separate namespaces and folders, and a test double of the kubelet. It is
+ * untidy like real ones: the login is `ops`, who needs sudo, and its shell prints text and sets a proxy that refuses all
+ * requests. The user `guest` has no sudo.
+ */
 export class TestHost {
 	readonly name: string;
 	readonly folder: string;
@@ -53,6 +60,7 @@ export class TestHost {
 		if (this.#first) {
 			endChild(this.#first, 'SIGKILL');
 			await this.#ended;
+			await removeCgroup(cgroupOf(this.folder));
 		}
 	}
 
@@ -68,8 +76,10 @@ export class SshHosts {
 	/** For `ssh -F`. */
 	readonly configFile: string;
 	readonly knownHosts: string;
+	readonly #proxy: Server;
 
-	constructor(hosts: readonly TestHost[], dir: string) {
+	constructor(hosts: readonly TestHost[], dir: string, proxy: Server) {
+		this.#proxy = proxy;
 		this.hosts = hosts;
 		this.dir = dir;
 		this.configFile = join(dir, 'ssh_config');
@@ -82,16 +92,17 @@ export class SshHosts {
 		return host;
 	}
 
-	/** Runs a command on a host without the code under test. */
+	/** Runs a command on a host as root, without the code under test, the greeting and the proxy. */
 	run(name: string, script: string, stdin?: string): Promise<string> {
 		const sharing = ['-oControlMaster=auto', `-oControlPath=${this.dir}/%C`, '-oControlPersist=20'];
-		return run('ssh', ['-F', this.configFile, ...sharing, name, script], {
+		return run('ssh', ['-F', this.configFile, ...sharing, '-lroot', '-oSetEnv=TIDY=1', name, script], {
 			...(stdin !== undefined && { input: stdin }),
 		});
 	}
 
 	async close(): Promise<void> {
 		await Promise.all(this.hosts.map(host => host.kill()));
+		this.#proxy.close();
 		removeTempDir(this.dir);
 	}
 }
@@ -102,7 +113,10 @@ export async function startSshHosts(options: SshHostsOptions): Promise<SshHosts>
 	await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-f', join(dir, 'key')]);
 	const hash = options.password === undefined ? '*' : await run('openssl', ['passwd', '-6', options.password]);
 	const hosts = await Promise.all(options.names.map(name => startHost(name, dir, sshd, hash.trim(), options)));
-	const all = new SshHosts(hosts, dir);
+	const proxy = createServer((_, response) => response.writeHead(403).end()).unref();
+	await once(proxy.listen(0, '127.0.0.1'), 'listening');
+	writeFileSync(join(dir, 'bashrc'), bashrc((proxy.address() as AddressInfo).port));
+	const all = new SshHosts(hosts, dir, proxy);
 	const known = hosts.map(
 		({ folder, port }) => `[127.0.0.1]:${port} ${readFileSync(join(folder, 'host_key.pub'), 'utf8')}`,
 	);
@@ -133,22 +147,34 @@ async function startHost(
 	const bin = join(folder, 'bin');
 	mkdirSync(bin);
 	Object.entries(commands).forEach(([command, program]) => symlinkSync(program, join(bin, command)));
-	const systemctl = join(import.meta.dirname, 'systemctl.sh');
-	writeFileSync(join(bin, 'systemctl'), `#!/bin/sh\nexec sh ${systemctl} ${folder} "$@"\n`, { mode: 0o755 });
-	writeFileSync(join(folder, 'sshd_config'), sshdConfig(dir, folder, port));
+	writeFileSync(join(folder, 'sshd_config'), sshdConfig(folder, port));
 	chmodSync(join(folder, 'password-hash'), 0o600);
 	const script = join(import.meta.dirname, 'host-namespace.sh');
 	const kubelet = join(import.meta.dirname, 'static-pod-runner.ts');
 	const own = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc', '--propagation', 'private'];
-	const args = [...own, 'sh', script, folder, diskSize, sshd, process.execPath, kubelet];
+	const args = [...own, 'sh', script, folder, diskSize, sshd, process.execPath, kubelet, cgroupOf(folder)];
 	return new TestHost(name, folder, port, () => start('unshare', args, { stdio: ['ignore', 'ignore', 'inherit'] }));
 }
 
-function sshdConfig(dir: string, folder: string, port: number): string {
+function cgroupOf(folder: string): string {
+	return cgroupFor(`${basename(join(folder, '..'))}-${basename(folder)}`);
+}
+
+function bashrc(proxyPort: number): string {
+	return `[ -z "$TIDY" ] || return 0
+printf 'Welcome\\tto this host'
+echo 'Authorized use only' >&2
+trap 'echo Goodbye; echo Logged out >&2' EXIT
+export http_proxy=http://127.0.0.1:${proxyPort} https_proxy=http://127.0.0.1:${proxyPort}
+`;
+}
+
+function sshdConfig(folder: string, port: number): string {
 	return `ListenAddress 127.0.0.1
 Port ${port}
 HostKey ${join(folder, 'host_key')}
-AuthorizedKeysFile ${join(dir, 'key.pub')}
+AuthorizedKeysFile /etc/ssh/authorized_keys
+AcceptEnv TIDY
 PermitRootLogin yes
 StrictModes no
 UsePAM no
@@ -162,7 +188,7 @@ function configOf({ name, port }: TestHost, { dir, knownHosts }: SshHosts): stri
 	return `Host ${name}
 	HostName 127.0.0.1
 	Port ${port}
-	User root
+	User ops
 	IdentityFile ${join(dir, 'key')}
 	IdentitiesOnly yes
 	UserKnownHostsFile ${knownHosts}

@@ -15,7 +15,7 @@ interface PodMember {
 
 /**
  * A cluster like kubeadm's, with a static pod of etcd on each host, started by a test double of the kubelet. Or like
- * Debian's, with a unit and an environment file, started by a test double of systemd.
+ * Debian's, with a unit and an environment file, started by systemd.
  */
 export class StaticPodCluster {
 	readonly hosts: SshHosts;
@@ -188,5 +188,13 @@ spec:
     - --initial-cluster-state=new
     - --heartbeat-interval=50
     - --election-timeout=500
+    volumeMounts:
+    - name: etcd-data
+      mountPath: /var/lib/etcd
+  volumes:
+  - name: etcd-data
+    hostPath:
+      path: /var/lib/etcd
+      type: DirectoryOrCreate
 `;
 }
