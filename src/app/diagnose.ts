@@ -23,6 +23,8 @@ import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { KeptRun } from '../report/kept-run.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
 import { type Secrets, accessOf, clientsOf, endpointsOf, metricsUrls } from './connect.ts';
+import { votesOf } from '../etcd/analysis/votes.ts';
+import { commandWriter, type CommandAccess } from './command-writer.ts';
 
 export interface DiagnoseOptions {
 	/** Time limit per member in milliseconds, without the metrics window. */
@@ -36,6 +38,8 @@ export interface DiagnoseOptions {
 	readonly keepRuns?: number;
 	/** Also read the logs of healthy etcd pods. */
 	readonly withLogs?: boolean;
+	/** For the commands in actions. */
+	readonly access?: CommandAccess;
 }
 
 /** Callbacks of the user interface. */
@@ -88,7 +92,8 @@ export async function diagnoseCluster(
 			}),
 		};
 		const asked = await askFor(probes, chosen, options, host);
-		return await judgeLive(asked, Object.values(secrets), connection, options, takenAt, host.signal);
+		const judging = { ...options, access: { ...options.access, etcd: connection } };
+		return await judgeLive(asked, Object.values(secrets), connection, judging, takenAt, host.signal);
 	} finally {
 		open.close();
 	}
@@ -124,7 +129,7 @@ export async function judgeAsked(
 }
 
 type Judged = Pick<Connection, 'name' | 'skipVerify'>;
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access'>;
 
 /** Judges collected facts, now or from a recording. */
 export function judgeRun(collected: Collected, connection: Judged, options: Judging, takenAt: number): Run {
@@ -160,6 +165,8 @@ function* judging(collected: Collected, connection: Judged, options: Judging, ta
 		takenAt,
 		notes,
 		causes: allCauses,
+		votes: votesOf(collected.facts),
+		writer: commandWriter(collected.facts, options.access),
 		changes: recentChangesOf(collected.facts),
 		...(state && { state }),
 		...(kubernetes && { kubernetes }),

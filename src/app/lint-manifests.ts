@@ -83,6 +83,7 @@ function causeOf(
 			because: t('{0} on {1} does not start: {2}', component, node, first.message.replace(/[.?!](?: .*)?$/, '')),
 			evidence: [...new Set(errors.map(({ message }) => message))],
 			action: first.remedy,
+			steps: [{ kind: 'manual', text: first.remedy }],
 			impact: 'redundancy',
 			isFallback: false,
 			explains: [...errors, ...followers].map(findingKey),

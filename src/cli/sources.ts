@@ -10,6 +10,8 @@ import { readText } from '../base/node/read-file.ts';
 import type { ConnectionFlags, Flags } from './flags.ts';
 import { userOfTerminal } from './kubernetes-flags.ts';
 import { notify } from './print.ts';
+import type { CommandAccess } from '../app/command-writer.ts';
+import { askPassword } from './ask-password.ts';
 
 /** Source of the facts for a run. */
 export interface Source {
@@ -165,9 +167,19 @@ function optionsOf(flags: Flags): DiagnoseOptions {
 		deep: flags.deep ?? false,
 		settings: defaultSettings,
 		only: flags.check,
+		access: commandAccessOf(flags),
 		...(flags.keepRuns !== undefined && { keepRuns: flags.keepRuns }),
 		...(flags.logs && { withLogs: true }),
 	};
+}
+
+/** A recording has no credentials: its commands get those that are given with it. */
+function commandAccessOf(flags: Flags): CommandAccess {
+	const { connection, passwordFile, passphraseFile } = flags;
+	const variables = Object.keys(process.env).filter(name => name.startsWith('ETCDCTL_'));
+	const etcd = { ...accessFlags(flags), ...(flags.user !== undefined && { user: flags.user.replace(/:.*/s, '') }) };
+	const isGiven = (flags.cacert ?? flags.cert ?? flags.user) !== undefined;
+	return { connection, passwordFile, passphraseFile, variables, etcd: isGiven ? etcd : undefined };
 }
 
 async function connectionOf(flags: ThroughFlags): Promise<{ connection: Connection; password?: string }> {
@@ -239,8 +251,11 @@ async function credentialsOf({
 		throw new ExpectedError(t('--password-file requires --user NAME.'));
 	}
 	const [, name, inline] = /^([^:]*)(?::(.*))?$/s.exec(user ?? '') ?? [];
+	if (user === undefined) {
+		return [];
+	}
 	const password = passwordFile === undefined ? inline : await firstLineOf(passwordFile);
-	return user === undefined ? [] : [name, password];
+	return [name, password ?? process.env['ETCDCTL_PASSWORD'] ?? (await askPassword(name ?? ''))];
 }
 
 async function firstLineOf(path: string): Promise<string> {

@@ -3,9 +3,12 @@ import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import type { Crashes } from './crashes.ts';
+import type { ManualStep, Step } from '../model/action.ts';
+import { actionText } from './action-text.ts';
+import { writeSteps, type CommandWriter } from './commands.ts';
 
 /** A cause answers "why, and what do I do first?"; a check answers "what is wrong?". One file each. */
-export interface Cause<Need extends FactName = FactName, Use extends FactName = FactName> {
+export interface Cause<Need extends FactName = FactName, Use extends FactName = FactName, S extends Step = Step> {
 	readonly id: string;
 	readonly title: string;
 	/** Facts without which the cause cannot be judged. */
@@ -16,11 +19,17 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 	readonly explains: readonly string[];
 	/** Names only the part that failed, not the reason: used if no other cause explains the findings. */
 	readonly isFallback?: true;
-	/** Yields an explanation if the facts prove the cause. Pure. `findings` are those of the checks in `explains`. */
+	/** Set by `manualCause`. Any other cause needs an incident that runs its action on a real cluster. */
+	readonly isManual?: true;
+	/**
+	 * Yields an explanation if the facts prove the cause. Pure. `findings` are those of the checks in `explains`. `restored`
+	 * has the IDs of the members that the actions of more specific causes bring back.
+	 */
 	find(
 		facts: Pick<Facts, Need> & Partial<Pick<Facts, Use>>,
 		findings: readonly Finding[],
-	): Iterable<Explanation & { /** Default: all of `findings`. */ readonly explains?: readonly Finding[] }>;
+		restored: ReadonlySet<string>,
+	): Iterable<Explanation<S> & { /** Default: all of `findings`. */ readonly explains?: readonly Finding[] }>;
 }
 
 /** Infers the facts that a cause needs, then widens the type so that causes fit into one list. */
@@ -29,29 +38,52 @@ export function cause<const Need extends FactName, const Use extends FactName = 
 	return value as unknown as Cause;
 }
 
+/** A cause whose steps only a person can do. */
+export function manualCause<const Need extends FactName, const Use extends FactName = never>(
+	value: Cause<Need, Use, ManualStep>,
+): Cause {
+	return cause({ ...value, isManual: true });
+}
+
 /** Yields every cause that explains at least one finding. */
 export function* findCauses(
 	causes: readonly Cause[],
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
 	crashes: Crashes,
+	writer?: CommandWriter,
 ): Generator<void, FoundCause[]> {
 	const found: FoundCause[] = [];
 	for (const each of causes) {
-		found.push(...(yield* crashes.contain(each.id, findCause(each, facts, findings), () => [])));
+		const finding = findCause(each, facts, findings, restoredIn(found), writer);
+		found.push(...(yield* crashes.contain(each.id, finding, () => [])));
 	}
 	return found;
 }
 
-function* findCause(each: Cause, facts: Partial<Facts>, findings: readonly Finding[]): Generator<void, FoundCause[]> {
+function restoredIn(found: readonly FoundCause[]): Set<string> {
+	const steps = found.filter(({ isFallback }) => !isFallback).flatMap(({ steps: own = [] }) => own);
+	return new Set(steps.flatMap(({ effect, members = [] }) => (effect ? members.map(({ id }) => id) : [])));
+}
+
+function* findCause(
+	each: Cause,
+	facts: Partial<Facts>,
+	findings: readonly Finding[],
+	restored: ReadonlySet<string>,
+	writer: CommandWriter | undefined,
+): Generator<void, FoundCause[]> {
 	const found: FoundCause[] = [];
 	const possible = findings.filter(({ check }) => each.explains.includes(check));
 	if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
 		// Safe because every fact of `needs` is present.
-		for (const { explains = possible, ...explanation } of each.find(facts as Facts, possible)) {
+		for (const { explains = possible, action, ...explanation } of each.find(facts as Facts, possible, restored)) {
 			if (explains.length > 0) {
+				const steps = writeSteps(action, writer);
 				found.push({
 					...explanation,
+					action: actionText(steps),
+					steps,
 					cause: each.id,
 					title: t(each.title),
 					isFallback: each.isFallback ?? false,

@@ -9,6 +9,8 @@ import { clusterIdOf, summarizeMembers, type MemberSummary } from '../model/memb
 import type { Permission } from '../model/permission.ts';
 import { t } from '../base/localize.ts';
 import { Crashes } from './crashes.ts';
+import type { Vote } from '../model/action.ts';
+import type { CommandWriter } from './commands.ts';
 
 export interface CheckVerdict {
 	readonly check: string;
@@ -26,6 +28,8 @@ export interface Report {
 	readonly state?: ClusterState;
 	/** Missing if no API server was queried. */
 	readonly kubernetes?: KubernetesState;
+	/** The voters of etcd, by which `explain` orders actions. */
+	readonly votes?: readonly Vote[];
 	/** Every cause that the facts prove. `explain` picks those that are shown. */
 	readonly causes?: readonly FoundCause[];
 	/** What changed shortly before the run, newest first. */
@@ -55,6 +59,8 @@ interface About {
 	readonly changes?: readonly string[];
 	/** Evaluated after the checks. Of equally good causes, the first is preferred. */
 	readonly causes?: readonly Cause[];
+	readonly votes?: readonly Vote[];
+	readonly writer?: CommandWriter;
 	/** Secrets that are still in the facts, to remove them from the error of a check that throws. */
 	readonly secrets?: () => readonly string[];
 }
@@ -85,7 +91,7 @@ export function* diagnosing(
 		verdicts.push({ check: check.id, verdict });
 		yield;
 	}
-	const causes = yield* findCauses(about.causes ?? [], facts, findingsOf({ verdicts }), crashes);
+	const causes = yield* findCauses(about.causes ?? [], facts, findingsOf({ verdicts }), crashes, about.writer);
 	return {
 		takenAt: about.takenAt,
 		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name: about.name },
@@ -94,6 +100,7 @@ export function* diagnosing(
 		...(about.state && { state: about.state }),
 		...(about.kubernetes && { kubernetes: about.kubernetes }),
 		causes,
+		votes: about.votes ?? [],
 		...(about.changes && { changes: about.changes }),
 		notes: [...crashes.notes.values(), ...(about.notes ?? [])],
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),

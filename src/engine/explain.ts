@@ -2,12 +2,15 @@ import { impacts, type ClusterState, type FoundCause, type KubernetesState } fro
 import { findingKey, severities, type Finding, type Severity } from '../model/finding.ts';
 import { findingsOf, type Report } from './diagnose.ts';
 import { t } from '../base/localize.ts';
+import type { ActionStep } from '../model/action.ts';
+import { actionText } from './action-text.ts';
+import { orderActions } from './order-actions.ts';
 
 /** The result of a run in reading order, as all formats and views show it. */
 export interface Explained {
 	readonly state?: ClusterState;
 	readonly kubernetes?: KubernetesState;
-	/** Most urgent first. */
+	/** In the order in which to act: most urgent first, but a voter is brought back before another one is interrupted. */
 	readonly causes: readonly ExplainedCause[];
 	/** Findings that no cause explains, most severe first. */
 	readonly risks: readonly ProblemGroup[];
@@ -18,6 +21,7 @@ export interface Explained {
 }
 
 export interface ExplainedCause extends FoundCause {
+	readonly steps: readonly ActionStep[];
 	readonly findings: readonly Finding[];
 	/** Causes that explain the same findings equally well; `verify` says how to tell them apart. */
 	readonly alternatives: readonly FoundCause[];
@@ -37,7 +41,8 @@ const weights: Readonly<Record<Severity, number>> = { error: 100, warning: 10, i
 /** Picks the fewest causes that explain the findings. Pure, and fast enough to call wherever they are shown. */
 export function explain(report: Report): Explained {
 	const findings = findingsOf(report);
-	const causes = withChanges(pickCauses(report.causes ?? [], findings), report.changes);
+	const picked = withChanges(pickCauses(report.causes ?? [], findings), report.changes);
+	const causes = orderActions(picked, report.votes ?? []).map(each => ({ ...each, action: actionText(each.steps) }));
 	const explained = new Set(causes.flatMap(each => each.findings));
 	const groups = groupsOf(findings.filter(finding => !explained.has(finding)));
 	return {
@@ -49,6 +54,11 @@ export function explain(report: Report): Explained {
 		unknown: report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length,
 		crashed: report.crashed,
 	};
+}
+
+/** The cause with the worst impact, which the state of the cluster follows from. */
+export function mainCauseOf({ causes }: Pick<Explained, 'causes'>): ExplainedCause | undefined {
+	return causes.toSorted((a, b) => impacts.indexOf(a.impact) - impacts.indexOf(b.impact))[0];
 }
 
 /** Adds the latest changes to the evidence of the first cause. */
@@ -78,7 +88,8 @@ function pickCauses(found: readonly FoundCause[], findings: readonly Finding[]):
 		[best.each, ...alternatives].forEach(each => rest.delete(each));
 		best.covers.forEach(finding => left.delete(finding));
 		// A finding that several causes explain is shown with the first one.
-		picked.push({ ...best.each, findings: best.covers, alternatives });
+		const { steps = [{ kind: 'manual', text: best.each.action }] } = best.each;
+		picked.push({ ...best.each, steps, findings: best.covers, alternatives });
 	}
 }
 

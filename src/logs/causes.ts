@@ -1,4 +1,4 @@
-import { cause, type Cause } from '../engine/cause.ts';
+import { manualCause, type Cause } from '../engine/cause.ts';
 import { exitReasonIn } from './exit-reasons.ts';
 import { namesOf } from '../etcd/analysis/names.ts';
 import type { Finding } from '../model/finding.ts';
@@ -7,6 +7,7 @@ import { plain } from '../base/plain.ts';
 import { t } from '../base/localize.ts';
 import { componentExits, componentOfLog } from './component-exits.ts';
 import { logLineOf } from './log-lines.ts';
+import { manual } from '../model/action.ts';
 
 /** Topics that appear when members cannot reach each other, or one is down. */
 const symptoms = [
@@ -66,7 +67,7 @@ function nameAt(address: string, { initialCluster = '' }: LogDigest): string {
 	return own?.split('=')[0] ?? address;
 }
 
-const memberExits = cause({
+const memberExits = manualCause({
 	id: 'log/member-exits',
 	title: 'Log shows what failed',
 	needs: ['logs'],
@@ -99,7 +100,7 @@ const memberExits = cause({
 				yield {
 					because: reason.because,
 					evidence: [reason.line],
-					action: reason.action,
+					action: [manual(reason.action)],
 					impact: 'redundancy',
 					explains: findingsIn(log, findings),
 				};
@@ -108,7 +109,7 @@ const memberExits = cause({
 	},
 });
 
-const peersUnreachable = cause({
+const peersUnreachable = manualCause({
 	id: 'log/peers-unreachable',
 	title: 'Peers are not reachable',
 	needs: ['logs'],
@@ -129,9 +130,11 @@ const peersUnreachable = cause({
 							? t('{0} is not reachable: {1}', namesOf(peers), reason)
 							: t('{0} are not reachable: {1}', namesOf(peers), reason),
 					evidence: [t('{0} logs this about its peers.', log.document.replace(/^.*[/\\]/, ''))],
-					action: t(
-						'Check whether etcd runs on these hosts, then the network path and the firewall to their peer ports.',
-					),
+					action: [
+						manual(
+							t('Check whether etcd runs on these hosts, then the network path and the firewall to their peer ports.'),
+						),
+					],
 					impact: 'outage',
 					explains: findingsIn(log, findings),
 				};
@@ -140,7 +143,7 @@ const peersUnreachable = cause({
 	},
 });
 
-const peersLost = cause({
+const peersLost = manualCause({
 	id: 'log/peers-lost',
 	title: 'Member is alone',
 	needs: ['logs'],
@@ -154,9 +157,13 @@ const peersLost = cause({
 				yield {
 					because: t('this member has lost its peers and has no leader'),
 					evidence: [leaderless.message],
-					action: t(
-						'Check whether etcd runs on the other hosts, and the end of their logs. Do not restore a snapshot yet.',
-					),
+					action: [
+						manual(
+							t(
+								'Check whether etcd runs on the other hosts, and the end of their logs. Do not restore a snapshot yet.',
+							),
+						),
+					],
 					impact: 'outage',
 					explains: own,
 				};
@@ -168,7 +175,7 @@ const peersLost = cause({
 /** What a program adds before the error that stopped it. */
 const wrappers = /^(?:[^:"]*\b(?:failed|starting|preparing|command|exited|error)\b[^:"]*: )+/i;
 
-const processEnded = cause({
+const processEnded = manualCause({
 	id: 'log/process-ended',
 	title: 'Log ends with an error',
 	needs: ['logs'],
@@ -191,7 +198,7 @@ const processEnded = cause({
 						plain(text.replace(wrappers, ''), 250).replace(/\.$/, ''),
 					),
 					evidence: [text],
-					action: own[0].remedy,
+					action: [manual(own[0].remedy)],
 					impact: 'redundancy',
 					explains: own,
 				};

@@ -1,3 +1,4 @@
+import type { ActionStep, Step } from './action.ts';
 import type { Anchor, Location } from './finding.ts';
 
 /**
@@ -8,13 +9,13 @@ export const impacts = ['outage', 'writes', 'api-server', 'redundancy', 'load'] 
 export type Impact = (typeof impacts)[number];
 
 /** Why something is wrong, and what to do first. */
-export interface Explanation {
+export interface Explanation<S extends Step = Step> {
 	/** Completes the sentence "Writes fail because …": no capital letter, no full stop. */
 	readonly because: string;
 	/** Sentences, each with a fact that supports the cause. */
 	readonly evidence: readonly string[];
-	/** One next action, in one or two sentences. */
-	readonly action: string;
+	/** The steps that cure it, in order. */
+	readonly action: readonly S[];
 	readonly impact: Impact;
 	/** The setting in a file that controls it. */
 	readonly anchor?: Anchor;
@@ -23,7 +24,11 @@ export interface Explanation {
 }
 
 /** An explanation as stored in the report. */
-export interface FoundCause extends Explanation {
+export interface FoundCause extends Omit<Explanation, 'action'> {
+	/** All steps as one text. */
+	readonly action: string;
+	/** Missing in runs that earlier releases stored. */
+	readonly steps?: readonly ActionStep[];
 	readonly cause: string;
 	readonly title: string;
 	/** Names only the part that failed: another cause that explains the same findings is preferred. */

@@ -1,12 +1,13 @@
 import { formatDuration } from '../base/duration.ts';
-import type { Explained, ExplainedCause } from '../engine/explain.ts';
+import { mainCauseOf, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import type { ClusterState, KubernetesState } from '../model/cause.ts';
 import { t } from '../base/localize.ts';
 
 type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed'>;
 
-/** State and first cause in one sentence; undefined if both are missing. */
-export function headlineOf({ state, kubernetes, causes: [first], crashed }: Known): string | undefined {
+/** State and main cause in one sentence; undefined if both are missing. */
+export function headlineOf({ state, kubernetes, causes, crashed }: Known): string | undefined {
+	const first = mainCauseOf({ causes });
 	const isFailing = state?.reads === 'fail' || state?.writes === 'fail' || kubernetes?.isReady === false;
 	if (crashed && !first && !isFailing) {
 		return t('The result is incomplete because of a bug in Quorum.');

@@ -36,7 +36,7 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 }
 
 function causeOf(each: ExplainedCause, report: Report): Record<string, unknown> {
-	const { cause, title, because, impact, evidence, action, verify, location, findings, alternatives } = each;
+	const { cause, title, because, impact, evidence, action, steps, verify, location, findings, alternatives } = each;
 	return {
 		cause,
 		title,
@@ -44,6 +44,7 @@ function causeOf(each: ExplainedCause, report: Report): Record<string, unknown> 
 		impact,
 		evidence,
 		action,
+		steps,
 		...(location && { location }),
 		explains: findings.map(finding => briefly(finding, report)),
 		...(alternatives.length > 0 && {

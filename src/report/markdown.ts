@@ -11,6 +11,7 @@ import type { ReportedRun } from './run.ts';
 import { groupTitle, nothingFound, roleWord, sizeOf } from './report-words.ts';
 import { formatLocation, summaryOf } from './text.ts';
 import { objectKey } from './subject.ts';
+import { stepsInMarkdown } from './markdown-steps.ts';
 
 export function toMarkdown({ report, checks }: ReportedRun, quorum: string): string {
 	const titleOf = (id: string) => t(checks.find(check => check.id === id)?.title ?? id);
@@ -46,8 +47,8 @@ function causeSections(explained: Explained): string[][] {
 	return explained.causes.flatMap((cause, index) => [
 		[`## ${index + 1}. ${literal(cause.title)} (${urgencyOf(cause, explained)})`],
 		[...cause.evidence.map(sentence => `- ${literal(sentence)}`), ...placesOf(cause)],
-		// Our own sentence, which is already Markdown.
-		[`**${t('What to do:')}** ${cause.action}`],
+		[`**${t('What to do:')}**`],
+		stepsInMarkdown(cause.steps),
 		cause.alternatives.map(other => t('Or {0}. To be sure: {1}', literal(other.because), other.verify ?? '')),
 		[t('Explains:'), ...cause.findings.map(({ message, check }) => `- ${literal(message)} ${code(check)}`)],
 	]);

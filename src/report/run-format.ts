@@ -7,6 +7,7 @@ import { anchorShape, factNameShape, findingShape, locationShape, verdictShape }
 import type { MemberSummary } from '../model/members.ts';
 import type { Permission } from '../model/permission.ts';
 import type { KeptRun, Measured } from './kept-run.ts';
+import { stepShape, voteShape } from '../model/action-shape.ts';
 
 const member = objectOf<MemberSummary>()({
 	id: text,
@@ -44,6 +45,7 @@ const cause = objectOf<FoundCause>()({
 	because: text,
 	evidence: texts,
 	action: text,
+	steps: v.exactOptional(v.array(stepShape)),
 	impact: v.picklist(impacts),
 	anchor: v.exactOptional(anchorShape),
 	verify: v.exactOptional(text),
@@ -73,6 +75,7 @@ const report = objectOf<Report>()({
 	state: v.exactOptional(state),
 	kubernetes: v.exactOptional(kubernetes),
 	causes: v.exactOptional(v.array(cause)),
+	votes: v.exactOptional(v.array(voteShape)),
 	changes: v.exactOptional(texts),
 	notes: texts,
 	crashed: v.exactOptional(texts),

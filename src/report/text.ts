@@ -10,6 +10,7 @@ import { headlineOf, urgencyOf } from './headline.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound, roleWord, severityWord, sizeOf } from './report-words.ts';
 import { subjectName } from './subject.ts';
+import { actionLines } from '../engine/action-text.ts';
 
 export interface TextOptions {
 	/** Show every finding with its remedy, and the reason of each check that could not run. */
@@ -95,7 +96,7 @@ function whenOf(each: ExplainedCause, report: Report, explained: Explained): str
 
 /** Title, evidence, location and action of a cause, and the number of findings that it explains. */
 function causeLines(each: ExplainedCause, number: number, urgency: string, { details }: TextOptions): string[] {
-	const { title, evidence, action, location, findings, alternatives, verify } = each;
+	const { title, evidence, steps, location, findings, alternatives, verify } = each;
 	const indent = '   ';
 	const seen =
 		details || evidence.length <= 3 ? evidence : [...evidence.slice(0, 2), t('{0} more', evidence.length - 2)];
@@ -104,7 +105,7 @@ function causeLines(each: ExplainedCause, number: number, urgency: string, { det
 		`${number}. ${title} (${urgency})`,
 		...seen.flatMap(sentence => wrapped(indent + sentence, indent)),
 		...(location ? [indent + formatLocation(location)] : []),
-		...wrapped(`${indent}→ ${action}`, `${indent}  `),
+		...stepLines(steps, indent, details ?? false),
 		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
 		...alternatives.flatMap(other =>
 			wrapped(indent + t('Or {0}. To be sure: {1}', other.because, other.verify ?? ''), indent),
@@ -123,6 +124,18 @@ function causeLines(each: ExplainedCause, number: number, urgency: string, { det
 					),
 				]),
 	];
+}
+
+/** A command is never wrapped, so that it can be copied. */
+function stepLines(steps: ExplainedCause['steps'], margin: string, details: boolean): string[] {
+	const lines = actionLines(steps, details).flatMap(({ indent, label, text, isCommand }, index) => {
+		const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
+		return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
+	});
+	if (!details && steps.some(({ byHand }) => byHand)) {
+		lines.push(`${margin}  ${t('Use --details to show the steps of the plan with etcdctl.')}`);
+	}
+	return lines;
 }
 
 /** One line for each problem; with details also its remedy and findings. */

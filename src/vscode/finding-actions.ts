@@ -1,7 +1,7 @@
 import type { ExplainedCause, ProblemGroup } from '../engine/explain.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { firstRepair, repairLabel } from './operations/finding-plans.ts';
+import { repairLabel, repairOfCause, repairOfFinding } from './operations/finding-plans.ts';
 import type { SessionRun } from './session.ts';
 
 export interface FindingAction {
@@ -13,25 +13,21 @@ export interface FindingAction {
 }
 
 /** Causes for which a recovery can help. It does not if members run, but are busy or cannot connect to each other. */
-const recoverable = new Set([
-	'etcd/member-down',
-	'etcd/member-never-started',
-	'etcd/members-left-from-restore',
-	'etcd/own-cluster',
-]);
+const recoverable = new Set(['etcd/member-down', 'etcd/member-never-started', 'etcd/own-cluster']);
 
 /**
  * What a user can do about a finding or a cause, the recommended action first: the same on the page and in the editor. For a
  * group, only the actions for all its findings together.
  */
-export function actionsOf({ source }: SessionRun, about: Finding | ExplainedCause | ProblemGroup): FindingAction[] {
+export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | ProblemGroup): FindingAction[] {
+	const { source } = run;
 	const isCause = 'cause' in about;
 	if (!isCause && 'findings' in about) {
 		return textActions(source.key, about.findings);
 	}
 	const findings = isCause ? about.findings : [about];
 	const [first] = findings;
-	const { repair, args = [] } = firstRepair(source, findings, isCause ? about.cause : undefined) ?? {};
+	const { repair, args = [] } = (isCause ? repairOfCause(source, about) : repairOfFinding(run, about)) ?? {};
 	const changed = findings.find(({ change }) => change);
 	const located = isCause ? undefined : about.location;
 	const isLost =

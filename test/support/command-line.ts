@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
+import type { ActionStep } from '../../src/model/action.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.js');
 
@@ -18,7 +19,11 @@ export interface JsonReport {
 	}[];
 	readonly notes?: readonly string[];
 	readonly summary?: string;
-	readonly causes: readonly { readonly cause: string; readonly explains: readonly { readonly check: string }[] }[];
+	readonly causes: readonly {
+		readonly cause: string;
+		readonly steps: readonly ActionStep[];
+		readonly explains: readonly { readonly check: string }[];
+	}[];
 	readonly missingRole?: string;
 	readonly verdicts: readonly {
 		readonly check: string;
@@ -68,8 +73,13 @@ export function quorum(
 export async function diagnose(
 	args: readonly string[],
 	launcher?: readonly string[],
+	env: NodeJS.ProcessEnv = {},
 ): Promise<Ran & { readonly report: JsonReport }> {
-	const ran = await quorum(['diagnose', ...args, '--format', 'json'], { XDG_STATE_HOME: missingState }, launcher);
+	const ran = await quorum(
+		['diagnose', ...args, '--format', 'json'],
+		{ XDG_STATE_HOME: missingState, ...env },
+		launcher,
+	);
 	try {
 		// Another test validates the output against its schema.
 		return { ...ran, report: JSON.parse(ran.stdout) as JsonReport };

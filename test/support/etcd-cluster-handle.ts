@@ -123,11 +123,21 @@ export class Cluster {
 	}
 
 	/** Adds a member as a learner; by default, also starts it and waits until it responds. */
-	async addLearner({ name = `m${this.members.length}`, start = true } = {}): Promise<Learner> {
+	addLearner(options: { name?: string; start?: boolean } = {}): Promise<Learner> {
+		return this.addMember({ ...options, isLearner: true });
+	}
+
+	async addMember({ name = `m${this.members.length}`, start = true, isLearner = false }): Promise<Learner> {
 		const voters = this.members.map(({ name: other, peerUrl }) => `${other}=${peerUrl}`);
 		const member = await this.#parts.makeMember(name, this.members.length);
-		member.learner = true;
-		const answer = await this.etcdctl(['member', 'add', name, '--learner', `--peer-urls=${member.peerUrl}`]);
+		member.learner = isLearner;
+		const answer = await this.etcdctl([
+			'member',
+			'add',
+			name,
+			`--learner=${isLearner}`,
+			`--peer-urls=${member.peerUrl}`,
+		]);
 		const id = /^Member\s+([0-9a-f]+) added/m.exec(answer)?.[1];
 		if (id === undefined) throw new Error(`etcdctl did not print the new member: ${answer}`);
 		this.#parts.members.push(member);

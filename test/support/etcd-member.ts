@@ -65,6 +65,27 @@ export class Member {
 		return this.#child?.pid;
 	}
 
+	/** The flags of the last start that are not in its configuration. */
+	get extraFlags(): readonly string[] {
+		return this.#initial;
+	}
+
+	/** For the next start. */
+	removeFlags(names: readonly string[]): void {
+		this.#initial = this.#initial.filter(flag => !names.includes(flag.replace(/=.*/s, '')));
+	}
+
+	/** The value of a flag such as `--cert-file` in its configuration. */
+	firstValueOf(name: string): string {
+		return this.#config.flags.find(flag => flag.startsWith(`${name}=`))?.slice(name.length + 1) ?? '';
+	}
+
+	/** The value that the last start used. */
+	lastValueOf(name: string): string {
+		const extra = this.#initial.findLast(flag => flag.startsWith(`${name}=`));
+		return extra?.slice(name.length + 1) ?? this.firstValueOf(name);
+	}
+
 	/** Output of all starts, truncated to the latest part. */
 	log(): string {
 		return this.#log.join('');

@@ -69,7 +69,10 @@ export async function diagnoseKubernetes(
 ): Promise<KubernetesRun> {
 	const cluster = await openChosen(choice, options, host);
 	try {
-		return await diagnoseOpen(cluster, manifests, options, host);
+		// The kubeconfig of a workload cluster is not on this machine, and the current context can change.
+		const kubernetes = options.workload ? undefined : { ...choice, context: cluster.context.name };
+		const access = { ...options.access, kubernetes, etcd: options.etcd };
+		return await diagnoseOpen(cluster, manifests, { ...options, access }, host);
 	} finally {
 		cluster.close();
 	}

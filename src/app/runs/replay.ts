@@ -11,7 +11,7 @@ export interface ReadRun extends Run {
 	readonly skipVerify: boolean;
 }
 
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access'>;
 
 /** Judges a recorded run again with the current checks. `manifests` replace the recorded ones, if any. */
 export function replay(source: string, options: Judging, manifests: readonly ComponentSpec[] = []): ReadRun {

@@ -29,3 +29,9 @@ export function findingsAbout(findings: readonly Finding[], members: readonly Fr
 			[subject.id, subject.endpoint, peerId].some(each => known.has(each)),
 	);
 }
+
+/** All findings, except that another member does not respond, which is a fault of its own. */
+export function exceptOthersDown(findings: readonly Finding[], members: readonly From[]): Finding[] {
+	const own = findingsAbout(findings, members);
+	return findings.filter(finding => finding.check !== 'etcd/member-unreachable' || own.includes(finding));
+}

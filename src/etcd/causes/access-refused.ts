@@ -1,10 +1,11 @@
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 /** If all members deny access, nothing is known about the cluster. If one does, its settings differ from the others. */
-export default cause({
+export default manualCause({
 	id: 'etcd/access-refused',
 	title: 'Members refuse this connection',
 	needs: ['linearizableReads'],
@@ -43,10 +44,13 @@ export default cause({
 					first.silence.message,
 					...(isAll || !isTls ? [] : [t('The other members accept the same certificates.')]),
 				],
-				action:
-					isAll || !isTls
-						? own.remedy
-						: t('Compare --cert-file and --trusted-ca-file of {0} with those of the other members.', names),
+				action: [
+					manual(
+						isAll || !isTls
+							? own.remedy
+							: t('Compare --cert-file and --trusted-ca-file of {0} with those of the other members.', names),
+					),
+				],
 				impact: 'load',
 				...(own.anchor && { anchor: own.anchor }),
 				explains,

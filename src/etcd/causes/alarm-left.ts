@@ -3,12 +3,13 @@ import { sizesOf } from '../analysis/space.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { disarmPlan } from './space-steps.ts';
 
 /** etcd never clears the alarm by itself: writes fail until it is disarmed, even if space was freed. */
 export default cause({
 	id: 'etcd/alarm-left',
 	title: 'NOSPACE alarm is still active, although space was freed',
-	needs: ['statuses', 'metrics'],
+	needs: ['statuses', 'metrics', 'now'],
 	explains: ['etcd/alarm-nospace', 'etcd/health-failing', 'etcd/proposals-failing', 'etcd/requests-failing'],
 	*find(facts, findings) {
 		const alarm = findings.find(({ check }) => check === 'etcd/alarm-nospace');
@@ -22,7 +23,7 @@ export default cause({
 			evidence: sizes.map(({ from, sizeBytes, quotaBytes }) =>
 				t('{0} uses {1} of {2}.', nameOf(from), formatBytes(sizeBytes), formatBytes(quotaBytes)),
 			),
-			action: t('Run `etcdctl alarm disarm`.'),
+			action: [disarmPlan(facts)],
 			impact: 'writes',
 			...(alarm.anchor && { anchor: alarm.anchor }),
 		};

@@ -6,6 +6,9 @@ import { cause } from '../../engine/cause.ts';
 import { sameUrl } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
+import { start } from './steps.ts';
 
 /** An API server uses only the members in its --etcd-servers: it fails with them, although etcd still has quorum. */
 export default cause({
@@ -29,7 +32,10 @@ export default cause({
 				yield {
 					because: t('it uses only {0}, which does not respond', namesOf(down.map(nameOf))),
 					evidence: [t('--etcd-servers is {0}. The other members respond.', servers.join(','))],
-					action: t('Set --etcd-servers to all members: {0}', urls.join(',')),
+					action: [
+						manual(t('Set --etcd-servers to all members: {0}', urls.join(','))),
+						start(down.map(stepMember), t('Start {0} again with the existing data.', namesOf(down.map(nameOf)))),
+					],
 					impact: 'api-server',
 					anchor: { kind: 'flag', component, flags: ['etcd-servers'], document },
 					explains: findingsAbout(findings, down),

@@ -3,13 +3,15 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../analysis/quorum.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
 
 /** The process runs, but clients cannot use it. It still votes if its peers receive data from it. */
-export default cause({
+export default manualCause({
 	id: 'etcd/client-port-silent',
 	title: 'Member runs, but does not serve clients',
 	needs: ['statuses', 'metrics'],
@@ -35,14 +37,19 @@ export default cause({
 						`${name}: ${reply.silence.message}`,
 						isVoting ? t('Its peers receive data from it.') : t('Its peer port {0} responds.', peer?.endpoint ?? ''),
 					],
-					action: isVoting
-						? isClosed
-							? t('Compare {0} with the `--listen-client-urls` of this member.', reply.endpoint)
-							: t(
-									'Check the firewall in front of {0}, and the number of open files and connections of etcd (`ls /proc/PID/fd | wc -l`).',
-									reply.endpoint,
-								)
-						: t('The end of its log shows what it waits for. Check the peer ports and peer certificates.'),
+					action: [
+						manual(
+							isVoting
+								? isClosed
+									? t('Compare {0} with the `--listen-client-urls` of this member.', reply.endpoint)
+									: t(
+											'Check the firewall in front of {0}, and the number of open files and connections of etcd (`ls /proc/PID/fd | wc -l`). If it has reached its limit, raise the limit and restart it.',
+											reply.endpoint,
+										)
+								: t('The end of its log shows what it waits for. Check the peer ports and peer certificates.'),
+							{ members: [stepMember(reply)], effect: isVoting ? 'interrupts' : 'restores' },
+						),
+					],
 					impact: isVoting ? 'load' : 'redundancy',
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),

@@ -7,6 +7,9 @@ import type { Member, Status } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { answersOf, silencesOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { listedMember } from '../analysis/votes.ts';
+import { compareData, replaceByHand } from './member-steps.ts';
+import { respondingVoters, restart, stop } from './steps.ts';
 
 /**
  * A data directory contains the ID of its member. With a copy of it, for example from a cloned machine, two processes have
@@ -15,7 +18,8 @@ import { t } from '../../base/localize.ts';
 export default cause({
 	id: 'etcd/copied-data',
 	title: 'Member was started with the data directory of another member',
-	needs: ['statuses', 'memberLists'],
+	needs: ['statuses', 'memberLists', 'now'],
+	uses: ['manifests', 'metrics'],
 	explains: [
 		...outageSymptoms,
 		'etcd/member-name-ambiguous',
@@ -28,6 +32,7 @@ export default cause({
 		for (const lost of members.filter(({ id }) => alive.every(({ answer }) => answer.memberId !== id))) {
 			const source = members.find(other => other.id !== lost.id && isCopied(other, lost, alive));
 			if (source) {
+				const asked = respondingVoters(facts).findLast(({ id }) => id !== source.id);
 				yield {
 					because: t('{0} was started with the data directory of another member', lost.name),
 					evidence: [
@@ -37,13 +42,19 @@ export default cause({
 							source.id,
 						),
 					],
-					action: t(
-						'Stop {0} at {1} now. Run `etcdctl member remove {2}`, delete its data directory, run `etcdctl member add`, and start it with `--initial-cluster-state=existing`. Then restart the member at {3}.',
-						lost.name,
-						lost.clientUrls.join(','),
-						lost.id,
-						source.peerUrls.join(','),
-					),
+					action: [
+						stop([listedMember(lost)]),
+						compareData(listedMember(lost), asked, facts),
+						...replaceByHand(lost, facts, asked),
+						// It publishes its own name and client URLs again.
+						restart([
+							{
+								id: source.id,
+								name: t('the member at {0}', source.peerUrls.join(',')),
+								endpoint: source.peerUrls[0] ?? '',
+							},
+						]),
+					],
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['data-dir'], { memberName: lost.name }),
 					explains: findingsAbout(findings, [

@@ -1,12 +1,13 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 /** The process serves only pages that do not need the database. Older versions do not report a defragmentation. */
-export default cause({
+export default manualCause({
 	id: 'etcd/database-blocked',
 	title: 'Members run, but their databases are blocked',
 	needs: ['versions', 'statuses'],
@@ -25,9 +26,13 @@ export default cause({
 						? t('{0} runs, but its database is blocked by a defragmentation or a stalled disk', names)
 						: t('{0} run, but their databases are blocked by a defragmentation or a stalled disk', names),
 				evidence: [t('The /version page of {0} responds, while requests to the database time out.', names)],
-				action: t(
-					'Check whether `etcdctl defrag` is running. If it is, wait until it ends, and change nothing. If not, check the disks.',
-				),
+				action: [
+					manual(
+						t(
+							'Check whether a defragmentation is running. If it is, wait until it ends, and change nothing. If not, check the disks.',
+						),
+					),
+				],
 				impact: blocked.length > statuses.length / 2 ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['data-dir'], first),
 				explains: findingsAbout(findings, blocked),

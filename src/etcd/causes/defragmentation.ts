@@ -3,12 +3,13 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown } from '../analysis/quorum.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 /** A member does not respond during defragmentation. If a majority is defragmented at once, the whole cluster waits. */
-export default cause({
+export default manualCause({
 	id: 'etcd/defragmentation',
 	title: 'Members are being defragmented',
 	needs: ['metrics', 'statuses'],
@@ -31,7 +32,11 @@ export default cause({
 					? t('{0} is being defragmented', nameOf(first))
 					: t('{0} are being defragmented', namesOf(busy.map(nameOf))),
 			evidence: [t('Requests wait until the defragmentation ends. No data is lost.')],
-			action: t('Wait until it ends, and change nothing. Next time, defragment one member at a time, the leader last.'),
+			action: [
+				manual(
+					t('Wait until it ends, and change nothing. Next time, defragment one member at a time, the leader last.'),
+				),
+			],
 			impact: !isBlocked ? 'load' : busy.length > statuses.length / 2 ? 'outage' : 'redundancy',
 			anchor: etcdFlagAnchor(['data-dir'], first),
 			explains: findingsAbout(findings, busy),

@@ -9,6 +9,7 @@ import copiedData from './copied-data.ts';
 import dataCorrupt from './data-corrupt.ts';
 import databaseBlocked from './database-blocked.ts';
 import defragmentation from './defragmentation.ts';
+import forcedNewCluster from './forced-new-cluster.ts';
 import leaderUnstable from './leader-unstable.ts';
 import memberDown from './member-down.ts';
 import memberNeverStarted from './member-never-started.ts';
@@ -37,6 +38,7 @@ export const causes: readonly Cause[] = [
 	dataCorrupt,
 	membersLeftFromRestore,
 	memberNeverStarted,
+	forcedNewCluster,
 	notAMember,
 	versionsApart,
 	peerCertificate,

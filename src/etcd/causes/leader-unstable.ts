@@ -1,13 +1,14 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown } from '../analysis/quorum.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 const signs = ['etcd/leader-changes', 'etcd/term-growing', 'etcd/leader-disagreement'];
 
 /** All members run, but the leader is too slow for its heartbeats. Requests fail during each election. */
-export default cause({
+export default manualCause({
 	id: 'etcd/leader-unstable',
 	title: 'Leader changes repeatedly',
 	needs: ['statuses'],
@@ -19,9 +20,13 @@ export default cause({
 			yield {
 				because: t('the members elect a new leader repeatedly'),
 				evidence: seen.map(({ message }) => message),
-				action: t(
-					'Check the hosts of the leaders for CPU starvation, slow disks (`iostat -x 1`) and packet loss between the members. Do not restart members.',
-				),
+				action: [
+					manual(
+						t(
+							'Check the hosts of the leaders for CPU starvation, slow disks (`iostat -x 1`) and packet loss between the members. Do not restart members.',
+						),
+					),
+				],
 				impact: 'writes',
 				anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),
 			};

@@ -6,6 +6,9 @@ import { cause } from '../../engine/cause.ts';
 import { currentMembers } from '../analysis/cluster.ts';
 import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual, type Step } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
+import { readLog, restart, start } from './steps.ts';
 
 /** Used if the reason why members do not respond is not known. */
 export default cause({
@@ -15,10 +18,10 @@ export default cause({
 	uses: ['memberLists', 'peerConnections', 'metrics'],
 	explains: outageSymptoms,
 	isFallback: true,
-	*find(known, findings) {
+	*find(known, findings, restored) {
 		const facts = { memberLists: [], ...known };
 		const queried = silencesOf(facts.statuses).filter(reply => isDown(reply) && reply.silence.cause === undefined);
-		const silent = [...queried, ...unqueriedDown(facts)];
+		const silent = [...queried, ...unqueriedDown(facts)].filter(reply => !restored.has(stepMember(reply).id));
 		// A learner does not vote, so it is not the reason if voters are down.
 		const learners = currentMembers(facts).filter(({ isLearner }) => isLearner);
 		const voters = silent.filter(({ memberId }) => learners.every(({ id }) => id !== memberId));
@@ -27,14 +30,14 @@ export default cause({
 		if (!first) {
 			return;
 		}
-		const isAll = queried.length === facts.statuses.length && queried.length > 1;
+		const isAll = queried.length === facts.statuses.length && queried.length > 1 && silent.length >= queried.length;
 		const isLost = isAll || findings.some(({ check }) => check === 'etcd/quorum-lost');
 		yield {
 			because: isAll ? noneOf(down) : reasonOf(down),
 			evidence: [...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 				t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 			),
-			action: actionOf(down, down.find(isPortClosed) ?? first, isLost),
+			action: actionOf(down, isLost),
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -78,28 +81,41 @@ function reasonOf(down: readonly Silent[]): string {
 	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
 }
 
-function actionOf(down: readonly Silent[], first: Silent, isLost: boolean): string {
+function actionOf(down: readonly Silent[], isLost: boolean): Step[] {
+	const members = down.map(stepMember);
 	if (isUnresolved(down)) {
-		return t('Correct the endpoint, or check the DNS server.');
+		return [manual(t('Correct the endpoint, or check the DNS server.'), { members, effect: 'restores' })];
 	}
-	const log = t('`journalctl -u etcd`, or `crictl logs` for a static pod');
-	if (isHanging(down)) {
-		return isLost
-			? t(
-					'Check whether they can connect to each other: peer ports, peer certificates, and the end of a log ({0}). Do not restore a snapshot yet.',
-					log,
-				)
-			: t(
-					'Check CPU, memory and disk of {0} and the end of its log ({1}). Then restart etcd on it.',
-					nameOf(first),
-					log,
-				);
+	const hanging = down.filter(({ silence }) => silence.stage === 'deadline').map(stepMember);
+	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
+	const steps: Step[] = [];
+	if (stopped[0]) {
+		const names = namesOf(stopped.map(({ name }) => name));
+		const warning = t(
+			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
+		);
+		steps.push(
+			start(stopped, t('Start {0} again with the existing data.', names), { warning: isLost ? warning : undefined }),
+			readLog(stopped[0], t('The end of the log shows why {0} stopped.', stopped[0].name)),
+		);
 	}
-	return isLost
-		? t(
-				'Start {0} again with its data. The end of its log shows why it stopped ({1}). Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
-				nameOf(first),
-				log,
-			)
-		: t('Start {0} again. The end of its log shows why it stopped ({1}).', nameOf(first), log);
+	if (hanging[0] && isLost && stopped.length > 0) {
+		steps.push(
+			readLog(
+				hanging[0],
+				t('{0} may only wait for quorum. If it still does not respond, read its log.', hanging[0].name),
+			),
+		);
+	} else if (hanging[0] && isLost) {
+		const text = t(
+			'Check whether they can connect to each other: peer ports, peer certificates, and the end of a log. Do not restore a snapshot yet.',
+		);
+		steps.push({ ...readLog(hanging[0], text), members: hanging, effect: 'restores' });
+	} else if (hanging[0]) {
+		steps.push(
+			readLog(hanging[0], t('Check CPU, memory and disk of {0}, and the end of its log.', hanging[0].name)),
+			restart(hanging),
+		);
+	}
+	return steps;
 }

@@ -4,6 +4,11 @@ import { attendanceOf, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { exceptOthersDown } from '../analysis/names.ts';
+import { listedMember } from '../analysis/votes.ts';
+import { joinFlags } from './member-steps.ts';
+import { etcdctl, quorum, respondingVoters, start } from './steps.ts';
 
 /** A new voter counts for quorum at once: `member add` on a single member stops it until the second one has started. */
 export default cause({
@@ -12,24 +17,37 @@ export default cause({
 	needs: ['statuses', 'memberLists'],
 	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],
 	*find(facts, findings) {
-		const start = t('Start it with `--initial-cluster-state=existing` and all members in `--initial-cluster`.');
 		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
 		const added = currentMembers(facts).filter(member => !isStarted(member));
-		const { possible, quorum } = attendanceOf(votersOf(facts));
-		for (const { id, peerUrls, isLearner } of added) {
+		const attendance = attendanceOf(votersOf(facts));
+		for (const listed of added) {
+			const { id, peerUrls, isLearner } = listed;
+			const member = listedMember(listed);
+			const others = currentMembers(facts).filter(each => each.id !== id);
+			const starting = start(
+				[member],
+				isLost
+					? t('Start the new member, because it cannot be removed without quorum. Replace NAME with its --name.')
+					: t('Start the new member. Replace NAME with its --name.'),
+				{ setFlags: joinFlags({ name: 'NAME', peerUrls }, others) },
+			);
+			const voters = respondingVoters(facts);
+			const text = t('Only if the new member is not wanted, remove it instead.');
+			const removal = manual(text, {
+				calls: [quorum(voters, 'member', 'remove', id)],
+				byHand: [manual(text, { calls: [etcdctl(voters.at(-1), 'member', 'remove', id)] })],
+			});
 			// If more voters are missing, starting this one does not restore quorum.
-			const isDecisive = !isLearner && possible + added.length >= quorum;
+			const isDecisive = !isLearner && attendance.possible + added.length >= attendance.quorum;
 			yield {
 				because: t('the new member {0} has never started', peerUrls.join(',')),
 				evidence: isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')],
-				action: isLost
-					? t('{0} Without quorum, it cannot be removed.', start)
-					: t('{0} Or run `etcdctl member remove {1}`.', start, id),
+				action: isLost ? [starting] : [starting, removal],
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster']),
-				...(!isDecisive && {
-					explains: findings.filter(({ subject }) => subject.kind === 'member' && subject.id === id),
-				}),
+				explains: isDecisive
+					? exceptOthersDown(findings, [{ memberId: id, endpoint: member.endpoint }])
+					: findings.filter(({ subject }) => subject.kind === 'member' && subject.id === id),
 			};
 		}
 	},

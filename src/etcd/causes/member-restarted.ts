@@ -1,16 +1,17 @@
 import { newestOf, uptimeMs, watchOf } from '../analysis/counters.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 /** etcd opens its connections within seconds. Quorum default. */
 const settledMs = 30_000;
 
 /** Connections and leadership are still changing after a start, and a process that fails repeatedly starts often. */
-export default cause({
+export default manualCause({
 	id: 'etcd/member-restarted',
 	title: 'Member has just restarted',
 	needs: ['metrics', 'now'],
@@ -35,10 +36,14 @@ export default cause({
 							? t('{0} restarted during this diagnosis', names)
 							: t('{0} restarted {1} ago', names, formatDuration(first.uptime)),
 				evidence: [],
-				action: t(
-					'Run the diagnosis again in a minute. If {0} restarts again, the end of its previous log shows why.',
-					nameOf(first.reply),
-				),
+				action: [
+					manual(
+						t(
+							'Run the diagnosis again in a minute. If {0} restarts again, the end of its previous log shows why.',
+							nameOf(first.reply),
+						),
+					),
+				],
 				impact: 'redundancy',
 				anchor: etcdFlagAnchor(['data-dir'], first.reply),
 				explains: recent.flatMap(({ explains }) => explains),

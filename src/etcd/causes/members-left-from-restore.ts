@@ -7,6 +7,9 @@ import { cause } from '../../engine/cause.ts';
 import type { Finding } from '../../model/finding.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual, type Step } from '../../model/action.ts';
+import type { Facts, Member } from '../../model/facts.ts';
+import { etcdctl, respondingVoters, restart, start, stop } from './steps.ts';
 
 const alwaysExplained: readonly string[] = [
 	'etcd/member-name-ambiguous',
@@ -43,14 +46,7 @@ export default cause({
 				evidence: left.map(({ id, name, peerUrls }) =>
 					t('{0} ({1}): another member with the same name responds at {2}.', id, name, peerUrls.join(', ')),
 				),
-				action: areVoters
-					? t(
-							'Start all members with etcd 3.6 again, which restores quorum. Then run `etcdctl member remove` for each member from before the restore, and upgrade again.',
-						)
-					: t(
-							'Before an upgrade to etcd 3.7, which would lose quorum, run `etcdctl member remove` for each of these IDs: {0}. Do not remove the others.',
-							left.map(({ id }) => id).join(', '),
-						),
+				action: actionOf(left, areVoters, facts),
 				impact: areVoters ? 'outage' : 'load',
 				anchor: etcdFlagAnchor(['initial-cluster']),
 				explains: areVoters ? findings : findings.filter(({ check }) => alwaysExplained.includes(check)),
@@ -66,4 +62,29 @@ function hasNoLeader(findings: readonly Finding[]): boolean {
 function isNewer(version: string): boolean {
 	const parsed = parseVersion(version);
 	return parsed !== undefined && compareVersions(parsed, { major: 3, minor: 7, patch: 0 }) >= 0;
+}
+
+/**
+ * Observed: etcd 3.6 panics when it removes a member that the raft snapshot from which it started does not have. Only the
+ * snapshots that 3.6 writes have these members, so each member must write one and start from it.
+ */
+function actionOf(left: readonly Member[], areVoters: boolean, facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
+	const voters = respondingVoters(facts);
+	const members = currentMembers(facts).filter(({ id }) => left.every(each => each.id !== id));
+	// The entries of a member that is down cannot be told apart, and it would panic when it returns.
+	if (members.some(({ id }) => voters.every(voter => voter.id !== id))) {
+		return [manual(t('Remove no member yet. Start all members, and diagnose again with all their endpoints.'))];
+	}
+	const steps: Step[] = [];
+	if (areVoters) {
+		steps.push(stop(voters), start(voters, t('Start all members again, which restores quorum.'), { version: '3.6' }));
+	}
+	const flag = '--snapshot-count';
+	steps.push(restart(voters, { setFlags: [`${flag}=1`] }), restart(voters, { removeFlags: [flag] }), {
+		kind: 'run',
+		text: t('Remove the members from before the restore. Upgrade to etcd 3.7 only after that.'),
+		warning: t('Without both restarts of every member, this crashes etcd 3.6.'),
+		calls: left.map(({ id }) => etcdctl(voters.at(-1), 'member', 'remove', id)),
+	});
+	return steps;
 }

@@ -2,14 +2,19 @@ import { currentMembers } from '../analysis/cluster.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { isDown } from '../analysis/quorum.ts';
 import { cause } from '../../engine/cause.ts';
-import { silencesOf } from '../../model/reply.ts';
+import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual, type Step, type StepMember } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
+import { compareData, joinByHand, moveDataAside, type MemberFacts } from './member-steps.ts';
+import { quorum, respondingVoters, stop } from './steps.ts';
 
 /** A removed member stops, and does not start again with its old data. */
 export default cause({
 	id: 'etcd/not-a-member',
 	title: 'Endpoint does not belong to a member',
-	needs: ['statuses', 'memberLists'],
+	needs: ['statuses', 'memberLists', 'now'],
+	uses: ['metrics', 'manifests'],
 	explains: [
 		'etcd/member-unreachable',
 		'etcd/endpoint-not-advertised',
@@ -17,12 +22,11 @@ export default cause({
 		'etcd/even-member-count',
 		'etcd/single-member',
 	],
-	*find({ statuses, memberLists }, findings) {
-		const members = currentMembers({ statuses, memberLists });
-		const isAsked = members.every(({ id }) => statuses.some(({ memberId }) => memberId === id));
-		const others = silencesOf(statuses).filter(reply => isDown(reply) && reply.memberId === undefined);
-		// Otherwise, the endpoint can be another address of a member that was not queried.
-		if (members.length > 0 && isAsked && others.length > 0) {
+	*find(facts, findings) {
+		const members = currentMembers(facts);
+		const others = unlistedIn(facts);
+		// A member that is alone is the subject of `etcd/forced-new-cluster`.
+		if (members.length > 1 && others.length > 0) {
 			yield {
 				because: t('the member list does not contain {0}', namesOf(others.map(nameOf))),
 				evidence: [
@@ -31,12 +35,40 @@ export default cause({
 						namesOf(members.map(({ name, id }) => name || id)),
 					),
 				],
-				action: t(
-					'To add it again, delete its data directory, run `etcdctl member add`, and start it with `--initial-cluster-state=existing`. Otherwise, remove this endpoint.',
-				),
+				action: [
+					manual(t('If the member was removed on purpose, remove its endpoint from your clients, and stop here.')),
+					...others.map(stepMember).flatMap(member => addAgain(member, facts)),
+				],
 				impact: 'redundancy',
 				explains: findingsAbout(findings, others),
 			};
 		}
 	},
 });
+
+/** Endpoints that do not respond, and belong to no member in the list. */
+export function unlistedIn(facts: Pick<MemberFacts, 'statuses' | 'memberLists'>): Silent[] {
+	const { statuses } = facts;
+	// Otherwise, the endpoint can be another address of a member that was not queried.
+	const isAsked = currentMembers(facts).every(({ id }) => statuses.some(({ memberId }) => memberId === id));
+	return isAsked ? silencesOf(statuses).filter(reply => isDown(reply) && reply.memberId === undefined) : [];
+}
+
+function addAgain(member: StepMember, facts: MemberFacts): Step[] {
+	const voters = respondingVoters(facts);
+	const identity = { name: { variable: 'NAME' }, peerUrls: { variable: 'PEER_URL' } };
+	return [
+		stop([member]),
+		compareData(member, voters.at(-1), facts),
+		moveDataAside(member, facts),
+		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name)),
+		{
+			kind: 'plan',
+			text: t('Add {0} again. The plan tells you how to start it.', member.name),
+			members: [member],
+			needsAllVoters: true,
+			calls: [quorum(voters, 'member', 'add', identity.name, identity.peerUrls)],
+			byHand: joinByHand(member, identity, voters.at(-1), undefined),
+		},
+	];
+}

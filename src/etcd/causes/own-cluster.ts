@@ -7,6 +7,8 @@ import { clusterIdOf, sameUrl } from '../../model/members.ts';
 import type { Facts, From, Status } from '../../model/facts.ts';
 import { answersOf, silencesOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { listedMember } from '../analysis/votes.ts';
+import { compareAllHosts, contentsInWords, hasMoreData, othersThan, stopAndReplace } from './member-steps.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 
@@ -17,8 +19,8 @@ type Lists = Pick<Facts, 'memberLists'>;
 export default cause({
 	id: 'etcd/own-cluster',
 	title: 'Member has started a cluster of its own',
-	needs: ['statuses', 'memberLists'],
-	uses: ['peerConnections'],
+	needs: ['statuses', 'memberLists', 'now'],
+	uses: ['peerConnections', 'metrics', 'manifests'],
 	explains: [
 		...outageSymptoms,
 		'etcd/cluster-ids-differ',
@@ -37,6 +39,11 @@ export default cause({
 			);
 			if (place) {
 				const name = place.name || nameOf(from);
+				const member = { ...listedMember(place), endpoint: from.endpoint };
+				const others = othersThan(member, facts);
+				// Members that lost their data together form the larger cluster. Without quorum, no member can be replaced.
+				const isReplaceable =
+					!hasMoreData(member, facts) && findings.every(({ check }) => check !== 'etcd/quorum-lost');
 				yield {
 					because:
 						clusterId === judged
@@ -46,13 +53,9 @@ export default cause({
 						clusterId === judged
 							? t('{0} lists only itself as a member and accepts writes, which the other members do not get.', name)
 							: t('{0} responds with cluster ID {1}; the other members have {2}.', name, clusterId, judged),
+						...contentsInWords([member, ...others.slice(-1)], facts),
 					],
-					action: t(
-						'Stop {1} now. Run `etcdctl member remove {0}` on another member, move the data directory of {1} away, run `etcdctl member add {1} --peer-urls={2}`, and start it with `--initial-cluster-state=existing`.',
-						place.id,
-						name,
-						place.peerUrls.join(','),
-					),
+					action: isReplaceable ? stopAndReplace(place, facts) : [compareAllHosts()],
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
 					explains: findingsAbout(findings, [

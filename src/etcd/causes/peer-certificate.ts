@@ -5,6 +5,11 @@ import { cause } from '../../engine/cause.ts';
 import type { From, Handshake, PeerConnection } from '../../model/facts.ts';
 import { answersOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
+import { restart } from './steps.ts';
+
+const ownFiles = ['--peer-cert-file', '--peer-key-file'];
 
 /** Members reject a peer whose certificate they cannot verify. Its client port may not open either. */
 export default cause({
@@ -26,12 +31,20 @@ export default cause({
 			const isAll = expired.length === peerConnections.length && expired.length > 1;
 			const names = isAll ? t('all {0} members', expired.length) : namesOf(expired.map(({ reply }) => nameOf(reply)));
 			const date = first.handshake.chain[0]?.notAfter.slice(0, 10) ?? '';
+			const members = expired.map(({ reply }) => stepMember(reply));
 			yield {
 				because: t('the peer certificate of {0} expired on {1}', names, date),
 				evidence: [t('TLS handshake with {0}: {1}', first.reply.endpoint, first.handshake.untrusted ?? '')],
-				action: t(
-					'Renew it (with kubeadm: `kubeadm certs renew all` on that node), then restart etcd and the API server.',
-				),
+				action: [
+					manual(
+						t(
+							'Renew the peer certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node, then also restart the API server).',
+							names,
+						),
+						{ members, replaceFiles: ownFiles, repair: 'renew' },
+					),
+					restart(members),
+				],
 				impact: 'redundancy',
 				anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], first.reply),
 				explains: about(expired.map(({ reply }) => reply)),
@@ -46,7 +59,10 @@ export default cause({
 					evidence: [
 						t('TLS handshake with {0}: {1}', reply.endpoint, handshake.untrusted ?? handshake.nameMismatch ?? ''),
 					],
-					action: reason.action,
+					action: [
+						manual(reason.action, { members: [stepMember(reply)], replaceFiles: reason.files }),
+						restart([stepMember(reply)]),
+					],
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], reply),
 					explains: about([reply]),
@@ -66,7 +82,7 @@ function reasonOf(
 	reply: Answered<PeerConnection>,
 	{ chain: [leaf], untrusted, nameMismatch }: Handshake,
 	{ isTrusted, others }: Around,
-): { readonly because: string; readonly action: string } | undefined {
+): { readonly because: string; readonly action: string; readonly files: readonly string[] } | undefined {
 	const name = nameOf(reply);
 	const issuers = others.map(({ chain }) => chain[0]?.issuer);
 	const isForeign =
@@ -75,14 +91,17 @@ function reasonOf(
 		return {
 			because: t('{0} has a peer certificate of another CA', name),
 			action: t(
-				'Issue it from the CA of the other members. To change the CA, first put both CAs into --peer-trusted-ca-file of all members.',
+				'Issue the peer certificate of {0} from the CA of the other members, and put that CA into its --peer-trusted-ca-file. To change the CA instead, first put both CAs into this file on all members.',
+				name,
 			),
+			files: [...ownFiles, '--peer-trusted-ca-file'],
 		};
 	}
 	return nameMismatch === undefined
 		? undefined
 		: {
 				because: t('the peer certificate of {0} is not valid for its peer URL', name),
-				action: t('Issue a certificate with the host of {0} as a SAN, then restart the member.', reply.endpoint),
+				action: t('Issue a certificate with the host of {0} as a SAN.', reply.endpoint),
+				files: ownFiles,
 			};
 }

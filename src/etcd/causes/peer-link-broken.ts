@@ -3,12 +3,14 @@ import { currentMembers } from '../analysis/cluster.ts';
 import { brokenLinks } from '../analysis/links.ts';
 import { findingsAbout, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { listedMember } from '../analysis/votes.ts';
 
 /** Members run but cannot connect to each other: a network partition, often between only two hosts. */
-export default cause({
+export default manualCause({
 	id: 'etcd/peer-link-broken',
 	title: 'Members cannot connect to each other',
 	needs: ['statuses', 'memberLists'],
@@ -31,6 +33,10 @@ export default cause({
 		const others = alive.filter(id => !ends.includes(id));
 		const [cutOff] = alone;
 		const isAlone = alone.length === 1 && cutOff !== undefined;
+		const stepMembers = (ids: readonly string[]) =>
+			currentMembers(facts)
+				.filter(({ id }) => ids.includes(id))
+				.map(listedMember);
 		yield {
 			because: isAlone
 				? t('{0} is cut off from all other members', names([cutOff]))
@@ -42,12 +48,17 @@ export default cause({
 						? t('All of them are connected to {0}.', names(others))
 						: t('All of them respond to clients.'),
 			],
-			action: isAlone
-				? t('Check the firewall and the network path to the peer port of {0}, in both directions.', names([cutOff]))
-				: t(
-						'Check the network path between the hosts of {0}: routes, firewall and peer ports, in both directions.',
-						names(ends),
-					),
+			action: [
+				manual(
+					isAlone
+						? t('Check the firewall and the network path to the peer port of {0}, in both directions.', names([cutOff]))
+						: t(
+								'Check the network path between the hosts of {0}: routes, firewall and peer ports, in both directions.',
+								names(ends),
+							),
+					{ members: stepMembers(isAlone ? [cutOff] : ends), effect: 'restores' },
+				),
+			],
 			impact: 'redundancy',
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], {
 				memberName: nameById.get(cutOff ?? first[0]) ?? '',

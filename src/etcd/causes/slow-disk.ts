@@ -5,6 +5,8 @@ import { cause } from '../../engine/cause.ts';
 import type { Finding } from '../../model/finding.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual, type Step, type StepMember } from '../../model/action.ts';
+import { etcdctl, quorum, respondingVoters } from './steps.ts';
 
 /** Every write waits for the WAL of a majority, so a slow disk of a follower is harmless until another member fails. */
 export default cause({
@@ -38,7 +40,9 @@ export default cause({
 		const leader = answersOf(statuses).find(({ answer }) => answer.leaderId === answer.memberId)?.answer.memberId;
 		const isLeader = slow.some(({ subject }) => subject.kind === 'member' && subject.id === leader);
 		const names = namesOf(slow.map(nameIn));
-		const check = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.');
+		const check = manual(
+			t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.'),
+		);
 		yield {
 			because: single
 				? isLeader
@@ -48,7 +52,7 @@ export default cause({
 					? t('the disk of {0} is slow', names)
 					: t('the disks of {0} are slow', names),
 			evidence: [first.message, ...requestsByResource(apiServerMetrics)],
-			action: single && isLeader ? t('Run `etcdctl move-leader` to a member with a fast disk. {0}', check) : check,
+			action: single && isLeader ? [...moveLeader(respondingVoters({ statuses })), check] : [check],
 			impact: 'load',
 			anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
 		};
@@ -57,4 +61,17 @@ export default cause({
 
 function nameIn({ subject }: Finding): string {
 	return subject.kind === 'member' ? subject.name || subject.endpoint : '';
+}
+
+/** The leader is the last of `voters`. */
+function moveLeader(voters: readonly StepMember[]): Step[] {
+	const [target] = voters;
+	if (!target || voters.length === 1) {
+		return [];
+	}
+	const text = t('Make {0} the leader.', target.name);
+	const byHand: Step = { kind: 'run', text, calls: [etcdctl(voters.at(-1), 'move-leader', target.id)] };
+	return [
+		{ kind: 'plan', text, needsAllVoters: true, calls: [quorum(voters, 'move-leader', target.id)], byHand: [byHand] },
+	];
 }

@@ -3,19 +3,22 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { objectsByResource } from '../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { fitsAfterDefragmentation, sizesOf, type Space } from '../analysis/space.ts';
-import { isDown } from '../analysis/quorum.ts';
-import { formatBytes } from '../../base/bytes.ts';
+import { formatBytes, GiB } from '../../base/bytes.ts';
 import { cause } from '../../engine/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual, type Step, type StepMember } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
+import { disarmPlan, freeSpacePlan, resolvePlan } from './space-steps.ts';
+import { respondingVoters, restart } from './steps.ts';
 
 /** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
 export default cause({
 	id: 'etcd/space-used-up',
 	title: 'Database fills its space quota',
-	needs: ['statuses', 'metrics'],
-	uses: ['apiServerMetrics'],
+	needs: ['statuses', 'metrics', 'now'],
+	uses: ['apiServerMetrics', 'manifests'],
 	explains: [
 		'etcd/alarm-nospace',
 		'etcd/quota-near-limit',
@@ -40,7 +43,6 @@ export default cause({
 		}
 		const isAll = full.length === sizes.length && full.length > 1;
 		const quota = formatBytes(first.quotaBytes);
-		const action = actionOf(first, full, Math.max(...sizes.map(each => each.quotaBytes)), facts);
 		yield {
 			because: !isReached
 				? t('writes will fail when the database reaches its space quota of {0}', quota)
@@ -55,7 +57,7 @@ export default cause({
 				evidenceOf(full.reduce((most, each) => (each.inUseBytes > most.inUseBytes ? each : most))),
 				...objectsByResource(facts.apiServerMetrics),
 			],
-			action: isReached ? t('{0} Then run `etcdctl alarm disarm`.', action) : action,
+			action: actionOf(full, sizes, isReached, facts),
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
 			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
 		};
@@ -72,35 +74,59 @@ function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	);
 }
 
-function actionOf(
-	{ from, quotaBytes }: Space,
-	full: readonly Space[],
-	largest: number,
-	facts: Pick<Facts, 'statuses' | 'metrics'>,
-): string {
-	const down = silencesOf(facts.statuses).filter(isDown);
-	if (down.length > 0) {
-		// A restart or a defragmentation stops its member, which can be the one that quorum needs.
-		return t('First start {0} again. Free space afterwards, on one member at a time.', namesOf(down.map(nameOf)));
+type Known = Pick<Facts, 'statuses' | 'metrics' | 'now'> & Partial<Pick<Facts, 'apiServerMetrics' | 'manifests'>>;
+
+/** Source: etcd's documentation advises against a larger quota. */
+const largestQuotaBytes = 8 * GiB;
+
+function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: boolean, facts: Known): Step[] {
+	const largest = Math.max(...sizes.map(({ quotaBytes }) => quotaBytes));
+	const disarm = isReached ? [disarmPlan(facts)] : [];
+	const raise = (members: readonly StepMember[], bytes: number) =>
+		restart(members, { setFlags: [`--quota-backend-bytes=${bytes}`] });
+	if (full.every(({ quotaBytes }) => quotaBytes < largest)) {
+		const smaller = sizes.filter(({ quotaBytes }) => quotaBytes < largest);
+		return [
+			raise(
+				smaller.map(({ from }) => stepMember(from)),
+				largest,
+			),
+			...disarm,
+		];
 	}
-	if (largest > quotaBytes) {
-		return t(
-			'Set --quota-backend-bytes of {0} to {1}, as on the other members, and restart it.',
-			nameOf(from),
-			largest,
-		);
-	}
+	const free = isReached ? resolvePlan : freeSpacePlan;
 	if (full.every(each => fitsAfterDefragmentation(each.inUseBytes, each.quotaBytes))) {
-		return t('Run `etcdctl defrag` on one member at a time, the leader last.');
+		return [free(facts, false)];
 	}
-	return hasOldRevisions(facts)
-		? t(
-				'Run `etcdctl compact {0}`, then `etcdctl defrag` on one member at a time, the leader last.',
-				Math.max(...answersOf(facts.statuses).map(({ answer }) => answer.revision)),
-			)
-		: t(
-				'Nearly all data is current, so a compaction frees little. Delete keys that are not needed, or raise --quota-backend-bytes on all members (at most 8 GiB).',
-			);
+	if (hasOldRevisions(facts)) {
+		return [free(facts, true), ...keepCompacting(facts)];
+	}
+	const advice = manual(
+		t('Nearly all data is current, so a compaction frees little. Delete keys that are not needed.'),
+	);
+	return largest < largestQuotaBytes
+		? [raise(respondingVoters(facts), Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
+		: [advice, free(facts, true)];
+}
+
+/** Without regular compaction, the database fills again. A Kubernetes API server compacts by itself. */
+function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: Known): Step[] {
+	const compacts = manifests.some(
+		({ component, flags }) => component === 'kube-apiserver' || flags['auto-compaction-retention'],
+	);
+	if (compacts || apiServerMetrics) {
+		return [];
+	}
+	const step = restart(respondingVoters(facts), {
+		setFlags: ['--auto-compaction-retention=1h'],
+		warning: t('From then on, etcd keeps old versions for one hour.'),
+	});
+	return [
+		{
+			...step,
+			text: `${t('Unless a client such as Kubernetes compacts, keep the database from filling again.')} ${step.text}`,
+		},
+	];
 }
 
 /** Whether there are clearly more revisions than keys. Also true if the metrics do not show it. */

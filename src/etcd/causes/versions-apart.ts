@@ -3,12 +3,14 @@ import { etcdImage } from '../analysis/anchors.ts';
 import { findingsAbout } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { versionGroupsOf } from '../analysis/version-groups.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
+import { stepMember } from '../analysis/votes.ts';
 
 /** Members more than one minor version apart reject each other, so the minority does not take part in the cluster. */
-export default cause({
+export default manualCause({
 	id: 'etcd/versions-apart',
 	title: 'Member runs an incompatible version',
 	needs: ['statuses'],
@@ -22,11 +24,16 @@ export default cause({
 			yield {
 				because: t('{0} runs etcd {1}, and most other members {2}', odd.names, odd.text, usual.text),
 				evidence: [t('Members more than one minor version apart reject each other.')],
-				action: t(
-					'Start {0} with etcd {1} again. Change the version by one minor version at a time.',
-					odd.names,
-					usual.text,
-				),
+				action: [
+					manual(
+						t(
+							'Start {0} with etcd {1} again. Change the version by one minor version at a time.',
+							odd.names,
+							usual.text,
+						),
+						{ members: odd.replies.map(stepMember), effect: 'interrupts' },
+					),
+				],
 				impact: 'redundancy',
 				anchor: etcdImage(odd.replies[0]),
 				explains: findingsAbout(findings, odd.replies),

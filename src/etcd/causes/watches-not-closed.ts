@@ -2,13 +2,14 @@ import { newestOf, sampleValue } from '../analysis/counters.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { requestsByResource } from '../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 
 /** The number of watchers only grows: a client opens watches and never closes them. */
-export default cause({
+export default manualCause({
 	id: 'etcd/watches-not-closed',
 	title: 'A client does not close its watches',
 	needs: ['metrics'],
@@ -40,9 +41,13 @@ export default cause({
 							: [t('They belong to {0} watch streams. The process uses {1} of memory.', streams, formatBytes(memory))]),
 						...requestsByResource(apiServerMetrics),
 					],
-					action: t(
-						'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade it.',
-					),
+					action: [
+						manual(
+							t(
+								'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade it.',
+							),
+						),
+					],
 					impact: 'load',
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),

@@ -1,10 +1,11 @@
 import { t } from '../../base/localize.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { manual } from '../../model/action.ts';
 
 const newer = 'kubernetes/cache-newer-than-etcd';
 
 /** The cache no longer changes, so all Leases in it look as if nobody renewed them. */
-export default cause({
+export default manualCause({
 	id: 'kubernetes/etcd-restored',
 	title: 'etcd was restored while the API server kept running',
 	needs: ['cacheSample'],
@@ -15,7 +16,7 @@ export default cause({
 			yield {
 				because: t('its cache is newer than etcd, which went back to an older revision'),
 				evidence: [found.message],
-				action: found.remedy,
+				action: [manual(found.remedy)],
 				impact: 'api-server',
 			};
 		}

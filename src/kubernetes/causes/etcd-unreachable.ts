@@ -1,10 +1,11 @@
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { manual, onHost } from '../../model/action.ts';
 
 const lost = 'kubernetes/api-server-loses-etcd';
 
 /** An API server without etcd serves only its cache: its lists are old, and nobody can renew a lease. */
-export default cause({
+export default manualCause({
 	id: 'kubernetes/etcd-unreachable',
 	title: 'API server cannot reach etcd',
 	needs: ['apiServerHealth'],
@@ -16,9 +17,15 @@ export default cause({
 			yield {
 				because: t('it cannot reach etcd'),
 				evidence,
-				action: t(
-					'On the control plane nodes, check whether etcd runs: `crictl ps --all --name etcd`. Then run `quorum diagnose --endpoints` with its client URLs. Do not restore a snapshot yet.',
-				),
+				action: [
+					manual(t('Check whether etcd runs.'), {
+						host: t('each control plane node'),
+						calls: [onHost('crictl', 'ps', '--all', '--name=etcd')],
+					}),
+					manual(
+						t('Diagnose etcd by its client URLs: `quorum diagnose --endpoints URLS`. Do not restore a snapshot yet.'),
+					),
+				],
 				impact: 'outage',
 			};
 		}

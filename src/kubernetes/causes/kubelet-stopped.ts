@@ -1,10 +1,11 @@
 import { conditionOf } from '../../model/kubernetes.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
-import { cause } from '../../engine/cause.ts';
+import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { manual, onHost } from '../../model/action.ts';
 
 /** The node controller sets a node to Unknown if its kubelet stops reporting; its pods may still run. */
-export default cause({
+export default manualCause({
 	id: 'kubernetes/kubelet-stopped',
 	title: 'Kubelet has stopped reporting',
 	needs: ['nodes'],
@@ -37,7 +38,19 @@ export default cause({
 						? t('Its last report was before {0}. Containers on the node may still run.', ready.lastTransitionTime)
 						: t('It does not renew its lease. Containers on the node may still run.'),
 				],
-				action: t('On {0}, run `systemctl status kubelet` and `journalctl -u kubelet`. Start the kubelet again.', name),
+				action: [
+					manual(t('Find out why the kubelet stopped.'), {
+						host: name,
+						calls: [
+							onHost('systemctl', 'status', 'kubelet', '--no-pager'),
+							onHost('journalctl', '--unit=kubelet', '--lines=50', '--no-pager'),
+						],
+					}),
+					manual(t('Fix that, and start the kubelet again.'), {
+						host: name,
+						calls: [onHost('systemctl', 'restart', 'kubelet')],
+					}),
+				],
 				impact: 'redundancy',
 				explains: findings.filter(finding => aboutNode(finding, name)),
 			};

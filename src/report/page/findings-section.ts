@@ -6,6 +6,8 @@ import { canWait, urgencyOf } from '../headline.ts';
 import { nothingFound, severityWord } from '../report-words.ts';
 import { html, prose, type Html } from './html.ts';
 import type { PageAction, PageLinks } from './links.ts';
+import { byHandTitle, stepText } from '../../engine/action-text.ts';
+import type { ActionStep } from '../../model/action.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
 const mostShown = 3;
@@ -23,11 +25,11 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 }
 
 function causeCard(each: ExplainedCause, number: number, explained: Explained, links: PageLinks): Html {
-	const { title, evidence, action, location, findings, alternatives, verify } = each;
+	const { title, evidence, steps, location, findings, alternatives, verify } = each;
 	return html`<article class="card ${canWait(each, explained) ? 'warning' : 'error'}">
 		${heading(`${number}. ${title}`, urgencyOf(each, explained), location, links)}
 		${evidence.map(sentence => html`<p>${sentence}</p>`)}
-		<p class="action"><strong>${t('What to do:')}</strong> ${prose(action)}</p>
+		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps)}</div>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
 		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
 		${diff(findings.find(({ change }) => change)?.change)} ${actions(links.actionsOf?.(each))}
@@ -41,6 +43,24 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 			</ul>
 		</details>
 	</article> `;
+}
+
+function stepList(steps: readonly ActionStep[]): Html {
+	const items = steps.map(step => {
+		const commands = (step.commands ?? []).map(command => html`<pre class="command">${command}</pre>`);
+		const byHand =
+			step.byHand &&
+			html`<details>
+				<summary>${byHandTitle()}</summary>
+				${stepList(step.byHand)}
+			</details>`;
+		return html`${prose(stepText(step))}${commands}${byHand}`;
+	});
+	return items.length === 1
+		? html`${items}`
+		: html`<ol>
+				${items.map(item => html`<li>${item}</li>`)}
+			</ol>`;
 }
 
 /** Equal findings of several members share the title, the actions that are the same and, if it is the same, the remedy. */

@@ -1,10 +1,9 @@
 import { t } from '../../base/localize.ts';
-import type { Finding, Subject } from '../../model/finding.ts';
-import type { Source } from '../session.ts';
+import { findingKey, type Finding, type Subject } from '../../model/finding.ts';
+import type { SessionRun, Source } from '../session.ts';
 import type { Operation } from './cluster-operations.ts';
-
-export type Repair =
-	'compact' | 'renew' | 'defragment' | 'disarm' | 'free-space' | 'promote' | 'replace' | 'save-snapshot';
+import { explain, type ExplainedCause } from '../../engine/explain.ts';
+import { repairs as allRepairs, type Repair } from '../../model/action.ts';
 
 /** Plans by the ID of the check or cause that they fix. */
 const repairs: Readonly<Record<string, Repair>> = {
@@ -21,20 +20,31 @@ const repairs: Readonly<Record<string, Repair>> = {
 	'etcd/space-used-up': 'free-space',
 };
 
-/** The plan for a finding or a cause; undefined if there is none, or if the report does not come from a connection. */
+/** The plan for a check, or the one with this name; undefined if there is none, or if the report does not come from a connection. */
 export function repairOf(id: string, { kind }: Pick<Source, 'kind'>, memberId: string | undefined): Repair | undefined {
-	const repair = kind === 'connection' ? repairs[id] : undefined;
+	const repair = kind === 'connection' ? (repairs[id] ?? allRepairs.find(each => each === id)) : undefined;
 	const needsMember = repair === 'promote' || repair === 'renew' || repair === 'replace';
 	return needsMember && !memberId ? undefined : repair;
 }
 
-/** The first plan for a cause or its findings, with the arguments of the command that opens it. */
-export function firstRepair(source: Source, findings: readonly Finding[], cause?: string) {
-	const candidates = [...(cause === undefined ? [] : [{ check: cause, subject: findings[0]?.subject }]), ...findings];
-	return candidates.flatMap(({ check, subject }) => {
-		const repair = repairOf(check, source, memberIdOf(subject));
-		return repair ? [{ repair, args: [source.key, check, memberIdOf(subject)] as const }] : [];
-	})[0];
+/** The plan in the action of a cause, with the arguments of the command that opens it. None if other steps must come first. */
+export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 'steps'>) {
+	const step = steps.find(({ repair, kind }) => repair !== undefined || kind !== 'manual');
+	const memberId = step?.repair === 'replace' || step?.repair === 'renew' ? step.members?.[0]?.id : undefined;
+	const repair = step?.repair && repairOf(step.repair, source, memberId);
+	return repair && { repair, args: [source.key, repair, memberId] as const };
+}
+
+/** If a cause explains the finding, its action decides: the plan of the check alone can do harm. */
+export function repairOfFinding({ source, report }: Pick<SessionRun, 'source' | 'report'>, finding: Finding) {
+	const key = findingKey(finding);
+	const cause = explain(report).causes.find(({ findings }) => findings.some(each => findingKey(each) === key));
+	if (cause) {
+		return repairOfCause(source, cause);
+	}
+	const memberId = memberIdOf(finding.subject);
+	const repair = repairOf(finding.check, source, memberId);
+	return repair && { repair, args: [source.key, finding.check, memberId] as const };
 }
 
 export function repairLabel(repair: Repair): string {

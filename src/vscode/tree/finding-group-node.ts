@@ -4,7 +4,7 @@ import { FindingNode } from './finding-node.ts';
 import { extentOf, type FindingGroup, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
-import { firstRepair } from '../operations/finding-plans.ts';
+import { repairOfCause } from '../operations/finding-plans.ts';
 
 export class FindingGroupNode implements TreeNode {
 	readonly #group: FindingGroup;
@@ -20,7 +20,7 @@ export class FindingGroupNode implements TreeNode {
 	/** The plan for a cause. */
 	get repair() {
 		const { cause, found } = this.#group;
-		return cause && found[0] && firstRepair(found[0].run.source, cause.findings, cause.cause);
+		return cause && found[0] && repairOfCause(found[0].run.source, cause);
 	}
 
 	item(): TreeItem {

@@ -4,7 +4,7 @@ import type { MemberSummary } from '../../model/members.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { firstRepair } from '../operations/finding-plans.ts';
+import { repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -27,7 +27,7 @@ export class FindingNode implements TreeNode {
 	}
 
 	get repair() {
-		return firstRepair(this.run.source, [this.finding]);
+		return repairOfFinding(this.run, this.finding);
 	}
 
 	item(): TreeItem {

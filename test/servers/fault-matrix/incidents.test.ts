@@ -1,13 +1,18 @@
 import assert from 'node:assert/strict';
-import { diagnose, idsOf, quorum } from '../../support/command-line.ts';
+import { diagnose, idsOf, quorum, type JsonReport } from '../../support/command-line.ts';
 import type { Cluster } from '../../support/etcd-cluster.ts';
-import { stories, type Happened, type Incident } from './incidents.ts';
+import { Operator } from './follow-action.ts';
+import { stories } from './incidents.ts';
+import { acknowledgeKeys, assertKeysAndWrites, type Happened, type Incident } from './scene.ts';
 
-/** Incidents from public reports and from operation, on real clusters in two variants: the first line must say why. */
+/**
+ * Incidents from public reports and from operation, on real clusters in two variants. The first line must say why, and the
+ * actions must cure it without a loss: with Quorum's plans in the first variant, and with etcdctl in the second.
+ */
 describe('incidents', function () {
 	this.timeout(180_000);
 	for (const { variants, start, incidents } of stories) {
-		for (const [version, follower] of variants) {
+		for (const [index, [version, follower]] of variants.entries()) {
 			describe(`etcd ${version}, follower ${follower + 1}`, () => {
 				let cluster: Cluster | undefined;
 
@@ -22,9 +27,11 @@ describe('incidents', function () {
 				for (const incident of incidents) {
 					it(incident.incident, async () => {
 						cluster ??= await start(version);
+						await acknowledgeKeys(cluster);
 						const happened = (await incident.happens(cluster, follower)) ?? {};
 						try {
-							await tryIncident(incident, cluster, happened);
+							const report = await assertReport(incident, cluster, happened);
+							await assertCure(report, cluster, happened, index === 0);
 						} finally {
 							await happened.end?.();
 						}
@@ -35,21 +42,53 @@ describe('incidents', function () {
 	}
 });
 
-async function tryIncident({ cause, says, folds }: Incident, cluster: Cluster, happened: Happened): Promise<void> {
-	const { endpoints, pki, tls } = cluster;
-	const access = pki && tls ? ['--cacert', tls.ca, '--cert', tls.cert, '--key', tls.key] : [];
-	const options = ['--endpoints', (happened.endpoints ?? endpoints).join(','), '--window', '2s', ...access];
-	const args = [...options, ...(happened.args ?? [])];
+function argumentsFor({ endpoints, tls }: Cluster, happened: Happened): string[] {
+	const access = tls ? ['--cacert', tls.ca, '--cert', tls.cert, '--key', tls.key] : [];
+	return ['--endpoints', (happened.endpoints ?? endpoints).join(','), ...access];
+}
+
+async function assertReport(incident: Incident, cluster: Cluster, happened: Happened): Promise<JsonReport> {
+	const { cause, causesAfter = [], says, folds, advises = [] } = incident;
+	const args = [...argumentsFor(cluster, happened), '--window', '2s', ...(happened.args ?? [])];
 	// At the same time, because some incidents end by themselves.
-	const [{ report, code }, { stdout }] = await Promise.all([diagnose(args), quorum(['diagnose', ...args])]);
-	const shown = `${stdout}\n${JSON.stringify(report.causes, undefined, 1)}`;
+	const [{ report, code }, { stdout }] = await Promise.all([
+		diagnose(args, undefined, happened.env),
+		quorum(['diagnose', ...args], happened.env),
+	]);
+	const shown = `${stdout}\n${JSON.stringify(report.causes)}`;
 	assert.match(report.summary ?? '', says, shown);
-	assert.equal(report.causes[0]?.cause, cause, shown);
+	assert.deepEqual(
+		report.causes.slice(0, 1 + causesAfter.length).map(each => each.cause),
+		cause === undefined ? [] : [cause, ...causesAfter],
+		shown,
+	);
 	const folded = new Set(report.causes[0]?.explains.map(({ check }) => check));
 	const unexplained = idsOf(report).filter(id => folds.includes(id) && !folded.has(id));
 	assert.deepEqual(unexplained, [], shown);
 	assert.ok(folds.length === 0 || folds.some(id => folded.has(id)), shown);
+	advises.forEach(advice => assert.match(stdout.replace(/\s+/g, ' '), advice));
+	// Commands are not wrapped. A procedure with many steps needs more than a screen.
 	const lines = stdout.trimEnd().split('\n');
-	assert.ok(lines.length <= 25 && lines.every(line => line.length <= 100), shown);
+	const prose = lines.filter(line => !/^ +(quorum|etcdctl|env|mv) /.test(line));
+	const steps = report.causes.flatMap(each => each.steps).length;
+	assert.ok(prose.length <= 25 + 4 * Math.max(0, steps - 1) && prose.every(line => line.length <= 100), shown);
+	assert.doesNotMatch(shown, /secret-of-/);
 	assert.ok(cause !== undefined || code === 0, shown);
+	return report;
+}
+
+async function assertCure(report: JsonReport, cluster: Cluster, happened: Happened, usesPlans: boolean): Promise<void> {
+	const operator = new Operator(cluster, happened, usesPlans);
+	for (const { steps } of report.causes) {
+		await operator.follow(steps);
+	}
+	await assertKeysAndWrites(cluster, happened.rootFlags ?? []);
+	const args = [...argumentsFor(cluster, happened), ...(happened.args ?? []), '--window', '500ms'];
+	const deadline = Date.now() + 30_000;
+	let left = report.causes;
+	while (left.length > 0) {
+		assert.ok(Date.now() < deadline, `The action did not cure: ${JSON.stringify(left)}`);
+		const { causes } = (await diagnose(args, undefined, happened.env)).report;
+		left = causes.filter(({ cause }) => cause !== 'etcd/member-restarted');
+	}
 }

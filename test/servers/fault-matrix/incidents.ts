@@ -1,85 +1,31 @@
-import { renameSync, rmSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { run } from '../../../scripts/setup/exec.mjs';
-import { startCluster, type Cluster, type EtcdVersion, type Member } from '../../support/etcd-cluster.ts';
+import { startCluster, type Cluster, type Member } from '../../support/etcd-cluster.ts';
 import { makePki } from '../../support/pki.ts';
 import { freePort } from '../../support/ports.ts';
 import { openWatches } from '../../support/watches.ts';
 import { membersFromBeforeRestore } from './old-members.ts';
-import { blackhole, startInNamespaces } from './namespaces.ts';
-
-/** Incidents on one cluster, one after the other. Each one either ends or leads to the next one. */
-export interface Story {
-	/** Version of etcd, and which of the followers is affected. */
-	readonly variants: readonly (readonly [version: EtcdVersion, follower: 0 | 1])[];
-	start(version: EtcdVersion): Promise<Cluster>;
-	readonly incidents: readonly Incident[];
-}
-
-/** What happened to users on a real cluster, and what the report must say about it first. */
-export interface Incident {
-	readonly incident: string;
-	happens(cluster: Cluster, which: 0 | 1): Promise<Happened | void>;
-	/** ID of the first cause; missing if there must be none. */
-	readonly cause?: string;
-	/** The first line. */
-	readonly says: RegExp;
-	/** Checks whose findings are folded under the first cause if there are any. */
-	readonly folds: readonly string[];
-}
-
-export interface Happened {
-	readonly endpoints?: readonly string[];
-	/** Further arguments of the command line. */
-	readonly args?: readonly string[];
-	/** Makes the cluster healthy again. */
-	end?(): Promise<void> | void;
-}
-
-const settle = (ms: number) => new Promise<void>(resolve => setTimeout(resolve, ms));
-
-async function membersByRole(cluster: Cluster, leads: boolean): Promise<Member[]> {
-	const pages = await Promise.all(cluster.members.map(member => member.get('/metrics')));
-	const metric = `\netcd_server_is_leader ${leads ? 1 : 0}\n`;
-	return cluster.members.filter((_, index) => pages[index]?.body.includes(metric));
-}
-
-async function followerOf(cluster: Cluster, which: 0 | 1): Promise<Member> {
-	const follower = (await membersByRole(cluster, false))[which];
-	if (!follower) {
-		throw new Error('The cluster has no such follower.');
-	}
-	return follower;
-}
-
-async function leaderOf(cluster: Cluster): Promise<Member> {
-	const [leader] = await membersByRole(cluster, true);
-	if (!leader) {
-		throw new Error('The cluster has no leader.');
-	}
-	return leader;
-}
-
-async function until(what: string, isTrue: () => Promise<boolean>): Promise<void> {
-	const deadline = Date.now() + 30_000;
-	while (!(await isTrue())) {
-		if (Date.now() > deadline) {
-			throw new Error(`This did not happen within 30 s: ${what}`);
-		}
-		await settle(200);
-	}
-}
-
-/** Waits until another member reports that it has no connection to a peer. */
-function untilPeerIsLost(cluster: Cluster, lost: Member): Promise<void> {
-	return until(`the peers lose ${lost.name}`, async () => {
-		const others = cluster.members.filter(member => member !== lost);
-		const pages = await Promise.all(others.map(member => member.get('/metrics')));
-		return pages.every(page => /^etcd_network_active_peers\{.*\} 0$/m.test(page?.body ?? ''));
-	});
-}
+import { blackhole, removeBlackholes, startInNamespaces } from './namespaces.ts';
+import { dataStories } from './data-incidents.ts';
+import {
+	fillUp,
+	followerOf,
+	initialOf,
+	leaderOf,
+	pkiOf,
+	restartedWith,
+	settle,
+	startAgain,
+	until,
+	untilPeerIsLost,
+	wipedWith,
+	type Incident,
+	type Story,
+} from './scene.ts';
+import { slowDown } from './slowness.ts';
+import { spaceStories } from './space-incidents.ts';
 
 /** Drops all packets from a follower to these members, and waits until it has no leader. */
 async function cutOff(cluster: Cluster, follower: Member, others: readonly Member[]): Promise<void> {
@@ -91,62 +37,9 @@ async function cutOff(cluster: Cluster, follower: Member, others: readonly Membe
 	await settle(2000);
 }
 
-async function startAgain(member: Member): Promise<void> {
-	await member.kill();
-	member.launch([]);
-	await member.ready();
-}
-
-/** Starts a follower with other flags. */
-const restartedWith =
-	(flagsFor: (cluster: Cluster, follower: Member) => Promise<readonly string[]> | readonly string[]) =>
-	async (cluster: Cluster, which: 0 | 1): Promise<Happened> => {
-		const follower = await followerOf(cluster, which);
-		const flags = await flagsFor(cluster, follower);
-		await follower.stop();
-		follower.launch(flags);
-		await untilPeerIsLost(cluster, follower);
-		await settle(1000);
-		return { end: () => startAgain(follower) };
-	};
-
-/** Starts a follower with an empty data directory, as after the loss of its disk. */
-const wipedWith =
-	(flagsFor: (cluster: Cluster, follower: Member) => readonly string[]) =>
-	async (cluster: Cluster, which: 0 | 1): Promise<Happened> => {
-		const follower = await followerOf(cluster, which);
-		await follower.stop();
-		const kept = `${follower.dataDir}.kept`;
-		renameSync(follower.dataDir, kept);
-		follower.launch(['--initial-cluster-state=new', ...flagsFor(cluster, follower)]);
-		await settle(3000);
-		return {
-			end: async () => {
-				await follower.kill();
-				rmSync(follower.dataDir, { recursive: true });
-				renameSync(kept, follower.dataDir);
-				await startAgain(follower);
-			},
-		};
-	};
-
-const initialOf = (members: readonly Member[]) =>
-	`--initial-cluster=${members.map(({ name, peerUrl }) => `${name}=${peerUrl}`).join(',')}`;
-
-function pkiOf({ pki }: Cluster): NonNullable<Cluster['pki']> {
-	if (!pki) {
-		throw new Error('This incident needs a cluster with TLS.');
-	}
-	return pki;
-}
-
-/** Ignores the error of the write that is rejected. */
-async function fillUp(cluster: Cluster, options: Parameters<Cluster['fill']>[0]): Promise<void> {
-	await cluster.fill(options).catch(error => {
-		if (!String(error).includes('database space exceeded')) {
-			throw error;
-		}
-	});
+async function idOf(cluster: Cluster, { name }: Member): Promise<string> {
+	const list = await cluster.etcdctl(['member', 'list']);
+	return new RegExp(`^([0-9a-f]+), \\w+, ${name},`, 'm').exec(list)?.[1] ?? '';
 }
 
 const ofOneMember: readonly Incident[] = [
@@ -164,10 +57,21 @@ const ofOneMember: readonly Incident[] = [
 	},
 	{
 		incident: 'the peer address of a member has changed',
-		happens: restartedWith(async () => {
+		async happens(cluster, which) {
+			const follower = await followerOf(cluster, which);
+			const id = await idOf(cluster, follower);
 			const peerUrl = `https://127.0.0.1:${await freePort()}`;
-			return [`--listen-peer-urls=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`];
-		}),
+			await restartedWith(() => [`--listen-peer-urls=${peerUrl}`, `--initial-advertise-peer-urls=${peerUrl}`])(
+				cluster,
+				which,
+			);
+			return {
+				end: async () => {
+					await cluster.etcdctl(['member', 'update', id, `--peer-urls=${follower.peerUrl}`]);
+					await startAgain(follower);
+				},
+			};
+		},
 		cause: 'etcd/peer-address-changed',
 		says: /nothing listens at the peer URL that the member list has for m\d/,
 		folds: ['etcd/peer-inactive', 'etcd/peer-failures'],
@@ -204,6 +108,22 @@ const ofOneMember: readonly Incident[] = [
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk', 'etcd/peer-inactive'],
 	},
 	{
+		incident: 'a server certificate has expired, and another voter is down',
+		async happens(cluster, which) {
+			const [expired, down] = await Promise.all([followerOf(cluster, which), followerOf(cluster, which ? 0 : 1)]);
+			const old = await pkiOf(cluster).issue('old-server', { notAfter: new Date(Date.now() - 24 * 3_600_000) });
+			await expired.stop();
+			expired.launch([`--cert-file=${old.cert}`, `--key-file=${old.key}`]);
+			await expired.ready();
+			await down.kill();
+			await untilPeerIsLost(cluster, down);
+		},
+		cause: 'etcd/member-down',
+		causesAfter: ['etcd/certificate-expired'],
+		says: /^Reads work, but .*m\d is not running/,
+		folds: [],
+	},
+	{
 		incident: 'a member has started a cluster of its own',
 		happens: wipedWith((_, follower) => [initialOf([follower])]),
 		cause: 'etcd/own-cluster',
@@ -223,7 +143,7 @@ const ofOneMember: readonly Incident[] = [
 			const { clientUrl } = await followerOf(cluster, which);
 			const load = { streams: 100, watchesEach: 1500, perSecond: 1000 };
 			const watches = await openWatches(clientUrl, load, cluster.tls);
-			return { args: ['--window', '3s'], end: () => watches.close() };
+			return { args: ['--window', '3s'], byHand: () => watches.close(), end: () => watches.close() };
 		},
 		cause: 'etcd/watches-not-closed',
 		says: /m\d has [\d,]+ watchers/,
@@ -237,7 +157,10 @@ const ofOneMember: readonly Incident[] = [
 			await writeFile(manifest, apiServerUsing(follower.clientUrl));
 			await follower.kill();
 			await settle(1500);
-			return { args: ['--manifests', manifest], end: () => startAgain(follower) };
+			return {
+				args: ['--manifests', manifest],
+				byHand: () => writeFile(manifest, apiServerUsing(cluster.endpoints.join())),
+			};
 		},
 		cause: 'etcd/api-server-endpoints',
 		says: /API server.* because it uses only m\d, which does not respond/,
@@ -252,10 +175,8 @@ const ofOneMember: readonly Incident[] = [
 			const sockets = Array.from({ length: 60 }, () => connect(Number(port), hostname).on('error', () => undefined));
 			await settle(1000);
 			return {
-				end: async () => {
-					sockets.forEach(socket => socket.destroy());
-					await startAgain(follower);
-				},
+				byHand: () => startAgain(follower),
+				end: () => sockets.forEach(socket => socket.destroy()),
 			};
 		},
 		cause: 'etcd/client-port-silent',
@@ -270,15 +191,6 @@ const ofOneMember: readonly Incident[] = [
 			follower.launch(['--quota-backend-bytes=16777216']);
 			await follower.ready();
 			await fillUp(cluster, { bytes: 30_000_000, member: cluster.members.indexOf(follower) });
-			return {
-				end: async () => {
-					await follower.kill();
-					follower.launch([]);
-					// An active alarm makes every member unhealthy.
-					await cluster.etcdctl(['alarm', 'disarm'], { endpoint: (await leaderOf(cluster)).clientUrl });
-					await follower.ready();
-				},
-			};
 		},
 		cause: 'etcd/space-used-up',
 		says: /^Writes fail because the database of m\d has reached its space quota of 16 MiB/,
@@ -288,13 +200,14 @@ const ofOneMember: readonly Incident[] = [
 		incident: 'a removed member is started again',
 		async happens(cluster, which) {
 			const follower = await followerOf(cluster, which);
-			const list = await cluster.etcdctl(['member', 'list']);
-			const id = new RegExp(`^([0-9a-f]+), \\w+, ${follower.name},`, 'm').exec(list)?.[1] ?? '';
+			const id = await idOf(cluster, follower);
 			await cluster.etcdctl(['member', 'remove', id], { endpoint: (await leaderOf(cluster)).clientUrl });
 			await settle(1000);
 			await follower.kill();
 			follower.launch([]);
 			await until('the removed member ends', async () => !follower.running);
+			// etcdctl exits if a flag and its variable are both set.
+			return { env: { ETCDCTL_CACERT: cluster.tls?.ca } };
 		},
 		cause: 'etcd/not-a-member',
 		says: /one more failure loses quorum because the member list does not contain 127\.0\.0\.1:\d+/,
@@ -303,6 +216,8 @@ const ofOneMember: readonly Incident[] = [
 ];
 
 export const stories: readonly Story[] = [
+	...dataStories,
+	...spaceStories,
 	{
 		variants: [
 			['3.6', 0],
@@ -326,7 +241,8 @@ export const stories: readonly Story[] = [
 						cluster.etcdctl(['defrag', '--command-timeout=60s'], { endpoint }),
 					);
 					await settle(300);
-					return { end: async () => void (await Promise.allSettled(all)) };
+					const end = async () => void (await Promise.allSettled(all));
+					return { byHand: end, end };
 				},
 				cause: 'etcd/defragmentation',
 				// On a fast disk, the defragmentation can finish before the timeout.
@@ -346,6 +262,12 @@ export const stories: readonly Story[] = [
 				says: /the member list still contains 3 members from before a restore/,
 				folds: ['etcd/member-name-ambiguous', 'etcd/even-member-count', 'etcd/peer-inactive'],
 			},
+		],
+	},
+	{
+		variants: [['3.6', 0]],
+		start: membersFromBeforeRestore,
+		incidents: [
 			{
 				incident: 'an upgrade turns members from before a restore into voters',
 				async happens(cluster) {
@@ -373,6 +295,7 @@ export const stories: readonly Story[] = [
 				incident: 'two members cannot connect to each other',
 				async happens(cluster, which) {
 					await cutOff(cluster, await followerOf(cluster, which), [await leaderOf(cluster)]);
+					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
 				says: /^Reads.* because rack-\d and rack-\d cannot connect to each other/,
@@ -387,41 +310,11 @@ export const stories: readonly Story[] = [
 						follower,
 						cluster.members.filter(member => member !== follower),
 					);
+					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
 				says: /^Reads.* because rack-\d is cut off from all other members/,
 				folds: ['etcd/no-leader', 'etcd/read-fails', 'etcd/peer-inactive'],
-			},
-		],
-	},
-	{
-		variants: [
-			['3.6', 0],
-			['3.4', 0],
-		],
-		start: version => startCluster({ version, quotaBytes: 16 * 1024 * 1024 }),
-		incidents: [
-			{
-				incident: 'old revisions fill the database',
-				happens: cluster => fillUp(cluster, { bytes: 64 * 1024 * 1024, keys: 20 }),
-				cause: 'etcd/space-used-up',
-				says: /^Writes fail because the database has reached its space quota of 16 MiB \(NOSPACE\)/,
-				folds: ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
-			},
-			{
-				incident: 'the alarm is left after space was freed',
-				async happens(cluster) {
-					await fillUp(cluster, { bytes: 64 * 1024 * 1024, keys: 20 });
-					await cluster.etcdctl(['compact', '--physical', await cluster.revision()]);
-					await cluster.etcdctl(['del', '', '--from-key']);
-					await cluster.etcdctl(['compact', '--physical', await cluster.revision()]);
-					for (const endpoint of cluster.endpoints) {
-						await cluster.etcdctl(['defrag'], { endpoint });
-					}
-				},
-				cause: 'etcd/alarm-left',
-				says: /^Writes fail because the NOSPACE alarm is still active/,
-				folds: ['etcd/alarm-nospace'],
 			},
 		],
 	},
@@ -435,7 +328,7 @@ export const stories: readonly Story[] = [
 			{
 				incident: 'a second member is added and not started',
 				async happens(cluster) {
-					await cluster.etcdctl(['member', 'add', 'm1', `--peer-urls=http://127.0.0.1:${await freePort()}`]);
+					await cluster.addMember({ isLearner: false, start: false });
 					await until('the member loses quorum', async () => {
 						const page = await cluster.member(0).get('/health');
 						return page?.body.includes('"health":"true"') !== true;
@@ -482,6 +375,18 @@ export const stories: readonly Story[] = [
 		variants: [['3.6', 0]],
 		start: version => startCluster({ version }),
 		incidents: [
+			{
+				incident: 'the disk of the leader is slow',
+				async happens(cluster) {
+					const slow = await slowDown(cluster, cluster.members.indexOf(await leaderOf(cluster)));
+					const load = cluster.startLoad(100);
+					return { args: ['--window', '4s'], byHand: () => slow.end(), end: async () => void (await load.stop()) };
+				},
+				cause: 'etcd/slow-disk',
+				says: /the disk of the leader m\d is much slower than the others/,
+				advises: [/quorum move-leader/],
+				folds: ['etcd/one-slow-disk'],
+			},
 			{
 				incident: 'a voter is down, and a learner was never started',
 				async happens(cluster) {

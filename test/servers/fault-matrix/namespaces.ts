@@ -76,3 +76,7 @@ async function memberIn(index: number, version: EtcdVersion, dir: string): Promi
 export async function blackhole(from: number, to: number): Promise<void> {
 	await ip('-n', namespaceOf(from), 'route', 'replace', 'blackhole', `${addressOf(to)}/32`);
 }
+
+export async function removeBlackholes(): Promise<void> {
+	await Promise.all([0, 1, 2].map(index => ip('-n', namespaceOf(index), 'route', 'flush', 'type', 'blackhole')));
+}

@@ -9,7 +9,7 @@ import { startCluster, type Cluster, type EtcdVersion } from '../../support/etcd
  * database, and etcd 3.6 reads the member list from there.
  */
 export async function membersFromBeforeRestore(newest: EtcdVersion): Promise<Cluster> {
-	const cluster = await startCluster({ version: '3.4', flags: ['--snapshot-count=50'] });
+	const cluster = await startCluster({ version: '3.4' });
 	try {
 		const snapshot = join(cluster.dir, 'snapshot.db');
 		await write(cluster);
@@ -28,7 +28,7 @@ export async function membersFromBeforeRestore(newest: EtcdVersion): Promise<Clu
 				{ env: { ...process.env, ETCDCTL_API: '3' } },
 			);
 		}
-		for (const member of cluster.members) member.launch([]);
+		for (const member of cluster.members) member.launch(['--snapshot-count=50']);
 		await Promise.all(cluster.members.map(member => member.ready()));
 		await write(cluster);
 		// A member skips no minor version.
@@ -50,6 +50,8 @@ async function write(cluster: Cluster): Promise<void> {
 
 async function upgrade(cluster: Cluster, version: EtcdVersion): Promise<void> {
 	for (const member of cluster.members) {
+		// etcd 3.6 cannot replay the entries of 3.4, so the older versions must write snapshots. It runs with the default.
+		if (version === '3.6') member.removeFlags(['--snapshot-count']);
 		await member.changeVersion(version);
 		await member.ready();
 	}

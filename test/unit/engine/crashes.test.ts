@@ -66,7 +66,7 @@ describe('A check or cause that throws', () => {
 				needs: [],
 				explains: [failing.id],
 				*find() {
-					yield { because: id, evidence: [], action: 'Act.', impact: 'outage' };
+					yield { because: id, evidence: [], action: [{ kind: 'manual', text: 'Act.' }], impact: 'outage' };
 					end();
 				},
 			});

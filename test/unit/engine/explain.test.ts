@@ -37,7 +37,13 @@ const claiming = ({ id, explains, impact = 'redundancy', isFallback, verify }: C
 		explains,
 		...(isFallback && { isFallback }),
 		*find() {
-			yield { because: id, evidence: [], action: 'Act.', impact, ...(verify && { verify }) };
+			yield {
+				because: id,
+				evidence: [],
+				action: [{ kind: 'manual', text: 'Act.' }],
+				impact,
+				...(verify && { verify }),
+			};
 		},
 	});
 

@@ -27,6 +27,7 @@ import {
 } from '../../../support/facts.ts';
 import { listingOf } from '../../../support/kubernetes-facts.ts';
 import { nodeOf, staticPodOf } from '../../../support/kubernetes-objects.ts';
+import { votesOf } from '../../../../src/etcd/analysis/votes.ts';
 
 function explained(overrides: Partial<Facts>): Explained {
 	const facts = factsOf(overrides);
@@ -268,13 +269,16 @@ describe('causes', () => {
 			);
 		const actionOf = (facts: Partial<Facts>) => {
 			const all = factsOf({ alarms, ...facts });
-			const about = { name: '', takenAt: now, causes: allCauses };
+			const about = { name: '', takenAt: now, causes: allCauses, votes: votesOf(all) };
 			return explain(diagnose(allChecks, { facts: all, gaps: {} }, defaultSettings, about)).causes[0]?.action ?? '';
 		};
-		assert.match(actionOf({ statuses: each(index => full(index, 4)) }), /^Run `etcdctl defrag`/);
+		assert.match(
+			actionOf({ statuses: each(index => full(index, 4)) }),
+			/^1\) Defragment .*--command-timeout=10m defrag/s,
+		);
 		assert.match(
 			actionOf({ statuses: each(index => full(index, 15)), metrics: samples(20) }),
-			/^Run `etcdctl compact 1000`/,
+			/Compaction deletes all older versions.* compaction --physical 1000`/s,
 		);
 		assert.match(
 			actionOf({ statuses: each(index => full(index, 15)), metrics: samples(100) }),
@@ -282,25 +286,21 @@ describe('causes', () => {
 		);
 		assert.match(
 			actionOf({ statuses: each(index => full(index, 15, index === 1 ? 16 : 64)) }),
-			/^Set --quota-backend-bytes of m1 to 67108864, as on the other members/,
+			/^1\) Restart etcd on m1\. Set `--quota-backend-bytes=67108864`/,
 		);
-		assert.match(
-			actionOf({
-				statuses: except(
-					each(index => full(index, 4)),
-					1,
-					silent(1),
-				),
-			}),
-			/^First start m1 again\./,
+		const down = except(
+			each(index => full(index, 4)),
+			1,
+			silent(1),
 		);
+		assert.match(actionOf({ statuses: down, peerConnections: [] }), /^1\) Start m1 again/);
 	});
 
 	it('name the step that frees space before the quota is reached', () => {
 		const status = { dbSizeBytes: 95, dbSizeInUseBytes: 5, quotaBytes: 100 };
 		const [first] = explained({ statuses: each(index => statusOf(index, status)) }).causes;
 		assert.equal(first?.because, 'writes will fail when the database reaches its space quota of 100 B');
-		assert.match(first?.action ?? '', /^Run `etcdctl defrag`[^.]*\.$/);
+		assert.match(first?.action ?? '', /^Defragment one member at a time/);
 	});
 
 	it("include a new, empty cluster with the IDs of the old one, as on kubeadm's first node", () => {

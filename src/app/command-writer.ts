@@ -1,0 +1,149 @@
+import { t } from '../base/localize.ts';
+import { commandOf, type CommandWriter } from '../engine/commands.ts';
+import type { Connection } from '../etcd/analysis/connection.ts';
+import { etcdPodsIn, type EtcdPod } from '../kubernetes/analysis/etcd-pods.ts';
+import type { Call, Word } from '../model/action.ts';
+import type { Facts, Reply } from '../model/facts.ts';
+import { clusterIdOf, sameUrl } from '../model/members.ts';
+import { answersOf, silencesOf } from '../model/reply.ts';
+
+/** How the user reached the cluster: paths and names, never a secret. Recordings do not contain it. */
+export interface CommandAccess {
+	readonly etcd?:
+		Pick<Connection, 'caFile' | 'certFile' | 'keyFile' | 'serverName' | 'skipVerify' | 'user'> | undefined;
+	readonly kubernetes?: Connection['through'];
+	/** Name of the saved connection that the command line used. */
+	readonly connection?: string | undefined;
+	readonly passwordFile?: string | undefined;
+	readonly passphraseFile?: string | undefined;
+	/** Names of the ETCDCTL variables in the user's shell. */
+	readonly variables?: readonly string[];
+}
+
+type Flags = Readonly<Record<string, string | boolean | undefined>>;
+
+/** Writes commands that connect as the diagnosis did. Without certificates on this machine, etcdctl runs in an etcd pod. */
+export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {}): CommandWriter {
+	const pods = etcdPodsIn(facts.pods?.objects ?? []);
+	const { caFile, certFile, keyFile, serverName, skipVerify, user: ownUser } = access.etcd ?? {};
+	const [firstPod] = access.etcd ? [] : pods;
+	const user = userFor(facts, ownUser);
+	const tls = { cacert: caFile, cert: certFile, key: keyFile, 'insecure-skip-tls-verify': skipVerify };
+	const isSecure = (facts.statuses ?? []).some(({ endpoint }) => endpoint.startsWith('https:'));
+	return {
+		preparation:
+			isSecure && !access.etcd && !firstPod
+				? t('Export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY with the paths of the CA and a client certificate.')
+				: undefined,
+		quorum({ args, endpoints = [] }) {
+			if (firstPod || endpoints.length === 0) {
+				return undefined;
+			}
+			const flags = {
+				...(access.connection === undefined ? { endpoints: endpoints.join(',') } : { connection: access.connection }),
+				...tls,
+				'server-name': serverName,
+				'passphrase-file': access.passphraseFile,
+				user: isInVariable(user, access) ? undefined : user,
+				'password-file': user === ownUser ? access.passwordFile : undefined,
+				// The same address can lead to another cluster, for example where a recording is replayed.
+				cluster: clusterIdOf({ statuses: facts.statuses ?? [] }) || undefined,
+				unlock: true,
+			};
+			return commandOf(['quorum', ...args, ...wordsOf(flags)]);
+		},
+		etcdctl(call) {
+			const [endpoint] = call.endpoints ?? [];
+			if (firstPod) {
+				const pod = pods.find(({ clientUrl }) => sameUrl(clientUrl, endpoint ?? '')) ?? firstPod;
+				// kubectl needs an API server, and thus etcd.
+				return inPod(call, pod, answersOf(facts.linearizableReads ?? []).length > 0 ? access.kubernetes : undefined);
+			}
+			const flags = {
+				// etcdctl has no flag for the server name.
+				endpoints: serverName === undefined ? endpoint : (advertisedUrl(endpoint, facts) ?? endpoint),
+				...tls,
+				user: isInVariable(user, access) ? undefined : user,
+			};
+			return { command: commandOf(etcdctlWords(call, flags, access.variables ?? [], '')) };
+		},
+	};
+}
+
+/** Maintenance needs the role root. etcd also demands it for hashes, so a user who got one has it. */
+function userFor(
+	{ hashes = [], statuses = [], authentication = [] }: Partial<Facts>,
+	own?: string,
+): string | undefined {
+	if (own !== undefined) {
+		return answersOf(hashes).length > 0 ? own : 'root';
+	}
+	const isDenied = silencesOf<unknown>([...hashes, ...statuses] as Reply<unknown>[]).some(
+		({ silence }) => silence.stage === 'permission' || silence.stage === 'authentication',
+	);
+	return isDenied || (answersOf(hashes).length === 0 && answersOf(authentication).some(({ answer }) => answer.enabled))
+		? 'root'
+		: undefined;
+}
+
+/** The variable can contain the password, which a flag would hide. */
+function isInVariable(user: string | undefined, { etcd, variables = [] }: CommandAccess): boolean {
+	return user === etcd?.user && variables.includes('ETCDCTL_USER');
+}
+
+function advertisedUrl(endpoint: string | undefined, { statuses = [], memberLists = [] }: Partial<Facts>) {
+	const id = statuses.find(reply => reply.endpoint === endpoint)?.memberId;
+	return answersOf(memberLists)
+		.flatMap(({ answer }) => answer.members)
+		.find(member => member.id === id)?.clientUrls[0];
+}
+
+function wordsOf(flags: Flags): string[] {
+	return Object.entries(flags).flatMap(([name, value]) => {
+		if (typeof value === 'string') {
+			return [`--${name}=${value}`];
+		}
+		return value ? [`--${name}`] : [];
+	});
+}
+
+/** etcdctl exits if a flag and its variable are both set. */
+function etcdctlWords({ args, output }: Call, flags: Flags, variables: readonly string[], folder: string): Word[] {
+	const unset = Object.keys(flags)
+		.filter(name => flags[name])
+		.map(name => `ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`)
+		.filter(name => variables.includes(name));
+	const words: Word[] = unset.length > 0 ? ['env', ...unset.flatMap(name => ['-u', name])] : [];
+	words.push('etcdctl', ...wordsOf(flags), ...args);
+	if (output !== undefined) {
+		words.push(folder + output);
+	}
+	return words;
+}
+
+function inPod(
+	call: Call,
+	{ namespace, name, container, node, certificates, flags, clientUrl }: EtcdPod,
+	kubernetes: CommandAccess['kubernetes'],
+): ReturnType<CommandWriter['etcdctl']> {
+	const tls = { cacert: certificates?.ca, cert: certificates?.cert, key: certificates?.key };
+	// OpenShift has a container for etcdctl, whose variables contain the endpoints and certificates.
+	const isPrepared = container === 'etcdctl';
+	// A file in the data directory is also on the node.
+	const folder = `${flags['data-dir'] ?? (namespace === 'kube-system' && flags['config-file'] ? rke2Data : '/var/lib/etcd')}/`;
+	const endpoints = call.endpoints?.[0] ?? clientUrl;
+	const inner = commandOf(
+		isPrepared
+			? etcdctlWords(call, { endpoints }, ['ETCDCTL_ENDPOINTS'], folder)
+			: etcdctlWords(call, { endpoints, ...tls }, [], folder),
+	);
+	if (kubernetes === undefined) {
+		const find = commandOf(['crictl', 'ps', '--quiet', `--name=^${container}$`]);
+		return { command: `crictl exec "$(${find})" ${inner}`, host: node };
+	}
+	const choice = wordsOf({ kubeconfig: kubernetes.file, context: kubernetes.context });
+	const exec = ['kubectl', ...choice, `--namespace=${namespace}`, 'exec', name, `--container=${container}`, '--'];
+	return { command: `${commandOf(exec)} ${inner}` };
+}
+
+const rke2Data = '/var/lib/rancher/rke2/server/db/etcd';

@@ -1,0 +1,77 @@
+import { t } from '../base/localize.ts';
+import { shellCommand } from '../base/shell-command.ts';
+import type { ActionStep, Call, Step, Word } from '../model/action.ts';
+
+/** Adds what a connection needs to the commands of Quorum and etcdctl. */
+export interface CommandWriter {
+	/** Undefined if the program cannot connect from here. */
+	quorum(call: Call): string | undefined;
+	etcdctl(call: Call): { readonly command: string; readonly host?: string | undefined };
+	/** What the user must do before a command can connect. */
+	readonly preparation?: string | undefined;
+}
+
+/** Quotes words for a POSIX shell. */
+export function commandOf(words: readonly Word[]): string {
+	const quoted = (part = '') => (part === '' ? '' : shellCommand([part]));
+	return words
+		.map(word =>
+			typeof word === 'string'
+				? shellCommand([word])
+				: `${quoted(word.before)}"\${${word.variable}:?}"${quoted(word.after)}`,
+		)
+		.join(' ');
+}
+
+/** For facts without a connection, such as logs. */
+const withoutConnection: CommandWriter = {
+	quorum: () => undefined,
+	etcdctl: ({ args, endpoints = [], output }) => {
+		const words = ['etcdctl', ...endpoints.slice(0, 1).map(url => `--endpoints=${url}`), ...args];
+		return { command: commandOf(output === undefined ? words : [...words, output]) };
+	},
+};
+
+/** Writes the commands of an action. A plan that cannot connect is replaced by its steps. */
+export function writeSteps(steps: readonly Step[], writer: CommandWriter = withoutConnection): ActionStep[] {
+	const written = steps.flatMap(step => writeStep(step, writer));
+	const connects = steps.some(({ calls = [] }) => calls.some(({ program }) => program !== 'host'));
+	return connects && writer.preparation !== undefined
+		? [{ kind: 'manual', text: writer.preparation }, ...written]
+		: written;
+}
+
+function writeStep({ calls = [], byHand, ...step }: Step, writer: CommandWriter): ActionStep[] {
+	const alternative = byHand?.flatMap(each => writeStep(each, writer));
+	const commands: ActionStep[] = [];
+	for (const call of calls) {
+		const { command, host = step.host } = writeCall(call, writer);
+		if (command === undefined) {
+			// The editor can still open the plan.
+			return (alternative ?? []).map((each, index) => (index === 0 ? { ...each, repair: step.repair } : each));
+		}
+		const last = commands.at(-1);
+		if (last && last.host === host) {
+			commands[commands.length - 1] = { ...last, commands: [...(last.commands ?? []), command] };
+		} else if (last) {
+			commands.push({ kind: step.kind, text: t('Continue on the next host.'), host, commands: [command] });
+		} else {
+			commands.push({ ...step, host, commands: [command], byHand: alternative });
+		}
+	}
+	return calls.length === 0 ? [step] : commands;
+}
+
+function writeCall(
+	call: Call,
+	writer: CommandWriter,
+): { readonly command: string | undefined; readonly host?: string | undefined } {
+	switch (call.program) {
+		case 'quorum':
+			return { command: writer.quorum(call) };
+		case 'etcdctl':
+			return writer.etcdctl(call);
+		case 'host':
+			return { command: commandOf(call.args) };
+	}
+}

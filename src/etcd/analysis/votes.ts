@@ -1,0 +1,50 @@
+import type { StepMember, Vote } from '../../model/action.ts';
+import type { Facts, From, Member } from '../../model/facts.ts';
+import { answersOf, silencesOf } from '../../model/reply.ts';
+import { hasPeer, listsPeers, newestOf } from './counters.ts';
+import { nameOf } from './names.ts';
+import { isDown, isPortClosed, votersOf, type Voter } from './quorum.ts';
+
+export function stepMember(from: From): StepMember {
+	return { id: from.memberId ?? from.endpoint, name: nameOf(from), endpoint: from.endpoint };
+}
+
+export function listedMember({ id, name, clientUrls, peerUrls }: Member): StepMember {
+	return stepMember({ memberId: id, memberName: name, endpoint: clientUrls[0] ?? peerUrls[0] ?? '' });
+}
+
+/** Which voters take part in the quorum. A member that does not serve this connection can still vote. */
+export function votesOf({
+	statuses = [],
+	memberLists = [],
+	metrics = [],
+	peerConnections = [],
+}: Partial<Facts>): Vote[] {
+	const facts = { statuses, memberLists, metrics, peerConnections };
+	const voters = votersOf(facts);
+	if (voters.length === 0 && statuses.length > 2) {
+		// Without a member list, the endpoints are the best estimate.
+		return statuses.map(reply => ({ ...stepMember(reply), state: isDown(reply) ? 'down' : 'votes' }));
+	}
+	return voters.map(voter => ({ ...listedMember(voter.member), state: voteOf(voter, facts) }));
+}
+
+function voteOf({ member, state }: Voter, { statuses, metrics }: Pick<Facts, 'statuses' | 'metrics'>): Vote['state'] {
+	if (state === 'answered' || state === 'leaderless') {
+		return state === 'answered' ? 'votes' : 'down';
+	}
+	const pages = answersOf(metrics)
+		.filter(({ memberId }) => memberId !== member.id)
+		.map(newestOf)
+		.filter(listsPeers);
+	const isConnected = pages.some(samples => hasPeer(samples, member.id));
+	if (state === 'down') {
+		// Peers notice a process that hangs only after some time.
+		const hangs = silencesOf(statuses).some(reply => reply.memberId === member.id && !isPortClosed(reply));
+		return isConnected && hangs ? 'unknown' : 'down';
+	}
+	if (pages.length > 0) {
+		return isConnected ? 'votes' : 'down';
+	}
+	return state === 'silent' ? 'votes' : 'unknown';
+}

@@ -1,0 +1,41 @@
+import { t } from '../../base/localize.ts';
+import { manual, type Step } from '../../model/action.ts';
+import type { Member } from '../../model/facts.ts';
+import { listedMember } from '../analysis/votes.ts';
+import { identityOf, joinByHand, joinFlags, moveDataAside, type MemberFacts } from './member-steps.ts';
+import { restart, start, stop } from './steps.ts';
+
+/** Builds the cluster again from the only member that has the data. The others keep theirs in a snapshot and on disk. */
+export function keepOneMember(
+	kept: Member,
+	others: readonly Member[],
+	facts: MemberFacts,
+	saved: readonly Step[],
+): Step[] {
+	const source = listedMember(kept);
+	const force = '--force-new-cluster';
+	return [
+		...saved,
+		manual(
+			t(
+				'Compare the snapshots with `quorum inspect`. Continue only if {0} has the data that you need. Stop all clients, such as API servers, until the last step is done.',
+				source.name,
+			),
+		),
+		stop([...others.map(listedMember), source]),
+		...others.map(member => moveDataAside(listedMember(member), facts)),
+		start([source], t('Start {0} alone, with its data.', source.name), {
+			setFlags: [force],
+			warning: t('Writes that only the other members have are no longer in the cluster.'),
+		}),
+		restart([source], { removeFlags: [force] }),
+		...others.flatMap((member, index) =>
+			joinByHand(
+				listedMember(member),
+				identityOf(member),
+				source,
+				joinFlags(member, [kept, ...others.slice(0, index)]),
+			),
+		),
+	];
+}

@@ -1,0 +1,190 @@
+import { t } from '../../base/localize.ts';
+import { manual, onHost, type Step, type StepMember, type Word } from '../../model/action.ts';
+import type { Facts, Member } from '../../model/facts.ts';
+import { answersOf } from '../../model/reply.ts';
+import { currentMembers } from '../analysis/cluster.ts';
+import { newestOf, sampleValue } from '../analysis/counters.ts';
+import { listedMember } from '../analysis/votes.ts';
+import { etcdctl, hostOf, quorum, respondingVoters, stampOf, start, stop } from './steps.ts';
+
+export type MemberFacts = Pick<Facts, 'statuses' | 'memberLists' | 'now'> &
+	Partial<Pick<Facts, 'manifests' | 'metrics'>>;
+
+export interface Contents {
+	readonly revision: number;
+	readonly keys: number | undefined;
+}
+
+/** How much data the member at this endpoint has; undefined if it did not respond. */
+export function contentsAt(endpoint: string, { statuses, metrics = [] }: MemberFacts): Contents | undefined {
+	const status = answersOf(statuses).find(reply => reply.endpoint === endpoint);
+	const page = answersOf(metrics).find(reply => reply.endpoint === endpoint);
+	const keys = page && sampleValue(newestOf(page), 'etcd_debugging_mvcc_keys_total');
+	return status && { revision: status.answer.revision, keys };
+}
+
+/** One sentence for each of these members that responded. */
+export function contentsInWords(members: readonly StepMember[], facts: MemberFacts): string[] {
+	return members.flatMap(({ name, endpoint }) => {
+		const contents = contentsAt(endpoint, facts);
+		if (contents === undefined) {
+			return [];
+		}
+		return contents.keys === undefined
+			? t('{0} is at revision {1}.', name, contents.revision)
+			: t('{0} has {1} keys at revision {2}.', name, contents.keys, contents.revision);
+	});
+}
+
+/** A path in the data directory, and what the user must do if no manifest names the directory. */
+function dataDirOf({ name }: StepMember, { manifests = [] }: MemberFacts) {
+	const known = manifests.find(spec => spec.component === 'etcd' && spec.memberName === name)?.flags['data-dir'];
+	return known?.startsWith('/') && !known.includes('$')
+		? { path: (after: string): Word => known + after, hint: '' }
+		: {
+				path: (after: string): Word => ({ variable: 'DATA_DIR', after }),
+				hint: ` ${t('Set DATA_DIR to the data directory of {0}.', name)}`,
+			};
+}
+
+/** Reads the files of a member. `text` says what to compare them with, and when to go on. */
+export function inspectData(member: StepMember, facts: MemberFacts, text: string): Step {
+	const { path, hint } = dataDirOf(member, facts);
+	return manual(text + hint, {
+		members: [member],
+		host: hostOf(member),
+		calls: [onHost('quorum', 'inspect', path(''))],
+	});
+}
+
+/** Before a member gives up its data for that of `kept`. */
+export function compareData(member: StepMember, kept: StepMember | undefined, facts: MemberFacts): Step {
+	const text = t(
+		'Compare the data of {0} with the cluster. Continue only if the cluster has all data that you need.',
+		member.name,
+	);
+	return inspectData(member, facts, [text, ...contentsInWords(kept ? [kept] : [], facts)].join(' '));
+}
+
+/** The data directory itself is often a mount point, which cannot be renamed. */
+export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
+	const { path, hint } = dataDirOf(member, facts);
+	return {
+		kind: 'run',
+		text: t('Move the data of {0} aside, and also its --wal-dir if it has one. Do not delete it.', member.name) + hint,
+		members: [member],
+		host: hostOf(member),
+		calls: [onHost('mv', path('/member'), path(`/member-${stampOf(facts.now)}`))],
+	};
+}
+
+/** The flags with which `joining` joins `others`. Only its own name must be right, but no name may be used twice. */
+export function joinFlags(joining: Pick<Member, 'name' | 'peerUrls'>, others: readonly Member[]): string[] {
+	const named = others.map(({ id, name, peerUrls }) => ({
+		name: name === '' || name === joining.name ? id : name,
+		peerUrls,
+	}));
+	const entries = [...named, joining].flatMap(({ name, peerUrls }) => peerUrls.map(url => `${name}=${url}`));
+	return ['--initial-cluster-state=existing', `--initial-cluster=${entries.join(',')}`];
+}
+
+export function removeByHand(member: StepMember, asked: StepMember | undefined): Step {
+	return {
+		kind: 'run',
+		text: t('Remove {0} from the member list.', member.name),
+		calls: [etcdctl(asked, 'member', 'remove', member.id)],
+	};
+}
+
+/** Adds a member with an empty data directory. `others` is undefined if the member list is not known. */
+export function joinByHand(
+	member: StepMember,
+	identity: { readonly name: Word; readonly peerUrls: Word },
+	asked: StepMember | undefined,
+	setFlags: readonly string[] | undefined,
+): Step[] {
+	const { name, peerUrls } = identity;
+	const peerFlag = typeof peerUrls === 'string' ? `--peer-urls=${peerUrls}` : { ...peerUrls, before: '--peer-urls=' };
+	return [
+		{
+			kind: 'run',
+			text: t(
+				'Add {0} as a new member. It counts toward quorum at once. If etcd reports an unhealthy cluster, try again after 5 s.',
+				member.name,
+			),
+			members: [member],
+			calls: [etcdctl(asked, 'member', 'add', name, peerFlag)],
+		},
+		setFlags
+			? start([member], t('Start {0}.', member.name), { setFlags })
+			: start([member], t('Start {0} with the initial cluster that the last command printed.', member.name), {
+					setFlags: ['--initial-cluster-state=existing'],
+				}),
+	];
+}
+
+export function identityOf({ name, peerUrls }: Member): { readonly name: string; readonly peerUrls: string } {
+	return { name, peerUrls: peerUrls.join(',') };
+}
+
+/** The voters that responded and stay. */
+export function othersThan(member: StepMember, facts: MemberFacts): StepMember[] {
+	return respondingVoters(facts).filter(({ id, endpoint }) => id !== member.id && endpoint !== member.endpoint);
+}
+
+/** Gives a stopped member the data of the others. */
+export function replaceByHand(listed: Member, facts: MemberFacts, asked: StepMember | undefined): Step[] {
+	const member = listedMember(listed);
+	const others = currentMembers(facts).filter(({ id }) => id !== listed.id);
+	return [
+		{ ...removeByHand(member, asked), needsAllVoters: true },
+		moveDataAside(member, facts),
+		...joinByHand(member, identityOf(listed), asked, joinFlags(listed, others)),
+	];
+}
+
+/** `byHand` does the same as the plan. */
+export function replacePlan(member: StepMember, others: readonly StepMember[], byHand: readonly Step[]): Step {
+	return {
+		kind: 'plan',
+		text: t('Replace {0}. The plan saves a snapshot, and tells you when to move its data aside.', member.name),
+		members: [member],
+		effect: 'interrupts',
+		needsAllVoters: true,
+		repair: 'replace',
+		calls: [quorum(others, 'member', 'replace', member.id)],
+		byHand,
+	};
+}
+
+/** Stops a member at once, because it serves other data than the cluster, and replaces it. */
+export function stopAndReplace(listed: Member, facts: MemberFacts): Step[] {
+	const member = listedMember(listed);
+	const others = othersThan(member, facts);
+	return [
+		stop([member]),
+		compareData(member, others.at(-1), facts),
+		replacePlan(member, others, replaceByHand(listed, facts, others.at(-1))),
+	];
+}
+
+/** Whether the member has clearly more data than all others. A few writes pass between their responses. */
+export function hasMoreData(member: StepMember, facts: MemberFacts): boolean {
+	const own = contentsAt(member.endpoint, facts);
+	const others = othersThan(member, facts).flatMap(({ endpoint }) => contentsAt(endpoint, facts) ?? []);
+	const isMore = (mine = 0, theirs = Infinity) => mine > 1.1 * theirs + 10;
+	return (
+		own !== undefined &&
+		others.length > 0 &&
+		others.every(({ keys, revision }) => isMore(own.keys, keys) || isMore(own.revision, revision))
+	);
+}
+
+/** If the responses do not show which member has the data. */
+export function compareAllHosts(): Step {
+	return manual(
+		t(
+			'Stop all clients, and remove no member and no data yet. Compare the data directories of all members with `quorum recover assess` or `quorum inspect`, and recover from the one that has the data.',
+		),
+	);
+}

@@ -1,0 +1,100 @@
+import { t } from '../../base/localize.ts';
+import type { Step, StepMember } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
+import { answersOf } from '../../model/reply.ts';
+import { alarmIn } from '../analysis/alarms.ts';
+import { disarmByHand, etcdctl, longTimeout, quorum, respondingVoters, saveSnapshot } from './steps.ts';
+
+type Known = Pick<Facts, 'statuses' | 'now'>;
+
+function newestRevision({ statuses }: Known): number {
+	return Math.max(0, ...answersOf(statuses).map(({ answer }) => answer.revision));
+}
+
+function compactionLoss(): string {
+	return t('Compaction deletes all older versions of keys and all deleted keys. Watches of old revisions fail.');
+}
+
+function compactByHand(facts: Known): Step[] {
+	const voters = respondingVoters(facts);
+	const revision = String(newestRevision(facts));
+	const compact: Step = {
+		kind: 'run',
+		text: t('Compact the history.'),
+		warning: compactionLoss(),
+		calls: [etcdctl(voters.at(-1), longTimeout, 'compaction', '--physical', revision)],
+	};
+	return voters[0] ? [saveSnapshot(voters[0], facts.now), compact] : [];
+}
+
+function defragmentByHand(voters: readonly StepMember[]): Step {
+	return {
+		kind: 'run',
+		text: t('Defragment one member at a time, the leader last.'),
+		members: voters,
+		effect: 'interrupts',
+		calls: voters.map(member => etcdctl(member, longTimeout, 'defrag')),
+	};
+}
+
+/** `etcdctl alarm disarm` also disarms CORRUPT, which protects clients from wrong data. */
+function disarmNospaceByHand(facts: Known): Step {
+	const alarms = answersOf(facts.statuses).flatMap(({ answer }) => answer.errors.flatMap(alarmIn));
+	const step = disarmByHand(respondingVoters(facts));
+	return alarms.some(({ alarm }) => alarm === 'CORRUPT')
+		? { ...step, warning: t('This also disarms the CORRUPT alarm. Replace the corrupt member first.') }
+		: step;
+}
+
+export function disarmPlan(facts: Known): Step {
+	return {
+		kind: 'plan',
+		text: t('Disarm the alarm.'),
+		repair: 'disarm',
+		calls: [quorum(respondingVoters(facts), 'alarm', 'disarm')],
+		byHand: [disarmNospaceByHand(facts)],
+	};
+}
+
+/** Frees space while the alarm is active. */
+export function resolvePlan(facts: Known, mustCompact: boolean): Step {
+	const voters = respondingVoters(facts);
+	return {
+		kind: 'plan',
+		text: mustCompact
+			? t('Save a snapshot, compact, defragment and disarm the alarm.')
+			: t('Save a snapshot, defragment and disarm the alarm.'),
+		warning: mustCompact ? compactionLoss() : undefined,
+		members: voters,
+		effect: 'interrupts',
+		needsAllVoters: true,
+		repair: 'free-space',
+		calls: [quorum(voters, 'alarm', 'resolve')],
+		byHand: [...(mustCompact ? compactByHand(facts) : []), defragmentByHand(voters), disarmNospaceByHand(facts)],
+	};
+}
+
+/** Frees space before there is an alarm. */
+export function freeSpacePlan(facts: Known, mustCompact: boolean): Step {
+	const voters = respondingVoters(facts);
+	const step: Step = {
+		kind: 'plan',
+		text: t('Defragment one member at a time, the leader last.'),
+		members: voters,
+		effect: 'interrupts',
+		needsAllVoters: true,
+		repair: 'free-space',
+		calls: [quorum(voters, 'defrag')],
+		byHand: [defragmentByHand(voters)],
+	};
+	if (!mustCompact) {
+		return step;
+	}
+	return {
+		...step,
+		text: t('Save a snapshot, compact and defragment.'),
+		warning: compactionLoss(),
+		calls: [quorum(voters, 'snapshot', 'save'), quorum(voters, 'compact'), quorum(voters, 'defrag')],
+		byHand: [...compactByHand(facts), defragmentByHand(voters)],
+	};
+}

@@ -1,0 +1,108 @@
+import { t } from '../../base/localize.ts';
+import {
+	manual,
+	onHost,
+	type Call,
+	type ManualStep,
+	type Step,
+	type StepMember,
+	type Word,
+} from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
+import { answersOf } from '../../model/reply.ts';
+import { ofCluster } from '../analysis/cluster.ts';
+import { namesOf } from '../analysis/names.ts';
+import { stepMember } from '../analysis/votes.ts';
+
+/** etcdctl gives up after 5 s, which is too short for a large database. */
+export const longTimeout = '--command-timeout=10m';
+
+export function etcdctl(member: Pick<StepMember, 'endpoint'> | undefined, ...args: readonly Word[]): Call {
+	return { program: 'etcdctl', args, endpoints: member ? [member.endpoint] : [] };
+}
+
+export function quorum(members: readonly StepMember[], ...args: readonly Word[]): Call {
+	return { program: 'quorum', args, endpoints: members.map(({ endpoint }) => endpoint) };
+}
+
+/** The voters that responded, each once, the leader last. */
+export function respondingVoters({ statuses }: Pick<Facts, 'statuses'>): StepMember[] {
+	const voters = answersOf(ofCluster(statuses, statuses)).filter(({ answer }) => !answer.isLearner);
+	const leads = ({ answer }: (typeof voters)[number]) => Number(answer.leaderId === answer.memberId);
+	const members = voters.toSorted((a, b) => leads(a) - leads(b)).map(stepMember);
+	return members.filter(({ id }, index) => members.findIndex(other => other.id === id) === index);
+}
+
+/** A forwarded port does not show the host of the member. */
+export function hostOf({ name, endpoint }: StepMember): string {
+	const host = URL.parse(endpoint)?.hostname ?? '';
+	return /^(|localhost|127\..*|\[::1\])$/.test(host) ? t('the host of {0}', name) : host;
+}
+
+function names(members: readonly StepMember[]): string {
+	return namesOf(members.map(({ name }) => name));
+}
+
+type Change = Pick<Step, 'setFlags' | 'removeFlags' | 'version' | 'warning'>;
+
+function changeText({ setFlags, removeFlags, version }: Change): string[] {
+	const sentences: string[] = [];
+	if (version !== undefined) {
+		sentences.push(t('Use etcd {0}.', version));
+	}
+	if (setFlags) {
+		sentences.push(t('Set {0}.', setFlags.map(flag => `\`${flag}\``).join(', ')));
+	}
+	if (removeFlags) {
+		sentences.push(t('Remove {0} from the configuration.', removeFlags.map(flag => `\`${flag}\``).join(', ')));
+	}
+	return sentences;
+}
+
+export function start(members: readonly StepMember[], text: string, change: Change = {}): Step {
+	return { ...change, kind: 'start', text: [text, ...changeText(change)].join(' '), members, effect: 'restores' };
+}
+
+export function stop(members: readonly StepMember[]): Step {
+	return {
+		kind: 'stop',
+		text: t('Stop etcd on {0}. For a static pod, move its manifest out of the manifest folder.', names(members)),
+		members,
+		effect: 'stops',
+	};
+}
+
+export function restart(members: readonly StepMember[], change: Change = {}): Step {
+	const text =
+		members.length === 1
+			? t('Restart etcd on {0}.', names(members))
+			: t('Restart etcd on {0}, one at a time. Wait until each one has joined again.', names(members));
+	return { ...change, kind: 'restart', text: [text, ...changeText(change)].join(' '), members, effect: 'interrupts' };
+}
+
+/** `text` says what to look for. */
+export function readLog(member: StepMember, text: string): ManualStep {
+	return manual(`${text} ${t('For a static pod, use `crictl logs` instead.')}`, {
+		members: [member],
+		host: hostOf(member),
+		calls: [onHost('journalctl', '--unit=etcd', '--lines=50', '--no-pager')],
+	});
+}
+
+/** For the names of files and folders. */
+export function stampOf(now: number): string {
+	return new Date(now).toISOString().replace(/[-:]|\.\d+/g, '');
+}
+
+export function saveSnapshot(member: StepMember, now: number): Step {
+	const output = `snapshot-${member.name.replace(/[^\w.-]/g, '_')}-${stampOf(now)}.db`;
+	return {
+		kind: 'run',
+		text: t('Save a snapshot of {0}.', member.name),
+		calls: [{ ...etcdctl(member, longTimeout, 'snapshot', 'save'), output }],
+	};
+}
+
+export function disarmByHand(voters: readonly StepMember[]): Step {
+	return { kind: 'run', text: t('Disarm the alarm.'), calls: [etcdctl(voters.at(-1), 'alarm', 'disarm')] };
+}

@@ -1,0 +1,130 @@
+import { cpSync } from 'node:fs';
+import { startCluster, type Cluster, type Member } from '../../support/etcd-cluster.ts';
+import {
+	acknowledgeKeys,
+	followerOf,
+	initialOf,
+	leaderOf,
+	settle,
+	until,
+	untilJoined,
+	wipe,
+	type Incident,
+	type Story,
+} from './scene.ts';
+
+/** Each transfer of the leadership starts the next term. */
+async function raiseTerm(cluster: Cluster, members: readonly Member[], wanted: number): Promise<void> {
+	const endpoint = members.map(({ clientUrl }) => clientUrl).join();
+	for (;;) {
+		const rows = (await cluster.etcdctl(['endpoint', 'status', '--write-out=fields'], { endpoint })).split('\n\n');
+		const field = (row = '', name: string) => new RegExp(`"${name}" : (\\d+)`).exec(row)?.[1] ?? '0';
+		if (Number(field(rows[0], 'RaftTerm')) >= wanted) return;
+		const follower = rows.find(row => field(row, 'MemberID') !== field(row, 'Leader'));
+		const id = BigInt(field(follower, 'MemberID')).toString(16);
+		await cluster.etcdctl(['move-leader', id], { endpoint: (await leaderOf(cluster)).clientUrl });
+	}
+}
+
+/** Changes a value on the disk of a follower. */
+async function corrupt(cluster: Cluster, which: 0 | 1): Promise<Member> {
+	const follower = await followerOf(cluster, which);
+	const value = Buffer.alloc(1000, 'sound');
+	await cluster.etcdctl(['put', 'altered', value.toString()], { endpoint: follower.clientUrl });
+	await cluster.corruptMember(cluster.members.indexOf(follower), value, Buffer.alloc(1000, 'harm!'), { wait: false });
+	await untilJoined(follower);
+	return follower;
+}
+
+const incidents: readonly Incident[] = [
+	{
+		incident: 'two members lost their data, and the third one follows them',
+		async happens(cluster) {
+			const [kept, ...emptied] = [cluster.member(0), cluster.member(1), cluster.member(2)] as const;
+			// In the same term and with a longer log, raft does not notice that the logs differ.
+			await raiseTerm(cluster, cluster.members, 5);
+			await acknowledgeKeys(cluster, 200);
+			await Promise.all(cluster.members.map(member => member.kill()));
+			for (const member of emptied) {
+				wipe(member);
+				member.launch([initialOf(cluster.members), '--initial-cluster-state=new']);
+			}
+			await Promise.all(emptied.map(untilJoined));
+			await raiseTerm(cluster, emptied, 5);
+			await cluster.fill({ bytes: 3000, valueBytes: 10, keys: 1, member: 1 });
+			kept.launch();
+			await kept.ready();
+		},
+		cause: 'etcd/data-corrupt',
+		says: /m0 has more data than the majority, which may have lost it/,
+		advises: [/m0 has 221 keys/, /m1 has 1 keys/],
+		folds: ['etcd/data-differs'],
+	},
+	{
+		incident: 'a member with old data is started with --force-new-cluster',
+		async happens(cluster, which) {
+			const forced = await followerOf(cluster, which);
+			await forced.stop();
+			await acknowledgeKeys(cluster, 200);
+			forced.launch(['--force-new-cluster']);
+			await forced.ready();
+			await until('the other members end', async () => cluster.members.filter(({ running }) => running).length === 1);
+		},
+		cause: 'etcd/forced-new-cluster',
+		says: /m\d lists only itself, and may have been forced into a cluster of its own/,
+		folds: ['etcd/member-unreachable', 'etcd/single-member'],
+	},
+	{
+		incident: 'a member is started with a copy of the data of another one',
+		async happens(cluster, which) {
+			const [copy, source] = await Promise.all([followerOf(cluster, which), followerOf(cluster, which ? 0 : 1)]);
+			await copy.stop();
+			wipe(copy);
+			source.pause();
+			cpSync(source.dataDir, copy.dataDir, { recursive: true });
+			source.resume();
+			copy.launch([]);
+			await settle(3000);
+		},
+		cause: 'etcd/copied-data',
+		says: /m\d was started with the data directory of another member/,
+		folds: [],
+	},
+	{
+		incident: 'a value on the disk of a member has changed',
+		happens: async (cluster, which) => void (await corrupt(cluster, which)),
+		cause: 'etcd/data-corrupt',
+		says: /m\d has other data than the majority/,
+		folds: ['etcd/data-differs'],
+	},
+];
+
+/** Incidents in which the wrong action loses data. */
+export const dataStories: readonly Story[] = [
+	{
+		variants: [
+			['3.6', 0],
+			['3.5', 1],
+		],
+		start: version => startCluster({ version }),
+		incidents,
+	},
+	{
+		variants: [['3.6', 0]],
+		start: version => startCluster({ version, flags: ['--corrupt-check-time=1s'] }),
+		incidents: [
+			{
+				incident: 'etcd has detected a changed value',
+				async happens(cluster, which) {
+					await corrupt(cluster, which);
+					await until('the alarm is raised', async () =>
+						(await cluster.etcdctl(['alarm', 'list'])).includes('CORRUPT'),
+					);
+				},
+				cause: 'etcd/data-corrupt',
+				says: /fail because m\d has other data than the majority/,
+				folds: ['etcd/data-differs', 'etcd/alarm-corrupt'],
+			},
+		],
+	},
+];
