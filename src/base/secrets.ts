@@ -20,6 +20,12 @@ export function isSecretName(name: string): boolean {
 	return hasSecretWord(name) && !/(?:^|\.)(?:ETCD_AUTH_TOKEN|auth-token)$/.test(name);
 }
 
+/** Whether a key of etcd has a secret value. Applications choose their keys freely, so a part of a name is enough. */
+export function isSecretPath(key: string): boolean {
+	const steps = key.toLowerCase().split('/');
+	return steps.some(step => isSecretName(step) || /^secrets$|passw|token|credential|private[-_.]?key/.test(step));
+}
+
 /** Secrets with a format of their own. Repetitions are bounded to keep matching linear: servers choose these texts. */
 const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/-----BEGIN [^-]*-----[\s\S]*?(?:-----END [^-]*-----|$)/g, removed],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { isSecretName, lineCleaner, withoutSecretsIn } from '../../../src/base/secrets.ts';
+import { isSecretName, isSecretPath, lineCleaner, withoutSecretsIn } from '../../../src/base/secrets.ts';
 
 describe('Removing secrets from a text', () => {
 	for (const part of [
@@ -109,6 +109,7 @@ describe('Removing secrets from a text', () => {
 		for (const name of ['Authorization', 'client-key-data', 'ETCDCTL_USER', 'ETCD_S3_ACCESS_KEY', 'privateKey']) {
 			assert.ok(isSecretName(name), name);
 			assert.equal(withoutSecretsIn(`${name}=CANARY`), `${name}=(removed)`);
+			assert.ok(isSecretPath(`/app/${name}/1`), name);
 		}
 		for (const name of ['secretName', 'DB_PASSWORD_FILE', 'authorization-mode', 'tls-private-key-file', 'bypass']) {
 			assert.ok(!isSecretName(name), name);
