@@ -4,6 +4,7 @@ import { ensureCodeServer } from './code-server.mjs';
 import { ensureDiskTools } from './disk-tools.mjs';
 import { ensureEtcd } from './etcd.mjs';
 import { seconds, step } from './exec.mjs';
+import { ensureHelm } from './helm.mjs';
 import { ensureKubernetes } from './kubernetes.mjs';
 import { ensureNamespaces } from './namespaces.mjs';
 import { ensureNodeModules } from './node-modules.mjs';
@@ -39,6 +40,12 @@ async function servers(versions, kubernetes, diskTools, cluster) {
 		for (const [command, minor] of kubernetes) {
 			await step(`${command} ${minor}`, async () => {
 				const { version, source } = await ensureKubernetes(command, minor);
+				return `${version} (${source})`;
+			});
+		}
+		if (kubernetes.length > 0) {
+			await step('Helm', async () => {
+				const { version, source } = await ensureHelm();
 				return `${version} (${source})`;
 			});
 		}

@@ -1,0 +1,1 @@
+export function ensureHelm(): Promise<{ file: string; version: string; source: 'cache' | 'made' }>;
