@@ -29,7 +29,7 @@ const apartFiles = [
 	{ source: /\/cli\/diagnose-main\.ts$/, file: 'cli-diagnose', exports: 'run' },
 	{ source: /\/(cli|\.)\/main\.ts$/, file: 'cli-main', exports: 'run' },
 	{ source: /\/mcp\/server\.ts$/, file: 'cli-mcp', exports: 'serve' },
-	{ source: /\/client-node\.ts$/, file: 'library-client-node', exports: 'applyObject' },
+	{ source: /\/client-node\.ts$/, file: 'library-client-node', exports: 'applyObject, changeObject' },
 	{ source: /\/etcd3\.ts$/, file: 'library-etcd3', exports: 'openEtcd3' },
 	{ source: /\/polyfills\.ts$/, file: 'library-polyfills', exports: '' },
 	{ source: /\/ws\.ts$/, file: 'library-ws', exports: 'Receiver, Sender' },

@@ -1,6 +1,27 @@
-import { jsonEntriesOf, fieldOf, textOf, type Json, type KubeObject, type KubeOwner } from '../model/kubernetes.ts';
+import {
+	fieldOf,
+	itemsOf,
+	jsonEntriesOf,
+	textOf,
+	type Json,
+	type KubeObject,
+	type KubeOwner,
+} from '../model/kubernetes.ts';
+import { groupKindOf, isFinished } from './recreated.ts';
+import { inServedVersion } from './served-version.ts';
 
 type Fields = Readonly<Record<string, Json | undefined>>;
+
+/** What depends on the cluster in which an object is created. A plan stores it, so it has no content of the object. */
+export interface Adjustments {
+	/** The served version of a custom resource. */
+	readonly apiVersion?: string;
+	readonly keepsStatus?: boolean;
+	/** The claim does not name its volume, and so gets a new one. */
+	readonly newVolume?: boolean;
+	/** Another Service has one of its node ports. */
+	readonly newNodePorts?: boolean;
+}
 
 /** Set by the API server, or valid only for the deleted object. */
 const metadataOfDeleted = [
@@ -33,55 +54,89 @@ const labelsOfJob = [
 	'batch.kubernetes.io/job-name',
 ];
 
+/** These describe the old token of a ServiceAccount. */
+const labelsOfToken = ['kubernetes.io/legacy-token-last-used', 'kubernetes.io/legacy-token-invalid-since'];
+
 /**
- * A deleted object as a manifest for `kubectl apply`. Owners that do not exist are removed, because the garbage collector
- * would delete the object again.
+ * A deleted object as a manifest that an API server accepts. Owners that do not exist are removed, because the garbage
+ * collector would delete the object again.
  */
-export function applicable(object: KubeObject, exists: (owner: KubeOwner) => boolean): Json {
-	const { apiVersion, kind, metadata, status: _, ...rest } = object;
-	const annotations = without(fieldOf(object, 'metadata', 'annotations'), annotationsOfDeleted);
-	const owners = (metadata.ownerReferences ?? []).filter(exists);
-	const spec = specs[kind]?.(Object.fromEntries(jsonEntriesOf(object, 'spec')));
-	return {
-		apiVersion,
+export function applicable(
+	stored: KubeObject,
+	exists: (owner: KubeOwner) => boolean,
+	adjustments: Adjustments = {},
+): Fields {
+	const object = adjustments.apiVersion === undefined ? inServedVersion(stored) : stored;
+	const { apiVersion, kind, metadata: old, status, ...rest } = object;
+	const groupKind = groupKindOf(object);
+	const isJob = groupKind === 'Job.batch' && fieldOf(object, 'spec', 'manualSelector') !== true;
+	const metadata: Record<string, Json | undefined> = without(fieldOf(object, 'metadata'), metadataOfDeleted);
+	const owners = (old.ownerReferences ?? []).filter(exists);
+	metadata['labels'] = unlessEmpty(without(old.labels, isJob ? labelsOfJob : labelsOfToken));
+	metadata['annotations'] = unlessEmpty(without(old.annotations, annotationsOfDeleted));
+	metadata['ownerReferences'] = owners.length > 0 ? owners : undefined;
+	const manifest: Record<string, Json | undefined> = {
+		apiVersion: adjustments.apiVersion ?? apiVersion,
 		kind,
-		metadata: {
-			...without(fieldOf(object, 'metadata'), [...metadataOfDeleted, 'annotations']),
-			...(Object.keys(annotations).length > 0 && { annotations }),
-			...(owners.length > 0 && { ownerReferences: owners }),
-		},
+		metadata: without(metadata, []),
 		...rest,
-		...(spec && { spec }),
 	};
+	manifest['spec'] = specs[groupKind]?.(without(object['spec'], []), object, adjustments) ?? object['spec'];
+	manifest['status'] = adjustments.keepsStatus ? status : undefined;
+	if (isAccountToken(object)) {
+		// The token names the UID of the old account. The token controller fills in what is missing.
+		manifest['data'] = unlessEmpty(without(object['data'], ['token', 'ca.crt', 'namespace']));
+	}
+	return without(manifest, []);
 }
 
-/** Removes fields that the cluster assigns to a new object. */
-const specs: Readonly<Record<string, (spec: Fields) => Fields>> = {
+export function isAccountToken(object: KubeObject): boolean {
+	return groupKindOf(object) === 'Secret' && object['type'] === 'kubernetes.io/service-account-token';
+}
+
+/** Removes fields that the cluster assigns to a new object, or rejects in one. */
+const specs: Readonly<Record<string, (spec: Fields, object: KubeObject, adjustments: Adjustments) => Fields>> = {
 	Namespace: spec => without(spec, ['finalizers']),
-	Pod: spec => without(spec, ['nodeName']),
-	// "None" is a choice of the user.
-	Service: spec =>
-		spec['clusterIP'] === 'None' ? spec : without(spec, ['clusterIP', 'clusterIPs', 'healthCheckNodePort']),
-	PersistentVolumeClaim: spec => without(spec, ['volumeName']),
+	Pod: (spec, pod) =>
+		without(spec, ['ephemeralContainers', 'priority', 'overhead', ...(wasSet(pod, 'nodeName') ? [] : ['nodeName'])]),
+	Service(spec, service, { newNodePorts }) {
+		const isChosen = spec['clusterIP'] === 'None' || wasSet(service, 'clusterIP') || wasSet(service, 'clusterIPs');
+		const kept = without(spec, ['healthCheckNodePort', ...(isChosen ? [] : ['clusterIP', 'clusterIPs'])]);
+		return newNodePorts ? { ...kept, ports: itemsOf(spec, 'ports').map(port => without(port, ['nodePort'])) } : kept;
+	},
+	PersistentVolumeClaim(spec, { metadata }, { newVolume }) {
+		if (newVolume || !spec['volumeName']) {
+			return without(spec, ['volumeName']);
+		}
+		// Without a class, the claim would get the default one and no longer match its volume.
+		return { storageClassName: metadata.annotations?.['volume.beta.kubernetes.io/storage-class'] ?? '', ...spec };
+	},
 	PersistentVolume: ({ claimRef, ...spec }) =>
 		claimRef ? { ...spec, claimRef: without(claimRef, ['uid', 'resourceVersion']) } : spec,
-	Job: spec => {
-		if (spec['manualSelector'] === true) {
+	'Job.batch'(stored, job) {
+		const spec = isFinished(job) ? { ...stored, suspend: true } : stored;
+		if (stored['manualSelector'] === true) {
 			return spec;
 		}
-		const metadata = fieldOf(spec['template'], 'metadata');
+		const metadata = fieldOf(stored['template'], 'metadata');
 		const labels = without(fieldOf(metadata, 'labels'), labelsOfJob);
-		const template = { ...without(spec['template'], []), metadata: { ...without(metadata, []), labels } };
+		const template = { ...without(stored['template'], []), metadata: { ...without(metadata, []), labels } };
 		return { ...without(spec, ['selector']), template };
 	},
 };
 
-/** Removes the given fields and null values. */
-function without(fields: Json | Fields | undefined, names: readonly string[]): Fields {
+/** Whether a client set this field of the spec. Values that the cluster assigns have no field manager. */
+function wasSet(object: KubeObject, name: string): boolean {
+	return itemsOf(object, 'metadata', 'managedFields').some(
+		entry => fieldOf(entry, 'fieldsV1', 'f:spec', `f:${name}`) !== undefined && !textOf(entry, 'subresource'),
+	);
+}
+
+/** Removes the given fields, and those that are null or undefined. */
+function without(fields: Json | Fields | undefined, names: readonly string[]): Record<string, Json> {
 	return Object.fromEntries(jsonEntriesOf(fields).filter(([name, value]) => value !== null && !names.includes(name)));
 }
 
-/** The volume that a deleted claim was bound to: the new claim gets another one. */
-export function lostVolumeOf(object: KubeObject): string | undefined {
-	return object.kind === 'PersistentVolumeClaim' ? textOf(object, 'spec', 'volumeName') || undefined : undefined;
+function unlessEmpty(fields: Fields): Fields | undefined {
+	return Object.keys(fields).length > 0 ? fields : undefined;
 }

@@ -1,13 +1,16 @@
+import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
+import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
+import { notification, pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
 
 describe('A window with a backup in which objects were deleted', () => {
 	let dir: string;
 	let window: BrowserWindow;
+	let server: KubeApiServer;
 
 	before(async function () {
 		this.timeout(120_000);
@@ -15,11 +18,16 @@ describe('A window with a backup in which objects were deleted', () => {
 		const workspace = join(dir, 'work');
 		mkdirSync(workspace);
 		writeFileSync(join(workspace, 'shop.db'), backupBytes);
+		server = await startKubeApiServer();
 		window = await startWindow(
 			{
 				workspace,
 				settings: { 'git.enabled': false, 'workbench.startupEditor': 'none' },
-				env: { XDG_CONFIG_HOME: join(dir, 'config'), KUBECONFIG: join(dir, 'none') },
+				env: {
+					XDG_CONFIG_HOME: join(dir, 'config'),
+					XDG_STATE_HOME: join(dir, 'state'),
+					KUBECONFIG: server.kubeconfig(),
+				},
 			},
 			{ width: 1400, height: 900 },
 		);
@@ -27,6 +35,7 @@ describe('A window with a backup in which objects were deleted', () => {
 
 	after(async () => {
 		await window?.close();
+		await server?.close();
 		removeTempDir(dir);
 	});
 
@@ -58,6 +67,21 @@ describe('A window with a backup in which objects were deleted', () => {
 		await row.click();
 		await editor(/kind:\s*ConfigMap/).waitFor({ timeout: 30_000 });
 		await window.screenshot('backup-deleted');
+	});
+
+	it('restores the deleted namespace to another cluster, after a confirmation of its own', async () => {
+		await pointInMenu(window, rowOf(window, /^Namespace\/shop-system/), 'Restore to Cluster');
+		await window.page.keyboard.press('Enter');
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: server.url }).click();
+		const dialog = (text: string) => window.page.locator('.monaco-dialog-box', { hasText: text });
+		await dialog('Restore to another cluster?').getByRole('button', { name: 'Use This Cluster' }).click();
+		const plan = dialog('Restore deleted objects on cluster');
+		assert.match(await plan.innerText(), /Left out \(controllers create it again\).*1 Namespace, 1 ServiceAccount/s);
+		await window.screenshot('backup-restore');
+		await plan.getByRole('button', { name: 'Execute' }).click();
+		await notification(window, 'Restore deleted objects: completed.');
+		const { body } = await server.request('GET', '/apis/apps/v1/namespaces/shop-system/deployments/billing');
+		assert.equal(JSON.parse(body).spec.replicas, 2);
 	});
 
 	it('shows who changed an object', async () => {

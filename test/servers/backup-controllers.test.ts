@@ -144,7 +144,7 @@ describe('a backup of a real API server with controllers', function () {
 			(await kubectl(source, 'api-resources', ...flags)).replaceAll(/ +/g, ' ').split('\n');
 		const known = await rowsOf('snapshot');
 		const missing = (await rowsOf('live', '--verbs=watch')).filter(row => !known.includes(row));
-		assert.deepEqual(missing, ['events ev events.k8s.io/v1 true Event']);
+		assert.deepEqual(missing, []);
 	});
 
 	it('has deleted objects as manifests that the garbage collector does not delete again', async () => {

@@ -16,6 +16,8 @@ export interface KubeOptions {
 	readonly flags?: readonly string[];
 	/** Additional users in the token file; their permissions come from roles. */
 	readonly users?: readonly string[];
+	/** Pods need their ServiceAccount, which takes a controller manager. */
+	readonly admitsAccounts?: boolean;
 }
 
 /** A real kube-apiserver with a real etcd on loopback, without kubelets and controllers. */
@@ -173,8 +175,7 @@ async function flagsOf(dir: string, pki: Pki, port: number, etcd: Cluster, optio
 		`--service-account-key-file=${accounts}`,
 		`--service-account-signing-key-file=${accounts}`,
 		'--service-cluster-ip-range=10.96.0.0/16',
-		// No controller creates the service accounts that pods need.
-		'--disable-admission-plugins=ServiceAccount',
+		...(options.admitsAccounts ? [] : ['--disable-admission-plugins=ServiceAccount']),
 		'--endpoint-reconciler-type=none',
 		'--allow-privileged=true',
 		'--kubelet-preferred-address-types=InternalIP',

@@ -1,117 +1,221 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { finish } from '../../base/node/yielding.ts';
-import { yamlText, type Json } from '../../base/yaml-text.ts';
-import { applicable, lostVolumeOf } from '../applicable.ts';
-import { deletedObjects, isMissed, type DeletedObject } from '../deleted-objects.ts';
+import { objectLabel, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { creationRank } from '../creation-order.ts';
+import { deletedObjects, type DeletedObject } from '../deleted-objects.ts';
+import { reasonToLeaveOut, type LeftOut, type Reason } from '../left-out.ts';
+import { objectAt } from '../lifetimes.ts';
+import { definitionKey, type RegistryKey } from '../registry-key.ts';
+import { labelOf, type Candidate } from '../restoration.ts';
 import { StoredCluster } from '../stored-cluster.ts';
 import { isUnreadable } from '../stored-object.ts';
-import { objectLabel, referenceOf, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
 import type { OpenBackup } from './open-backup.ts';
 
 export interface Wanted {
 	/** In any form that kubectl accepts: `deploy`, `deployments`, `Deployment`. All kinds if undefined. */
-	readonly kind?: string;
-	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. */
-	readonly name?: string;
-	readonly namespace?: string;
+	readonly kind?: string | undefined;
+	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. An object that is named is never left out. */
+	readonly name?: string | undefined;
+	readonly namespace?: string | undefined;
 	/** Also what controllers create again, such as pods of a Deployment. */
 	readonly all: boolean;
+	/** The objects of this revision, instead of the deleted ones. */
+	readonly at?: number | undefined;
+	/** Kinds and labels of objects to leave out. */
+	readonly exclude?: readonly string[] | undefined;
 }
 
 export interface Deletion {
 	readonly label: string;
+	readonly parts: RegistryKey;
 	readonly revision: number;
 	/** Milliseconds since 1970. */
 	readonly time: number | undefined;
 	/** Whether it is from a free page. Then it was deleted before `revision` and `time`. */
 	readonly isCompacted: boolean;
+	/** False while its namespace is terminating, or if it is listed because of `Wanted.at`. */
+	readonly isGone: boolean;
+	/** Whether another object has its name at the end of the backup. */
+	readonly existsAgain: boolean;
+	/** Why it is not restored. */
+	readonly reason: Reason | undefined;
 	/** Undefined if the object cannot be read; `label` gives the reason. */
-	readonly object?: KubeObject;
+	readonly candidate: Candidate | undefined;
 }
 
 export interface Deletions {
+	readonly backup: OpenBackup;
+	readonly wanted: Wanted;
+	/** The cluster at the end of the backup. */
+	readonly cluster: StoredCluster;
 	/** In the order in which they must be created. */
 	readonly found: readonly Deletion[];
+	/** Not in `found`, because controllers create them again. */
+	readonly recreated: readonly LeftOut[];
 	/** Older deletions are only found if a free page still has the object. */
 	readonly since: { readonly revision: number; readonly time: number | undefined };
-	/** YAML of a found object for `kubectl apply`. */
-	manifestOf(object: KubeObject): string;
 }
 
 /** Finds deleted objects that an open backup still contains. */
 export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: AbortSignal): Promise<Deletions> {
 	const { history, root, times } = backup;
 	const cluster = new StoredCluster(history, root, history.newest, { showSecrets: true });
-	const accept = accepting(cluster, wanted);
-	const deleted = await finish(deletedObjects(history, root), signal);
-	const exists = ({ apiVersion, kind, name, uid }: KubeOwner, namespace: string | undefined) => {
-		const [version = '', group = ''] = apiVersion.split('/').reverse();
-		const resource = cluster.resources.find(
-			each => each.group === group && each.version === version && each.kind === kind,
+	const isNamed = wanted.name !== undefined;
+	const search = { accepts: (key: RegistryKey) => isWanted(key, wanted), at: wanted.at, isLatest: isNamed };
+	const deleted = (await finish(deletedObjects(history, root, search), signal))
+		.filter(each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster))
+		.sort(
+			(a, b) => creationRank(a.parts.builtIn) - creationRank(b.parts.builtIn) || a.createRevision - b.createRevision,
 		);
-		const owner = resource && cluster.one(resource, resource.namespaced ? namespace : undefined, name);
-		return owner !== undefined && !isUnreadable(owner) && owner.metadata.uid === uid;
-	};
-	const compacted = new Set(deleted.filter(each => each.isCompacted).map(({ object }) => object));
-	const warning = `# ${t('From a free page of the database. A newer version may have existed.')}\n`;
+	const deletedAccounts = new Set(
+		deleted.filter(({ parts }) => parts.builtIn?.kind === 'ServiceAccount').map(({ parts }) => fullNameOf(parts)),
+	);
+	const hasRoles = deleted.some(({ parts }) => parts.builtIn?.kind.endsWith('Role'));
+	const bindings = hasRoles
+		? ['rolebindings', 'clusterrolebindings'].flatMap(plural => builtInObjects(cluster, plural))
+		: [];
+	const isExcluded = excluding(wanted.exclude ?? [], deleted, cluster);
+	const isListed = ({ isRecreated }: DeletedObject) => wanted.all || isNamed || !isRecreated;
+	const found = deleted.filter(isListed).map((each): Deletion => {
+		const { object, parts, isCompacted, existsAgain, deletedAt: revision = history.newest } = each;
+		const reason = isExcluded(each)
+			? 'excluded'
+			: isNamed
+				? undefined
+				: reasonToLeaveOut(each, { deletedAccounts, bindings });
+		return {
+			label: isUnreadable(object) ? `${labelOfDeleted(each)} (${object.reason})` : labelOf(object),
+			...{ parts, revision, isCompacted, existsAgain, reason },
+			time: times.timeOf(revision),
+			isGone: each.deletedAt !== undefined,
+			candidate: isUnreadable(object) ? undefined : candidateOf(backup, each, object),
+		};
+	});
+	const recreated = deleted
+		.filter(each => !isListed(each))
+		.map((each): LeftOut => ({ label: labelOfDeleted(each), reason: 'recreated' }));
+	const since = { revision: history.oldest, time: times.timeOf(history.oldest) };
+	return { backup, wanted, cluster, found, recreated, since };
+}
+
+function candidateOf({ history, root }: OpenBackup, deleted: DeletedObject, object: KubeObject): Candidate {
+	const { key, revision, isCompacted, hasSuccessor, parts } = deleted;
+	const volume = parts.builtIn?.kind === 'PersistentVolumeClaim' ? textOf(object, 'spec', 'volumeName') : undefined;
 	return {
-		found: deleted.filter(accept).map(each => ({
-			label: isUnreadable(each.object) ? `${each.key} (${each.object.reason})` : objectLabel(referenceOf(each.object)),
-			revision: each.deletedAt,
-			isCompacted: each.isCompacted,
-			time: times.timeOf(each.deletedAt),
-			...(!isUnreadable(each.object) && { object: each.object }),
-		})),
-		since: { revision: history.oldest, time: times.timeOf(history.oldest) },
-		manifestOf: object =>
-			(compacted.has(object) ? warning : '') + manifestOf(object, owner => exists(owner, object.metadata.namespace)),
+		...{ key, revision, object, isCompacted, hasSuccessor },
+		definition: parts.definition ? objectAt(history, definitionKey(root, parts.definition), revision) : undefined,
+		volume: volume ? objectAt(history, `${root}persistentvolumes/${volume}`, revision) : undefined,
 	};
 }
 
-function manifestOf(object: KubeObject, exists: (owner: KubeOwner) => boolean): string {
-	const volume = lostVolumeOf(object);
-	const warning = volume && t('This claim was bound to the volume {0}. A new claim gets a new, empty volume.', volume);
-	// Safe because the manifest contains no undefined values.
-	return `${warning ? `# ${warning}\n` : ''}${yamlText(applicable(object, exists) as Json)}`;
+export function fullNameOf({
+	namespace,
+	name,
+}: Pick<RegistryKey, 'name'> & { readonly namespace?: string | undefined }): string {
+	return namespace === undefined ? name : `${namespace}/${name}`;
 }
 
-function accepting(cluster: StoredCluster, { kind, name, namespace, all }: Wanted) {
-	const known = kind === undefined ? [] : cluster.named(kind);
-	const kinds = new Set([kind, ...known.map(each => each.kind)].map(each => each?.toLowerCase()));
-	return (deleted: DeletedObject): boolean => {
-		const { object } = deleted;
-		if (isUnreadable(object)) {
-			const { key } = deleted;
-			return (
-				(kind === undefined || known.some(({ prefix }) => key === `${prefix}${name}`)) &&
-				(namespace === undefined || key.includes(`/${namespace}/`))
-			);
-		}
-		const { metadata } = object;
-		const fullName = metadata.namespace === undefined ? metadata.name : `${metadata.namespace}/${metadata.name}`;
-		const isOfNamespace =
-			metadata.namespace === namespace || (object.kind === 'Namespace' && metadata.name === namespace);
-		return (
-			(kind === undefined || kinds.has(object.kind.toLowerCase())) &&
-			(name === undefined || fullName === name) &&
-			(namespace === undefined || isOfNamespace) &&
-			(all || name !== undefined || isMissed(object))
-		);
+function labelOfDeleted({ object, parts }: DeletedObject): string {
+	const kind = isUnreadable(object) ? (parts.builtIn?.kind ?? parts.plural) : object.kind;
+	return objectLabel({ apiVersion: '', kind, name: fullNameOf(parts) });
+}
+
+function isWanted(key: RegistryKey, { name, namespace }: Wanted): boolean {
+	const own = key.builtIn?.kind === 'Namespace' ? key.name : key.namespace;
+	return (name === undefined || fullNameOf(key) === name) && (namespace === undefined || own === namespace);
+}
+
+function isOfKind({ object, parts }: DeletedObject, word: string, cluster: StoredCluster): boolean {
+	const names = [parts.plural, parts.definition, isUnreadable(object) ? undefined : object.kind.toLowerCase()];
+	return names.includes(word.toLowerCase()) || cluster.named(word).some(({ plural }) => plural === parts.plural);
+}
+
+/** Throws for a pattern that matches nothing: after a typing error, the object would be restored. */
+function excluding(patterns: readonly string[], deleted: readonly DeletedObject[], cluster: StoredCluster) {
+	const matches = (pattern: string, each: DeletedObject) => {
+		const [kind = '', ...name] = pattern.split('/');
+		return (name.length === 0 || name.join('/') === fullNameOf(each.parts)) && isOfKind(each, kind, cluster);
 	};
-}
-
-/** The only object that matches. Throws `ExpectedError` if there is none. */
-export function onlyOne({ found, since }: Deletions, kind: string, name: string): KubeObject {
-	const last = found.at(-1);
-	const object = last?.object;
-	if (last && object === undefined) {
-		throw new ExpectedError(t('The deleted object cannot be read: {0}', last.label));
+	const unknown = patterns.find(pattern => !deleted.some(each => matches(pattern, each)));
+	if (unknown !== undefined) {
+		throw new ExpectedError(t('"{0}" matches no deleted object. Use KIND or KIND/NAMESPACE/NAME.', unknown));
 	}
-	if (object === undefined) {
+	return (each: DeletedObject) => patterns.some(pattern => matches(pattern, each));
+}
+
+/** Throws `ExpectedError` unless the object that is wanted by name was found and can be read. */
+export function assertFound({ found, since, wanted: { kind = '', name } }: Deletions): void {
+	if (name === undefined) {
+		return;
+	}
+	const unreadable = found.find(({ candidate }) => !candidate);
+	if (unreadable) {
+		throw new ExpectedError(t('The deleted object cannot be read: {0}', unreadable.label));
+	}
+	if (found.length === 0) {
 		throw new ExpectedError(
 			t('No deleted {0} "{1}" found. The backup shows deletions since revision {2}.', kind, name, since.revision),
 		);
 	}
-	return object;
+}
+
+/** The objects to restore, and the others. `more` gives further reasons. */
+export function selected(
+	{ found, recreated }: Deletions,
+	more: (deletion: Deletion) => Reason | undefined = () => undefined,
+): { readonly candidates: Candidate[]; readonly leftOut: LeftOut[] } {
+	const candidates: Candidate[] = [];
+	const leftOut = [...recreated];
+	for (const deletion of found) {
+		const { label, candidate, reason = more(deletion) } = deletion;
+		if (candidate && reason === undefined) {
+			candidates.push(candidate);
+		} else {
+			leftOut.push({ label, reason: reason ?? 'unreadable' });
+		}
+	}
+	return { candidates, leftOut };
+}
+
+/** The readable objects of a built-in resource. */
+export function builtInObjects(cluster: StoredCluster, plural: string): KubeObject[] {
+	const resource = cluster.resources.find(each => each.plural === plural);
+	return [...(resource ? cluster.objects(resource) : [])].flatMap(([, object]) =>
+		isUnreadable(object) ? [] : [object],
+	);
+}
+
+/** What else the user may be looking for, as sentences with the options of `undelete`. */
+export function hintsOf({ found, wanted, backup, cluster }: Deletions): string[] {
+	const { namespace, name, at } = wanted;
+	const hints = backup.damages.map(({ file, message }) =>
+		t('Objects may be missing: {0} is damaged. {1}', file, message),
+	);
+	const earlier = found.filter(({ reason, isCompacted }) => reason === 'deleted-earlier' && !isCompacted);
+	if (earlier.length > 0) {
+		hints.push(t('To restore an object that was left out, name it. For all objects of an earlier moment, use --at.'));
+	}
+	if (found.some(({ candidate, label }) => !candidate && label.startsWith('Secret/'))) {
+		hints.push(
+			t(
+				'Encrypted objects need --encryption-provider-config. Without its Secrets, an operator can generate new passwords.',
+			),
+		);
+	}
+	const own = found.find(({ parts }) => parts.builtIn?.kind === 'Namespace');
+	if (own && name !== undefined) {
+		hints.push(t('This is the namespace without its objects. For these, use --namespace {0}.', name));
+	}
+	const exists = builtInObjects(cluster, 'namespaces').some(({ metadata }) => metadata.name === namespace);
+	if (namespace !== undefined && exists && !own && at === undefined) {
+		hints.push(
+			t(
+				'The namespace {0} exists at the end of the backup. If it was deleted later, use --at {1}.',
+				namespace,
+				cluster.revision,
+			),
+		);
+	}
+	return hints;
 }

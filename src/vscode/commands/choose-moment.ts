@@ -34,7 +34,7 @@ async function askMoment(cluster: BackupCluster): Promise<Item | undefined> {
 		{ label: t('Enter a Time or Revision…'), isOther: true },
 		...found
 			.filter(({ isCompacted }) => !isCompacted)
-			.toReversed()
+			.toSorted((a, b) => b.revision - a.revision)
 			.map(({ label, time, revision }) => ({
 				label: t('Before {0} was deleted', label),
 				description: timeInWords({ writtenAt: time, revision }),

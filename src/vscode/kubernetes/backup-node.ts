@@ -3,6 +3,7 @@ import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../time.ts';
@@ -54,6 +55,11 @@ export function timeInWords({ writtenAt, revision }: Pick<BackupCluster, 'writte
 	return writtenAt === undefined ? t('revision {0}', revision) : dayAndTime(writtenAt);
 }
 
+export interface DeletionRow extends TreeNode {
+	readonly backupKey: string;
+	readonly deletion: Deletion;
+}
+
 /** What was deleted in the time that the backup covers. A click shows the object as YAML that can be applied. */
 class DeletionsNode implements TreeNode {
 	readonly #app: App;
@@ -81,25 +87,30 @@ class DeletionsNode implements TreeNode {
 			const { found, since } = await this.#cluster.deletions();
 			const from = since.time === undefined ? t('revision {0}', since.revision) : dayAndTime(since.time);
 			const note = found.length === 0 ? t('No deletions found since {0}.', from) : t('Deletions since {0}', from);
-			return [noteNode(this.#id, note, 'nothing'), ...found.toReversed().map(each => this.#row(each))];
+			return [
+				noteNode(this.#id, note, 'nothing'),
+				...found.toSorted((a, b) => b.revision - a.revision).map(each => this.#row(each)),
+			];
 		} catch (error) {
 			this.#app.log.failure(error);
 			return [noteNode(this.#id, messageOf(error), 'error')];
 		}
 	}
 
-	#row(deletion: Deletion): TreeNode {
-		const { label, revision, object } = deletion;
-		const when = t('deleted {0}', timeOfDeletion(deletion));
+	#row(deletion: Deletion): DeletionRow {
+		const { label, revision, candidate: object, existsAgain } = deletion;
+		const when = [t('deleted {0}', timeOfDeletion(deletion)), ...(existsAgain ? [t('created again')] : [])].join(', ');
 		const uri = documentUri('deleted', `${label}.yaml`, JSON.stringify([this.#cluster.key, label, revision]));
 		return {
+			backupKey: this.#cluster.key,
+			deletion,
 			item: () =>
 				treeItem({
 					id: `${this.#id}/${label}/${revision}`,
 					label,
 					description: when,
 					icon: new ThemeIcon(object ? 'discard' : 'lock'),
-					contextValue: 'kubeRow',
+					contextValue: object ? 'kubeDeleted' : 'kubeRow',
 					...(object && { command: { command: 'vscode.open', title: label, arguments: [uri] } }),
 					children: 'none',
 				}),
@@ -107,7 +118,7 @@ class DeletionsNode implements TreeNode {
 	}
 }
 
-function timeOfDeletion({ time, revision, isCompacted }: Deletion): string {
+export function timeOfDeletion({ time, revision, isCompacted }: Deletion): string {
 	const when = timeInWords({ writtenAt: time, revision });
 	return isCompacted ? t('before {0}', when) : when;
 }
@@ -119,14 +130,24 @@ export async function renderDeleted({ backups }: App, key: string): Promise<stri
 	const backup = backups.find(cluster);
 	const deletions = await backup?.deletions();
 	const deletion = deletions?.found.find(each => each.label === label && each.revision === revision);
-	if (!backup || !deletions || !deletion?.object) {
+	if (!backup || !deletions || !deletion?.candidate) {
 		return undefined;
 	}
-	const { path } = backup.backup;
-	const { kind, metadata } = deletion.object;
-	const name = metadata.namespace === undefined ? metadata.name : `${metadata.namespace}/${metadata.name}`;
-	const when = timeOfDeletion(deletion);
-	return kind === 'Secret'
-		? `# ${t('The values of Secrets are hidden. Print them in a terminal:')}\n# quorum undelete "${path}" secret ${name} --reveal\n`
-		: `# ${t('Deleted {0}.', when)}\n# ${t('To restore it, save this file and run: kubectl apply -f FILE')}\n${deletions.manifestOf(deletion.object)}`;
+	const { kind } = deletion.candidate.object;
+	const { comments, manifestsOf } = await import('../../backup/node/manifests.ts');
+	const name = [deletion.parts.namespace, deletion.parts.name].filter(Boolean).join('/');
+	const restore = t('To restore it, choose "Restore to Cluster…" in its menu.');
+	if (kind === 'Secret') {
+		const command = shellCommand(['quorum', 'undelete', backup.backup.path, 'secret', name, '--reveal']);
+		return comments([restore, t('The values of Secrets are hidden. Print them in a terminal:'), command]);
+	}
+	const one = {
+		...deletions,
+		wanted: { kind, name, all: false },
+		found: [{ ...deletion, reason: undefined }],
+		recreated: [],
+	};
+	const { yaml, warnings, instructions } = manifestsOf(one, false);
+	const head = [t('Deleted {0}.', timeOfDeletion(deletion)), restore];
+	return `${comments([...head, ...(yaml === '' ? warnings : instructions)])}${yaml}`;
 }

@@ -17,6 +17,7 @@ export const contextValues = [
 	'findings',
 	'findings.fixable',
 	'kubeBackup',
+	'kubeDeleted',
 	'key',
 	'keyFolder',
 	'kubeContext.closed',

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
 import { openBackup } from '../../../src/backup/node/open-backup.ts';
+import { manifestsOf } from '../../../src/backup/node/manifests.ts';
 import { findDeletions, type Deletions } from '../../../src/backup/node/undelete.ts';
 import { applicable } from '../../../src/backup/applicable.ts';
 import { isMissed } from '../../../src/backup/deleted-objects.ts';
@@ -13,7 +14,7 @@ import { runInProcess } from '../../support/run-in-process.ts';
 
 function applied(kind: string, spec: Json, metadata: object = {}): Record<string, unknown> {
 	const object: KubeObject = {
-		apiVersion: 'v1',
+		apiVersion: kind === 'Job' ? 'batch/v1' : 'v1',
 		kind,
 		metadata: { name: 'a', uid: 'u', ...metadata },
 		spec,
@@ -43,11 +44,11 @@ describe('a deleted object as a manifest', () => {
 	});
 
 	it('is not offered if the cluster creates it again', () => {
-		const missed = (kind: string, name: string) =>
-			isMissed({ apiVersion: 'v1', kind, metadata: { name, uid: 'u', namespace: 'n' } });
+		const missed = (kind: string, name: string, apiVersion = 'v1') =>
+			isMissed({ apiVersion, kind, metadata: { name, uid: 'u', namespace: 'n' } });
 		assert.equal(missed('ConfigMap', 'settings'), true);
 		assert.equal(missed('ConfigMap', 'kube-root-ca.crt'), false);
-		assert.equal(missed('IPAddress', '10.96.0.7'), false, 'It belongs to a Service.');
+		assert.equal(missed('IPAddress', '10.96.0.7', 'networking.k8s.io/v1'), false, 'It belongs to a Service.');
 	});
 
 	it('keeps only references to existing owners', () => {
@@ -66,7 +67,7 @@ describe('a deleted object as a manifest', () => {
 			apiVersion: 'v1',
 			kind: 'PersistentVolumeClaim',
 			metadata: { name: 'a' },
-			spec: {},
+			spec: { volumeName: 'pv-1', storageClassName: '' },
 		});
 		const claimRef = { kind: 'PersistentVolumeClaim', name: 'c', uid: 'u', resourceVersion: '3' };
 		assert.deepEqual(applied('PersistentVolume', { claimRef })['spec'], {
@@ -125,10 +126,32 @@ describe('quorum undelete', () => {
 		const labels = (deletions?: Deletions) => deletions?.found.map(({ label }) => label);
 		assert.deepEqual(labels(compacted), []);
 		assert.deepEqual(labels(data), labels(snapshot));
-		const [object] = data?.found.flatMap(each => each.object ?? []) ?? [];
-		assert.ok(object);
-		assert.match(data?.manifestOf(object) ?? '', /^apiVersion: v1\nkind: Namespace\n/);
+		assert.ok(data);
+		assert.match(manifestsOf(data, false).yaml, /^apiVersion: v1\nkind: Namespace\n/);
 		backups.forEach(each => each.close());
+	});
+
+	it('gives the objects of a moment, also if the backup does not show them as deleted', async () => {
+		const { stderr } = await undelete('--namespace', 'kube-system');
+		const [, at = ''] = /exists at the end of the backup.* use --at (\d+)/.exec(stderr) ?? [];
+		const now = await undelete('--namespace', 'kube-system', '--at', at, '--yaml');
+		assert.match(now.stdout, /^kind: Namespace$/m);
+		assert.match(now.stderr, /overwrites objects that exist/);
+		const coredns = /^kind: ConfigMap\nmetadata:\n {2}name: coredns$/m;
+		assert.doesNotMatch(now.stdout, coredns);
+		assert.match((await undelete('--namespace', 'kube-system', '--at', '118', '--yaml')).stdout, coredns);
+	});
+
+	it('rejects options that would be ignored, and an exclusion that matches nothing', async () => {
+		for (const [words, message] of [
+			[['--context', 'a'], /need --apply/],
+			[['--apply', '--yaml'], /either --apply or --yaml/],
+			[['--yaml', '--exclude', 'cm/shop-system/biling'], /matches no deleted object/],
+		] as const) {
+			const { code, stdout, stderr } = await undelete(...words);
+			assert.deepEqual({ code, stdout }, { code: 2, stdout: '' });
+			assert.match(stderr, message);
+		}
 	});
 
 	it('reports missing objects', async () => {

@@ -1,58 +1,89 @@
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
+import { parseExactJson } from '../../../base/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
+import type { KubeObject } from '../../../model/kubernetes.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { KubernetesAction, KubernetesCondition } from '../../kubernetes-step.ts';
+import { objectLoader } from './backup-objects.ts';
 import type { ObjectRequest } from './client-node.ts';
+import { LiveObjects } from './live-objects.ts';
+import { adoptObject, releaseVolume, restoreObject, restoringManager, type Target } from './restore-object.ts';
 
-/** Applies objects to exactly one cluster. Only the plan runner may use it. */
+interface Access extends Target {
+	send(request: ObjectRequest): Promise<string>;
+}
+
+/** Changes objects in exactly one cluster. Only the plan runner may use it. */
 export function kubernetesExecutor(
 	choice: ClusterChoice,
 	clusterId: string,
 ): Executor<KubernetesAction, KubernetesCondition> {
-	const apply = async (
-		{ object }: KubernetesAction | KubernetesCondition,
-		isDryRun: boolean,
-		{ deadline, timeoutMs }: StepRun,
-	) => {
-		const cluster = await openCluster(choice, { env: process.env, timeoutMs: signInMs, requestMs: timeoutMs });
-		try {
-			const id = await readKubernetesClusterId(cluster, deadline);
-			if (id !== clusterId) {
-				throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
+	const loadObject = objectLoader();
+	const act = (action: KubernetesAction, run: StepRun) =>
+		inCluster(choice, clusterId, run, async access => {
+			if ('restore' in action) {
+				return restoreObject(action, await loadObject(action, run.deadline), access);
 			}
-			const { applyObject } = await import('./client-node.ts');
-			await applyObject(object, isDryRun, async ({ verb, ...request }) => {
-				const { text } = await cluster.client.text({ verb: allowed(verb), ...request }, deadline);
-				return text;
-			});
-		} finally {
-			cluster.close();
-		}
-	};
-	return {
-		act: async (action, run) => {
-			await apply(action, false, run);
-			return undefined;
-		},
-		ask: async (condition, run) => {
-			try {
-				await apply(condition, true, run);
-				return { holds: true, reported: t('The API server accepts the object.') };
-			} catch (error) {
-				if (error instanceof ExpectedError) {
-					return { holds: false, reported: messageOf(error) };
-				}
-				throw error;
+			if ('object' in action) {
+				await (await import('./client-node.ts')).applyObject(action.object, false, access.send);
+				return undefined;
 			}
-		},
-	};
+			return 'release' in action ? releaseVolume(action, access) : adoptObject(action, access);
+		});
+	const ask = (condition: KubernetesCondition, run: StepRun) =>
+		inCluster(choice, clusterId, run, async ({ live, send }) => {
+			if ('serves' in condition) {
+				const holds = await live.serves(condition.serves);
+				return { holds, reported: holds ? t('The kind is served.') : t('The kind is not served yet.') };
+			}
+			await (await import('./client-node.ts')).applyObject(condition.object, true, send);
+			return { holds: true, reported: t('The API server accepts the object.') };
+		}).catch((error: unknown) => {
+			if (error instanceof ExpectedError) {
+				return { holds: false, reported: messageOf(error) };
+			}
+			throw error;
+		});
+	return { act, ask };
 }
 
-/** The library reads how a kind is served, and applies the object. Both can be repeated. */
-function allowed(verb: ObjectRequest['verb']): 'GET' | 'PATCH' {
-	if (verb !== 'GET' && verb !== 'PATCH') {
+async function inCluster<T>(
+	choice: ClusterChoice,
+	clusterId: string,
+	{ deadline, timeoutMs }: StepRun,
+	work: (access: Access) => Promise<T>,
+): Promise<T> {
+	const cluster = await openCluster(choice, {
+		env: process.env,
+		timeoutMs: signInMs,
+		requestMs: Math.min(timeoutMs, signInMs),
+	});
+	try {
+		const id = await readKubernetesClusterId(cluster, deadline);
+		if (id !== clusterId) {
+			throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
+		}
+		const send: Access['send'] = async ({ verb, ...request }) =>
+			(await cluster.client.text({ verb: allowed(verb), ...request }, deadline)).text;
+		const change: Access['change'] = async (how, { apiVersion, kind, ...metadata }, body) => {
+			const { changeObject } = await import('./client-node.ts');
+			const fieldManager = how === 'create' ? restoringManager : 'quorum';
+			// An API server returns the changed object.
+			return parseExactJson(
+				await changeObject({ how, target: { apiVersion, kind, metadata }, body, fieldManager }, send),
+			) as KubeObject;
+		};
+		return await work({ live: new LiveObjects(cluster.client, deadline), send, change });
+	} finally {
+		cluster.close();
+	}
+}
+
+/** No step replaces or deletes an object. */
+function allowed(verb: ObjectRequest['verb']): 'GET' | 'PATCH' | 'POST' {
+	if (verb !== 'GET' && verb !== 'PATCH' && verb !== 'POST') {
 		throw new Error(`${verb} is not expected.`);
 	}
 	return verb;

@@ -1,0 +1,171 @@
+import { t } from '../base/localize.ts';
+import { itemsOf, numberOf, objectLabel, referenceOf, textOf, type KubeObject } from '../model/kubernetes.ts';
+import { isAccountToken, type Adjustments } from './applicable.ts';
+import { claimOfVolume, volumeOfClaim, type Release, type Volumes } from './claim-volume.ts';
+import { creationRank } from './creation-order.ts';
+import type { LeftOut } from './left-out.ts';
+import type { StoredVersion } from './lifetimes.ts';
+import { groupKindOf, isFinished } from './recreated.ts';
+import { servingOf } from './served-version.ts';
+
+/** An object to restore, with what the backup knows about it. */
+export interface Candidate extends StoredVersion {
+	readonly isCompacted?: boolean;
+	readonly hasSuccessor?: boolean;
+	/** For a custom resource. */
+	readonly definition?: StoredVersion | undefined;
+	/** For a claim: the volume that it was bound to. */
+	readonly volume?: StoredVersion | undefined;
+}
+
+/** What exists in the cluster: in a live one, or at the end of the backup. */
+export interface Surroundings {
+	readonly volumes: Volumes;
+	readonly services: readonly KubeObject[];
+	/** The CustomResourceDefinitions of the candidates, by name. */
+	readonly definitions: ReadonlyMap<string, KubeObject>;
+}
+
+export interface Restored extends StoredVersion {
+	readonly adjustments: Adjustments;
+	readonly isCompacted: boolean;
+	/** The name of the definition of a custom resource. */
+	readonly definition?: string;
+	/** Needed before a claim binds. */
+	readonly release?: Release | undefined;
+	/** How it differs from the deleted object. */
+	readonly notes: readonly string[];
+	/** Data that does not come back with it. */
+	readonly loss?: string;
+}
+
+export interface Restoration {
+	/** In the order in which they must be created. */
+	readonly objects: readonly Restored[];
+	readonly leftOut: readonly LeftOut[];
+}
+
+export function labelOf(object: KubeObject): string {
+	return objectLabel(referenceOf(object));
+}
+
+/** Fits objects to a cluster, and adds the definitions and volumes that they need and that are missing. */
+export function restorationOf(candidates: readonly Candidate[], around: Surroundings): Restoration {
+	const objects = new Map<string, Restored>();
+	const leftOut: LeftOut[] = [];
+	for (const candidate of candidates) {
+		const fitted =
+			groupKindOf(candidate.object) === 'PersistentVolumeClaim'
+				? claimOf(candidate, around)
+				: otherOf(candidate, around);
+		if (typeof fitted === 'string') {
+			leftOut.push({ label: labelOf(candidate.object), reason: fitted });
+		} else {
+			fitted.filter(({ key }) => !objects.has(key)).forEach(each => objects.set(each.key, each));
+		}
+	}
+	return { objects: [...objects.values()].sort((a, b) => creationRank(a.object) - creationRank(b.object)), leftOut };
+}
+
+function unchanged(
+	{ key, revision, object, isCompacted = false, hasSuccessor }: Candidate,
+	...notes: readonly string[]
+): Restored {
+	const warning = isCompacted ? [t('From a free page of the database. A newer version may have existed.')] : [];
+	const later = hasSuccessor ? [t('A later object of this name was deleted, too. To get that one, name it.')] : [];
+	return { key, revision, object, isCompacted, adjustments: {}, notes: [...warning, ...later, ...notes] };
+}
+
+function claimOf(claim: Candidate, { volumes }: Surroundings): Restored[] | 'other-volume' {
+	const name = textOf(claim.object, 'spec', 'volumeName');
+	if (!name) {
+		return [unchanged(claim)];
+	}
+	const found = volumeOfClaim(claim.object, claim.volume?.object, volumes);
+	switch (found.outcome) {
+		case 'same': {
+			const notes = found.release?.retain
+				? [t('The reclaim policy of {0} deletes its data, possibly already now. It is changed to Retain.', name)]
+				: [];
+			return [{ ...unchanged(claim, ...notes), release: found.release }];
+		}
+		case 'restored': {
+			const note = t('The volume was deleted, too. Check that its storage still exists.');
+			return [...(claim.volume ? [unchanged(claim.volume, note)] : []), unchanged(claim)];
+		}
+		case 'new': {
+			const loss = t('The volume {0} is gone. The claim gets a new volume without its data.', name);
+			return [{ ...unchanged(claim), adjustments: { newVolume: true }, loss }];
+		}
+		case 'pending':
+			return [{ ...unchanged(claim), loss: t('The claim can stay Pending: {0}.', found.why) }];
+		case 'other-storage':
+			return 'other-volume';
+	}
+}
+
+function otherOf(candidate: Candidate, { definitions, services }: Surroundings): Restored[] | 'not-served' {
+	const { object, definition } = candidate;
+	if (definition) {
+		const present = definitions.get(definition.object.metadata.name);
+		const adjustments = servingOf(object, present ?? definition.object);
+		const notes = isFinished(object) ? [t('It had finished, and runs again.')] : [];
+		return adjustments
+			? [
+					...(present ? [] : [unchanged(definition)]),
+					{ ...unchanged(candidate, ...notes), adjustments, definition: definition.object.metadata.name },
+				]
+			: 'not-served';
+	}
+	const ports = groupKindOf(object) === 'Service' ? nodePortsOf(object) : [];
+	const holder = services.find(
+		each => labelOf(each) !== labelOf(object) && nodePortsOf(each).some(port => ports.includes(port)),
+	);
+	if (holder) {
+		const note = t('It gets new node ports, because {0} has one of the old ones.', labelOf(holder));
+		return [{ ...unchanged(candidate, note), adjustments: { newNodePorts: true } }];
+	}
+	return [unchanged(candidate, ...notesOf(object))];
+}
+
+function nodePortsOf(service: KubeObject): number[] {
+	return itemsOf(service, 'spec', 'ports').flatMap(port => numberOf(port, 'nodePort') ?? []);
+}
+
+function notesOf(object: KubeObject): string[] {
+	const kind = groupKindOf(object);
+	if (isAccountToken(object)) {
+		return [t('It gets a new token. Clients that have the old one need the new one.')];
+	}
+	if (kind === 'Job.batch') {
+		return [
+			isFinished(object) ? t('It had finished, so it is suspended.') : t('It had not finished, and starts again.'),
+		];
+	}
+	if (kind.endsWith('Binding.rbac.authorization.k8s.io')) {
+		const others = itemsOf(object, 'subjects').filter(subject => textOf(subject, 'kind') !== 'ServiceAccount');
+		const names = others.map(subject => textOf(subject, 'name')).join(', ');
+		const role = ['kind', 'name'].map(field => textOf(object, 'roleRef', field) ?? '');
+		return others.length > 0 ? [t('{0} gets the permissions of {1} {2}.', names, ...role)] : [];
+	}
+	return isFinished(object) ? [t('It had finished, and runs again.')] : [];
+}
+
+/** Sentences about volumes that keep data of these namespaces, and that no restored claim uses. */
+export function unusedVolumes(
+	{ objects }: Restoration,
+	namespaces: readonly string[],
+	{ present = [] }: Volumes,
+): string[] {
+	const used = new Set(objects.map(({ release }) => release?.volume));
+	return present
+		.filter(volume => textOf(volume, 'status', 'phase') === 'Released' && !used.has(volume.metadata.name))
+		.filter(volume => namespaces.includes(textOf(volume, 'spec', 'claimRef', 'namespace') ?? ''))
+		.map(volume =>
+			t(
+				'The volume {0} stays Released. It has the data of the earlier claim {1}.',
+				volume.metadata.name,
+				claimOfVolume(volume),
+			),
+		);
+}

@@ -1,0 +1,264 @@
+import { resolve } from 'node:path';
+import { applicable } from '../../../backup/applicable.ts';
+import { leftOutInWords, type LeftOut } from '../../../backup/left-out.ts';
+import { builtInObjects, hintsOf, selected, type Deletions } from '../../../backup/node/undelete.ts';
+import { isRecreated } from '../../../backup/recreated.ts';
+import {
+	labelOf,
+	restorationOf,
+	unusedVolumes,
+	type Candidate,
+	type Restored,
+	type Surroundings,
+} from '../../../backup/restoration.ts';
+import { ExpectedError } from '../../../base/errors.ts';
+import { exactJsonText } from '../../../base/exact-json.ts';
+import { t } from '../../../base/localize.ts';
+import { ApiError } from '../../../kubernetes/client/api-client.ts';
+import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
+import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
+import { textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import type { BackupFiles, Owner } from '../../kubernetes-step.ts';
+import type { Plan, PlanCluster } from '../../plan.ts';
+import { isDefaultAccount, targetOf, undeletePlan, withoutUid } from '../../undelete-plan.ts';
+import { keepObject } from './backup-objects.ts';
+import { LiveObjects, notServed } from './live-objects.ts';
+import { rejectionOf } from './rejection.ts';
+
+export interface UndeleteHost extends Pick<KubernetesHost, 'env' | 'onMessage' | 'signal'> {
+	/** Time limit for the start of each response. */
+	readonly timeoutMs: number;
+	readonly encryptionProviderConfig?: string | undefined;
+	progress(message: string): void;
+	/** Whether the user restores to this cluster, although it is not known to be that of the backup. Asked before any object is sent. */
+	confirmOtherCluster(warning: string, cluster: PlanCluster): Promise<boolean>;
+}
+
+export type Prepared =
+	| { readonly outcome: 'plan'; readonly plan: Plan }
+	| { readonly outcome: 'nothing'; readonly notes: readonly string[]; readonly isComplete: boolean }
+	| { readonly outcome: 'rejected'; readonly rejected: readonly Rejected[] }
+	| { readonly outcome: 'refused' };
+
+interface Rejected {
+	readonly label: string;
+	readonly why: string;
+}
+
+/** The default time limit of an admission webhook, and some time for the rest of the request. */
+const admissionMs = 15_000;
+
+/** Compares deleted objects with a cluster, tries them in a dry run, and makes the plan. Changes nothing. */
+export async function prepareUndelete(
+	deletions: Deletions,
+	choice: ClusterChoice,
+	host: UndeleteHost,
+): Promise<Prepared> {
+	const opened = await openCluster(choice, {
+		...host,
+		timeoutMs: signInMs,
+		requestMs: signInMs,
+		responseMs: Math.max(host.timeoutMs, admissionMs),
+	});
+	try {
+		const live = new LiveObjects(opened.client, host.signal);
+		// An unreachable server must fail here, not count as another cluster.
+		await live.serves({ apiVersion: 'v1', kind: 'Namespace' });
+		const cluster = {
+			name: opened.context.name,
+			id: await readKubernetesClusterId(opened, host.signal),
+			isProduction: false,
+		};
+		const warning = otherClusterWarning(deletions, cluster);
+		if (warning !== undefined && !(await host.confirmOtherCluster(warning, cluster))) {
+			return { outcome: 'refused' };
+		}
+		const { objects, leftOut, notes, losses } = await findMissing(deletions, live, warning === undefined, host);
+		const omissions = [...leftOutInWords(leftOut.filter(each => !isLoss(each))), ...hintsOf(deletions)];
+		losses.push(...leftOutInWords(leftOut.filter(isLoss)));
+		if (objects.length === 0) {
+			return { outcome: 'nothing', notes: [...losses, ...notes, ...omissions], isComplete: losses.length === 0 };
+		}
+		const { accepted, rejected } = await tryAll(objects, live, host);
+		if (rejected.length > 0) {
+			return { outcome: 'rejected', rejected };
+		}
+		const tried = t('The API server accepts {0} of {1} objects in a dry run.', accepted, objects.length);
+		const untried = t('The others need their namespace, definition or another object first.');
+		const kubectl = [...(choice.file === undefined ? [] : ['--kubeconfig', choice.file]), '--context', cluster.name];
+		const plan = undeletePlan(
+			{
+				...{ cluster, objects, kubectl, losses },
+				files: filesOf(deletions, host),
+				oldest: deletions.since.revision,
+				owners: await findOwners(objects, live),
+				notes: [warning, accepted < objects.length ? `${tried} ${untried}` : tried, ...notes, ...omissions].flatMap(
+					each => each ?? [],
+				),
+			},
+			Date.now(),
+		);
+		keepObjects(plan, objects);
+		return { outcome: 'plan', plan };
+	} finally {
+		opened.close();
+	}
+}
+
+function otherClusterWarning({ cluster: backup }: Deletions, { name, id }: PlanCluster): string | undefined {
+	const own = builtInObjects(backup, 'namespaces').find(({ metadata }) => metadata.name === 'kube-system')?.metadata
+		.uid;
+	if (own === id) {
+		return undefined;
+	}
+	// Without the permission to read kube-system, the ID is the URL.
+	return own === undefined || id.includes('://')
+		? t(
+				'It is unknown whether {0} is the cluster of the backup: the namespace kube-system cannot be read in both.',
+				name,
+			)
+		: t('{0} is not the cluster of the backup: its ID is {1}, that of the backup is {2}.', name, id, own);
+}
+
+function filesOf({ backup }: Deletions, { encryptionProviderConfig: config }: UndeleteHost): BackupFiles {
+	const path = resolve(backup.path);
+	return config === undefined ? { path } : { path, encryptionProviderConfig: resolve(config) };
+}
+
+/** Whether the user wanted the object, and cannot get it. */
+function isLoss({ reason }: LeftOut): boolean {
+	return reason === 'unreadable' || reason === 'not-served' || reason === 'other-volume';
+}
+
+async function findMissing(deletions: Deletions, live: LiveObjects, isOwnCluster: boolean, host: UndeleteHost) {
+	const { candidates, leftOut } = selected(deletions);
+	const around = await readSurroundings(candidates, live, isOwnCluster);
+	const restoration = restorationOf(candidates, around);
+	const objects: Restored[] = [];
+	const losses: string[] = [];
+	for (const each of restoration.objects) {
+		const label = labelOf(each.object);
+		host.progress(t('Checking {0}', label));
+		const present = await live.read(targetOf(each));
+		if (present?.metadata.deletionTimestamp) {
+			const finalizers = present.metadata.finalizers?.join(', ') ?? 'kubernetes';
+			throw new ExpectedError(
+				t('{0} is still being deleted (finalizers: {1}). Restore it when it is gone.', label, finalizers),
+			);
+		}
+		if (!present || (isDefaultAccount(present) && isRecreated(present))) {
+			objects.push(each);
+			continue;
+		}
+		leftOut.push({ label, reason: 'exists' });
+		const [old, now] = [each.object, present].map(object => textOf(object, 'spec', 'volumeName'));
+		if (old !== now && each.release) {
+			losses.push(
+				t(
+					'{0} exists without its data, which is on the volume {1}. To use that, stop its pods, delete the claim, and restore again.',
+					label,
+					old ?? '',
+				),
+			);
+		}
+	}
+	const namespaces = [...new Set(candidates.flatMap(({ object }) => object.metadata.namespace ?? []))];
+	const notes = deletions.wanted.name === undefined ? unusedVolumes(restoration, namespaces, around.volumes) : [];
+	return { objects, leftOut: [...leftOut, ...restoration.leftOut], notes, losses };
+}
+
+async function readSurroundings(
+	candidates: readonly Candidate[],
+	live: LiveObjects,
+	canRestore: boolean,
+): Promise<Surroundings> {
+	const listFor = async (needs: string, kind: string) =>
+		candidates.some(({ object }) => object.kind === needs) ? live.list({ apiVersion: 'v1', kind }) : [];
+	const definitions = new Map<string, KubeObject>();
+	const stored = new Map(
+		candidates.flatMap(({ definition }) => (definition ? [[definition.object.metadata.name, definition.object]] : [])),
+	);
+	for (const [name, object] of stored) {
+		const reference = { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', name };
+		// A user who cannot read definitions cannot create one either.
+		const present = await live.read(reference).catch((error: unknown) => {
+			if (error instanceof ApiError && error.status === 403) {
+				return object;
+			}
+			throw error;
+		});
+		if (present) {
+			definitions.set(name, present);
+		}
+	}
+	const volumes = { present: await listFor('PersistentVolumeClaim', 'PersistentVolume'), canRestore };
+	return { volumes, services: (await listFor('Service', 'Service')) ?? [], definitions };
+}
+
+/** A dry run stores nothing, so it cannot judge an object that needs an earlier one of the plan. */
+async function tryAll(objects: readonly Restored[], live: LiveObjects, host: UndeleteHost) {
+	const planned = new Set(objects.map(({ object }) => labelOf(object)));
+	const rejected: Rejected[] = [];
+	let accepted = 0;
+	for (const each of objects) {
+		const { object, adjustments, definition } = each;
+		const [label, target] = [labelOf(object), targetOf(each)];
+		host.progress(t('Dry run of {0}', label));
+		if (planned.has(`CustomResourceDefinition/${definition}`)) {
+			continue;
+		}
+		if (!(await live.serves(target))) {
+			rejected.push({ label, why: notServed(target).message });
+		} else if (!planned.has(`Namespace/${target.namespace}`)) {
+			try {
+				await live.dryRun(target, exactJsonText(applicable(object, () => false, adjustments)));
+				accepted++;
+			} catch (error) {
+				if (!(error instanceof ApiError)) {
+					throw error;
+				}
+				if (!isDefaultAccount(object) && !waitsFor(error, each, objects)) {
+					rejected.push({ label, why: rejectionOf(error, object) });
+				}
+			}
+		}
+	}
+	return { accepted, rejected };
+}
+
+/** Whether the API server misses an object that the plan creates earlier, such as the ServiceAccount of a pod. */
+function waitsFor({ message }: ApiError, own: Restored, objects: readonly Restored[]): boolean {
+	const missing = /"([^"]+)" not found|with name (\S+) was found/.exec(message);
+	const name = missing?.[1] ?? missing?.[2];
+	return objects.slice(0, objects.indexOf(own)).some(({ object }) => object.metadata.name === name);
+}
+
+/** The owners that the plan restores, and those that still exist. Another object with the name of an owner is not one. */
+async function findOwners(objects: readonly Restored[], live: LiveObjects): Promise<Map<string, Owner[]>> {
+	const restored = new Map(objects.map(each => [each.object.metadata.uid, each]));
+	const owners = new Map<string, Owner[]>();
+	for (const each of objects) {
+		const own: Owner[] = [];
+		for (const owner of each.object.metadata.ownerReferences ?? []) {
+			const planned = restored.get(owner.uid);
+			const present = planned ? undefined : await live.read({ ...targetOf(each), ...owner });
+			if (planned || present?.metadata.uid === owner.uid) {
+				const { apiVersion } = planned && !(await live.serves(owner)) ? targetOf(planned) : owner;
+				own.push({ ...withoutUid(owner), apiVersion });
+			}
+		}
+		owners.set(each.key, own);
+	}
+	return owners;
+}
+
+function keepObjects({ steps }: Plan, objects: readonly Restored[]): void {
+	const byKey = new Map(objects.map(({ key, object }) => [key, object]));
+	for (const { action } of steps) {
+		const object = 'restore' in action && byKey.get(action.from.key);
+		if (object) {
+			keepObject(action, object);
+		}
+	}
+}

@@ -1,0 +1,120 @@
+import { ProgressLocation, window } from 'vscode';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
+import {
+	assertFound,
+	builtInObjects,
+	findDeletions,
+	fullNameOf,
+	type Deletion,
+	type Wanted,
+} from '../../backup/node/undelete.ts';
+import { StoredCluster } from '../../backup/stored-cluster.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { prepareUndelete, type Prepared } from '../../operations/run/kubernetes/prepare-undelete.ts';
+import type { App } from '../app.ts';
+import { timeInWords, timeOfDeletion, type DeletionRow } from '../kubernetes/backup-node.ts';
+import { chooseBackup } from '../kubernetes/choose-backup.ts';
+import { chooseContext } from '../kubernetes/choose-context.ts';
+import { readRunSettings } from '../settings.ts';
+import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
+import { runAtApiServer } from './run-plan.ts';
+
+/** `what` is a backup, or one of its deleted objects. */
+export async function restoreToCluster(app: App, what: unknown, context: unknown): Promise<PlanEnd | undefined> {
+	// Only rows of deleted objects have these properties.
+	const { backupKey, deletion } = Object(what) as Partial<DeletionRow>;
+	const backup = await chooseBackup(app, backupKey ?? what);
+	let wanted = backup && (deletion ? wantedFor(deletion) : await chooseWanted(backup));
+	const entry = wanted && (await chooseContext(app, context));
+	if (!backup || !wanted || !entry) {
+		return undefined;
+	}
+	if (entry.workload) {
+		throw new ExpectedError(t('Run `quorum undelete --apply` with the kubeconfig of this workload cluster.'));
+	}
+	const through = { file: entry.file, context: entry.context.name };
+	for (;;) {
+		const prepared: Prepared | undefined = await prepare(backup, wanted, through);
+		if (prepared?.outcome === 'plan') {
+			return runAtApiServer(app, through, prepared.plan);
+		}
+		if (prepared?.outcome === 'nothing') {
+			void window.showInformationMessage(t('Nothing to restore.'), { modal: true, detail: prepared.notes.join('\n') });
+		}
+		if (prepared?.outcome !== 'rejected') {
+			return undefined;
+		}
+		const detail = prepared.rejected.map(({ label, why }) => `${label}: ${why}`).join('\n');
+		const others = wanted.name === undefined ? [t('Restore the Others')] : [];
+		if (
+			!(await window.showErrorMessage(
+				t('The dry run failed. No changes were made.'),
+				{ modal: true, detail },
+				...others,
+			))
+		) {
+			return undefined;
+		}
+		wanted = { ...wanted, exclude: [...(wanted.exclude ?? []), ...prepared.rejected.map(({ label }) => label)] };
+	}
+}
+
+function wantedFor({ parts }: Deletion): Wanted {
+	return parts.builtIn?.kind === 'Namespace'
+		? { namespace: parts.name, all: false }
+		: { kind: parts.definition ?? parts.plural, name: fullNameOf(parts), all: false };
+}
+
+/** Offers what the backup shows as deleted, and its namespaces at the shown moment, which may have been deleted later. */
+async function chooseWanted(cluster: BackupCluster): Promise<Wanted | undefined> {
+	const { backup, revision } = cluster;
+	const { found } = await cluster.deletions();
+	const stored = new StoredCluster(backup.history, backup.root, revision, { showSecrets: false });
+	const items = [
+		...found
+			.filter(({ candidate }) => candidate)
+			.map(each => ({
+				label: each.label,
+				description: t('deleted {0}', timeOfDeletion(each)),
+				wanted: wantedFor(each),
+			})),
+		...builtInObjects(stored, 'namespaces').map(({ metadata: { name } }) => ({
+			label: `Namespace/${name}`,
+			description: t('all objects of {0} that the cluster lacks', timeInWords(cluster)),
+			wanted: { namespace: name, at: revision, all: false },
+		})),
+	];
+	const placeHolder = t('Select an object, or a namespace with its objects');
+	return (await window.showQuickPick(items, { placeHolder }))?.wanted;
+}
+
+async function prepare(
+	{ backup }: BackupCluster,
+	wanted: Wanted,
+	through: ClusterChoice,
+): Promise<Prepared | undefined> {
+	const where = { location: ProgressLocation.Notification, title: t('Restore deleted objects'), cancellable: true };
+	return window.withProgress(where, (progress, token) => {
+		const signal = signalOf(token);
+		const work = findDeletions(backup, wanted, signal).then(deletions => {
+			assertFound(deletions);
+			return prepareUndelete(deletions, through, {
+				...{ env: process.env, signal, confirmOtherCluster },
+				timeoutMs: readRunSettings().timeoutMs,
+				progress: message => progress.report({ message }),
+			});
+		});
+		return unlessCancelled(token, work);
+	});
+}
+
+async function confirmOtherCluster(warning: string): Promise<boolean> {
+	const restore = t('Use This Cluster');
+	return (
+		(await window.showWarningMessage(t('Restore to another cluster?'), { modal: true, detail: warning }, restore)) ===
+		restore
+	);
+}

@@ -1,0 +1,214 @@
+import assert from 'node:assert/strict';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { shellCommand } from '../../src/base/shell-command.ts';
+import { fieldOf, itemsOf, textOf, type KubeObject } from '../../src/model/kubernetes.ts';
+import { quorum } from '../support/command-line.ts';
+import { startShop, type Shop } from '../support/kube-shop.ts';
+import { backupBytes } from '../support/kubernetes-backup.ts';
+
+const kinds = 'sa,secret,cm,role,rolebinding,pvc,sts,deploy,svc,pdb,netpol,job,cronjob,quota,limits,db,ep,pod';
+const password = 'generated-Pa55word';
+
+/** What the cluster assigns to each new object, or its controllers write. */
+const assigned = new Set([
+	...['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields'],
+	...['kubernetes.io/service-account.uid', 'pv.kubernetes.io/bound-by-controller', 'token'],
+]);
+
+/** The fields of the objects that users and operators created, by label. */
+function fieldsOf(objects: readonly KubeObject[]) {
+	const isOwn = ({ kind, metadata: { name } }: KubeObject) =>
+		(kind !== 'Pod' && kind !== 'Endpoints') || name === 'tools' || name === 'billing';
+	const strip = (value: unknown): unknown =>
+		typeof value === 'object' && value !== null && !Array.isArray(value)
+			? Object.fromEntries(
+					Object.entries(value).flatMap(([key, each]) => (assigned.has(key) ? [] : [[key, strip(each)]])),
+				)
+			: Array.isArray(value)
+				? value.map(strip)
+				: value;
+	return Object.fromEntries(
+		objects.filter(isOwn).map(object => {
+			const copy = Object(strip(object));
+			if (object.kind !== 'Database') delete copy.status;
+			if (object.kind === 'Service' && ['web', 'billing'].includes(object.metadata.name)) {
+				delete copy.spec.clusterIP;
+				delete copy.spec.clusterIPs;
+			}
+			return [`${object.kind}/${object.metadata.name}`, copy];
+		}),
+	);
+}
+
+describe('undelete with a real API server, controller manager and Helm', function () {
+	this.timeout(240_000);
+	let shop: Shop;
+	let snapshot = '';
+	let expected: ReturnType<typeof fieldsOf> = {};
+	const state = () => join(shop.server.dir, 'state');
+	const run = (...words: string[]) => quorum(words, { XDG_STATE_HOME: state(), KUBECONFIG: shop.kubeconfig });
+	let approved: string[] = [];
+	const apply = (file: string, ...words: string[]) => run('undelete', file, ...words, '--apply', ...approved);
+	const exists = async (what: string) =>
+		(await shop.sh(`kubectl -n shop get ${what} --ignore-not-found -o name`)) !== '';
+
+	before(async () => {
+		shop = await startShop();
+		await shop.install();
+		approved = ['--unlock', '--yes', '--cluster', (await shop.sh('kubectl config current-context')).trim()];
+		const [database] = await shop.objects('db');
+		const owner = { apiVersion: 'lab.example/v1', kind: 'Database', name: 'orders', controller: true };
+		const metadata = {
+			name: 'orders',
+			namespace: 'shop',
+			ownerReferences: [{ ...owner, uid: database?.metadata.uid }],
+		};
+		await shop.server.create({ apiVersion: 'v1', kind: 'Secret', metadata, stringData: { password } });
+		const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+		await shop.server.create({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec });
+		await shop.provision('orders');
+		await shop.sh(`
+			kubectl -n shop create role Auditor --verb=get --resource=pods
+			kubectl -n shop debug tools --image=debugger:1 --profile=general
+			kubectl -n shop create rolebinding revoked --clusterrole=admin --user=former
+			kubectl -n shop create deployment retired --image=app:1
+			kubectl -n shop delete rolebinding/revoked deployment/retired`);
+		await shop.until('jsonpath={.data.token}', 'secret/ci-token');
+
+		expected = fieldsOf(await shop.objects(kinds));
+		delete expected['Job/reset-schema'];
+		delete expected['Pod/tools'].spec.ephemeralContainers;
+		await shop.sh('kubectl delete namespace shop');
+		snapshot = await shop.snapshot('first.db');
+	});
+	after(() => shop?.close());
+
+	/** Equal in every field, on the old volumes, with a token that works, and Helm can upgrade. */
+	async function assertRestored(tag: string, wanted: object): Promise<void> {
+		await shop.until('jsonpath={.status.phase}=Bound', 'pvc', '--all');
+		await shop.until('jsonpath={.data.token}', 'secret/ci-token');
+		await shop.until('jsonpath={.status.observedGeneration}', 'deployment/web');
+		assert.deepEqual(fieldsOf(await shop.objects(kinds)), wanted);
+		assert.equal(await shop.sh('kubectl get pv payroll -o jsonpath={.status.phase}'), 'Available');
+		const token = '$(kubectl -n shop get secret ci-token -o jsonpath={.data.token} | base64 -d)';
+		assert.match(await shop.sh(`kubectl --token "${token}" auth whoami`), /serviceaccount:shop:ci/);
+		await shop.sh(`helm upgrade web ./web -n shop --set image.tag=${tag}`);
+		assert.equal(await shop.sh('kubectl -n shop get deploy web -o jsonpath={..image}'), `nginx:${tag}`);
+	}
+
+	it('changes nothing without --unlock, in a dry run, or in another cluster without its own confirmation', async () => {
+		const locked = await run('undelete', snapshot, '--namespace', 'shop', '--apply', ...approved.slice(1));
+		assert.equal(locked.code, 2, locked.stderr);
+		assert.match(locked.stderr, /read-only/);
+		assert.match(
+			locked.stdout,
+			/Left out \(deleted before its namespace.*RoleBinding\/shop\/revoked, Deployment\/shop\/retired/,
+		);
+		assert.match(locked.stdout, /Left out \(finished, and would run again\): Job\/shop\/reset-schema/);
+		assert.match(
+			locked.stdout,
+			/^\d+\. Patch PersistentVolume\/uploads: free it for PersistentVolumeClaim\/shop\/uploads$/m,
+		);
+		assert.equal((await apply(snapshot, '--namespace', 'shop', '--dry-run')).code, 0);
+
+		const foreign = join(shop.server.dir, 'foreign.db');
+		writeFileSync(foreign, backupBytes);
+		const refused = await apply(foreign, '--namespace', 'shop-system');
+		assert.equal(refused.code, 2);
+		assert.match(refused.stderr, /cluster of the backup.*--other-cluster/s);
+		assert.equal(await exists('namespace shop shop-system'), false);
+		assert.equal((await shop.sh('kubectl get pv uploads -o jsonpath={.spec.claimRef.uid}')) === '', false);
+		const confirmed = await apply(foreign, 'namespace', 'shop-system', '--other-cluster');
+		assert.equal(confirmed.code, 0, confirmed.stderr);
+		assert.equal(await exists('namespace shop-system'), true);
+	});
+
+	it('restores the namespace after an interruption, and keeps Secrets out of all it writes', async () => {
+		// Rejects the generated Secret, and quotes its values.
+		const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
+		const validations = [
+			{ expression: "object.metadata.name != 'orders'", messageExpression: "'found ' + object.data.password" },
+		];
+		const admission = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'deny' } };
+		const policy = {
+			...admission,
+			kind: 'ValidatingAdmissionPolicy',
+			spec: { matchConstraints: { resourceRules }, validations },
+		};
+		const binding = {
+			...admission,
+			kind: 'ValidatingAdmissionPolicyBinding',
+			spec: { policyName: 'deny', validationActions: ['Deny'] },
+		};
+		const probe = 'kubectl create secret generic orders --from-literal=password=x --dry-run=server';
+		await shop.sh(`${shellCommand(['echo', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [policy, binding] })])} > deny.json
+			kubectl create -f deny.json; while ${probe}; do sleep 0.2; done`);
+		const stopped = await apply(snapshot, '--namespace', 'shop');
+		assert.equal(stopped.code, 1, stopped.stderr);
+		assert.match(stopped.stderr, /Stopped at step "Create Secret\/shop\/orders".*ValidatingAdmissionPolicy 'deny'/);
+		assert.equal(await exists('statefulset db'), false);
+
+		const rejected = await apply(snapshot, '--namespace', 'shop');
+		assert.equal(rejected.code, 2, rejected.stderr);
+		assert.match(rejected.stderr, /dry run failed.*: --exclude Secret\/shop\/orders\nNo changes/);
+		const rest = await apply(snapshot, '--namespace', 'shop', '--exclude', 'Secret/shop/orders', '--dry-run');
+		assert.match(
+			rest.stdout,
+			/accepts \d\d of \d\d objects in a dry run.*Left out \(excluded\): Secret\/shop\/orders/s,
+		);
+
+		await shop.sh(`kubectl delete -f deny.json; until ${probe}; do sleep 0.2; done`);
+		const resumed = await run(...(/To continue, run: quorum (.*)/.exec(stopped.stderr)?.[1]?.split(' ') ?? []));
+		assert.equal(resumed.code, 0, resumed.stderr);
+		const files = globSync(join(state(), '**', 'plans', '*')).map(file => readFileSync(file, 'utf8'));
+		assert.ok(files.some(text => text.includes('"kind":"end"')));
+		const written = [
+			...files,
+			...[stopped, rejected, rest, resumed].flatMap(({ stdout, stderr }) => [stdout, stderr]),
+		].join();
+		for (const value of [password, 'sample-value']) {
+			assert.ok(!written.includes(value) && !written.includes(btoa(value)), value);
+		}
+
+		const managers = (objects: readonly KubeObject[]) =>
+			objects.flatMap(each => itemsOf(each, 'metadata', 'managedFields').map(entry => textOf(entry, 'manager')));
+		assert.ok(!managers(await shop.objects(kinds)).includes('quorum-undelete'));
+		assert.equal(fieldOf(expected['Database/orders'], 'spec', 'systemId'), 7312345678901234567n);
+		await assertRestored('3', expected);
+	});
+
+	it('replaces no object, and offers the earlier one', async () => {
+		await shop.sh(
+			'kubectl -n shop delete secret api; kubectl -n shop create secret generic api --from-literal=key=new',
+		);
+		const later = await shop.snapshot('later.db');
+		const again = await apply(later, '--namespace', 'shop');
+		assert.equal(again.code, 0, again.stderr);
+		assert.match(again.stderr, /exists, and is not replaced.*Secret\/shop\/api.*Nothing to restore/s);
+		assert.equal(await shop.sh('kubectl -n shop get secret api -o jsonpath={.data.key}'), btoa('new'));
+		const earlier = await run('undelete', later, 'secret', 'shop/api', '--reveal');
+		assert.match(earlier.stdout, new RegExp(`^# It was created again.*key: ${btoa('sample-value')}`, 's'));
+	});
+
+	it('prints YAML and commands that restore the namespace, its definition and a deleted volume', async () => {
+		const versions = [
+			{ op: 'replace', path: '/spec/versions/0/served', value: false },
+			{ op: 'replace', path: '/spec/versions/0/storage', value: false },
+			{ op: 'replace', path: '/spec/versions/1/storage', value: true },
+		];
+		await shop.sh(`kubectl patch crd databases.lab.example --type=json -p '${JSON.stringify(versions)}'`);
+		const wanted = fieldsOf(await shop.objects(kinds));
+		for (const label of ['Secret/orders', 'PersistentVolumeClaim/orders']) {
+			delete wanted[label].metadata.ownerReferences;
+		}
+		await shop.sh('kubectl delete namespace shop; kubectl delete crd/databases.lab.example pv/uploads');
+		const second = await shop.snapshot('second.db');
+		assert.doesNotMatch((await run('undelete', second, '--yaml')).stdout, /^kind: APIService/m);
+		const { stdout, stderr } = await run('undelete', second, '--namespace', 'shop', '--yaml', '--reveal');
+		writeFileSync(join(shop.server.dir, 'FILE'), stdout);
+		const [, commands = ''] = stderr.split(/^Save the YAML as FILE.*first apply fails.*\n/m);
+		await shop.sh(commands.replace('-f FILE', '-f FILE || true'));
+		await assertRestored('4', wanted);
+	});
+});

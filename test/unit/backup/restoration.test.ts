@@ -1,0 +1,360 @@
+import assert from 'node:assert/strict';
+import { parseAllDocuments } from 'yaml';
+import { manifestsOf } from '../../../src/backup/node/manifests.ts';
+import { findDeletions, type Wanted } from '../../../src/backup/node/undelete.ts';
+import { keyParser } from '../../../src/backup/registry-key.ts';
+import { RevisionTimes } from '../../../src/backup/revision-times.ts';
+import type { KeptHistory } from '../../../src/storage/format/kept-history.ts';
+
+/** A value under a key below `/registry/`, or its deletion. */
+type Write = readonly [key: string, value?: object | string];
+
+/** A double of a file, for histories that take a cluster minutes or another version. The first write has revision 1. */
+function historyOf(writes: readonly Write[]): KeptHistory {
+	const all = writes.map(([key, value], at) => ({
+		key: `/registry/${key}`,
+		value,
+		main: at + 1,
+		sub: 0,
+		isTombstone: !value,
+	}));
+	const changes = (key: string) => all.filter(each => each.key === key).reverse();
+	const read = (_: string, { value, main }: (typeof all)[number]) => ({
+		value: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)),
+		createRevision: main,
+		modRevision: main,
+	});
+	const names = [...new Set(all.map(({ key }) => key))].sort();
+	return {
+		...{ oldest: 1, newest: all.length, changes, changesWithFreed: changes, read },
+		range: (prefix: string) => names.filter(name => name.startsWith(prefix)),
+		at(key: string, revision: number) {
+			const change = changes(key).find(({ main }) => main <= revision);
+			return change?.value && read(key, change);
+		},
+	} as unknown as KeptHistory;
+}
+
+function put(key: string, fields: object = {}, metadata: object = {}): Write {
+	const { builtIn, name, namespace } = keyParser('')(key);
+	return [key, { ...builtIn, metadata: { name, namespace, uid: `uid-${name}`, ...metadata }, ...fields }];
+}
+
+const terminating = { deletionTimestamp: '2026-12-17T18:00:00Z' };
+const gone = (...writes: readonly Write[]) => writes.map(([key]): Write => [key]);
+const deleted = (...writes: readonly Write[]) => [...writes, ...gone(...writes)];
+
+/** The namespace `n` is deleted with `content`, after the writes `before`. */
+function deletion(content: readonly Write[], before: readonly Write[] = [], during: readonly Write[] = []): Write[] {
+	const namespace = put('namespaces/n');
+	return [
+		namespace,
+		...content,
+		...before,
+		put('namespaces/n', {}, terminating),
+		...during,
+		...gone(...content, namespace),
+	];
+}
+
+async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}) {
+	const [history, root] = [historyOf(writes), '/registry/'];
+	const times = new RevisionTimes(history, root);
+	const backup = { path: 'db', url: new URL('file:///db'), history, root, times, damages: [], close: () => undefined };
+	const deletions = await findDeletions(backup, { all: false, ...wanted }, new AbortController().signal);
+	const { yaml, warnings, instructions } = manifestsOf(deletions, true);
+	const objects = parseAllDocuments(yaml).map(document => document.toJS());
+	const labels = objects.map(({ kind, metadata }) => `${kind}/${metadata.name}`);
+	return {
+		labels,
+		of: (label: string) => objects[labels.indexOf(label)],
+		said: [...warnings, ...instructions].join('\n'),
+	};
+}
+
+const binding = (name: string, kind: string, subject: string) =>
+	put(`rolebindings/n/${name}`, {
+		roleRef: { kind: 'ClusterRole', name: 'admin' },
+		subjects: [{ kind, name: subject }],
+	});
+
+function definition(versions: readonly object[], conversion = 'None', metadata = {}): Write {
+	const spec = {
+		group: 'x.io',
+		scope: 'Namespaced',
+		names: { plural: 'jobs', kind: 'Job' },
+		versions,
+		conversion: { strategy: conversion },
+	};
+	return put(
+		'apiextensions.k8s.io/customresourcedefinitions/jobs.x.io',
+		{ apiVersion: 'apiextensions.k8s.io/v1beta1', spec },
+		metadata,
+	);
+}
+const custom = (name: string, fields = {}, metadata = {}) =>
+	put(`x.io/jobs/n/${name}`, { apiVersion: 'x.io/v1', kind: 'Job', ...fields }, metadata);
+const v1 = { name: 'v1', served: true, storage: true };
+
+describe('which deleted objects are restored', () => {
+	it('takes a namespace as it was when its deletion began', async () => {
+		const held = put('configmaps/n/held');
+		const { labels, of, said } = await undelete(
+			deletion(
+				[put('configmaps/n/a', { data: { k: 'old' } }), held, binding('team', 'Group', 'team')],
+				[...deleted(binding('revoked', 'User', 'former')), put(held[0], {}, terminating)],
+				[put('configmaps/n/a', { data: { k: 'cleaned up' } })],
+			),
+		);
+		assert.deepEqual(labels, ['Namespace/n', 'ConfigMap/a', 'RoleBinding/team']);
+		assert.deepEqual(of('ConfigMap/a').data, { k: 'old' });
+		assert.match(said, /deleted before its namespace.*: ConfigMap\/n\/held, RoleBinding\/n\/revoked\./);
+		assert.match(said, /team gets the permissions of ClusterRole admin/);
+	});
+
+	it('takes a definition with the objects that it had when its deletion began', async () => {
+		const [crd, kept] = [definition([v1]), custom('kept')];
+		const { labels, of } = await undelete([
+			crd,
+			kept,
+			...deleted(custom('old')),
+			definition([v1], 'None', terminating),
+			...gone(kept, crd),
+		]);
+		assert.deepEqual(labels, ['CustomResourceDefinition/jobs.x.io', 'Job/kept']);
+		assert.equal(of('CustomResourceDefinition/jobs.x.io').apiVersion, 'apiextensions.k8s.io/v1');
+	});
+
+	it('says that a namespace is still terminating', async () => {
+		const { labels, said } = await undelete([
+			put('namespaces/n'),
+			put('secrets/n/a'),
+			put('namespaces/n', {}, terminating),
+		]);
+		assert.deepEqual(labels, ['Namespace/n', 'Secret/a']);
+		assert.match(said, /deletion is not complete/);
+	});
+
+	it('gives access back only by name, unless its subjects were deleted with it', async () => {
+		const token = put('secrets/kube-system/join', { type: 'bootstrap.kubernetes.io/token' });
+		const writes = [
+			binding('stays', 'User', 'former'),
+			...deleted(
+				put('clusterroles/admin'),
+				put('serviceaccounts/n/app'),
+				binding('app', 'ServiceAccount', 'app'),
+				binding('user', 'User', 'app'),
+				binding('ci', 'ServiceAccount', 'ci'),
+				token,
+			),
+		];
+		const { labels, said } = await undelete(writes);
+		assert.deepEqual(labels, ['ServiceAccount/app', 'RoleBinding/app']);
+		assert.match(
+			said,
+			/revoked on purpose\): Secret\/kube-system\/join, ClusterRole\/admin, RoleBinding\/n\/user, RoleBinding\/n\/ci\./,
+		);
+		assert.deepEqual((await undelete(writes, { kind: 'rolebinding', name: 'n/user' })).labels, ['RoleBinding/user']);
+	});
+
+	it('runs no finished work again', async () => {
+		const failed = { spec: { template: {} }, status: { conditions: [{ type: 'Failed', status: 'True' }] } };
+		const writes = [
+			definition([v1]),
+			...deletion([
+				put('jobs/n/failed', failed),
+				put('jobs/n/chart', failed, { annotations: { 'meta.helm.sh/release-name': 'web' } }),
+				put('jobs/n/running', { spec: { template: {} } }),
+				put('pods/n/once', { status: { phase: 'Succeeded' } }),
+				custom('run', { status: { completionTime: '2026-12-17T17:00:00Z' } }),
+			]),
+		];
+		const { labels, of, said } = await undelete(writes);
+		assert.deepEqual(labels, ['Namespace/n', 'Job/chart', 'Job/running']);
+		assert.deepEqual([of('Job/chart').spec.suspend, of('Job/running').spec.suspend], [true, undefined]);
+		assert.match(said, /would run again\): Pod\/n\/once, Job\/n\/failed, Job\/n\/run\./);
+		assert.equal((await undelete(writes, { kind: 'job', name: 'n/failed' })).of('Job/failed').spec.suspend, true);
+	});
+
+	it('keeps what a controller only adopted, or would create with other content', async () => {
+		const ownerReferences = [{ apiVersion: 'x.io/v1', kind: 'Cluster', name: 'c', uid: 'c', controller: true }];
+		const owning = { 'f:metadata': { 'f:ownerReferences': { 'k:{"uid":"c"}': {} } } };
+		const generated = {
+			ownerReferences,
+			managedFields: [{ manager: 'operator', fieldsV1: { ...owning, 'f:spec': {} } }],
+		};
+		const adopted = {
+			ownerReferences,
+			managedFields: [
+				{ manager: 'operator', fieldsV1: owning },
+				{ manager: 'deployer', fieldsV1: { 'f:spec': {} } },
+			],
+		};
+		const { labels, said } = await undelete(
+			deleted(
+				...['secrets/n/ca', 'configmaps/n/state', 'persistentvolumeclaims/n/data', 'statefulsets/n/db'].map(key =>
+					put(key, {}, generated),
+				),
+				custom('machine', {}, generated),
+				custom('control-plane', {}, adopted),
+				put('pods/n/db-0', {}, { ownerReferences }),
+				put('endpointslices/n/manual'),
+			),
+		);
+		assert.deepEqual(labels, [
+			'Secret/ca',
+			'ConfigMap/state',
+			'PersistentVolumeClaim/data',
+			'EndpointSlice/manual',
+			'Job/control-plane',
+		]);
+		assert.match(said, /controllers create it again\): 1 Pod, 1 StatefulSet, 1 Job\./);
+	});
+
+	it('takes the record of a Helm release from before the uninstallation', async () => {
+		const record = (status: string) => put('secrets/n/release', {}, { labels: { owner: 'helm', status } });
+		const { of } = await undelete([record('deployed'), record('uninstalling'), ...deleted(record('uninstalled'))]);
+		assert.equal(of('Secret/release').metadata.labels.status, 'deployed');
+	});
+
+	it('never prints an encrypted Secret, and overwrites no object that was created again', async () => {
+		const writes = [
+			...deletion([['secrets/n/a', 'k8s:enc:aescbc:v1:k:x'], put('configmaps/n/b', { data: { k: 'old' } })]),
+			put('namespaces/n'),
+			put('configmaps/n/b'),
+		];
+		const { labels, said } = await undelete(writes);
+		assert.deepEqual(labels, []);
+		assert.match(said, /cannot be read\): Secret\/n\/a \(encrypted.*not replaced\): Namespace\/n, ConfigMap\/n\/b\./s);
+		assert.deepEqual((await undelete(writes, { kind: 'cm', name: 'n/b' })).of('ConfigMap/b').data, { k: 'old' });
+	});
+});
+
+describe('the volume of a restored claim', () => {
+	const volume = (name: string, spec: object, metadata = {}) =>
+		put(
+			`persistentvolumes/${name}`,
+			{ spec: { storageClassName: 'fast', nfs: { path: name }, persistentVolumeReclaimPolicy: 'Retain', ...spec } },
+			metadata,
+		);
+	const claimRef = { namespace: 'n', name: 'data', uid: 'uid-data' };
+	const [retained, disposable] = [
+		volume('own', { claimRef }),
+		volume('own', { claimRef, persistentVolumeReclaimPolicy: 'Delete' }),
+	];
+	const annotations = { 'volume.kubernetes.io/storage-provisioner': 'disk' };
+	const claim = put(
+		'persistentvolumeclaims/n/data',
+		{ spec: { volumeName: 'own', storageClassName: 'fast' } },
+		{ annotations },
+	);
+	const cases = [
+		{
+			name: 'is freed if it was retained',
+			first: retained,
+			then: [],
+			volumeName: 'own',
+			said: /kubectl patch pv own .*"test".*"uid-data".*"remove"/,
+		},
+		{
+			name: 'is retained if it is about to be deleted',
+			first: disposable,
+			then: [],
+			volumeName: 'own',
+			said: /"value":"Retain"/,
+		},
+		{
+			name: 'is restored if only its object was deleted',
+			first: retained,
+			then: gone(retained),
+			volumeName: 'own',
+			said: /PersistentVolume\/own: The volume was deleted, too/,
+		},
+		{
+			name: 'is not restored if its storage has another volume',
+			first: retained,
+			then: [...gone(retained), volume('next', { nfs: { path: 'own' } })],
+			volumeName: 'own',
+			said: /Pending: the volume own does not exist/,
+		},
+		{
+			name: 'is new if it is gone',
+			first: disposable,
+			then: gone(disposable),
+			volumeName: undefined,
+			said: /new volume without its data/,
+		},
+		{
+			name: 'is not a free one of its class',
+			first: disposable,
+			then: [...gone(disposable), volume('payroll', {})],
+			volumeName: 'own',
+			said: /could bind to payroll/,
+		},
+		{
+			name: 'is not taken from another claim',
+			first: retained,
+			then: [volume('own', { claimRef: { namespace: 'm', name: 'x', uid: 'x' } })],
+			volumeName: 'own',
+			said: /^(?!.*patch pv).*belongs to the claim m\/x/s,
+		},
+	];
+	for (const { name, first, then, volumeName, said } of cases) {
+		it(name, async () => {
+			const found = await undelete([first, ...deletion([claim]), ...then], { namespace: 'n' });
+			assert.equal(found.of('PersistentVolumeClaim/data').spec.volumeName, volumeName);
+			assert.match(found.said, said);
+		});
+	}
+
+	it('is not other storage under the same name', async () => {
+		const other = volume('own', { nfs: { path: 'payroll' } }, { uid: 'other' });
+		const { labels, said } = await undelete([retained, ...deletion([claim]), ...gone(retained), other], {
+			namespace: 'n',
+		});
+		assert.deepEqual(labels, ['Namespace/n']);
+		assert.match(said, /belongs to other storage\): PersistentVolumeClaim\/n\/data/);
+	});
+});
+
+describe('the version and fields of a restored object', () => {
+	it('converts a PodDisruptionBudget, whose empty selector has another meaning in v1', async () => {
+		const key = 'pdb.kubernetes.io/deprecated-v1beta1-empty-selector-match';
+		const budget = (name: string, selector: object) =>
+			put(`poddisruptionbudgets/n/${name}`, { apiVersion: 'policy/v1beta1', spec: { selector } });
+		const { of } = await undelete(
+			deleted(budget('none', {}), budget('all', { matchExpressions: [{ key, operator: 'DoesNotExist' }] })),
+		);
+		assert.equal(of('PodDisruptionBudget/all').apiVersion, 'policy/v1');
+		assert.deepEqual(of('PodDisruptionBudget/all').spec.selector, {});
+		assert.deepEqual(of('PodDisruptionBudget/none').spec.selector, { matchExpressions: [{ key, operator: 'Exists' }] });
+	});
+
+	it('warns of a built-in version that the cluster does not serve', async () => {
+		const old = put('ingress/n/a', { apiVersion: 'networking.k8s.io/v1beta1' });
+		const { said } = await undelete([put('apiregistration.k8s.io/apiservices/v1.'), ...deleted(old)]);
+		assert.match(said, /does not serve networking\.k8s\.io\/v1beta1/);
+	});
+
+	it('renames the version of a custom resource only if no webhook converts it', async () => {
+		const versions = [{ name: 'v1' }, { ...v1, name: 'v2', subresources: { status: {} } }];
+		const job = deleted(custom('a', { spec: { selector: 'own' }, status: { ready: true } }));
+		const { of } = await undelete([definition(versions), ...job]);
+		assert.deepEqual(of('Job/a'), {
+			apiVersion: 'x.io/v2',
+			kind: 'Job',
+			metadata: { name: 'a', namespace: 'n' },
+			spec: { selector: 'own' },
+		});
+		const { labels, said } = await undelete([definition(versions, 'Webhook'), ...job]);
+		assert.deepEqual(labels, []);
+		assert.match(said, /cannot be converted\): Job\/n\/a/);
+	});
+
+	it('gives up a node port that another Service has taken', async () => {
+		const service = (key: string) => put(`services/specs/${key}`, { spec: { ports: [{ port: 80, nodePort: 30080 }] } });
+		const { of, said } = await undelete([...deleted(service('n/a')), service('m/b')]);
+		assert.deepEqual(of('Service/a').spec.ports, [{ port: 80 }]);
+		assert.match(said, /Service\/m\/b has one of the old ones/);
+	});
+});
