@@ -20,12 +20,16 @@ export interface Budget {
 	readonly signal: AbortSignal;
 }
 
+/** The endpoints that each set of credentials was used for. A learner gets its token from one of them. */
+const endpointsByAccess = new WeakMap<Access, Set<string>>();
+
 /** Client for exactly one member, with one gRPC channel and HTTP GET requests. Used for one run. */
 export class MemberClient {
 	readonly endpoint: string;
 	readonly #pages: PageReader;
 	readonly #grpc: GrpcChannel;
 	readonly #access: Access;
+	readonly #given: Access;
 	readonly #budget: Budget;
 	readonly #closed = new AbortController();
 	#isConnected = false;
@@ -43,7 +47,11 @@ export class MemberClient {
 		const context = url.protocol === 'https:' ? secureContextOf(access) : undefined;
 		this.endpoint = endpoint;
 		this.#access = own;
+		this.#given = given;
 		this.#budget = budget;
+		if (given.user !== undefined) {
+			endpointsByAccess.set(given, (endpointsByAccess.get(given) ?? new Set<string>()).add(endpoint));
+		}
 		this.#pages = new PageReader(url, access, context);
 		this.#grpc = new GrpcChannel(url.origin, () => openSocket(url, access, context, 'h2', this.#closed.signal));
 	}
@@ -84,11 +92,11 @@ export class MemberClient {
 
 	/** Undefined without a user. */
 	async token(): Promise<string | undefined> {
-		const { user, password = '', acceptsPlainHttp } = this.#access;
+		const { user, password = '' } = this.#access;
 		if (user === undefined) {
 			return undefined;
 		}
-		if (this.endpoint.startsWith('http:') && !acceptsPlainHttp) {
+		if (!this.#maySendPassword()) {
 			throw new ProbeError(
 				'authentication',
 				t(
@@ -107,18 +115,41 @@ export class MemberClient {
 		this.#pages.close();
 	}
 
-	/** Undefined if authentication is disabled or the member is a learner. The call itself then succeeds or fails. */
+	#maySendPassword(): boolean {
+		return !this.endpoint.startsWith('http:') || this.#access.acceptsPlainHttp === true;
+	}
+
+	/** Undefined if authentication is disabled, or no voter issues a token for a learner. The call itself then succeeds or fails. */
 	async #fetchToken(user: string, password: string): Promise<string | undefined> {
 		try {
 			return await this.#send(calls.authenticate(user, password));
 		} catch (error) {
-			const isNeedless =
-				error instanceof ProbeError &&
-				(error.silence.cause === 'unsupported' || /authentication is not enabled/.test(error.silence.message));
-			if (!isNeedless) {
-				throw error;
+			if (error instanceof ProbeError && error.silence.cause === 'unsupported') {
+				return this.#fetchTokenFromVoter(user, password);
 			}
-			return undefined;
+			if (error instanceof ProbeError && /authentication is not enabled/.test(error.silence.message)) {
+				return undefined;
+			}
+			throw error;
+		}
+	}
+
+	/** A learner issues no token, but newer patch releases of etcd require one for its status. */
+	async #fetchTokenFromVoter(user: string, password: string): Promise<string | undefined> {
+		const others = [...(endpointsByAccess.get(this.#given) ?? [])]
+			.filter(endpoint => endpoint !== this.endpoint)
+			.map(endpoint => new MemberClient(endpoint, this.#given, this.#budget));
+		try {
+			return await Promise.any(
+				others.filter(other => other.#maySendPassword()).map(other => other.#send(calls.authenticate(user, password))),
+			);
+		} catch (error) {
+			if (error instanceof AggregateError && error.errors.every(each => each instanceof ProbeError)) {
+				return undefined;
+			}
+			throw error;
+		} finally {
+			others.forEach(other => other.close());
 		}
 	}
 
