@@ -55,6 +55,8 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 			return t('the data is identical on {0}', where);
 		case 'no-downgrade':
 			return t('no downgrade is in progress');
+		case 'silent':
+			return t('etcd does not respond at {0}', where);
 	}
 }
 

@@ -72,4 +72,6 @@ export type EtcdQuestion =
 	| { readonly name: 'quota-at-least'; readonly bytes: number }
 	/** All endpoints have the same hash at the newest common revision. */
 	| { readonly name: 'same-data' }
-	| { readonly name: 'no-downgrade' };
+	| { readonly name: 'no-downgrade' }
+	/** No etcd responds at any of the endpoints. */
+	| { readonly name: 'silent' };

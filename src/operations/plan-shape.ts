@@ -5,7 +5,7 @@ import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import type { EtcdCall, EtcdQuestion, MemberRef } from './etcd-call.ts';
 import type { SshHost } from '../net/ssh/ssh-host.ts';
 import { kubernetesActionShape, kubernetesConditionShape } from './kubernetes-step.ts';
-import type { Action, Condition, Plan, PlanCluster, Step } from './plan.ts';
+import type { Action, Condition, IfStuck, Plan, PlanAccess, PlanCluster, Step } from './plan.ts';
 
 const alarm = v.picklist(['NOSPACE', 'CORRUPT']);
 const member = schemaOf<MemberRef>()(v.union([v.object({ id: text }), v.object({ peerUrl: text })]));
@@ -44,6 +44,7 @@ const question = schemaOf<EtcdQuestion>()(
 		v.object({ name: v.literal('quota-at-least'), bytes: number }),
 		v.object({ name: v.literal('same-data') }),
 		v.object({ name: v.literal('no-downgrade') }),
+		v.object({ name: v.literal('silent') }),
 	]),
 );
 
@@ -93,6 +94,14 @@ const step = objectOf<Step>()({
 	doneWhen: v.exactOptional(condition),
 	precheck: v.exactOptional(condition),
 	postcheck: v.exactOptional(condition),
+	ifStuck: v.exactOptional(
+		objectOf<IfStuck>()({
+			afterMs: number,
+			unless: condition,
+			title: text,
+			action: v.object({ ...ssh, file: v.exactOptional(text) }),
+		}),
+	),
 	leaves: v.exactOptional(condition),
 	undo: v.exactOptional(text),
 	canRepeat: flag,
@@ -123,6 +132,13 @@ export const planShape = objectOf<Plan>()({
 	cluster: objectOf<PlanCluster>()({ name: text, id: text, isProduction: flag, identity: v.exactOptional(identity) }),
 	restoredId: v.exactOptional(text),
 	hosts: v.exactOptional(v.array(host)),
+	access: v.exactOptional(
+		objectOf<PlanAccess>()({
+			running: texts,
+			requires: v.exactOptional(v.picklist(['certificate', 'identity'])),
+			allowsLeader: flag,
+		}),
+	),
 	createdAt: moment,
 	notes: texts,
 	steps: v.array(step),

@@ -13,6 +13,7 @@ export interface Plan {
 	/** The cluster ID after a restore from a snapshot. */
 	readonly restoredId?: string;
 	readonly hosts?: readonly SshHost[];
+	readonly access?: PlanAccess;
 	/** Milliseconds since 1970. */
 	readonly createdAt: number;
 	/** Shown before approval: benefits, effect on the quorum, consequences. */
@@ -20,6 +21,16 @@ export interface Plan {
 	readonly steps: readonly Step[];
 	/** What data could be lost; empty if none. */
 	readonly losses: readonly string[];
+}
+
+/** What the hosts showed about the access to etcd that the plan needs after it has stopped the members. */
+export interface PlanAccess {
+	/** Client URLs of members that responded on their own host. */
+	readonly running: readonly string[];
+	/** `identity`: a user, or a client certificate that names one. */
+	readonly requires?: 'certificate' | 'identity';
+	/** Whether the plan replaces a cluster with quorum on purpose. */
+	readonly allowsLeader: boolean;
 }
 
 export interface PlanCluster {
@@ -47,6 +58,7 @@ export interface Step {
 	readonly precheck?: Condition;
 	/** Must hold after the action; waits until it does. */
 	readonly postcheck?: Condition;
+	readonly ifStuck?: IfStuck;
 	/** A permanent result of the step. If it is missing when the plan is resumed, the hosts belong to another cluster. */
 	readonly leaves?: Condition;
 	/** How to undo the step, with the command if there is one. */
@@ -55,6 +67,15 @@ export interface Step {
 	readonly canRepeat: boolean;
 	/** Time limit of the action, and again of the postcheck. */
 	readonly timeoutMs: number;
+}
+
+/** What a step does if its postcheck does not hold after `afterMs`. Repeated at growing intervals. */
+export interface IfStuck {
+	readonly afterMs: number;
+	/** While this holds, the step only waits. */
+	readonly unless: Condition;
+	readonly title: string;
+	readonly action: SshAction;
 }
 
 export type Action =

@@ -28,12 +28,13 @@ function bullet(sentence: string): string {
 }
 
 function stepBlocks(step: Step, number: number, journal: Journal | undefined): string[][] {
-	const { doneWhen, precheck, postcheck, undo, canRepeat } = step;
+	const { doneWhen, precheck, postcheck, ifStuck, undo, canRepeat } = step;
 	const standing = journal && standingInWords(journal, step);
 	const facts = [
 		...(doneWhen ? [t('Skip condition: {0}', conditionInWords(doneWhen))] : []),
 		...(precheck ? [t('Precondition: {0}', conditionInWords(precheck))] : []),
 		...(postcheck ? [t('Expected result: {0}', conditionInWords(postcheck))] : []),
+		...(ifStuck ? [t('If nothing happens within {0} s: {1}', ifStuck.afterMs / 1000, ifStuck.title)] : []),
 		...(undo === undefined ? [] : [t('To undo: {0}', undo)]),
 		...(canRepeat ? [] : [t('Do not run this step twice.')]),
 	];

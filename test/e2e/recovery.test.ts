@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
+import { quorum } from '../support/command-line.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { notification, startWindow } from './workbench.ts';
@@ -82,4 +83,36 @@ describe('A window with a cluster that has lost quorum', function () {
 		assert.match(await cluster.etcdctl(['get', 'kept']), /value/);
 		await window.screenshot('recovered');
 	});
+
+	it('shows what the restore of a snapshot would lose', async () => {
+		assert.ok(cluster);
+		const save = ['snapshot', 'save', `--endpoints=${cluster.member('cp-1').clientUrl}`];
+		const env = { XDG_STATE_HOME: join(dir, 'state') };
+		const id = /Cluster ID: `(\w+)`/.exec((await quorum([...save, '--dry-run'], env)).stdout)?.[1] ?? '';
+		assert.equal((await quorum([...save, '--yes', '--cluster', id], env)).code, 0);
+		await cluster.etcdctl(['put', 'later', 'value']);
+		await window.runCommand('Quorum: Restore Snapshot…');
+		await choose('hosts.json');
+		await choose('revision');
+		const dialog = window.page.locator('.monaco-dialog-box');
+		await dialog.waitFor({ timeout: 60_000 });
+		assert.match(await dialog.innerText(), /Save a snapshot of the present state[^]*Lost: later/);
+		await dialog.getByRole('button', { name: 'Cancel' }).click();
+	});
+
+	it('offers a restore only after the user has declared an unreadable host lost', async () => {
+		assert.ok(cluster);
+		await Promise.all([cluster.crash('cp-1'), cluster.crash('cp-2'), cluster.host('cp-3').kill()]);
+		await window.runCommand('Quorum: Recover from Quorum Loss…');
+		await choose('hosts.json');
+		const rows = window.page.locator('.quick-input-list .monaco-list-row');
+		await rows.filter({ hasText: 'cp-3 is not reachable' }).getByRole('checkbox').click({ timeout: 60_000 });
+		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+		await rows.filter({ hasText: 'restore-snapshot' }).waitFor({ timeout: 60_000 });
+		await window.page.keyboard.press('Escape');
+	});
+
+	function choose(hasText: string): Promise<void> {
+		return window.page.locator('.quick-input-list .monaco-list-row', { hasText }).first().click({ timeout: 60_000 });
+	}
 });

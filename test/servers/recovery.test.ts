@@ -2,13 +2,14 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { copyFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { readJournal } from '../../src/operations/run/journals.ts';
+import { setTimeout } from 'node:timers/promises';
 import { executePlan, resumePlan, type PlanRunner } from '../../src/operations/run/execute-plan.ts';
 import { planOf, survey, type PlanChoice, type Survey } from '../../src/operations/run/recover/recover.ts';
 import type { HostsFile } from '../../src/operations/recovery/hosts-file.ts';
 import { quorum } from '../support/command-line.ts';
 import { run } from '../../scripts/setup/exec.mjs';
 import { etcdBinaries } from '../support/etcd-binaries.ts';
+import { makeTempDir } from '../support/temp-dir.ts';
 import { yesHost } from '../support/plans.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 
@@ -37,27 +38,57 @@ describe('Recovery', function () {
 		assert.deepEqual(await keysOf(cluster), written);
 	});
 
-	for (const [version, supervisor] of [
-		['3.4', 'static-pod'],
-		['3.5', 'systemd'],
-	] as const) {
-		it(`starts a new cluster from the only survivor, and the others rejoin: etcd ${version}, ${supervisor}`, async () => {
-			cluster = await startStaticPodCluster({ version, supervisor });
-			const written = await write(cluster, 10);
-			for (const host of ['cp-2', 'cp-3']) {
-				await cluster.crash(host);
-				await cluster.wipe(host);
-			}
-			const surveyed = await surveyOf(cluster);
-			assert.equal(surveyed.decision.ways[0]?.kind, 'force-new-cluster');
-			assert.deepEqual(surveyed.decision.unknown, [
-				'The files of a minority do not show which writes the other members acknowledged.',
-			]);
-			await recover(cluster, surveyed);
-			assert.deepEqual(await keysOf(cluster), written);
-			await assertRecovered(cluster);
+	it('starts a new cluster from the only survivor, and the others rejoin: etcd 3.5, systemd', async () => {
+		cluster = await startStaticPodCluster({ version: '3.5', supervisor: 'systemd' });
+		const written = await write(cluster, 10);
+		await loseMajority(cluster);
+		const surveyed = await surveyOf(cluster);
+		assert.equal(surveyed.decision.ways[0]?.kind, 'force-new-cluster');
+		assert.deepEqual(surveyed.decision.unknown, [
+			'The files of a minority do not show which writes the other members acknowledged.',
+		]);
+		await recover(cluster, surveyed);
+		assert.deepEqual(await keysOf(cluster), written);
+		await assertRecovered(cluster);
+	});
+
+	it('recovers rebooted nodes whose kubelet does not act, with a copy of the manifest and moved data: etcd 3.4', async () => {
+		cluster = await startStaticPodCluster({ version: '3.4' });
+		const { hosts } = cluster;
+		await cluster.stop('cp-1');
+		const member = cluster.member('cp-1');
+		member.manifest = member.manifest.replace('path: /var/lib/etcd', 'path: /var/lib/etcd-restored');
+		const move = 'cp -a /var/lib/etcd /var/lib/etcd-restored; cd /etc/kubernetes; cat >etcd.yaml';
+		await hosts.run(
+			'cp-1',
+			`${move}; cp -p etcd.yaml manifests/etcd.yaml.bak; mv etcd.yaml manifests/`,
+			member.manifest,
+		);
+		const written = await write(cluster, 10, 'k', ['cp-1']);
+		await loseMajority(cluster);
+		const stall = (host: string) => hosts.run(host, 'touch /run/kubelet-stalled');
+		await stall('cp-1');
+		const messages: string[] = [];
+		let stalled: Promise<unknown> | undefined;
+		const host = yesHost({
+			progress: (_number, _all, { id }, message = '') => {
+				stalled ??= id === 'force-cp-1' ? stall('cp-3') : undefined;
+				messages.push(`${id} ${message}`);
+			},
 		});
-	}
+		const end = await executePlan(await planFor(await surveyOf(cluster)), runnerOf(cluster), host);
+		await stalled;
+		assert.equal(end.outcome, 'completed', 'reported' in end ? end.reported : '');
+		assert.match(
+			messages.join('\n'),
+			/^start-cp-3 Waiting since \d\d:\d\d:\d\dZ \(\d+ s\): etcd is not running on cp-3\./m,
+		);
+		assert.match(messages.join('\n'), /^start-cp-3 .*Restart the kubelet on cp-3\./m);
+		assert.deepEqual(await keysOf(cluster), written);
+		assert.equal(await hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), 'etcd.yaml\n');
+		assert.match(await hosts.run('cp-1', 'ls /var/lib/etcd-restored/quorum-*'), /backup/);
+		await assertRecovered(cluster);
+	});
 
 	it('keeps entries that only the WAL of the survivor contains', async () => {
 		cluster = await startStaticPodCluster();
@@ -73,10 +104,7 @@ describe('Recovery', function () {
 		const { clientUrl } = cluster.member('cp-1');
 		const put = [`--endpoints=${clientUrl}`, '--command-timeout=1s', 'put'];
 		await assert.rejects(run((await etcdBinaries('3.6')).etcdctl, [...put, 'late', 'value']), /deadline|timed out/);
-		for (const host of ['cp-2', 'cp-3']) {
-			await cluster.crash(host);
-			await cluster.wipe(host);
-		}
+		await loseMajority(cluster);
 		const surveyed = await surveyOf(cluster);
 		assert.match(surveyed.decision.ways[0]?.losses.join(' ') ?? '', /put late/);
 		await recover(cluster, surveyed);
@@ -86,6 +114,7 @@ describe('Recovery', function () {
 	it('restores a snapshot with the tools of the hosts if all data is lost: etcd 3.4 in static pods', async () => {
 		cluster = await startStaticPodCluster({ version: '3.4', hasTools: true });
 		const { saved, snapshot } = await saveBetweenWrites(cluster);
+		const id = await clusterIdOf(cluster);
 		for (const { host } of cluster.members) {
 			await cluster.crash(host);
 			await cluster.wipe(host);
@@ -100,6 +129,11 @@ describe('Recovery', function () {
 		copyFileSync(snapshot, cut);
 		truncateSync(cut, 4096 * 3 + 100);
 		await assert.rejects(planFor(surveyed, { snapshot: cut }), /is corrupt|no SHA-256/);
+		assert.equal(
+			(await planFor(surveyed, { snapshot })).cluster.id,
+			id,
+			'the ID for --cluster is that of the lost cluster',
+		);
 		await recover(cluster, surveyed, { snapshot });
 		assert.deepEqual(await keysOf(cluster), saved);
 		await assertRecovered(cluster);
@@ -153,7 +187,6 @@ describe('Recovery', function () {
 		const surveyed = await surveyOf(cluster);
 		assert.match(surveyed.decision.unknown.join(' '), /cp-3: cp-3/);
 		const plan = await planFor(surveyed);
-		assert.equal(plan.steps[0]?.action.kind, 'manual');
 		const end = await executePlan(plan, runnerOf(cluster), yesHost({ byHand: async () => false }));
 		assert.equal(end.outcome, 'cancelled', 'the plan stops without fencing');
 		assert.match(await cluster.hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), /etcd\.yaml/);
@@ -166,12 +199,12 @@ describe('Recovery', function () {
 		assert.deepEqual([withDisk.decision.unknown, withDisk.decision.ways[0]?.kind], [[], 'force-new-cluster']);
 
 		await cluster.hosts.run('cp-2', '(sleep 0.2; pkill -STOP sshd) >/dev/null 2>&1 &');
+		await setTimeout(1000);
 		const stopped = await resumePlan(plan.id, runnerOf(cluster), yesHost());
 		assert.ok(stopped.outcome === 'failed', stopped.outcome);
-		assert.equal(stopped.stopped.id, 'fence-cp-2');
+		assert.match(stopped.stopped.id, /-cp-2$/);
 		assert.match(stopped.reported, /cp-2|No response within/);
-		const journal = await readJournal(join(cluster.hosts.dir, 'state'), plan.id);
-		assert.deepEqual(journal.entries.filter(entry => entry.kind === 'after').at(-1)?.step, 'fence-cp-2');
+		assert.match(await cluster.hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), /etcd\.yaml/);
 	});
 
 	for (const way of ['force-new-cluster', 'restore-snapshot'] as const) {
@@ -180,10 +213,7 @@ describe('Recovery', function () {
 			// The restore uses systemd, so that the steps for both supervisors are killed.
 			cluster = await startStaticPodCluster(isRestore ? { supervisor: 'systemd', hasTools: true } : {});
 			const { saved, snapshot } = await saveBetweenWrites(cluster);
-			for (const host of ['cp-2', 'cp-3']) {
-				await cluster.crash(host);
-				await cluster.wipe(host);
-			}
+			await loseMajority(cluster);
 			const all = await keysOf(cluster, 's');
 			const { hosts, members } = cluster;
 			const hostsFile = join(hosts.dir, 'hosts.json');
@@ -194,7 +224,8 @@ describe('Recovery', function () {
 				backedup_manifest: '/etc/kubernetes/etcd.yaml',
 			}));
 			writeFileSync(hostsFile, JSON.stringify(entries));
-			const env = { XDG_STATE_HOME: join(hosts.dir, 'home') };
+			// ssh shares connections only if the path of its socket is short.
+			const env = { XDG_STATE_HOME: makeTempDir('s') };
 			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile];
 			const chosen = isRestore ? ['--way', way, '--snapshot', snapshot] : [];
 			const dry = await quorum(['recover', 'run', ...common, ...chosen, '--dry-run'], env);
@@ -220,13 +251,19 @@ describe('Recovery', function () {
 		});
 	}
 
-	it('stops if a host fails, and resumes when the host is back', async () => {
+	it('stops if a host fails, and resumes when the host is back: password authentication', async () => {
 		cluster = await startStaticPodCluster();
 		const written = await write(cluster, 5);
-		for (const host of ['cp-2', 'cp-3']) {
-			await cluster.crash(host);
-			await cluster.wipe(host);
-		}
+		await cluster.etcdctl(['user', 'add', 'root:secret']);
+		await cluster.etcdctl(['auth', 'enable']);
+		const anonymous = runnerOf(cluster);
+		const endpoints = [cluster.member('cp-1').clientUrl];
+		const runner = {
+			...anonymous,
+			connection: { ...anonymous.connection, endpoints, user: 'root' },
+			secrets: { password: 'secret' },
+		};
+		await loseMajority(cluster);
 		const plan = await planFor(await surveyOf(cluster));
 		const dying = cluster.host('cp-3');
 		let death: Promise<void> | undefined;
@@ -237,34 +274,50 @@ describe('Recovery', function () {
 				}
 			},
 		});
-		const end = await executePlan(plan, runnerOf(cluster), host);
+		await assert.rejects(executePlan(plan, anonymous, host), /No changes were made. Specify --user/);
+		const end = await executePlan(plan, runner, host);
 		await death;
 		assert.equal(end.outcome, 'failed');
 		assert.match('reported' in end ? end.reported : '', /cp-3/);
 		await dying.boot();
-		const resumed = await resumePlan(plan.id, runnerOf(cluster), yesHost());
+		const resumed = await resumePlan(plan.id, runner, yesHost());
 		assert.equal(resumed.outcome, 'completed', 'reported' in resumed ? resumed.reported : '');
+		await cluster.etcdctl(['--user=root:secret', 'auth', 'disable']);
 		assert.deepEqual(await keysOf(cluster), written);
 		await assertRecovered(cluster);
 	});
 
-	it('stops if a disk does not have enough space for the backup of the data directory', async () => {
-		cluster = await startStaticPodCluster({ diskSize: '150m' });
+	it('stops nothing if a disk does not have enough space, or a manifest cannot be moved', async () => {
+		cluster = await startStaticPodCluster({ diskSize: '260m' });
 		await write(cluster, 5);
-		for (const host of ['cp-2', 'cp-3']) {
-			await cluster.crash(host);
-			await cluster.wipe(host);
-		}
-		// Leaves 2 MiB. etcd also deletes its preallocated WAL file when it stops, which is still not enough.
+		await loseMajority(cluster);
+		// Leaves 2 MiB.
 		const free = "$(($(df -Pk /var/lib/etcd | tail -n 1 | awk '{ print $4 }') - 2048))";
 		await cluster.hosts.run('cp-1', `head -c "${free}k" /dev/zero > /var/lib/etcd/filler`);
 		const plan = await planFor(await surveyOf(cluster));
 		const end = await executePlan(plan, runnerOf(cluster), yesHost());
 		assert.equal(end.outcome, 'failed');
 		assert.match('reported' in end ? end.reported : '', /disk of cp-1 does not have enough space/);
-		await cluster.hosts.run('cp-1', 'rm /var/lib/etcd/filler; ls /var/lib/etcd/member/wal');
+		const folder = '/etc/kubernetes/manifests';
+		await cluster.hosts.run('cp-1', 'rm /var/lib/etcd/filler');
+		await cluster.hosts.run('cp-3', `mount --bind -o ro ${folder} ${folder}`);
+		const resumed = await resumePlan(plan.id, runnerOf(cluster), yesHost());
+		assert.match('reported' in resumed ? resumed.reported : '', /cp-3.*Read-only file system/);
+		assert.match(await cluster.hosts.run('cp-1', `pgrep -x etcd && ls ${folder}`), /etcd\.yaml/);
 	});
 });
+
+async function loseMajority(cluster: StaticPodCluster): Promise<void> {
+	for (const host of ['cp-2', 'cp-3']) {
+		await cluster.crash(host);
+		await cluster.wipe(host);
+	}
+}
+
+async function clusterIdOf(cluster: StaticPodCluster): Promise<string> {
+	const list = await cluster.etcdctl(['member', 'list', '--write-out=json']);
+	return BigInt(/"cluster_id":(\d+)/.exec(list)?.[1] ?? 0).toString(16);
+}
 
 function hostsOf({ hosts, members }: StaticPodCluster): HostsFile {
 	return {

@@ -3,6 +3,7 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
+import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { shellCommand } from '../../base/shell-command.ts';
 import { enterOf, enterWithoutEndpoints } from '../sources.ts';
 import { terminalHost } from '../terminal.ts';
@@ -10,7 +11,7 @@ import type { OperationFlags } from './flags.ts';
 import { demandCluster, terminalPlanHost } from './terminal-host.ts';
 import { notify, print } from '../print.ts';
 
-type Entered = Awaited<ReturnType<typeof enterOf>>;
+export type Entered = Awaited<ReturnType<typeof enterOf>>;
 
 /** Plans and executes. Exit codes: 0 completed or dry run; 1 stopped midway, can be resumed; 2 not started. */
 export async function operate(
@@ -22,9 +23,13 @@ export async function operate(
 }
 
 /** `operate` for a plan that runs on hosts, where the cluster may not respond. */
-export async function operateOnHosts(flags: OperationFlags, plan: Plan, hostsFile: string): Promise<number> {
-	const entered = await enterWithoutEndpoints(flags);
-	return runPlan(plan, { ...runnerOf(entered, flags), hostSecrets: await hostSecretsOf(hostsFile) }, flags);
+export function operateOnHosts(
+	flags: OperationFlags,
+	plan: Plan,
+	entered: Entered,
+	{ secrets }: HostsFile,
+): Promise<number> {
+	return runPlan(plan, { ...runnerOf(entered, flags), hostSecrets: secrets }, flags);
 }
 
 /** `operate` for a plan that only the API server executes. */

@@ -8,7 +8,8 @@ import { utcTime } from '../../base/utc-time.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations/maintenance/backup-documents.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate } from './operate.ts';
+import { operate, operateOnHosts } from './operate.ts';
+import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { notify, print, printLines } from '../print.ts';
 import { terminalHost } from '../terminal.ts';
 
@@ -19,7 +20,7 @@ interface SaveFlags extends OperationFlags {
 }
 
 export function snapshotCommand(exit: (code: number) => void): Command {
-	const command = new Command('snapshot').description(t('Save, verify and list snapshots of a cluster'));
+	const command = new Command('snapshot').description(t('Save, verify, list and restore snapshots of a cluster'));
 	withOperationFlags(command.command('save', { isDefault: true }))
 		.description(t('Save a snapshot, verify it and add it to the snapshot catalog'))
 		.argument('[file]', t('path of the snapshot file (default: a new file in your snapshot folder)'))
@@ -30,7 +31,16 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 			t('number of verified snapshots to keep in the folder of the new one; older ones are deleted'),
 			count,
 		)
-		.action(async (file: string | undefined, flags: SaveFlags) => exit(await save(file, flags)));
+		.action(async (file: string | undefined, flags: SaveFlags) => {
+			refuseUnknownCommand(command, file);
+			exit(await save(file, flags));
+		});
+	withOperationFlags(withHosts(command.command('restore')))
+		.description(
+			t('Replace all data of a cluster with a snapshot; first saves the present state and shows what is lost'),
+		)
+		.argument('<file>', t('file to restore: a snapshot, or the database of a member'))
+		.action(async (file: string, flags: HostsFlags) => exit(await restore(file, flags)));
 	command
 		.command('list')
 		.description(t('List verified snapshots, newest first'))
@@ -57,6 +67,31 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 			exit(0);
 		});
 	return command;
+}
+
+/** `save` can be omitted, but then a word that does not look like a path is a mistyped command. */
+function refuseUnknownCommand(snapshot: Command, word: string | undefined): void {
+	if (word !== undefined && snapshot.args[0] !== 'save' && !/[./\\]/.test(word)) {
+		throw new ExpectedError(
+			t(
+				'Unknown command "snapshot {0}". Commands: {1}. To save a snapshot to a file with this name, use "snapshot save {0}".',
+				word,
+				snapshot.commands.map(each => each.name()).join(', '),
+			),
+		);
+	}
+}
+
+async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
+	const { deliberateRestoreOf } = await import('../../operations/run/recover/restore.ts');
+	const { restorableFile } = await import('../../operations/run/recover/restorable-file.ts');
+	const { signal } = new AbortController();
+	const opened = await openHosts(flags);
+	// A bad file is reported before the data of all hosts is copied.
+	await restorableFile(snapshot, undefined, signal);
+	const choice = { snapshot, name: opened.entered.connection.name };
+	const plan = await deliberateRestoreOf(await surveyHosts(opened), choice, signal);
+	return operateOnHosts(flags, plan, opened.entered, opened.file);
 }
 
 function withBackupFlags(command: Command): Command {

@@ -27,7 +27,7 @@ export function terminalPlanHost(
 			await print(`${planSummary(plan, await saveRunbook(plan.id, text))}\n`);
 		},
 		approve: request => approve(request, flags, abort.signal),
-		progress: (number, all, step, message) => showProgress(number, all, step, message),
+		progress: progressLines(),
 		ended: (number, all, step, outcome, reported) =>
 			notify(
 				`${number}/${all} ${step.title}: ${outcomeInWords(outcome)}${reported === undefined ? '' : `. ${reported}`}`,
@@ -41,14 +41,20 @@ export function terminalPlanHost(
 	};
 }
 
-/** On a terminal, one line that is updated; otherwise one line for the start of each step. */
-function showProgress(number: number, all: number, { title }: Step, message: string | undefined): void {
-	const line = `${number}/${all} ${title}${message === undefined ? '' : `: ${message}`}`;
-	if (process.stderr.isTTY) {
-		showStatus(line);
-	} else if (message === undefined) {
-		notify(line);
-	}
+const logEveryMs = 10_000;
+
+/** On a terminal, one line that is updated; otherwise one line for the start of each step, and its status every 10 s. */
+function progressLines(): PlanHost['progress'] {
+	let loggedAt = 0;
+	return (number, all, { title }, message) => {
+		const line = `${number}/${all} ${title}${message === undefined ? '' : `: ${message}`}`;
+		if (process.stderr.isTTY) {
+			showStatus(line);
+		} else if (message === undefined || performance.now() - loggedAt >= logEveryMs) {
+			loggedAt = performance.now();
+			notify(line);
+		}
+	};
 }
 
 export function outcomeInWords(outcome: StepOutcome): string {

@@ -1,20 +1,35 @@
 import { sh, type HostScript } from './host-script.ts';
 
 /**
- * Prints process ID, arguments, and environment of every etcd that uses a data directory. Includes those without a
- * `data-dir` setting, because stopping one too many is safer than missing one. Skips zombies.
+ * Prints a line with process ID, arguments, and environment for every etcd that uses a data directory of the host. Directories
+ * are compared by inode, because a container has its own paths; one that was deleted counts. Without a `data-dir` in flags or variables, the open database decides;
+ * without that, the process is included, because stopping one too many is safer than missing one. Skips zombies.
  */
 export const ownEtcd = `
+uses() {
+	dir=$(printf '%s\\n' "$3" | sed -n -e '/^--*data-dir$/{n;p;}' -e 's/^--*data-dir=//p' -e 's/^ETCD_DATA_DIR=//p' | tail -n 1)
+	! printf '%s\\n' "$3" | grep -q -e '^--*config-file' -e '^ETCD_CONFIG_FILE=.' || dir=
+	case $dir in
+		/*) if [ -e "$2/root$dir" ]; then [ "$2/root$dir" -ef "$1" ] || [ "$(stat -L -c %h "$2/root$dir")" = 0 ]; else [ "\${dir%/}" = "$1" ]; fi ;;
+		?*) [ "$2/cwd/$dir" -ef "$1" ] ;;
+		*)
+			fd=$(ls -l "$2/fd" 2>/dev/null | sed -n 's,.* \\([0-9]*\\) -> .*/member/snap/db$,\\1,p' | head -n 1)
+			[ -z "$fd" ] || [ "$2/fd/$fd" -ef "$1/member/snap/db" ]
+			;;
+	esac
+}
 own() {
 	for p in /proc/[0-9]*; do
-		[ "$(cat "$p/comm" 2>/dev/null)" = etcd ] || continue
-		words=$(cat "$p/cmdline" "$p/environ" 2>/dev/null | tr '\\0' '\\n')
-		[ -n "$words" ] || continue
-		dirs=$(printf '%s\\n' "$words" | sed -n -e '/^--*data-dir$/{n;p;}' -e 's/^--*data-dir=//p' -e 's/^ETCD_DATA_DIR=//p')
-		[ -z "$dirs" ] || printf '%s\\n' "$dirs" | sed 's,//*$,,' | grep -qxF -e "$1" || continue
-		printf '%s\\n' "quorum-pid=\${p#/proc/}" "$words"
+		{ read -r name <"$p/comm"; } 2>/dev/null && [ "$name" = etcd ] || continue
+		words=$(cat "$p/environ" "$p/cmdline" 2>/dev/null | tr '\\0' '\\n')
+		if [ -n "$words" ] && uses "$1" "$p" "$words"; then
+			printf '%s\\n' "\${p#/proc/} $(printf '%s\\n' "$words" | tr '\\n' ' ')"
+		fi
 	done
 }`;
+
+/** Matches a line of `own` if etcd runs with `--force-new-cluster`. */
+export const forcedPattern = ' --*force-new-cluster| ETCD_FORCE_NEW_CLUSTER=true';
 
 /** Exits with 1 while an etcd with that data directory runs. */
 export function notRunning(dataDir: string): HostScript {
@@ -31,7 +46,7 @@ export function runsUnforced(dataDir: string): HostScript {
 		`${ownEtcd}
 words=$(own "$1")
 [ -n "$words" ] || exit 1
-! printf '%s\\n' "$words" | grep -q -e '^--*force-new-cluster' -e '^ETCD_FORCE_NEW_CLUSTER=true'`,
+! printf '%s\\n' "$words" | grep -qE -e '${forcedPattern}'`,
 		dataDir,
 	);
 }
@@ -92,7 +107,10 @@ export function isCleared(folder: string): HostScript {
 
 export function hasRoomFor(dataDir: string, bytes: number): HostScript {
 	return sh(
-		'[ "$(df -Pk "$1" | tail -n 1 | awk \'{ print $4 }\')" -gt "$2" ]',
+		`
+dir=$1
+while [ ! -d "$dir" ]; do dir=$(dirname "$dir"); done
+[ "$(df -Pk "$dir" | tail -n 1 | awk '{ print $4 }')" -gt "$2" ]`,
 		dataDir,
 		String(Math.ceil(bytes / 1024)),
 	);
@@ -139,30 +157,3 @@ export function isPlaced(dataDir: string, restored: string): HostScript {
 export function remove(...paths: readonly string[]): HostScript {
 	return { argv: ['rm', '-rf', '--', ...paths] };
 }
-
-/**
- * Ends the control plane processes, which the kubelet starts again, and restarts the kubelet. They store nothing, and an API
- * server with open watches would need 60 s to shut down, so they are killed after 3 s.
- */
-export const restartControlPlane = sh(`
-signal() {
-	case $(cat "$2/comm" 2>/dev/null) in
-		kube-apiserver | kube-controller | kube-scheduler) kill -s "$1" "\${2#/proc/}" ;;
-		*) return 1 ;;
-	esac
-}
-ending=
-for p in /proc/[0-9]*; do
-	if signal TERM "$p"; then ending="$ending $p"; fi
-done
-[ -z "$ending" ] || sleep 3
-for p in $ending; do signal KILL "$p" || true; done
-! command -v systemctl >/dev/null 2>&1 || systemctl restart kubelet`);
-
-/** Uses the first available client; a kubeconfig determines the API server. */
-export const apiServerReady = sh(`
-port=$(sed -n 's/.*--secure-port=\\([0-9]*\\).*/\\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml)
-at=https://127.0.0.1:\${port:-6443}/readyz
-if command -v curl >/dev/null 2>&1; then exec curl -fsk -m 10 -o /dev/null "$at"; fi
-if command -v wget >/dev/null 2>&1; then exec wget -q -T 10 -t 1 --no-check-certificate -O /dev/null "$at"; fi
-exec kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=10s get --raw=/readyz`);

@@ -1,41 +1,52 @@
 import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
-import type { EtcdQuestion } from '../etcd-call.ts';
-import type { EtcdCondition, SshCondition, Step } from '../plan.ts';
-import { shellCommandOf, shellCommand } from '../../base/shell-command.ts';
+import type { Condition, SshCondition, Step } from '../plan.ts';
+import { shellCommand } from '../../base/shell-command.ts';
+import { tlsFilesOf } from '../../host/leader.ts';
+import { etcdctl, promoteByUrl } from '../etcdctl.ts';
 import type { ActHost } from './act-host.ts';
+import { kubeletRestart } from './control-plane-steps.ts';
 import {
-	apiServerReady,
 	backUp,
 	clearMember,
 	hasRoomForCopy,
 	isBackedUp,
 	isCleared,
+	isRunning,
 	notRunning,
-	restartControlPlane,
 	runsUnforced,
 } from './data-scripts.ts';
-import { sh, type HostScript } from './host-script.ts';
+import { sh } from './host-script.ts';
 import { leaderArguments, leaderScript, manifestFolder } from './look.ts';
+import { allOf, commandMs, condition, copyMs, etcdCondition, noAction, onHost, startMs } from './step-parts.ts';
 
-/** Copying a large database takes minutes. */
-export const copyMs = 30 * 60_000;
-export const commandMs = 60_000;
-/** Time to load the database and elect a leader; the kubelet checks for manifests every 20 s. */
-export const startMs = 5 * 60_000;
-
-/** Stops the plan if the cluster has regained quorum since the hosts were inspected. */
-function noLeader(host: ActHost): SshCondition {
+/** Stops the plan if the cluster has regained quorum since the hosts were inspected. The inspection has waited for an election. */
+export function noLeader(host: ActHost): SshCondition {
 	return condition(
 		host,
-		sh(`${leaderScript}[ "$value" != 1 ]`, ...leaderArguments(host.look)),
+		sh(`sleep() { :; }\n${leaderScript}[ "$value" != 1 ]`, ...leaderArguments(host.look)),
 		t('etcd on {0} has no leader.', host.name),
 		t('etcd on {0} has a leader: the cluster has quorum, there is nothing to recover.', host.name),
 	);
 }
 
-/** Stops etcd and prevents its start. A member that started a new cluster has a leader. */
-export function fenceStep(host: ActHost, isNewCluster = false): Step {
+function running(host: ActHost): SshCondition {
+	return condition(
+		host,
+		isRunning(host.dataDir),
+		t('etcd is running on {0}.', host.name),
+		t('etcd is not running on {0}.', host.name),
+	);
+}
+
+/** The result of a start: etcd runs, and the conditions hold. A kubelet that does not start it is restarted. */
+export function onceRunning(host: ActHost, ...conditions: readonly Condition[]): Pick<Step, 'postcheck' | 'ifStuck'> {
+	const postcheck = allOf(running(host), ...conditions);
+	return host.runs.hasKubelet ? { postcheck, ifStuck: kubeletRestart(host, running(host)) } : { postcheck };
+}
+
+/** Stops etcd and prevents its start. */
+export function fenceStep(host: ActHost, allowsLeader = false): Step {
 	const fenced = condition(
 		host,
 		host.runs.isFenced,
@@ -47,7 +58,7 @@ export function fenceStep(host: ActHost, isNewCluster = false): Step {
 		title: t('Stop etcd on {0} and prevent it from starting', host.name),
 		...onHost(host, host.runs.fence),
 		doneWhen: fenced,
-		...(!isNewCluster && { precheck: noLeader(host) }),
+		...(!allowsLeader && { precheck: noLeader(host) }),
 		postcheck: fenced,
 		undo: t('On {0}: {1}', host.name, host.runs.unfence),
 		canRepeat: true,
@@ -97,7 +108,7 @@ export function stillStoppedStep(host: ActHost): Step {
 }
 
 /** Prevents that a host that cannot be automated rejoins with old data. `reason` is set if it is reachable. */
-export function fenceByHandStep(name: string, reason?: string): Step {
+export function fenceByHandStep(name: string, reason?: string, clientUrls: readonly string[] = []): Step {
 	return {
 		id: `fence-by-hand-${name}`,
 		title: t('Make sure that etcd cannot start on {0}', name),
@@ -107,13 +118,19 @@ export function fenceByHandStep(name: string, reason?: string): Step {
 				reason === undefined
 					? t('{0} is not reachable. Make sure that it is switched off, or that etcd cannot start on it.', name)
 					: t('{0} Stop etcd on this host, and make sure that it cannot start.', reason),
+				t('If an API server runs on it, stop that too.'),
 				t('If the host comes back with the old cluster, clients can write to both clusters.'),
 			],
 		},
 		command: '',
+		...(clientUrls.length > 0 && { postcheck: etcdCondition(clientUrls, { name: 'silent' }) }),
 		canRepeat: true,
-		timeoutMs: commandMs,
+		timeoutMs: 15_000,
 	};
+}
+
+export function unlistedReason(name: string): string {
+	return t('{0} is a voter of this cluster, but the hosts file has no SSH connection to it.', name);
 }
 
 /** Starts the member as a single-member cluster. The flag is removed even if the connection is lost. */
@@ -131,7 +148,7 @@ export function forceSteps(host: ActHost): Step[] {
 			title: t('Start a new cluster from the data of {0}', host.name),
 			...onHost(host, host.runs.force),
 			doneWhen: unforced,
-			postcheck: serves,
+			...onceRunning(host, serves),
 			undo: t('Stop etcd on {0}, then restore the manifest and the copy of the data.', host.name),
 			canRepeat: true,
 			timeoutMs: startMs,
@@ -141,7 +158,7 @@ export function forceSteps(host: ActHost): Step[] {
 			title: t('Remove --force-new-cluster on {0}', host.name),
 			...onHost(host, host.runs.release),
 			doneWhen: unforced,
-			postcheck: unforced,
+			...onceRunning(host, unforced),
 			canRepeat: true,
 			timeoutMs: startMs,
 		},
@@ -149,7 +166,7 @@ export function forceSteps(host: ActHost): Step[] {
 			id: `alone-${host.name}`,
 			title: t('Wait until {0} is healthy as a single-member cluster', host.name),
 			...onHost(host, host.runs.isStarted),
-			postcheck: serves,
+			...onceRunning(host, serves),
 			canRepeat: true,
 			timeoutMs: startMs,
 		},
@@ -197,7 +214,11 @@ export function clearStep(host: ActHost): Step {
 			t('etcd is not running on {0}.', host.name),
 			t('etcd is running on {0}. Its data is not changed.', host.name),
 		),
-		undo: t('On {0}: mv {1}/moved-member {2}/member', host.name, host.kept, host.dataDir),
+		undo: t(
+			'On {0}: {1}',
+			host.name,
+			shellCommand(['mv', '-T', `${host.kept}/moved-member`, `${host.dataDir}/member`]),
+		),
 		canRepeat: true,
 		timeoutMs: commandMs,
 	};
@@ -223,7 +244,15 @@ export function rejoinSteps(host: ActHost, present: readonly ActHost[]): Step[] 
 			id: `add-${host.name}`,
 			title: t('Add {0} as a learner', host.memberName),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-add', peerUrls: [host.peerUrl], isLearner: true } },
-			command: `etcdctl --endpoints=${endpoint} member add ${host.memberName} --learner --peer-urls=${host.peerUrl}`,
+			command: etcdctlOn(
+				host,
+				[endpoint],
+				'member',
+				'add',
+				host.memberName,
+				'--learner',
+				`--peer-urls=${host.peerUrl}`,
+			),
 			doneWhen: etcdCondition(endpoints, { name: 'member-listed', member }),
 			precheck: etcdCondition(endpoints, { name: 'healthy', despite: ['NOSPACE'] }),
 			postcheck: etcdCondition(endpoints, { name: 'member-listed', member }),
@@ -235,7 +264,7 @@ export function rejoinSteps(host: ActHost, present: readonly ActHost[]): Step[] 
 			title: t('Start etcd on {0}', host.name),
 			...onHost(host, host.runs.join(flags)),
 			doneWhen: joined,
-			postcheck: caughtUp,
+			...onceRunning(host, caughtUp),
 			canRepeat: true,
 			timeoutMs: copyMs,
 		},
@@ -243,7 +272,7 @@ export function rejoinSteps(host: ActHost, present: readonly ActHost[]): Step[] 
 			id: `promote-${host.name}`,
 			title: t('Promote {0} to a voter', host.memberName),
 			action: { kind: 'etcd', endpoint, call: { name: 'member-promote', member } },
-			command: `etcdctl --endpoints=${endpoint} member promote ID`,
+			command: `# ${host.name}\n${promoteByUrl(etcdctlFlagsOn(host), endpoint, host.peerUrl)}`,
 			doneWhen: etcdCondition(endpoints, { name: 'member-listed', member, isLearner: false }),
 			precheck: caughtUp,
 			postcheck: etcdCondition([...endpoints, host.clientUrl], { name: 'healthy', despite: ['NOSPACE'] }),
@@ -303,16 +332,28 @@ export function startStep(host: ActHost): Step {
 	};
 }
 
+/** Comes after the start of all members, so that one that fails does not keep the others down. */
+export function runningStep(host: ActHost): Step {
+	return {
+		id: `running-${host.name}`,
+		title: t('Wait until etcd runs on {0}', host.name),
+		action: noAction(host),
+		command: `# ${host.name}\npgrep -ax etcd`,
+		...onceRunning(host),
+		canRepeat: true,
+		timeoutMs: startMs,
+	};
+}
+
 /** The last step: every recovered member responds. */
-export function healthStep(hosts: readonly ActHost[]): Step {
+export function healthStep(host: ActHost, hosts: readonly ActHost[]): Step {
 	const endpoints = hosts.map(({ clientUrl }) => clientUrl);
 	return {
 		id: 'healthy',
 		title: t('Wait until all members are healthy voters with identical data'),
-		// A step without an action: it only waits for its condition.
-		action: { kind: 'ssh', host: hosts[0]?.name ?? '', argv: ['true'] },
+		action: noAction(host),
 		command: ['endpoint health', 'member list', 'alarm list', 'endpoint hashkv']
-			.map(words => `etcdctl --endpoints=${endpoints.join(',')} ${words}`)
+			.map(words => etcdctlOn(host, endpoints, ...words.split(' ')))
 			.join('\n'),
 		postcheck: {
 			kind: 'all',
@@ -331,56 +372,27 @@ export function healthStep(hosts: readonly ActHost[]): Step {
 }
 
 /** Checks for NOSPACE, which blocks writes and needs a separate plan. */
-export function spaceStep(hosts: readonly ActHost[]): Step {
+export function spaceStep(host: ActHost, hosts: readonly ActHost[]): Step {
 	const endpoints = hosts.map(({ clientUrl }) => clientUrl);
 	return {
 		id: 'space',
 		title: t('Check that the cluster accepts writes'),
-		action: { kind: 'ssh', host: hosts[0]?.name ?? '', argv: ['true'] },
-		command: `etcdctl --endpoints=${endpoints.join(',')} alarm list`,
+		action: noAction(host),
+		command: etcdctlOn(host, endpoints, 'alarm', 'list'),
 		postcheck: etcdCondition(endpoints, { name: 'no-alarm', alarm: 'NOSPACE' }),
 		canRepeat: true,
 		timeoutMs: 5000,
 	};
 }
 
-/** Caches may be newer than the data, and the kubelet delays restarts of failed containers by up to 5 minutes. */
-export function restartStep(host: ActHost): Step {
+/** The command on this host, with its server certificate, which kubeadm also issues for client authentication. */
+function etcdctlOn(host: ActHost, endpoints: readonly string[], ...words: readonly string[]): string {
+	return `# ${host.name}\n${etcdctl(etcdctlFlagsOn(host), endpoints.join(','), ...words)}`;
+}
+
+function etcdctlFlagsOn({ look }: ActHost): { readonly etcdctlFlags: string[] } {
+	const files = tlsFilesOf(look, ['trusted-ca-file', 'cert-file', 'key-file']);
 	return {
-		id: `restart-${host.name}`,
-		title: t('Restart the control plane and the kubelet on {0}', host.name),
-		...onHost(host, restartControlPlane),
-		canRepeat: true,
-		timeoutMs: commandMs,
+		etcdctlFlags: ['cacert', 'cert', 'key'].flatMap((flag, at) => (files[at] ? [`--${flag}=${files[at]}`] : [])),
 	};
-}
-
-/** The API server responds only if it can read from etcd. */
-export function apiServerStep(host: ActHost): Step {
-	return {
-		id: `api-server-${host.name}`,
-		title: t('Wait until the API server on {0} is ready', host.name),
-		action: { kind: 'ssh', host: host.name, argv: ['true'] },
-		command: `# ${host.name}\ncurl -k https://127.0.0.1:6443/readyz`,
-		postcheck: condition(
-			host,
-			apiServerReady,
-			t('The API server on {0} is ready.', host.name),
-			t('The API server on {0} is not ready, or could not be checked (requires curl, wget or kubectl):', host.name),
-		),
-		canRepeat: true,
-		timeoutMs: startMs,
-	};
-}
-
-export function onHost(host: ActHost, script: HostScript): Pick<Step, 'action' | 'command'> {
-	return { action: { kind: 'ssh', host: host.name, ...script }, command: `# ${host.name}\n${shellCommandOf(script)}` };
-}
-
-export function condition(host: ActHost, script: HostScript, holds: string, fails: string): SshCondition {
-	return { kind: 'ssh', host: host.name, ...script, holds, fails };
-}
-
-export function etcdCondition(endpoints: readonly string[], question: EtcdQuestion): EtcdCondition {
-	return { kind: 'etcd', endpoints, question };
 }

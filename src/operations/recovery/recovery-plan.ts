@@ -1,31 +1,31 @@
 import { t } from '../../base/localize.ts';
-import type { Plan, PlanCluster, Step } from '../plan.ts';
+import type { Member } from '../../model/facts.ts';
+import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import { actHostOf, type ActHost } from './act-host.ts';
-import { isAssessed, type Assessment } from './assessment.ts';
+import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import { checkStep, walBytes } from './check-step.ts';
+import { apiServerStep, restartStep, stopApiServersByHandStep, stopControlPlaneStep } from './control-plane-steps.ts';
 import { isOfNewCluster, type Decision, type Method, type Way } from './decide.ts';
 import {
-	apiServerStep,
 	backUpStep,
 	fenceByHandStep,
 	fenceStep,
 	forceSteps,
 	healthStep,
+	noLeader,
 	reapplySteps,
 	rejoinSteps,
-	restartStep,
+	runningStep,
 	spaceStep,
 	startByHandStep,
 	startStep,
 	stillStoppedStep,
+	unlistedReason,
 } from './force-plan.ts';
 import { rancherOf, rancherPlan } from './rancher-plan.ts';
-import {
-	restorableNotes,
-	restoreByHandStep,
-	restoreSteps,
-	restoreToolOf,
-	type RestorableFile,
-} from './restore-plan.ts';
+import { prepareSteps, restorableNotes, restoreRankOf, restoreSteps, type RestorableFile } from './restore-plan.ts';
+import { inPart, namesOf } from './step-parts.ts';
+import { isHostOf } from './stored-members.ts';
 import { unusedMembers } from './unused-members.ts';
 
 export interface PlanOrder {
@@ -33,6 +33,8 @@ export interface PlanOrder {
 	readonly createdAt: number;
 	readonly cluster: PlanCluster;
 	readonly file?: RestorableFile;
+	/** Set if the user asked for a restore whether the cluster has quorum or not: the steps that save its present state. */
+	readonly deliberate?: readonly Step[];
 	/** The cluster ID after a restore on a member with this peer URL. */
 	restoredId(peerUrl: string): string;
 }
@@ -42,14 +44,23 @@ export function recoveryPlan(
 	way: Way & { readonly kind: Method },
 	decision: Decision,
 	assessments: readonly Assessment[],
-	{ file, restoredId, ...order }: PlanOrder,
+	{ file, restoredId, deliberate, ...order }: PlanOrder,
 ): Plan | string {
-	const reached = assessments.map(each => ({ name: each.host.name, host: actHostOf(each, order.id) }));
+	const addsFlags = way.kind === 'force-new-cluster' || way.kind === 'restore-snapshot';
+	const reached = assessments.map(each => {
+		const host = actHostOf(each, order.id);
+		return {
+			name: each.host.name,
+			host: addsFlags && typeof host !== 'string' ? (host.runs.ignoresFlags ?? host) : host,
+		};
+	});
 	const hosts = reached.map(({ host }) => host).filter(host => typeof host !== 'string');
 	const plan = { ...order, hosts: hosts.map(({ ssh }) => ssh), losses: way.losses };
 	if (way.kind === 'stop-new-cluster') {
-		const own = decision.ranking.filter(({ rank }) => !isOfNewCluster(rank)).map(({ host }) => host);
-		const running = assessments.filter(each => isAssessed(each) && each.look?.process && !own.includes(each.host.name));
+		const empty = decision.ranking.filter(({ rank }) => isOfNewCluster(rank)).map(({ host }) => host);
+		const running = assessments.filter(
+			each => isAssessed(each) && each.look?.process && empty.includes(each.host.name),
+		);
 		const names = running.map(({ host }) => host.name);
 		return {
 			...plan,
@@ -66,9 +77,11 @@ export function recoveryPlan(
 	if (distribution) {
 		return rancherPlan(distribution, way, decision, assessments, { ...order, ...(file && { file }) });
 	}
-	// A local folder cannot start an old cluster.
-	const left = assessments.filter((each, index) => typeof reached[index]?.host === 'string' && 'ssh' in each.host);
+	const left = leftOut(assessments, reached, decision, hosts);
 	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments)];
+	const assessed = (host: ActHost) => assessments.filter(isAssessed).find(each => each.host.name === host.name);
+	const accessTo = (used: readonly ActHost[], hasAuthentication: boolean | undefined) =>
+		accessOf(used, assessed, hasAuthentication ?? false, deliberate !== undefined);
 	switch (way.kind) {
 		case 'start': {
 			const sound = hosts.filter(({ name }) => isSound(name, decision));
@@ -76,11 +89,20 @@ export function recoveryPlan(
 			return {
 				...plan,
 				title: t('Start the members that are down'),
+				access: accessTo(
+					sound,
+					sound.some(host => assessed(host)?.disk?.database?.auth.enabled),
+				),
 				notes,
 				steps: [
 					...byHand.map(({ name }) => startByHandStep(name, reasonFor(name, reached))),
 					...sound.map(startStep),
-					...(sound.length > 0 ? lastSteps(sound) : []),
+					...inPart(
+						t('Restart the control plane on {0}', namesOf(withApiServer(sound))),
+						withApiServer(sound).map(restartStep),
+					),
+					...inPart(t('Wait until etcd runs on {0}', namesOf(sound)), sound.map(runningStep)),
+					...lastSteps(sound),
 				],
 			};
 		}
@@ -93,49 +115,58 @@ export function recoveryPlan(
 					reasonFor(way.from, reached),
 				);
 			}
-			const disk = assessments.filter(isAssessed).find(({ host }) => host.name === best.name)?.disk;
+			const { disk, data } = assessed(best) ?? {};
 			const reapply = disk ? reapplySteps(best, disk) : [];
 			const others = hosts.filter(host => host !== best);
+			const copyBytes = (data?.files ?? []).reduce((sum, { bytes }) => sum + bytes, 0) * 1.1;
 			return {
 				...plan,
 				title: t('Start a new cluster from {0} and rejoin the other members', best.name),
+				access: accessTo(hosts, disk?.database?.auth.enabled),
 				notes: [
 					...notes,
 					...(reapply.length > 0 ? [t('Entries that are only in the log of {0} are written again.', best.name)] : []),
 					...afterwards(left, hosts),
 				],
 				steps: [
-					...stopAll(hosts, left, reached),
-					...inPart(t('Start a new cluster from the data of {0}', best.name), [
+					...checkAll(best, copyBytes, others, disk?.database?.sizeBytes ?? 0, false),
+					...stopAll(hosts, left, false),
+					...inPart(t('Copy the data of {0} and start a new cluster from it', best.name), [
+						backUpStep(best),
 						...others.map(stillStoppedStep),
 						...forceSteps(best),
 						...reapply,
+						...withApiServer([best]).map(restartStep),
 					]),
 					...rejoinAll(best, others),
 				],
 			};
 		}
 		case 'restore-snapshot': {
-			const first = hosts.find(host => restoreToolOf(host)) ?? hosts[0];
+			const [first] = hosts.toSorted((a, b) => restoreRankOf(b) - restoreRankOf(a));
 			if (!file || !first) {
 				return file
-					? t(
-							'No host supports automatic recovery: {0}',
-							left.map(each => reasonFor(each.host.name, reached)).join(' '),
-						)
+					? t('No host supports automatic recovery: {0}', reached.map(({ name }) => reasonFor(name, reached)).join(' '))
 					: t('Specify the snapshot file with --snapshot.');
 			}
 			const others = hosts.filter(host => host !== first);
+			const allowsLeader = deliberate !== undefined;
 			return {
 				...plan,
 				restoredId: restoredId(first.peerUrl),
 				title: t('Restore a snapshot on {0} and rejoin the other members', first.name),
+				access: accessTo(hosts, file.hasAuthentication),
 				notes: [...restorableNotes(file), ...notes, ...afterwards(left, hosts)],
 				steps: [
-					...stopAll(hosts, left, reached),
-					...inPart(t('Restore the snapshot on {0}', first.name), [
+					...checkAll(first, file.bytes * 2.2 + walBytes, others, file.bytes, allowsLeader),
+					...inPart(t('Restore the snapshot to a new folder on {0}', first.name), prepareSteps(first, file, order.id)),
+					...inPart(t('Save a snapshot of the present state'), deliberate ?? []),
+					...(file.isKubernetes && withApiServer(hosts).length === 0 ? [stopApiServersByHandStep()] : []),
+					...stopAll(hosts, left, allowsLeader),
+					...inPart(t('Move the data of {0} aside and start etcd with the restored data', first.name), [
 						...others.map(stillStoppedStep),
-						...restoreOn(first, file, order.id),
+						...restoreSteps(first),
+						...withApiServer([first]).map(restartStep),
 					]),
 					...rejoinAll(first, others),
 				],
@@ -144,59 +175,106 @@ export function recoveryPlan(
 	}
 }
 
-function restoreOn(host: ActHost, file: RestorableFile, planId: string): Step[] {
-	const tool = restoreToolOf(host);
-	const steps = restoreSteps(host, file, tool ?? { kind: 'etcdutl' }, planId);
-	// The other steps check the result of a manual restore.
-	return tool
-		? steps
-		: steps.flatMap(step => (step.id.startsWith('restore-') ? [restoreByHandStep(host, file, planId), step] : [step]));
+/** A member that the plan cannot stop. */
+interface LeftOut {
+	readonly name: string;
+	/** Undefined if its host is not reachable. */
+	readonly reason: string | undefined;
+	readonly clientUrls: readonly string[];
 }
 
-/** Stops etcd on all hosts and backs up their data. */
-function stopAll(hosts: readonly ActHost[], left: readonly Assessment[], reached: readonly Reached[]): Step[] {
-	const withData = hosts.filter(host => host.hasData);
+/** The hosts that cannot be automated, and the voters that have no host in the hosts file. */
+function leftOut(
+	assessments: readonly Assessment[],
+	reached: readonly Reached[],
+	{ unlisted, comparison }: Decision,
+	hosts: readonly ActHost[],
+): LeftOut[] {
+	const urlsOf = (members: readonly Member[]) =>
+		members.flatMap(({ clientUrls }) => clientUrls).filter(url => !hosts.some(({ clientUrl }) => clientUrl === url));
+	const listed = assessments
+		.filter((each, index) => typeof reached[index]?.host === 'string' && 'ssh' in each.host)
+		.map(each => ({
+			name: each.host.name,
+			reason: isAssessed(each) ? reasonFor(each.host.name, reached) : undefined,
+			clientUrls: urlsOf(comparison.members.filter(member => isHostOf(each, member))),
+		}));
+	const others = unlisted
+		.filter(({ name }) => !listed.some(each => each.name === name))
+		.map(member => ({ name: member.name, reason: unlistedReason(member.name), clientUrls: urlsOf([member]) }));
+	return [...listed, ...others];
+}
+
+function accessOf(
+	hosts: readonly ActHost[],
+	assessed: (host: ActHost) => Assessed | undefined,
+	hasAuthentication: boolean,
+	allowsLeader: boolean,
+): PlanAccess {
+	const running = hosts.filter(host => assessed(host)?.hasLeader !== undefined).map(({ clientUrl }) => clientUrl);
+	const verifiesClients = ({ clientUrl, look: { flags } }: ActHost) =>
+		clientUrl.startsWith('https:') && (flags['client-cert-auth'] === 'true' || Boolean(flags['trusted-ca-file']));
+	if (hosts.some(verifiesClients)) {
+		return { running, allowsLeader, requires: 'certificate' };
+	}
+	return hasAuthentication ? { running, allowsLeader, requires: 'identity' } : { running, allowsLeader };
+}
+
+/** The other members receive a database of `databaseBytes`. */
+function checkAll(
+	first: ActHost,
+	firstBytes: number,
+	others: readonly ActHost[],
+	databaseBytes: number,
+	allowsLeader: boolean,
+): Step[] {
+	const check = (host: ActHost, bytes: number) =>
+		checkStep(host, Math.ceil(bytes), allowsLeader ? [] : [noLeader(host)]);
+	return inPart(t('Check programs, disk space and permissions on {0}', namesOf([first, ...others])), [
+		check(first, firstBytes),
+		...others.map(host => check(host, databaseBytes * 1.1 + walBytes)),
+	]);
+}
+
+/** Stops the API servers, then etcd. */
+function stopAll(hosts: readonly ActHost[], left: readonly LeftOut[], allowsLeader: boolean): Step[] {
+	const stopControlPlane = (host: ActHost): Step =>
+		allowsLeader ? stopControlPlaneStep(host) : { ...stopControlPlaneStep(host), precheck: noLeader(host) };
+	const controlPlanes = withApiServer(hosts);
 	return [
-		...left.map(each =>
-			fenceByHandStep(each.host.name, isAssessed(each) ? reasonFor(each.host.name, reached) : undefined),
-		),
+		...left.map(({ name, reason, clientUrls }) => fenceByHandStep(name, reason, clientUrls)),
+		...inPart(t('Stop the control plane on {0}', namesOf(controlPlanes)), controlPlanes.map(stopControlPlane)),
 		...inPart(
 			t('Stop etcd on {0}', namesOf(hosts)),
-			hosts.map(host => fenceStep(host)),
+			hosts.map(host => fenceStep(host, allowsLeader)),
 		),
-		...inPart(t('Copy the data of {0}', namesOf(withData)), withData.map(backUpStep)),
 	];
 }
 
+/** The API server of a host uses the member on that host, so it starts when that member is a voter. */
 function rejoinAll(first: ActHost, others: readonly ActHost[]): Step[] {
 	const all = [first, ...others];
 	return [
 		...others.flatMap((host, index) =>
-			inPart(t('Rejoin {0} with the data of {1}', host.name, first.name), rejoinSteps(host, all.slice(0, index + 1))),
+			inPart(t('Move the data of {0} aside and rejoin it with the data of {1}', host.name, first.name), [
+				...rejoinSteps(host, all.slice(0, index + 1)),
+				...withApiServer([host]).map(restartStep),
+			]),
 		),
 		...lastSteps(all),
 	];
 }
 
-/** Restarts kubelets first, because etcd may be among the containers that they delay. */
 function lastSteps(hosts: readonly ActHost[]): Step[] {
-	const withApiServer = hosts.filter(({ look }) => look.hasApiServer);
-	return [
-		...inPart(t('Restart the control plane on {0}', namesOf(withApiServer)), withApiServer.map(restartStep)),
-		...inPart(t('Check all members, their data and the API servers'), [
-			healthStep(hosts),
-			spaceStep(hosts),
-			...withApiServer.map(apiServerStep),
-		]),
-	];
+	const [first] = hosts;
+	return inPart(t('Check all members, their data and the API servers'), [
+		...(first ? [healthStep(first, hosts), spaceStep(first, hosts)] : []),
+		...withApiServer(hosts).map(apiServerStep),
+	]);
 }
 
-function inPart(part: string, steps: readonly Step[]): Step[] {
-	return steps.map(step => ({ ...step, part }));
-}
-
-function namesOf(hosts: readonly ActHost[]): string {
-	return hosts.map(({ name }) => name).join(', ');
+function withApiServer(hosts: readonly ActHost[]): ActHost[] {
+	return hosts.filter(({ look }) => look.hasApiServer);
 }
 
 function isSound(name: string, { ranking }: Decision): boolean {
@@ -215,12 +293,10 @@ function reasonFor(name: string | undefined, reached: readonly Reached[]): strin
 	return reached.flatMap(each => (each.name === name && typeof each.host === 'string' ? [each.host] : []))[0] ?? '';
 }
 
-function afterwards(left: readonly Assessment[], hosts: readonly ActHost[]): string[] {
+function afterwards(left: readonly LeftOut[], hosts: readonly ActHost[]): string[] {
 	return [
 		t('After the recovery, restart the kubelet on the other nodes. Its caches can be newer than the data.'),
-		...(left.length > 0
-			? [t('Not part of this plan, must rejoin later: {0}.', left.map(({ host }) => host.name).join(', '))]
-			: []),
+		...(left.length > 0 ? [t('Not part of this plan, must rejoin later: {0}.', namesOf(left))] : []),
 		t(
 			'Copies stay on the hosts until you delete them: {0}.',
 			[...new Set(hosts.flatMap(({ kept, runs }) => [kept, runs.folder]))].join(', '),

@@ -1,11 +1,13 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { minorOf, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import type { Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { hasRoomFor, hasSum, isPlaced, place, remove, takeIn } from './data-scripts.ts';
-import { clearStep, commandMs, condition, copyMs, etcdCondition, onHost, startMs, startStep } from './force-plan.ts';
+import { hasSum, isPlaced, place, remove, takeIn } from './data-scripts.ts';
+import { clearStep, onceRunning, startStep } from './force-plan.ts';
 import { sh, type HostScript } from './host-script.ts';
+import { commandMs, condition, copyMs, etcdCondition, onHost, startMs } from './step-parts.ts';
 
 /** A verified snapshot or member database. */
 export interface RestorableFile {
@@ -18,6 +20,10 @@ export interface RestorableFile {
 	readonly hasTrailer: boolean;
 	/** Whether it was saved from another cluster. */
 	readonly isForeign?: boolean;
+	/** Whether it contains the data of a Kubernetes cluster. */
+	readonly isKubernetes?: boolean;
+	/** Whether etcd requires a user with its data. */
+	readonly hasAuthentication?: boolean;
 }
 
 /**
@@ -26,27 +32,53 @@ export interface RestorableFile {
  */
 const bumpRevision = 1_000_000_000;
 
-/** The program that restores on a host. Its minor version must match the etcd that will use the data. */
-export type RestoreTool =
-	| { readonly kind: 'etcdutl' | 'etcdctl' }
-	| { readonly kind: 'ctr'; readonly image: string; readonly program: 'etcdutl' | 'etcdctl' };
-
-/** A program of the right version: on the host, else in the image of the static pod. */
-export function restoreToolOf({ look }: ActHost): RestoreTool | undefined {
-	const { tools, version, manifest } = look;
+/**
+ * How likely a host can restore: 2 with a program of the minor version of its etcd, 1 with `ctr` and the image of its static
+ * pod, which may contain one, otherwise 0.
+ */
+export function restoreRankOf(host: ActHost): number {
+	const { tools, version } = host.look;
 	const own = minorIn(version);
 	const isOwn = (tool: string) => own !== undefined && minorIn(tools[tool]) === own;
-	if (isOwn('etcdutl')) {
-		return { kind: 'etcdutl' };
+	if (isOwn('etcdutl') || (isOwn('etcdctl') && ['3.4', '3.5'].includes(own ?? ''))) {
+		return 2;
 	}
-	// etcdctl no longer restores snapshots since 3.6.
-	if (isOwn('etcdctl') && ['3.4', '3.5'].includes(own ?? '')) {
-		return { kind: 'etcdctl' };
-	}
-	const image = /^[ \t]*(?:-[ \t]+)?image:[ \t]*["']?([^\s"']*etcd:[^\s"']+)/m.exec(manifest?.text ?? '')?.[1];
-	return tools['ctr'] !== undefined && image !== undefined && own !== undefined
-		? { kind: 'ctr', image, program: own === '3.4' ? 'etcdctl' : 'etcdutl' }
-		: undefined;
+	return tools['ctr'] !== undefined && imageOf(host) !== undefined ? 1 : 0;
+}
+
+function imageOf({ look }: ActHost): string | undefined {
+	return /^[ \t]*(?:-[ \t]+)?"?image"?:[ \t]*["']?([^\s"']*etcd[:@][^\s"']+)/m.exec(look.manifest?.text ?? '')?.[1];
+}
+
+/**
+ * Defines `tool` as the first program that runs and has the minor version of etcd: on the host, then in the image. Many images
+ * lack etcdutl, and etcdctl restores only before 3.6. Arguments: folder, minor version, image.
+ */
+const findTool = `
+folder=$1 minor=$2 image=$3
+shift 3
+tool() {
+	if [ "$place" = host ]; then ETCDCTL_API=3 "$program" "$@"; return; fi
+	ctr --namespace k8s.io run --rm --env ETCDCTL_API=3 --mount "type=bind,src=$folder,dst=$folder,options=rbind:rw" \\
+		"$image" "quorum-restore-$$-$program-$#" "$program" "$@"
+}
+fits() {
+	found=$(tool version 2>/dev/null </dev/null | sed -n 's/^etcd.tl version: \\([0-9]*\\.[0-9]*\\).*/\\1/p')
+	case $program-$found in etcdutl-?* | etcdctl-3.[45]) ;; *) return 1 ;; esac
+	[ "$place" = image ] || [ "$found" = "$minor" ]
+}
+find_tool() {
+	for place in host \${image:+image}; do
+		for program in etcdutl etcdctl; do
+			! fits || return 0
+		done
+	done
+	return 1
+}
+find_tool || exit 1`;
+
+function withTool(host: ActHost, script: string, ...args: readonly string[]): HostScript {
+	return sh(`${findTool}\n${script}`, host.kept, minorIn(host.look.version) ?? '', imageOf(host) ?? '', ...args);
 }
 
 function minorIn(version: string | undefined): string | undefined {
@@ -54,8 +86,8 @@ function minorIn(version: string | undefined): string | undefined {
 	return parsed && minorOf(parsed);
 }
 
-/** Restores the snapshot to a single-member cluster after the old data was moved, then starts it. */
-export function restoreSteps(host: ActHost, file: RestorableFile, tool: RestoreTool, planId: string): Step[] {
+/** Restores the snapshot next to the data, which etcd may still use. This proves the file, the tool and the space. */
+export function prepareSteps(host: ActHost, file: RestorableFile, planId: string): Step[] {
 	const snapshot = `${host.kept}/snapshot.db`;
 	const restored = `${host.kept}/restored`;
 	return [
@@ -69,23 +101,25 @@ export function restoreSteps(host: ActHost, file: RestorableFile, tool: RestoreT
 				t('The snapshot is on {0} with the correct SHA-256.', host.name),
 				t('The snapshot is not on {0} yet.', host.name),
 			),
-			precheck: condition(
-				host,
-				hasRoomFor(host.dataDir, file.bytes * 2.2),
-				t('The disk of {0} has enough space for the snapshot and the restored data.', host.name),
-				t(
-					'The disk of {0} does not have enough space for the snapshot and the restored data. Free disk space first.',
-					host.name,
-				),
-			),
 			undo: t('Delete {0} on {1}.', snapshot, host.name),
 			canRepeat: true,
 			timeoutMs: copyMs,
 		},
+		...(restoreRankOf(host) === 0 ? [restoreByHandStep(host, file, planId)] : []),
 		{
 			id: `restore-${host.name}`,
-			title: t('Restore the snapshot on {0}', host.name),
-			...onHost(host, restore(host, file, tool, planId)),
+			title: t('Restore the snapshot to a new folder on {0}', host.name),
+			...onHost(host, restore(host, file, planId)),
+			precheck: condition(
+				host,
+				withTool(host, ''),
+				t('{0} has a program that restores snapshots.', host.name),
+				t(
+					'No program on {0} or in its etcd image can restore the snapshot. Nothing was stopped. Install etcdutl of etcd {1} on {0}, in the PATH of root.',
+					host.name,
+					host.look.version ?? '',
+				),
+			),
 			doneWhen: condition(
 				host,
 				sh('[ -e "$1/member/snap/db" ]', restored),
@@ -96,6 +130,13 @@ export function restoreSteps(host: ActHost, file: RestorableFile, tool: RestoreT
 			canRepeat: true,
 			timeoutMs: copyMs,
 		},
+	];
+}
+
+/** Replaces the data of a stopped member with the result of `prepareSteps`, and starts it alone. */
+export function restoreSteps(host: ActHost): Step[] {
+	const restored = `${host.kept}/restored`;
+	return [
 		clearStep(host),
 		{
 			id: `place-${host.name}`,
@@ -112,56 +153,48 @@ export function restoreSteps(host: ActHost, file: RestorableFile, tool: RestoreT
 		},
 		{
 			...startStep(host),
-			postcheck: etcdCondition([host.clientUrl], { name: 'healthy', despite: [] }),
+			...onceRunning(host, etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE'] })),
 			timeoutMs: startMs,
 		},
 		{
 			id: `tidy-${host.name}`,
 			title: t('Delete the copied snapshot on {0}', host.name),
-			...onHost(host, remove(snapshot, restored)),
+			...onHost(host, remove(`${host.kept}/snapshot.db`, restored)),
 			canRepeat: true,
 			timeoutMs: commandMs,
 		},
 	];
 }
 
-/** Arguments: folder, bump, then the options. Restarts an interrupted restore. */
-function restore(host: ActHost, file: RestorableFile, tool: RestoreTool, planId: string): HostScript {
-	const options = [
+function restoreOptions(host: ActHost, file: RestorableFile, planId: string): string[] {
+	return [
 		...[`--name=${host.memberName}`, `--initial-cluster=${host.memberName}=${host.peerUrl}`],
 		...[`--initial-cluster-token=${restoredToken(planId)}`, `--initial-advertise-peer-urls=${host.peerUrl}`],
 		...(file.hasTrailer ? [] : ['--skip-hash-check']),
 	];
-	return sh(
-		`
-set -e
+}
+
+/** Restarts an interrupted restore. */
+function restore(host: ActHost, file: RestorableFile, planId: string): HostScript {
+	return withTool(
+		host,
+		`set -e
 umask 077
-folder=$1 bump=$2
-shift 2
-tool() { ${toolCommand(tool)} "$@"; }
+bump=$1
+shift
 rm -rf "$folder/restored.part"
 if tool snapshot restore --help 2>&1 | grep -q -e --bump-revision; then
 	set -- "$@" "--bump-revision=$bump" --mark-compacted
-	echo "Revisions go on $bump above those of the snapshot."
+	echo "Revisions continue $bump above those of the snapshot."
 else
-	echo 'This etcd cannot raise revisions: restart all that watches.'
+	echo 'This etcd cannot raise revisions: restart all clients that watch it.'
 fi
 tool snapshot restore "$folder/snapshot.db" "--data-dir=$folder/restored.part" "$@" >&2
 sync
 mv "$folder/restored.part" "$folder/restored"`,
-		host.kept,
 		String(bumpRevision),
-		...options,
+		...restoreOptions(host, file, planId),
 	);
-}
-
-function toolCommand(tool: RestoreTool): string {
-	if (tool.kind !== 'ctr') {
-		return `ETCDCTL_API=3 ${tool.kind}`;
-	}
-	const mount = '--mount "type=bind,src=$folder,dst=$folder,options=rbind:rw"';
-	const name = '"quorum-restore-$$-$#"';
-	return `ctr --namespace k8s.io run --rm --env ETCDCTL_API=3 ${mount} '${tool.image}' ${name} ${tool.program}`;
 }
 
 /** Gives the restored cluster a new ID, so that it rejects members of the old one. */
@@ -170,9 +203,8 @@ export function restoredToken(planId: string): string {
 }
 
 /** A manual step if no host has a program of the right version. */
-export function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string): Step {
-	// Skips the shell, its script, folder, and bump.
-	const options = restore(host, file, { kind: 'etcdutl' }, planId).argv.slice(6);
+function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string): Step {
+	const files = [`${host.kept}/snapshot.db`, `--data-dir=${host.kept}/restored`];
 	return {
 		id: `restore-by-hand-${host.name}`,
 		title: t('Restore the snapshot on {0}', host.name),
@@ -185,7 +217,7 @@ export function restoreByHandStep(host: ActHost, file: RestorableFile, planId: s
 				t('Add --bump-revision={0} and --mark-compacted if the tool supports them.', String(bumpRevision)),
 			],
 		},
-		command: `etcdutl snapshot restore ${host.kept}/snapshot.db --data-dir=${host.kept}/restored ${options.join(' ')}`,
+		command: shellCommand(['etcdutl', 'snapshot', 'restore', ...files, ...restoreOptions(host, file, planId)]),
 		canRepeat: true,
 		timeoutMs: commandMs,
 	};

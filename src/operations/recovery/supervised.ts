@@ -7,6 +7,12 @@ export type StartFlags = Readonly<Record<string, string>>;
 export interface Supervised {
 	/** Folder for moved files and files of the plan. */
 	readonly folder: string;
+	/** Existing files and folders that the scripts change, and folders that they create. */
+	readonly changes: readonly string[];
+	/** Whether a kubelet starts etcd. */
+	readonly hasKubelet: boolean;
+	/** Why `force` and `join` would have no effect, if so. */
+	readonly ignoresFlags?: string;
 	/** The command that undoes `fence`. */
 	readonly unfence: string;
 	/** Stops etcd and prevents its start, also after a reboot. */

@@ -1,16 +1,16 @@
+import { shellCommand } from '../../base/shell-command.ts';
+import { dropInPrefix } from '../../host/systemd-unit.ts';
 import { isRunning, notRunning } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import type { StartFlags, Supervised } from './supervised.ts';
 
-/** Only this unit is supported. */
-export const etcdUnit = 'etcd.service';
-
-/** The prefix makes systemd read them last, and identifies files of Quorum. */
-export const dropInPrefix = 'zz-quorum-';
-
-const persistentFolder = `/etc/systemd/system/${etcdUnit}.d`;
-/** Removed by a reboot. */
-const runtimeFolder = `/run/systemd/system/${etcdUnit}.d`;
+/** A unit, and the folders of its drop-ins. A reboot removes the runtime folder. */
+interface Unit {
+	/** Quoted for a shell. */
+	readonly name: string;
+	readonly persistentFolder: string;
+	readonly runtimeFolder: string;
+}
 
 const fenceFile = `${dropInPrefix}fence.conf`;
 const forceFile = `${dropInPrefix}force.conf`;
@@ -20,20 +20,31 @@ const joinFile = `${dropInPrefix}join.conf`;
  * Controls the systemd service of etcd with drop-ins; the unit itself is not changed, and could not be masked if it is in
  * /etc. Flags are appended, because the last of duplicate flags takes effect.
  */
-export function systemdUnit(execStart: string, dataDir: string, planId: string): Supervised {
+export function systemdUnit(execStart: string, dataDir: string, planId: string, unitName = 'etcd.service'): Supervised {
+	const persistentFolder = `/etc/systemd/system/${unitName}.d`;
+	const runtimeFolder = `/run/systemd/system/${unitName}.d`;
+	const unit = { name: shellCommand([unitName]), persistentFolder, runtimeFolder };
 	const folder = `/etc/quorum-recovery/${planId}`;
 	const started = [`[ ! -e "$2/${fenceFile}" ] && [ ! -e "$3/${forceFile}" ] || exit 1`, isRunning(dataDir).argv[2]];
 	const joining = (flags: StartFlags) => dropIn(execStart, flags);
 	return {
 		folder,
-		unfence: `rm ${persistentFolder}/${fenceFile} && systemctl daemon-reload && systemctl start ${etcdUnit}`,
-		fence: fence(planId),
+		changes: [folder, persistentFolder, runtimeFolder],
+		hasKubelet: false,
+		unfence: [
+			['rm', `${persistentFolder}/${fenceFile}`],
+			['systemctl', 'daemon-reload'],
+			['systemctl', 'start', unitName],
+		]
+			.map(shellCommand)
+			.join(' && '),
+		fence: fence(unit, planId),
 		isFenced: sh(`[ -e "$2/${fenceFile}" ] || exit 1\n${notRunning(dataDir).argv[2] ?? ''}`, dataDir, persistentFolder),
-		force: force(folder, dropIn(execStart, { 'force-new-cluster': 'true' })),
-		release: release(folder),
-		start: start(),
+		force: force(unit, folder, dropIn(execStart, { 'force-new-cluster': 'true' })),
+		release: release(unit, folder),
+		start: start(unit),
 		isStarted: sh(started.join('\n'), dataDir, persistentFolder, runtimeFolder),
-		join: flags => join(joining(flags)),
+		join: flags => join(unit, joining(flags)),
 		isJoined: flags => ({
 			...sh(`[ ! -e "$1/${fenceFile}" ] && cmp -s - "$1/${joinFile}"`, persistentFolder),
 			stdin: joining(flags),
@@ -53,7 +64,7 @@ ExecStart=${[execStart, ...words].join(' ')}
 `;
 }
 
-function fence(planId: string): HostScript {
+function fence({ name, persistentFolder, runtimeFolder }: Unit, planId: string): HostScript {
 	const script = sh(
 		`
 set -e
@@ -61,7 +72,7 @@ mkdir -p "$1"
 cat >"$1/.quorum" && mv "$1/.quorum" "$1/${fenceFile}"
 rm -f "$1/${joinFile}" "$2/${forceFile}"
 systemctl daemon-reload
-systemctl stop ${etcdUnit}`,
+systemctl stop ${name}`,
 		persistentFolder,
 		runtimeFolder,
 	);
@@ -70,7 +81,7 @@ systemctl stop ${etcdUnit}`,
 }
 
 /** As for static pods, a background process removes the flag, even if the connection is lost. */
-function force(folder: string, text: string): HostScript {
+function force({ name, persistentFolder, runtimeFolder }: Unit, folder: string, text: string): HostScript {
 	const script = sh(
 		`
 set -e
@@ -85,7 +96,7 @@ away() {
 	[ -e "$passing/${forceFile}" ] || return 0
 	rm -f "$passing/${forceFile}"
 	systemctl daemon-reload
-	systemctl --no-block restart ${etcdUnit}
+	systemctl --no-block restart ${name}
 }
 trap away EXIT
 trap 'exit 0' HUP INT TERM
@@ -96,7 +107,8 @@ setsid nohup sh "$folder/guard.sh" "$folder" "$passing" >/dev/null 2>&1 </dev/nu
 mv "$folder/forced.conf" "$passing/${forceFile}"
 rm -f "$lasting/${fenceFile}"
 systemctl daemon-reload
-systemctl --no-block start ${etcdUnit}`,
+systemctl reset-failed ${name} 2>/dev/null || :
+systemctl --no-block start ${name}`,
 		folder,
 		persistentFolder,
 		runtimeFolder,
@@ -105,7 +117,7 @@ systemctl --no-block start ${etcdUnit}`,
 }
 
 /** Releases the background process, or does its work if it no longer runs; always starts etcd. */
-function release(folder: string): HostScript {
+function release({ name, persistentFolder, runtimeFolder }: Unit, folder: string): HostScript {
 	return sh(
 		`
 set -e
@@ -114,15 +126,15 @@ umask 077
 mkdir -p "$folder"
 touch "$folder/release"
 n=0
-while [ $n -lt 20 ] && [ -e "$passing/${forceFile}" ]; do sleep 0.25; n=$((n + 1)); done
+while [ $n -lt 50 ] && [ -e "$passing/${forceFile}" ]; do sleep 0.1; n=$((n + 1)); done
 rm -f "$lasting/${fenceFile}"
 if [ -e "$passing/${forceFile}" ]; then
 	rm -f "$passing/${forceFile}"
 	systemctl daemon-reload
-	systemctl --no-block restart ${etcdUnit}
+	systemctl --no-block restart ${name}
 else
 	systemctl daemon-reload
-	systemctl --no-block start ${etcdUnit}
+	systemctl --no-block start ${name}
 fi`,
 		folder,
 		persistentFolder,
@@ -130,19 +142,20 @@ fi`,
 	);
 }
 
-/** Does not wait, because a member is not ready before there is a quorum. */
-function start(): HostScript {
+/** A unit that has reached its start limit needs `reset-failed`. Does not wait, because a member is not ready before there is a quorum. */
+function start({ name, persistentFolder }: Unit): HostScript {
 	return sh(
 		`
 set -e
 rm -f "$1/${fenceFile}"
 systemctl daemon-reload
-systemctl --no-block start ${etcdUnit}`,
+systemctl reset-failed ${name} 2>/dev/null || :
+systemctl --no-block start ${name}`,
 		persistentFolder,
 	);
 }
 
-function join(text: string): HostScript {
+function join({ name, persistentFolder }: Unit, text: string): HostScript {
 	const script = sh(
 		`
 set -e
@@ -150,7 +163,8 @@ mkdir -p "$1"
 cat >"$1/.quorum" && mv "$1/.quorum" "$1/${joinFile}"
 rm -f "$1/${fenceFile}"
 systemctl daemon-reload
-systemctl --no-block start ${etcdUnit}`,
+systemctl reset-failed ${name} 2>/dev/null || :
+systemctl --no-block start ${name}`,
 		persistentFolder,
 	);
 	return { ...script, stdin: text };

@@ -1,9 +1,10 @@
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { utcTime } from '../../base/utc-time.ts';
 import { conditionInWords } from '../condition-in-words.ts';
 import type { Executor, Executors, Seen, StepRun } from '../executor.ts';
 import type { Standing, StepOutcome } from '../journal.ts';
-import type { Condition, Step } from '../plan.ts';
+import type { Condition, IfStuck, Step } from '../plan.ts';
 import type { PlanHost } from './plan-host.ts';
 
 export interface StepEnd {
@@ -11,9 +12,14 @@ export interface StepEnd {
 	readonly reported?: string;
 }
 
-/** Interval between checks of a postcheck. */
+/** The interval between checks of a postcheck doubles from the first value to the second. */
+const firstPollMs = 60;
 const pollMs = 500;
+/** Interval at which a command on a host is reported as still running. */
+const tickMs = 2000;
 const lookMs = 15_000;
+/** systemd gives a service 90 s to stop. */
+const unstickMs = 120_000;
 
 /**
  * Runs one step: skips it if `doneWhen` holds, otherwise checks, acts, and waits for the result. A step that was interrupted
@@ -33,9 +39,10 @@ export async function executeStep(
 			refuseRepetition(step, standing);
 			await demandPrecheck(step.precheck, asker);
 		}
-		const reported = wasDone?.holds ? wasDone.reported : await act(step, asker, host);
-		await waitFor(step, asker);
-		return { outcome: wasDone?.holds ? 'was-done' : 'done', ...(reported !== undefined && { reported }) };
+		const acted = wasDone?.holds ? wasDone.reported : await act(step, asker, host);
+		const reported = [acted, await waitFor(step, asker)].filter(Boolean).join(' ');
+		const outcome = wasDone?.holds ? 'was-done' : 'done';
+		return reported === '' ? { outcome } : { outcome, reported };
 	} catch (error) {
 		if (error instanceof ExpectedError) {
 			return { outcome: error instanceof Stopped ? 'cancelled' : 'failed', reported: error.message };
@@ -80,13 +87,19 @@ async function demandPrecheck(precheck: Condition | undefined, asker: Asker): Pr
 	const seen = precheck && (await look(precheck, asker));
 	if (seen && !seen.holds) {
 		throw new ExpectedError(
-			t('This step was not run because its precondition is not met: {0} {1}', seen.reported, inParentheses(precheck)),
+			t(
+				'This step was not run because its precondition is not met: {0} {1}',
+				seen.reported,
+				inParentheses(precheck),
+			).trim(),
 		);
 	}
 }
 
+/** A condition on a host says itself what is missing. */
 function inParentheses(condition: Condition): string {
-	return `(${conditionInWords(condition)})`;
+	const parts = condition.kind === 'all' ? condition.conditions : [condition];
+	return parts.every(({ kind }) => kind === 'ssh') ? '' : `(${conditionInWords(condition)})`;
 }
 
 async function act(step: Step, asker: Asker, host: Pick<PlanHost, 'byHand'>): Promise<string | undefined> {
@@ -97,24 +110,44 @@ async function act(step: Step, asker: Asker, host: Pick<PlanHost, 'byHand'>): Pr
 		}
 		return undefined;
 	}
-	return inTime(timeoutMs, asker, run => executorOf(asker.executors, action.kind).act(action, run));
+	const since = Date.now();
+	const ticker =
+		action.kind === 'ssh'
+			? setInterval(() => asker.tell(waiting(since, t('The command on {0} is running.', action.host))), tickMs)
+			: undefined;
+	try {
+		return await inTime(timeoutMs, asker, run => executorOf(asker.executors, action.kind).act(action, run));
+	} finally {
+		clearInterval(ticker);
+	}
 }
 
-/** Repeats the check until it holds. Errors are ignored, because a restarting member does not respond. */
-async function waitFor({ postcheck, timeoutMs }: Step, asker: Asker): Promise<void> {
+function waiting(since: number, reason: string): string {
+	return t('Waiting since {0} ({1} s): {2}', utcTime(since).slice(11), Math.round((Date.now() - since) / 1000), reason);
+}
+
+/**
+ * Repeats the check until it holds. Errors are ignored, because a restarting member does not respond. Returns what was done
+ * because the step was stuck, if anything.
+ */
+async function waitFor({ postcheck, ifStuck, timeoutMs }: Step, asker: Asker): Promise<string | undefined> {
 	if (!postcheck) {
-		return;
+		return undefined;
 	}
-	const until = performance.now() + timeoutMs;
-	for (;;) {
+	const since = Date.now();
+	const start = performance.now();
+	let stuckMs = ifStuck?.afterMs ?? Infinity;
+	let helped: string | undefined;
+	for (let pauseMs = firstPollMs; ; pauseMs = Math.min(pauseMs * 2, pollMs)) {
 		const seen = await look(postcheck, asker).catch(silenceOf);
 		if (seen.holds) {
-			return;
+			return helped;
 		}
 		if (asker.cancelled.aborted) {
 			throw new Stopped(t('Canceled while waiting: {0}', seen.reported));
 		}
-		if (performance.now() >= until) {
+		const waitedMs = performance.now() - start;
+		if (waitedMs >= timeoutMs) {
 			throw new ExpectedError(
 				t(
 					'The step was run, but its result was not confirmed within {0} s. Last status: {1}',
@@ -123,9 +156,29 @@ async function waitFor({ postcheck, timeoutMs }: Step, asker: Asker): Promise<vo
 				),
 			);
 		}
-		asker.tell(seen.reported);
-		await new Promise(resolve => setTimeout(resolve, pollMs));
+		asker.tell(waiting(since, seen.reported));
+		if (ifStuck && waitedMs >= stuckMs) {
+			// A program that is restarted too often never gets to its work.
+			stuckMs = waitedMs * 3;
+			helped = (await unstick(ifStuck, waitedMs, asker)) ?? helped;
+		}
+		await new Promise(resolve => setTimeout(resolve, pauseMs));
 	}
+}
+
+/** Throws if the host cannot be reached or the action fails, because waiting does not help then. */
+async function unstick(
+	{ unless, title, action }: IfStuck,
+	waitedMs: number,
+	asker: Asker,
+): Promise<string | undefined> {
+	if ((await look(unless, asker)).holds) {
+		return undefined;
+	}
+	const message = t('Nothing happened within {0} s, so the plan did this: {1}', Math.round(waitedMs / 1000), title);
+	await inTime(unstickMs, asker, run => executorOf(asker.executors, action.kind).act(action, run));
+	asker.tell(message);
+	return message;
 }
 
 function silenceOf(error: unknown): Seen {

@@ -23,7 +23,7 @@ export async function openExecutors(
 		return { kubernetes: kubernetesExecutor(connection.through ?? {}, cluster.id) };
 	}
 	return {
-		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId),
+		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id),
 		file: fileExecutor(folder),
 		ssh: sshExecutor(hosts, hostSecrets, join(folder, 'ssh')),
 	};

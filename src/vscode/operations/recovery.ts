@@ -5,12 +5,77 @@ import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import type { Way } from '../../operations/recovery/decide.ts';
 import type { App } from '../app.ts';
-import type { KnownHosts } from './known-hosts.ts';
+import { accessOf, type Secrets } from '../../app/connect.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import type { Access } from '../../net/access.ts';
+import { secretsFor } from '../ask-secrets.ts';
+import { chooseConnection } from '../choose.ts';
+import { resolvePaths } from '../connection/local-paths.ts';
+import type { SavedConnection } from '../connection/saved-connection.ts';
+import { knownHostsOf, type KnownHosts } from './known-hosts.ts';
 import { showBehindPrompt } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 
+/** A cluster with the access to its hosts and to etcd. */
+export interface ClusterHosts {
+	readonly saved: SavedConnection;
+	readonly secrets: Secrets;
+	readonly hosts: HostsFile;
+}
+
+/** `arg` is a connection or a hosts file; asks for the rest. `undefined` if the user cancels. */
+export async function chooseClusterHosts(app: App, arg: unknown): Promise<ClusterHosts | undefined> {
+	if (!workspace.isTrusted) {
+		throw new ExpectedError(
+			t(
+				'Recovery starts ssh with settings from a file, which an untrusted workspace could use to run programs. Trust this workspace, or open an empty window.',
+			),
+		);
+	}
+	const { readHosts } = await import('../../operations/run/recover/recover.ts');
+	const file = arg instanceof Uri || /\.json$/.test(String(arg)) ? hostsFileOf(arg) : undefined;
+	const saved = await chooseConnection(app, file === undefined ? arg : undefined);
+	const hosts =
+		saved &&
+		(file === undefined
+			? await chooseHosts(saved.connection.name, knownHostsOf(app.session.all(), saved))
+			: await readHosts(file));
+	const secrets = saved && hosts && (await secretsFor(app, saved));
+	return saved && hosts && secrets && { saved, hosts, secrets };
+}
+
+/** Inspects the hosts and shows the result. If data that could not be read prevents a method, asks whether it is lost. */
+export async function inspectHosts(app: App, cluster: ClusterHosts): Promise<Survey | undefined> {
+	const { saved, secrets, hosts } = cluster;
+	const seen = await surveyHosts(hosts, await accessOf(resolvePaths(saved), secrets));
+	if (!seen) {
+		return undefined;
+	}
+	await showSurvey(app, seen);
+	const lost = seen.decision.withheld === undefined ? [] : await chooseLost(seen);
+	if (lost === undefined || lost.length === 0) {
+		return lost && seen;
+	}
+	const { withLost } = await import('../../operations/recovery/hosts-file.ts');
+	return inspectHosts(app, { ...cluster, hosts: withLost(hosts, lost) });
+}
+
+/** Nothing is selected at first, so that Enter declares no host lost. */
+async function chooseLost({ decision }: Survey): Promise<string[] | undefined> {
+	const chosen = await window.showQuickPick(
+		decision.unread.map(({ name, reason }) => ({ label: name, detail: reason })),
+		{
+			title: t('These hosts could not be read and may have the latest data'),
+			placeHolder: t('Select only hosts whose data is lost for good. Select none to continue without that.'),
+			canPickMany: true,
+			ignoreFocusOut: true,
+		},
+	);
+	return chosen?.map(({ label }) => label);
+}
+
 /** The hosts of a cluster: from a file of the workspace, or from known addresses, with the user's ssh configuration. */
-export async function chooseHosts(name: string, known: readonly KnownHosts[]): Promise<HostsFile | undefined> {
+async function chooseHosts(name: string, known: readonly KnownHosts[]): Promise<HostsFile | undefined> {
 	const found = await workspace.findFiles('**/hosts.json', '**/node_modules/**', 20);
 	const own = known.map(({ source, addresses }) => ({
 		label: t('Hosts of {0}', source),
@@ -33,7 +98,7 @@ export async function chooseHosts(name: string, known: readonly KnownHosts[]): P
 }
 
 /** Inspects all hosts in parallel without changing them. `undefined` if the user cancels. */
-export async function surveyHosts(hosts: HostsFile): Promise<Survey | undefined> {
+async function surveyHosts(hosts: HostsFile, access: Access): Promise<Survey | undefined> {
 	const where = { location: ProgressLocation.Notification, title: t('Checking the hosts'), cancellable: true };
 	return window.withProgress(where, async (progress, token) => {
 		const abort = new AbortController();
@@ -42,6 +107,7 @@ export async function surveyHosts(hosts: HostsFile): Promise<Survey | undefined>
 		try {
 			return await survey(hosts, {
 				signal: abort.signal,
+				access,
 				progress: (host, message) => progress.report({ message: `${host}: ${message}` }),
 			});
 		} catch (error) {
@@ -54,10 +120,7 @@ export async function surveyHosts(hosts: HostsFile): Promise<Survey | undefined>
 }
 
 /** Shows the survey in a page that stays open next to the prompts. */
-export async function showSurvey(
-	app: App,
-	{ id, assessments, decision, snapshots, foreignSnapshots }: Survey,
-): Promise<void> {
+async function showSurvey(app: App, { id, assessments, decision, snapshots, foreignSnapshots }: Survey): Promise<void> {
 	const { surveyText } = await import('../../operations/recovery/survey-text.ts');
 	const fence = '````';
 	surveys.set(
@@ -103,6 +166,6 @@ export async function chooseSnapshot({ snapshots }: Survey): Promise<string | un
 	return (await window.showOpenDialog({ title: placeHolder }))?.[0]?.fsPath;
 }
 
-export function hostsFileOf(arg: unknown): string | undefined {
+function hostsFileOf(arg: unknown): string | undefined {
 	return arg instanceof Uri ? arg.fsPath : typeof arg === 'string' ? join(arg) : undefined;
 }

@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { actHostOf, type ActHost } from '../../../src/operations/recovery/act-host.ts';
 import type { Decision } from '../../../src/operations/recovery/decide.ts';
-import { backUpStep } from '../../../src/operations/recovery/force-plan.ts';
+import type { Plan } from '../../../src/operations/plan.ts';
 import { planSummary } from '../../../src/operations/plan-summary.ts';
 import { readLook, type HostLook } from '../../../src/operations/recovery/look.ts';
 import { recoveryPlan, type PlanOrder } from '../../../src/operations/recovery/recovery-plan.ts';
-import { restoreSteps, restoreToolOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
+import { restoreRankOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
 import { runbook } from '../../../src/operations/runbook.ts';
+import { makeTempDir } from '../../support/temp-dir.ts';
 
 function lookOf(entries: Readonly<Record<string, string>>): HostLook {
 	const lines = Object.entries({ hostname: 'node-1\n', ...entries });
@@ -37,7 +41,7 @@ const debian = {
 };
 
 function assessed(name: string, look: HostLook): Assessed {
-	return { host: { name, ssh: { name, destination: name, sudo: false } }, look, certificates: [] };
+	return { host: { name, ssh: { name, destination: name, sudo: false } }, look, certificates: [], data: { files: [] } };
 }
 
 function hostOf(look: HostLook): ActHost {
@@ -46,86 +50,44 @@ function hostOf(look: HostLook): ActHost {
 	return host;
 }
 
-describe('Facts about a host', () => {
-	it('include variables, environment files, and specifiers of systemd', () => {
-		const look = lookOf(debian);
-		assert.equal(look.supervisor, 'systemd');
-		assert.equal(look.version, '3.5.16');
-		assert.deepEqual(look.flags, {
-			name: 'node-1',
-			'data-dir': '/srv/etcd/',
-			'initial-advertise-peer-urls': 'https://10.0.0.1:2380',
-			'advertise-client-urls': 'https://10.0.0.1:2379',
-		});
-		assert.equal(hostOf(look).dataDir, '/srv/etcd');
-	});
-
-	it('prefer flags to variables, and a configuration file to both', () => {
-		const running = {
-			'process 7': 'etcd\0--name\0a\0--data-dir=/d\0',
-			'variables 7': 'ETCD_NAME=b\nETCD_WAL_DIR=/w\n',
-		};
-		assert.deepEqual(lookOf(running).flags, { name: 'a', 'data-dir': '/d', 'wal-dir': '/w' });
-		const config = 'name: c\ndata-dir: /c\ninitial-cluster-state: existing\n';
-		assert.equal(lookOf({ ...running, 'config /etc/etcd.yml': config }).flags['name'], 'c');
-	});
-
-	it('exclude changes of an earlier recovery to the unit', () => {
-		const added = `${debianUnit}
-# /etc/systemd/system/etcd.service.d/override.conf
-[Service]
-ExecStart=
-ExecStart=/opt/etcd \\
-  --name=x
-
-# /etc/systemd/system/etcd.service.d/zz-quorum-join.conf
-[Service]
-ExecStart=
-ExecStart=/opt/etcd --name=x --initial-cluster-state=existing
-`;
-		assert.equal(lookOf({ ...debian, unit: added }).execStart, '/opt/etcd --name=x');
-	});
-
-	it('cannot be used if flags cannot be added or the WAL is elsewhere', () => {
-		const refusal = (unit: string) => actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan');
-		assert.match(
-			String(refusal(debianUnit.replace('/usr/bin/etcd', "/bin/sh -c 'exec etcd'"))),
-			/the unit starts etcd with a script/,
-		);
-		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--config-file=/e'))), /--config-file/);
-		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/w'))), /--wal-dir/);
-	});
-});
-
-describe('The restore tool', () => {
-	const manifest = (version: string) => `apiVersion: v1
+function manifest(name: string, version = '3.6.1'): string {
+	return `apiVersion: v1
 kind: Pod
+metadata: { name: etcd }
 spec:
   containers:
   - image: registry.k8s.io/etcd:${version}-0
-    command: [etcd, --name=a, --data-dir=/var/lib/etcd, "--initial-advertise-peer-urls=http://a:1", "--advertise-client-urls=http://a:2"]
+    command: [etcd, "--name=${name}", --data-dir=/var/lib/etcd, "--initial-advertise-peer-urls=http://${name.slice(0, 3)}:1", "--advertise-client-urls=http://${name.slice(0, 3)}:2"]
+    volumeMounts: [{ name: d, mountPath: /var/lib/etcd }]
+  volumes: [{ name: d, hostPath: { path: /var/lib/etcd } }]
 `;
-	const toolFor = (version: string, tools: Readonly<Record<string, string>>) =>
-		restoreToolOf(
-			hostOf(
-				lookOf({
-					'file /etc/kubernetes/manifests/etcd.yaml': manifest(version),
-					...Object.fromEntries(Object.entries(tools).map(([name, text]) => [`tool ${name}`, text])),
-				}),
-			),
-		);
+}
 
-	it('matches the version of the data, or is undefined', () => {
-		const etcdutl = 'etcdutl version: 3.6.4\n';
-		assert.deepEqual(toolFor('3.6.1', { etcdutl }), { kind: 'etcdutl' });
-		assert.equal(toolFor('3.5.9', { etcdutl }), undefined);
-		assert.deepEqual(toolFor('3.4.9', { etcdctl: 'etcdctl version: 3.4.30' }), { kind: 'etcdctl' });
-		assert.equal(toolFor('3.6.1', { etcdctl: 'etcdctl version: 3.6.1' }), undefined, 'it cannot any more');
-		assert.deepEqual(toolFor('3.5.9', { etcdutl, ctr: 'yes' }), {
-			kind: 'ctr',
-			image: 'registry.k8s.io/etcd:3.5.9-0',
-			program: 'etcdutl',
-		});
+const live = 'file /etc/kubernetes/manifests/etcd.yaml';
+const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasTrailer: true };
+
+describe('A host that a plan changes', () => {
+	it('has no unit with a script, and no WAL elsewhere', () => {
+		const refusal = (unit: string) => actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan');
+		assert.match(String(refusal(debianUnit.replace('/usr/bin/etcd', "/bin/sh -c 'exec etcd'"))), /script/);
+		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/w'))), /--wal-dir/);
+	});
+
+	it('can have any name of the unit, and any folder of manifests', () => {
+		const { runs } = hostOf({ ...lookOf(debian), unit: 'etcd3.service' });
+		assert.match(runs.fence.argv.join(' '), /systemctl stop etcd3\.service.*etcd3\.service\.d/);
+		const pod = hostOf({ ...lookOf({ [live]: manifest('cp1') }), manifestFolder: '/pods', liveManifests: [] });
+		assert.equal(pod.runs.start.argv.at(-1), '/pods/etcd.yaml');
+	});
+
+	it('restores best with its own tool of the version of the data, then with its image', () => {
+		const rankOf = (version: string, tools: HostLook['tools']) =>
+			restoreRankOf(hostOf({ ...lookOf({ [live]: manifest('cp1', version) }), tools }));
+		assert.equal(rankOf('3.6.1', { etcdutl: '3.6.4' }), 2);
+		assert.equal(rankOf('3.5.9', { etcdutl: '3.6.4' }), 0);
+		assert.equal(rankOf('3.4.9', { etcdctl: '3.4.30' }), 2);
+		assert.equal(rankOf('3.6.1', { etcdctl: '3.6.1' }), 0, 'it cannot any more');
+		assert.equal(rankOf('3.5.9', { etcdutl: '3.6.4', ctr: '' }), 1);
 	});
 });
 
@@ -134,6 +96,8 @@ const decision: Decision = {
 	ranking: [],
 	ways: [],
 	unknown: [],
+	unlisted: [],
+	unread: [],
 	discarded: [],
 };
 const order: PlanOrder = {
@@ -143,14 +107,12 @@ const order: PlanOrder = {
 	restoredId: () => '',
 };
 
+function idsOf(plan: Plan | string): string[] {
+	assert.ok(typeof plan !== 'string', String(plan));
+	return plan.steps.map(({ id }) => id);
+}
+
 describe('A recovery of kubeadm nodes', () => {
-	const manifest = (name: string) => `apiVersion: v1
-kind: Pod
-spec:
-  containers:
-  - image: registry.k8s.io/etcd:3.6.1-0
-    command: [etcd, --name=${name}, --data-dir=/var/lib/etcd, "--initial-advertise-peer-urls=http://${name}:1", "--advertise-client-urls=http://${name}:2"]
-`;
 	const nodes = ['cp1', 'cp2', 'cp3'].map(name =>
 		assessed(name, lookOf({ apiserver: 'yes', 'file /etc/kubernetes/manifests/etcd.yaml': manifest(name) })),
 	);
@@ -163,14 +125,20 @@ spec:
 	it('starts a member whose manifest was moved away, also by hand if it is not found', () => {
 		const moved = lookOf({ 'moved /root/backup/etcd.yaml': manifest('cp1') });
 		assert.deepEqual([moved.supervisor, moved.manifest?.isLive], ['static-pod', false]);
-		assert.equal(lookOf({ ...debian, 'moved /root/etcd.yaml': manifest('cp1') }).supervisor, 'systemd');
 		const stepsFor = (look: HostLook) => {
 			const plan = recoveryPlan(start, usable('cp1'), [assessed('cp1', look)], order);
 			assert.ok(typeof plan !== 'string');
 			return plan.steps.map(({ id }) => id);
 		};
-		assert.deepEqual(stepsFor(moved), ['start-cp1', 'healthy', 'space']);
+		assert.deepEqual(stepsFor(moved), ['start-cp1', 'running-cp1', 'healthy', 'space']);
 		assert.deepEqual(stepsFor(lookOf({})), ['start-by-hand-cp1']);
+	});
+
+	it('starts a member with a configuration file, but adds no flags to it', () => {
+		const hosts = [assessed('cp1', { ...lookOf(debian), configFile: '/etc/etcd.yml' })];
+		assert.equal(idsOf(recoveryPlan(start, usable('cp1'), hosts, order))[0], 'start-cp1');
+		const force = { ...start, kind: 'force-new-cluster', from: 'cp1' } as const;
+		assert.match(String(recoveryPlan(force, decision, hosts, order)), /--config-file/);
 	});
 
 	const gone = {
@@ -194,16 +162,54 @@ spec:
 		assert.deepEqual(lines.slice(-2), ['Possible data loss', '- Some writes.']);
 	});
 
+	const restore = { kind: 'restore-snapshot', reasons: [], losses: [] } as const;
+	const restored = recoveryPlan(restore, decision, nodes, { ...order, file });
+
 	it('checks before it copies or moves data, and before it adds a voter', () => {
-		const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasTrailer: true };
-		const host = { ...hostOf(lookOf(debian)), hasData: true };
-		const steps = [...plan.steps, backUpStep(host), ...restoreSteps(host, file, { kind: 'etcdutl' }, 'plan')];
-		const precheckOf = (prefix: string) => JSON.stringify(steps.find(({ id }) => id.startsWith(prefix))?.precheck);
+		const precheckOf = (prefix: string) => JSON.stringify(plan.steps.find(({ id }) => id.startsWith(prefix))?.precheck);
+		assert.match(precheckOf('check-'), /has no leader.*programs.*enough space.*container runtime/);
 		assert.match(precheckOf('back-up-'), /enough space for the copy/);
-		assert.match(precheckOf('bring-'), /enough space for the snapshot/);
 		assert.match(precheckOf('clear-'), /etcd is not running/);
 		assert.match(precheckOf('add-'), /"healthy"/);
 		assert.match(precheckOf('promote-'), /"caught-up"/);
+	});
+
+	it('checks all hosts and restores the file, then stops the API servers, then etcd', () => {
+		assert.deepEqual([...new Set(idsOf(restored).map(id => id.replace(/-cp\d$/, '')))].slice(0, 6), [
+			...['check', 'bring', 'restore-by-hand', 'restore', 'stop-control-plane', 'fence'],
+		]);
+		assert.deepEqual(idsOf(restored).slice(0, 3), ['check-cp1', 'check-cp2', 'check-cp3']);
+	});
+
+	it('asks to stop API servers that are on other hosts', () => {
+		const external = (isKubernetes: boolean) =>
+			idsOf(
+				recoveryPlan(restore, decision, [assessed('e1', lookOf(debian))], {
+					...order,
+					file: { ...file, isKubernetes },
+				}),
+			);
+		assert.match(external(true).join(' '), /stop-api-servers-by-hand fence-e1/);
+		assert.doesNotMatch(external(false).join(' '), /api-servers/);
+	});
+
+	it('brings writes back before the other members rejoin', () => {
+		assert.match(idsOf(plan).join(' '), /alone-cp3 restart-cp3 clear-cp1 .* promote-cp1 restart-cp1 clear-cp2/);
+	});
+
+	it('waits until a voter that is not in the hosts file is stopped', () => {
+		const unlisted = [{ id: '9', name: 'cp9', peerUrls: [], clientUrls: ['http://cp9:2'], isLearner: false }];
+		const made = recoveryPlan(restore, { ...decision, unlisted }, nodes, { ...order, file });
+		assert.match(idsOf(made).join(' '), /fence-by-hand-cp9 stop-control-plane-cp1/);
+		const { postcheck } = (made as Plan).steps.find(({ id }) => id === 'fence-by-hand-cp9') ?? {};
+		assert.deepEqual(postcheck, { kind: 'etcd', endpoints: ['http://cp9:2'], question: { name: 'silent' } });
+	});
+
+	it('quotes the names of members in commands', () => {
+		const odd = ['cp1 $(id)', 'cp2 $(id)'].map(name => assessed(name.slice(0, 3), lookOf({ [live]: manifest(name) })));
+		const text = runbook(recoveryPlan(restore, decision, odd, { ...order, file }) as Plan);
+		assert.match(text, /^etcdutl snapshot restore .* '--name=cp1 \$\(id\)' /m);
+		assert.match(text, /member add 'cp2 \$\(id\)' --learner/);
 	});
 
 	it('ends only if all members are healthy voters with the same data', () => {
@@ -211,14 +217,10 @@ spec:
 		assert.match(JSON.stringify(postcheck), /"healthy".*"member-listed".*"CORRUPT".*"same-data"/);
 	});
 
-	it('does not stop a member with a leader, and restarts all control planes before it waits for one', () => {
-		const fences = plan.steps.filter(({ id }) => /^fence-cp[123]$/.test(id));
-		assert.equal(fences.length, 3);
+	it('does not stop a member with a leader, or its API server', () => {
+		const fences = plan.steps.filter(({ id }) => /^(fence|stop-control-plane)-cp[123]$/.test(id));
+		assert.equal(fences.length, 6);
 		assert.ok(fences.every(({ precheck }) => precheck?.kind === 'ssh' && /has no leader/.test(precheck.holds)));
-		assert.deepEqual(
-			plan.steps.slice(-8).map(({ id }) => id.replace(/-cp\d$/, '')),
-			['restart', 'restart', 'restart', 'healthy', 'space', 'api-server', 'api-server', 'api-server'],
-		);
 	});
 });
 
@@ -240,10 +242,39 @@ describe('A recovery of K3s', () => {
 
 	it('restores only the given snapshot', () => {
 		assert.match(String(planFor('restore-snapshot')), /--snapshot/);
-		const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasTrailer: true };
 		const plan = planFor('restore-snapshot', file);
 		assert.ok(typeof plan !== 'string');
-		assert.match(runbook(plan), /scp \/s\.db s2:\/root\/plan\.db/);
-		assert.match(runbook(plan), /--cluster-reset-restore-path=\/root\/plan\.db/);
+		assert.match(runbook(plan), /^ssh s1 .*cat >\/root\/plan\.db.* <\/s\.db$/m);
+		assert.match(runbook(plan), /--cluster-reset-restore-path=\/root\/plan\.db --etcd-s3=false/);
+	});
+
+	/** Runs the printed commands of a step below a folder. Doubles of k3s and systemctl print the configuration at that time. */
+	function runOn(id: string, config: string) {
+		const root = makeTempDir('k3s');
+		const server = join(root, 'var/lib/rancher/k3s/server');
+		[join(root, 'etc/rancher/k3s'), join(server, 'db')].forEach(folder => mkdirSync(folder, { recursive: true }));
+		writeFileSync(join(root, 'etc/rancher/k3s/config.yaml'), config);
+		writeFileSync(join(server, 'token'), 'K10secret\n');
+		const { command = '' } = (planFor('force-new-cluster') as Plan).steps.find(step => step.id === id) ?? {};
+		const show = `cat ${root}/etc/rancher/k3s/config.yaml ${root}/etc/rancher/k3s/config.yaml.d/*.yaml 2>/dev/null || :`;
+		const script = `k3s() { ${show}; }; systemctl() { ${show}; }\n${command.replace(/\/(etc|var)\//g, `${root}$&`)}`;
+		return { root, server, seen: execFileSync('sh', ['-ec', script], { encoding: 'utf8' }) };
+	}
+
+	it('resets a server without its server URL', () => {
+		const config = 'server: https://s1:6443\ntoken: secret\n';
+		const { root, seen } = runOn('reset-s2', config);
+		assert.match(seen, /^token: secret/m);
+		assert.doesNotMatch(seen, /^server:/m);
+		assert.equal(readFileSync(join(root, 'etc/rancher/k3s/config.yaml.quorum-plan'), 'utf8'), config);
+	});
+
+	it('gives the first server a server URL and the token before it starts without data', () => {
+		const { server, seen } = runOn('rejoin-s1', 'cluster-init: true\n');
+		assert.equal(seen, 'cluster-init: true\nserver: "https://s2:6443"\ntoken: "K10secret"\n');
+		assert.deepEqual(
+			['db', 'db.quorum-plan-old'].map(name => existsSync(join(server, name))),
+			[false, true],
+		);
 	});
 });

@@ -4,6 +4,7 @@ import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { decide, type Way } from '../../../src/operations/recovery/decide.ts';
 import type { HostLook } from '../../../src/operations/recovery/look.ts';
 import { demandRecovery, planOf, type PlanChoice, type Survey } from '../../../src/operations/run/recover/recover.ts';
+import { deliberateRestoreOf } from '../../../src/operations/run/recover/restore.ts';
 import { diskOf } from '../../support/disks.ts';
 
 const host: Assessed = {
@@ -14,7 +15,11 @@ const host: Assessed = {
 
 /** One host of three has files. `first` comes before the options for that. */
 function surveyOf(...first: readonly Way['kind'][]): Survey {
-	const decision = decide([host]);
+	const lost = diskOf(0).database?.members.slice(1) ?? [];
+	const decision = decide([
+		host,
+		...lost.map(({ name }) => ({ host: { name, isLost: true as const }, unreachable: '' })),
+	]);
 	const ways = [...first.map(kind => ({ kind, reasons: [`Because of ${kind}.`], losses: [] })), ...decision.ways];
 	return {
 		id: 'a',
@@ -36,6 +41,24 @@ describe('A recovery is refused', () => {
 			await assertRefused(surveyOf('none-needed'), choice, /Because of none-needed/);
 			await assertRefused(surveyOf('replace'), choice, /Because of replace/);
 		}
+	});
+
+	it('with a pointer to the deliberate restore', () =>
+		assertRefused(surveyOf('none-needed'), {}, /quorum snapshot restore FILE.*quorum undelete/));
+
+	it('with a restore, also a deliberate one, until the hosts that were not read are declared lost', async () => {
+		const survey = { ...surveyOf(), decision: decide([host]) };
+		await assertRefused(survey, { kind: 'restore-snapshot', snapshot: '/s.db' }, /--lost/);
+		await assert.rejects(deliberateRestoreOf(survey, { snapshot: '/s.db' }, new AbortController().signal), /--lost/);
+	});
+
+	it('with a deliberate restore, if a host is a working member of another cluster', async () => {
+		const other = { ...host, hasLeader: true, disk: { ...diskOf(1), clusterId: 'other' } };
+		const survey = { ...surveyOf(), assessments: [host, other] };
+		await assert.rejects(
+			deliberateRestoreOf(survey, { snapshot: '/s.db' }, new AbortController().signal),
+			/working member of cluster other/,
+		);
 	});
 
 	it('if only connections fail, unless a method is chosen', async () => {

@@ -73,6 +73,8 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 			? seen(true, t('No downgrade is in progress.'))
 			: seen(false, t('A downgrade to {0} is in progress.', downgradeTarget));
 	},
+	silent: async (_, clients) =>
+		firstUnmet(await Promise.all(clients.map(askWhetherSilent))) ?? seen(true, t('etcd does not respond.')),
 };
 
 export function seenOf(question: EtcdQuestion, clients: readonly MemberClient[], around: Around): Promise<Seen> {
@@ -133,6 +135,24 @@ async function healthOf(client: MemberClient, despite: readonly string[]): Promi
 		}
 		throw error;
 	}
+}
+
+/** A refusal is a response, too, and so is one from another cluster. */
+async function askWhetherSilent(client: MemberClient): Promise<Seen> {
+	const responds = seen(false, t('etcd still responds at {0}. Stop it.', client.endpoint));
+	try {
+		await statusOf(client);
+		return responds;
+	} catch (error) {
+		if (!(error instanceof ExpectedError)) {
+			throw error;
+		}
+		return isUnanswered(error) ? seen(true, error.message) : responds;
+	}
+}
+
+function isUnanswered(error: unknown): boolean {
+	return error instanceof ProbeError && ['dns', 'tcp', 'deadline'].includes(error.silence.stage);
 }
 
 function leadOf({ leaderId, memberId }: Status): Seen {

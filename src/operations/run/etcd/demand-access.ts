@@ -1,54 +1,112 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import type { Access } from '../../../net/access.ts';
+import { isIdentified, type Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
 import { ProbeError } from '../../../net/silence.ts';
 import type { Status } from '../../../model/facts.ts';
-import type { Condition, Plan } from '../../plan.ts';
+import type { Condition, EtcdCondition, Plan } from '../../plan.ts';
 
 const timeoutMs = 5000;
 
 /**
- * Checks that a plan that stops etcd can connect to it afterward. Throws if every running member rejects the credentials, or
- * if none runs and TLS has no CA. For a new plan, also throws if a member has a leader, because then the cluster has quorum.
+ * Checks that a plan that stops etcd can connect to it afterward. Throws if credentials are missing or rejected. For a new
+ * plan, also throws if a client port is not reachable, or if a member has a leader, because then the cluster has quorum.
  */
 export async function demandAccess(
-	{ steps }: Plan,
+	{ steps, access: needs }: Plan,
 	access: Access,
 	cancelled: AbortSignal,
 	isNew: boolean,
 ): Promise<void> {
-	const urls = new Set(steps.flatMap(({ postcheck }) => (postcheck ? endpointsOf(postcheck) : [])));
-	const signal = AbortSignal.any([cancelled, AbortSignal.timeout(timeoutMs)]);
-	const answers = await Promise.all(
-		[...urls].map(url => answerOf(new MemberClient(url, access, { timeoutMs, signal }))),
-	);
-	const statuses = answers.flatMap(each => (each instanceof ProbeError ? [] : [each]));
-	if (isNew && statuses.some(({ leaderId }) => leaderId !== '0')) {
-		throw new ExpectedError(t('The cluster has quorum, there is nothing to recover.'));
-	}
-	if (urls.size === 0 || statuses.length > 0) {
+	const conditions = steps.flatMap(({ postcheck }) => (postcheck ? etcdConditionsOf(postcheck) : []));
+	const urlsOf = (isLeftOut: boolean) =>
+		conditions.filter(({ question }) => (question.name === 'silent') === isLeftOut).flatMap(each => each.endpoints);
+	const urls = [...new Set(urlsOf(false))];
+	if (urls.length === 0) {
 		return;
 	}
-	const refusals = answers.filter(each => each instanceof ProbeError);
-	const refusal = refusals.find(each => !['dns', 'tcp', 'deadline'].includes(each.silence.stage));
-	const isBlind = [...urls].some(url => url.startsWith('https:')) && access.ca === undefined && !access.skipVerify;
-	if (refusal || isBlind) {
+	if (access.dial) {
 		throw new ExpectedError(
 			t(
-				'This plan requires access to etcd. No changes were made. Specify --cacert, --cert and --key. {0}',
-				refusal?.message ?? t('etcd uses TLS.'),
+				'This plan stops etcd, so it cannot reach etcd through the API server. Use a direct connection. No changes were made.',
+			),
+		);
+	}
+	const demandsNoLeader = isNew && !needs?.allowsLeader;
+	const signal = AbortSignal.any([cancelled, AbortSignal.timeout(timeoutMs)]);
+	const answers = await Promise.all(
+		[...urls, ...(demandsNoLeader ? urlsOf(true) : [])].map(async url => ({
+			url,
+			answer: await answerOf(new MemberClient(url, access, { timeoutMs, signal })),
+		})),
+	);
+	const led = answers.find(
+		({ answer }) => !(answer instanceof ProbeError) && answer.leaderId !== '0' && !answer.isLearner,
+	);
+	if (demandsNoLeader && led) {
+		throw new ExpectedError(t('The cluster has quorum, there is nothing to recover. {0} has a leader.', led.url));
+	}
+	const failures = answers.flatMap(({ url, answer }) =>
+		answer instanceof ProbeError && urls.includes(url) ? [{ url, ...answer.silence }] : [],
+	);
+	const isAccepted = failures.length < urls.length;
+	// In a resumed plan, a learner rejects a user while no voter responds.
+	const refusal = isNew || !isAccepted ? failures.find(({ stage }) => refusals.includes(stage)) : undefined;
+	const missing = refusal
+		? `${refusal.url}: ${refusal.message}`
+		: isAccepted
+			? undefined
+			: whatIsMissing(urls, needs, access);
+	const lacksUser = needs?.requires === 'identity' && !isIdentified(access);
+	if (lacksUser || refusal?.stage === 'authentication') {
+		throw new ExpectedError(
+			t(
+				'This plan requires an etcd user with the role root. No changes were made. Specify --user, and without TLS also --endpoints {0}. {1}',
+				urls.join(','),
+				missing ?? '',
+			).trim(),
+		);
+	}
+	if (missing !== undefined) {
+		throw new ExpectedError(
+			t('This plan requires access to etcd. No changes were made. Specify --cacert, --cert and --key. {0}', missing),
+		);
+	}
+	// A host on which etcd is stopped refuses the connection, which proves the network path.
+	const closed = failures.find(
+		({ url, stage, message }) =>
+			stage === 'dns' || (stage === 'tcp' && (!message.includes('ECONNREFUSED') || needs?.running.includes(url))),
+	);
+	if (isNew && closed) {
+		throw new ExpectedError(
+			t(
+				'This machine cannot reach {0}, which the plan needs after it has stopped etcd. {1} Run Quorum on a machine that reaches the client ports of etcd, such as a control plane node. No changes were made.',
+				closed.url,
+				closed.message.replace(/\.?$/, '.'),
 			),
 		);
 	}
 }
 
-function endpointsOf(condition: Condition): readonly string[] {
-	if (condition.kind === 'all') {
-		return condition.conditions.flatMap(endpointsOf);
+/** Other failures are normal without quorum. */
+const refusals = ['tls', 'protocol', 'authentication', 'permission'];
+
+/** What can be said about credentials that no member has accepted. */
+function whatIsMissing(urls: readonly string[], needs: Plan['access'], access: Access): string | undefined {
+	if (urls.some(url => url.startsWith('https:')) && access.ca === undefined && !access.skipVerify) {
+		return t('etcd uses TLS.');
 	}
-	return condition.kind === 'etcd' ? condition.endpoints : [];
+	return needs?.requires === 'certificate' && access.cert === undefined
+		? t('etcd requires a client certificate.')
+		: undefined;
+}
+
+function etcdConditionsOf(condition: Condition): readonly EtcdCondition[] {
+	if (condition.kind === 'all') {
+		return condition.conditions.flatMap(etcdConditionsOf);
+	}
+	return condition.kind === 'etcd' ? [condition] : [];
 }
 
 async function answerOf(client: MemberClient): Promise<Status | ProbeError> {

@@ -17,12 +17,20 @@ import { saveSnapshot } from './snapshot.ts';
 /** Short, so that one unresponsive member does not use the whole time limit. */
 const lookMs = 5000;
 
-/** Runs calls on the members of exactly one cluster. Only the plan runner may use it. */
-export function etcdExecutor(access: Access, clusterId: string): Executor<EtcdAction, EtcdCondition> {
+/**
+ * Runs calls on the members of exactly one cluster. Only the plan runner may use it. `savedId` is the cluster of which a
+ * snapshot may be saved, because a restore first saves the cluster that it replaces.
+ */
+export function etcdExecutor(
+	access: Access,
+	clusterId: string,
+	savedId = clusterId,
+): Executor<EtcdAction, EtcdCondition> {
 	return {
 		act: (action, { deadline, timeoutMs, ...run }) => {
+			const id = action.call.name === 'snapshot' ? savedId : clusterId;
 			// A changing call is not interrupted when the user cancels.
-			const client = new ClusterClient(action.endpoint, access, { signal: deadline, timeoutMs }, clusterId);
+			const client = new ClusterClient(action.endpoint, access, { signal: deadline, timeoutMs }, id);
 			return inWords(() => act(action, client, { deadline, timeoutMs, ...run }), [client]);
 		},
 		ask: ({ endpoints, question }, { deadline }) => {

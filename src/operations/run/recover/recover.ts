@@ -5,18 +5,20 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { readText } from '../../../base/node/read-file.ts';
 import { t } from '../../../base/localize.ts';
 import type { Plan } from '../../plan.ts';
-import type { Assessment } from '../../recovery/assessment.ts';
-import { decide, isRecovery, type Decision, type Way } from '../../recovery/decide.ts';
+import { isAssessed, type Assessed, type Assessment } from '../../recovery/assessment.ts';
+import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
-import { recoveryPlan } from '../../recovery/recovery-plan.ts';
+import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
+import { isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
 import { identityOfSnapshot, type SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
 import { assess, type AssessHost } from './assess.ts';
+import { compareWithPresent } from './changes-since.ts';
+import { clusterIdOf, configuredId } from './cluster-ids.ts';
 import { withLostEntries } from './lost-entries.ts';
 import { restorableFile } from './restorable-file.ts';
-import { createHash } from 'node:crypto';
 
 export interface Survey {
 	readonly id: string;
@@ -66,53 +68,70 @@ export interface PlanChoice {
 /** Throws if a recovery is not needed, because it would lose data. With failing connections, `kind` overrides this. */
 export function demandRecovery({ ways: [first] }: Decision, kind?: Way['kind']): void {
 	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
-		throw new ExpectedError([wayInWords(first.kind), ...first.reasons].join(' '));
+		const hasQuorum = first.kind === 'none-needed' || first.kind === 'replace';
+		const instead = t(
+			'To go back to a snapshot on purpose, run "quorum snapshot restore FILE" with the same hosts. To get back deleted objects, run "quorum undelete".',
+		);
+		throw new ExpectedError([wayInWords(first.kind), ...first.reasons, ...(hasQuorum ? [instead] : [])].join(' '));
 	}
 }
 
-export async function planOf(
-	seen: Survey,
-	{ kind, name = '', snapshot }: PlanChoice,
-	signal: AbortSignal,
-): Promise<Plan> {
-	const { id, takenAt, assessments, decision, snapshots } = seen;
+export async function planOf(seen: Survey, choice: PlanChoice, signal: AbortSignal): Promise<Plan> {
+	const { decision, snapshots } = seen;
+	const { kind, name = '', snapshot } = choice;
 	demandRecovery(decision, kind);
 	const way = decision.ways
 		.filter(isRecovery)
 		.find(each => each.kind === 'stop-new-cluster' || (kind ?? each.kind) === each.kind);
 	if (!way) {
-		throw new ExpectedError(t('This recovery method is not available here.'));
+		throw new ExpectedError(decision.withheld ?? t('This recovery method is not available here.'));
 	}
 	const path = way.kind === 'restore-snapshot' ? (snapshot ?? snapshots[0]?.path) : undefined;
-	const file = path === undefined ? undefined : await restorableFile(path, decision.comparison.identity, signal);
-	const idOf = (peerUrl: string) => restoredId(peerUrl, restoredToken(id));
-	// Without files on any host, only the ID of the restored cluster is known.
-	const clusterId = decision.comparison.clusterId ?? '';
-	const order = { id, createdAt: takenAt, restoredId: idOf, ...(file && { file }) };
+	return path === undefined ? planOfWay(seen, way, name, {}) : restorePlanOf(seen, way, name, path, {}, signal);
+}
+
+/** Verifies the file, and adds what the restore changes to the plan. */
+export async function restorePlanOf(
+	seen: Survey,
+	way: Way & { readonly kind: Method },
+	name: string,
+	path: string,
+	order: Pick<PlanOrder, 'deliberate'>,
+	signal: AbortSignal,
+): Promise<Plan> {
+	const file = await restorableFile(path, seen.decision.comparison.identity, signal);
+	const copy = bestOf(seen)[0]?.disk?.document;
+	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
+	const { notes = [], losses = [], keys = [] } = effect ?? {};
+	const shown = { ...way, reasons: [...notes, ...way.reasons], losses: [...losses, ...way.losses, ...keys] };
+	return planOfWay(seen, shown, name, { ...order, file });
+}
+
+/** The hosts with a database of this cluster, best first. */
+export function bestOf({ assessments, decision }: Survey): Assessed[] {
+	return decision.ranking
+		.filter(({ rank }) => !isOfOtherCluster(rank))
+		.flatMap(({ host }) =>
+			assessments.filter(isAssessed).filter(each => each.host.name === host && each.disk?.database),
+		);
+}
+
+function planOfWay(
+	{ id, takenAt, assessments, decision }: Survey,
+	way: Way & { readonly kind: Method },
+	name: string,
+	order: Pick<PlanOrder, 'file' | 'deliberate'>,
+): Plan {
+	const { clusterId = configuredId(assessments), identity } = decision.comparison;
 	const plan = recoveryPlan(way, decision, assessments, {
 		...order,
-		cluster: {
-			name,
-			id: clusterId,
-			isProduction: false,
-			...(decision.comparison.identity && { identity: decision.comparison.identity }),
-		},
+		id,
+		createdAt: takenAt,
+		restoredId: peerUrl => clusterIdOf([[peerUrl]], restoredToken(id)),
+		cluster: { name, id: clusterId, isProduction: false, ...(identity && { identity }) },
 	});
 	if (typeof plan === 'string') {
 		throw new ExpectedError(plan);
 	}
-	return clusterId === '' ? { ...plan, cluster: { ...plan.cluster, id: plan.restoredId ?? id } } : plan;
-}
-
-/**
- * The cluster ID after `snapshot restore` with one member. A member ID is derived from the SHA-1 of its peer URL and the
- * token, the cluster ID from the member IDs. Source: etcd, membership/cluster.go.
- */
-function restoredId(peerUrl: string, token: string): string {
-	const member = beginning(createHash('sha1').update(peerUrl).update(token).digest());
-	return beginning(createHash('sha1').update(member).digest()).readBigUInt64BE().toString(16);
-}
-
-function beginning(digest: Buffer): Buffer {
-	return digest.subarray(0, 8);
+	return plan;
 }

@@ -5,6 +5,11 @@ import { pipeline } from 'node:stream/promises';
 import type { RestorableFile } from '../../recovery/restore-plan.ts';
 import { streamFile } from '../../../base/node/read-file.ts';
 import { isSameCluster, type ClusterIdentity } from '../../../storage/analysis/cluster-identity.ts';
+import { authOf } from '../../../storage/format/cluster-buckets.ts';
+import { finish } from '../../../base/node/yielding.ts';
+import type { Database } from '../../../storage/format/database.ts';
+import { mapKeyOf } from '../../../storage/format/live-keys.ts';
+import { changesOf } from '../../../storage/format/stored-keys.ts';
 import { readWhole } from '../snapshots/verify.ts';
 import { trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
@@ -27,12 +32,24 @@ export async function restorableFile(
 			revision: found.revision,
 			keys: entries,
 			hasTrailer: trailer === 'right',
+			isKubernetes: await target.readDatabase(database => finish(hasKubernetesKeys(database), signal)),
+			hasAuthentication: await target.readDatabase(async database => authOf(database).enabled),
 			// A database does not contain its cluster ID.
 			isForeign: cluster !== undefined && !isSameCluster({ ...found, clusterId: cluster.clusterId }, cluster),
 		};
 	} finally {
 		target.close();
 	}
+}
+
+function* hasKubernetesKeys(database: Database): Generator<undefined, boolean> {
+	for (const { key } of changesOf(database)) {
+		if (mapKeyOf(key).startsWith('/registry/namespaces/')) {
+			return true;
+		}
+		yield;
+	}
+	return false;
 }
 
 async function sumOf(path: string, signal: AbortSignal): Promise<string> {

@@ -1,0 +1,84 @@
+import type { Command } from 'commander';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
+import type { Survey } from '../../operations/run/recover/recover.ts';
+import { notify } from '../print.ts';
+import { enterWithoutEndpoints } from '../sources.ts';
+import type { OperationFlags } from './flags.ts';
+import type { Entered } from './operate.ts';
+
+export interface HostsFlags extends OperationFlags {
+	readonly hosts: string;
+	readonly sshConfig?: string;
+	readonly lost?: readonly string[];
+}
+
+export function withHosts(command: Command): Command {
+	return command
+		.requiredOption('--hosts <file>', t('path to hosts.json, which defines how to connect to each host'))
+		.option('--ssh-config <file>', t('SSH configuration file to use instead of ~/.ssh/config'))
+		.option(
+			'--lost <name>',
+			t('host or member whose data is lost for good, although Quorum could not read it (repeatable)'),
+			(name: string, names: readonly string[] = []) => [...names, name],
+		);
+}
+
+/** The hosts and the access to etcd that the options name. */
+export interface OpenedHosts {
+	readonly file: HostsFile;
+	readonly entered: Entered;
+}
+
+export async function openHosts(flags: HostsFlags): Promise<OpenedHosts> {
+	const { readHosts } = await import('../../operations/run/recover/recover.ts');
+	const { withLost } = await import('../../operations/recovery/hosts-file.ts');
+	const file = await readHosts(flags.hosts, flags.sshConfig);
+	if (flags.sshConfig === undefined) {
+		await refusePrograms(file, flags.hosts);
+	}
+	return { file: withLost(file, flags.lost ?? []), entered: await enterWithoutEndpoints(flags) };
+}
+
+export async function surveyHosts({ file, entered }: OpenedHosts): Promise<Survey> {
+	const { survey } = await import('../../operations/run/recover/recover.ts');
+	const { accessOf } = await import('../../app/connect.ts');
+	const access = await accessOf(entered.connection, entered.secrets);
+	const abort = new AbortController();
+	const stop = () => abort.abort();
+	process.once('SIGINT', stop);
+	try {
+		return await survey(file, {
+			signal: abort.signal,
+			access,
+			progress: (host, message) => notify(`${host}: ${message}`),
+		});
+	} finally {
+		process.removeListener('SIGINT', stop);
+	}
+}
+
+/** SSH options that cannot start a program. Source: ssh_config(5). */
+const harmless =
+	/^(host|hostname|user|port|identityfile|identitiesonly|userknownhostsfile|addressfamily|connecttimeout|compression|loglevel|serveralive\w+|proxyjump)$/i;
+
+/** The hosts file can come from another person, and its SSH configuration can start programs on this machine. */
+async function refusePrograms({ hosts }: HostsFile, file: string): Promise<void> {
+	const { readText } = await import('../../base/node/read-file.ts');
+	for (const named of new Set(hosts.flatMap(host => ('ssh' in host ? (host.ssh.configFile ?? []) : [])))) {
+		const lines = (await readText(named)).split('\n').map(line => line.trim());
+		const keywords = lines
+			.filter(line => line !== '' && !line.startsWith('#'))
+			.map(line => line.split(/[\s=]/)[0] ?? '');
+		if (!keywords.every(keyword => harmless.test(keyword))) {
+			throw new ExpectedError(
+				t(
+					'{0} sets ssh_config to {1}. An SSH configuration can start programs on this computer: check it, then pass --ssh-config {1}.',
+					file,
+					named,
+				),
+			);
+		}
+	}
+}

@@ -1,0 +1,91 @@
+import { formatBytes } from '../../base/bytes.ts';
+import { t } from '../../base/localize.ts';
+import type { Condition, Step } from '../plan.ts';
+import type { ActHost } from './act-host.ts';
+import { hasRoomFor } from './data-scripts.ts';
+import { sh, type HostScript } from './host-script.ts';
+import { canStartPods, stoppedManifests } from './kubelet-scripts.ts';
+import { allOf, commandMs, condition, onHost } from './step-parts.ts';
+
+/** The programs that the scripts of a plan call. */
+const programs = [
+	...['awk', 'cat', 'chown', 'cmp', 'cp', 'cut', 'df', 'dirname', 'du', 'find', 'grep', 'head', 'ln', 'ls', 'mkdir'],
+	...['mv', 'nohup', 'rm', 'sed', 'setsid', 'sha256sum', 'sleep', 'stat', 'sync', 'tail', 'touch', 'tr'],
+];
+
+/** etcd preallocates its WAL file and the next one. */
+export const walBytes = 2 * 64_000_000;
+
+/** Proves what the later steps need on a host, while nothing is stopped. `bytes` is the space that they need. */
+export function checkStep(host: ActHost, bytes: number, guards: readonly Condition[]): Step {
+	const { name, runs, dataDir, kept } = host;
+	const hasPrograms = condition(
+		host,
+		sh('for each in "$@"; do command -v "$each" >/dev/null 2>&1 || { echo "$each"; exit 1; }; done', ...programs),
+		t('{0} has the programs that the plan needs.', name),
+		t('Install this program on {0}:', name),
+	);
+	const hasRoom = condition(
+		host,
+		hasRoomFor(dataDir, bytes),
+		t('The disk of {0} has {1} of free space.', name, formatBytes(bytes)),
+		t(
+			'The disk of {0} does not have enough space: the plan needs {1} in {2}. Free disk space first, but keep all files of etcd.',
+			name,
+			formatBytes(bytes),
+			dataDir,
+		),
+	);
+	const startsPods = condition(
+		host,
+		canStartPods,
+		t('Neither the kubelet nor the container runtime has failed on {0}.', name),
+		t(
+			'The kubelet or the container runtime does not run on {0}, so etcd could not start again. Find the cause with:',
+			name,
+		),
+	);
+	const changes = [...runs.changes, ...(host.look.hasApiServer ? [host.manifestFolder, stoppedManifests] : [])];
+	return {
+		id: `check-${name}`,
+		title: t('Check programs, disk space and permissions on {0}', name),
+		...onHost(host, tryWrites(dataDir, kept, [...new Set([dataDir, ...changes])])),
+		precheck: allOf(...guards, hasPrograms, hasRoom, ...(runs.hasKubelet ? [startsPods] : [])),
+		leaves: condition(
+			host,
+			sh('[ -d "$1" ]', kept),
+			t('The folder of this plan is still on {0}.', name),
+			t('the folder that this plan made on {0} is gone.', name),
+		),
+		undo: t('Delete {0} on {1}.', kept, name),
+		canRepeat: true,
+		timeoutMs: commandMs,
+	};
+}
+
+/**
+ * Creates the folder of the plan, and writes a file where the plan will write. A missing data directory gets the owner of its
+ * parent. The kubelet and systemd ignore names with a leading dot.
+ */
+function tryWrites(dataDir: string, kept: string, paths: readonly string[]): HostScript {
+	return sh(
+		`
+set -e
+umask 077
+[ -d "$1" ] || { mkdir -p "$1"; chown "$(stat -c %u:%g "$(dirname "$1")")" "$1"; }
+mkdir -p "$2"
+shift 2
+for path in "$@"; do
+	while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+	if [ -d "$path" ]; then
+		echo test >"$path/.quorum-test"
+		rm "$path/.quorum-test"
+	else
+		[ -w "$path" ] || { echo "$path: Permission denied" >&2; exit 1; }
+	fi
+done`,
+		dataDir,
+		kept,
+		...paths,
+	);
+}

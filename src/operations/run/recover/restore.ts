@@ -1,0 +1,77 @@
+import { join } from 'node:path';
+import { ExpectedError } from '../../../base/errors.ts';
+import { t } from '../../../base/localize.ts';
+import { stateFolder } from '../../../base/node/state-folder.ts';
+import type { Plan, Step } from '../../plan.ts';
+import { isAssessed } from '../../recovery/assessment.ts';
+import { restoreWay } from '../../recovery/decide.ts';
+import { rancherOf } from '../../recovery/rancher-plan.ts';
+import { savePresentSteps } from '../../recovery/save-present.ts';
+import { snapshotFolder } from '../maintenance.ts';
+import { bestOf, restorePlanOf, type Survey } from './recover.ts';
+
+/** The plan that replaces the data of a cluster with a snapshot on purpose, whether it has quorum or not. */
+export async function deliberateRestoreOf(
+	seen: Survey,
+	{ snapshot, name = '' }: { readonly snapshot: string; readonly name?: string },
+	signal: AbortSignal,
+	folder = stateFolder(),
+): Promise<Plan> {
+	const { assessments, decision } = seen;
+	if (decision.withheld !== undefined) {
+		throw new ExpectedError(decision.withheld);
+	}
+	demandOneCluster(seen);
+	const path = join(snapshotFolder({ name, id: decision.comparison.clusterId ?? '' }, folder), `before-${seen.id}.db`);
+	const save = saveSteps(seen, name, path);
+	const keepsMore = decision.ways.some(({ kind }) => kind === 'start' || kind === 'force-new-cluster');
+	const reasons = [
+		...(keepsMore
+			? [t('The hosts still have usable data. "quorum recover run" gets quorum back without a snapshot.')]
+			: []),
+		...(save.length > 0 ? [t('The present state is saved first. To undo the restore, restore {0}.', path)] : []),
+	];
+	const way = { ...restoreWay(assessments, decision), reasons };
+	return restorePlanOf(seen, way, name, snapshot, { deliberate: save }, signal);
+}
+
+/** This plan stops members that have a leader, so a wrong entry in the hosts file would break a second cluster. */
+function demandOneCluster({ assessments, decision }: Survey): void {
+	const { clusterId } = decision.comparison;
+	for (const { host, hasLeader, disk } of assessments.filter(isAssessed)) {
+		if (hasLeader && disk?.clusterId !== undefined && disk.clusterId !== clusterId) {
+			throw new ExpectedError(
+				t(
+					'{0} is a working member of cluster {1}, not of {2}. Remove it from the hosts file, or stop etcd on it. No changes were made.',
+					host.name,
+					disk.clusterId,
+					clusterId ?? '?',
+				),
+			);
+		}
+	}
+}
+
+/** Without a leader, the present state is in the data directories, which the plan moves aside. */
+function saveSteps(seen: Survey, name: string, path: string): Step[] {
+	const { host, look, disk } = bestOf(seen).find(({ hasLeader }) => hasLeader === true) ?? {};
+	const [endpoint] = look?.flags['advertise-client-urls']?.split(',') ?? [];
+	if (
+		!host ||
+		endpoint === undefined ||
+		disk?.memberId === undefined ||
+		disk.clusterId === undefined ||
+		rancherOf(seen.assessments)
+	) {
+		return [];
+	}
+	return savePresentSteps(endpoint, path, {
+		cluster: name,
+		clusterId: disk.clusterId,
+		member: disk.memberName ?? host.name,
+		memberId: disk.memberId,
+		etcdVersion: look?.version ?? '',
+		takenAt: seen.takenAt,
+		atLeastRevision: disk.database?.revision ?? 0,
+	});
+}

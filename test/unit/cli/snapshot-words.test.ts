@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { runInProcess } from '../../support/run-in-process.ts';
+
+describe('A word after "snapshot"', () => {
+	/** With this conflict, a save ends before it connects. */
+	const stderrOf = async (...words: readonly string[]) =>
+		(await runInProcess(['snapshot', '--output', 'other.db', ...words], '.')).stderr;
+
+	it('is never the name of a file to save', async () => {
+		for (const word of ['restor', 'status', 'restore']) {
+			assert.match(await stderrOf(word), new RegExp(`Unknown command "snapshot ${word}"`));
+		}
+	});
+
+	it('is a file if it looks like a path, or follows "save"', async () => {
+		assert.match(await stderrOf('backup.db'), /not both/);
+		assert.match((await runInProcess(['snapshot', 'save', 'backup', '--output', 'other'], '.')).stderr, /not both/);
+	});
+});
