@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { verdictOf } from '../support/command-line.ts';
-import { cluster } from '../support/kubeadm-cluster.ts';
+import { cluster } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 
 describe('A kubeadm cluster', function () {

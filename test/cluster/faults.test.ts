@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cluster, type NodeName } from '../support/kubeadm-cluster.ts';
+import { cluster, type NodeName } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { renewCommand } from '../../src/operations/maintenance/renew-certificates.ts';
 import { recordScenario, type Scenario } from './scenarios.ts';

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
-import { cluster } from '../support/kubeadm-cluster.ts';
+import { cluster } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
+import { configMaps, createConfigMap, cutPower, putKey, runPlan, saveSnapshot, WritingClient } from './outages.ts';
 import { recordScenario, type Scenario } from './scenarios.ts';
 
 interface Loss {
@@ -69,7 +70,7 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 	for (const { scenario, name, make, worsen, plan } of losses) {
 		it(`keeps or lists every acknowledged write: ${name} (${scenario})`, async () => {
 			const id = await cluster.id();
-			await using client = new WritingClient();
+			await using client = new WritingClient(putKey);
 			await client.hasWritten(20);
 			await make();
 			// The last member knows that it has no leader after an election timeout.
@@ -81,7 +82,7 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 			const onDisk = await cluster.on('cp3', `grep -haoE '${client.prefix}[0-9]+' /var/lib/etcd/member/wal/*.wal`);
 			const options = ['--yes', '--cluster', id, '--unlock', '--by-hand-done'];
 			const { code, stdout, stderr } = await cluster.quorum(
-				{ XDG_STATE_HOME: makeTempDir('recovery') },
+				{ XDG_STATE_HOME: makeTempDir('r') },
 				...['recover', 'run', '--hosts', cluster.hosts, ...cluster.certificates, ...options],
 			);
 			const acknowledged = await client.stop();
@@ -101,37 +102,36 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 			);
 		});
 	}
-});
 
-/** Writes keys until it is stopped, whether they are acknowledged or not. */
-class WritingClient {
-	readonly prefix = `client-${Date.now()}-`;
-	readonly #acknowledged: string[] = [];
-	#isStopped = false;
-	readonly #writing = this.#write();
+	it('keeps every acknowledged write: two nodes rebooted with damaged data, and a copy of a manifest (power-loss)', async () => {
+		await cluster.on('cp3', 'cp /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/etcd.yaml.bak');
+		await using client = new WritingClient(putKey);
+		await client.hasWritten(20);
+		const id = await cluster.id();
+		await cutPower();
+		const { stdout } = await runPlan(id, 'recover', 'run');
+		assert.match(stdout, /Start a new cluster from cp3/);
+		const acknowledged = await client.stop();
+		const kept = (await cluster.etcdctl('get', '--prefix', client.prefix, '--keys-only')).split('\n');
+		assert.deepEqual(
+			acknowledged.filter(key => !kept.includes(key)),
+			[],
+		);
+		assert.doesNotMatch(await cluster.on('cp3', 'ls /etc/kubernetes/manifests'), /bak/);
+	});
 
-	async hasWritten(count: number): Promise<void> {
-		while (this.#acknowledged.length < count) await setTimeout(100);
-	}
-
-	async stop(): Promise<readonly string[]> {
-		this.#isStopped = true;
-		await this.#writing;
-		return this.#acknowledged;
-	}
-
-	async [Symbol.asyncDispose](): Promise<void> {
-		await this.stop();
-	}
-
-	async #write(): Promise<void> {
-		for (let count = 1; !this.#isStopped; count++) {
-			const key = `${this.prefix}${count}`;
-			await cluster.etcdctl('--command-timeout=2s', 'put', key, 'written').then(
-				() => this.#acknowledged.push(key),
-				// Not acknowledged, as expected during an outage.
-				() => undefined,
-			);
+	it('restores a snapshot on a cluster with a leader, and every API server serves it (deliberate-restore)', async () => {
+		await createConfigMap('deleted-later');
+		const snapshot = await saveSnapshot();
+		await createConfigMap('created-later');
+		await cluster.on('cp1', 'kubectl --kubeconfig /etc/kubernetes/admin.conf delete configmap deleted-later');
+		const { stdout } = await runPlan(await cluster.id(), 'snapshot', 'restore', snapshot);
+		assert.match(stdout, /Lost: \/registry\/configmaps\/default\/created-later/);
+		assert.match(stdout, /quorum undelete /);
+		for (const node of ['cp1', 'cp2', 'cp3'] as const) {
+			const names = await configMaps(node);
+			assert.deepEqual([names.includes('deleted-later'), names.includes('created-later')], [true, false], node);
 		}
-	}
-}
+		await createConfigMap('created-after-the-restore');
+	});
+});

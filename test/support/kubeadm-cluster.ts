@@ -30,8 +30,12 @@ export const cluster = {
 		);
 		return started;
 	},
+	stop: () => run(script, ['down']),
 	halt: (node: NodeName) => run(script, ['halt', node]),
 	boot: (node: NodeName) => run(script, ['boot', node]),
+
+	/** The data directory of a node, which is also there while the node is off. */
+	dataDir: (node: NodeName) => join(dir, node, 'etcd'),
 
 	/** Runs shell commands on a node and returns their output. */
 	on: (node: NodeName, commands: string) => run(script, ['on', node, 'bash', '-ec', commands]),
@@ -77,9 +81,5 @@ export const cluster = {
 };
 
 let started: Promise<unknown> | undefined;
-after(function () {
-	this.timeout(60_000);
-	return run(script, ['down']);
-});
 
 const inNetwork = [script, 'net'];
