@@ -1,14 +1,12 @@
 import { t } from '../../base/localize.ts';
+import { isSecretPath } from '../../base/secrets.ts';
 import type { Json, JsonObject } from '../../base/yaml-text.ts';
 import { decodeText } from './value-kind.ts';
 
-/** Contains a copy of the whole object, written by `kubectl apply`. */
-const copyAnnotation = 'kubectl.kubernetes.io/last-applied-configuration';
-
 /** Whether the whole value is secret, judged by its key: Secrets, tokens, and the bootstrap data of K3s. */
 export function isSecretKey(key: Uint8Array): boolean {
-	const text = (decodeText(key) ?? '').toLowerCase();
-	return /\/secrets\/|^\/bootstrap\/|password|passwd|token|credential|private[-_.]?key/.test(text);
+	const text = decodeText(key) ?? '';
+	return /^\/bootstrap\//i.test(text) || isSecretPath(text);
 }
 
 /** The object with the values of a Secret hidden; other objects are returned unchanged. */
@@ -19,17 +17,16 @@ export function withoutSecretValues(object: JsonObject): JsonObject {
 	const { metadata, data, stringData } = object;
 	return {
 		...object,
-		...(isJsonObject(metadata) && { metadata: withoutCopy(metadata) }),
+		...(isJsonObject(metadata) && { metadata: withoutCopies(metadata) }),
 		...(isJsonObject(data) && { data: hidden(data) }),
 		...(isJsonObject(stringData) && { stringData: hidden(stringData) }),
 	};
 }
 
-function withoutCopy(metadata: JsonObject): JsonObject {
+/** Tools such as kubectl and kapp keep a copy of the whole object in an annotation. */
+function withoutCopies(metadata: JsonObject): JsonObject {
 	const { annotations } = metadata;
-	return isJsonObject(annotations) && Object.hasOwn(annotations, copyAnnotation)
-		? { ...metadata, annotations: { ...annotations, [copyAnnotation]: hiddenWords() } }
-		: metadata;
+	return isJsonObject(annotations) ? { ...metadata, annotations: hidden(annotations) } : metadata;
 }
 
 function hidden(values: JsonObject): JsonObject {

@@ -37,9 +37,9 @@ describe('a decoded value', () => {
 		assert.match(JSON.stringify(decoded.object), /kubectl/);
 	});
 
-	it("hides the values of a Secret, also in kubectl's copy, until they are revealed", () => {
+	it('hides the values of a Secret, also a copy in an annotation, until they are revealed', () => {
 		const annotation = [
-			[1, 'kubectl.kubernetes.io/last-applied-configuration'],
+			[1, 'kapp.k14s.io/original'],
 			[2, canary],
 		] as const;
 		const secret = kubernetesBytes(
