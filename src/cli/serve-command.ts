@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { shellCommand } from '../base/shell-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { encryptionOption } from './encryption-option.ts';
@@ -71,7 +72,7 @@ export function serveCommand(exit: (code: number) => void): Command {
 					...served.warnings.map(warning => `! ${warning}`),
 					...(output === undefined && canOthersReadOutput() ? [`! ${readableWarning()}`] : []),
 					...lines,
-					t('Read it with: kubectl --kubeconfig {0} get pods -A', output ?? 'FILE'),
+					t('Read it with: kubectl --kubeconfig {0} get pods -A', shellCommand([output ?? 'FILE'])),
 					reading.showSecrets
 						? t('Press Ctrl-C to stop. Every client with this kubeconfig can read the Secrets.')
 						: t('Press Ctrl-C to stop. Secret values are hidden.'),

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
 import { serveBackup, type ServedBackup } from '../../src/app/kubernetes/serve-backup.ts';
+import { manifestsOf } from '../../src/backup/node/manifests.ts';
 import { openBackup } from '../../src/backup/node/open-backup.ts';
 import { findDeletions } from '../../src/backup/node/undelete.ts';
 import { backupBytes, beforeDeletion } from '../support/kubernetes-backup.ts';
@@ -75,9 +76,9 @@ for (const minor of ['1.30', '1.36']) {
 		it('rejects changes with a reason', async () => {
 			const backup = await openBackup(join(folder, 'snapshot.db'), signal);
 			const deletions = await findDeletions(backup, { all: false }, signal);
-			const manifests = deletions.found.flatMap(({ object }) => (object ? [deletions.manifestOf(object)] : []));
+			const { yaml } = manifestsOf(deletions, true);
 			backup.close();
-			writeFileSync(join(folder, 'all.yaml'), manifests.join('---\n'));
+			writeFileSync(join(folder, 'all.yaml'), yaml);
 			const commands = [
 				['delete', 'pod', '-n', 'kube-system', 'etcd-cp1'],
 				['--context', 'latest', 'create', '-f', join(folder, 'all.yaml')],

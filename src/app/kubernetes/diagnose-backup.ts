@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { exactJsonText } from '../../base/exact-json.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { answerRead, RequestError } from '../../backup/answer.ts';
 import type { StoredResource } from '../../backup/resources.ts';
 import { StoredCluster, type ClusterOptions } from '../../backup/stored-cluster.ts';
@@ -100,7 +101,12 @@ export async function diagnoseMoment(
 	const [damage] = backup.damages;
 	if (damage) {
 		throw new ExpectedError(
-			t('{0} is damaged, so objects may be missing: {1} Run quorum inspect.', damage.file, damage.message),
+			t(
+				'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
+				damage.file,
+				damage.message,
+				shellCommand([backup.path]),
+			),
 		);
 	}
 	const takenAt = backup.times.timeOf(revision);
