@@ -5,7 +5,7 @@ import { withConnectionFlags } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';
 import { operateOnHosts } from './operate.ts';
 import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
-import { print } from '../print.ts';
+import { print, printLines } from '../print.ts';
 
 const methods = ['start', 'force-new-cluster', 'restore-snapshot'] as const;
 
@@ -37,6 +37,8 @@ async function printSurvey(flags: RecoverFlags, seen: Survey): Promise<number> {
 	} else {
 		const { surveyText } = await import('../../operations/recovery/survey-text.ts');
 		await print(surveyText(assessments, decision, snapshots, foreignSnapshots));
+		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
+		await printLines(adviceWithQuorum(seen));
 	}
 	return decision.unknown.length === 0 ? 0 : 1;
 }

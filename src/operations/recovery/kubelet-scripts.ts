@@ -29,6 +29,7 @@ command -v systemctl >/dev/null 2>&1 || exit 0
 case $(systemctl is-active kubelet 2>/dev/null) in
 	failed | activating) echo 'systemctl status kubelet'; exit 1 ;;
 esac
+! grep -qsxE 'containerd|crio|dockerd' /proc/[0-9]*/comm || exit 0
 known=
 for unit in containerd crio docker; do
 	case $(systemctl is-active $unit 2>/dev/null) in

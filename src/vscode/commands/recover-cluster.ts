@@ -18,7 +18,7 @@ async function recover(app: App, cluster: ClusterHosts): Promise<PlanEnd | undef
 	if (!seen) {
 		return undefined;
 	}
-	demandRecovery(seen.decision, 'start');
+	demandRecovery(seen, 'start');
 	const [first] = seen.decision.ways;
 	const isStop = first?.kind === 'stop-new-cluster';
 	const way = isStop ? first : await chooseWay(seen);

@@ -8,7 +8,7 @@ export default async function restoreSnapshot(app: App, arg?: unknown): Promise<
 	const { chooseClusterHosts, chooseSnapshot, inspectHosts } = await import('../operations/recovery.ts');
 	const cluster = await chooseClusterHosts(app, arg);
 	const seen = cluster && (await inspectHosts(app, cluster));
-	const snapshot = seen && (await chooseSnapshot(seen));
+	const snapshot = seen && (await chooseSnapshot(seen, seen.foreignSnapshots));
 	if (!cluster || !seen || snapshot === undefined) {
 		return undefined;
 	}

@@ -150,10 +150,14 @@ export async function chooseWay({ decision }: Survey): Promise<Way | undefined> 
 }
 
 /** Prompts for a saved snapshot or any file. `undefined` if the user cancels. */
-export async function chooseSnapshot({ snapshots }: Survey): Promise<string | undefined> {
+export async function chooseSnapshot(
+	{ snapshots }: Pick<Survey, 'snapshots'>,
+	foreign: Survey['foreignSnapshots'] = [],
+): Promise<string | undefined> {
 	const other = { label: t('Other file…'), path: undefined };
-	const saved = snapshots.map(({ path, takenAt, revision }) => ({
+	const saved = [...snapshots, ...foreign].map(({ path, takenAt, revision }, index) => ({
 		label: path,
+		detail: index < snapshots.length ? '' : t('From an earlier cluster with the same ID'),
 		description: t('{0}, revision {1}', new Date(takenAt).toLocaleString(), revision),
 		path,
 	}));

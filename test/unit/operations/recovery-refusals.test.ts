@@ -46,6 +46,23 @@ describe('A recovery is refused', () => {
 	it('with a pointer to the deliberate restore', () =>
 		assertRefused(surveyOf('none-needed'), {}, /quorum snapshot restore FILE.*quorum undelete/));
 
+	it('with the evidence that a member with a leader started empty', async () => {
+		const reasonFor = (createdAt: string, revision: number) => {
+			const disk = { ...diskOf(0), database: { ...diskOf(0).database, revision: 5, createdAt } };
+			const certificates = [{ path: '/server.crt', certificate: { notBefore: '2026-01-01T00:00:00Z' } }];
+			const led = { ...host, hasLeader: true, disk, certificates, look: { flags: { 'cert-file': '/server.crt' } } };
+			const survey = {
+				...surveyOf('none-needed'),
+				assessments: [led],
+				foreignSnapshots: [{ path: '/s.db', revision }],
+			};
+			return planOf(survey as never, {}, new AbortController().signal).then(() => '', String);
+		};
+		assert.match(await reasonFor('2026-03-01T00:00:00Z', 5), /begins at 2026-03-01.*from 2026-01-01.*started empty/);
+		assert.match(await reasonFor('2026-01-01T00:06:00Z', 900), /revision 5.*\/s\.db.*900.*started empty/);
+		assert.doesNotMatch(await reasonFor('2026-01-01T00:06:00Z', 5), /started empty/);
+	});
+
 	it('with a restore, also a deliberate one, until the hosts that were not read are declared lost', async () => {
 		const survey = { ...surveyOf(), decision: decide([host]) };
 		await assertRefused(survey, { kind: 'restore-snapshot', snapshot: '/s.db' }, /--lost/);
@@ -63,7 +80,7 @@ describe('A recovery is refused', () => {
 
 	it('if only connections fail, unless a method is chosen', async () => {
 		await assertRefused(surveyOf('connect'), {}, /Because of connect/);
-		assert.doesNotThrow(() => demandRecovery(surveyOf('connect').decision, 'force-new-cluster'));
+		assert.doesNotThrow(() => demandRecovery(surveyOf('connect'), 'force-new-cluster'));
 	});
 
 	it('with a method that cannot work', async () => {

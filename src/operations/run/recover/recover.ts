@@ -10,6 +10,7 @@ import { decide, isRecovery, type Decision, type Method, type Way } from '../../
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
+import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
 import { isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
@@ -66,20 +67,36 @@ export interface PlanChoice {
 }
 
 /** Throws if a recovery is not needed, because it would lose data. With failing connections, `kind` overrides this. */
-export function demandRecovery({ ways: [first] }: Decision, kind?: Way['kind']): void {
+export function demandRecovery(seen: Survey, kind?: Way['kind']): void {
+	const [first] = seen.decision.ways;
 	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
-		const hasQuorum = first.kind === 'none-needed' || first.kind === 'replace';
-		const instead = t(
-			'To go back to a snapshot on purpose, run "quorum snapshot restore FILE" with the same hosts. To get back deleted objects, run "quorum undelete".',
-		);
-		throw new ExpectedError([wayInWords(first.kind), ...first.reasons, ...(hasQuorum ? [instead] : [])].join(' '));
+		throw new ExpectedError([wayInWords(first.kind), ...first.reasons, ...adviceWithQuorum(seen)].join(' '));
 	}
+}
+
+/** For a user who looks for lost data in a cluster that has quorum. */
+export function adviceWithQuorum({
+	assessments,
+	decision: {
+		ways: [first],
+	},
+	foreignSnapshots,
+}: Survey): string[] {
+	if (first?.kind !== 'none-needed' && first?.kind !== 'replace') {
+		return [];
+	}
+	return [
+		...signsOfEmptyStart(assessments, foreignSnapshots),
+		t(
+			'To go back to a snapshot on purpose, run "quorum snapshot restore FILE --hosts hosts.json". To get back deleted objects, run "quorum undelete PATH".',
+		),
+	];
 }
 
 export async function planOf(seen: Survey, choice: PlanChoice, signal: AbortSignal): Promise<Plan> {
 	const { decision, snapshots } = seen;
 	const { kind, name = '', snapshot } = choice;
-	demandRecovery(decision, kind);
+	demandRecovery(seen, kind);
 	const way = decision.ways
 		.filter(isRecovery)
 		.find(each => each.kind === 'stop-new-cluster' || (kind ?? each.kind) === each.kind);

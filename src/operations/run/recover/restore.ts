@@ -7,6 +7,7 @@ import { isAssessed } from '../../recovery/assessment.ts';
 import { restoreWay } from '../../recovery/decide.ts';
 import { rancherOf } from '../../recovery/rancher-plan.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';
+import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { snapshotFolder } from '../maintenance.ts';
 import { bestOf, restorePlanOf, type Survey } from './recover.ts';
 
@@ -26,6 +27,7 @@ export async function deliberateRestoreOf(
 	const save = saveSteps(seen, name, path);
 	const keepsMore = decision.ways.some(({ kind }) => kind === 'start' || kind === 'force-new-cluster');
 	const reasons = [
+		...signsOfEmptyStart(assessments, seen.foreignSnapshots),
 		...(keepsMore
 			? [t('The hosts still have usable data. "quorum recover run" gets quorum back without a snapshot.')]
 			: []),
