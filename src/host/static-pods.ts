@@ -92,17 +92,20 @@ export function movedPodsOf(facts: HostFacts, folder: string): EtcdPod[] {
 		.all('moved')
 		.filter(({ subject }) => !isLive(subject, folder) && !subject.endsWith('/.quorum-etcd.yaml'))
 		.flatMap(({ subject, text }) => podOf(facts, subject, text, folder) ?? [])
-		.toSorted(
-			(a, b) =>
-				Number(isLastChange(b)) - Number(isLastChange(a)) ||
-				Number(isCopyName(a)) - Number(isCopyName(b)) ||
-				changeOf(b) - changeOf(a),
-		);
-	return [...Map.groupBy(pods, ({ name }) => name).values()].flatMap(all => {
-		// A plan moves the manifest and its copies at the same time.
-		const last = all.find(pod => isLastChange(pod) && !isCopyName(pod)) ?? all[0];
-		if (!last || isLastChange(last)) {
-			return last ?? [];
+		.toSorted((a, b) => Number(isLastChange(b)) - Number(isLastChange(a)) || changeOf(b) - changeOf(a));
+	return [...Map.groupBy(pods, ({ name }) => name).values()].flatMap(([newest, ...older]) => {
+		if (!newest) {
+			return [];
+		}
+		// A manifest is often moved together with its copies.
+		const isOriginal = ({ manifest }: EtcdPod) =>
+			manifest.path.endsWith('/etcd.yaml') &&
+			(newest.manifest.path.startsWith(manifest.path) || isOfPlan(manifest.path, newest));
+		const all = [newest, ...older];
+		const original = all.find(pod => isOriginal(pod) && changeOf(newest) - changeOf(pod) < togetherMs);
+		const last = original ?? newest;
+		if (isLastChange(newest) && last.dataDir === newest.dataDir) {
+			return last;
 		}
 		const { path } = last.manifest;
 		const isBackup = isInside(path, keptManifests) || path.includes('/kubeadm-backup-');
@@ -119,8 +122,11 @@ export function movedPodsOf(facts: HostFacts, folder: string): EtcdPod[] {
 /** The two times of one `rename` can differ by a tick of the kernel's clock. */
 const sameMomentMs = 20;
 
-function isCopyName({ manifest }: EtcdPod): boolean {
-	return isInside(manifest.path, keptManifests) && !manifest.path.endsWith('/etcd.yaml');
+const togetherMs = 60_000;
+
+/** Whether the plan that kept a manifest at `path` has also kept this one. */
+function isOfPlan(path: string, { manifest }: EtcdPod): boolean {
+	return isInside(path, keptManifests) && isInside(manifest.path, folderOf(path));
 }
 
 /** From the format of `stat` in UTC; 0 if there is none. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import { run } from '../../scripts/setup/exec.mjs';
-import { leaderScript } from '../../src/operations/recovery/look.ts';
+import { leaderScript } from '../../src/host/leader.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
 describe('the script that asks a host whether its cluster has quorum', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runOnHost } from '../../src/net/ssh/ssh.ts';
 import type { SshHost } from '../../src/net/ssh/ssh-host.ts';
@@ -34,6 +34,36 @@ describe('runOnHost', () => {
 		assert.deepEqual(ran, { code: 3, stdout: 'given', stderr: 'said\n' });
 	});
 
+	it('runs as root with sudo and without the proxy, and reports a user who may not', async () => {
+		const script = ['sh', '-c', 'id -u; echo "$http_proxy$https_proxy"; exit 255'];
+		const ran = await runOnHost(host({ sudo: true }), script, { signal: signal() });
+		assert.deepEqual(ran, { code: 255, stdout: '0\n\n', stderr: '' });
+		const refused = runOnHost(host({ sudo: true, user: 'guest' }), script, { signal: signal() });
+		await assert.rejects(refused, /cp-1: permission denied.*a password is required/);
+	});
+
+	it('overrides settings for interactive use, and shares connections in a folder with any name', async () => {
+		const configFile = join(hosts.dir, 'interactive_config');
+		const settings = 'RemoteCommand tmux\nRequestTTY force\nSessionType none\nStdinNull yes\n';
+		writeFileSync(configFile, settings + readFileSync(hosts.configFile, 'utf8'));
+		// Short enough for a socket.
+		const sharing = mkdtempSync('/tmp/q %d ');
+		try {
+			const ran = await runOnHost(host({ configFile }), ['cat'], { signal: signal(), stdin: 'a\n', sharing });
+			assert.deepEqual([ran.stdout, readdirSync(sharing).length], ['a\n', 1]);
+		} finally {
+			rmSync(sharing, { recursive: true });
+		}
+	});
+
+	it('fails if the command does not run to its end', async () => {
+		const ended = runOnHost(host(), ['sh', '-c', 'echo part; kill -9 $PPID'], { signal: signal() });
+		await assert.rejects(ended, /connection was lost while the command ran/);
+		await hosts.run('cp-1', `sed -i '/^guest:/s,/bin/bash,/usr/sbin/nologin,' /etc/passwd`);
+		const closed = runOnHost(host({ user: 'guest' }), ['true'], { signal: signal() });
+		await assert.rejects(closed, /did not run the command: This account is currently not available/);
+	});
+
 	it('rejects unknown and changed host keys', async () => {
 		const known = readFileSync(hosts.knownHosts, 'utf8');
 		const [first = '', second = ''] = known.trim().split('\n');
@@ -59,7 +89,7 @@ describe('runOnHost', () => {
 			signal: signal(),
 			secrets: { password: 'open sesame' },
 		});
-		assert.equal(opened.stdout.trim(), 'root');
+		assert.equal(opened.stdout.trim(), 'ops');
 		const wrong = runOnHost(host({ configFile }), ['true'], { signal: signal(), secrets: { password: 'wrong' } });
 		await assert.rejects(wrong, /cp-1: SSH access denied: .*Permission denied/);
 	});

@@ -54,6 +54,9 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 	if (name === undefined || peerUrl === undefined || clientUrl === undefined) {
 		return t('{0}: the manifest or unit does not contain the name, peer URL and client URL of the member.', host.name);
 	}
+	if (look.supervisor === 'static-pod' && look.isDataDirAssumed) {
+		return t('{0}: the manifest does not show which directory of the host etcd uses.', host.name);
+	}
 	const data = dataStateOf(assessment);
 	// A plan would replace files that it cannot copy, or use a directory that is not mounted.
 	if (data.kind === 'unknown' && assessment.data) {

@@ -1,6 +1,6 @@
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
-import type { Certificate } from '../../model/facts.ts';
+import type { Certificate, Member } from '../../model/facts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { t } from '../../base/localize.ts';
 import type { HostData } from '../../host/data-directory.ts';
@@ -29,6 +29,8 @@ export type Assessment = { readonly host: RecoveryHost } & (
 			readonly hasLeader?: boolean | 'learner' | undefined;
 			/** What the members in its member list answered, if they were not asked on their own hosts. */
 			readonly answers?: readonly MemberAnswer[];
+			/** The member list of the snapshot to restore, if no host has one. */
+			readonly snapshotMembers?: readonly Member[];
 			readonly data?: Omit<HostData, 'certificates'>;
 			readonly certificates: readonly HostCertificate[];
 			/** `dataStateOf` says what it means if there is none. */

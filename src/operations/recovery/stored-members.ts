@@ -2,10 +2,13 @@ import { hostOf, isLoopback } from '../../base/hosts.ts';
 import type { Member } from '../../model/facts.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 
-/** The members in a host's database, else in its `--initial-cluster`, which has neither IDs nor client URLs. */
-export function storedMembersOf({ disk, look }: Assessed): readonly Member[] {
+/** The members in a host's database or a snapshot, else in its `--initial-cluster`, which has neither IDs nor client URLs. */
+export function storedMembersOf({ disk, look, snapshotMembers }: Assessed): readonly Member[] {
 	if (disk?.database?.members.length) {
 		return disk.database.members;
+	}
+	if (snapshotMembers) {
+		return snapshotMembers;
 	}
 	const own = URL.parse(look?.flags['advertise-client-urls']?.split(',')[0] ?? '');
 	const peers = [...(look?.flags['initial-cluster'] ?? '').matchAll(/([^,=\s]+)=([^,\s]+)/g)];

@@ -10,7 +10,7 @@ export interface Unread {
 	readonly reason: string;
 	/** The host or its etcd responds, so its data can probably be read. */
 	readonly responds: boolean;
-	/** The user has given up its data. */
+	/** The user has given up its data, or supplied a copy instead. */
 	readonly isLost: boolean;
 }
 
@@ -24,11 +24,22 @@ export function unlistedOf(assessments: readonly Assessment[], members: readonly
 export function unreadOf(assessments: readonly Assessment[], members: readonly Member[]): Unread[] {
 	const answers = answersOf(assessments);
 	const hasAnswered = ({ clientUrls }: Member) => answers.some(({ url }) => clientUrls.includes(url));
+	const isRead = (member: Member) =>
+		assessments.some(each => dataStateOf(each).kind === 'read' && isHostOf(each, member));
+	// The user has added a copy of its files. Without a name, that is certain only if the files of all members were read.
+	const isCopied = (each: Assessment) => {
+		const own = members.filter(member => isHostOf(each, member));
+		return (
+			members.length > 0 &&
+			(own.length > 0 ? own : members).every(isRead) &&
+			assessments.some(({ host }) => 'folder' in host)
+		);
+	};
 	const hosts = assessments.flatMap((each): Unread[] => {
 		const data = dataStateOf(each);
 		const responds = isAssessed(each) || each.responds || members.some(one => isHostOf(each, one) && hasAnswered(one));
 		return data.kind === 'unknown'
-			? [{ name: each.host.name, reason: data.reason, responds, isLost: each.host.isLost ?? false }]
+			? [{ name: each.host.name, reason: data.reason, responds, isLost: each.host.isLost ?? isCopied(each) }]
 			: [];
 	});
 	const voters = unlistedOf(assessments, members).filter(member => !assessments.some(each => isHostOf(each, member)));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { MemberDisk } from '../../../src/model/disk-facts.ts';
 import type { Assessment } from '../../../src/operations/recovery/assessment.ts';
 import { decide } from '../../../src/operations/recovery/decide.ts';
-import { parseHostsFile } from '../../../src/operations/recovery/hosts-file.ts';
+import { parseHostsFile, withLost } from '../../../src/operations/recovery/hosts-file.ts';
 
 const members = ['a1', 'b2', 'c3'].map((id, index) => ({
 	id,
@@ -62,20 +62,24 @@ function host(
 		tools: {},
 		hasApiServer: false,
 	} as const;
-	return { host: { name, ssh }, look, certificates: [], ...(isRunning && { hasLeader }), ...(disk && { disk }) };
+	const files = disk ? { disk } : { data: { files: [] } };
+	return { host: { name, ssh }, look, certificates: [], ...(isRunning && { hasLeader }), ...files };
 }
 
 const gone = (name: string): Assessment => ({
-	host: { name, ssh: { name, destination: name, sudo: false } },
+	host: { name, memberName: name.replace('h', 'cp-'), ssh: { name, destination: name, sudo: false } },
 	unreachable: 'No route to host',
 });
+
+const lost = (each: Assessment): Assessment => ({ ...each, host: { ...each.host, isLost: true } });
+const kindsOf = (...hosts: Assessment[]) => decide(hosts).ways.map(({ kind }) => kind);
 
 describe('The recovery decision', () => {
 	it('is to start members that are down if that restores quorum', () => {
 		const { ways, unknown } = decide([
 			host('h1', diskOf('a1', {}), { isRunning: true }),
 			host('h2', diskOf('b2', {})),
-			gone('h3'),
+			lost(gone('h3')),
 		]);
 		assert.deepEqual(
 			ways.map(({ kind, losses }) => [kind, losses.length > 0]),
@@ -119,7 +123,7 @@ describe('The recovery decision', () => {
 		const running = { isRunning: true };
 		const both = [host('h1', diskOf('a1', {}), running), host('h2', diskOf('b2', {}), running)];
 		assert.deepEqual(
-			decide([...both, gone('h3')]).ways.map(({ kind }) => kind),
+			decide([...both, lost(gone('h3'))]).ways.map(({ kind }) => kind),
 			['connect', 'force-new-cluster', 'restore-snapshot'],
 		);
 	});
@@ -193,7 +197,7 @@ describe('The recovery decision', () => {
 		const end = { part: 'wal', file: 'a.wal', offset: 9, message: 'Cut.', atEnd: true } as const;
 		const withEnd = (more: object) => ({ ...diskOf('b2', {}), damages: { count: 1, kept: [{ ...end, ...more }] } });
 		const waysWith = (disk: MemberDisk) =>
-			decide([host('h1', diskOf('a1', {})), host('h2', disk), gone('h3')]).ways.map(({ kind }) => kind);
+			decide([host('h1', diskOf('a1', {})), host('h2', disk), lost(gone('h3'))]).ways.map(({ kind }) => kind);
 		assert.deepEqual(waysWith(withEnd({})), ['start', 'force-new-cluster', 'restore-snapshot']);
 		assert.deepEqual(waysWith(withEnd({ isCut: true })), ['force-new-cluster', 'restore-snapshot']);
 		const [only] = decide([host('h2', withEnd({ isCut: true })), gone('h1'), gone('h3')]).ways;
@@ -228,7 +232,97 @@ describe('The recovery decision', () => {
 	});
 });
 
+describe('A member whose data is not known', () => {
+	const first = host('h1', diskOf('a1', {}));
+	const empty = (name: string) => host(name, undefined);
+
+	it('holds back a restore until it is declared lost', () => {
+		const hosts = [empty('h1'), empty('h2')];
+		assert.deepEqual(kindsOf(...hosts, gone('h3')), ['read-hosts']);
+		assert.match(decide([...hosts, gone('h3')]).withheld ?? '', /--lost h3$/);
+		const [way] = decide([...hosts, lost(gone('h3'))]).ways;
+		assert.deepEqual([way?.kind, way?.losses[1]], ['restore-snapshot', 'Not known: the data of h3 was not read.']);
+	});
+
+	it('holds back a new cluster only if its host responds', () => {
+		assert.deepEqual(kindsOf(first, gone('h2'), gone('h3')), ['force-new-cluster']);
+		for (const second of [
+			{ ...gone('h2'), responds: true },
+			{ ...empty('h2'), unread: 'I/O error' },
+		]) {
+			assert.deepEqual(kindsOf(first, second, gone('h3')), ['read-hosts']);
+			assert.deepEqual(kindsOf(first, lost(second), gone('h3')), ['force-new-cluster']);
+		}
+	});
+
+	it('no longer holds anything back if a copy of its files is added', () => {
+		const copy: Assessment = { host: { name: 'copy', folder: '/copy' }, certificates: [], disk: diskOf('b2', {}) };
+		const denied = { ...gone('h2'), responds: true };
+		assert.deepEqual(kindsOf(first, denied, copy, empty('cp-3')), ['force-new-cluster', 'restore-snapshot']);
+	});
+
+	it('is still used if it is declared lost and can be read', () => {
+		assert.equal(kindsOf(first, lost(host('h2', diskOf('b2', {}))), gone('h3'))[0], 'start');
+	});
+
+	it('is found in --initial-cluster if no database has a member list', () => {
+		const flags = { name: 'a', 'initial-cluster': 'a=http://a:2380,b=http://b:2380' };
+		const wiped = { ...empty('h1'), look: { hostname: 'a', supervisor: 'systemd', flags, tools: {} } } as Assessment;
+		const { ways, unlisted } = decide([wiped]);
+		assert.deepEqual([ways[0]?.kind, unlisted.map(({ name }) => name)], ['read-hosts', ['b']]);
+	});
+
+	it('is not replaced by a second entry for another member', () => {
+		const twice = host('again', { ...diskOf('a1', {}), document: 'again' });
+		assert.deepEqual(kindsOf(first, twice), ['force-new-cluster']);
+	});
+});
+
+describe('A voter that is not in the hosts file', () => {
+	const answering = (hasLeader: boolean, isRunning = false): Assessment => ({
+		...host('h1', diskOf('a1', {}), { isRunning }),
+		answers: [{ name: 'cp-2', url: 'https://10.0.0.2:2379', from: 'h1', hasLeader }],
+	});
+
+	it('prevents every recovery if it has a leader', () => {
+		assert.deepEqual(kindsOf(answering(true, true)), ['none-needed']);
+	});
+
+	it('counts as running if it answers, and must be read before its data is discarded', () => {
+		assert.equal(kindsOf(answering(false, true))[0], 'connect');
+		assert.deepEqual(kindsOf(answering(false)), ['read-hosts']);
+	});
+
+	it('must be stopped by hand, also if it is lost or its files are in a folder', () => {
+		const copy: Assessment = { host: { name: 'copy', folder: '/copy' }, certificates: [], disk: diskOf('b2', {}) };
+		const named: Assessment = { host: { name: 'cp-3', isLost: true }, unreachable: 'Lost.' };
+		const { unlisted, unread } = decide([host('h1', diskOf('a1', {})), copy, named]);
+		assert.deepEqual([unlisted.map(({ name }) => name), unread], [['cp-2', 'cp-3'], []]);
+	});
+});
+
+describe('A damaged database without a member list', () => {
+	it('is not that of a removed member, and does not hide the list of another', () => {
+		const damages = { count: 1, kept: [{ part: 'database', file: 'db', offset: 0, message: '' }] } as const;
+		const damaged = { ...diskOf('b2', { known: [], committed: 120, applied: 120, last: 120 }), damages };
+		const { ranking, ways } = decide([host('h1', diskOf('a1', {})), host('h2', damaged), gone('h3')]);
+		assert.deepEqual(
+			ranking[1]?.rank.obstacles.map(({ kind }) => kind),
+			['members-unknown', 'damaged'],
+		);
+		assert.deepEqual([ways[0]?.kind, ways[0]?.from], ['force-new-cluster', 'h1']);
+	});
+});
+
 describe('hosts.json', () => {
+	it('and the command line declare hosts and members lost', () => {
+		const file = parseHostsFile('[{"host": "a"}, {"host": "b"}, {"name": "c", "lost": true}]', 'hosts.json');
+		assert.deepEqual(
+			withLost(file, ['b', 'd']).hosts.map(({ name, isLost }) => `${name} ${isLost}`),
+			['a undefined', 'b true', 'c true', 'd true'],
+		);
+	});
+
 	it('supports all fields of etcd-recovery and separates secrets', () => {
 		const { hosts, secrets } = parseHostsFile(
 			JSON.stringify([

@@ -40,6 +40,23 @@ describe('An untrusted hosts.json', () => {
 		assert.equal(parseHostsFile(textOf(usual), 'hosts.json').hosts.length, 1);
 	});
 
+	it('is never quoted in an error, because it has passwords', () => {
+		for (const [text, place] of [
+			[`[{"host": "a",\n "password": 'hunter2'}]`, 'line 2, column 14'],
+			['[{"password": hunter2}]', 'line 1, column 15'],
+			['[{"password": "hunter2",}]', 'line 1, column 25'],
+			['[{"password": "hunter2', 'line 1, column 23'],
+		] as const) {
+			assert.throws(() => parseHostsFile(text, 'hosts.json'), { message: `hosts.json is not valid JSON: ${place}.` });
+		}
+	});
+
+	it('cannot name an option as its unit, a relative directory, or a text as lost', () => {
+		assert.throws(() => parseHostsFile(textOf({ unit: '-H x' }), 'hosts.json'), /name of a systemd service/);
+		assert.throws(() => parseHostsFile(textOf({ data_dir: 'etcd' }), 'hosts.json'), /absolute path/);
+		assert.throws(() => parseHostsFile(textOf({ lost: 'no' }), 'hosts.json'), /true or false/);
+	});
+
 	it('never starts ssh in an untrusted workspace', async () => {
 		setTrust(() => false);
 		try {

@@ -1,0 +1,34 @@
+import { ExpectedError } from '../../../base/errors.ts';
+import { readDisks } from '../../../storage/inspect/inspect-report.ts';
+import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
+import { decide, isRecovery, type Decision } from '../../recovery/decide.ts';
+import { isHostOf } from '../../recovery/stored-members.ts';
+import { askMembers } from './ask-members.ts';
+
+interface Seen {
+	readonly assessments: readonly Assessment[];
+	readonly decision: Decision;
+}
+
+/**
+ * If no host has a member list, decides again with that of the snapshot, whose other members may still run. Throws if the
+ * restore is no longer offered. The list of a snapshot that names none of the hosts is that of another cluster.
+ */
+export async function withSnapshotMembers<T extends Seen>(seen: T, path: string, signal: AbortSignal): Promise<T> {
+	if (seen.decision.comparison.members.length > 0) {
+		return seen;
+	}
+	const [disk] = await readDisks([path], signal);
+	const snapshotMembers = disk?.database?.members ?? [];
+	if (!seen.assessments.some(each => snapshotMembers.some(member => isHostOf(each, member)))) {
+		return seen;
+	}
+	const listed = seen.assessments.map(each => (isAssessed(each) ? { ...each, snapshotMembers } : each));
+	const assessments = await askMembers(listed, new Map(), undefined, signal);
+	const decision = decide(assessments);
+	const [first] = decision.ways;
+	if (first && !isRecovery(first)) {
+		throw new ExpectedError(first.reasons.join(' '));
+	}
+	return { ...seen, assessments, decision };
+}
