@@ -22,11 +22,11 @@ export interface CommandAccess {
 
 type Flags = Readonly<Record<string, string | boolean | undefined>>;
 
-/** Writes commands that connect as the diagnosis did. Without certificates on this machine, etcdctl runs in an etcd pod. */
+/** Writes commands that connect as the diagnosis did. If the cluster has etcd pods, etcdctl runs in one of them. */
 export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {}): CommandWriter {
 	const pods = etcdPodsIn(facts.pods?.objects ?? []);
 	const { caFile, certFile, keyFile, serverName, skipVerify, user: ownUser } = access.etcd ?? {};
-	const [firstPod] = access.etcd ? [] : pods;
+	const [firstPod] = pods;
 	const user = userFor(facts, ownUser);
 	const tls = { cacert: caFile, cert: certFile, key: keyFile, 'insecure-skip-tls-verify': skipVerify };
 	const isSecure = (facts.statuses ?? []).some(({ endpoint }) => endpoint.startsWith('https:'));
@@ -36,11 +36,16 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 				? t('Export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY with the paths of the CA and a client certificate.')
 				: undefined,
 		quorum({ args, endpoints = [] }) {
-			if (firstPod || endpoints.length === 0) {
+			// A plan reaches etcd pods by a port-forward, with certificates on this machine.
+			const through = firstPod && access.kubernetes;
+			if (endpoints.length === 0 || (firstPod && !(through && access.etcd))) {
 				return undefined;
 			}
 			const flags = {
-				...(access.connection === undefined ? { endpoints: endpoints.join(',') } : { connection: access.connection }),
+				endpoints: through || access.connection !== undefined ? undefined : endpoints.join(','),
+				connection: access.connection,
+				kubeconfig: through?.file,
+				context: through?.context,
 				...tls,
 				'server-name': serverName,
 				'passphrase-file': access.passphraseFile,
@@ -52,12 +57,13 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 			};
 			return commandOf(['quorum', ...args, ...wordsOf(flags)]);
 		},
-		etcdctl(call) {
+		etcdctl(call, isStopping) {
 			const [endpoint] = call.endpoints ?? [];
 			if (firstPod) {
 				const pod = pods.find(({ clientUrl }) => sameUrl(clientUrl, endpoint ?? '')) ?? firstPod;
 				// kubectl needs an API server, and thus etcd.
-				return inPod(call, pod, answersOf(facts.linearizableReads ?? []).length > 0 ? access.kubernetes : undefined);
+				const hasApiServer = !isStopping && answersOf(facts.linearizableReads ?? []).length > 0;
+				return inPod(call, pod, hasApiServer ? access.kubernetes : undefined);
 			}
 			const flags = {
 				// etcdctl has no flag for the server name.

@@ -25,6 +25,7 @@ import { addToHistory, readRunHistory } from './runs/run-history.ts';
 import { type Secrets, accessOf, clientsOf, endpointsOf, metricsUrls } from './connect.ts';
 import { votesOf } from '../etcd/analysis/votes.ts';
 import { commandWriter, type CommandAccess } from './command-writer.ts';
+import { quorum, respondingVoters } from '../etcd/causes/steps.ts';
 
 export interface DiagnoseOptions {
 	/** Time limit per member in milliseconds, without the metrics window. */
@@ -160,20 +161,23 @@ function* judging(collected: Collected, connection: Judged, options: Judging, ta
 				]),
 	];
 	const kubernetes = kubernetesStateOf(collected.facts);
+	const writer = commandWriter(collected.facts, options.access);
 	const about = {
 		name: connection.name,
 		takenAt,
 		notes,
 		causes: allCauses,
 		votes: votesOf(collected.facts),
-		writer: commandWriter(collected.facts, options.access),
+		writer,
 		changes: recentChangesOf(collected.facts),
 		...(state && { state }),
 		...(kubernetes && { kubernetes }),
 	};
 	yield* readingEvents(collected.facts.kubeEvents?.objects ?? []);
 	const report = yield* diagnosing(chosen, collected, options.settings, about);
-	return { collected, report: withHiddenEtcd(report, collected) };
+	const voters = respondingVoters({ statuses: collected.facts.statuses ?? [] });
+	const planOptions = writer.quorum(quorum(voters))?.replace(/^quorum /, '');
+	return { collected, report: withHiddenEtcd(planOptions ? { ...report, planOptions } : report, collected) };
 }
 
 /** If a provider manages etcd, checks of etcd do not apply. */

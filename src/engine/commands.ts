@@ -6,9 +6,15 @@ import type { ActionStep, Call, Step, Word } from '../model/action.ts';
 export interface CommandWriter {
 	/** Undefined if the program cannot connect from here. */
 	quorum(call: Call): string | undefined;
-	etcdctl(call: Call): { readonly command: string; readonly host?: string | undefined };
+	/** `isStopping`: the action stops members, so it cannot rely on an API server. */
+	etcdctl(call: Call, isStopping: boolean): { readonly command: string; readonly host?: string | undefined };
 	/** What the user must do before a command can connect. */
 	readonly preparation?: string | undefined;
+}
+
+interface Written {
+	readonly command: string | undefined;
+	readonly host?: string | undefined;
 }
 
 /** Quotes words for a POSIX shell. */
@@ -34,18 +40,19 @@ const withoutConnection: CommandWriter = {
 
 /** Writes the commands of an action. A plan that cannot connect is replaced by its steps. */
 export function writeSteps(steps: readonly Step[], writer: CommandWriter = withoutConnection): ActionStep[] {
-	const written = steps.flatMap(step => writeStep(step, writer));
+	const isStopping = steps.flatMap(step => [step, ...(step.byHand ?? [])]).some(({ kind }) => kind === 'stop');
+	const written = steps.flatMap(step => writeStep(step, call => writeCall(call, writer, isStopping)));
 	const connects = steps.some(({ calls = [] }) => calls.some(({ program }) => program !== 'host'));
 	return connects && writer.preparation !== undefined
 		? [{ kind: 'manual', text: writer.preparation }, ...written]
 		: written;
 }
 
-function writeStep({ calls = [], byHand, ...step }: Step, writer: CommandWriter): ActionStep[] {
-	const alternative = byHand?.flatMap(each => writeStep(each, writer));
+function writeStep({ calls = [], byHand, ...step }: Step, write: (call: Call) => Written): ActionStep[] {
+	const alternative = byHand?.flatMap(each => writeStep(each, write));
 	const commands: ActionStep[] = [];
 	for (const call of calls) {
-		const { command, host = step.host } = writeCall(call, writer);
+		const { command, host = step.host } = write(call);
 		if (command === undefined) {
 			// The editor can still open the plan.
 			return (alternative ?? []).map((each, index) => (index === 0 ? { ...each, repair: step.repair } : each));
@@ -62,15 +69,12 @@ function writeStep({ calls = [], byHand, ...step }: Step, writer: CommandWriter)
 	return calls.length === 0 ? [step] : commands;
 }
 
-function writeCall(
-	call: Call,
-	writer: CommandWriter,
-): { readonly command: string | undefined; readonly host?: string | undefined } {
+function writeCall(call: Call, writer: CommandWriter, isStopping: boolean): Written {
 	switch (call.program) {
 		case 'quorum':
 			return { command: writer.quorum(call) };
 		case 'etcdctl':
-			return writer.etcdctl(call);
+			return writer.etcdctl(call, isStopping);
 		case 'host':
 			return { command: commandOf(call.args) };
 	}

@@ -30,6 +30,8 @@ export interface Report {
 	readonly kubernetes?: KubernetesState;
 	/** The voters of etcd, by which `explain` orders actions. */
 	readonly votes?: readonly Vote[];
+	/** Options that connect the `quorum` commands in remedies to this cluster. */
+	readonly planOptions?: string;
 	/** Every cause that the facts prove. `explain` picks those that are shown. */
 	readonly causes?: readonly FoundCause[];
 	/** What changed shortly before the run, newest first. */

@@ -24,7 +24,7 @@ export function orderActions<T extends WithSteps>(actions: readonly T[], votes: 
 			next = helpful.find(each => !needsAll(each)) ?? helpful[0] ?? next;
 		}
 		rest.splice(rest.indexOf(next), 1);
-		ordered.push({ ...next, steps: guarded(next.steps, votes) });
+		ordered.push({ ...next, steps: guarded(withoutForcing(next.steps, votes), votes) });
 		next.steps
 			.flatMap(restoredBy)
 			.filter(isMissing)
@@ -39,6 +39,34 @@ function interruptedBy({ effect, members = [] }: ActionStep): readonly StepMembe
 
 function restoredBy({ effect, members = [] }: ActionStep): readonly StepMember[] {
 	return effect === 'interrupts' || effect === 'restores' ? members : [];
+}
+
+/** A flag that is left from a recovery takes effect at the next start. */
+function withoutForcing(steps: readonly ActionStep[], votes: readonly Vote[]): readonly ActionStep[] {
+	const started = steps.filter(({ kind }) => kind !== 'plan' && kind !== 'run').flatMap(restoredBy);
+	const forcing = votes.filter(({ id, isForcing }) => isForcing && started.some(member => member.id === id));
+	if (forcing.length === 0) {
+		return steps;
+	}
+	const text = t(
+		'Remove `--force-new-cluster` from the configuration of {0}. A start with it removes all other members.',
+		forcing.map(({ name }) => name).join(', '),
+	);
+	// A static pod restarts when its manifest changes.
+	return [
+		{
+			kind: 'manual',
+			text,
+			members: forcing.map(memberOf),
+			removeFlags: ['--force-new-cluster'],
+			effect: 'interrupts',
+		},
+		...steps,
+	];
+}
+
+function memberOf({ id, name, endpoint }: Vote): StepMember {
+	return { id, name, endpoint };
 }
 
 /** Follows the steps. Before one that would lose quorum, waits for the missing voters; if none is missing, warns. */
@@ -65,7 +93,10 @@ function guarded(steps: readonly ActionStep[], votes: readonly Vote[]): ActionSt
 			}
 			if (isAtRisk() && !isWarned) {
 				isWarned = true;
-				const onlyWay = t('Reads and writes fail while {0} is interrupted. There is no other way.', member.name);
+				const onlyWay =
+					step.effect === 'stops'
+						? t('Reads and writes fail until a later step starts enough voters. There is no other way.')
+						: t('Reads and writes fail during this step, because quorum needs every voter. There is no other way.');
 				step = { ...step, warning: step.warning === undefined ? onlyWay : `${step.warning} ${onlyWay}` };
 			}
 			states.set(member.id, after);
@@ -83,6 +114,6 @@ function waitFor(missing: readonly Vote[], interrupted: StepMember): ActionStep 
 			missing.map(({ name }) => name).join(', '),
 			interrupted.name,
 		),
-		members: missing.map(({ id, name, endpoint }) => ({ id, name, endpoint })),
+		members: missing.map(memberOf),
 	};
 }

@@ -17,7 +17,7 @@ export interface ServerHost {
 const instructions =
 	'Quorum finds out why an etcd cluster or a Kubernetes control plane does not work. All tools only read. ' +
 	'Start with diagnose; if no member responds, use inspect_files on data directories and logs. ' +
-	'Name the first cause and its action before anything else, and show commands that change a cluster to the user instead of running them.';
+	'Name the causes and their steps before anything else, in the given order and with their warnings. Show commands that change a cluster to the user instead of running them.';
 
 /**
  * Serves the tools over standard input and output until the client closes them. The tools have JSON Schemas of their own, so this

@@ -4,7 +4,11 @@ import { repairs, stepKinds, type ActionStep, type StepMember, type Vote } from 
 
 const member = { id: text, name: text, endpoint: text };
 
-export const voteShape = objectOf<Vote>()({ ...member, state: v.picklist(['votes', 'down', 'unknown']) });
+export const voteShape = objectOf<Vote>()({
+	...member,
+	state: v.picklist(['votes', 'down', 'unknown']),
+	isForcing: v.exactOptional(v.literal(true)),
+});
 
 const step = {
 	kind: v.picklist(stepKinds),

@@ -94,4 +94,6 @@ export function onHost(...args: readonly Word[]): Call {
 /** Whether a voter takes part in the quorum now. */
 export interface Vote extends StepMember {
 	readonly state: 'votes' | 'down' | 'unknown';
+	/** Its configuration has `--force-new-cluster`, so that a start removes all other members. */
+	readonly isForcing?: true;
 }

@@ -76,6 +76,7 @@ const report = objectOf<Report>()({
 	kubernetes: v.exactOptional(kubernetes),
 	causes: v.exactOptional(v.array(cause)),
 	votes: v.exactOptional(v.array(voteShape)),
+	planOptions: v.exactOptional(text),
 	changes: v.exactOptional(texts),
 	notes: texts,
 	crashed: v.exactOptional(texts),

@@ -67,8 +67,24 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 		shown.flatMap((each, index) => causeLines(each, index + 1, whenOf(each, report, explained), options)),
 		!options.details && more > 0 ? [t('{0} more causes. Use --details to list them.', more)] : [],
 		isQuiet ? [nothingFound(report)] : [...groupLines(risks, report, options), ...groupLines(hygiene, report, options)],
+		planOptionLines(report, explained, options),
 		unknown === 0 ? [] : options.details ? [t('Unknown:'), ...unknownLines(report)] : [unknownLine(unknown)],
 	];
+}
+
+/** Remedies of checks do not know the connection. */
+function planOptionLines(
+	{ planOptions }: Report,
+	{ causes, risks, hygiene }: Explained,
+	{ details }: TextOptions,
+): string[] {
+	const shown = details
+		? [...risks, ...hygiene]
+		: risks.filter(({ severity }) => severity === 'error' && causes.length === 0);
+	const hasCommand = shown.some(({ findings }) => findings.some(({ remedy }) => remedy.includes('`quorum ')));
+	return planOptions !== undefined && hasCommand
+		? [t('Add these options to a `quorum` command that changes this cluster:'), `  ${planOptions}`]
+		: [];
 }
 
 function unknownLine(count: number): string {

@@ -19,6 +19,8 @@ import { findingsIn } from './manifests.ts';
 import type { SessionRun } from './session.ts';
 import { clockTime } from './time.ts';
 import { levels } from './language/finding-diagnostics.ts';
+import { stepText } from '../engine/action-text.ts';
+import { causeOfFinding } from '../engine/cause-of-finding.ts';
 
 /** Delay between the last keystroke and the update. */
 const settleMs = 150;
@@ -84,8 +86,13 @@ export function editorLocationOf(run: SessionRun, finding: Finding): Location {
 }
 
 /** Contains the cluster and the time of the run, so it identifies a finding. */
-export function liveMessageOf({ source, report }: SessionRun, { message, remedy }: Finding): string {
-	return `${t('{0}: {1} ({2})', source.name, message, clockTime(report.takenAt))}\n${remedy}`;
+export function liveMessageOf({ source, report }: SessionRun, finding: Finding): string {
+	const [first, ...more] = causeOfFinding(report, finding)?.steps ?? [];
+	const advice = first ? [stepText(first), ...(first.commands ?? [])] : [finding.remedy];
+	if (more.length > 0) {
+		advice.push(t('The cluster page shows the next steps.'));
+	}
+	return `${t('{0}: {1} ({2})', source.name, finding.message, clockTime(report.takenAt))}\n${advice.join('\n')}`;
 }
 
 function diagnosticOf(run: SessionRun, finding: Finding, range: Range): Diagnostic {

@@ -19,6 +19,7 @@ export function votesOf({
 	memberLists = [],
 	metrics = [],
 	peerConnections = [],
+	manifests = [],
 }: Partial<Facts>): Vote[] {
 	const facts = { statuses, memberLists, metrics, peerConnections };
 	const voters = votersOf(facts);
@@ -26,7 +27,11 @@ export function votesOf({
 		// Without a member list, the endpoints are the best estimate.
 		return statuses.map(reply => ({ ...stepMember(reply), state: isDown(reply) ? 'down' : 'votes' }));
 	}
-	return voters.map(voter => ({ ...listedMember(voter.member), state: voteOf(voter, facts) }));
+	const forcing = manifests.filter(({ flags }) => /^(|1|t|true)$/i.test(flags['force-new-cluster'] ?? 'false'));
+	return voters.map(voter => {
+		const vote = { ...listedMember(voter.member), state: voteOf(voter, facts) };
+		return forcing.some(({ memberName = vote.name }) => memberName === vote.name) ? { ...vote, isForcing: true } : vote;
+	});
 }
 
 function voteOf({ member, state }: Voter, { statuses, metrics }: Pick<Facts, 'statuses' | 'metrics'>): Vote['state'] {

@@ -1,6 +1,6 @@
-import { currentMembers, isLeftover, ofCluster } from '../analysis/cluster.ts';
+import { currentMembers, isLeftover, labelOfMember, ofCluster } from '../analysis/cluster.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
-import { findingsAbout } from '../analysis/names.ts';
+import { findingsAbout, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
 import type { Member, Status } from '../../model/facts.ts';
@@ -8,8 +8,9 @@ import { sameUrl } from '../../model/members.ts';
 import { answersOf, silencesOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { listedMember } from '../analysis/votes.ts';
-import { compareData, replaceByHand } from './member-steps.ts';
-import { respondingVoters, restart, stop } from './steps.ts';
+import { compareData, replaceByHand, type MemberFacts } from './member-steps.ts';
+import { respondingVoters, start, stop } from './steps.ts';
+import type { Step } from '../../model/action.ts';
 
 /**
  * A data directory contains the ID of its member. With a copy of it, for example from a cloned machine, two processes have
@@ -32,7 +33,6 @@ export default cause({
 		for (const lost of members.filter(({ id }) => alive.every(({ answer }) => answer.memberId !== id))) {
 			const source = members.find(other => other.id !== lost.id && isCopied(other, lost, alive));
 			if (source) {
-				const asked = respondingVoters(facts).findLast(({ id }) => id !== source.id);
 				yield {
 					because: t('{0} was started with the data directory of another member', lost.name),
 					evidence: [
@@ -42,19 +42,7 @@ export default cause({
 							source.id,
 						),
 					],
-					action: [
-						stop([listedMember(lost)]),
-						compareData(listedMember(lost), asked, facts),
-						...replaceByHand(lost, facts, asked),
-						// It publishes its own name and client URLs again.
-						restart([
-							{
-								id: source.id,
-								name: t('the member at {0}', source.peerUrls.join(',')),
-								endpoint: source.peerUrls[0] ?? '',
-							},
-						]),
-					],
+					action: actionOf(lost, source, facts),
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['data-dir'], { memberName: lost.name }),
 					explains: findingsAbout(findings, [
@@ -76,4 +64,23 @@ function isCopied(other: Member, lost: Member, alive: readonly Answered<Status>[
 		(own.length > 0 && other.name === lost.name && other.clientUrls.some(url => has(lost, url))) ||
 		own.some(({ endpoint }) => has(lost, endpoint) && !has(other, endpoint))
 	);
+}
+
+/**
+ * Observed: the leader takes what the copy has confirmed for the progress of the source, which then panics at each start
+ * until there is a new term. The start also makes the source publish its own name and client URLs again.
+ */
+function actionOf(lost: Member, source: Member, facts: MemberFacts): Step[] {
+	// Both members can have the same name and client URLs in the list.
+	const copy = { ...listedMember(lost), name: labelOfMember(lost) };
+	const [peerUrl = ''] = source.peerUrls;
+	const original = { id: source.id, name: t('the member at {0}', peerUrl), endpoint: peerUrl };
+	const asked = respondingVoters(facts).findLast(({ id }) => id !== source.id);
+	const restarted = asked ? [original, asked] : [original];
+	return [
+		stop([copy, ...restarted]),
+		start(restarted, t('Start {0} again with the existing data.', namesOf(restarted.map(({ name }) => name)))),
+		compareData(copy, asked, facts),
+		...replaceByHand(lost, facts, asked, copy),
+	];
 }

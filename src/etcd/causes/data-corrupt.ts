@@ -65,14 +65,13 @@ function actionOf(member: StepMember, isRefused: boolean, facts: MemberFacts): S
 		return [compareAllHosts()];
 	}
 	const saved = [member, asked].map(each => saveSnapshot(each, facts.now));
+	if (hasMoreData(member, facts, 2)) {
+		const rest = members.filter(each => each !== listed);
+		return [...saved, ...keepOneMember(listed, rest, facts, isRefused)];
+	}
+	// A member that missed deletions also has more keys.
 	if (hasMoreData(member, facts)) {
-		const steps = keepOneMember(
-			listed,
-			members.filter(each => each !== listed),
-			facts,
-			saved,
-		);
-		return isRefused ? [...steps, disarmByHand([member])] : steps;
+		return [...saved, compareAllHosts()];
 	}
 	const compare = compareData(member, asked, facts);
 	const byHand = replaceByHand(listed, facts, asked);

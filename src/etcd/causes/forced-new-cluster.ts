@@ -43,7 +43,7 @@ export default cause({
 		const uptime = page && uptimeMs(newestOf(page), facts.now);
 		const contents = contentsInWords([alone], facts);
 		const compare = t(
-			'Compare the data of {0} with {1}. If {1} has all data that you need, and was left alone on purpose, stop here: move the data of the others aside and add them with `quorum member add`.',
+			'Compare the data of {0} with {1}. If {1} has all data that you need, and was left alone on purpose, stop here: move the data of the others aside and add them with `quorum member add NAME PEER-URL`.',
 			asked.name,
 			alone.name,
 		);
@@ -64,7 +64,9 @@ export default cause({
 				start(others, t('Start {0} with the existing data.', names)),
 				// In a cluster of two, the other member has no quorum to replace this one.
 				others.length === 1
-					? manual(t('If that gives no quorum, run `quorum recover assess` to find the newest data.'))
+					? manual(
+							t('If that gives no quorum, run `quorum recover assess --hosts hosts.json` to find the newest data.'),
+						)
 					: {
 							...replacePlan(alone, others, [
 								removeByHand(alone, asked),

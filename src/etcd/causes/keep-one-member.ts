@@ -3,22 +3,16 @@ import { manual, type Step } from '../../model/action.ts';
 import type { Member } from '../../model/facts.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { identityOf, joinByHand, joinFlags, moveDataAside, type MemberFacts } from './member-steps.ts';
-import { restart, start, stop } from './steps.ts';
+import { disarmByHand, restart, start, stop } from './steps.ts';
 
-/** Builds the cluster again from the only member that has the data. The others keep theirs in a snapshot and on disk. */
-export function keepOneMember(
-	kept: Member,
-	others: readonly Member[],
-	facts: MemberFacts,
-	saved: readonly Step[],
-): Step[] {
+/** Builds the cluster again from the only member that has the data. The others keep theirs on disk. */
+export function keepOneMember(kept: Member, others: readonly Member[], facts: MemberFacts, hasAlarm: boolean): Step[] {
 	const source = listedMember(kept);
 	const force = '--force-new-cluster';
 	return [
-		...saved,
 		manual(
 			t(
-				'Compare the snapshots with `quorum inspect`. Continue only if {0} has the data that you need. Stop all clients, such as API servers, until the last step is done.',
+				'Compare the snapshots with `quorum inspect FILE`. Continue only if {0} has the data that you need; otherwise replace {0}. Stop all clients, such as API servers, until the last step is done.',
 				source.name,
 			),
 		),
@@ -28,7 +22,13 @@ export function keepOneMember(
 			setFlags: [force],
 			warning: t('Writes that only the other members have are no longer in the cluster.'),
 		}),
-		restart([source], { removeFlags: [force] }),
+		restart([source], {
+			removeFlags: [force],
+			warning: t(
+				'Reads and writes fail during this step. With the flag, a later restart would remove all other members.',
+			),
+		}),
+		...(hasAlarm ? [disarmByHand([source])] : []),
 		...others.flatMap((member, index) =>
 			joinByHand(
 				listedMember(member),

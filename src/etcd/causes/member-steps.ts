@@ -133,8 +133,12 @@ export function othersThan(member: StepMember, facts: MemberFacts): StepMember[]
 }
 
 /** Gives a stopped member the data of the others. */
-export function replaceByHand(listed: Member, facts: MemberFacts, asked: StepMember | undefined): Step[] {
-	const member = listedMember(listed);
+export function replaceByHand(
+	listed: Member,
+	facts: MemberFacts,
+	asked: StepMember | undefined,
+	member = listedMember(listed),
+): Step[] {
 	const others = currentMembers(facts).filter(({ id }) => id !== listed.id);
 	return [
 		{ ...removeByHand(member, asked), needsAllVoters: true },
@@ -168,11 +172,11 @@ export function stopAndReplace(listed: Member, facts: MemberFacts): Step[] {
 	];
 }
 
-/** Whether the member has clearly more data than all others. A few writes pass between their responses. */
-export function hasMoreData(member: StepMember, facts: MemberFacts): boolean {
+/** Whether the member has more than `factor` times the data of each other one. Some writes pass between their responses. */
+export function hasMoreData(member: StepMember, facts: MemberFacts, factor = 1.1): boolean {
 	const own = contentsAt(member.endpoint, facts);
 	const others = othersThan(member, facts).flatMap(({ endpoint }) => contentsAt(endpoint, facts) ?? []);
-	const isMore = (mine = 0, theirs = Infinity) => mine > 1.1 * theirs + 10;
+	const isMore = (mine = 0, theirs = Infinity) => mine > factor * theirs + (theirs === 0 ? 0 : 10);
 	return (
 		own !== undefined &&
 		others.length > 0 &&
@@ -184,7 +188,7 @@ export function hasMoreData(member: StepMember, facts: MemberFacts): boolean {
 export function compareAllHosts(): Step {
 	return manual(
 		t(
-			'Stop all clients, and remove no member and no data yet. Compare the data directories of all members with `quorum recover assess` or `quorum inspect`, and recover from the one that has the data.',
+			'Stop all clients, and remove no member and no data yet. Compare the data directories of all members with `quorum recover assess --hosts hosts.json` or `quorum inspect PATH`, and recover from the one that has the data.',
 		),
 	);
 }

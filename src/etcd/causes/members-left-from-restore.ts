@@ -10,6 +10,7 @@ import { t } from '../../base/localize.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Facts, Member } from '../../model/facts.ts';
 import { etcdctl, respondingVoters, restart, start, stop } from './steps.ts';
+import { listedMember } from '../analysis/votes.ts';
 
 const alwaysExplained: readonly string[] = [
 	'etcd/member-name-ambiguous',
@@ -71,20 +72,28 @@ function isNewer(version: string): boolean {
 function actionOf(left: readonly Member[], areVoters: boolean, facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
 	const voters = respondingVoters(facts);
 	const members = currentMembers(facts).filter(({ id }) => left.every(each => each.id !== id));
+	if (areVoters) {
+		// The member that was upgraded last does not respond, so it is not known yet which of its two entries is old.
+		const all = [...new Map(members.map(member => [member.peerUrls.join(), listedMember(member)])).values()];
+		return [
+			stop(all),
+			start(all, t('Start all members again with their data, which restores quorum.'), { version: '3.6' }),
+			manual(t('Remove no member yet. Diagnose again for the steps that remove the old members.')),
+		];
+	}
 	// The entries of a member that is down cannot be told apart, and it would panic when it returns.
 	if (members.some(({ id }) => voters.every(voter => voter.id !== id))) {
 		return [manual(t('Remove no member yet. Start all members, and diagnose again with all their endpoints.'))];
 	}
-	const steps: Step[] = [];
-	if (areVoters) {
-		steps.push(stop(voters), start(voters, t('Start all members again, which restores quorum.'), { version: '3.6' }));
-	}
 	const flag = '--snapshot-count';
-	steps.push(restart(voters, { setFlags: [`${flag}=1`] }), restart(voters, { removeFlags: [flag] }), {
-		kind: 'run',
-		text: t('Remove the members from before the restore. Upgrade to etcd 3.7 only after that.'),
-		warning: t('Without both restarts of every member, this crashes etcd 3.6.'),
-		calls: left.map(({ id }) => etcdctl(voters.at(-1), 'member', 'remove', id)),
-	});
-	return steps;
+	return [
+		restart(voters, { setFlags: [`${flag}=1`] }),
+		restart(voters, { removeFlags: [flag] }),
+		{
+			kind: 'run',
+			text: t('Remove the members from before the restore. Upgrade to etcd 3.7 only after that.'),
+			warning: t('Without both restarts of every member, this crashes etcd 3.6.'),
+			calls: left.map(({ id }) => etcdctl(voters.at(-1), 'member', 'remove', id)),
+		},
+	];
 }

@@ -82,8 +82,10 @@ const largestQuotaBytes = 8 * GiB;
 function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: boolean, facts: Known): Step[] {
 	const largest = Math.max(...sizes.map(({ quotaBytes }) => quotaBytes));
 	const disarm = isReached ? [disarmPlan(facts)] : [];
-	const raise = (members: readonly StepMember[], bytes: number) =>
-		restart(members, { setFlags: [`--quota-backend-bytes=${bytes}`] });
+	const raise = (members: readonly StepMember[], bytes: number): Step => ({
+		...restart(members, { setFlags: [`--quota-backend-bytes=${bytes}`] }),
+		repair: 'free-space',
+	});
 	if (full.every(({ quotaBytes }) => quotaBytes < largest)) {
 		const smaller = sizes.filter(({ quotaBytes }) => quotaBytes < largest);
 		return [

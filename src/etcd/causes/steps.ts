@@ -76,7 +76,10 @@ export function restart(members: readonly StepMember[], change: Change = {}): St
 	const text =
 		members.length === 1
 			? t('Restart etcd on {0}.', names(members))
-			: t('Restart etcd on {0}, one at a time. Wait until each one has joined again.', names(members));
+			: t(
+					'Restart etcd on {0}, one at a time. If the cluster has quorum, wait until each one has joined again.',
+					names(members),
+				);
 	return { ...change, kind: 'restart', text: [text, ...changeText(change)].join(' '), members, effect: 'interrupts' };
 }
 

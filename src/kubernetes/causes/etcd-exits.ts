@@ -2,19 +2,22 @@ import { etcdPodsIn } from '../analysis/etcd-pods.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { plain } from '../../base/plain.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { exitReasonIn } from '../../logs/exit-reasons.ts';
+import { exitReasonIn, type ExitReason } from '../../logs/exit-reasons.ts';
 import { t } from '../../base/localize.ts';
-import { manual } from '../../model/action.ts';
-import { stepMember } from '../../etcd/analysis/votes.ts';
+import { manual, type ManualStep, type Step } from '../../model/action.ts';
+import { listedMember } from '../../etcd/analysis/votes.ts';
+import { currentMembers } from '../../etcd/analysis/cluster.ts';
+import { quorumOf, votersOf } from '../../etcd/analysis/quorum.ts';
+import { stopAndReplace, type MemberFacts } from '../../etcd/causes/member-steps.ts';
 
 /** The last log lines of a member contain the reason for its exit. */
 export default manualCause({
 	id: 'kubernetes/etcd-exits',
 	title: 'etcd does not run on a node',
-	needs: ['pods', 'podLogs'],
-	uses: ['statuses'],
+	needs: ['pods', 'podLogs', 'now'],
+	uses: ['statuses', 'memberLists', 'metrics', 'manifests'],
 	explains: nodeSymptoms,
-	*find({ pods, podLogs, statuses = [] }, findings) {
+	*find({ pods, podLogs, ...facts }, findings) {
 		for (const { namespace, name, node, memberName } of etcdPodsIn(pods.objects)) {
 			const lines = podLogs.filter(log => log.pod === name && log.namespace === namespace).flatMap(log => log.lines);
 			const reason = exitReasonIn(lines, memberName || node);
@@ -22,12 +25,7 @@ export default manualCause({
 				yield {
 					because: reason.because,
 					evidence: [t('Log of {0}: {1}', name, plain(reason.line, 200))],
-					action: [
-						manual(reason.action, {
-							members: statuses.filter(reply => reply.memberName === memberName).map(stepMember),
-							effect: 'restores',
-						}),
-					],
+					action: actionOf(reason, memberName, { statuses: [], memberLists: [], ...facts }),
 					impact: 'redundancy',
 					anchor: { kind: 'flag', component: 'etcd', flags: ['data-dir'], member: memberName },
 					explains: findings.filter(finding => aboutNode(finding, node)),
@@ -36,3 +34,18 @@ export default manualCause({
 		}
 	},
 });
+
+/** A member can only be replaced while the others have quorum. */
+function actionOf({ action, needsReplacement }: ExitReason, name: string, facts: MemberFacts): ManualStep[] {
+	const listed = currentMembers(facts).find(member => member.name === name);
+	const voters = votersOf(facts);
+	const others = voters.filter(({ member, state }) => state === 'answered' && member.id !== listed?.id);
+	return listed && needsReplacement && others.length >= quorumOf(voters.length)
+		? stopAndReplace(listed, facts).map(asManual)
+		: [manual(action, { members: listed && [listedMember(listed)], effect: 'restores' })];
+}
+
+/** Only a log shows this cause, so a person decides on each step. */
+function asManual(step: Step): ManualStep {
+	return { ...step, kind: 'manual' };
+}

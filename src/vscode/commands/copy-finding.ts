@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../find-finding.ts';
 import { dayAndTime } from '../time.ts';
+import { adviceFor } from '../../engine/cause-of-finding.ts';
 
 /** Copies a finding, or several of the same check, as a short text for a chat or an issue; returns it. */
 export default async function copyFinding(app: App, from?: unknown, ...keys: readonly unknown[]): Promise<string> {
@@ -16,7 +17,7 @@ export default async function copyFinding(app: App, from?: unknown, ...keys: rea
 	const text = [
 		`**${finding.title}** (${run.source.name}, ${dayAndTime(run.report.takenAt)})`,
 		...findings.map(({ message }) => message),
-		...[...new Set(findings.map(({ remedy }) => remedy))].map(remedy => `→ ${remedy}`),
+		...[...new Set(findings.map(each => adviceFor(run.report, each)))].map(remedy => `→ ${remedy}`),
 		[...places, finding.check].join(' · '),
 	].join('\n');
 	await env.clipboard.writeText(text);

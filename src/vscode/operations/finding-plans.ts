@@ -1,8 +1,9 @@
 import { t } from '../../base/localize.ts';
-import { findingKey, type Finding, type Subject } from '../../model/finding.ts';
+import type { Finding, Subject } from '../../model/finding.ts';
 import type { SessionRun, Source } from '../session.ts';
 import type { Operation } from './cluster-operations.ts';
-import { explain, type ExplainedCause } from '../../engine/explain.ts';
+import { causeOfFinding } from '../../engine/cause-of-finding.ts';
+import type { ExplainedCause } from '../../engine/explain.ts';
 import { repairs as allRepairs, type Repair } from '../../model/action.ts';
 
 /** Plans by the ID of the check or cause that they fix. */
@@ -37,8 +38,7 @@ export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 's
 
 /** If a cause explains the finding, its action decides: the plan of the check alone can do harm. */
 export function repairOfFinding({ source, report }: Pick<SessionRun, 'source' | 'report'>, finding: Finding) {
-	const key = findingKey(finding);
-	const cause = explain(report).causes.find(({ findings }) => findings.some(each => findingKey(each) === key));
+	const cause = causeOfFinding(report, finding);
 	if (cause) {
 		return repairOfCause(source, cause);
 	}

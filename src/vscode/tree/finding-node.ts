@@ -9,6 +9,7 @@ import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
+import { adviceFor } from '../../engine/cause-of-finding.ts';
 
 /** A finding; a click opens its line in a file, or else the status document. */
 export class FindingNode implements TreeNode {
@@ -31,7 +32,7 @@ export class FindingNode implements TreeNode {
 	}
 
 	item(): TreeItem {
-		const { message, remedy, severity, check } = this.finding;
+		const { message, severity, check } = this.finding;
 		const { source, report } = this.run;
 		const member = report.members.find(each => isAboutMember(this.finding, each));
 		// The address of a member would hide the rest; the tooltip has it.
@@ -46,7 +47,7 @@ export class FindingNode implements TreeNode {
 			description: this.#namesCluster ? `${source.name}: ${rest}` : rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
-				`→ ${remedy}`,
+				`→ ${adviceFor(this.run.report, this.finding)}`,
 				`${check}, ${source.name}, ${asOf(report.takenAt)}`,
 			].join('\n\n'),
 			icon: severityIcon(severity),

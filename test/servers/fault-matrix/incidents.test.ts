@@ -69,7 +69,7 @@ async function assertReport(incident: Incident, cluster: Cluster, happened: Happ
 	advises.forEach(advice => assert.match(stdout.replace(/\s+/g, ' '), advice));
 	// Commands are not wrapped. A procedure with many steps needs more than a screen.
 	const lines = stdout.trimEnd().split('\n');
-	const prose = lines.filter(line => !/^ +(quorum|etcdctl|env|mv) /.test(line));
+	const prose = lines.filter(line => !/^ +((quorum|etcdctl|env|mv) |`--initial-cluster=)/.test(line));
 	const steps = report.causes.flatMap(each => each.steps).length;
 	assert.ok(prose.length <= 25 + 4 * Math.max(0, steps - 1) && prose.every(line => line.length <= 100), shown);
 	assert.doesNotMatch(shown, /secret-of-/);
@@ -79,11 +79,13 @@ async function assertReport(incident: Incident, cluster: Cluster, happened: Happ
 
 async function assertCure(report: JsonReport, cluster: Cluster, happened: Happened, usesPlans: boolean): Promise<void> {
 	const operator = new Operator(cluster, happened, usesPlans);
-	for (const { steps } of report.causes) {
-		await operator.follow(steps);
+	const args = [...argumentsFor(cluster, happened), ...(happened.args ?? []), '--window', '500ms'];
+	await operator.follow(report.causes.flatMap(({ steps }) => steps));
+	if (happened.diagnosesAgain) {
+		await Promise.all(cluster.members.map(member => member.ready()));
+		await operator.follow((await diagnose(args)).report.causes[0]?.steps ?? []);
 	}
 	await assertKeysAndWrites(cluster, happened.rootFlags ?? []);
-	const args = [...argumentsFor(cluster, happened), ...(happened.args ?? []), '--window', '500ms'];
 	const deadline = Date.now() + 30_000;
 	let left = report.causes;
 	while (left.length > 0) {

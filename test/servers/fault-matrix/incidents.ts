@@ -277,6 +277,7 @@ export const stories: readonly Story[] = [
 						if (member !== cluster.members.at(-1)) await member.ready();
 					}
 					await settle(3000);
+					return { diagnosesAgain: true };
 				},
 				cause: 'etcd/members-left-from-restore',
 				says: /^Reads and writes fail because etcd 3\.7 counts members from before a restore as voters/,

@@ -34,6 +34,8 @@ export interface Happened {
 	readonly env?: NodeJS.ProcessEnv;
 	/** Flags of etcdctl with which the test reads and writes. */
 	readonly rootFlags?: readonly string[];
+	/** The action ends with another diagnosis, whose action must also be followed. */
+	readonly diagnosesAgain?: true;
 	/** What a person does for the first manual step. */
 	byHand?(): Promise<void> | void;
 	/** Undoes what the next incident does not expect. */

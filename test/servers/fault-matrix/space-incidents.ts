@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { startCluster, type Cluster } from '../../support/etcd-cluster.ts';
 import { fillUp, followerOf, rootPassword, untilPeerIsLost, type Story } from './scene.ts';
 
@@ -86,12 +85,11 @@ export const spaceStories: readonly Story[] = [
 					return {
 						args: ['--user', 'app:secret-of-app'],
 						rootFlags: [`--user=root:${rootPassword}`],
-						end: () => assert.equal(cluster.member(0).lastValueOf('--auto-compaction-retention'), '1h'),
 					};
 				},
 				cause: 'etcd/space-used-up',
 				says: /^Writes fail because the database of m0 has reached its space quota of 16 MiB \(NOSPACE\)/,
-				advises: [/--user=root/, /There is no other way/],
+				advises: [/--user=root/, /--auto-compaction-retention=1h/, /There is no other way/],
 				folds: ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
 			},
 		],

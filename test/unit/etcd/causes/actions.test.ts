@@ -90,6 +90,17 @@ describe('Commands of actions', () => {
 			stepOf({ kubernetes: { context: 'prod' } })?.commands?.join() ?? '',
 			/^kubectl --context=prod --namespace=kube-system exec etcd-cp-1 --container=etcd -- etcdctl --endpoints=\S+ --cacert=\S+ --cert=\S+ --key=\S+ alarm disarm$/,
 		);
+		assert.match(
+			stepOf({ kubernetes: { context: 'prod' }, etcd: { caFile: 'ca' } })?.commands?.join() ?? '',
+			/^quorum alarm disarm --context=prod --cacert=ca /,
+		);
+		const stopping = commandsOf({ ...differs, pods: facts.pods }, { kubernetes: {} }).filter(each =>
+			each.includes('etcdctl'),
+		);
+		assert.deepEqual(
+			stopping.map(command => command.split(' ')[0]),
+			['crictl', 'crictl'],
+		);
 		assert.equal(stepOf({})?.host, 'cp-1');
 		assert.match(
 			stepOf({})?.commands?.join() ?? '',
@@ -111,6 +122,20 @@ describe('Commands of actions', () => {
 		const words = spawnSync('sh', ['-c', `printf '%s\\n' ${add}`], { encoding: 'utf8' }).stdout.split('\n');
 		assert.equal(words[4], name);
 		assert.ok(toText(reportOf(facts), { details: true }).includes(` ${add}\n`));
+	});
+
+	it('in remedies get the options of the connection once', () => {
+		const text = toText(
+			reportOf({
+				snapshots: [],
+				statuses: each(index => statusOf(index, { isLearner: index === 2 })),
+				memberLists: each(() =>
+					memberListOf({ members: [memberOf(0), memberOf(1), memberOf(2, { isLearner: true })] }),
+				),
+			}),
+			{ details: true },
+		);
+		assert.match(text, /that changes this cluster:\n {2}--endpoints=\S+ --cluster=\w+ --unlock\n/);
 	});
 
 	it('do not run while a variable is not set', () => {
@@ -152,6 +177,27 @@ describe('Members that respond are not taken for the truth', () => {
 		const [cause] = causesOf({ statuses: except(statuses, 1, old) });
 		assert.equal(cause?.cause, 'etcd/own-cluster');
 		assert.match(cause.action, /^By hand: Stop all clients, and remove no member and no data yet/);
+	});
+});
+
+describe('A stopped member', () => {
+	it('is not started with --force-new-cluster', () => {
+		const down = {
+			statuses: except(statuses, 2, refused(2)),
+			linearizableReads: except(reads, 2, refused(2)),
+			peerConnections: withoutPeer(ids[2]),
+		};
+		const firstStepWith = (value: string) => {
+			const spec = {
+				document: 'etcd.yaml',
+				component: 'etcd',
+				memberName: 'm2',
+				flags: { 'force-new-cluster': value },
+			};
+			return causesOf({ ...down, manifests: [spec] })[0]?.steps[0]?.text ?? '';
+		};
+		assert.match(firstStepWith('true'), /^Remove `--force-new-cluster` from the configuration of m2/);
+		assert.match(firstStepWith('false'), /^Start m2 again/);
 	});
 });
 
