@@ -80,8 +80,8 @@ function guarded(steps: readonly ActionStep[], votes: readonly Vote[]): ActionSt
 		return possible.length >= quorum && possible.some(each => each.id === id) && others.length < quorum;
 	};
 	const result: ActionStep[] = [];
-	let isWarned = false;
 	for (let step of steps) {
+		let isWarned = false;
 		const after = step.effect === 'stops' ? 'stopped' : 'votes';
 		for (const member of step.effect ? (step.members ?? []) : []) {
 			const isAtRisk = () => step.effect !== 'restores' && losesQuorum(member);

@@ -9,6 +9,7 @@ import { exceptOthersDown } from '../analysis/names.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { joinFlags } from './member-steps.ts';
 import { etcdctl, quorum, respondingVoters, start } from './steps.ts';
+import { silencesOf } from '../../model/reply.ts';
 
 /** A new voter counts for quorum at once: `member add` on a single member stops it until the second one has started. */
 export default cause({
@@ -20,6 +21,9 @@ export default cause({
 		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
 		const added = currentMembers(facts).filter(member => !isStarted(member));
 		const attendance = attendanceOf(votersOf(facts));
+		// The list has no client URL of a new member, so the endpoint of no member can be its one.
+		const unlisted = silencesOf(facts.statuses).filter(({ memberId }) => memberId === undefined);
+		const own = unlisted.length <= added.length ? unlisted : [];
 		for (const listed of added) {
 			const { id, peerUrls, isLearner } = listed;
 			const member = listedMember(listed);
@@ -46,7 +50,7 @@ export default cause({
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster']),
 				explains: isDecisive
-					? exceptOthersDown(findings, [{ memberId: id, endpoint: member.endpoint }])
+					? exceptOthersDown(findings, [{ memberId: id, endpoint: member.endpoint }, ...own])
 					: findings.filter(({ subject }) => subject.kind === 'member' && subject.id === id),
 			};
 		}

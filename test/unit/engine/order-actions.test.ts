@@ -62,6 +62,11 @@ describe('The order of actions', () => {
 		assert.equal(ordered([{ steps }], votes(5)), 'stop 0, restart 1');
 	});
 
+	it('warns at each step that interrupts the only voter', () => {
+		const steps = [step('plan', 'interrupts', 0), step('restart', 'interrupts', 0)];
+		assert.equal(ordered([{ steps }], votes(1)), 'plan 0!, restart 0!');
+	});
+
 	it('starts a voter before a plan that needs all of them', () => {
 		const replace = { steps: [{ ...step('plan', 'interrupts', 3), needsAllVoters: true }] };
 		assert.equal(ordered([replace, start(4)], votes(5, 2)), 'start 4; plan 3');
