@@ -113,8 +113,10 @@ function candidatesOf(
 		each => ('unit' in each ? each.unit === defaultUnit : each.name === 'etcd'),
 	];
 	const left = rules.reduce(narrow, [...units, ...pods]);
-	// For one data directory, all describe the same member.
-	return left.every(each => each.dataDir === left[0]?.dataDir) ? narrow(left, isInUse).slice(0, 1) : left;
+	// For one data directory, all describe the same member. If a unit and a pod compete for it, stopping one starts the other.
+	const isContested = new Set(left.filter(isInUse).map(each => 'unit' in each)).size > 1;
+	const isOneMember = left.every(each => each.dataDir === left[0]?.dataDir);
+	return isOneMember && !isContested ? narrow(left, isInUse).slice(0, 1) : left;
 }
 
 function narrow<T>(all: readonly T[], keep: (each: T) => boolean): T[] {

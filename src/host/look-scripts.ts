@@ -19,7 +19,7 @@ for p in /proc/[0-9]*; do
 			put "process $n" <"$p/cmdline"
 			tr '\\0' '\\n' <"$p/environ" | grep '^ETCD_' | put "variables $n"
 			readlink "$p/cwd" | put "directory $n"
-			fd=$(ls -l "$p/fd" | sed -n 's,.* \\([0-9][0-9]*\\) -> .*/snap/db\\( (deleted)\\)\\{0,1\\}$,\\1,p' | head -n 1)
+			fd=$(ls -l "$p/fd" | sed -n -e 's/ (deleted)$//' -e 's,.* \\([0-9][0-9]*\\) -> .*/snap/db$,\\1,p' | head -n 1)
 			[ -z "$fd" ] || stat -L -c %d:%i "$p/fd/$fd" | put "database $n" ;;
 	esac
 done

@@ -10,6 +10,7 @@ import { serviceOf } from './systemd-unit.ts';
 
 /** A manifest that starts etcd. */
 export interface EtcdPod extends EtcdSetup {
+	/** With its namespace, unless that is `kube-system`. */
 	readonly name: string;
 	readonly image: string;
 	readonly manifest: { readonly path: string; readonly text: string; readonly isLive: boolean };
@@ -19,7 +20,7 @@ const words = v.nullish(v.array(v.pipe(v.unknown(), v.transform(String))), []);
 const optionalText = v.nullish(v.string());
 
 const podSchema = v.object({
-	metadata: v.nullish(v.object({ name: optionalText })),
+	metadata: v.nullish(v.object({ name: optionalText, namespace: optionalText })),
 	spec: v.object({
 		containers: v.array(
 			v.object({
@@ -154,8 +155,10 @@ export function podOf(facts: HostFacts, path: string, text: string, folder: stri
 		return { path: absolutePath(mountPath), hostPath: volume && absolutePath(`${volume}/${below}`) };
 	});
 	const setup = setupOf(facts, { args, variables, mounts, directory: container.workingDir ?? undefined });
+	const name = pod.metadata?.name ?? 'etcd';
+	const namespace = pod.metadata?.namespace ?? 'kube-system';
 	const own = {
-		name: pod.metadata?.name ?? 'etcd',
+		name: namespace === 'kube-system' ? name : `${namespace}/${name}`,
 		image: container.image ?? '',
 		manifest: { path, text, isLive: isLive(path, folder) },
 	};

@@ -138,6 +138,7 @@ describe('Untidy hosts with static pods', function () {
 
 	it('follow staticPodPath and hostPath, and notice a process that uses other files', async () => {
 		const path = '/etc/pods/etcd.yaml';
+		await cluster.crash('cp-1');
 		await cluster.hosts.run(
 			'cp-1',
 			`mkdir /etc/pods; cp -a /var/lib/etcd /var/lib/restored; echo 'staticPodPath: /etc/pods' >/var/lib/kubelet/config.yaml

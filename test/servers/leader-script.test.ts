@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import { run } from '../../scripts/setup/exec.mjs';
 import { leaderScript } from '../../src/host/leader.ts';
+import { probeMembers } from '../../src/host/node/collect.ts';
+import { localShell } from '../../src/host/node/shell.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
 describe('the script that asks a host whether its cluster has quorum', () => {
@@ -22,5 +24,25 @@ describe('the script that asks a host whether its cluster has quorum', () => {
 		while (/^etcd_network_active_peers.* 1$/m.test(await metrics())) await setTimeout(100);
 		assert.match(await metrics(), /^etcd_server_has_leader 1$/m);
 		assert.equal(await valueOf(1), '');
+	});
+});
+
+describe('A host that asks other members with TLS', () => {
+	it('uses its peer certificate if its server certificate is not valid for clients', async () => {
+		const cluster = await startCluster({ size: 1, tls: { server: { usages: ['serverAuth'] } } });
+		try {
+			assert.ok(cluster.pki);
+			const { ca, server, peer } = cluster.pki;
+			const ask = (flags: Record<string, string>) => {
+				const look = { hostname: 'a', supervisor: 'none', flags, tools: {}, hasApiServer: false } as const;
+				return probeMembers(localShell('a', AbortSignal.timeout(30_000)), look, cluster.endpoints);
+			};
+			const flags = { 'trusted-ca-file': ca.cert, 'cert-file': server.cert, 'key-file': server.key };
+			assert.deepEqual(await ask(flags), []);
+			const [answer] = await ask({ ...flags, 'peer-cert-file': peer.cert, 'peer-key-file': peer.key });
+			assert.equal(answer?.[1].hasLeader, true);
+		} finally {
+			await cluster.close();
+		}
 	});
 });

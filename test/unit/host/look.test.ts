@@ -154,6 +154,18 @@ describe('Among several etcd on a host', () => {
 		assert.deepEqual([look.manifest?.path, look.liveManifests], ['/root/etcd.yaml', []]);
 	});
 
+	it('a pod of the same name in another namespace is no copy', () => {
+		const other = podOf({ hostPath: '/shop' }).replace('"metadata":{', '"metadata":{"namespace":"shop",');
+		const look = lookOf({ [live]: podOf({}), 'file /etc/kubernetes/manifests/shop.yaml': other });
+		assert.deepEqual([look.liveManifests?.length, look.unclear], [1, undefined]);
+	});
+
+	it('a running unit and a live manifest for one directory are not understood', () => {
+		const both = { [live]: podOf({}), 'unit etcd.service': own('var/lib/etcd') };
+		assert.equal(lookOf(both).supervisor, 'static-pod');
+		assert.match(lookOf({ ...both, 'main etcd.service': 'MainPID=7' }).unclear ?? '', /Several etcd/);
+	});
+
 	it('the unit of an unused package is ignored', () => {
 		assert.equal(lookOf({ 'unit etcd.service': debian, 'moved /root/etcd.yaml': podOf({}) }).supervisor, 'static-pod');
 	});
