@@ -3,7 +3,7 @@ export const removed = '(removed)';
 const secretEnding =
 	/(?:pass(?:word|wd|phrase)|pwd|(?<![a-z])pass|secret|token|credentials?|signature|authorization|cookie|(?:api|access|account|secret|certificate|priv(?:ate)?|encryption)[-_]?key|key[-_]?data|^sig)(?:[-_]?(?:data|value|b64|base64|\d{1,3}))?$/i;
 /** Variables have the word at any place: `SECRET_KEY_BASE`. */
-const secretInside = /[Pp]ass(?:word|wd|phrase)|PASS(?:WORD|WD|PHRASE)|(?:^|_)(?:SECRET|TOKEN)_/;
+const secretInside = /[Pp]ass(?:word|wd|phrase)|PASS(?:WORD|WD|PHRASE)|(?:^|[._])(?:SECRET|TOKEN|CREDENTIALS?)_/;
 const aboutSecret = /(?:file|path|dir|name|namespace|ref|ttl|type|policy|authentication|auth|prompts?|stdin)$/i;
 /** The URL of etcd's discovery service ends with a token, and these users include a password. */
 const secretOfEtcd = /(?:^|\.)(?:(?:etcd_)?discovery(?:[-_](?:user|url))?|etcdctl_user)$/i;

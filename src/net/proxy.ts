@@ -5,6 +5,7 @@ import { connect as connectTls } from 'node:tls';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { detailsOf } from '../base/node/errors.ts';
+import { removed } from '../base/secrets.ts';
 import type { Dial } from './access.ts';
 import { ProbeError } from './silence.ts';
 
@@ -91,8 +92,10 @@ export function dialThrough(proxy: string): Dial {
 	};
 }
 
+/** Without an @, the login can be anywhere in the text, as in `host:port:user:password`. */
 function withoutUser(proxy: string): string {
-	return proxy.replace(/^(\w+:\/\/)?.*@/s, '$1');
+	const address = proxy.replace(/^(\w+:\/\/)?.*@/s, '$1');
+	return /^(?:\w+:\/\/)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?\/?$/i.test(address) ? address : removed;
 }
 
 async function openProxy(url: URL, signal: AbortSignal): Promise<Socket> {

@@ -106,7 +106,14 @@ describe('Removing secrets from a text', () => {
 	});
 
 	it('uses the same names for texts as for flags, variables and fields', () => {
-		for (const name of ['Authorization', 'client-key-data', 'ETCDCTL_USER', 'ETCD_S3_ACCESS_KEY', 'privateKey']) {
+		for (const name of [
+			'Authorization',
+			'client-key-data',
+			'ETCDCTL_USER',
+			'ETCD_S3_ACCESS_KEY',
+			'privateKey',
+			'GCP_CREDENTIALS_JSON',
+		]) {
 			assert.ok(isSecretName(name), name);
 			assert.equal(withoutSecretsIn(`${name}=CANARY`), `${name}=(removed)`);
 			assert.ok(isSecretPath(`/app/${name}/1`), name);

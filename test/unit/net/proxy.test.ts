@@ -123,6 +123,12 @@ describe('A proxy', () => {
 			}
 		}
 		assert.throws(() => dialThrough(`bob:12/canary@${address}`), /percent-encoded/);
+		for (const proxy of [`${address}:bob:canary`, `http://bob:canary%40${address}`, 'bob:canary']) {
+			assert.throws(
+				() => dialThrough(proxy),
+				({ message }: Error) => /is invalid/.test(message) && !/canary/.test(message),
+			);
+		}
 	});
 
 	for (const scheme of ['http', 'https', 'socks5']) {
