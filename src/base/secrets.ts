@@ -88,8 +88,8 @@ export function lineCleaner(): (line: string) => string {
 /** What can be between a name and its value. Quotes can be escaped several times. */
 const separators = [
 	// A pair in YAML, JSON, or a struct of Go: `name: DB_PASSWORD`, then `value: …`.
-	/\\{0,7}["']?,?\s{0,80}\\{0,7}"?[vV]alue\\{0,7}"?: {0,8}/y,
-	/\\{0,7}["']?[ \t]{0,40}(?:=>?|:)[ \t]{0,40}/y,
+	/(?<=\w)\\{0,7}["']?,?\s{0,80}\\{0,7}"?[vV]alue\\{0,7}"?: {0,8}/y,
+	/(?<=\w)\\{0,7}["']?[ \t]{0,40}(?:=>?|:)[ \t]{0,40}/y,
 ];
 /** A flag and its value can also be two words, two lines of a script, or two items of a list. */
 const afterFlag = /\\{0,7}["'], ?\s{0,80}|["']?\r?\n {0,80}- | {1,8}\\\r?\n\s{0,80}| {1,8}/y;

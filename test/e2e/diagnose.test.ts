@@ -101,13 +101,15 @@ describe('A window with a faulty cluster', () => {
 			readdirSync(folder).filter(name => readFileSync(join(folder, name), 'utf8').includes('CorruptCheck'));
 		await window.runCommand('Quorum: Show Report');
 		const card = webviewOf(window).locator('.card', { hasText: 'Data corruption checks are disabled' });
-		if (await card.locator('> summary').count()) await card.locator('> summary').click();
+		// The card is collapsed only if the report has a cause.
+		await card.evaluate(element => element.setAttribute('open', ''));
 		await card.getByRole('link', { name: /Change \d Files/ }).click();
 		const preview = window.page.locator('.bulk-edit-panel');
-		await preview.getByText('Change one member at a time').waitFor();
+		const row = preview.locator('.monaco-list-row', { hasText: 'etcd-cp-2.yaml' });
+		await row.waitFor();
 		await window.screenshot('change-files');
 		assert.deepEqual(changed(), []);
-		await preview.locator('.monaco-list-row', { hasText: 'etcd-cp-2.yaml' }).locator('input').check();
+		await row.locator('.edit-checkbox').click();
 		await preview.getByRole('button', { name: 'Apply' }).click();
 		await notification(window, /Changed: manifests.etcd-cp-2\.yaml\. /);
 		for (const deadline = Date.now() + 30_000; changed().length === 0 && Date.now() < deadline;) {

@@ -27,11 +27,7 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	// Offsets must be those of the editor, which can use another encoding.
 	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
 	const edit = new WorkspaceEdit();
-	const preview = {
-		needsConfirmation: true,
-		label: t('Change one member at a time'),
-		description: t('Saving a live manifest restarts its pod. Auto Save saves at once.'),
-	};
+	const preview = { needsConfirmation: true, label: finding.title };
 	for (const { path, edits } of proposedChanges(finding, parseFiles(texts))) {
 		const document = documents.get(path);
 		for (const { start, end, text } of edits) {
@@ -43,6 +39,12 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	if (edit.size === 0) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
+	// The preview shows no label unless the user groups it by type.
+	void window.showWarningMessage(
+		t(
+			'In the preview, choose one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
+		),
+	);
 	await workspace.applyEdit(edit);
 	const changed = texts
 		.filter(({ path, text }) => (documents.get(path)?.getText() ?? text) !== text)

@@ -12,8 +12,8 @@ const kept = `apiServer:
   extraArgs:
   - name: event-ttl
     value: 3h
-  - name: token-auth-file
-    value: /etc/tokens
+  - name: oidc-client-secret
+    value: one
 apiVersion: kubeadm.k8s.io/v1beta4
 caCertificateValidityPeriod: 87600h0m0s
 clusterName: kubernetes
@@ -58,7 +58,7 @@ describe('kubernetes/kubeadm-file-differs', () => {
 			'apiServer:',
 			'  timeoutForControlPlane: 4m0s',
 			'  certSANs: [b.example, "a.example"]',
-			'  extraArgs: {event-ttl: 3h, token-auth-file: /etc/other}',
+			'  extraArgs: {event-ttl: 3h, oidc-client-secret: other}',
 			'networking: {serviceSubnet: "${SERVICES}"}',
 		);
 		assert.deepEqual(messagesFor(same), []);
