@@ -16,7 +16,7 @@ export function applyCommands(objects: readonly Restored[]): string[] {
 		return [];
 	}
 	const manager = objects.some(({ object }) => isOfHelm(object)) ? 'helm' : 'quorum';
-	const apply = `kubectl apply --server-side --field-manager ${manager} -f FILE`;
+	const apply = shellCommand(['kubectl', 'apply', '--server-side', '--field-manager', manager, '-f', 'FILE']);
 	const definitions = objects.filter(({ object }) => object.kind === 'CustomResourceDefinition');
 	const names = definitions.map(({ object }) => `crd/${object.metadata.name}`);
 	const isTwice = names.length > 0 && objects.some(({ adjustments }) => adjustments.apiVersion !== undefined);

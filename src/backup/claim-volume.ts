@@ -86,7 +86,7 @@ function classOf(object: KubeObject): string {
 }
 
 /** Where the data is: the volume source, and the nodes of a local one. */
-function storageOf(volume: KubeObject): string {
+export function storageOf(volume: KubeObject): string {
 	const source = jsonEntriesOf(volume, 'spec').filter(
 		([name, value]) => jsonEntriesOf(value).length > 0 && name !== 'capacity' && name !== 'claimRef',
 	);

@@ -13,6 +13,7 @@ export type Reason =
 	| 'deleted-earlier'
 	| 'created-later'
 	| 'grants-access'
+	| 'blocks-requests'
 	| 'finished'
 	| 'volume-deleted'
 	| 'exists'
@@ -23,6 +24,9 @@ export interface LeftOut {
 	readonly label: string;
 	readonly reason: Reason;
 }
+
+/** Deleting one of these is the usual cure if its pods are gone. */
+const interceptors = /^(\w+(Configuration|Binding)\.admissionregistration|APIService\.apiregistration)\.k8s\.io$/;
 
 /** What shows whether restoring an object gives access to someone who still exists. */
 export interface Access {
@@ -47,6 +51,13 @@ export function reasonToLeaveOut(deleted: DeletedObject, access: Access): Reason
 	}
 	if (groupKindOf(object) === 'PersistentVolume' && !isRetained(object)) {
 		return 'volume-deleted';
+	}
+	// A kubelet registers its node again. The old pod CIDR can belong to another node by now.
+	if (['Node', 'CSINode.storage.k8s.io'].includes(groupKindOf(object))) {
+		return 'recreated';
+	}
+	if (timing === undefined && interceptors.test(groupKindOf(object))) {
+		return 'blocks-requests';
 	}
 	return timing === undefined && grantsAccess(object, access) ? 'grants-access' : undefined;
 }
@@ -84,10 +95,11 @@ export function reasonsInWords(): Readonly<Record<Reason, string>> {
 		unreadable: t('cannot be read'),
 		hidden: t('the values of Secrets are hidden'),
 		'not-served': t('its stored version is not served and cannot be converted'),
-		'other-volume': t('the name of its volume now belongs to other storage'),
+		'other-volume': t('the volume of that name may be other storage'),
 		'deleted-earlier': t('deleted before its namespace or definition'),
 		'created-later': t('created after its namespace or definition was deleted'),
 		'grants-access': t('grants access that may have been revoked on purpose'),
+		'blocks-requests': t('can block requests, and may have been removed on purpose'),
 		finished: t('finished, and would run again'),
 		'volume-deleted': t('its reclaim policy deletes the data'),
 		exists: t('exists, and is not replaced'),
@@ -96,12 +108,19 @@ export function reasonsInWords(): Readonly<Record<Reason, string>> {
 	};
 }
 
+const mostListed = 30;
+
+export function listOf(labels: readonly string[]): string {
+	const listed = labels.slice(0, mostListed).join(', ');
+	return labels.length > mostListed ? t('{0} and {1} more', listed, labels.length - mostListed) : listed;
+}
+
 /** One sentence for each reason, the most serious first. What controllers create again is counted by kind. */
 export function leftOutInWords(leftOut: readonly LeftOut[]): string[] {
 	return Object.entries(reasonsInWords()).flatMap(([reason, words]) => {
 		const labels = leftOut.filter(each => each.reason === reason).map(({ label }) => label);
 		const kinds = [...Map.groupBy(labels, label => label.split('/')[0])].map(([kind, all]) => `${all.length} ${kind}`);
 		const named = reason === 'recreated' ? kinds : labels;
-		return labels.length > 0 ? [t('Left out ({0}): {1}.', words, named.join(', '))] : [];
+		return labels.length > 0 ? [t('Left out ({0}): {1}.', words, listOf(named))] : [];
 	});
 }

@@ -41,13 +41,17 @@ export function lifetimesOf(history: KeptHistory, key: string): Lifetime[] {
 
 function freedLifetime(history: KeptHistory, key: string, present: Lifetime | undefined): Lifetime | undefined {
 	const all = history.changesWithFreed(key);
-	const freed = all.filter(change => !change.isTombstone && !present?.changes.includes(change));
-	if (freed.length === 0) {
+	const [newest] = present?.changes ?? [];
+	if (all.length === (present?.changes.length ?? 0)) {
 		return undefined;
 	}
+	const created = newest ? history.read(key, newest).createRevision : Infinity;
+	const freed = all.filter(({ isTombstone, main }) => !isTombstone && main < created);
 	const uidOf = (change: KeptChange | undefined) => change && storedObject(history.read(key, change)).metadata?.uid;
-	const own = uidOf(present?.changes[0]);
-	const last = present ? own && freed.find(change => (uidOf(change) ?? own) !== own) : freed[0];
+	// For a change in the WAL, `created` can be too late. Only the UID shows another object.
+	const own = freed.length > 0 ? uidOf(newest) : undefined;
+	const isOther = (change: KeptChange | undefined) => !present || (own !== undefined && (uidOf(change) ?? own) !== own);
+	const last = isOther(freed.at(-1)) ? freed.find(isOther) : undefined;
 	if (!last) {
 		return undefined;
 	}
@@ -93,7 +97,7 @@ export function versionBefore(history: KeptHistory, { key, changes }: Lifetime, 
 }
 
 /** The last version of the object that a key had at a revision. */
-export function objectAt(history: KeptHistory, key: string, revision: number): StoredVersion | undefined {
+export function objectAt(history: KeptHistory, key: string, revision: number): (StoredVersion & Version) | undefined {
 	const lifetime = lifetimesOf(history, key).findLast(
 		({ end, isCompacted }) => (end ?? (isCompacted ? history.oldest : Infinity)) > revision,
 	);

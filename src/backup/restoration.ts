@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
 import { itemsOf, numberOf, objectLabel, referenceOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { isAccountToken, type Adjustments } from './applicable.ts';
-import { claimOfVolume, volumeOfClaim, type Release, type Volumes } from './claim-volume.ts';
+import { claimOfVolume, storageOf, volumeOfClaim, type Release, type Volumes } from './claim-volume.ts';
 import { creationRank } from './creation-order.ts';
 import type { LeftOut } from './left-out.ts';
 import type { StoredVersion } from './lifetimes.ts';
@@ -104,8 +104,20 @@ function claimOf(claim: Candidate, { volumes }: Surroundings): Restored[] | 'oth
 	}
 }
 
-function otherOf(candidate: Candidate, { definitions, services }: Surroundings): Restored[] | 'not-served' {
+function otherOf(
+	candidate: Candidate,
+	{ definitions, services, volumes }: Surroundings,
+): Restored[] | 'not-served' | 'exists' {
 	const { object, definition } = candidate;
+	if (groupKindOf(object) === 'PersistentVolume') {
+		// With two volumes for the same storage, two claims would write to it.
+		const isTaken = volumes.present?.some(
+			each => labelOf(each) !== labelOf(object) && storageOf(each) === storageOf(object),
+		);
+		return isTaken
+			? 'exists'
+			: [unchanged(candidate, t('Check that its storage still exists, and that no other cluster uses it.'))];
+	}
 	if (definition) {
 		const present = definitions.get(definition.object.metadata.name);
 		const adjustments = servingOf(object, present ?? definition.object);

@@ -113,7 +113,7 @@ async function printList(deletions: Deletions): Promise<void> {
 	if (found.length > 0) {
 		notify(
 			t('Print one as YAML: quorum undelete {0} KIND NAMESPACE/NAME', shellCommand([backup.path])),
-			t('To restore them, run this command again with --apply --unlock. It shows a plan first.'),
+			t('To restore an object or a --namespace, add --apply --unlock. You approve a plan first.'),
 		);
 	}
 }

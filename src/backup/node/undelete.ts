@@ -4,7 +4,7 @@ import { finish } from '../../base/node/yielding.ts';
 import { objectLabel, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { creationRank } from '../creation-order.ts';
 import { deletedObjects, type DeletedObject } from '../deleted-objects.ts';
-import { reasonToLeaveOut, type LeftOut, type Reason } from '../left-out.ts';
+import { listOf, reasonToLeaveOut, type LeftOut, type Reason } from '../left-out.ts';
 import { objectAt } from '../lifetimes.ts';
 import { definitionKey, type RegistryKey } from '../registry-key.ts';
 import { labelOf, type Candidate } from '../restoration.ts';
@@ -18,6 +18,8 @@ export interface Wanted {
 	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. An object that is named is never left out. */
 	readonly name?: string | undefined;
 	readonly namespace?: string | undefined;
+	/** Only this CustomResourceDefinition and its objects. */
+	readonly definition?: string | undefined;
 	/** Also what controllers create again, such as pods of a Deployment. */
 	readonly all: boolean;
 	/** The objects of this revision, instead of the deleted ones. */
@@ -38,6 +40,8 @@ export interface Deletion {
 	readonly isGone: boolean;
 	/** Whether another object has its name at the end of the backup. */
 	readonly existsAgain: boolean;
+	/** Whether it was not deleted with a namespace or definition, as far as the backup shows. */
+	readonly isAlone: boolean;
 	/** Why it is not restored. */
 	readonly reason: Reason | undefined;
 	/** Undefined if the object cannot be read; `label` gives the reason. */
@@ -89,6 +93,7 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 			...{ parts, revision, isCompacted, existsAgain, reason },
 			time: times.timeOf(revision),
 			isGone: each.deletedAt !== undefined,
+			isAlone: each.timing === undefined,
 			candidate: isUnreadable(object) ? undefined : candidateOf(backup, each, object),
 		};
 	});
@@ -102,11 +107,21 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 function candidateOf({ history, root }: OpenBackup, deleted: DeletedObject, object: KubeObject): Candidate {
 	const { key, revision, isCompacted, hasSuccessor, parts } = deleted;
 	const volume = parts.builtIn?.kind === 'PersistentVolumeClaim' ? textOf(object, 'spec', 'volumeName') : undefined;
+	const former = volume ? objectAt(history, `${root}persistentvolumes/${volume}`, revision) : undefined;
 	return {
 		...{ key, revision, object, isCompacted, hasSuccessor },
 		definition: parts.definition ? objectAt(history, definitionKey(root, parts.definition), revision) : undefined,
-		volume: volume ? objectAt(history, `${root}persistentvolumes/${volume}`, revision) : undefined,
+		// A later volume of that name was never the claim's.
+		volume:
+			former &&
+			(former.createRevision < (deleted.deletedAt ?? Infinity) || claimUidOf(former.object) === object.metadata.uid)
+				? former
+				: undefined,
 	};
+}
+
+function claimUidOf(volume: KubeObject): string | undefined {
+	return textOf(volume, 'spec', 'claimRef', 'uid');
 }
 
 export function fullNameOf({
@@ -121,7 +136,10 @@ function labelOfDeleted({ object, parts }: DeletedObject): string {
 	return objectLabel({ apiVersion: '', kind, name: fullNameOf(parts) });
 }
 
-function isWanted(key: RegistryKey, { name, namespace }: Wanted): boolean {
+function isWanted(key: RegistryKey, { name, namespace, definition }: Wanted): boolean {
+	if (definition !== undefined) {
+		return (key.builtIn?.kind === 'CustomResourceDefinition' ? key.name : key.definition) === definition;
+	}
 	const own = key.builtIn?.kind === 'Namespace' ? key.name : key.namespace;
 	return (name === undefined || fullNameOf(key) === name) && (namespace === undefined || own === namespace);
 }
@@ -192,6 +210,18 @@ export function hintsOf({ found, wanted, backup, cluster }: Deletions): string[]
 	const hints = backup.damages.map(({ file, message }) =>
 		t('Objects may be missing: {0} is damaged. {1}', file, message),
 	);
+	const alone = found.filter(({ isAlone, reason, existsAgain }) => isAlone && !reason && !existsAgain);
+	if (name === undefined && alone.length > 1) {
+		hints.push(
+			t(
+				'Deleted one by one, possibly on purpose: {0}. To leave one out, use --exclude.',
+				listOf(alone.map(({ label }) => label)),
+			),
+		);
+	}
+	if (name !== undefined && found.some(({ parts }) => parts.builtIn?.kind === 'CustomResourceDefinition')) {
+		hints.push(t('This is the definition without its objects. For these, run the command without KIND and NAME.'));
+	}
 	const earlier = found.filter(({ reason, isCompacted }) => reason === 'deleted-earlier' && !isCompacted);
 	if (earlier.length > 0) {
 		hints.push(t('To restore an object that was left out, name it. For all objects of an earlier moment, use --at.'));

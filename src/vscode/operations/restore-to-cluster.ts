@@ -63,6 +63,9 @@ export async function restoreToCluster(app: App, what: unknown, context: unknown
 }
 
 function wantedFor({ parts }: Deletion): Wanted {
+	if (parts.builtIn?.kind === 'CustomResourceDefinition') {
+		return { definition: parts.name, all: false };
+	}
 	return parts.builtIn?.kind === 'Namespace'
 		? { namespace: parts.name, all: false }
 		: { kind: parts.definition ?? parts.plural, name: fullNameOf(parts), all: false };

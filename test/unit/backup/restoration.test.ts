@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { parseAllDocuments } from 'yaml';
 import { manifestsOf } from '../../../src/backup/node/manifests.ts';
-import { findDeletions, type Wanted } from '../../../src/backup/node/undelete.ts';
+import { findDeletions, hintsOf, type Wanted } from '../../../src/backup/node/undelete.ts';
 import { keyParser } from '../../../src/backup/registry-key.ts';
 import { RevisionTimes } from '../../../src/backup/revision-times.ts';
 import type { KeptHistory } from '../../../src/storage/format/kept-history.ts';
@@ -19,9 +19,13 @@ function historyOf(writes: readonly Write[]): KeptHistory {
 		isTombstone: !value,
 	}));
 	const changes = (key: string) => all.filter(each => each.key === key).reverse();
-	const read = (_: string, { value, main }: (typeof all)[number]) => ({
+	const createdAt = (key: string, revision: number) => {
+		const own = changes(key).filter(({ main }) => main <= revision);
+		return own.find((_, at) => own[at + 1]?.isTombstone ?? true)?.main;
+	};
+	const read = (key: string, { value, main }: (typeof all)[number]) => ({
 		value: Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)),
-		createRevision: main,
+		createRevision: createdAt(key, main),
 		modRevision: main,
 	});
 	const names = [...new Set(all.map(({ key }) => key))].sort();
@@ -68,7 +72,7 @@ async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}) 
 	return {
 		labels,
 		of: (label: string) => objects[labels.indexOf(label)],
-		said: [...warnings, ...instructions].join('\n'),
+		said: [...warnings, ...hintsOf(deletions), ...instructions].join('\n'),
 	};
 }
 
@@ -155,6 +159,22 @@ describe('which deleted objects are restored', () => {
 			/revoked on purpose\): Secret\/kube-system\/join, ClusterRole\/admin, RoleBinding\/n\/user, RoleBinding\/n\/ci\./,
 		);
 		assert.deepEqual((await undelete(writes, { kind: 'rolebinding', name: 'n/user' })).labels, ['RoleBinding/user']);
+	});
+
+	it('brings back no webhook or node with other objects, and says that these may have been deleted on purpose', async () => {
+		const keys = ['validatingwebhookconfigurations/dead', 'minions/retired', 'configmaps/n/a', 'deployments/n/b'];
+		const { labels, said } = await undelete(deleted(...keys.map(key => put(key))));
+		assert.deepEqual(labels, ['ConfigMap/a', 'Deployment/b']);
+		assert.match(said, /can block requests.*: ValidatingWebhookConfiguration\/dead\./);
+		assert.match(said, /possibly on purpose: ConfigMap\/n\/a, Deployment\/n\/b\./);
+	});
+
+	it('takes one definition with its objects', async () => {
+		const writes = deleted(definition([v1]), custom('a'), put('configmaps/n/b'));
+		assert.deepEqual((await undelete(writes, { definition: 'jobs.x.io' })).labels, [
+			'CustomResourceDefinition/jobs.x.io',
+			'Job/a',
+		]);
 	});
 
 	it('runs no finished work again', async () => {
@@ -307,13 +327,26 @@ describe('the volume of a restored claim', () => {
 		});
 	}
 
+	it('is not a later one of that name, if the backup no longer has the old one', async () => {
+		const { labels } = await undelete([...deletion([claim]), volume('own', {})], { namespace: 'n' });
+		assert.deepEqual(labels, ['Namespace/n']);
+	});
+
+	it('does not come back next to another volume for the same storage', async () => {
+		const { labels } = await undelete([
+			...deleted(retained, volume('spare', {})),
+			volume('next', { nfs: { path: 'own' } }),
+		]);
+		assert.deepEqual(labels, ['PersistentVolume/spare']);
+	});
+
 	it('is not other storage under the same name', async () => {
 		const other = volume('own', { nfs: { path: 'payroll' } }, { uid: 'other' });
 		const { labels, said } = await undelete([retained, ...deletion([claim]), ...gone(retained), other], {
 			namespace: 'n',
 		});
 		assert.deepEqual(labels, ['Namespace/n']);
-		assert.match(said, /belongs to other storage\): PersistentVolumeClaim\/n\/data/);
+		assert.match(said, /may be other storage\): PersistentVolumeClaim\/n\/data/);
 	});
 });
 

@@ -115,7 +115,7 @@ function otherClusterWarning({ cluster: backup }: Deletions, { name, id }: PlanC
 	// Without the permission to read kube-system, the ID is the URL.
 	return own === undefined || id.includes('://')
 		? t(
-				'It is unknown whether {0} is the cluster of the backup: the namespace kube-system cannot be read in both.',
+				'It is unknown whether {0} is the cluster of the backup: the namespace kube-system cannot be read in one of them.',
 				name,
 			)
 		: t('{0} is not the cluster of the backup: its ID is {1}, that of the backup is {2}.', name, id, own);
@@ -153,10 +153,10 @@ async function findMissing(deletions: Deletions, live: LiveObjects, isOwnCluster
 		}
 		leftOut.push({ label, reason: 'exists' });
 		const [old, now] = [each.object, present].map(object => textOf(object, 'spec', 'volumeName'));
-		if (old !== now && each.release) {
+		if (old !== undefined && old !== now && each.loss === undefined) {
 			losses.push(
 				t(
-					'{0} exists without its data, which is on the volume {1}. To use that, stop its pods, delete the claim, and restore again.',
+					'{0} exists without its data, which is on the volume {1}. To use that volume, copy what the claim has now, delete the claim, and restore again. Deleting it can delete its present volume.',
 					label,
 					old ?? '',
 				),
@@ -173,8 +173,8 @@ async function readSurroundings(
 	live: LiveObjects,
 	canRestore: boolean,
 ): Promise<Surroundings> {
-	const listFor = async (needs: string, kind: string) =>
-		candidates.some(({ object }) => object.kind === needs) ? live.list({ apiVersion: 'v1', kind }) : [];
+	const listFor = async (kind: string) =>
+		candidates.some(({ object }) => object.kind.startsWith(kind)) ? live.list({ apiVersion: 'v1', kind }) : [];
 	const definitions = new Map<string, KubeObject>();
 	const stored = new Map(
 		candidates.flatMap(({ definition }) => (definition ? [[definition.object.metadata.name, definition.object]] : [])),
@@ -192,8 +192,8 @@ async function readSurroundings(
 			definitions.set(name, present);
 		}
 	}
-	const volumes = { present: await listFor('PersistentVolumeClaim', 'PersistentVolume'), canRestore };
-	return { volumes, services: (await listFor('Service', 'Service')) ?? [], definitions };
+	const volumes = { present: await listFor('PersistentVolume'), canRestore };
+	return { volumes, services: (await listFor('Service')) ?? [], definitions };
 }
 
 /** A dry run stores nothing, so it cannot judge an object that needs an earlier one of the plan. */
