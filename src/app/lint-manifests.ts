@@ -1,3 +1,4 @@
+import { withTriedFixes } from '../config/lint/fix-files.ts';
 import { lintParsed } from '../config/lint/lint.ts';
 import type { Workspace } from '../config/lint/place.ts';
 import { readCertificateFiles } from '../config/node/certificate-files.ts';
@@ -36,7 +37,7 @@ export async function withLint(
 ): Promise<Report> {
 	const certificateFiles = await readCertificateFiles(certificatePathsOf(set), paths, signal);
 	const options = { settings: defaultSettings, targets: {}, now: report.takenAt, certificateFiles };
-	const linted = lintParsed(set.files, options).report;
+	const linted = withTriedFixes(lintParsed(set.files, options), options).report;
 	const errors = linted.verdicts.flatMap(each => (linted.crashed?.includes(each.check) ? [each] : errorsOf(each)));
 	const merged = { ...report, verdicts: [...errors, ...report.verdicts] };
 	if (linted.crashed) {

@@ -19,7 +19,11 @@ export function ofCluster<T>(replies: readonly Reply<T>[], statuses: Facts['stat
  * that of the member with the highest applied index. Empty if there is no list.
  */
 export function currentMembers({ statuses, memberLists }: About): readonly Member[] {
-	const lists = answersOf(ofCluster(memberLists, statuses));
+	const all = answersOf(ofCluster(memberLists, statuses));
+	// A member that lost its data, or was forced into a new cluster, lists only itself, in any term.
+	const lists = all.some(({ answer }) => answer.members.length > 1)
+		? all.filter(({ answer }) => answer.members.length > 1)
+		: all;
 	const leads = ({ answer }: (typeof ranked)[number]) => Number(answer.leaderId === answer.memberId);
 	const ranked = answersOf(ofCluster(statuses, statuses));
 	ranked.sort(

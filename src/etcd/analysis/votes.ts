@@ -34,7 +34,16 @@ export function votesOf({
 	});
 }
 
-function voteOf({ member, state }: Voter, { statuses, metrics }: Pick<Facts, 'statuses' | 'metrics'>): Vote['state'] {
+function voteOf(
+	{ member, state }: Voter,
+	{ statuses, memberLists, metrics }: Pick<Facts, 'statuses' | 'memberLists' | 'metrics'>,
+): Vote['state'] {
+	// A member that lists only itself has a leader, but in a cluster of its own.
+	const lists = answersOf(memberLists);
+	const isAlone = lists.some(({ memberId, answer }) => memberId === member.id && answer.members.length === 1);
+	if (isAlone && lists.some(({ answer }) => answer.members.length > 1)) {
+		return 'down';
+	}
 	if (state === 'answered' || state === 'leaderless') {
 		return state === 'answered' ? 'votes' : 'down';
 	}

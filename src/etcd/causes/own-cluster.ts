@@ -4,11 +4,21 @@ import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
 import { clusterIdOf, sameUrl } from '../../model/members.ts';
-import type { Facts, From, Status } from '../../model/facts.ts';
+import type { Facts, From, Member, Status } from '../../model/facts.ts';
 import { answersOf, silencesOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { listedMember } from '../analysis/votes.ts';
-import { compareAllHosts, contentsInWords, hasMoreData, othersThan, stopAndReplace } from './member-steps.ts';
+import {
+	compareAllHosts,
+	contentsAt,
+	contentsInWords,
+	hasMoreData,
+	othersThan,
+	stopAndReplace,
+	type MemberFacts,
+} from './member-steps.ts';
+import { manual, type Step, type StepMember } from '../../model/action.ts';
+import { stop } from './steps.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 
@@ -41,9 +51,6 @@ export default cause({
 				const name = place.name || nameOf(from);
 				const member = { ...listedMember(place), endpoint: from.endpoint };
 				const others = othersThan(member, facts);
-				// Members that lost their data together form the larger cluster. Without quorum, no member can be replaced.
-				const isReplaceable =
-					!hasMoreData(member, facts) && findings.every(({ check }) => check !== 'etcd/quorum-lost');
 				yield {
 					because:
 						clusterId === judged
@@ -55,7 +62,7 @@ export default cause({
 							: t('{0} responds with cluster ID {1}; the other members have {2}.', name, clusterId, judged),
 						...contentsInWords([member, ...others.slice(-1)], facts),
 					],
-					action: isReplaceable ? stopAndReplace(place, facts) : [compareAllHosts()],
+					action: actionOf(place, member, facts),
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
 					explains: findingsAbout(findings, [
@@ -97,4 +104,26 @@ function isAlone({ endpoint, answer }: Answered<Status>, facts: Lists, judged: s
 		list => list.answer.members.length > 1 && list.answer.members.some(({ id }) => id === answer.memberId),
 	);
 	return answer.clusterId !== judged || (own?.length === 1 && answer.leaderId === answer.memberId && isListed);
+}
+
+/** Members that lost their data together form the larger cluster. Without a leader, no member can be replaced. */
+function actionOf(place: Member, member: StepMember, facts: MemberFacts): Step[] {
+	if (hasMoreData(member, facts)) {
+		return [compareAllHosts()];
+	}
+	const others = othersThan(member, facts).map(({ endpoint }) => endpoint);
+	const isLed = answersOf(facts.statuses).some(
+		({ endpoint, answer }) => others.includes(endpoint) && ![member.id, '0'].includes(answer.leaderId),
+	);
+	if (isLed) {
+		return stopAndReplace(place, facts);
+	}
+	const revisionAt = (endpoint: string) => contentsAt(endpoint, facts)?.revision ?? 0;
+	// Otherwise, it can be the result of a recovery.
+	return others.some(endpoint => revisionAt(endpoint) > revisionAt(member.endpoint))
+		? [
+				stop([member]),
+				manual(t('Start all other voters with their data, then diagnose again. Keep {0} stopped.', member.name)),
+			]
+		: [compareAllHosts()];
 }

@@ -36,7 +36,7 @@ async function corrupt(cluster: Cluster, which: 0 | 1): Promise<Member> {
 	return follower;
 }
 
-const incidents: readonly Incident[] = [
+const withoutPlans: readonly Incident[] = [
 	{
 		incident: 'two members lost their data, and the third one follows them',
 		async happens(cluster) {
@@ -61,20 +61,6 @@ const incidents: readonly Incident[] = [
 		folds: ['etcd/data-differs'],
 	},
 	{
-		incident: 'a member with old data is started with --force-new-cluster',
-		async happens(cluster, which) {
-			const forced = await followerOf(cluster, which);
-			await forced.stop();
-			await acknowledgeKeys(cluster, 200);
-			forced.launch(['--force-new-cluster']);
-			await forced.ready();
-			await until('the other members end', async () => cluster.members.filter(({ running }) => running).length === 1);
-		},
-		cause: 'etcd/forced-new-cluster',
-		says: /m\d lists only itself, and may have been forced into a cluster of its own/,
-		folds: ['etcd/member-unreachable', 'etcd/single-member'],
-	},
-	{
 		incident: 'a member is started with a copy of the data of another one',
 		async happens(cluster, which) {
 			const [copy, source] = await Promise.all([followerOf(cluster, which), followerOf(cluster, which ? 0 : 1)]);
@@ -89,6 +75,23 @@ const incidents: readonly Incident[] = [
 		cause: 'etcd/copied-data',
 		says: /m\d was started with the data directory of another member/,
 		folds: [],
+	},
+];
+
+const withPlans: readonly Incident[] = [
+	{
+		incident: 'a member with old data is started with --force-new-cluster',
+		async happens(cluster, which) {
+			const forced = await followerOf(cluster, which);
+			await forced.stop();
+			await acknowledgeKeys(cluster, 200);
+			forced.launch(['--force-new-cluster']);
+			await forced.ready();
+			await until('the other members end', async () => cluster.members.filter(({ running }) => running).length === 1);
+		},
+		cause: 'etcd/forced-new-cluster',
+		says: /m\d lists only itself, and may have been forced into a cluster of its own/,
+		folds: ['etcd/member-unreachable', 'etcd/single-member'],
 	},
 	{
 		incident: 'a value on the disk of a member has changed',
@@ -107,8 +110,9 @@ export const dataStories: readonly Story[] = [
 			['3.5', 1],
 		],
 		start: version => startCluster({ version }),
-		incidents,
+		incidents: withPlans,
 	},
+	{ variants: [['3.6', 0]], start: version => startCluster({ version }), incidents: withoutPlans },
 	{
 		variants: [['3.6', 0]],
 		start: version => startCluster({ version, flags: ['--corrupt-check-time=1s'] }),

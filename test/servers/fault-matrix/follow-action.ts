@@ -63,6 +63,8 @@ export class Operator {
 		const others = this.#cluster.members.filter(each => each !== member && each.running);
 		const isPromised = !step.warning?.includes('Reads and writes fail');
 		assert.ok(!isPromised || 2 * others.length > this.#cluster.members.length, `${step.text} loses quorum.`);
+		// As systemd does.
+		member.resume();
 		await member.stop();
 		await this.#launch(member, step);
 		await untilJoined(member);

@@ -389,6 +389,17 @@ export const stories: readonly Story[] = [
 				folds: ['etcd/one-slow-disk'],
 			},
 			{
+				incident: 'a member hangs',
+				async happens(cluster, which) {
+					const follower = await followerOf(cluster, which);
+					follower.pause();
+					return { args: ['--timeout', '2s'] };
+				},
+				cause: 'etcd/member-down',
+				says: /^Reads work, but .*m\d does not respond\./,
+				folds: ['etcd/member-unreachable'],
+			},
+			{
 				incident: 'a voter is down, and a learner was never started',
 				async happens(cluster) {
 					await cluster.addLearner({ start: false });

@@ -1,5 +1,5 @@
 import { startCluster, type Cluster } from '../../support/etcd-cluster.ts';
-import { fillUp, followerOf, rootPassword, untilPeerIsLost, type Story } from './scene.ts';
+import { fillUp, followerOf, rootPassword, until, untilPeerIsLost, type Story } from './scene.ts';
 
 const MiB = 1024 * 1024;
 const withOldRevisions = (cluster: Cluster) => fillUp(cluster, { bytes: 64 * MiB, keys: 20, prefix: 'filled' });
@@ -35,6 +35,21 @@ export const spaceStories: readonly Story[] = [
 				cause: 'etcd/alarm-active',
 				says: /the NOSPACE alarm is active/,
 				folds: ['etcd/alarm-nospace'],
+			},
+			{
+				incident: 'old revisions are about to fill the database',
+				async happens(cluster) {
+					await cluster.fill({ bytes: 12.5 * MiB, keys: 20, prefix: 'filled' });
+					await until('the database is nearly full', async () => {
+						await cluster.fill({ bytes: 64 * 1024, keys: 1, prefix: 'filled' });
+						const status = await cluster.etcdctl(['endpoint', 'status'], { json: true });
+						return Number(/"dbSizeInUse":(\d+)/.exec(status)?.[1]) > 13.5 * MiB;
+					});
+				},
+				cause: 'etcd/space-used-up',
+				says: /writes will fail when the database reaches its space quota of 16 MiB/,
+				advises: [/quorum compact/],
+				folds: ['etcd/quota-near-limit'],
 			},
 			{
 				incident: 'old revisions fill the database, and a voter is down',

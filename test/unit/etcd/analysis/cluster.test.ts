@@ -39,14 +39,14 @@ describe('the cluster of a report', () => {
 	});
 
 	it("uses the leader's member list, or without a leader the most advanced member's", () => {
-		const short = memberListOf({ members: [memberOf(0)] });
+		const short = memberListOf({ members: [memberOf(0), memberOf(2)] });
 		const memberLists = [answering(0, short), answering(1, memberListOf()), answering(2, short)];
 		const led = factsOf({ statuses: each(i => statusOf(i, { leaderId: ids[1] ?? '' })), memberLists });
 		assert.equal(currentMembers(led).length, 3);
 		const statuses = each(i => statusOf(i, { leaderId: '0', raftAppliedIndex: i === 1 ? 1300 : 1200 }));
 		assert.equal(currentMembers(factsOf({ statuses, memberLists })).length, 3);
 		const old = each(i => statusOf(i, { leaderId: ids[i === 2 ? 2 : 0] ?? '', raftTerm: i === 2 ? 9 : 2 }));
-		assert.equal(currentMembers(factsOf({ statuses: old, memberLists })).length, 1);
+		assert.equal(currentMembers(factsOf({ statuses: old, memberLists })).length, 2);
 	});
 
 	it('counts a member with two endpoints once', () => {

@@ -172,6 +172,27 @@ describe('Members that respond are not taken for the truth', () => {
 		);
 	});
 
+	for (const raftTerm of [1, 99]) {
+		it(`if one is empty and alone in term ${raftTerm}, one is off, and the third one has no leader`, () => {
+			const empty = statusOf(0, { raftTerm, revision: 2, raftIndex: 9, raftAppliedIndex: 9 });
+			const causes = causesOf({
+				statuses: [answering(0, empty), refused(1), answering(2, statusOf(2, { leaderId: '0' }))],
+				linearizableReads: [
+					answering(0, { tookMs: 2 }),
+					refused(1),
+					silent(2, 'etcd', 'etcdserver: request timed out'),
+				],
+				memberLists: [answering(0, memberListOf({ members: [memberOf(0)] })), refused(1), answering(2, memberListOf())],
+				peerConnections: withoutPeer(ids[1]),
+			});
+			const steps = causes.flatMap(cause => cause.steps).filter(({ kind }) => kind !== 'manual');
+			assert.deepEqual(steps.map(({ kind, members }) => `${kind} ${members?.map(({ name }) => name)}`).sort(), [
+				'start m1',
+				'stop m0',
+			]);
+		});
+	}
+
 	it('if the member with another cluster ID has more data', () => {
 		const old = answering(1, statusOf(1, { clusterId: 'abc', revision: 90_000 }));
 		const [cause] = causesOf({ statuses: except(statuses, 1, old) });
