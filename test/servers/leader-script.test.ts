@@ -5,6 +5,7 @@ import { leaderScript } from '../../src/host/leader.ts';
 import { probeMembers } from '../../src/host/node/collect.ts';
 import { localShell } from '../../src/host/node/shell.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { freePort } from '../support/ports.ts';
 
 describe('the script that asks a host whether its cluster has quorum', () => {
 	let cluster: Cluster;
@@ -14,8 +15,12 @@ describe('the script that asks a host whether its cluster has quorum', () => {
 	});
 	afterEach(() => cluster?.close());
 
-	const valueOf = async (index: number) =>
-		(await run('sh', ['-c', `${leaderScript}echo "$value"`, 'sh', '', '', '', cluster.member(index).clientUrl])).trim();
+	const valueOf = async (index: number) => {
+		// A runbook prints this script, so it must bypass proxies by itself.
+		const env = { ...process.env, http_proxy: `http://127.0.0.1:${await freePort()}`, no_proxy: '', NO_PROXY: '' };
+		const args = ['-c', `${leaderScript}echo "$value"`, 'sh', '', '', '', cluster.member(index).clientUrl];
+		return (await run('sh', args, { env })).trim();
+	};
 
 	it('does not believe a learner that has lost all voters', async () => {
 		assert.deepEqual([await valueOf(0), await valueOf(1)], ['1', 'learner']);

@@ -11,7 +11,7 @@ export function storedMembersOf({ disk, look, snapshotMembers }: Assessed): read
 		return snapshotMembers;
 	}
 	const own = URL.parse(look?.flags['advertise-client-urls']?.split(',')[0] ?? '');
-	const peers = [...(look?.flags['initial-cluster'] ?? '').matchAll(/([^,=\s]+)=([^,\s]+)/g)];
+	const peers = [...(look?.flags['initial-cluster'] ?? '').matchAll(/(?<![^,=\s])([^,=\s]+)=([^,\s]+)/g)];
 	return [...Map.groupBy(peers, ([, name = '']) => name)].map(([name, urls]) => {
 		const peerUrls = urls.map(([, , url = '']) => url);
 		// Members on different hosts usually have the same client port.

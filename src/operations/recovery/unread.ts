@@ -51,7 +51,7 @@ export function unreadOf(assessments: readonly Assessment[], members: readonly M
 		...hosts,
 		...voters.map(member => ({
 			name: member.name,
-			reason: t('This voter ({0}) is not known to be a host of the hosts file.', member.peerUrls.join(', ')),
+			reason: t('No host of the hosts file is known to be this voter ({0}). Add its host.', member.peerUrls.join(', ')),
 			responds: hasAnswered(member),
 			isLost: nameless.length >= voters.length,
 		})),
