@@ -213,6 +213,7 @@ describe('Recovery', function () {
 			// The restore uses systemd, so that the steps for both supervisors are killed.
 			cluster = await startStaticPodCluster(isRestore ? { supervisor: 'systemd', hasTools: true } : {});
 			const { saved, snapshot } = await saveBetweenWrites(cluster);
+			const id = await clusterIdOf(cluster);
 			await loseMajority(cluster);
 			const all = await keysOf(cluster, 's');
 			const { hosts, members } = cluster;
@@ -228,8 +229,6 @@ describe('Recovery', function () {
 			const env = { XDG_STATE_HOME: makeTempDir('s') };
 			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile];
 			const chosen = isRestore ? ['--way', way, '--snapshot', snapshot] : [];
-			const dry = await quorum(['recover', 'run', ...common, ...chosen, '--dry-run'], env);
-			const id = /Cluster ID: `([0-9a-f]+)`/.exec(dry.stdout)?.[1] ?? '';
 			const consent = ['--unlock', '--yes', '--cluster', id];
 			let ran = await killAtNextStep(['recover', 'run', ...common, ...chosen, ...consent], env);
 			const plan = /(\d{8}T\d{6}-recover)/.exec((await quorum(['plan', 'list'], env)).stdout)?.[1] ?? '';
