@@ -20,6 +20,7 @@ import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
 import { withLostEntries } from './lost-entries.ts';
 import { restorableFile } from './restorable-file.ts';
+import { withSnapshotMembers } from './snapshot-members.ts';
 
 export interface Survey {
 	readonly id: string;
@@ -121,7 +122,7 @@ export async function restorePlanOf(
 	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
 	const { notes = [], losses = [], keys = [] } = effect ?? {};
 	const shown = { ...way, reasons: [...notes, ...way.reasons], losses: [...losses, ...way.losses, ...keys] };
-	return planOfWay(seen, shown, name, { ...order, file });
+	return planOfWay(await withSnapshotMembers(seen, file.path, signal), shown, name, { ...order, file });
 }
 
 /** The hosts with a database of this cluster, best first. */

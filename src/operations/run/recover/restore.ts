@@ -29,7 +29,11 @@ export async function deliberateRestoreOf(
 	const reasons = [
 		...signsOfEmptyStart(assessments, seen.foreignSnapshots),
 		...(keepsMore
-			? [t('The hosts still have usable data. "quorum recover run" gets quorum back without a snapshot.')]
+			? [
+					t(
+						'The hosts still have usable data. "quorum recover run --hosts hosts.json" gets quorum back without a snapshot.',
+					),
+				]
 			: []),
 		...(save.length > 0 ? [t('The present state is saved first. To undo the restore, restore {0}.', path)] : []),
 	];
