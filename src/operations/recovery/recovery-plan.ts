@@ -73,11 +73,12 @@ export function recoveryPlan(
 				),
 		};
 	}
+	const unlisted = [...decision.unlisted, ...forgottenVoters(file?.members ?? [], assessments, decision)];
 	const distribution = rancherOf(assessments);
 	if (distribution) {
-		return rancherPlan(distribution, way, decision, assessments, { ...order, ...(file && { file }) });
+		return rancherPlan(distribution, way, { ...decision, unlisted }, assessments, { ...order, ...(file && { file }) });
 	}
-	const left = leftOut(assessments, reached, decision, hosts);
+	const left = leftOut(assessments, reached, { ...decision, unlisted }, hosts);
 	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments)];
 	const assessed = (host: ActHost) => assessments.filter(isAssessed).find(each => each.host.name === host.name);
 	const accessTo = (used: readonly ActHost[], hasAuthentication: boolean | undefined) =>
@@ -173,6 +174,22 @@ export function recoveryPlan(
 			};
 		}
 	}
+}
+
+/**
+ * Voters in a snapshot of these hosts that the present data neither lists nor has removed. A member that started empty does not
+ * know them, but they may still run.
+ */
+function forgottenVoters(
+	saved: readonly Member[],
+	assessments: readonly Assessment[],
+	{ comparison, unlisted }: Decision,
+): Member[] {
+	const isListed = (member: Member) => assessments.some(each => 'ssh' in each.host && isHostOf(each, member));
+	const isKnown = ({ id, peerUrls }: Member) =>
+		comparison.identity?.removedIds?.includes(id) ||
+		unlisted.some(each => each.peerUrls.some(url => peerUrls.includes(url)));
+	return saved.some(isListed) ? saved.filter(member => !member.isLearner && !isListed(member) && !isKnown(member)) : [];
 }
 
 /** A member that the plan cannot stop. */

@@ -2,6 +2,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { minorOf, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell-command.ts';
+import type { Member } from '../../model/facts.ts';
 import type { Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import { hasSum, isPlaced, place, remove, takeIn } from './data-scripts.ts';
@@ -20,6 +21,7 @@ export interface RestorableFile {
 	readonly hasTrailer: boolean;
 	/** Whether it was saved from another cluster. */
 	readonly isForeign?: boolean;
+	readonly members?: readonly Member[];
 	/** Whether it contains the data of a Kubernetes cluster. */
 	readonly isKubernetes?: boolean;
 	/** Whether etcd requires a user with its data. */

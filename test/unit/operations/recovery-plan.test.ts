@@ -205,6 +205,25 @@ describe('A recovery of kubeadm nodes', () => {
 		assert.deepEqual(postcheck, { kind: 'etcd', endpoints: ['http://cp9:2'], question: { name: 'silent' } });
 	});
 
+	it('waits for voters that only the snapshot knows, unless they were removed or are of another cluster', () => {
+		const voter = (name: string) => ({
+			id: name,
+			name,
+			peerUrls: [`http://${name}:1`],
+			clientUrls: [],
+			isLearner: false,
+		});
+		const stopped = (names: readonly string[], removedIds: readonly string[] = []) => {
+			const identity = { clusterId: 'c1', memberIds: [], revision: 1, removedIds };
+			const known = { ...decision, comparison: { ...decision.comparison, identity } };
+			const made = recoveryPlan(restore, known, nodes, { ...order, file: { ...file, members: names.map(voter) } });
+			return idsOf(made).filter(id => id.startsWith('fence-by-hand-'));
+		};
+		assert.deepEqual(stopped(['cp1', 'cp8']), ['fence-by-hand-cp8']);
+		assert.deepEqual(stopped(['cp1', 'cp8'], ['cp8']), []);
+		assert.deepEqual(stopped(['cp7', 'cp8']), []);
+	});
+
 	it('quotes the names of members in commands', () => {
 		const odd = ['cp1 $(id)', 'cp2 $(id)'].map(name => assessed(name.slice(0, 3), lookOf({ [live]: manifest(name) })));
 		const text = runbook(recoveryPlan(restore, decision, odd, { ...order, file }) as Plan);

@@ -5,7 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import type { RestorableFile } from '../../recovery/restore-plan.ts';
 import { streamFile } from '../../../base/node/read-file.ts';
 import { isSameCluster, type ClusterIdentity } from '../../../storage/analysis/cluster-identity.ts';
-import { authOf } from '../../../storage/format/cluster-buckets.ts';
+import { authOf, membersOf } from '../../../storage/format/cluster-buckets.ts';
 import { finish } from '../../../base/node/yielding.ts';
 import type { Database } from '../../../storage/format/database.ts';
 import { mapKeyOf } from '../../../storage/format/live-keys.ts';
@@ -33,6 +33,7 @@ export async function restorableFile(
 			keys: entries,
 			hasTrailer: trailer === 'right',
 			isKubernetes: await target.readDatabase(database => finish(hasKubernetesKeys(database), signal)),
+			members: await target.readDatabase(async database => [...membersOf(database)]),
 			hasAuthentication: await target.readDatabase(async database => authOf(database).enabled),
 			// A database does not contain its cluster ID.
 			isForeign: cluster !== undefined && !isSameCluster({ ...found, clusterId: cluster.clusterId }, cluster),
