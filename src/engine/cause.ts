@@ -3,7 +3,7 @@ import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import type { Crashes } from './crashes.ts';
-import type { ManualStep, Step } from '../model/action.ts';
+import { restoredBy, type ManualStep, type Step } from '../model/action.ts';
 import { actionText } from './action-text.ts';
 import { writeSteps, type CommandWriter } from './commands.ts';
 
@@ -62,8 +62,8 @@ export function* findCauses(
 }
 
 function restoredIn(found: readonly FoundCause[]): Set<string> {
-	const steps = found.filter(({ isFallback }) => !isFallback).flatMap(({ steps: own = [] }) => own);
-	return new Set(steps.flatMap(({ effect, members = [] }) => (effect ? members.map(({ id }) => id) : [])));
+	const members = found.flatMap(({ isFallback, steps = [] }) => (isFallback ? [] : restoredBy(steps)));
+	return new Set(members.map(({ id }) => id));
 }
 
 function* findCause(

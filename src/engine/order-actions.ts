@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import type { ActionStep, StepMember, Vote } from '../model/action.ts';
+import { restoredBy, type ActionStep, type StepMember, type Vote } from '../model/action.ts';
 
 interface WithSteps {
 	readonly steps: readonly ActionStep[];
@@ -14,7 +14,7 @@ export function orderActions<T extends WithSteps>(actions: readonly T[], votes: 
 	const isMissing = ({ id }: StepMember) => !voting.has(id) && votes.some(vote => vote.id === id);
 	const interrupts = ({ steps }: T) => steps.some(step => interruptedBy(step).some(({ id }) => voting.has(id)));
 	const needsAll = ({ steps }: T) => steps.some(({ needsAllVoters }) => needsAllVoters);
-	const restores = ({ steps }: T) => steps.some(step => restoredBy(step).some(isMissing));
+	const restores = ({ steps }: T) => restoredBy(steps).some(isMissing);
 
 	const rest = [...actions];
 	const ordered: T[] = [];
@@ -25,8 +25,7 @@ export function orderActions<T extends WithSteps>(actions: readonly T[], votes: 
 		}
 		rest.splice(rest.indexOf(next), 1);
 		ordered.push({ ...next, steps: guarded(withoutForcing(next.steps, votes), votes) });
-		next.steps
-			.flatMap(restoredBy)
+		restoredBy(next.steps)
 			.filter(isMissing)
 			.forEach(({ id }) => voting.add(id));
 	}
@@ -37,13 +36,9 @@ function interruptedBy({ effect, members = [] }: ActionStep): readonly StepMembe
 	return effect === 'interrupts' || effect === 'stops' ? members : [];
 }
 
-function restoredBy({ effect, members = [] }: ActionStep): readonly StepMember[] {
-	return effect === 'interrupts' || effect === 'restores' ? members : [];
-}
-
 /** A flag that is left from a recovery takes effect at the next start. */
 function withoutForcing(steps: readonly ActionStep[], votes: readonly Vote[]): readonly ActionStep[] {
-	const started = steps.filter(({ kind }) => kind !== 'plan' && kind !== 'run').flatMap(restoredBy);
+	const started = steps.filter(({ kind }) => kind !== 'plan' && kind !== 'run').flatMap(step => restoredBy([step]));
 	const forcing = votes.filter(({ id, isForcing }) => isForcing && started.some(member => member.id === id));
 	if (forcing.length === 0) {
 		return steps;
@@ -83,8 +78,8 @@ function guarded(steps: readonly ActionStep[], votes: readonly Vote[]): ActionSt
 	for (let step of steps) {
 		let isWarned = false;
 		const after = step.effect === 'stops' ? 'stopped' : 'votes';
-		for (const member of step.effect ? (step.members ?? []) : []) {
-			const isAtRisk = () => step.effect !== 'restores' && losesQuorum(member);
+		for (const member of step.effect || step.kind === 'wait' ? (step.members ?? []) : []) {
+			const isAtRisk = () => interruptedBy(step).length > 0 && losesQuorum(member);
 			const missing = having('down', 'unknown').filter(({ id }) => id !== member.id);
 			// With one or two voters, quorum needs all of them.
 			if (isAtRisk() && missing.length > 0 && votes.length > 2) {

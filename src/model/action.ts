@@ -97,3 +97,11 @@ export interface Vote extends StepMember {
 	/** Its configuration has `--force-new-cluster`, so that a start removes all other members. */
 	readonly isForcing?: true;
 }
+
+/** The members that vote after these steps because of them, and not those that the steps wait for. */
+export function restoredBy(steps: readonly StepBase[]): StepMember[] {
+	const awaited = steps.flatMap(({ kind, members = [] }) => (kind === 'wait' ? members : []));
+	return steps
+		.flatMap(({ effect, members = [] }) => (effect === 'interrupts' || effect === 'restores' ? members : []))
+		.filter(({ id }) => awaited.every(member => member.id !== id));
+}

@@ -1,7 +1,7 @@
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
-import { resolvePlan } from './space-steps.ts';
+import { awaitVoters, resolvePlan } from './space-steps.ts';
 import { respondingVoters } from './steps.ts';
 
 /** Used if sizes or quotas are not known, as in most output of etcdctl. */
@@ -9,18 +9,21 @@ export default cause({
 	id: 'etcd/alarm-active',
 	title: 'NOSPACE alarm is active',
 	needs: ['now'],
-	uses: ['statuses'],
+	uses: ['statuses', 'memberLists'],
 	explains: ['etcd/alarm-nospace', 'etcd/health-failing'],
 	isFallback: true,
-	*find({ now, statuses = [] }, findings) {
+	*find({ now, statuses = [], memberLists = [] }, findings) {
 		const alarms = findings.filter(({ check }) => check === 'etcd/alarm-nospace');
 		const [first] = alarms;
-		const facts = { now, statuses };
+		const facts = { now, statuses, memberLists };
 		if (first) {
 			yield {
 				because: t('the database reached its space quota, and the NOSPACE alarm is active'),
 				evidence: alarms.map(({ message }) => message),
-				action: respondingVoters(facts).length > 0 ? [resolvePlan(facts, true)] : [manual(first.remedy)],
+				action:
+					respondingVoters(facts).length > 0
+						? [...awaitVoters(facts), resolvePlan(facts, true)]
+						: [manual(first.remedy)],
 				impact: 'writes',
 				...(first.anchor && { anchor: first.anchor }),
 			};

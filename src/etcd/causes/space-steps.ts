@@ -4,8 +4,34 @@ import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { alarmIn } from '../analysis/alarms.ts';
 import { disarmByHand, etcdctl, longTimeout, quorum, respondingVoters, saveSnapshot } from './steps.ts';
+import { isStarted } from '../analysis/cluster.ts';
+import { namesOf } from '../analysis/names.ts';
+import { votersOf } from '../analysis/quorum.ts';
+import { listedMember } from '../analysis/votes.ts';
 
-type Known = Pick<Facts, 'statuses' | 'now'>;
+type Known = Pick<Facts, 'statuses' | 'now'> & Partial<Pick<Facts, 'memberLists' | 'metrics'>>;
+
+/** Also those that are down or were not queried: one full database raises the alarm again. The leader is last. */
+export function allVoters(facts: Known): StepMember[] {
+	const responding = respondingVoters(facts);
+	const others = votersOf({ memberLists: [], ...facts }).filter(
+		({ member }) => isStarted(member) && responding.every(({ id }) => id !== member.id),
+	);
+	return [...others.map(({ member }) => listedMember(member)), ...responding];
+}
+
+/** Goes before steps for `allVoters`. */
+export function awaitVoters(facts: Known): Step[] {
+	const down = votersOf({ memberLists: [], ...facts }).filter(
+		({ state }) => state === 'down' || state === 'leaderless',
+	);
+	const members = down.map(({ member }) => listedMember(member));
+	const text = t(
+		'First make sure that these voters run and have joined the cluster: {0}. The next steps need all voters.',
+		namesOf(members.map(({ name }) => name)),
+	);
+	return members.length === 0 ? [] : [{ kind: 'wait', text, members }];
+}
 
 function newestRevision({ statuses }: Known): number {
 	return Math.max(0, ...answersOf(statuses).map(({ answer }) => answer.revision));
@@ -65,12 +91,16 @@ export function resolvePlan(facts: Known, mustCompact: boolean): Step {
 			? t('Save a snapshot, compact, defragment and disarm the alarm.')
 			: t('Save a snapshot, defragment and disarm the alarm.'),
 		warning: mustCompact ? compactionLoss() : undefined,
-		members: voters,
+		members: allVoters(facts),
 		effect: 'interrupts',
 		needsAllVoters: true,
 		repair: 'free-space',
 		calls: [quorum(voters, 'alarm', 'resolve')],
-		byHand: [...(mustCompact ? compactByHand(facts) : []), defragmentByHand(voters), disarmNospaceByHand(facts)],
+		byHand: [
+			...(mustCompact ? compactByHand(facts) : []),
+			defragmentByHand(allVoters(facts)),
+			disarmNospaceByHand(facts),
+		],
 	};
 }
 
@@ -80,12 +110,12 @@ export function freeSpacePlan(facts: Known, mustCompact: boolean): Step {
 	const step: Step = {
 		kind: 'plan',
 		text: t('Defragment one member at a time, the leader last.'),
-		members: voters,
+		members: allVoters(facts),
 		effect: 'interrupts',
 		needsAllVoters: true,
 		repair: 'free-space',
 		calls: [quorum(voters, 'defrag')],
-		byHand: [defragmentByHand(voters)],
+		byHand: [defragmentByHand(allVoters(facts))],
 	};
 	if (!mustCompact) {
 		return step;
@@ -95,6 +125,6 @@ export function freeSpacePlan(facts: Known, mustCompact: boolean): Step {
 		text: t('Save a snapshot, compact and defragment.'),
 		warning: compactionLoss(),
 		calls: [quorum(voters, 'snapshot', 'save'), quorum(voters, 'compact'), quorum(voters, 'defrag')],
-		byHand: [...compactByHand(facts), defragmentByHand(voters)],
+		byHand: [...compactByHand(facts), defragmentByHand(allVoters(facts))],
 	};
 }

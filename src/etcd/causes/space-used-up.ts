@@ -10,15 +10,15 @@ import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
-import { disarmPlan, freeSpacePlan, resolvePlan } from './space-steps.ts';
-import { respondingVoters, restart } from './steps.ts';
+import { allVoters, awaitVoters, disarmPlan, freeSpacePlan, resolvePlan } from './space-steps.ts';
+import { restart } from './steps.ts';
 
 /** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
 export default cause({
 	id: 'etcd/space-used-up',
 	title: 'Database fills its space quota',
 	needs: ['statuses', 'metrics', 'now'],
-	uses: ['apiServerMetrics', 'manifests'],
+	uses: ['apiServerMetrics', 'manifests', 'memberLists'],
 	explains: [
 		'etcd/alarm-nospace',
 		'etcd/quota-near-limit',
@@ -57,7 +57,7 @@ export default cause({
 				evidenceOf(full.reduce((most, each) => (each.inUseBytes > most.inUseBytes ? each : most))),
 				...objectsByResource(facts.apiServerMetrics),
 			],
-			action: actionOf(full, sizes, isReached, facts),
+			action: [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)],
 			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
 			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
 		};
@@ -74,7 +74,8 @@ function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	);
 }
 
-type Known = Pick<Facts, 'statuses' | 'metrics' | 'now'> & Partial<Pick<Facts, 'apiServerMetrics' | 'manifests'>>;
+type Known = Pick<Facts, 'statuses' | 'metrics' | 'now'> &
+	Partial<Pick<Facts, 'apiServerMetrics' | 'manifests' | 'memberLists'>>;
 
 /** Source: etcd's documentation advises against a larger quota. */
 const largestQuotaBytes = 8 * GiB;
@@ -107,7 +108,7 @@ function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: bo
 		t('Nearly all data is current, so a compaction frees little. Delete keys that are not needed.'),
 	);
 	return largest < largestQuotaBytes
-		? [raise(respondingVoters(facts), Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
+		? [raise(allVoters(facts), Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
 		: [advice, free(facts, true)];
 }
 
@@ -119,7 +120,7 @@ function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: Known): 
 	if (compacts || apiServerMetrics) {
 		return [];
 	}
-	const step = restart(respondingVoters(facts), {
+	const step = restart(allVoters(facts), {
 		setFlags: ['--auto-compaction-retention=1h'],
 		warning: t('From then on, etcd keeps old versions for one hour.'),
 	});

@@ -63,6 +63,12 @@ describe('Commands of actions', () => {
 		assert.equal(byHand, "etcdctl --endpoints=http://127.0.0.1:2379 '--cacert=/my ca.crt' --user=ops alarm disarm");
 	});
 
+	it('defragment the voters that were not queried, too', () => {
+		const full = answering(0, statusOf(0, { dbSizeBytes: 99, dbSizeInUseBytes: 5, quotaBytes: 100 }));
+		const commands = commandsOf({ ...alarmLeft, statuses: [full], linearizableReads: reads.slice(0, 1) });
+		assert.equal(new Set(commands.filter(command => command.endsWith(' defrag'))).size, 3);
+	});
+
 	it('use root, without the password file of a user who is denied maintenance', () => {
 		const hashes = [0, 1, 2].map(index => silent(index, 'permission', 'permission denied'));
 		const commands = commandsOf({ ...alarmLeft, hashes }, { etcd: { user: 'app' }, passwordFile: 'pw' });
