@@ -13,7 +13,12 @@ const password = 'generated-Pa55word';
 /** What the cluster assigns to each new object, or its controllers write. */
 const assigned = new Set([
 	...['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields'],
-	...['kubernetes.io/service-account.uid', 'pv.kubernetes.io/bound-by-controller', 'token'],
+	...[
+		'kubernetes.io/service-account.uid',
+		'pv.kubernetes.io/bound-by-controller',
+		'token',
+		'deployment.kubernetes.io/revision',
+	],
 ]);
 
 /** The fields of the objects that users and operators created, by label. */
@@ -31,6 +36,8 @@ function fieldsOf(objects: readonly KubeObject[]) {
 	return Object.fromEntries(
 		objects.filter(isOwn).map(object => {
 			const copy = Object(strip(object));
+			// The API server notes the last use of a token in a label.
+			if (object.metadata.name === 'ci-token') delete copy.metadata.labels;
 			if (object.kind !== 'Database') delete copy.status;
 			if (object.kind === 'Service' && ['web', 'billing'].includes(object.metadata.name)) {
 				delete copy.spec.clusterIP;
@@ -189,6 +196,33 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		assert.equal(await shop.sh('kubectl -n shop get secret api -o jsonpath={.data.key}'), btoa('new'));
 		const earlier = await run('undelete', later, 'secret', 'shop/api', '--reveal');
 		assert.match(earlier.stdout, new RegExp(`^# It was created again.*key: ${btoa('sample-value')}`, 's'));
+	});
+
+	it('restores a definition, and then its object', async () => {
+		const size = { type: 'integer', default: 1 };
+		const versions = [
+			{
+				name: 'v1',
+				served: true,
+				storage: true,
+				schema: { openAPIV3Schema: { type: 'object', properties: { size } } },
+			},
+		];
+		const spec = { group: 'lab.example', scope: 'Cluster', names: { plural: 'pools', kind: 'Pool' }, versions };
+		await shop.server.create({
+			apiVersion: 'apiextensions.k8s.io/v1',
+			kind: 'CustomResourceDefinition',
+			metadata: { name: 'pools.lab.example' },
+			spec,
+		});
+		await shop.until('condition=Established', 'crd/pools.lab.example');
+		await shop.server.create({ apiVersion: 'lab.example/v1', kind: 'Pool', metadata: { name: 'main' }, size: 7 });
+		await shop.sh('kubectl delete crd pools.lab.example');
+		const { code, stderr } = await apply(await shop.snapshot('pools.db'), 'pool', 'main');
+		assert.equal(code, 0, stderr);
+		const [definition] = await shop.objects('crd --field-selector metadata.name=pools.lab.example');
+		assert.deepEqual(fieldOf(definition, 'spec', 'versions'), versions);
+		assert.equal(JSON.parse((await shop.server.request('GET', '/apis/lab.example/v1/pools/main')).body).size, 7);
 	});
 
 	it('prints YAML and commands that restore the namespace, its definition and a deleted volume', async () => {

@@ -33,7 +33,7 @@ export async function restoreToCluster(app: App, what: unknown, context: unknown
 		return undefined;
 	}
 	if (entry.workload) {
-		throw new ExpectedError(t('Run `quorum undelete --apply` with the kubeconfig of this workload cluster.'));
+		throw new ExpectedError(t('Run `quorum undelete FILE --apply` with the kubeconfig of this workload cluster.'));
 	}
 	const through = { file: entry.file, context: entry.context.name };
 	for (;;) {
