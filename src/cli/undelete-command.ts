@@ -77,7 +77,7 @@ function assertUsage(kind: string | undefined, name: string | undefined, flags: 
 
 async function printManifests(deletions: Deletions, { reveal = false }: UndeleteFlags): Promise<void> {
 	const { comments, manifestsOf } = await import('../backup/node/manifests.ts');
-	const { hintsOf } = await import('../backup/node/undelete.ts');
+	const { hintsOf } = await import('../backup/node/undelete-hints.ts');
 	const { yaml, warnings, instructions, hiddenSecrets } = manifestsOf(deletions, reveal);
 	if (deletions.wanted.name !== undefined && yaml === '') {
 		throw new ExpectedError(
@@ -87,12 +87,16 @@ async function printManifests(deletions: Deletions, { reveal = false }: Undelete
 	// A saved file must have the commands too, if applying it is not enough.
 	await print(instructions.length > 2 ? `${yaml}${comments(instructions)}` : yaml);
 	const hidden = hiddenSecrets > 0 ? [t('! Secrets left out: {0}. Use --reveal to print them.', hiddenSecrets)] : [];
-	notify(...[...warnings, ...hintsOf(deletions)].map(each => `! ${each}`), ...hidden, ...instructions);
+	notify(
+		...[...warnings, ...hintsOf(deletions)].map(each => `! ${each}`),
+		...hidden,
+		...(yaml === '' ? [t('Nothing to restore.')] : instructions),
+	);
 }
 
 async function printList(deletions: Deletions): Promise<void> {
 	const { leftOutInWords, reasonsInWords } = await import('../backup/left-out.ts');
-	const { hintsOf } = await import('../backup/node/undelete.ts');
+	const { hintsOf } = await import('../backup/node/undelete-hints.ts');
 	const { found, recreated, since, backup } = deletions;
 	const reasons = reasonsInWords();
 	await printLines(

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { parseAllDocuments } from 'yaml';
 import { manifestsOf } from '../../../src/backup/node/manifests.ts';
-import { findDeletions, hintsOf, type Wanted } from '../../../src/backup/node/undelete.ts';
+import { hintsOf } from '../../../src/backup/node/undelete-hints.ts';
+import { findDeletions, type Wanted } from '../../../src/backup/node/undelete.ts';
 import { keyParser } from '../../../src/backup/registry-key.ts';
 import { RevisionTimes } from '../../../src/backup/revision-times.ts';
 import type { KeptHistory } from '../../../src/storage/format/kept-history.ts';
@@ -9,8 +10,8 @@ import type { KeptHistory } from '../../../src/storage/format/kept-history.ts';
 /** A value under a key below `/registry/`, or its deletion. */
 type Write = readonly [key: string, value?: object | string];
 
-/** A double of a file, for histories that take a cluster minutes or another version. The first write has revision 1. */
-function historyOf(writes: readonly Write[]): KeptHistory {
+/** A double of a file, for histories that take a cluster minutes or another version. The first write has revision 1; those before `oldest` are in free pages. */
+function historyOf(writes: readonly Write[], oldest: number): KeptHistory {
 	const all = writes.map(([key, value], at) => ({
 		key: `/registry/${key}`,
 		value,
@@ -30,7 +31,8 @@ function historyOf(writes: readonly Write[]): KeptHistory {
 	});
 	const names = [...new Set(all.map(({ key }) => key))].sort();
 	return {
-		...{ oldest: 1, newest: all.length, changes, changesWithFreed: changes, read },
+		...{ oldest, newest: all.length, changesWithFreed: changes, read },
+		changes: (key: string) => changes(key).filter(({ main }) => main >= oldest),
 		range: (prefix: string) => names.filter(name => name.startsWith(prefix)),
 		at(key: string, revision: number) {
 			const change = changes(key).find(({ main }) => main <= revision);
@@ -61,8 +63,8 @@ function deletion(content: readonly Write[], before: readonly Write[] = [], duri
 	];
 }
 
-async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}) {
-	const [history, root] = [historyOf(writes), '/registry/'];
+async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}, oldest = 1) {
+	const [history, root] = [historyOf(writes, oldest), '/registry/'];
 	const times = new RevisionTimes(history, root);
 	const backup = { path: 'db', url: new URL('file:///db'), history, root, times, damages: [], close: () => undefined };
 	const deletions = await findDeletions(backup, { all: false, ...wanted }, new AbortController().signal);
@@ -129,6 +131,22 @@ describe('which deleted objects are restored', () => {
 		assert.equal(of('CustomResourceDefinition/jobs.x.io').apiVersion, 'apiextensions.k8s.io/v1');
 	});
 
+	it('applies the same rules to objects in free pages', async () => {
+		const content = [put('configmaps/n/a'), put('configmaps/n/b', { data: { k: 'old' } })];
+		const writes = [
+			...deletion(content, deleted(binding('revoked', 'User', 'former'))),
+			put('configmaps/n/b', {}, { uid: 'new' }),
+		];
+		const { labels, said } = await undelete(writes, {}, writes.length);
+		assert.deepEqual(labels, ['Namespace/n', 'ConfigMap/a']);
+		assert.match(
+			said,
+			/ConfigMap\/n\/a: From a free page.*before its namespace or definition\): RoleBinding\/n\/revoked/s,
+		);
+		const earlier = await undelete(writes, { kind: 'cm', name: 'n/b' }, writes.length);
+		assert.deepEqual(earlier.of('ConfigMap/b').data, { k: 'old' });
+	});
+
 	it('says that a namespace is still terminating', async () => {
 		const { labels, said } = await undelete([
 			put('namespaces/n'),
@@ -166,7 +184,7 @@ describe('which deleted objects are restored', () => {
 		const { labels, said } = await undelete(deleted(...keys.map(key => put(key))));
 		assert.deepEqual(labels, ['ConfigMap/a', 'Deployment/b']);
 		assert.match(said, /can block requests.*: ValidatingWebhookConfiguration\/dead\./);
-		assert.match(said, /possibly on purpose: ConfigMap\/n\/a, Deployment\/n\/b\./);
+		assert.match(said, /possibly deleted on purpose: ConfigMap\/n\/a, Deployment\/n\/b\./);
 	});
 
 	it('takes one definition with its objects', async () => {

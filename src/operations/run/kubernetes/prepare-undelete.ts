@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
-import { applicable } from '../../../backup/applicable.ts';
 import { leftOutInWords, type LeftOut } from '../../../backup/left-out.ts';
-import { builtInObjects, hintsOf, selected, type Deletions } from '../../../backup/node/undelete.ts';
+import { hintsOf } from '../../../backup/node/undelete-hints.ts';
+import { builtInObjects, selected, type Deletions } from '../../../backup/node/undelete.ts';
 import { isRecreated } from '../../../backup/recreated.ts';
 import {
 	labelOf,
@@ -12,7 +12,6 @@ import {
 	type Surroundings,
 } from '../../../backup/restoration.ts';
 import { ExpectedError } from '../../../base/errors.ts';
-import { exactJsonText } from '../../../base/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError } from '../../../kubernetes/client/api-client.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
@@ -23,8 +22,8 @@ import type { BackupFiles, Owner } from '../../kubernetes-step.ts';
 import type { Plan, PlanCluster } from '../../plan.ts';
 import { isDefaultAccount, targetOf, undeletePlan, withoutUid } from '../../undelete-plan.ts';
 import { keepObject } from './backup-objects.ts';
-import { LiveObjects, notServed } from './live-objects.ts';
-import { rejectionOf } from './rejection.ts';
+import { tryAll, type Rejected } from './dry-run.ts';
+import { LiveObjects } from './live-objects.ts';
 
 export interface UndeleteHost extends Pick<KubernetesHost, 'env' | 'onMessage' | 'signal'> {
 	/** Time limit for the start of each response. */
@@ -40,11 +39,6 @@ export type Prepared =
 	| { readonly outcome: 'nothing'; readonly notes: readonly string[]; readonly isComplete: boolean }
 	| { readonly outcome: 'rejected'; readonly rejected: readonly Rejected[] }
 	| { readonly outcome: 'refused' };
-
-interface Rejected {
-	readonly label: string;
-	readonly why: string;
-}
 
 /** The default time limit of an admission webhook, and some time for the rest of the request. */
 const admissionMs = 15_000;
@@ -80,7 +74,7 @@ export async function prepareUndelete(
 		if (objects.length === 0) {
 			return { outcome: 'nothing', notes: [...losses, ...notes, ...omissions], isComplete: losses.length === 0 };
 		}
-		const { accepted, rejected } = await tryAll(objects, live, host);
+		const { accepted, rejected } = await tryAll(objects, live, host.progress);
 		if (rejected.length > 0) {
 			return { outcome: 'rejected', rejected };
 		}
@@ -194,44 +188,6 @@ async function readSurroundings(
 	}
 	const volumes = { present: await listFor('PersistentVolume'), canRestore };
 	return { volumes, services: (await listFor('Service')) ?? [], definitions };
-}
-
-/** A dry run stores nothing, so it cannot judge an object that needs an earlier one of the plan. */
-async function tryAll(objects: readonly Restored[], live: LiveObjects, host: UndeleteHost) {
-	const planned = new Set(objects.map(({ object }) => labelOf(object)));
-	const rejected: Rejected[] = [];
-	let accepted = 0;
-	for (const each of objects) {
-		const { object, adjustments, definition } = each;
-		const [label, target] = [labelOf(object), targetOf(each)];
-		host.progress(t('Dry run of {0}', label));
-		if (planned.has(`CustomResourceDefinition/${definition}`)) {
-			continue;
-		}
-		if (!(await live.serves(target))) {
-			rejected.push({ label, why: notServed(target).message });
-		} else if (!planned.has(`Namespace/${target.namespace}`)) {
-			try {
-				await live.dryRun(target, exactJsonText(applicable(object, () => false, adjustments)));
-				accepted++;
-			} catch (error) {
-				if (!(error instanceof ApiError)) {
-					throw error;
-				}
-				if (!isDefaultAccount(object) && !waitsFor(error, each, objects)) {
-					rejected.push({ label, why: rejectionOf(error, object) });
-				}
-			}
-		}
-	}
-	return { accepted, rejected };
-}
-
-/** Whether the API server misses an object that the plan creates earlier, such as the ServiceAccount of a pod. */
-function waitsFor({ message }: ApiError, own: Restored, objects: readonly Restored[]): boolean {
-	const missing = /"([^"]+)" not found|with name (\S+) was found/.exec(message);
-	const name = missing?.[1] ?? missing?.[2];
-	return objects.slice(0, objects.indexOf(own)).some(({ object }) => object.metadata.name === name);
 }
 
 /** The owners that the plan restores, and those that still exist. Another object with the name of an owner is not one. */
