@@ -1,5 +1,5 @@
 import { check } from '../../engine/check.ts';
-import { isRemoved } from '../analysis/disk-comparison.ts';
+import { membershipOf } from '../analysis/disk-comparison.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
 
@@ -13,14 +13,19 @@ export default check({
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {
-		for (const disk of (yield* withBoth(disks)).filter(isRemoved)) {
-			const isTold = disk.database.removedMembers.includes(disk.memberId ?? '');
-			yield {
-				message: isTold
-					? t('{0}: member {1} was removed from the cluster.', diskLabel(disk), disk.memberId ?? '')
-					: t('{0}: member {1} is not in the member list of its database.', diskLabel(disk), disk.memberId ?? ''),
-				subject: diskSubject(disk),
-			};
+		for (const disk of yield* withBoth(disks)) {
+			const membership = membershipOf(disk);
+			if (membership === 'unknown') {
+				yield { unknown: t('{0}: {1}', diskLabel(disk), t('The member list could not be read.')), missing: ['disks'] };
+			} else if (membership !== 'listed') {
+				yield {
+					message:
+						membership === 'removed'
+							? t('{0}: member {1} was removed from the cluster.', diskLabel(disk), disk.memberId ?? '')
+							: t('{0}: member {1} is not in the member list of its database.', diskLabel(disk), disk.memberId ?? ''),
+					subject: diskSubject(disk),
+				};
+			}
 		}
 	},
 });

@@ -338,6 +338,7 @@ describe('checks of etcd files', () => {
 		const unread = judge([{ ...without, unread: [{ part: 'database', reason: 'Permission denied.' }] }]);
 		assert.equal(verdictOf(unread, 'alarm-stored').kind, 'unknown');
 		assert.equal(verdictOf(unread, 'member-removed').kind, 'unknown');
+		assert.equal(verdictOf(judge([database({ members: [] })]), 'member-removed').kind, 'unknown');
 		const mixed = judge([diskOf(0, { isMixed: true })]);
 		assert.equal(verdictOf(mixed, 'database-damaged').kind, 'unknown');
 		assert.equal(verdictOf(mixed, 'membership-inconsistent').kind, 'unknown');
