@@ -12,6 +12,7 @@ import { StoredCluster } from '../../backup/stored-cluster.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
+import { objectLabel, referenceOf } from '../../model/kubernetes.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { prepareUndelete, type Prepared } from '../../operations/run/kubernetes/prepare-undelete.ts';
 import type { App } from '../app.ts';
@@ -84,10 +85,10 @@ async function chooseWanted(cluster: BackupCluster): Promise<Wanted | undefined>
 				description: t('deleted {0}', timeOfDeletion(each)),
 				wanted: wantedFor(each),
 			})),
-		...builtInObjects(stored, 'namespaces').map(({ metadata: { name } }) => ({
-			label: `Namespace/${name}`,
+		...builtInObjects(stored, 'namespaces').map(namespace => ({
+			label: objectLabel(referenceOf(namespace)),
 			description: t('all objects of {0} that the cluster lacks', timeInWords(cluster)),
-			wanted: { namespace: name, at: revision, all: false },
+			wanted: { namespace: namespace.metadata.name, at: revision, all: false },
 		})),
 	];
 	const placeHolder = t('Select an object, or a namespace with its objects');
