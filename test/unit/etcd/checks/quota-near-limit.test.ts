@@ -52,8 +52,8 @@ describe('etcd/quota-near-limit', () => {
 			return onlyFinding(check, factsOf({ statuses: except(statuses, 1, answering(1, status)) })).remedy;
 		};
 		assert.match(remedyOf(0.8), /^Run `quorum defrag NAME` for this member, which frees 1 GiB\.$/);
-		assert.match(remedyOf(1.7), /^Compact and defragment/);
-		assert.match(remedyOf(0), /^Compact and defragment/, 'not reported');
+		assert.match(remedyOf(1.7), /`quorum compact` and `quorum defrag`/);
+		assert.match(remedyOf(0), /`quorum compact` and `quorum defrag`/, 'not reported');
 	});
 
 	it('uses the metrics for versions without the quota in the status', () => {
