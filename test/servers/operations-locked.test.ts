@@ -27,6 +27,7 @@ const argumentsOf: Readonly<Record<string, readonly string[]>> = {
 	serve: ['/dev/null'],
 	undelete: ['/dev/null'],
 	'snapshot save': [],
+	'snapshot restore': ['/dev/null', '--hosts', '/dev/null'],
 	'snapshot list': [],
 	'snapshot rehearse': ['/dev/null'],
 	'snapshot cronjob': [],
