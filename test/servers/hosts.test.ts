@@ -11,6 +11,7 @@ import { assessMember } from '../../src/operations/run/recover/assess.ts';
 import { survey } from '../../src/operations/run/recover/recover.ts';
 import { withSnapshotMembers } from '../../src/operations/run/recover/snapshot-members.ts';
 import { etcdBinaries } from '../support/etcd-binaries.ts';
+import { quorum } from '../support/command-line.ts';
 import { freePort } from '../support/ports.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
@@ -30,6 +31,23 @@ function shellOf({ hosts }: StaticPodCluster, name: string) {
 	const login = { secrets: undefined, signal: face().signal, sharing: join(hosts.dir, 'state', 'ssh') };
 	return openRootShell({ name, destination: name, configFile: hosts.configFile, sudo: false }, login);
 }
+
+describe('A host that cannot be read', () => {
+	const dir = makeTempDir('lost');
+	after(() => removeTempDir(dir));
+
+	it('withholds a restore until --lost names it', async () => {
+		const hosts = join(dir, 'hosts.json');
+		writeFileSync(hosts, JSON.stringify([{ name: 'cp-1', folder: join(dir, 'missing') }]));
+		const offersRestore = async (...flags: readonly string[]) => {
+			const { stdout } = await quorum(['recover', 'assess', '--hosts', hosts, ...flags], { XDG_STATE_HOME: dir });
+			return stdout.includes('Recommended: restore a snapshot');
+		};
+		assert.equal(await offersRestore(), false);
+		assert.equal(await offersRestore('--lost', 'cp-2'), false);
+		assert.equal(await offersRestore('--lost', 'cp-1'), true);
+	});
+});
 
 describe('Untidy hosts with static pods', function () {
 	this.timeout(180_000);

@@ -29,10 +29,10 @@ exec ${(await etcdBinaries(version)).etcdctl} "$@"
 		const env = { XDG_STATE_HOME: makeTempDir('s') };
 		const run = (...args: readonly string[]) => quorum(args, env);
 		const onHosts = ['--hosts', join(dir, 'hosts.json'), '--ssh-config', configFile];
-		const restore = async (file: string) => {
+		const restore = async (file: string, unlock = ['--unlock']) => {
 			const list = await cluster.etcdctl(['member', 'list', '--write-out=json']);
 			const id = BigInt(/"cluster_id":(\d+)/.exec(list)?.[1] ?? 0).toString(16);
-			return run('snapshot', 'restore', file, ...onHosts, '--unlock', '--yes', '--cluster', id);
+			return run('snapshot', 'restore', file, ...onHosts, ...unlock, '--yes', '--cluster', id);
 		};
 		return { run, onHosts, restore, snapshot: join(dir, 'saved.db') };
 	}
@@ -50,6 +50,10 @@ exec ${(await etcdBinaries(version)).etcdctl} "$@"
 		const refused = await run('recover', 'run', ...onHosts, '--way', 'restore-snapshot', '--snapshot', snapshot);
 		assert.match(refused.stderr, /nothing to recover.*quorum snapshot restore FILE/);
 		assert.equal(await isSilent(cluster.member('cp-2').clientUrl), false);
+
+		const locked = await restore(snapshot, []);
+		assert.match(locked.stderr, /is read-only/);
+		assert.deepEqual([locked.code, await keys()], [2, 'changed new created new same old']);
 
 		const { code, stdout, stderr } = await restore(snapshot);
 		assert.equal(code, 0, stderr);
