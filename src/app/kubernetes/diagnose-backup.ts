@@ -1,7 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { exactJsonText } from '../../base/exact-json.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
 import { answerRead, RequestError } from '../../backup/answer.ts';
 import type { StoredResource } from '../../backup/resources.ts';
 import { StoredCluster, type ClusterOptions } from '../../backup/stored-cluster.ts';
@@ -16,7 +15,13 @@ import type { ComponentSpec, Probes } from '../../model/facts.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, chooseChecks, judgeAsked, type DiagnoseOptions, type Host } from '../diagnose.ts';
 import type { ReadRun } from '../runs/replay.ts';
-import { resolveRevision, withBackup, type BackupOptions, type OpenBackup } from '../../backup/node/open-backup.ts';
+import {
+	assertUndamaged,
+	resolveRevision,
+	withBackup,
+	type BackupOptions,
+	type OpenBackup,
+} from '../../backup/node/open-backup.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 
 /** Answers like the API server of the cluster, from the file. */
@@ -98,17 +103,7 @@ export async function diagnoseMoment(
 	options: DiagnoseOptions,
 	host: Host,
 ): Promise<ReadRun> {
-	const [damage] = backup.damages;
-	if (damage) {
-		throw new ExpectedError(
-			t(
-				'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
-				damage.file,
-				damage.message,
-				shellCommand([backup.path]),
-			),
-		);
-	}
+	assertUndamaged(backup);
 	const takenAt = backup.times.timeOf(revision);
 	if (takenAt === undefined) {
 		throw new ExpectedError(t('The time of the backup is unknown: it contains no Leases.'));

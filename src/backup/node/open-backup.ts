@@ -1,6 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { registryPrefixOf } from '../stored-cluster.ts';
 import { RevisionTimes } from '../revision-times.ts';
@@ -41,6 +42,7 @@ export async function openBackup(
 		});
 		const root = registryPrefixOf(history);
 		if (root === undefined) {
+			assertUndamaged({ path, damages: target.damages });
 			throw new ExpectedError(t('{0} contains no Kubernetes objects.', target.databasePath));
 		}
 		const times = new RevisionTimes(history, root);
@@ -49,6 +51,20 @@ export async function openBackup(
 	} catch (error) {
 		target.close();
 		throw error;
+	}
+}
+
+/** For results that would be wrong if objects were missing. */
+export function assertUndamaged({ path, damages: [damage] }: Pick<OpenBackup, 'path' | 'damages'>): void {
+	if (damage) {
+		throw new ExpectedError(
+			t(
+				'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
+				damage.file,
+				damage.message,
+				shellCommand([path]),
+			),
+		);
 	}
 }
 

@@ -1,8 +1,12 @@
 import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { answerRead, RequestError } from '../../../src/backup/answer.ts';
 import { StoredCluster } from '../../../src/backup/stored-cluster.ts';
 import type { KubeObject } from '../../../src/model/kubernetes.ts';
 import { backupBytes, backupHistory } from '../../support/kubernetes-backup.ts';
+import { runInProcess } from '../../support/run-in-process.ts';
+import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 /** The fixture with one value encrypted as with an EncryptionConfiguration. */
 function withEncrypted(key: string): Buffer {
@@ -45,5 +49,19 @@ describe('an encrypted object in a backup', () => {
 		assert.throws(() => list('fail'), RequestError);
 		const names = list('fail', 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1');
 		assert.ok(names.items.some(({ metadata }) => metadata.name === 'etcd-cp1'));
+	});
+});
+
+describe('a truncated backup', () => {
+	it('is called damaged, not empty', async () => {
+		const folder = makeTempDir('truncated');
+		try {
+			writeFileSync(join(folder, 'cut.db'), backupBytes.subarray(0, 200_000));
+			const { code, stderr } = await runInProcess(['undelete', 'cut.db'], folder);
+			assert.equal(code, 2);
+			assert.match(stderr, /is damaged, so objects may be missing: .* Run `quorum inspect cut\.db`/);
+		} finally {
+			removeTempDir(folder);
+		}
 	});
 });
