@@ -51,7 +51,7 @@ export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): Fo
 	if (rancher && live.length === 0 && hints.unit === undefined) {
 		return embeddedEtcd(facts, rancher, processes);
 	}
-	const [setup, ...others] = candidatesOf(facts, folder, live, hints);
+	const [setup, ...others] = candidatesOf(facts, folder, live, processes, hints);
 	if (setup && others.length > 0) {
 		const names = [setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path));
 		return notFound(t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')));
@@ -88,6 +88,7 @@ function candidatesOf(
 	facts: HostFacts,
 	folder: string,
 	live: readonly EtcdPod[],
+	processes: readonly EtcdProcess[],
 	{ unit, manifestBackup, dataDir }: EtcdHints,
 ): (EtcdPod | EtcdUnit)[] {
 	const units = etcdUnitsOf(facts, unit);
@@ -97,7 +98,7 @@ function candidatesOf(
 	const named = manifestBackup && podOf(facts, manifestBackup, facts.ask('file', manifestBackup) ?? '', folder);
 	const moved = named ? [named] : live.some(({ name }) => name === 'etcd') ? [] : movedPodsOf(facts, folder);
 	const isWanted = (each: EtcdSetup) => dataDir !== undefined && each.dataDir === absolutePath(dataDir);
-	const isOpen = (each: EtcdSetup) => processesOf(facts).some(process => hasOpen(facts, process, each));
+	const isOpen = (each: EtcdSetup) => processes.some(process => hasOpen(facts, process, each));
 	const pods = [...Map.groupBy([...live, ...moved], ({ name }) => name).values()].flatMap(all => {
 		const copies = narrow(all, ({ manifest }) => manifest.isLive);
 		return narrow(narrow(copies, isOpen), isWanted).slice(0, 1);
