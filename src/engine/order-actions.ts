@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import { restoredBy, type ActionStep, type StepMember, type Vote } from '../model/action.ts';
+import { quorumOf } from '../model/members.ts';
 
 interface WithSteps {
 	readonly steps: readonly ActionStep[];
@@ -66,7 +67,7 @@ function memberOf({ id, name, endpoint }: Vote): StepMember {
 
 /** Follows the steps. Before one that would lose quorum, waits for the missing voters; if none is missing, warns. */
 function guarded(steps: readonly ActionStep[], votes: readonly Vote[]): ActionStep[] {
-	const quorum = Math.floor(votes.length / 2) + 1;
+	const quorum = quorumOf(votes.length);
 	const states = new Map<string, Vote['state'] | 'stopped'>(votes.map(({ id, state }) => [id, state]));
 	const having = (...wanted: readonly string[]) => votes.filter(({ id }) => wanted.includes(states.get(id) ?? ''));
 	const losesQuorum = ({ id }: StepMember) => {

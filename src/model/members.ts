@@ -160,3 +160,7 @@ export function sameUrl(a: string, b: string): boolean {
 	const plain = (url: string) => url.toLowerCase().replace(/(?<!\/)\/+$/, '');
 	return plain(a) === plain(b);
 }
+
+export function quorumOf(count: number): number {
+	return Math.floor(count / 2) + 1;
+}

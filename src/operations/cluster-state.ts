@@ -1,8 +1,8 @@
 import type { Alarm, Member, Status } from '../model/facts.ts';
-import { quorumOf } from '../etcd/analysis/quorum.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
+import { quorumOf } from '../model/members.ts';
 
 /** The state of a cluster for which a plan is created. */
 export interface ClusterState {

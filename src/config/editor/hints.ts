@@ -1,6 +1,5 @@
 import { entriesOf, fieldAt, itemSites, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
 import type { ParsedFile } from '../parse/parse.ts';
 import { rangeOfSite } from '../parse/site-at.ts';
@@ -14,6 +13,7 @@ import type { Setting } from '../schema/settings.ts';
 import { factsOfFlag } from '../schema/setting-facts.ts';
 import { humanValue, durationInWords } from './human-value.ts';
 import { surroundingsOf } from './meaning.ts';
+import { quorumOf } from '../../model/members.ts';
 
 /** Inlay hint: a short text after a value. */
 export interface Hint {

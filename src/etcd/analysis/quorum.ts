@@ -1,7 +1,7 @@
 import { currentMembers, isLeftover, isStarted, ofCluster } from './cluster.ts';
 import { hasPeer, listsPeers } from './counters.ts';
 import type { Facts, Member, Reply, Status } from '../../model/facts.ts';
-import { sameUrl } from '../../model/members.ts';
+import { quorumOf, sameUrl } from '../../model/members.ts';
 import { answersOf, isAnswered, isOmitted, silencesOf, type Silent } from '../../model/reply.ts';
 
 export interface Voter {
@@ -67,10 +67,6 @@ export function isDown(reply: Reply<unknown>): boolean {
 /** Whether the host responds, and nothing listens on the port. */
 export function isPortClosed({ silence }: Silent): boolean {
 	return /REFUSED/i.test(silence.message);
-}
-
-export function quorumOf(count: number): number {
-	return Math.floor(count / 2) + 1;
 }
 
 /** What the responses prove about quorum: at least `alive` and at most `possible` of `count` voters take part. */

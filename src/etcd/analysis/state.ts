@@ -1,10 +1,11 @@
 import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
-import { isDown, quorumOf, votersOf, type Voter } from './quorum.ts';
+import { isDown, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf, silencesOf, type Silent } from '../../model/reply.ts';
+import { quorumOf } from '../../model/members.ts';
 
 type Known = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
 

@@ -1,8 +1,8 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { knownCurrentMembers } from '../analysis/cluster.ts';
-import { quorumOf } from '../analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
+import { quorumOf } from '../../model/members.ts';
 
 /** Four voters tolerate one failure, the same as three. Two tolerate none. */
 export default check({

@@ -7,8 +7,9 @@ import { t } from '../../base/localize.ts';
 import { manual, type ManualStep, type Step } from '../../model/action.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
-import { quorumOf, votersOf } from '../../etcd/analysis/quorum.ts';
+import { votersOf } from '../../etcd/analysis/quorum.ts';
 import { stopAndReplace, type MemberFacts } from '../../etcd/causes/member-steps.ts';
+import { quorumOf } from '../../model/members.ts';
 
 /** The last log lines of a member contain the reason for its exit. */
 export default manualCause({

@@ -3,7 +3,7 @@ import { formatDuration } from '../../base/duration.ts';
 import { ageOf } from '../analysis/time.ts';
 import { fieldOf, type KubeObject, numberOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
+import { quorumOf } from '../../model/members.ts';
 
 /** A condition that KubeadmControlPlane requires before it replaces an unhealthy Machine. */
 export interface RemediationRule {

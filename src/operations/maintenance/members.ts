@@ -1,6 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { sameUrl } from '../../model/members.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
+import { quorumOf, sameUrl } from '../../model/members.ts';
 import { t } from '../../base/localize.ts';
 import {
 	demandQuorum,

@@ -5,7 +5,6 @@ import {
 	type RankedDisk,
 } from '../../storage/analysis/disk-comparison.ts';
 import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { t } from '../../base/localize.ts';
 import type { Member } from '../../model/facts.ts';
 import {
@@ -19,6 +18,7 @@ import {
 import { lossesOfForce, lossesOfNewClusters, otherDatabaseLosses, unreadLosses } from './losses.ts';
 import { isHostOf, membersOf } from './stored-members.ts';
 import { unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
+import { quorumOf } from '../../model/members.ts';
 
 export type Method = 'stop-new-cluster' | 'start' | 'force-new-cluster' | 'restore-snapshot';
 

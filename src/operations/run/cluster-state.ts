@@ -8,9 +8,9 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { leaderOf, liveVoters, voters, type ClusterState } from '../cluster-state.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import { sleep } from '../../etcd/client/ask.ts';
 import { accessOf, givenUrls, type Secrets } from '../../app/connect.ts';
+import { quorumOf } from '../../model/members.ts';
 
 const electionPauseMs = 500;
 

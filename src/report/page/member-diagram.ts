@@ -1,10 +1,10 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
-import { quorumOf } from '../../etcd/analysis/quorum.ts';
 import type { Severity } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { roleWord } from '../report-words.ts';
 import { html, type Html } from './html.ts';
+import { quorumOf } from '../../model/members.ts';
 
 export interface DiagramMember {
 	readonly summary: MemberSummary;

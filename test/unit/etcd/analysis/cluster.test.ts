@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { compared, currentMembers, ofCluster, unasked } from '../../../../src/etcd/analysis/cluster.ts';
-import { attendanceOf, quorumOf, votersOf } from '../../../../src/etcd/analysis/quorum.ts';
+import { attendanceOf, votersOf } from '../../../../src/etcd/analysis/quorum.ts';
+import { quorumOf } from '../../../../src/model/members.ts';
 import {
 	answering,
 	each,
