@@ -11,7 +11,6 @@ import { makeTempDir } from '../support/temp-dir.ts';
 export async function cutPower(): Promise<void> {
 	const nodes = ['cp1', 'cp2'] as const;
 	await Promise.all(nodes.map(node => cluster.halt(node)));
-	await setTimeout(1000);
 	for (const node of nodes) {
 		const database = openSync(join(cluster.dataDir(node), 'member', 'snap', 'db'), 'r+');
 		writeSync(database, Buffer.alloc(400 * 4096), 0, 400 * 4096, 2 * 4096);

@@ -49,9 +49,17 @@ boot() {
 	done
 }
 
+# A machine loses its cgroups with the power. Each one that a dead container left would delay every start of the kubelet by 6 s.
 halt() {
+	local group tries=0
 	[ ! -s "$DIR/$1/pid" ] || kill -9 "$(cat "$DIR/$1/pid")" 2>/dev/null || true
 	rm -f "$DIR/$1/pid"
+	for group in $(cgroups); do
+		while [ -d "$group/quorum-$1" ] && ! find "$group/quorum-$1" -depth -type d -exec rmdir {} + 2>/dev/null; do
+			((++tries < 300)) || { echo "Processes still run in $group/quorum-$1" >&2; return 1; }
+			sleep 0.1
+		done
+	done
 }
 
 up() {
@@ -124,14 +132,10 @@ files() {
 
 down() {
 	[ -d "$DIR" ] || return 0
-	local n group
-	for n in cp1 cp2 cp3; do halt $n; done
+	local n
+	for n in cp1 cp2 cp3; do halt $n || true; done
 	# Also the load balancer: a process that stays keeps the file systems of all nodes in memory.
 	kill $(ip netns pids quorum-hub) 2>/dev/null || true
-	sleep 1
-	for group in $(cgroups); do
-		for n in "$group"/quorum-cp*; do [ ! -d "$n" ] || find "$n" -depth -type d -exec rmdir {} + 2>/dev/null || true; done
-	done
 	for n in hub laptop cp1 cp2 cp3; do ip netns del quorum-$n 2>/dev/null || true; done
 	umount -l "$DIR" && rmdir "$DIR"
 }
