@@ -39,22 +39,31 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 		`$1${removed}@`,
 	],
 	[/(proxy(?:[-_]?url)?\\{0,7}["']?[=:] ?\\{0,7}["']?[\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@/gi, `$1${removed}@`],
-	[/((?:--user[= ]|\s-u )\\{0,7}["']?[\w.@-]{1,100}:)(?:[^\s"'\\]|\\(?![\\"']))+/g, `$1${removed}`],
+	// `name:password` as an argument.
+	[
+		/((?:--(?:[a-z]{1,20}-)?(?:user|creds|auth)[= ]|\s-u ?|\buser add )\\{0,7}["']?[\w.@$+-]{1,100}:)(?:[^\s"'\\]|\\(?![\\"']))+/g,
+		`$1${removed}`,
+	],
+	// `-p` is a password only for these commands.
+	[/(\b(?:sshpass|login(?= -| [^\n]{1,200} -u)[^\n]{0,200}?) -p ?)(?:'[^'\n]*'|"[^"\n]*"|[^\s"'\\]+)/g, `$1${removed}`],
 	// The token of K3s and RKE2 begins with the hash of the CA.
 	[/(\bK10[0-9a-f]{0,64}::)[^\s"'\\]+/g, `$1${removed}`],
 	// A bootstrap token. The name of an event has the same form, with a time in hexadecimal.
 	[/(?<![\w.-])([a-z0-9]{6}\.)(?!1[0-9a-f]{15})(?=[a-z]{0,15}\d)[a-z0-9]{16}(?![\w-]|\.\w)/g, `$1${removed}`],
 	// kubeadm prints the key on the next line, which can have the prefix of a journal.
 	[/(certificate key:[^\n]{0,8}\n?[^\n]{0,200}?)(?:(?<=\\n)|\b)[0-9a-f]{32,}/gi, `$1${removed}`],
-	// The login for a registry.
-	[/("auth\\{0,7}": ?\\{0,7}")[\w+/=]{8,}/g, `$1${removed}`],
+	// The login for a registry, in the configuration of Docker or containerd.
+	[/((?:"auth\\{0,7}":|\bauth ?=) ?\\{0,7}["'])[\w+/=]{8,}/g, `$1${removed}`],
+	// Each cookie of the header can be the session.
+	[/(\bcookie: )[^\r\n"\\]+/gi, `$1${removed}`],
 	[/\bBearer\s+[\w.~+/=-]{8,}/gi, `Bearer ${removed}`],
-	[/\beyJ[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*/g, removed],
+	// JSON in base64: a JWT, or a pull secret.
+	[/\beyJ(?:[\w-]{1,2048}\.[\w-]{1,2048}\.[\w-]*|[\w+/=-]{20,})/g, removed],
 ];
 
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
-	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|credential|sig|cookie|bearer|eyJ|discovery|user|\s-u |K10|\.[a-z0-9]{16}/i;
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}/i;
 
 /** Removes passwords, tokens, keys and the user information of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
@@ -90,6 +99,8 @@ const separators = [
 	// A pair in YAML, JSON, or a struct of Go: `name: DB_PASSWORD`, then `value: …`.
 	/(?<=\w)\\{0,7}["']?,?\s{0,80}\\{0,7}"?[vV]alue\\{0,7}"?: {0,8}/y,
 	/(?<=\w)\\{0,7}["']?[ \t]{0,40}(?:=>?|:)[ \t]{0,40}/y,
+	// The equals sign in a URL, in JSON, and after a name in color.
+	/%3D|\\{1,8}u003d|\p{Cc}\[0?m=/iuy,
 ];
 /** A flag and its value can also be two words, two lines of a script, or two items of a list. */
 const afterFlag = /\\{0,7}["'], ?\s{0,80}|["']?\r?\n {0,80}- | {1,8}\\\r?\n\s{0,80}| {1,8}/y;

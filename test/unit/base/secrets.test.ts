@@ -61,6 +61,19 @@ describe('Removing secrets from a text', () => {
 		['a:\n  password: |\n    #\n  user: b', 'CANARY\n\n    CANARY'],
 		['Password:\n#\nnext line'],
 		['tls.key: #', 'LS0tLS1CRUdJTiBCANARY=='],
+		['  auth = "#"', 'CANARYCANARY=='],
+		['.dockerconfigjson: #', 'eyJhdXRocyI6eyJyIjp7CANARY19fQ=='],
+		['crictl pull --creds robot$ci:# image'],
+		['skopeo copy --src-creds=bob:# a b'],
+		['curl -uroot:# --proxy-user bob:# https://a'],
+		['etcdctl user add bob:#'],
+		['docker login -u bob -p # registry.example'],
+		['podman login registry.example -u bob -p #', "'a CANARY'"],
+		['sshpass -p # ssh -p 22 cp1'],
+		['Cookie: #\nHost: a', 'theme=dark; session=CANARY'],
+		['GET /?next=%2Fa&token%3D# 200'],
+		['{"url":"/a?token\\u003d#"}'],
+		['\u001b[36mpassword\u001b[0m=# user=a'],
 	];
 	for (const [form, secret = 'CANARY'] of forms) {
 		it(`removes only the secret from ${JSON.stringify(form)}`, () => {
