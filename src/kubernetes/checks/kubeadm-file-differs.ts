@@ -49,13 +49,17 @@ function fitting(files: readonly ComponentSpec[], { fields }: KubeadmConfig): re
 		: files.filter(({ flags }) => flags['controlPlaneEndpoint'] !== undefined).filter(isSame);
 }
 
+/** A recording does not say whether it omits fields such as `token-auth-file`, so their absence proves nothing. */
+const omittedInOldRecordings = /password|passphrase|token|secret|credential|discovery-proxy/i;
+
 function* differences({ document, flags }: ComponentSpec, config: KubeadmConfig) {
 	const shape = shapeOf(config.apiVersion, 'ClusterConfiguration');
 	for (const [path, inFile] of Object.entries(flags)) {
 		const running = config.fields[path];
 		// Fields differ between API versions.
 		const isKnown = !shape || shapeAt(shape, path.split('.').slice(0, 2)) !== undefined;
-		if (isKnown && !isGap(inFile) && !isEqual(path, inFile, running)) {
+		const mayBeOmitted = running === undefined && omittedInOldRecordings.test(path);
+		if (isKnown && !mayBeOmitted && !isGap(inFile) && !isEqual(path, inFile, running)) {
 			const message =
 				running === undefined
 					? t('{0} is {1} in the file but not set in the kubeadm-config ConfigMap.', path, inFile)

@@ -89,6 +89,14 @@ describe('kubernetes/kubeadm-file-differs', () => {
 		]);
 	});
 
+	it('does not miss a field that older recordings omit, but compares its value', () => {
+		const withTokens = (path: string) =>
+			kept.replace('oidc-client-secret\n    value: one', `token-auth-file\n    value: ${path}`);
+		const files = [{ path: 'kubeadm.yaml', text: withTokens('/etc/tokens') }];
+		isQuiet(check, factsAmong(files));
+		assert.equal(findingsIn(check, factsAmong(files, withTokens('/etc/other'))).length, 1);
+	});
+
 	it("uses the only file of several with the cluster's address", () => {
 		const named = {
 			path: 'a.yaml',
