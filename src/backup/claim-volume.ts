@@ -8,6 +8,8 @@ export interface Release {
 	readonly claimUid: string;
 	/** Whether its reclaim policy must change, before a provisioner deletes the data. */
 	readonly retain: boolean;
+	/** Whether its phase is Failed instead of Released, because its data could not be deleted. */
+	readonly isFailed?: boolean;
 }
 
 /**
@@ -67,8 +69,9 @@ function presentVolume(claim: KubeObject, volume: KubeObject, former: KubeObject
 	if (fieldOf(volume, 'spec', 'claimRef') && !isFor(volume, claim)) {
 		return { outcome: 'pending', why: t('the volume {0} belongs to the claim {1}', name, claimOfVolume(volume)) };
 	}
+	const isFailed = textOf(volume, 'status', 'phase') === 'Failed';
 	return claimUid
-		? { outcome: 'same', release: { volume: name, claimUid, retain: !isRetained(volume) } }
+		? { outcome: 'same', release: { volume: name, claimUid, retain: !isRetained(volume), isFailed } }
 		: { outcome: 'same' };
 }
 
@@ -96,12 +99,14 @@ export function storageOf(volume: KubeObject): string {
 }
 
 /** A JSON patch that reserves the volume for a new claim of the same name. It fails if the volume has another claim by now. */
-export function releasePatch({ claimUid, retain }: Release): string {
+export function releasePatch({ claimUid, retain }: Release): object[] {
 	const path = '/spec/claimRef/uid';
 	const policy = { op: 'replace', path: '/spec/persistentVolumeReclaimPolicy', value: 'Retain' };
-	return JSON.stringify([{ op: 'test', path, value: claimUid }, ...(retain ? [policy] : []), { op: 'remove', path }]);
+	return [{ op: 'test', path, value: claimUid }, ...(retain ? [policy] : []), { op: 'remove', path }];
 }
 
+/** A printed command can run while the claim exists, which would give it the phase Lost. So it tests the phase of the volume. */
 export function releaseArguments(release: Release): string[] {
-	return ['patch', 'pv', release.volume, '--type=json', '-p', releasePatch(release)];
+	const unused = { op: 'test', path: '/status/phase', value: release.isFailed ? 'Failed' : 'Released' };
+	return ['patch', 'pv', release.volume, '--type=json', '-p', JSON.stringify([unused, ...releasePatch(release)])];
 }

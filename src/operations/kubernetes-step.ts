@@ -93,7 +93,7 @@ export const kubernetesActionShape = v.variant('kind', [
 		}),
 		fillsBlank: option,
 	}),
-	v.object({ kind, release: v.object({ volume: text, claimUid: text, retain: flag }) }),
+	v.object({ kind, release: v.object({ volume: text, claimUid: text, retain: flag, isFailed: option }) }),
 	v.object({
 		kind,
 		adopt: reference,

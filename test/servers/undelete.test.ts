@@ -198,6 +198,15 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		assert.match(earlier.stdout, new RegExp(`^# It was created again.*key: ${btoa('sample-value')}`, 's'));
 	});
 
+	it('prints no command that takes a volume from a claim that exists', async () => {
+		const file = join(shop.server.dir, 'later.db');
+		const [, at = ''] = /--at (\d+)/.exec((await run('undelete', file, '--namespace', 'default')).stderr) ?? [];
+		const { stderr } = await run('undelete', file, 'pvc', 'shop/uploads', '--at', at);
+		assert.match(stderr, /patch of its volume fails and changes nothing/);
+		await assert.rejects(shop.sh(/^kubectl patch pv uploads .*/m.exec(stderr)?.[0] ?? ''), /rejected/);
+		assert.notEqual(await shop.sh('kubectl get pv uploads -o jsonpath={.spec.claimRef.uid}'), '');
+	});
+
 	it('restores a definition, and then its object', async () => {
 		const size = { type: 'integer', default: 1 };
 		const versions = [

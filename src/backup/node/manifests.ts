@@ -1,7 +1,7 @@
 import { escapeLine } from '../../base/escape.ts';
 import { t } from '../../base/localize.ts';
 import { yamlText } from '../../base/yaml-text.ts';
-import { type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
+import { textOf, type KubeObject, type KubeOwner } from '../../model/kubernetes.ts';
 import { applicable } from '../applicable.ts';
 import { applyCommands } from '../apply-commands.ts';
 import { isMissed } from '../deleted-objects.ts';
@@ -67,6 +67,10 @@ export function manifestsOf(deletions: Deletions, reveal: boolean): Manifests {
 				? t('The deletion is not complete at the end of the backup. Apply the objects after it has ended.')
 				: t('Applying this YAML overwrites objects that exist. --apply creates only the missing ones.'),
 		);
+	}
+	const bound = around.volumes.present?.filter(volume => textOf(volume, 'status', 'phase') === 'Bound') ?? [];
+	if (restoration.objects.some(({ release }) => bound.some(({ metadata }) => metadata.name === release?.volume))) {
+		warnings.push(t('If a claim still exists, the patch of its volume fails and changes nothing. That is intended.'));
 	}
 	return {
 		yaml: documents.join('---\n'),

@@ -124,7 +124,7 @@ export async function releaseVolume({ release }: ReleaseAction, target: Target):
 	if (claimUid !== release.claimUid) {
 		throw new ExpectedError(t('The volume {0} has another claim by now. Create a new plan.', release.volume));
 	}
-	await target.change('json-patch', reference, releasePatch(release));
+	await target.change('json-patch', reference, JSON.stringify(releasePatch(release)));
 	return undefined;
 }
 
