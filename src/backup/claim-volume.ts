@@ -44,7 +44,7 @@ export function volumeOfClaim(claim: KubeObject, former: KubeObject | undefined,
 		return isFree ? { outcome: 'restored' } : { outcome: 'pending', why: t('the volume {0} does not exist', name) };
 	}
 	const isProvisioned = Object.keys(claim.metadata.annotations ?? {}).some(key => key.endsWith('/storage-provisioner'));
-	const unrelated = present.find(each => !fieldOf(each, 'spec', 'claimRef') && classOf(each) === classOf(claim));
+	const unrelated = freeVolumeFor(claim, present);
 	if (isProvisioned && unrelated) {
 		const why = t(
 			'the volume {0} is gone, and without its name the claim could bind to {1}',
@@ -54,6 +54,16 @@ export function volumeOfClaim(claim: KubeObject, former: KubeObject | undefined,
 		return { outcome: 'pending', why };
 	}
 	return isProvisioned ? { outcome: 'new' } : { outcome: 'pending', why: t('the volume {0} does not exist', name) };
+}
+
+/** A volume that the claim could bind to if it did not name one. */
+export function freeVolumeFor(claim: KubeObject, volumes: readonly KubeObject[]): KubeObject | undefined {
+	return volumes.find(each => !fieldOf(each, 'spec', 'claimRef') && classOf(each) === classOf(claim));
+}
+
+/** Whether a new claim of this name binds to a volume that waits for it. */
+export function isReserved(claim: KubeObject, volumes: readonly KubeObject[]): boolean {
+	return volumes.some(each => isFor(each, claim) && !textOf(each, 'spec', 'claimRef', 'uid'));
 }
 
 function presentVolume(claim: KubeObject, volume: KubeObject, former: KubeObject | undefined): ClaimVolume {

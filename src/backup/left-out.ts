@@ -10,6 +10,7 @@ export type Reason =
 	| 'hidden'
 	| 'not-served'
 	| 'other-volume'
+	| 'needs-claim'
 	| 'deleted-earlier'
 	| 'created-later'
 	| 'grants-access'
@@ -96,6 +97,7 @@ export function reasonsInWords(): Readonly<Record<Reason, string>> {
 		hidden: t('the values of Secrets are hidden'),
 		'not-served': t('its stored version is not served and cannot be converted'),
 		'other-volume': t('the volume of that name may be other storage'),
+		'needs-claim': t('it would create a claim that can bind to an unrelated volume; create its claims first'),
 		'deleted-earlier': t('deleted before its namespace or definition'),
 		'created-later': t('created after its namespace or definition was deleted'),
 		'grants-access': t('grants access that may have been revoked on purpose'),

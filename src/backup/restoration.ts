@@ -1,7 +1,15 @@
 import { t } from '../base/localize.ts';
 import { itemsOf, numberOf, objectLabel, referenceOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { isAccountToken, type Adjustments } from './applicable.ts';
-import { claimOfVolume, storageOf, volumeOfClaim, type Release, type Volumes } from './claim-volume.ts';
+import {
+	claimOfVolume,
+	freeVolumeFor,
+	isReserved,
+	storageOf,
+	volumeOfClaim,
+	type Release,
+	type Volumes,
+} from './claim-volume.ts';
 import { creationRank } from './creation-order.ts';
 import type { LeftOut } from './left-out.ts';
 import type { StoredVersion } from './lifetimes.ts';
@@ -16,12 +24,16 @@ export interface Candidate extends StoredVersion {
 	readonly definition?: StoredVersion | undefined;
 	/** For a claim: the volume that it was bound to. */
 	readonly volume?: StoredVersion | undefined;
+	/** For a StatefulSet: the deleted claims that it creates again if they are missing. */
+	readonly claims?: readonly KubeObject[];
 }
 
 /** What exists in the cluster: in a live one, or at the end of the backup. */
 export interface Surroundings {
 	readonly volumes: Volumes;
 	readonly services: readonly KubeObject[];
+	/** At least those that the candidates name in `claims`. */
+	readonly claims: readonly KubeObject[];
 	/** The CustomResourceDefinitions of the candidates, by name. */
 	readonly definitions: ReadonlyMap<string, KubeObject>;
 }
@@ -53,14 +65,20 @@ export function labelOf(object: KubeObject): string {
 export function restorationOf(candidates: readonly Candidate[], around: Surroundings): Restoration {
 	const objects = new Map<string, Restored>();
 	const leftOut: LeftOut[] = [];
+	const available = new Set(around.claims.map(labelOf));
+	// Claims come before their StatefulSets.
 	for (const candidate of candidates) {
+		const missing = candidate.claims?.filter(claim => !available.has(labelOf(claim))) ?? [];
 		const fitted =
 			groupKindOf(candidate.object) === 'PersistentVolumeClaim'
 				? claimOf(candidate, around)
-				: otherOf(candidate, around);
+				: missing.length > 0
+					? withoutClaims(candidate, missing, around.volumes)
+					: otherOf(candidate, around);
 		if (typeof fitted === 'string') {
 			leftOut.push({ label: labelOf(candidate.object), reason: fitted });
 		} else {
+			available.add(labelOf(candidate.object));
 			fitted.filter(({ key }) => !objects.has(key)).forEach(each => objects.set(each.key, each));
 		}
 	}
@@ -102,6 +120,21 @@ function claimOf(claim: Candidate, { volumes }: Surroundings): Restored[] | 'oth
 		case 'other-storage':
 			return 'other-volume';
 	}
+}
+
+/** The claims that a StatefulSet creates name no volume. */
+function withoutClaims(
+	set: Candidate,
+	missing: readonly KubeObject[],
+	{ present }: Volumes,
+): Restored[] | 'needs-claim' {
+	const lost = missing.filter(claim => !isReserved(claim, present ?? []));
+	if (!present || lost.some(claim => freeVolumeFor(claim, present))) {
+		return 'needs-claim';
+	}
+	const names = lost.map(({ metadata }) => metadata.name).join(', ');
+	const loss = t('It creates these claims again, without their data: {0}.', names);
+	return [lost.length > 0 ? { ...unchanged(set), loss } : unchanged(set)];
 }
 
 function otherOf(

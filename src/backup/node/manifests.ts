@@ -18,7 +18,7 @@ import {
 } from '../restoration.ts';
 import type { StoredCluster } from '../stored-cluster.ts';
 import { isUnreadable } from '../stored-object.ts';
-import { builtInObjects, selected, type Deletions } from './undelete.ts';
+import { builtInObjects, fullNameOf, selected, type Deletions } from './undelete.ts';
 
 /** Deleted objects for kubectl. They fit the cluster as it is at the end of the backup. */
 export interface Manifests {
@@ -33,9 +33,8 @@ export interface Manifests {
 
 export function manifestsOf(deletions: Deletions, reveal: boolean): Manifests {
 	const { cluster, wanted, found } = deletions;
-	const isNamed = wanted.name !== undefined;
 	const { candidates, leftOut } = selected(deletions, ({ existsAgain, parts }) => {
-		if (existsAgain && !isNamed && !isBlankAccount(cluster, parts)) {
+		if (existsAgain && fullNameOf(parts) !== wanted.name && !isBlankAccount(cluster, parts)) {
 			return 'exists';
 		}
 		return parts.builtIn?.kind === 'Secret' && !reveal ? 'hidden' : undefined;
@@ -101,7 +100,8 @@ function surroundingsOf(cluster: StoredCluster, candidates: readonly Candidate[]
 		}
 	}
 	const volumes = { present: builtInObjects(cluster, 'persistentvolumes'), canRestore: true };
-	return { volumes, services: builtInObjects(cluster, 'services'), definitions };
+	const claims = candidates.some(each => each.claims?.length) ? builtInObjects(cluster, 'persistentvolumeclaims') : [];
+	return { volumes, services: builtInObjects(cluster, 'services'), definitions, claims };
 }
 
 function ownerExists(cluster: StoredCluster, owner: KubeOwner, { metadata }: KubeObject): boolean {

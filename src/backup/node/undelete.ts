@@ -8,6 +8,7 @@ import { reasonToLeaveOut, type LeftOut, type Reason } from '../left-out.ts';
 import { objectAt } from '../lifetimes.ts';
 import { definitionKey, type RegistryKey } from '../registry-key.ts';
 import { labelOf, type Candidate } from '../restoration.ts';
+import { createsClaim, isStatefulSet } from '../set-claims.ts';
 import { StoredCluster } from '../stored-cluster.ts';
 import { isUnreadable } from '../stored-object.ts';
 import type { OpenBackup } from './open-backup.ts';
@@ -15,7 +16,7 @@ import type { OpenBackup } from './open-backup.ts';
 export interface Wanted {
 	/** In any form that kubectl accepts: `deploy`, `deployments`, `Deployment`. All kinds if undefined. */
 	readonly kind?: string | undefined;
-	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. An object that is named is never left out. */
+	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. An object that is named comes with its claims. */
 	readonly name?: string | undefined;
 	readonly namespace?: string | undefined;
 	/** Only this CustomResourceDefinition and its objects. */
@@ -67,11 +68,18 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 	const cluster = new StoredCluster(history, root, history.newest, { showSecrets: true });
 	const isNamed = wanted.name !== undefined;
 	const search = { accepts: (key: RegistryKey) => isWanted(key, wanted), at: wanted.at, isLatest: isNamed };
-	const deleted = (await finish(deletedObjects(history, root, search), signal))
-		.filter(each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster))
-		.sort(
-			(a, b) => creationRank(a.parts.builtIn) - creationRank(b.parts.builtIn) || a.createRevision - b.createRevision,
-		);
+	const deleted = (await finish(deletedObjects(history, root, search), signal)).filter(
+		each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster),
+	);
+	const [set] = deleted.flatMap(({ object }) => (!isUnreadable(object) && isStatefulSet(object) ? [object] : []));
+	if (set && isNamed) {
+		const accepts = (key: RegistryKey) => createsClaim(set, key);
+		deleted.push(...(await finish(deletedObjects(history, root, { ...search, accepts }), signal)));
+	}
+	deleted.sort(
+		(a, b) => creationRank(a.parts.builtIn) - creationRank(b.parts.builtIn) || a.createRevision - b.createRevision,
+	);
+	const claims = deleted.filter(({ parts }) => parts.builtIn?.kind === 'PersistentVolumeClaim');
 	const deletedAccounts = new Set(
 		deleted.filter(({ parts }) => parts.builtIn?.kind === 'ServiceAccount').map(({ parts }) => fullNameOf(parts)),
 	);
@@ -94,7 +102,7 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 			time: times.timeOf(revision),
 			isGone: each.deletedAt !== undefined,
 			isAlone: each.timing === undefined,
-			candidate: isUnreadable(object) ? undefined : candidateOf(backup, each, object),
+			candidate: isUnreadable(object) ? undefined : candidateOf(backup, each, object, claims),
 		};
 	});
 	const recreated = deleted
@@ -104,13 +112,21 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 	return { backup, wanted, cluster, found, recreated, since };
 }
 
-function candidateOf({ history, root }: OpenBackup, deleted: DeletedObject, object: KubeObject): Candidate {
+function candidateOf(
+	{ history, root }: OpenBackup,
+	deleted: DeletedObject,
+	object: KubeObject,
+	claims: readonly DeletedObject[],
+): Candidate {
 	const { key, revision, isCompacted, hasSuccessor, parts } = deleted;
 	const volume = parts.builtIn?.kind === 'PersistentVolumeClaim' ? textOf(object, 'spec', 'volumeName') : undefined;
 	const former = volume ? objectAt(history, `${root}persistentvolumes/${volume}`, revision) : undefined;
 	return {
 		...{ key, revision, object, isCompacted, hasSuccessor },
 		definition: parts.definition ? objectAt(history, definitionKey(root, parts.definition), revision) : undefined,
+		claims: (isStatefulSet(object) ? claims : []).flatMap(claim =>
+			createsClaim(object, claim.parts) && !isUnreadable(claim.object) ? [claim.object] : [],
+		),
 		// A later volume of that name was never the claim's.
 		volume:
 			former &&

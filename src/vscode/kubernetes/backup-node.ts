@@ -1,6 +1,7 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
+import { createsClaim } from '../../backup/set-claims.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell-command.ts';
@@ -133,7 +134,8 @@ export async function renderDeleted({ backups }: App, key: string): Promise<stri
 	if (!backup || !deletions || !deletion?.candidate) {
 		return undefined;
 	}
-	const { kind } = deletion.candidate.object;
+	const { object } = deletion.candidate;
+	const { kind } = object;
 	const { comments, manifestsOf } = await import('../../backup/node/manifests.ts');
 	const name = [deletion.parts.namespace, deletion.parts.name].filter(Boolean).join('/');
 	const restore = t('To restore it, choose "Restore to Cluster…" in its menu.');
@@ -144,7 +146,9 @@ export async function renderDeleted({ backups }: App, key: string): Promise<stri
 	const one = {
 		...deletions,
 		wanted: { kind, name, all: false },
-		found: [{ ...deletion, reason: undefined }],
+		found: deletions.found
+			.filter(each => each === deletion || createsClaim(object, each.parts))
+			.map(each => ({ ...each, reason: undefined })),
 		recreated: [],
 	};
 	const { yaml, warnings, instructions } = manifestsOf(one, false);

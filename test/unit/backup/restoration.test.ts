@@ -350,6 +350,41 @@ describe('the volume of a restored claim', () => {
 		assert.deepEqual(labels, ['Namespace/n']);
 	});
 
+	describe('of a StatefulSet', () => {
+		const set = put('statefulsets/n/db', {
+			spec: { replicas: 1, volumeClaimTemplates: [{ metadata: { name: 'data' } }] },
+		});
+		const claimOf = (name: string) =>
+			put(`persistentvolumeclaims/n/${name}`, { spec: { volumeName: 'own', storageClassName: 'fast' } });
+		const [own, payroll] = [claimOf('data-db-0'), volume('payroll', {})];
+		const released = volume('own', { claimRef: { namespace: 'n', name: 'data-db-0', uid: 'uid-data-db-0' } });
+		const withoutClaim = { namespace: 'n', exclude: ['pvc'] };
+
+		it('comes with the claims of its replicas, unless they exist again', async () => {
+			const writes = [released, ...deleted(set, own, claimOf('data-db-1'), claimOf('data-web-0'))];
+			const { labels, said } = await undelete(writes, { kind: 'sts', name: 'n/db' });
+			assert.deepEqual(labels, ['PersistentVolumeClaim/data-db-0', 'StatefulSet/db']);
+			assert.match(said, /kubectl patch pv own/);
+			const later = await undelete([...writes, payroll, own], { kind: 'sts', name: 'n/db' });
+			assert.deepEqual(later.labels, ['StatefulSet/db']);
+		});
+
+		it('is not a free one because the claim was left out', async () => {
+			const { labels, said } = await undelete([released, payroll, ...deletion([set, own])], withoutClaim);
+			assert.deepEqual(labels, ['Namespace/n']);
+			assert.match(said, /can bind to an unrelated volume.*: StatefulSet\/n\/db/);
+		});
+
+		it('is reported as lost if the claim was left out, unless it waits for the claim', async () => {
+			const lost = await undelete([released, ...deletion([set, own])], withoutClaim);
+			assert.match(lost.said, /StatefulSet\/n\/db: It creates these claims again, without their data: data-db-0/);
+			const reserved = volume('own', { claimRef: { namespace: 'n', name: 'data-db-0' } });
+			const kept = await undelete([reserved, payroll, ...deletion([set, own])], withoutClaim);
+			assert.deepEqual(kept.labels, ['Namespace/n', 'StatefulSet/db']);
+			assert.doesNotMatch(kept.said, /without their data/);
+		});
+	});
+
 	it('does not come back next to another volume for the same storage', async () => {
 		const { labels } = await undelete([
 			...deleted(retained, volume('spare', {})),

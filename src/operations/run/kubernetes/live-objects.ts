@@ -36,29 +36,6 @@ export class LiveObjects {
 			KubeObject | undefined;
 	}
 
-	/** The objects of all namespaces; undefined without the permission. */
-	async list(kind: Kind): Promise<KubeObject[] | undefined> {
-		const collection = await this.#findCollection(kind);
-		const objects: KubeObject[] = [];
-		try {
-			for (let next = ''; collection !== undefined;) {
-				const page = await this.#get(`${collection}?${new URLSearchParams({ limit: '500', continue: next })}`);
-				// The items of a list have no kind.
-				objects.push(...itemsOf(page, 'items').map(item => ({ ...kind, ...Object(item) })));
-				next = textOf(page, 'metadata', 'continue') ?? '';
-				if (next === '') {
-					break;
-				}
-			}
-		} catch (error) {
-			if (error instanceof ApiError && error.status === 403) {
-				return undefined;
-			}
-			throw error;
-		}
-		return objects;
-	}
-
 	/** Sends the JSON of an object through validation and admission, without storing it. Throws `ApiError` if it is rejected. */
 	async dryRun(reference: ObjectReference, body: string): Promise<void> {
 		const collection = await this.#findCollection(reference, reference.namespace);

@@ -3,27 +3,20 @@ import { leftOutInWords, type LeftOut } from '../../../backup/left-out.ts';
 import { hintsOf } from '../../../backup/node/undelete-hints.ts';
 import { builtInObjects, selected, type Deletions } from '../../../backup/node/undelete.ts';
 import { isRecreated } from '../../../backup/recreated.ts';
-import {
-	labelOf,
-	restorationOf,
-	unusedVolumes,
-	type Candidate,
-	type Restored,
-	type Surroundings,
-} from '../../../backup/restoration.ts';
+import { labelOf, restorationOf, unusedVolumes, type Restored } from '../../../backup/restoration.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { ApiError } from '../../../kubernetes/client/api-client.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
-import { textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { textOf } from '../../../model/kubernetes.ts';
 import type { BackupFiles, Owner } from '../../kubernetes-step.ts';
 import type { Plan, PlanCluster } from '../../plan.ts';
 import { isDefaultAccount, targetOf, undeletePlan, withoutUid } from '../../undelete-plan.ts';
 import { keepObject } from './backup-objects.ts';
 import { tryAll, type Rejected } from './dry-run.ts';
 import { LiveObjects } from './live-objects.ts';
+import { readSurroundings, type Reader } from './surroundings.ts';
 
 export interface UndeleteHost extends Pick<KubernetesHost, 'env' | 'onMessage' | 'signal'> {
 	/** Time limit for the start of each response. */
@@ -68,7 +61,8 @@ export async function prepareUndelete(
 		if (warning !== undefined && !(await host.confirmOtherCluster(warning, cluster))) {
 			return { outcome: 'refused' };
 		}
-		const { objects, leftOut, notes, losses } = await findMissing(deletions, live, warning === undefined, host);
+		const reader = { live, lists: opened.lists, signal: host.signal };
+		const { objects, leftOut, notes, losses } = await findMissing(deletions, reader, warning === undefined, host);
 		const omissions = [...leftOutInWords(leftOut.filter(each => !isLoss(each))), ...hintsOf(deletions)];
 		losses.push(...leftOutInWords(leftOut.filter(isLoss)));
 		if (objects.length === 0) {
@@ -122,19 +116,19 @@ function filesOf({ backup }: Deletions, { encryptionProviderConfig: config }: Un
 
 /** Whether the user wanted the object, and cannot get it. */
 function isLoss({ reason }: LeftOut): boolean {
-	return reason === 'unreadable' || reason === 'not-served' || reason === 'other-volume';
+	return ['unreadable', 'not-served', 'other-volume', 'needs-claim'].includes(reason);
 }
 
-async function findMissing(deletions: Deletions, live: LiveObjects, isOwnCluster: boolean, host: UndeleteHost) {
+async function findMissing(deletions: Deletions, reader: Reader, isOwnCluster: boolean, host: UndeleteHost) {
 	const { candidates, leftOut } = selected(deletions);
-	const around = await readSurroundings(candidates, live, isOwnCluster);
+	const around = await readSurroundings(candidates, reader, isOwnCluster);
 	const restoration = restorationOf(candidates, around);
 	const objects: Restored[] = [];
 	const losses: string[] = [];
 	for (const each of restoration.objects) {
 		const label = labelOf(each.object);
 		host.progress(t('Checking {0}', label));
-		const present = await live.read(targetOf(each));
+		const present = await reader.live.read(targetOf(each));
 		if (present?.metadata.deletionTimestamp) {
 			const finalizers = present.metadata.finalizers?.join(', ') ?? 'kubernetes';
 			throw new ExpectedError(
@@ -160,34 +154,6 @@ async function findMissing(deletions: Deletions, live: LiveObjects, isOwnCluster
 	const namespaces = [...new Set(candidates.flatMap(({ object }) => object.metadata.namespace ?? []))];
 	const notes = deletions.wanted.name === undefined ? unusedVolumes(restoration, namespaces, around.volumes) : [];
 	return { objects, leftOut: [...leftOut, ...restoration.leftOut], notes, losses };
-}
-
-async function readSurroundings(
-	candidates: readonly Candidate[],
-	live: LiveObjects,
-	canRestore: boolean,
-): Promise<Surroundings> {
-	const listFor = async (kind: string) =>
-		candidates.some(({ object }) => object.kind.startsWith(kind)) ? live.list({ apiVersion: 'v1', kind }) : [];
-	const definitions = new Map<string, KubeObject>();
-	const stored = new Map(
-		candidates.flatMap(({ definition }) => (definition ? [[definition.object.metadata.name, definition.object]] : [])),
-	);
-	for (const [name, object] of stored) {
-		const reference = { apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', name };
-		// A user who cannot read definitions cannot create one either.
-		const present = await live.read(reference).catch((error: unknown) => {
-			if (error instanceof ApiError && error.status === 403) {
-				return object;
-			}
-			throw error;
-		});
-		if (present) {
-			definitions.set(name, present);
-		}
-	}
-	const volumes = { present: await listFor('PersistentVolume'), canRestore };
-	return { volumes, services: (await listFor('Service')) ?? [], definitions };
 }
 
 /** The owners that the plan restores, and those that still exist. Another object with the name of an owner is not one. */
