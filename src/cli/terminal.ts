@@ -3,15 +3,19 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { notifyOfBug, showStatus } from './print.ts';
 
-/** Shows progress on stderr, only on a terminal. Ctrl-C, or another of `signals`, cancels the run. */
+/** Shows progress on stderr, only on a terminal. Ctrl-C, or another of `signals`, cancels the run until `done`. */
 export function terminalHost(signals: readonly NodeJS.Signals[] = ['SIGINT']): Host & { done(): void } {
 	const abort = new AbortController();
-	signals.forEach(signal => process.once(signal, () => abort.abort()));
+	const cancel = () => abort.abort();
+	signals.forEach(signal => process.once(signal, cancel));
 	return {
 		signal: abort.signal,
 		progress: (_done, _all, step) => showStatus(step),
 		bug: notifyOfBug,
-		done: () => showStatus(''),
+		done: () => {
+			signals.forEach(signal => process.removeListener(signal, cancel));
+			showStatus('');
+		},
 	};
 }
 

@@ -11,7 +11,7 @@ import { failedToPrometheus, toPrometheus } from '../report/prometheus.ts';
 import { toText } from '../report/text.ts';
 import { runOnce } from './diagnose-command.ts';
 import { timeout, withDiagnosisFlags, type Flags } from './flags.ts';
-import { isReaderGone, notify, print, write } from './print.ts';
+import { isReaderGone, notify, print, showStatus, write } from './print.ts';
 import { sourceOf, type Source } from './sources.ts';
 import { terminalHost } from './terminal.ts';
 
@@ -73,7 +73,7 @@ async function repeat(intervalMs: number, display: Display, source: Source, flag
 			}
 			return messageOf(error);
 		});
-		host.done();
+		showStatus('');
 		if (host.signal.aborted) {
 			// No report: members that did not respond yet would be shown as unreachable.
 			return;
