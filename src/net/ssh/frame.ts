@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { shellCommand } from '../../base/shell-command.ts';
 
 /** Bytes that are kept of the text around a command's output. */
 const maxOutside = 4096;
@@ -23,6 +24,18 @@ const wrapper = [
 export function framed(argv: readonly string[]): { argv: string[]; stdout: Frame; stderr: Frame } {
 	const id = randomUUID();
 	return { argv: ['sh', '-c', wrapper, 'sh', id, ...argv], stdout: new Frame(id), stderr: new Frame(id) };
+}
+
+/**
+ * A command line that means the same in every login shell. Between single quotes, csh does not keep line breaks and `!`, and
+ * fish does not keep backslashes, so these travel as octal escapes.
+ */
+export function loginCommand(argv: readonly string[]): string {
+	const escaped = `exec ${shellCommand(argv)}`.replace(
+		/[\n!'\\]/g,
+		character => `\\0${character.charCodeAt(0).toString(8).padStart(3, '0')}`,
+	);
+	return shellCommand(['sh', '-c', 'eval "$(printf %b "$1")"', 'sh', escaped]);
 }
 
 /** Separates the output of a command from what other programs print before and after it. */

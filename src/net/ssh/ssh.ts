@@ -6,12 +6,11 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import type { HostSecrets, SshHost } from './ssh-host.ts';
-import { shellCommand } from '../../base/shell-command.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { streamFile } from '../../base/node/read-file.ts';
 import { startProgram } from '../../base/node/start-program.ts';
 import { answerPrompts } from './askpass.ts';
-import { framed, type Frame } from './frame.ts';
+import { framed, loginCommand, type Frame } from './frame.ts';
 
 export interface Ran {
 	readonly code: number;
@@ -55,7 +54,7 @@ export async function runOnHost(host: SshHost, argv: readonly string[], run: Ssh
 			...optionsOf(host, prompts.isAnswering),
 		];
 		const frame = framed(argv);
-		const child = startProgram('ssh', [...options, shellCommand(commandOf(host, frame.argv))], {
+		const child = startProgram('ssh', [...options, loginCommand(commandOf(host, frame.argv))], {
 			env: { ...process.env, ...prompts.env },
 			stdio: ['pipe', 'pipe', 'pipe'],
 			signal: run.signal,

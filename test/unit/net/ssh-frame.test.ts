@@ -1,13 +1,23 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { Frame } from '../../../src/net/ssh/frame.ts';
+import { Frame, loginCommand } from '../../../src/net/ssh/frame.ts';
 
 async function read(output: string, size: number) {
 	const frame = new Frame('id');
 	const chunks = (output.match(new RegExp(`[^]{1,${size}}`, 'g')) ?? []).map(part => Buffer.from(part));
 	return [await text(frame.inside(Readable.from(chunks))), frame.code, frame.hasBegun];
 }
+
+describe('The command line for a login shell', () => {
+	it('keeps every argument, without the characters that csh and fish change between quotes', () => {
+		const words = ['two\nlines\n', "it's", '[ ! -e "$1" ] !x', '\\n \\\\ \\0012 \\c\\', '%s `id` 数据', ''];
+		const line = loginCommand(['printf', '%s|', ...words]);
+		assert.equal(execFileSync('sh', ['-c', line], { encoding: 'utf8' }), `${words.join('|')}|`);
+		assert.doesNotMatch(line, /[\n!]|\\(?!0)/);
+	});
+});
 
 describe('The frame of a remote command', () => {
 	it('has the same content however the output is split', async () => {
