@@ -72,7 +72,7 @@ exec ${(await etcdBinaries(version)).etcdctl} "$@"
 	});
 
 	it('stops nothing without a tool, then restores a single member that started empty: etcd 3.6', async () => {
-		const { run, restore, snapshot } = await start('3.6', 1);
+		const { run, onHosts, restore, snapshot } = await start('3.6', 1);
 		await cluster.etcdctl(['put', 'kept', 'value']);
 		await cluster.etcdctl(['snapshot', 'save', snapshot]);
 		await cluster.crash('cp-1');
@@ -91,6 +91,11 @@ exec ${(await etcdBinaries(version)).etcdctl} "$@"
 		const resumed = await run(...splitWords(printed).map(({ text }) => text));
 		assert.equal(resumed.code, 0, resumed.stderr);
 		assert.equal(await keys(), 'kept value');
+
+		// The database still has the voters of the old cluster, and an entry without a key that raises the revision.
+		await cluster.stop('cp-1');
+		const again = await run('snapshot', 'restore', snapshot, ...onHosts, '--dry-run');
+		assert.match(again.stdout, /cp-1 has usable data[^]*: 0 created/);
 	});
 });
 

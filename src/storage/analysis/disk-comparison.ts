@@ -213,7 +213,7 @@ function isVoter({ memberId, database }: MemberDisk): boolean {
 }
 
 /** Whether entries are missing in the WAL, or between the database and the WAL. */
-export function isLogIncomplete({ log, database }: MemberDisk): boolean {
+export function isLogIncomplete({ log, database }: Pick<MemberDisk, 'log' | 'database'>): boolean {
 	if (!log || database?.consistentIndex === undefined) {
 		return log?.gapAfter !== undefined;
 	}

@@ -20,13 +20,18 @@ export default check({
 		if (seen.length > 0 && telling.length === 0) {
 			yield { notApplicable: t('Before version 3.5, etcd does not store the raft voters in the database.') };
 		}
-		for (const disk of telling) {
+		for (const disk of telling.filter(({ database, log }) => log || !isOfRestoredCluster(database))) {
 			for (const message of differencesOf(disk.database)) {
 				yield { message: `${diskLabel(disk)}: ${message}`, subject: diskSubject(disk) };
 			}
 		}
 	},
 });
+
+/** A restore keeps the old voters in the database until the members change. Only the log has the new ones. */
+function isOfRestoredCluster({ confState, members }: StoredDatabase): boolean {
+	return members.length > 0 && !members.some(({ id }) => confState?.voters.includes(id));
+}
 
 function* differencesOf({ confState, members }: StoredDatabase): Generator<string> {
 	const { voters = [], learners = [] } = confState ?? {};

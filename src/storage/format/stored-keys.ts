@@ -28,6 +28,10 @@ export function* changesOf(
 	for (const { key, value, page, index } of entries) {
 		const revision = revisionOf(key);
 		const pair = revision && decodeKeyValue(value);
+		if (pair?.key.length === 0) {
+			// etcd has no empty key: a restore with --bump-revision stores its revision this way.
+			continue;
+		}
 		if (pair) {
 			yield { ...pair, revision };
 		} else {

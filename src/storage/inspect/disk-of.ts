@@ -1,6 +1,14 @@
 import { basename } from 'node:path';
-import type { DiskDamage, DiskPart, MemberDisk, StoredLog, StoredSnap } from '../../model/disk-facts.ts';
+import type {
+	DiskDamage,
+	DiskPart,
+	MemberDisk,
+	StoredDatabase,
+	StoredLog,
+	StoredSnap,
+} from '../../model/disk-facts.ts';
 import { ExpectedError } from '../../base/errors.ts';
+import { isLogIncomplete } from '../analysis/disk-comparison.ts';
 import type { Snap } from '../format/snap-file.ts';
 import { parseWalName } from '../format/wal-log.ts';
 import type { WalSummary } from '../format/wal-summary.ts';
@@ -47,13 +55,14 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 	const snap = await reading('snap', async () => newestSnap(target));
 	const { memberId, clusterId } = wal?.metadata ?? {};
 	const memberName = database?.members.find(({ id }) => id === memberId)?.name;
+	const log = wal && logOf(wal, database?.consistentIndex);
 	return {
 		document: target.path,
 		...(memberId !== undefined && { memberId }),
 		...(clusterId !== undefined && { clusterId }),
 		...(memberName !== undefined && memberName !== '' && { memberName }),
-		...(database && { database }),
-		...(wal && { log: logOf(wal, database?.consistentIndex) }),
+		...(database && { database: withVotersOf(log, database) }),
+		...(log && { log }),
 		...(snap && { snap: storedSnap(snap) }),
 		walFiles: files.wal.length,
 		snapFiles: files.snaps.length,
@@ -65,6 +74,20 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 		unread,
 		isMixed: target.isMixed,
 	};
+}
+
+/**
+ * A restore leaves the voters of the old cluster in the database until the next change of members. Raft starts with those of
+ * the snapshot in its log.
+ */
+function withVotersOf(log: StoredLog | undefined, database: StoredDatabase): StoredDatabase {
+	const { confState, snapshotIndex = 0, lastChangeIndex = 0 } = log ?? {};
+	const isCurrent =
+		log &&
+		!isLogIncomplete({ log, database }) &&
+		lastChangeIndex <= snapshotIndex &&
+		snapshotIndex <= (database.consistentIndex ?? 0);
+	return confState && database.confState && isCurrent ? { ...database, confState } : database;
 }
 
 function logOf(wal: WalSummary, consistentIndex: number | undefined): StoredLog {

@@ -344,6 +344,11 @@ describe('checks of etcd files', () => {
 		assert.equal(verdictOf(mixed, 'membership-inconsistent').kind, 'unknown');
 	});
 
+	it('do not blame a snapshot for the voters that a restore left in it', () => {
+		const { log: _, ...snapshot } = database({ confState: { voters: ['abc'], learners: [] } });
+		assert.notEqual(verdictOf(judge([snapshot]), 'membership-inconsistent').kind, 'failed');
+	});
+
 	it('ignore the v2 store if the membership changed after it', () => {
 		const changed = diskOf(0, { database: databaseOf(of35), log: logOf({ lastChangeIndex: 950 }) });
 		assert.equal(verdictOf(judge([changed]), 'member-stores-differ').kind, 'unknown');
