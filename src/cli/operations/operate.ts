@@ -123,6 +123,12 @@ export function resumeCommand(id: string, flags: ResumeFlags): string {
 	return shellCommand(['quorum', 'plan', 'resume', id, ...options]);
 }
 
+/** For a plan of an earlier command. A restore has changed the ID of the cluster since, but its plan has the old one. */
+export function resumeWith(flags: ResumeFlags): (plan: Plan) => string {
+	const unlocked = { ...flags, unlock: true };
+	return ({ id, cluster }) => resumeCommand(id, flags.yes ? { ...unlocked, cluster: cluster.id } : unlocked);
+}
+
 function exitCodeOf(end: PlanEnd, id: string, flags: ResumeFlags): number {
 	switch (end.outcome) {
 		case 'completed':

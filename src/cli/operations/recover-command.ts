@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { withConnectionFlags } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';
-import { operateOnHosts } from './operate.ts';
+import { operateOnHosts, resumeWith } from './operate.ts';
 import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { print, printLines } from '../print.ts';
 
@@ -38,13 +38,13 @@ async function printSurvey(flags: RecoverFlags, seen: Survey): Promise<number> {
 		const { surveyText } = await import('../../operations/recovery/survey-text.ts');
 		await print(surveyText(assessments, decision, snapshots, foreignSnapshots));
 		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
-		await printLines(adviceWithQuorum(seen));
+		await printLines(adviceWithQuorum(seen, resumeWith(flags)));
 	}
 	return decision.unknown.length === 0 ? 0 : 1;
 }
 
 async function recover(flags: RecoverFlags): Promise<number> {
-	const { planOf } = await import('../../operations/run/recover/recover.ts');
+	const { demandRecovery, planOf } = await import('../../operations/run/recover/recover.ts');
 	const { isRecovery } = await import('../../operations/recovery/decide.ts');
 	const { way: kind, snapshot } = flags;
 	const choice = { ...(kind && { kind }), ...(snapshot !== undefined && { snapshot }) };
@@ -56,6 +56,7 @@ async function recover(flags: RecoverFlags): Promise<number> {
 			// The other members have quorum: lists what was written to the new cluster.
 			return printSurvey(flags, seen);
 		}
+		demandRecovery(seen, kind, resumeWith(flags));
 		const plan = await planOf(seen, choice, new AbortController().signal);
 		const code = await operateOnHosts(flags, plan, opened.entered, opened.file);
 		// Only a stopped cluster shows which data will be lost.

@@ -8,7 +8,7 @@ import { utcTime } from '../../base/utc-time.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations/maintenance/backup-documents.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
-import { operate, operateOnHosts } from './operate.ts';
+import { operate, operateOnHosts, resumeWith } from './operate.ts';
 import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { notify, print, printLines } from '../print.ts';
 import { terminalHost } from '../terminal.ts';
@@ -89,7 +89,7 @@ async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
 	const opened = await openHosts(flags);
 	// A bad file is reported before the data of all hosts is copied.
 	await restorableFile(snapshot, undefined, signal);
-	const choice = { snapshot, name: opened.entered.connection.name };
+	const choice = { snapshot, name: opened.entered.connection.name, resume: resumeWith(flags) };
 	const plan = await deliberateRestoreOf(await surveyHosts(opened), choice, signal);
 	return operateOnHosts(flags, plan, opened.entered, opened.file);
 }

@@ -18,14 +18,15 @@ import {
 import { lossesOfForce, lossesOfNewClusters, otherDatabaseLosses, unreadLosses } from './losses.ts';
 import { isHostOf, membersOf } from './stored-members.ts';
 import { unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
+import { wrongHostsOf } from './wrong-hosts.ts';
 import { quorumOf } from '../../model/members.ts';
 
 export type Method = 'stop-new-cluster' | 'start' | 'force-new-cluster' | 'restore-snapshot';
 
 /** A recovery option and its consequences. */
 export interface Way {
-	/** Besides the methods, reasons not to recover: the cluster has quorum, only connections between members fail, or hosts must be read first. */
-	readonly kind: 'none-needed' | 'replace' | 'connect' | 'read-hosts' | Method;
+	/** Besides the methods, reasons not to recover: the cluster has quorum, only connections between members fail, hosts must be read first, or the hosts file is wrong. */
+	readonly kind: 'none-needed' | 'replace' | 'connect' | 'read-hosts' | 'wrong-hosts' | Method;
 	readonly from?: string;
 	readonly reasons: readonly string[];
 	/** What data could be lost, the most important first and single entries last; empty if none. */
@@ -33,7 +34,7 @@ export interface Way {
 }
 
 export function isRecovery(way: Way): way is Way & { readonly kind: Method } {
-	return !['none-needed', 'replace', 'connect', 'read-hosts'].includes(way.kind);
+	return !['none-needed', 'replace', 'connect', 'read-hosts', 'wrong-hosts'].includes(way.kind);
 }
 
 export interface Decision {
@@ -126,6 +127,10 @@ function waysOf(
 	assessments: readonly Assessment[],
 	{ ranking, comparison, discarded, members, unknown }: Known,
 ): Way[] {
+	const wrong = wrongHostsOf(assessments);
+	if (wrong.length > 0) {
+		return [{ kind: 'wrong-hosts', reasons: wrong, losses: [] }];
+	}
 	const seen = assessments.filter(isAssessed);
 	const newClusters = newClustersOf(seen, ranking);
 	const writing = newClusters.filter(isRunning);

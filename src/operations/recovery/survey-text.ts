@@ -54,6 +54,7 @@ export function wayInWords(kind: Way['kind']): string {
 		),
 		connect: t('Enough members are running, so a recovery does not help. Run "quorum diagnose" to find the cause.'),
 		'read-hosts': t('No recovery is recommended while the data of a member is not known.'),
+		'wrong-hosts': t('No recovery is possible with this hosts file.'),
 		'force-new-cluster': t('start a new cluster from the best files and rejoin the other members (force-new-cluster)'),
 		'restore-snapshot': t('restore a snapshot (restore-snapshot)'),
 	}[kind];

@@ -78,6 +78,16 @@ describe('A recovery is refused', () => {
 		);
 	});
 
+	it('with the command that resumes a restore, if that has started the other cluster', async () => {
+		const first = { ...host, hasLeader: true, disk: { ...diskOf(1), clusterId: 'new' } };
+		const unfinished = { plan: { id: 'p', restoredId: 'new' }, next: { title: 'Add b' } } as never;
+		const survey = { ...surveyOf('replace'), assessments: [host, first], unfinished };
+		await assert.rejects(
+			deliberateRestoreOf(survey, { snapshot: '/s.db' }, new AbortController().signal),
+			/stopped at step "Add b".*quorum plan resume p$/,
+		);
+	});
+
 	it('if only connections fail, unless a method is chosen', async () => {
 		await assertRefused(surveyOf('connect'), {}, /Because of connect/);
 		assert.doesNotThrow(() => demandRecovery(surveyOf('connect'), 'force-new-cluster'));

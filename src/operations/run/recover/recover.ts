@@ -12,9 +12,11 @@ import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
+import { unfinishedRecoveryOf, type Unfinished } from '../../recovery/unfinished.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
 import { isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
 import { identityOfSnapshot, type SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
+import { allJournals } from '../plans.ts';
 import { assess, type AssessHost } from './assess.ts';
 import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
@@ -31,6 +33,7 @@ export interface Survey {
 	readonly snapshots: readonly SnapshotRecord[];
 	/** Snapshots of another cluster with the same ID. */
 	readonly foreignSnapshots: readonly SnapshotRecord[];
+	readonly unfinished?: Unfinished | undefined;
 }
 
 export async function readHosts(path: string, configFile?: string): Promise<HostsFile> {
@@ -56,7 +59,10 @@ export async function survey({ hosts, secrets }: HostsFile, face: AssessHost, fo
 	);
 	const isOwn = (each: SnapshotRecord) => identity !== undefined && isSameCluster(identityOfSnapshot(each), identity);
 	const foreignSnapshots = saved.filter(each => !isOwn(each));
-	return { id, takenAt, assessments, decision, snapshots: saved.filter(isOwn), foreignSnapshots };
+	const journals = await allJournals(folder, message => face.progress(t('this machine'), message));
+	const clusterIds = decision.ranking.flatMap(({ rank }) => rank.clusterId ?? []);
+	const unfinished = unfinishedRecoveryOf(journals, clusterIds);
+	return { id, takenAt, assessments, decision, snapshots: saved.filter(isOwn), foreignSnapshots, unfinished };
 }
 
 export interface PlanChoice {
@@ -67,24 +73,34 @@ export interface PlanChoice {
 	readonly snapshot?: string;
 }
 
+/** The command that resumes a plan. */
+export type ResumeCommand = (plan: Plan) => string;
+
 /** Throws if a recovery is not needed, because it would lose data. With failing connections, `kind` overrides this. */
-export function demandRecovery(seen: Survey, kind?: Way['kind']): void {
+export function demandRecovery(seen: Survey, kind?: Way['kind'], resume?: ResumeCommand): void {
 	const [first] = seen.decision.ways;
 	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
-		throw new ExpectedError([wayInWords(first.kind), ...first.reasons, ...adviceWithQuorum(seen)].join(' '));
+		const advice = adviceWithQuorum(seen, resume);
+		const verdict = seen.unfinished && advice.length > 0 ? [] : [wayInWords(first.kind)];
+		throw new ExpectedError([...verdict, ...first.reasons, ...advice].join(' '));
 	}
 }
 
-/** For a user who looks for lost data in a cluster that has quorum. */
-export function adviceWithQuorum({
-	assessments,
-	decision: {
-		ways: [first],
-	},
-	foreignSnapshots,
-}: Survey): string[] {
+/** For a user who looks for lost data or members in a cluster that has quorum. */
+export function adviceWithQuorum(
+	{ assessments, decision, foreignSnapshots, unfinished }: Survey,
+	resume: ResumeCommand = ({ id }) => `quorum plan resume ${id}`,
+): string[] {
+	const [first] = decision.ways;
 	if (first?.kind !== 'none-needed' && first?.kind !== 'replace') {
 		return [];
+	}
+	if (unfinished) {
+		const { plan, next } = unfinished;
+		return [
+			t('The plan {0} is not completed: it stopped at step "{1}".', plan.id, next.title),
+			t('To continue, run: {0}', resume(plan)),
+		];
 	}
 	return [
 		...signsOfEmptyStart(assessments, foreignSnapshots),

@@ -8,13 +8,18 @@ import { restoreWay } from '../../recovery/decide.ts';
 import { rancherOf } from '../../recovery/rancher-plan.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
+import { wrongHostsOf } from '../../recovery/wrong-hosts.ts';
 import { snapshotFolder } from '../maintenance.ts';
-import { bestOf, restorePlanOf, type Survey } from './recover.ts';
+import { bestOf, demandRecovery, restorePlanOf, type ResumeCommand, type Survey } from './recover.ts';
 
 /** The plan that replaces the data of a cluster with a snapshot on purpose, whether it has quorum or not. */
 export async function deliberateRestoreOf(
 	seen: Survey,
-	{ snapshot, name = '' }: { readonly snapshot: string; readonly name?: string },
+	{
+		snapshot,
+		name = '',
+		resume,
+	}: { readonly snapshot: string; readonly name?: string; readonly resume?: ResumeCommand },
 	signal: AbortSignal,
 	folder = stateFolder(),
 ): Promise<Plan> {
@@ -22,7 +27,7 @@ export async function deliberateRestoreOf(
 	if (decision.withheld !== undefined) {
 		throw new ExpectedError(decision.withheld);
 	}
-	demandOneCluster(seen);
+	demandOneCluster(seen, resume);
 	const path = join(snapshotFolder({ name, id: decision.comparison.clusterId ?? '' }, folder), `before-${seen.id}.db`);
 	const save = saveSteps(seen, name, path);
 	const keepsMore = decision.ways.some(({ kind }) => kind === 'start' || kind === 'force-new-cluster');
@@ -42,10 +47,19 @@ export async function deliberateRestoreOf(
 }
 
 /** This plan stops members that have a leader, so a wrong entry in the hosts file would break a second cluster. */
-function demandOneCluster({ assessments, decision }: Survey): void {
+function demandOneCluster(seen: Survey, resume: ResumeCommand | undefined): void {
+	const { assessments, decision, unfinished } = seen;
+	const wrong = wrongHostsOf(assessments);
+	if (wrong.length > 0) {
+		throw new ExpectedError([...wrong, t('No changes were made.')].join(' '));
+	}
 	const { clusterId } = decision.comparison;
 	for (const { host, hasLeader, disk } of assessments.filter(isAssessed)) {
 		if (hasLeader && disk?.clusterId !== undefined && disk.clusterId !== clusterId) {
+			if (unfinished?.plan.restoredId === disk.clusterId) {
+				// This is the first member of an interrupted restore.
+				demandRecovery(seen, undefined, resume);
+			}
 			throw new ExpectedError(
 				t(
 					'{0} is a working member of cluster {1}, not of {2}. Remove it from the hosts file, or stop etcd on it. No changes were made.',
