@@ -34,7 +34,7 @@ for n in 1 2 3 4 5; do
 		*1) value=1 ;;
 		*0) value=0 ;;
 	esac
-	[ "$value" = 0 ] || break
+	[ "$value" = 0 ] && [ $n != 5 ] || break
 	sleep 1
 done
 `;
