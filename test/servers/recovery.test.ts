@@ -38,8 +38,8 @@ describe('Recovery', function () {
 		assert.deepEqual(await keysOf(cluster), written);
 	});
 
-	it('starts a new cluster from the only survivor, and the others rejoin: etcd 3.5, systemd', async () => {
-		cluster = await startStaticPodCluster({ version: '3.5', supervisor: 'systemd' });
+	it('starts a new cluster from the only survivor, and the others rejoin: etcd 3.5, systemd, separate WAL', async () => {
+		cluster = await startStaticPodCluster({ version: '3.5', supervisor: 'systemd', hasWalDir: true });
 		const written = await write(cluster, 10);
 		await loseMajority(cluster);
 		const surveyed = await surveyOf(cluster);
@@ -211,7 +211,9 @@ describe('Recovery', function () {
 		it(`resumes with the same result after it is killed at each step: ${way}`, async () => {
 			const isRestore = way === 'restore-snapshot';
 			// The restore uses systemd, so that the steps for both supervisors are killed.
-			cluster = await startStaticPodCluster(isRestore ? { supervisor: 'systemd', hasTools: true } : {});
+			cluster = await startStaticPodCluster(
+				isRestore ? { supervisor: 'systemd', hasTools: true, hasWalDir: true } : {},
+			);
 			const { saved, snapshot } = await saveBetweenWrites(cluster);
 			const id = await clusterIdOf(cluster);
 			await loseMajority(cluster);
@@ -233,9 +235,13 @@ describe('Recovery', function () {
 			let ran = await killAtNextStep(['recover', 'run', ...common, ...chosen, ...consent], env);
 			const plan = /(\d{8}T\d{6}-recover)/.exec((await quorum(['plan', 'list'], env)).stdout)?.[1] ?? '';
 			let kills = 0;
+			let rerun = '';
 			while (ran.code !== 0 && kills < 40) {
 				assert.equal(ran.code, undefined, ran.stderr);
 				kills++;
+				if (!isRestore && /Move the old data of cp-2 aside: done/.test(ran.stderr)) {
+					rerun = (await quorum(['recover', 'run', ...common, ...consent], env)).stderr;
+				}
 				ran = await killAtNextStep(['plan', 'resume', plan, ...consent], env);
 			}
 			assert.ok(kills > 15, `killed ${kills} times`);
@@ -245,6 +251,8 @@ describe('Recovery', function () {
 					(await revisionOf(cluster)) > 1_000_000_000,
 					'the revision is higher, so that watches notice the restore',
 				);
+			} else {
+				assert.match(rerun, new RegExp(`is not completed.* quorum plan resume ${plan} --hosts .* --cluster ${id}`));
 			}
 			await assertRecovered(cluster);
 		});

@@ -67,7 +67,7 @@ export class StaticPodCluster {
 	}
 
 	async wipe(host: string): Promise<void> {
-		await this.hosts.run(host, 'rm -rf /var/lib/etcd/member');
+		await this.hosts.run(host, 'rm -rf /var/lib/etcd/member /var/lib/etcd-wal');
 	}
 
 	close(): Promise<void> {
@@ -86,6 +86,8 @@ interface ClusterOptions {
 	readonly supervisor?: 'static-pod' | 'systemd';
 	/** Whether the hosts have etcdctl and, if it exists, etcdutl. */
 	readonly hasTools?: boolean;
+	/** Whether systemd starts etcd with a separate WAL directory. */
+	readonly hasWalDir?: boolean;
 }
 
 export async function startStaticPodCluster({
@@ -94,6 +96,7 @@ export async function startStaticPodCluster({
 	diskSize,
 	supervisor = 'static-pod',
 	hasTools = false,
+	hasWalDir = false,
 }: ClusterOptions = {}): Promise<StaticPodCluster> {
 	const binaries = await etcdBinaries(version);
 	const image = `registry.k8s.io/etcd:${binaries.version}-0`;
@@ -114,7 +117,8 @@ export async function startStaticPodCluster({
 	try {
 		for (const member of members) {
 			if (supervisor === 'systemd') {
-				await hosts.run(member.host, unitScript, variablesOf(member, binaries.etcd, initial));
+				const wal = hasWalDir ? 'ETCD_WAL_DIR=/var/lib/etcd-wal\n' : '';
+				await hosts.run(member.host, unitScript, variablesOf(member, binaries.etcd, initial) + wal);
 			} else {
 				member.manifest = manifestOf(member, image, initial);
 				await hosts.run(member.host, manifestScript, member.manifest);

@@ -1,18 +1,18 @@
 import { t } from '../../base/localize.ts';
+import { isInside } from '../../host/paths.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { dataDirOf, dataStateOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import type { MemberPaths } from './data-scripts.ts';
 import { manifestFolder, type HostLook } from './look.ts';
 import { supervisedOf } from './supervised-of.ts';
 import type { Supervised } from './supervised.ts';
 
 /** A host that a plan can change: reachable with ssh, and with a known way to stop and start etcd. */
-export interface ActHost {
+export interface ActHost extends MemberPaths {
 	readonly name: string;
 	readonly ssh: SshHost;
 	readonly look: HostLook;
 	readonly runs: Supervised;
-	/** On the host. */
-	readonly dataDir: string;
 	/** As etcd sees it. */
 	readonly etcdDataDir: string;
 	readonly manifestFolder: string;
@@ -63,12 +63,21 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 		return t('{0}: {1}', host.name, data.reason);
 	}
 	const dataDir = dataDirOf(look);
+	const walDir = look.walDir === `${dataDir}/member/wal` ? undefined : look.walDir;
+	if (walDir !== undefined && !isOwnFolder(walDir, look)) {
+		return t(
+			'{0}: the WAL directory {1} cannot be moved aside, because it is a volume of the pod or overlaps with the data of the member.',
+			host.name,
+			walDir,
+		);
+	}
 	return {
 		name: host.name,
 		ssh: host.ssh,
 		look,
 		runs,
 		dataDir,
+		wal: walDir === undefined ? undefined : { dir: walDir, kept: `${walDir}.quorum-${planId}` },
 		etcdDataDir: flags['data-dir'] ?? dataDir,
 		manifestFolder: look.manifestFolder ?? manifestFolder,
 		liveManifests: look.liveManifests ?? [],
@@ -78,6 +87,13 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 		peerUrl,
 		clientUrl,
 	};
+}
+
+function isOwnFolder(walDir: string, look: HostLook): boolean {
+	const member = `${dataDirOf(look)}/member`;
+	return (
+		!isInside(member, walDir) && !isInside(walDir, member) && !look.mounts?.some(({ hostPath }) => hostPath === walDir)
+	);
 }
 
 function hasData({ data }: Assessed): boolean {

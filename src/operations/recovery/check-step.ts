@@ -1,8 +1,9 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
+import { folderOf } from '../../host/paths.ts';
 import type { Condition, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
-import { hasRoomFor } from './data-scripts.ts';
+import { canMove, hasRoomFor } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import { canStartPods, stoppedManifests } from './kubelet-scripts.ts';
 import { allOf, commandMs, condition, onHost } from './step-parts.ts';
@@ -18,24 +19,14 @@ export const walBytes = 2 * 64_000_000;
 
 /** Proves what the later steps need on a host, while nothing is stopped. `bytes` is the space that they need. */
 export function checkStep(host: ActHost, bytes: number, guards: readonly Condition[]): Step {
-	const { name, runs, dataDir, kept } = host;
+	const { name, runs, dataDir, wal, kept } = host;
 	const hasPrograms = condition(
 		host,
 		sh('for each in "$@"; do command -v "$each" >/dev/null 2>&1 || { echo "$each"; exit 1; }; done', ...programs),
 		t('{0} has the programs that the plan needs.', name),
 		t('Install this program on {0}:', name),
 	);
-	const hasRoom = condition(
-		host,
-		hasRoomFor(dataDir, bytes),
-		t('The disk of {0} has {1} of free space.', name, formatBytes(bytes)),
-		t(
-			'The disk of {0} does not have enough space: the plan needs {1} in {2}. Free disk space first, but keep all files of etcd.',
-			name,
-			formatBytes(bytes),
-			dataDir,
-		),
-	);
+	const room = [hasRoom(host, dataDir, bytes), ...(wal ? [hasRoom(host, wal.dir, walBytes)] : [])];
 	const startsPods = condition(
 		host,
 		canStartPods,
@@ -49,8 +40,8 @@ export function checkStep(host: ActHost, bytes: number, guards: readonly Conditi
 	return {
 		id: `check-${name}`,
 		title: t('Check programs, disk space and permissions on {0}', name),
-		...onHost(host, tryWrites(dataDir, kept, [...new Set([dataDir, ...changes])])),
-		precheck: allOf(...guards, hasPrograms, hasRoom, ...(runs.hasKubelet ? [startsPods] : [])),
+		...onHost(host, tryWrites(dataDir, kept, [...new Set([dataDir, ...(wal ? [folderOf(wal.dir)] : []), ...changes])])),
+		precheck: allOf(...guards, hasPrograms, ...room, ...(runs.hasKubelet ? [startsPods] : [])),
 		leaves: condition(
 			host,
 			sh('[ -d "$1" ]', kept),
@@ -63,6 +54,33 @@ export function checkStep(host: ActHost, bytes: number, guards: readonly Conditi
 	};
 }
 
+/** For a host whose data the plan moves aside. */
+export function isMovable(host: ActHost): Condition {
+	return condition(
+		host,
+		canMove(host),
+		t('The data of {0} can be moved aside.', host.name),
+		t(
+			'The data of {0} cannot be moved aside. Mount its disk one level higher, with the files in a folder of the same name, instead of at:',
+			host.name,
+		),
+	);
+}
+
+function hasRoom(host: ActHost, folder: string, bytes: number): Condition {
+	return condition(
+		host,
+		hasRoomFor(folder, bytes),
+		t('The disk of {0} has {1} of free space.', host.name, formatBytes(bytes)),
+		t(
+			'The disk of {0} does not have enough space: the plan needs {1} in {2}. Free disk space first, but keep all files of etcd.',
+			host.name,
+			formatBytes(bytes),
+			folder,
+		),
+	);
+}
+
 /**
  * Creates the folder of the plan, and writes a file where the plan will write. A missing data directory gets the owner of its
  * parent. The kubelet and systemd ignore names with a leading dot.
@@ -72,7 +90,7 @@ function tryWrites(dataDir: string, kept: string, paths: readonly string[]): Hos
 		`
 set -e
 umask 077
-[ -d "$1" ] || { mkdir -p "$1"; chown "$(stat -c %u:%g "$(dirname "$1")")" "$1"; }
+[ -d "$1" ] || { mkdir -p "$1"; chown "$(stat -L -c %u:%g "$(dirname "$1")")" "$1"; }
 mkdir -p "$2"
 shift 2
 for path in "$@"; do

@@ -51,23 +51,39 @@ words=$(own "$1")
 	);
 }
 
-/** Copies the member's files and compares every byte of the copy. */
-export function backUp(dataDir: string, folder: string): HostScript {
+/** The folders of a member on its host. */
+export interface MemberPaths {
+	readonly dataDir: string;
+	/** The folder of `--wal-dir`, and the name that it gets when it is moved aside, on the same disk. */
+	readonly wal?: { readonly dir: string; readonly kept: string } | undefined;
+}
+
+/** The folders with the files of a member. */
+export function foldersOf({ dataDir, wal }: MemberPaths): string[] {
+	return wal ? [`${dataDir}/member`, wal.dir] : [`${dataDir}/member`];
+}
+
+/** Copies the member's files, also those behind links, and compares every byte of the copy. */
+export function backUp(member: MemberPaths, folder: string): HostScript {
 	return sh(
 		`
 set -e
 umask 077
-rm -rf "$2.part"
-mkdir -p "$2.part"
-cp -a "$1/member" "$2.part/member"
-cd "$1"
-find member -type f -exec sha256sum {} + >"$2.part/SHA256SUMS"
-cd "$2.part"
+copy=$1
+shift
+rm -rf "$copy.part"
+mkdir -p "$copy.part"
+for each in "$@"; do
+	cd "\${each%/*}/"
+	cp -aL "./\${each##*/}" "$copy.part/"
+	find -L "./\${each##*/}" -type f -exec sha256sum {} + >>"$copy.part/SHA256SUMS"
+done
+cd "$copy.part"
 sha256sum -c SHA256SUMS >/dev/null
 sync
-mv "$2.part" "$2"`,
-		dataDir,
+mv "$copy.part" "$copy"`,
 		folder,
+		...foldersOf(member),
 	);
 }
 
@@ -76,18 +92,20 @@ export function isBackedUp(folder: string): HostScript {
 }
 
 /** Whether the disk has space for the copy plus 10 %. */
-export function hasRoomForCopy(dataDir: string): HostScript {
+export function hasRoomForCopy(member: MemberPaths): HostScript {
 	return sh(
 		`
-need=$(du -sk "$1/member" | cut -f 1)
 free=$(df -Pk "$1" | tail -n 1 | awk '{ print $4 }')
+shift
+need=$(du -skLc "$@" | tail -n 1 | cut -f 1)
 [ "$free" -gt $((need + need / 10)) ]`,
-		dataDir,
+		member.dataDir,
+		...foldersOf(member),
 	);
 }
 
 /** Moves the member's files to a backup folder; can be repeated. */
-export function clearMember(dataDir: string, folder: string): HostScript {
+export function clearMember({ dataDir, wal }: MemberPaths, folder: string): HostScript {
 	return sh(
 		`
 set -e
@@ -95,9 +113,24 @@ umask 077
 mkdir -p "$2"
 [ ! -e "$2/cleared" ] || exit 0
 [ ! -e "$1/member" ] || mv "$1/member" "$2/moved-member"
+[ ! -e "$3" ] || mv "$3" "$4"
 touch "$2/cleared"`,
 		dataDir,
 		folder,
+		...(wal ? [wal.dir, wal.kept] : []),
+	);
+}
+
+/** Prints a folder that cannot be renamed, because it is a mount point. */
+export function canMove(member: MemberPaths): HostScript {
+	return sh(
+		`
+for each in "$@"; do
+	parent=$(cd "\${each%/*}/" 2>/dev/null && pwd -P) || continue
+	point=$(printf '%s\\n' "\${parent%/}/\${each##*/}" | sed 's/ /\\\\040/g')
+	! cut -d ' ' -f 2 /proc/mounts | grep -qxF "$point" || { echo "$each"; exit 1; }
+done`,
+		...foldersOf(member),
 	);
 }
 
@@ -138,15 +171,23 @@ export function hasSum(file: string, sha256: string): HostScript {
 }
 
 /** Moves restored files into the data directory and preserves the owner of the directory. */
-export function place(dataDir: string, restored: string): HostScript {
+export function place({ dataDir, wal }: MemberPaths, restored: string): HostScript {
 	return sh(
 		`
 set -e
 [ ! -e "$1/member" ] || { echo 'There are data already.' >&2; exit 1; }
-chown -R "$(stat -c %u:%g "$1")" "$2"
+chown -R "$(stat -L -c %u:%g "$1")" "$2"
+if [ -n "$3" ] && [ ! -e "$3" ]; then
+	rm -rf "$3.quorum-part"
+	cp -a "$2/member/wal" "$3.quorum-part"
+	sync
+	mv "$3.quorum-part" "$3"
+fi
+[ -z "$3" ] || rm -rf "$2/member/wal"
 mv "$2/member" "$1/member"`,
 		dataDir,
 		restored,
+		...(wal ? [wal.dir] : []),
 	);
 }
 

@@ -71,7 +71,7 @@ export function backUpStep(host: ActHost): Step {
 	return {
 		id: `back-up-${host.name}`,
 		title: t('Copy the data of {0} and verify the copy', host.name),
-		...onHost(host, backUp(host.dataDir, folder)),
+		...onHost(host, backUp(host, folder)),
 		doneWhen: condition(
 			host,
 			isBackedUp(folder),
@@ -80,7 +80,7 @@ export function backUpStep(host: ActHost): Step {
 		),
 		precheck: condition(
 			host,
-			hasRoomForCopy(host.dataDir),
+			hasRoomForCopy(host),
 			t('The disk of {0} has enough space for the copy.', host.name),
 			t('The disk of {0} does not have enough space for a copy of its data. Free disk space first.', host.name),
 		),
@@ -198,10 +198,14 @@ export function reapplySteps(host: ActHost, { document, log, database }: MemberD
 }
 
 export function clearStep(host: ActHost): Step {
+	const movesBack = [[`${host.kept}/moved-member`, `${host.dataDir}/member`]];
+	if (host.wal) {
+		movesBack.push([host.wal.kept, host.wal.dir]);
+	}
 	return {
 		id: `clear-${host.name}`,
 		title: t('Move the old data of {0} aside', host.name),
-		...onHost(host, clearMember(host.dataDir, host.kept)),
+		...onHost(host, clearMember(host, host.kept)),
 		doneWhen: condition(
 			host,
 			isCleared(host.kept),
@@ -214,11 +218,7 @@ export function clearStep(host: ActHost): Step {
 			t('etcd is not running on {0}.', host.name),
 			t('etcd is running on {0}. Its data is not changed.', host.name),
 		),
-		undo: t(
-			'On {0}: {1}',
-			host.name,
-			shellCommand(['mv', '-T', `${host.kept}/moved-member`, `${host.dataDir}/member`]),
-		),
+		undo: t('On {0}: {1}', host.name, movesBack.map(paths => shellCommand(['mv', '-T', ...paths])).join(' && ')),
 		canRepeat: true,
 		timeoutMs: commandMs,
 	};

@@ -3,7 +3,7 @@ import type { Member } from '../../model/facts.ts';
 import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import { actHostOf, type ActHost } from './act-host.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
-import { checkStep, walBytes } from './check-step.ts';
+import { checkStep, isMovable, walBytes } from './check-step.ts';
 import { apiServerStep, restartStep, stopApiServersByHandStep, stopControlPlaneStep } from './control-plane-steps.ts';
 import { isOfNewCluster, type Decision, type Method, type Way } from './decide.ts';
 import {
@@ -130,7 +130,7 @@ export function recoveryPlan(
 					...afterwards(left, hosts),
 				],
 				steps: [
-					...checkAll(best, copyBytes, others, disk?.database?.sizeBytes ?? 0, false),
+					...checkAll(best, copyBytes, others, others, disk?.database?.sizeBytes ?? 0, false),
 					...stopAll(hosts, left, false),
 					...inPart(t('Copy the data of {0} and start a new cluster from it', best.name), [
 						backUpStep(best),
@@ -151,6 +151,7 @@ export function recoveryPlan(
 					: t('Specify the snapshot file with --snapshot.');
 			}
 			const others = hosts.filter(host => host !== first);
+			const revision = Math.max(0, ...decision.ranking.map(({ rank }) => rank.revision ?? 0));
 			const allowsLeader = deliberate !== undefined;
 			return {
 				...plan,
@@ -159,8 +160,11 @@ export function recoveryPlan(
 				access: accessTo(hosts, file.hasAuthentication),
 				notes: [...restorableNotes(file), ...notes, ...afterwards(left, hosts)],
 				steps: [
-					...checkAll(first, file.bytes * 2.2 + walBytes, others, file.bytes, allowsLeader),
-					...inPart(t('Restore the snapshot to a new folder on {0}', first.name), prepareSteps(first, file, order.id)),
+					...checkAll(first, file.bytes * 2.2 + walBytes, others, hosts, file.bytes, allowsLeader),
+					...inPart(
+						t('Restore the snapshot to a new folder on {0}', first.name),
+						prepareSteps(first, file, order.id, revision),
+					),
 					...inPart(t('Save a snapshot of the present state'), deliberate ?? []),
 					...(file.isKubernetes && withApiServer(hosts).length === 0 ? [stopApiServersByHandStep()] : []),
 					...stopAll(hosts, left, allowsLeader),
@@ -237,16 +241,20 @@ function accessOf(
 	return hasAuthentication ? { running, allowsLeader, requires: 'identity' } : { running, allowsLeader };
 }
 
-/** The other members receive a database of `databaseBytes`. */
+/** The other members receive a database of `databaseBytes`. The data of `cleared` is moved aside. */
 function checkAll(
 	first: ActHost,
 	firstBytes: number,
 	others: readonly ActHost[],
+	cleared: readonly ActHost[],
 	databaseBytes: number,
 	allowsLeader: boolean,
 ): Step[] {
 	const check = (host: ActHost, bytes: number) =>
-		checkStep(host, Math.ceil(bytes), allowsLeader ? [] : [noLeader(host)]);
+		checkStep(host, Math.ceil(bytes), [
+			...(allowsLeader ? [] : [noLeader(host)]),
+			...(cleared.includes(host) ? [isMovable(host)] : []),
+		]);
 	return inPart(t('Check programs, disk space and permissions on {0}', namesOf([first, ...others])), [
 		check(first, firstBytes),
 		...others.map(host => check(host, databaseBytes * 1.1 + walBytes)),
@@ -316,7 +324,7 @@ function afterwards(left: readonly LeftOut[], hosts: readonly ActHost[]): string
 		...(left.length > 0 ? [t('Not part of this plan, must rejoin later: {0}.', namesOf(left))] : []),
 		t(
 			'Copies stay on the hosts until you delete them: {0}.',
-			[...new Set(hosts.flatMap(({ kept, runs }) => [kept, runs.folder]))].join(', '),
+			[...new Set(hosts.flatMap(({ kept, runs, wal }) => [kept, runs.folder, ...(wal ? [wal.kept] : [])]))].join(', '),
 		),
 	];
 }

@@ -32,7 +32,10 @@ export interface RestorableFile {
  * Increases the revision far above those that clients know and marks the old ones as compacted, so that caches of API
  * servers are invalidated. Not all patch releases support the two options, so the tool is checked.
  */
-const bumpRevision = 1_000_000_000;
+function bumpOf(file: RestorableFile, presentRevision: number): number {
+	// An earlier restore has raised the present revision by as much.
+	return 1_000_000_000 + Math.max(0, presentRevision - file.revision);
+}
 
 /**
  * How likely a host can restore: 2 with a program of the minor version of its etcd, 1 with `ctr` and the image of its static
@@ -89,7 +92,8 @@ function minorIn(version: string | undefined): string | undefined {
 }
 
 /** Restores the snapshot next to the data, which etcd may still use. This proves the file, the tool and the space. */
-export function prepareSteps(host: ActHost, file: RestorableFile, planId: string): Step[] {
+export function prepareSteps(host: ActHost, file: RestorableFile, planId: string, presentRevision: number): Step[] {
+	const bump = bumpOf(file, presentRevision);
 	const snapshot = `${host.kept}/snapshot.db`;
 	const restored = `${host.kept}/restored`;
 	return [
@@ -107,11 +111,11 @@ export function prepareSteps(host: ActHost, file: RestorableFile, planId: string
 			canRepeat: true,
 			timeoutMs: copyMs,
 		},
-		...(restoreRankOf(host) === 0 ? [restoreByHandStep(host, file, planId)] : []),
+		...(restoreRankOf(host) === 0 ? [restoreByHandStep(host, file, planId, bump)] : []),
 		{
 			id: `restore-${host.name}`,
 			title: t('Restore the snapshot to a new folder on {0}', host.name),
-			...onHost(host, restore(host, file, planId)),
+			...onHost(host, restore(host, file, planId, bump)),
 			precheck: condition(
 				host,
 				withTool(host, ''),
@@ -143,7 +147,7 @@ export function restoreSteps(host: ActHost): Step[] {
 		{
 			id: `place-${host.name}`,
 			title: t('Replace the data of {0} with the restored data', host.name),
-			...onHost(host, place(host.dataDir, restored)),
+			...onHost(host, place(host, restored)),
 			doneWhen: condition(
 				host,
 				isPlaced(host.dataDir, restored),
@@ -177,7 +181,7 @@ function restoreOptions(host: ActHost, file: RestorableFile, planId: string): st
 }
 
 /** Restarts an interrupted restore. */
-function restore(host: ActHost, file: RestorableFile, planId: string): HostScript {
+function restore(host: ActHost, file: RestorableFile, planId: string, bump: number): HostScript {
 	return withTool(
 		host,
 		`set -e
@@ -194,7 +198,7 @@ fi
 tool snapshot restore "$folder/snapshot.db" "--data-dir=$folder/restored.part" "$@" >&2
 sync
 mv "$folder/restored.part" "$folder/restored"`,
-		String(bumpRevision),
+		String(bump),
 		...restoreOptions(host, file, planId),
 	);
 }
@@ -205,7 +209,7 @@ export function restoredToken(planId: string): string {
 }
 
 /** A manual step if no host has a program of the right version. */
-function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string): Step {
+function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string, bump: number): Step {
 	const files = [`${host.kept}/snapshot.db`, `--data-dir=${host.kept}/restored`];
 	return {
 		id: `restore-by-hand-${host.name}`,
@@ -216,7 +220,7 @@ function restoreByHandStep(host: ActHost, file: RestorableFile, planId: string):
 				t(
 					'No host has an etcdutl (or etcdctl, before etcd 3.6) that matches its etcd minor version, or ctr with the etcd image. Install one of them, or restore by hand:',
 				),
-				t('Add --bump-revision={0} and --mark-compacted if the tool supports them.', String(bumpRevision)),
+				t('Add --bump-revision={0} and --mark-compacted if the tool supports them.', String(bump)),
 			],
 		},
 		command: shellCommand(['etcdutl', 'snapshot', 'restore', ...files, ...restoreOptions(host, file, planId)]),
@@ -236,7 +240,9 @@ export function restorableNotes({
 	isForeign,
 }: RestorableFile): string[] {
 	return [
-		...(isForeign ? [t('{0} is a snapshot of another cluster: its members or its revision do not match.', path)] : []),
+		...(isForeign
+			? [t('{0} does not match this cluster: it is from another cluster, or from before an earlier restore.', path)]
+			: []),
 		t(
 			'{0} was read completely: {1}, {2} entries, latest revision {3}, SHA-256 {4}.',
 			path,

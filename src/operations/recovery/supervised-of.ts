@@ -7,9 +7,6 @@ import { systemdUnit } from './systemd-scripts.ts';
 
 /** The scripts for what starts etcd on a host, or why there are none. */
 export function supervisedOf(name: string, look: HostLook, planId: string): Supervised | string {
-	if (look.flags['wal-dir'] !== undefined) {
-		return t('{0}: etcd uses a separate WAL directory (--wal-dir), which recovery plans do not support.', name);
-	}
 	const withLimits = (runs: Supervised): Supervised =>
 		look.configFile === undefined
 			? runs

@@ -67,10 +67,10 @@ const live = 'file /etc/kubernetes/manifests/etcd.yaml';
 const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasTrailer: true };
 
 describe('A host that a plan changes', () => {
-	it('has no unit with a script, and no WAL elsewhere', () => {
+	it('has no unit with a script, and no WAL among its other files', () => {
 		const refusal = (unit: string) => actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan');
 		assert.match(String(refusal(debianUnit.replace('/usr/bin/etcd', "/bin/sh -c 'exec etcd'"))), /script/);
-		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/w'))), /--wal-dir/);
+		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/srv/etcd'))), /cannot be moved aside/);
 	});
 
 	it('can have any name of the unit, and any folder of manifests', () => {
@@ -179,6 +179,20 @@ describe('A recovery of kubeadm nodes', () => {
 			...['check', 'bring', 'restore-by-hand', 'restore', 'stop-control-plane', 'fence'],
 		]);
 		assert.deepEqual(idsOf(restored).slice(0, 3), ['check-cp1', 'check-cp2', 'check-cp3']);
+	});
+
+	it('continues above the present revision, which an earlier restore has raised', () => {
+		const ranking = [{ host: 'cp1', rank: { obstacles: [], revision: 1_000_000_501 } }] as never;
+		const again = recoveryPlan(restore, { ...decision, ranking }, nodes, { ...order, file }) as Plan;
+		assert.match(again.steps.find(({ id }) => id === 'restore-cp1')?.command ?? '', / 2000000500 /);
+	});
+
+	it('proves first that the data of each member that rejoins can be moved', () => {
+		const checked = plan.steps.filter(({ precheck }) => JSON.stringify(precheck ?? '').includes('can be moved aside'));
+		assert.deepEqual(
+			checked.map(({ id }) => id),
+			['check-cp1', 'check-cp2'],
+		);
 	});
 
 	it('asks to stop API servers that are on other hosts', () => {
