@@ -15,7 +15,13 @@ import {
 	type HostRank,
 	type MemberAnswer,
 } from './assessment.ts';
-import { lossesOfForce, lossesOfNewClusters, otherDatabaseLosses, unreadLosses } from './losses.ts';
+import {
+	lossesOfForce,
+	lossesOfNewClusters,
+	lossesOfOtherClusters,
+	otherDatabaseLosses,
+	unreadLosses,
+} from './losses.ts';
 import { isHostOf, membersOf } from './stored-members.ts';
 import { unlistedOf, unreadOf, withheldText, type Unread } from './unread.ts';
 import { wrongHostsOf } from './wrong-hosts.ts';
@@ -155,6 +161,7 @@ function waysOf(
 		return [ledElsewhere(answer, seen, lostWrites)];
 	}
 	const unreached = unreadLosses(unknown);
+	const otherWrites = [...lostWrites, ...lossesOfOtherClusters(ranking)];
 	const restore = restoreWay(assessments, { ranking, comparison });
 	const sound = ranking.filter(each => isUsable(each, comparison));
 	const [best] = sound;
@@ -184,7 +191,7 @@ function waysOf(
 				? [t('Entries after the end of the log of {0}, which is truncated. Their number is not known.', best.host)]
 				: []),
 			...lossesOfForce(best, { ranking, comparison, seen, discarded }),
-			...lostWrites,
+			...otherWrites,
 		],
 	};
 	const start: Way = {
@@ -197,7 +204,7 @@ function waysOf(
 				needed,
 			),
 		],
-		losses: [...unreached, ...lostWrites],
+		losses: [...unreached, ...otherWrites],
 	};
 	const isAsked = answers.length > 0 || seen.some(each => each.hasLeader !== undefined);
 	const connect: Way = {

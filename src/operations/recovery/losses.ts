@@ -128,3 +128,17 @@ function oldEtcd(host: string, seen: readonly Assessed[]): string[] {
 			]
 		: [];
 }
+
+/** A restore that did not reach all members leaves two clusters, and the smaller one can have the later writes. */
+export function lossesOfOtherClusters(ranking: readonly HostRank[]): string[] {
+	return ranking
+		.filter(({ rank }) => rank.obstacles.some(({ kind }) => kind === 'other-cluster'))
+		.map(({ host, rank }) =>
+			t(
+				'Writes to cluster {0} on {1} (revision {2}). If a restore created that cluster, they are the latest.',
+				rank.clusterId ?? '?',
+				host,
+				rank.revision ?? '?',
+			),
+		);
+}

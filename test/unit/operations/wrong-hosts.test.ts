@@ -15,7 +15,7 @@ function host(name: string, address: number, clusterId?: string, members: readon
 		clientUrls: [],
 		isLearner: false,
 	}));
-	const database = { ...diskOf(0).database, members: list };
+	const database = { ...diskOf(0).database, members: list, confState: undefined };
 	return {
 		host: { name, ssh: { name, destination: name, sudo: false } },
 		look: { flags: { 'initial-advertise-peer-urls': urlOf(address) }, dataDir: '/var/lib/etcd' },
@@ -46,8 +46,8 @@ describe('A hosts file', () => {
 		await assertRefused([other, survivor, ...empty], /different clusters/);
 	});
 
-	it('can list members that a restore gave other cluster IDs', () => {
-		const [first] = decide([host('cp-2', 2, 'bb', [2]), host('cp-3', 3, 'cc', [3]), survivor]).ways;
-		assert.notEqual(first?.kind, 'wrong-hosts');
+	it('can list members that a restore gave other cluster IDs, whose writes are a possible loss', () => {
+		const [first] = decide([survivor, host('cp-2', 2, 'bb', [2]), host('cp-3', 3, 'cc', [3])]).ways;
+		assert.match(first?.losses.join(' ') ?? '', /Writes to cluster bb on cp-2/);
 	});
 });
