@@ -25,6 +25,8 @@ export interface EtcdSetup {
 	readonly flags: Flags;
 	readonly mounts?: readonly Mount[] | undefined;
 	readonly configFile?: string | undefined;
+	/** Whether settings can be appended to the configuration file as lines, unlike with JSON. */
+	readonly isConfigInLines?: boolean | undefined;
 	readonly dataDir?: string | undefined;
 	/** Only if the WAL is not in the data directory. */
 	readonly walDir?: string | undefined;
@@ -40,14 +42,17 @@ export function setupOf(facts: HostFacts, { args, variables, directory, mounts }
 	const onHost = (path: string) => hostPathOf({ mounts }, absolutePath(path, directory));
 	const named = given['config-file'] || undefined;
 	const configFile = named === undefined ? undefined : onHost(named);
-	const flags = named === undefined ? given : flagsInConfig(configFile && facts.ask('config', configFile));
+	const config = configFile && facts.ask('config', configFile);
+	const flags = named === undefined ? given : flagsInConfig(config);
 	if (!flags) {
 		const unclear = t('The configuration file {0} of etcd is missing or invalid.', configFile ?? named ?? '');
 		return { flags: {}, mounts, configFile: configFile ?? named, unclear };
 	}
 	const data = absolutePath(flags['data-dir'] || `${flags['name'] ?? 'default'}.etcd`, directory);
 	const wal = flags['wal-dir'] || undefined;
-	const setup = { flags, mounts, configFile, dataDir: onHost(data), walDir: wal && onHost(wal) };
+	const isConfigInLines =
+		config === undefined ? undefined : yamlObjectOf(`${config}\nappended: true\n`)?.['appended'] === true;
+	const setup = { flags, mounts, configFile, isConfigInLines, dataDir: onHost(data), walDir: wal && onHost(wal) };
 	const isSplit = mounts?.some(({ path }) => isInside(path, `${data}/member`));
 	if (setup.dataDir === undefined || isSplit || (wal !== undefined && setup.walDir === undefined)) {
 		return {

@@ -57,6 +57,7 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 		flags: process && isOwn ? process.flags : setup.flags,
 		mounts: setup.mounts,
 		configFile: setup.configFile,
+		isConfigInLines: setup.isConfigInLines,
 		dataDir: setup.dataDir,
 		walDir: setup.walDir,
 		isDataDirAssumed: setup.isDataDirAssumed,

@@ -38,8 +38,13 @@ describe('Recovery', function () {
 		assert.deepEqual(await keysOf(cluster), written);
 	});
 
-	it('starts a new cluster from the only survivor, and the others rejoin: etcd 3.5, systemd, separate WAL', async () => {
-		cluster = await startStaticPodCluster({ version: '3.5', supervisor: 'systemd', hasWalDir: true });
+	it('starts a new cluster from the only survivor, and the others rejoin: etcd 3.5, systemd, --config-file, separate WAL', async () => {
+		cluster = await startStaticPodCluster({
+			version: '3.5',
+			supervisor: 'systemd',
+			hasWalDir: true,
+			hasConfigFile: true,
+		});
 		const written = await write(cluster, 10);
 		await loseMajority(cluster);
 		const surveyed = await surveyOf(cluster);
@@ -90,8 +95,8 @@ describe('Recovery', function () {
 		await assertRecovered(cluster);
 	});
 
-	it('keeps entries that only the WAL of the survivor contains', async () => {
-		cluster = await startStaticPodCluster();
+	it('keeps entries that only the WAL of the survivor contains: systemd', async () => {
+		cluster = await startStaticPodCluster({ supervisor: 'systemd' });
 		const written = await write(cluster, 5);
 		const status = await cluster.etcdctl(['endpoint', 'status', '--write-out=json'], ['cp-1']);
 		const [own, leader] = ['member_id', 'leader'].map(name => new RegExp(`"${name}":(\\d+)`).exec(status)?.[1] ?? '0');
@@ -422,7 +427,7 @@ async function assertRecovered(cluster: StaticPodCluster): Promise<void> {
 	for (const { host, manifest } of cluster.members) {
 		if (manifest === '') {
 			const leftovers =
-				'ls -d /etc/systemd/system/etcd.service.d/* /run/systemd/system/etcd.service.d/* 2>/dev/null; true';
+				'ls -d /etc/systemd/system/etcd.service.d/* /run/systemd/system/etcd.service.d/* /etc/quorum-*.yml 2>/dev/null; true';
 			assert.equal(await cluster.hosts.run(host, leftovers), '');
 			assert.doesNotMatch(await cluster.hosts.run(host, "tr '\\0' '\\n' </proc/$(pgrep -x etcd)/cmdline"), /force/);
 			continue;

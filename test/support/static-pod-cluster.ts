@@ -88,6 +88,8 @@ interface ClusterOptions {
 	readonly hasTools?: boolean;
 	/** Whether systemd starts etcd with a separate WAL directory. */
 	readonly hasWalDir?: boolean;
+	/** Whether systemd starts etcd with its settings in a configuration file. */
+	readonly hasConfigFile?: boolean;
 }
 
 export async function startStaticPodCluster({
@@ -97,6 +99,7 @@ export async function startStaticPodCluster({
 	supervisor = 'static-pod',
 	hasTools = false,
 	hasWalDir = false,
+	hasConfigFile = false,
 }: ClusterOptions = {}): Promise<StaticPodCluster> {
 	const binaries = await etcdBinaries(version);
 	const image = `registry.k8s.io/etcd:${binaries.version}-0`;
@@ -118,7 +121,12 @@ export async function startStaticPodCluster({
 		for (const member of members) {
 			if (supervisor === 'systemd') {
 				const wal = hasWalDir ? 'ETCD_WAL_DIR=/var/lib/etcd-wal\n' : '';
-				await hosts.run(member.host, unitScript, variablesOf(member, binaries.etcd, initial) + wal);
+				const files = variablesOf(member, binaries.etcd, initial) + wal;
+				await hosts.run(
+					member.host,
+					[unitScript, ...(hasConfigFile ? [toConfigFile] : []), startScript].join(' && '),
+					files,
+				);
 			} else {
 				member.manifest = manifestOf(member, image, initial);
 				await hosts.run(member.host, manifestScript, member.manifest);
@@ -142,7 +150,13 @@ const manifestScript =
 
 /** Reads both files from standard input, separated by a line. */
 const unitScript = `mkdir -p /etc/systemd/system /etc/default && cat >/tmp/$$ && sed '/^%%%%$/,$d' /tmp/$$ >/etc/systemd/system/etcd.service &&
-	sed '1,/^%%%%$/d' /tmp/$$ >/etc/default/etcd && rm /tmp/$$ && systemctl daemon-reload && systemctl start etcd.service`;
+	sed '1,/^%%%%$/d' /tmp/$$ >/etc/default/etcd && rm /tmp/$$`;
+
+const startScript = 'systemctl daemon-reload && systemctl start etcd.service';
+
+/** `ETCD_DATA_DIR=x` becomes `data-dir:`, with the value on the next line. */
+const toConfigFile = `sed -E 'h; s/^ETCD_([^=]*)=.*/\\L\\1:/; y/_/-/; p; g; s/^[^=]*=/  /' /etc/default/etcd >/etc/etcd.yml &&
+	echo ETCD_CONFIG_FILE=/etc/etcd.yml >/etc/default/etcd`;
 
 /** Like on Debian: the unit has no flags, and the variables are in a file. */
 function variablesOf({ host, clientUrl, peerUrl }: PodMember, program: string, initial: string): string {

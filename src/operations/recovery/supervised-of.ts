@@ -18,8 +18,17 @@ export function supervisedOf(name: string, look: HostLook, planId: string): Supe
 			return withLimits(staticPod(text.endsWith('\n') ? text : `${text}\n`, path, dataDirOf(look), planId, files));
 		}
 		case 'systemd':
-			return look.execStart === undefined || look.flags['data-dir'] === undefined
-				? t('{0}: the unit starts etcd with a script, so flags cannot be added.', name)
+			if (look.flags['force-new-cluster'] === 'true') {
+				return t(
+					'{0}: its service sets force-new-cluster, so each start would split the cluster. Remove that setting first.',
+					name,
+				);
+			}
+			if (look.execStart === undefined || look.flags['data-dir'] === undefined) {
+				return t('{0}: the unit starts etcd with a script, so flags cannot be added.', name);
+			}
+			return look.isConfigInLines
+				? systemdUnit(look.execStart, dataDirOf(look), planId, look.unit, look.configFile)
 				: withLimits(systemdUnit(look.execStart, dataDirOf(look), planId, look.unit));
 		case 'k3s':
 		case 'rke2':

@@ -18,18 +18,32 @@ const joinFile = `${dropInPrefix}join.conf`;
 
 /**
  * Controls the systemd service of etcd with drop-ins; the unit itself is not changed, and could not be masked if it is in
- * /etc. Flags are appended, because the last of duplicate flags takes effect.
+ * /etc. Flags are appended, because the last of duplicate flags takes effect. With `configFile`, etcd ignores flags,
+ * so it gets a changed copy of that file.
  */
-export function systemdUnit(execStart: string, dataDir: string, planId: string, unitName = 'etcd.service'): Supervised {
+export function systemdUnit(
+	execStart: string,
+	dataDir: string,
+	planId: string,
+	unitName = 'etcd.service',
+	configFile?: string,
+): Supervised {
 	const persistentFolder = `/etc/systemd/system/${unitName}.d`;
 	const runtimeFolder = `/run/systemd/system/${unitName}.d`;
 	const unit = { name: shellCommand([unitName]), persistentFolder, runtimeFolder };
 	const folder = `/etc/quorum-recovery/${planId}`;
 	const started = [`[ ! -e "$2/${fenceFile}" ] && [ ! -e "$3/${forceFile}" ] || exit 1`, isRunning(dataDir).argv[2]];
-	const joining = (flags: StartFlags) => dropIn(execStart, flags);
+	const forced = { 'force-new-cluster': 'true' };
+	const forcedConfig = `/run/quorum-${planId}/etcd.yml`;
+	const joinConfig = `/etc/quorum-${planId}.yml`;
+	const dropInWith = (flags: StartFlags, copy: string) =>
+		dropIn(execStart, configFile === undefined ? flags : { ...flags, 'config-file': copy });
+	const withCopy = (flags: StartFlags, copy: string, script: HostScript) =>
+		configFile === undefined ? script : afterConfigCopy(configFile, copy, flags, script);
+	const joining = (flags: StartFlags) => dropInWith(flags, joinConfig);
 	return {
 		folder,
-		changes: [folder, persistentFolder, runtimeFolder],
+		changes: [folder, persistentFolder, runtimeFolder, ...(configFile === undefined ? [] : [joinConfig])],
 		hasKubelet: false,
 		unfence: [
 			['rm', `${persistentFolder}/${fenceFile}`],
@@ -40,16 +54,16 @@ export function systemdUnit(execStart: string, dataDir: string, planId: string, 
 			.join(' && '),
 		fence: fence(unit, planId),
 		isFenced: sh(`[ -e "$2/${fenceFile}" ] || exit 1\n${notRunning(dataDir).argv[2] ?? ''}`, dataDir, persistentFolder),
-		force: force(unit, folder, dropIn(execStart, { 'force-new-cluster': 'true' })),
+		force: withCopy(forced, forcedConfig, force(unit, folder, dropInWith(forced, forcedConfig))),
 		release: release(unit, folder),
 		start: start(unit),
 		isStarted: sh(started.join('\n'), dataDir, persistentFolder, runtimeFolder),
-		join: flags => join(unit, joining(flags)),
+		join: flags => withCopy(flags, joinConfig, join(unit, joining(flags))),
 		isJoined: flags => ({
 			...sh(`[ ! -e "$1/${fenceFile}" ] && cmp -s - "$1/${joinFile}"`, persistentFolder),
 			stdin: joining(flags),
 		}),
-		settle: sh(`set -e\nrm -f "$1/${joinFile}"\nsystemctl daemon-reload`, persistentFolder),
+		settle: sh(`set -e\nrm -f "$1/${joinFile}"\nsystemctl daemon-reload\nrm -f "$2"`, persistentFolder, joinConfig),
 	};
 }
 
@@ -62,6 +76,35 @@ UnsetEnvironment=${variables.join(' ')}
 ExecStart=
 ExecStart=${[execStart, ...words].join(' ')}
 `;
+}
+
+/** Runs a script after it has copied a configuration file with other values. The copy has the owner and mode of the original. */
+function afterConfigCopy(
+	configFile: string,
+	copy: string,
+	values: StartFlags,
+	{ argv, ...input }: HostScript,
+): HostScript {
+	const script = sh(
+		`
+set -e
+umask 022
+mkdir -p "\${2%/*}"
+cp -p "$1" "$2.part"
+awk -v names="$3" '/^[^ \\t#]/ { isReplaced = $0 ~ "^.?(" names ").? *:" } !isReplaced' "$1" >"$2.part"
+printf '%s\\n' "$4" >>"$2.part"
+mv "$2.part" "$2"
+shift 4
+exec "$@"`,
+		configFile,
+		copy,
+		Object.keys(values).join('|'),
+		Object.entries(values)
+			.map(([name, value]) => `${name}: ${value}`)
+			.join('\n'),
+		...argv,
+	);
+	return { ...input, ...script };
 }
 
 function fence({ name, persistentFolder, runtimeFolder }: Unit, planId: string): HostScript {

@@ -73,6 +73,26 @@ describe('A host that a plan changes', () => {
 		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/srv/etcd'))), /cannot be moved aside/);
 	});
 
+	it('has no unit that would force a new cluster at each start', () => {
+		const unit = debianUnit.replace('$DAEMON_ARGS', '--force-new-cluster');
+		assert.match(String(actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan')), /Remove that setting/);
+	});
+
+	it('gets other settings through its configuration file, unless that is JSON', () => {
+		const settings = { name: 'a', 'data-dir': '/d', 'initial-advertise-peer-urls': 'p', 'advertise-client-urls': 'c' };
+		const unit = debianUnit.replace('$DAEMON_ARGS', '--config-file=/etcd.yml');
+		const refusal = (text: string) => hostOf(lookOf({ ...debian, unit, 'config /etcd.yml': text })).runs.ignoresFlags;
+		assert.equal(
+			refusal(
+				Object.entries(settings)
+					.map(pair => pair.join(': '))
+					.join('\n'),
+			),
+			undefined,
+		);
+		assert.match(refusal(JSON.stringify(settings)) ?? '', /--config-file/);
+	});
+
 	it('can have any name of the unit, and any folder of manifests', () => {
 		const { runs } = hostOf({ ...lookOf(debian), unit: 'etcd3.service' });
 		assert.match(runs.fence.argv.join(' '), /systemctl stop etcd3\.service.*etcd3\.service\.d/);
@@ -134,7 +154,7 @@ describe('A recovery of kubeadm nodes', () => {
 		assert.deepEqual(stepsFor(lookOf({})), ['start-by-hand-cp1']);
 	});
 
-	it('starts a member with a configuration file, but adds no flags to it', () => {
+	it('starts a member with a configuration file that it cannot change, but adds no flags to it', () => {
 		const hosts = [assessed('cp1', { ...lookOf(debian), configFile: '/etc/etcd.yml' })];
 		assert.equal(idsOf(recoveryPlan(start, usable('cp1'), hosts, order))[0], 'start-cp1');
 		const force = { ...start, kind: 'force-new-cluster', from: 'cp1' } as const;
