@@ -90,7 +90,12 @@ async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
 	// A bad file is reported before the data of all hosts is copied.
 	await restorableFile(snapshot, undefined, signal);
 	const choice = { snapshot, name: opened.entered.connection.name, resume: resumeWith(flags) };
-	const plan = await deliberateRestoreOf(await surveyHosts(opened), choice, signal);
+	const seen = await surveyHosts(opened);
+	const plan = await deliberateRestoreOf(seen, choice, signal);
+	if (seen.unfinished) {
+		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
+		notify(...adviceWithQuorum(seen, choice.resume));
+	}
 	return operateOnHosts(flags, plan, opened.entered, opened.file);
 }
 
