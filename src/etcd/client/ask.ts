@@ -1,4 +1,5 @@
 import type { Reply } from '../../model/facts.ts';
+import { isAnswered } from '../../model/reply.ts';
 import type { MemberClient } from './member-client.ts';
 import { ProbeError } from '../../net/silence.ts';
 
@@ -22,14 +23,19 @@ export function askAll<T>(
 	return Promise.all(clients.map(client => reply(client, () => question(client))));
 }
 
-/** The results that arrive within `graceMs` after the first one, so that one member cannot delay the others. */
-export async function gather<T>(pending: readonly Promise<T>[], graceMs: number, signal: AbortSignal): Promise<T[]> {
-	const settled: T[] = [];
-	const noted = pending.map(async promise => {
-		settled.push(await promise);
-	});
-	await Promise.race(noted);
-	await waitAtMost(Promise.all(noted), graceMs, signal);
+/**
+ * The replies that arrive within `graceMs` after the first answer, so that one member cannot delay the others. A closed
+ * port is faster than any answer, so it does not start the grace period.
+ */
+export async function gather<T>(
+	pending: readonly Promise<Reply<T>>[],
+	graceMs: number,
+	signal: AbortSignal,
+): Promise<Reply<T>[]> {
+	const settled: Reply<T>[] = [];
+	const all = Promise.all(pending.map(async promise => settled.push(await promise)));
+	await Promise.race(pending.map(async promise => isAnswered(await promise) || all));
+	await waitAtMost(all, graceMs, signal);
 	return [...settled];
 }
 

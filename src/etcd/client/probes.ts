@@ -71,7 +71,13 @@ async function peersOf(
 	lists: readonly Promise<Reply<MemberList>>[],
 	{ clients, budget }: EtcdQuestions,
 ): Promise<From[]> {
-	const known = (await waitAtMost(gather(lists, graceMs, budget.signal), budget.timeoutMs / 2, budget.signal)) ?? [];
+	const known: Reply<MemberList>[] = [];
+	const noted = lists.map(async list => {
+		const settled = await list;
+		known.push(settled);
+		return settled;
+	});
+	await waitAtMost(gather(noted, graceMs, budget.signal), budget.timeoutMs / 2, budget.signal);
 	const peers = peersIn(known);
 	const waiting = clients.filter(({ endpoint }) => known.every(reply => reply.endpoint !== endpoint));
 	return peers.length > 0 ? peers : likelyPeers(waiting.map(({ endpoint }) => endpoint));
