@@ -41,11 +41,13 @@ const withoutConnection: CommandWriter = {
 /** Writes the commands of an action. A plan that cannot connect is replaced by its steps. */
 export function writeSteps(steps: readonly Step[], writer: CommandWriter = withoutConnection): ActionStep[] {
 	const isStopping = steps.flatMap(step => [step, ...(step.byHand ?? [])]).some(({ kind }) => kind === 'stop');
-	const written = steps.flatMap(step => writeStep(step, call => writeCall(call, writer, isStopping)));
-	const connects = steps.some(({ calls = [] }) => calls.some(({ program }) => program !== 'host'));
-	return connects && writer.preparation !== undefined
-		? [{ kind: 'manual', text: writer.preparation }, ...written]
-		: written;
+	const firstToConnect = steps.find(({ calls = [] }) => calls.some(({ program }) => program !== 'host'));
+	return steps.flatMap((step): ActionStep[] => {
+		const written = writeStep(step, call => writeCall(call, writer, isStopping));
+		return step === firstToConnect && writer.preparation !== undefined
+			? [{ kind: 'manual', text: writer.preparation }, ...written]
+			: written;
+	});
 }
 
 function writeStep({ calls = [], byHand, ...step }: Step, write: (call: Call) => Written): ActionStep[] {

@@ -101,10 +101,13 @@ export function knownMembers(facts: Pick<Facts, 'memberLists'>): Member[] {
 	return [...byId.values()];
 }
 
-/** The ID of the cluster that most responding members belong to; empty if none responded. */
+/**
+ * The ID of the cluster that most responding members belong to; empty if none responded. In a tie, the higher revision
+ * wins, because a member that lost its data forms a new cluster.
+ */
 export function clusterIdOf(facts: Pick<Facts, 'statuses'>): string {
 	const counts = new Map<string, number>();
-	for (const { answer } of answersOf(facts.statuses)) {
+	for (const { answer } of answersOf(facts.statuses).toSorted((a, b) => b.answer.revision - a.answer.revision)) {
 		counts.set(answer.clusterId, (counts.get(answer.clusterId) ?? 0) + 1);
 	}
 	return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? '';

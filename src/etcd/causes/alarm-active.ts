@@ -1,8 +1,8 @@
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
-import { awaitVoters, resolvePlan } from './space-steps.ts';
-import { respondingVoters } from './steps.ts';
+import { resolveSteps } from './space-steps.ts';
+import { awaitVoters, respondingVoters } from './steps.ts';
 
 /** Used if sizes or quotas are not known, as in most output of etcdctl. */
 export default cause({
@@ -22,7 +22,7 @@ export default cause({
 				evidence: alarms.map(({ message }) => message),
 				action:
 					respondingVoters(facts).length > 0
-						? [...awaitVoters(facts), resolvePlan(facts, true)]
+						? [...awaitVoters(facts), ...resolveSteps(facts, true)]
 						: [manual(first.remedy)],
 				impact: 'writes',
 				...(first.anchor && { anchor: first.anchor }),

@@ -4,7 +4,7 @@ import { outageSymptoms } from '../analysis/symptoms.ts';
 import { whoIs } from '../analysis/alarms.ts';
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import type { Step, StepMember } from '../../model/action.ts';
+import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { currentMembers } from '../analysis/cluster.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { keepOneMember } from './keep-one-member.ts';
@@ -16,13 +16,17 @@ import {
 	othersThan,
 	replaceByHand,
 	replacePlan,
+	unlessLearner,
 	type MemberFacts,
 } from './member-steps.ts';
 import { disarmByHand, respondingVoters, saveSnapshot, stop } from './steps.ts';
 
 const sources = ['etcd/data-differs', 'etcd/alarm-corrupt', 'etcd/revision-diverges'];
 
-/** A member with different data returns different results. When etcd detects it, it rejects all requests. */
+/**
+ * A member with different data returns different results. When etcd detects it, it rejects all requests. Only the hashes
+ * of a majority show which member is wrong. Observed: a corrupt leader raises the alarm for the sound members.
+ */
 export default cause({
 	id: 'etcd/data-corrupt',
 	title: 'Data of a member differs from the others',
@@ -32,28 +36,56 @@ export default cause({
 	*find(known, findings) {
 		const facts = { statuses: [], memberLists: [], ...known };
 		const seen = findings.filter(({ check }) => sources.includes(check));
-		const ids = new Set(seen.flatMap(({ subject }) => (subject.kind === 'member' && subject.id ? [subject.id] : [])));
+		const outvoted = seen.filter(({ check, subject }) => check === 'etcd/data-differs' && subject.kind === 'member');
+		const ids = outvoted.flatMap(({ subject }) => (subject.kind === 'member' && subject.id ? [subject.id] : []));
 		const isRefused = seen.some(({ check }) => check === 'etcd/alarm-corrupt');
-		for (const id of [...ids].filter(each => each !== '0')) {
+		const contents = contentsInWords(respondingVoters(facts), facts).join(' ');
+		if (ids.length === 0 && seen.length > 0) {
+			yield {
+				because: isRefused
+					? t('etcd has detected that the data of its members differs')
+					: t('the members have different data'),
+				evidence: [...seen.map(({ message }) => message), contents].filter(sentence => sentence !== ''),
+				action: findWrongMember(isRefused, facts),
+				impact: isRefused ? 'outage' : 'writes',
+				anchor: etcdFlagAnchor(['data-dir']),
+				explains: isRefused ? exceptOthersDown(findings, []) : seen,
+			};
+		}
+		for (const id of new Set(ids)) {
 			const who = whoIs(id, facts);
 			const name = nameOf(who) || id;
+			const own = findings.filter(each => !outvoted.includes(each) || findingsAbout([each], [who]).length > 0);
 			yield {
 				because: hasMoreData(stepMember(who), facts)
 					? t('{0} has more data than the majority, which may have lost it', name)
 					: t('{0} has other data than the majority', name),
 				evidence: [
 					...seen.filter(({ subject }) => subject.kind === 'member' && subject.id === id).map(({ message }) => message),
-					contentsInWords(respondingVoters(facts), facts).join(' '),
+					contents,
 				].filter(sentence => sentence !== ''),
 				action: actionOf(stepMember(who), isRefused, facts),
 				// Until then, clients of this member read and write other data.
 				impact: isRefused ? 'outage' : 'writes',
 				anchor: etcdFlagAnchor(['data-dir'], who),
-				explains: isRefused ? exceptOthersDown(findings, [who]) : findingsAbout(findings, [who]),
+				explains: isRefused ? exceptOthersDown(own, [who]) : findingsAbout(own, [who]),
 			};
 		}
 	},
 });
+
+function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
+	return [
+		...respondingVoters(facts).map(member => saveSnapshot(member, facts.now)),
+		manual(
+			t(
+				'Remove no member yet: the wrong data can also be that of the leader. Diagnose again with `--deep` and all endpoints. If that names no member, compare snapshots of the members with `quorum inspect PATH diff OTHER`.',
+			),
+		),
+		manual(t('When you know which member has the wrong data, run `quorum member replace NAME` for it.')),
+		...(isRefused ? [manual(t('When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.'))] : []),
+	];
+}
 
 /** The majority is not always right: members that lost their data agree with each other. */
 function actionOf(member: StepMember, isRefused: boolean, facts: MemberFacts): Step[] {
@@ -75,8 +107,8 @@ function actionOf(member: StepMember, isRefused: boolean, facts: MemberFacts): S
 	}
 	const compare = compareData(member, asked, facts);
 	const byHand = replaceByHand(listed, facts, asked);
-	// The alarm makes all members unhealthy, so the plan refuses to run and a new member cannot start.
+	// All requests fail until the alarm is disarmed, which is safe as soon as the member is removed.
 	return isRefused
 		? [compare, stop([member]), ...byHand.toSpliced(1, 0, disarmByHand(others))]
-		: [compare, replacePlan(member, others, [stop([member]), ...byHand])];
+		: [compare, ...unlessLearner(replacePlan(member, others, [stop([member]), ...byHand]), member, facts)];
 }

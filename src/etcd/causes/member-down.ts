@@ -1,5 +1,5 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
-import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
+import { allNamesOf, findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
@@ -7,8 +7,9 @@ import { currentMembers } from '../analysis/cluster.ts';
 import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
 import { stepMember } from '../analysis/votes.ts';
-import { readLog, restart, start } from './steps.ts';
+import { quorum, readLog, respondingVoters, restart, start } from './steps.ts';
 
 /** Used if the reason why members do not respond is not known. */
 export default cause({
@@ -37,7 +38,7 @@ export default cause({
 			evidence: [...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 				t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 			),
-			action: actionOf(down, isLost),
+			action: [...actionOf(down, isLost), ...(isLost ? [] : replaceIfDamaged(down, facts))],
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -90,12 +91,13 @@ function actionOf(down: readonly Silent[], isLost: boolean): Step[] {
 	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
 	const steps: Step[] = [];
 	if (stopped[0]) {
-		const names = namesOf(stopped.map(({ name }) => name));
 		const warning = t(
 			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 		);
 		steps.push(
-			start(stopped, t('Start {0} again with the existing data.', names), { warning: isLost ? warning : undefined }),
+			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
+				warning: isLost ? warning : undefined,
+			}),
 			readLog(stopped[0], t('The end of the log shows why {0} stopped.', stopped[0].name)),
 		);
 	}
@@ -118,4 +120,14 @@ function actionOf(down: readonly Silent[], isLost: boolean): Step[] {
 		);
 	}
 	return steps;
+}
+
+/** A member that lost its data ends again at each start. The plan refuses while another voter is down. */
+function replaceIfDamaged([only, ...more]: readonly Silent[], facts: Pick<Facts, 'statuses'>): Step[] {
+	if (only?.memberId === undefined || more.length > 0 || !isPortClosed(only)) {
+		return [];
+	}
+	const text = t('Only if {0} cannot start because its data is lost or damaged, replace it.', nameOf(only));
+	const calls = [quorum(respondingVoters(facts), 'member', 'replace', only.memberId)];
+	return [manual(text, { members: [stepMember(only)], calls })];
 }

@@ -1,6 +1,7 @@
 import { newestOf, uptimeMs, watchOf } from '../analysis/counters.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
+import { unqueriedDown } from '../analysis/quorum.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { answersOf } from '../../model/reply.ts';
@@ -15,9 +16,14 @@ export default manualCause({
 	id: 'etcd/member-restarted',
 	title: 'Member has just restarted',
 	needs: ['metrics', 'now'],
+	uses: ['statuses', 'memberLists', 'peerConnections'],
 	explains: ['etcd/peer-inactive', 'etcd/peer-failures', 'etcd/snapshot-transfer-failing', 'etcd/member-lagging'],
 	isFallback: true,
-	*find({ metrics, now }, findings) {
+	*find(facts, all) {
+		const { metrics, now } = facts;
+		// A restart does not explain why there is no connection to a member that is down.
+		const down = unqueriedDown({ statuses: [], memberLists: [], ...facts });
+		const findings = all.filter(({ peerId }) => down.every(({ memberId }) => memberId !== peerId));
 		const recent = answersOf(metrics).flatMap(reply => {
 			const { second, windowMs } = reply.answer;
 			const isRestarted = second !== undefined && watchOf(reply) === undefined;

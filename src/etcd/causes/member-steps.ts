@@ -37,7 +37,7 @@ export function contentsInWords(members: readonly StepMember[], facts: MemberFac
 }
 
 /** A path in the data directory, and what the user must do if no manifest names the directory. */
-function dataDirOf({ name }: StepMember, { manifests = [] }: MemberFacts) {
+export function dataDirOf({ name }: StepMember, { manifests = [] }: Partial<Facts>) {
 	const known = manifests.find(spec => spec.component === 'etcd' && spec.memberName === name)?.flags['data-dir'];
 	return known?.startsWith('/') && !known.includes('$')
 		? { path: (after: string): Word => known + after, hint: '' }
@@ -147,6 +147,12 @@ export function replaceByHand(
 	];
 }
 
+/** A plan adds a member as a learner, and etcd allows only one. Its steps by hand add a voter. */
+export function unlessLearner(plan: Step, member: StepMember, facts: MemberFacts): readonly Step[] {
+	const hasLearner = currentMembers(facts).some(({ id, isLearner }) => isLearner && id !== member.id);
+	return hasLearner && plan.byHand ? plan.byHand : [plan];
+}
+
 /** `byHand` does the same as the plan. */
 export function replacePlan(member: StepMember, others: readonly StepMember[], byHand: readonly Step[]): Step {
 	return {
@@ -162,13 +168,15 @@ export function replacePlan(member: StepMember, others: readonly StepMember[], b
 }
 
 /** Stops a member at once, because it serves other data than the cluster, and replaces it. */
-export function stopAndReplace(listed: Member, facts: MemberFacts): Step[] {
+export function stopAndReplace(listed: Member, facts: MemberFacts, beforeReplacing: readonly Step[] = []): Step[] {
 	const member = listedMember(listed);
 	const others = othersThan(member, facts);
+	const plan = replacePlan(member, others, replaceByHand(listed, facts, others.at(-1)));
 	return [
 		stop([member]),
 		compareData(member, others.at(-1), facts),
-		replacePlan(member, others, replaceByHand(listed, facts, others.at(-1))),
+		...beforeReplacing,
+		...unlessLearner(plan, member, facts),
 	];
 }
 

@@ -6,8 +6,8 @@ import { silencesOf, type Silent } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
-import { compareData, joinByHand, moveDataAside, type MemberFacts } from './member-steps.ts';
-import { quorum, respondingVoters, stop } from './steps.ts';
+import { compareData, joinByHand, moveDataAside, unlessLearner, type MemberFacts } from './member-steps.ts';
+import { awaitVoters, quorum, respondingVoters, stop } from './steps.ts';
 
 /** A removed member stops, and does not start again with its old data. */
 export default cause({
@@ -57,18 +57,21 @@ export function unlistedIn(facts: Pick<MemberFacts, 'statuses' | 'memberLists'>)
 function addAgain(member: StepMember, facts: MemberFacts): Step[] {
 	const voters = respondingVoters(facts);
 	const identity = { name: { variable: 'NAME' }, peerUrls: { variable: 'PEER_URL' } };
+	const plan: Step = {
+		kind: 'plan',
+		text: t('Add {0} again. The plan tells you how to start it.', member.name),
+		members: [member],
+		effect: 'restores',
+		needsAllVoters: true,
+		calls: [quorum(voters, 'member', 'add', identity.name, identity.peerUrls)],
+		byHand: joinByHand(member, identity, voters.at(-1), undefined),
+	};
 	return [
 		stop([member]),
 		compareData(member, voters.at(-1), facts),
 		moveDataAside(member, facts),
 		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name)),
-		{
-			kind: 'plan',
-			text: t('Add {0} again. The plan tells you how to start it.', member.name),
-			members: [member],
-			needsAllVoters: true,
-			calls: [quorum(voters, 'member', 'add', identity.name, identity.peerUrls)],
-			byHand: joinByHand(member, identity, voters.at(-1), undefined),
-		},
+		...awaitVoters(facts),
+		...unlessLearner(plan, member, facts),
 	];
 }

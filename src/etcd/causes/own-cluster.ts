@@ -18,7 +18,8 @@ import {
 	type MemberFacts,
 } from './member-steps.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
-import { stop } from './steps.ts';
+import { keepOneMember } from './keep-one-member.ts';
+import { awaitVoters, saveSnapshot } from './steps.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 
@@ -106,7 +107,7 @@ function isAlone({ endpoint, answer }: Answered<Status>, facts: Lists, judged: s
 	return answer.clusterId !== judged || (own?.length === 1 && answer.leaderId === answer.memberId && isListed);
 }
 
-/** Members that lost their data together form the larger cluster. Without a leader, no member can be replaced. */
+/** Members that lost their data together form the larger cluster. */
 function actionOf(place: Member, member: StepMember, facts: MemberFacts): Step[] {
 	if (hasMoreData(member, facts)) {
 		return [compareAllHosts()];
@@ -119,11 +120,21 @@ function actionOf(place: Member, member: StepMember, facts: MemberFacts): Step[]
 		return stopAndReplace(place, facts);
 	}
 	const revisionAt = (endpoint: string) => contentsAt(endpoint, facts)?.revision ?? 0;
-	// Otherwise, it can be the result of a recovery.
-	return others.some(endpoint => revisionAt(endpoint) > revisionAt(member.endpoint))
-		? [
-				stop([member]),
-				manual(t('Start all other voters with their data, then diagnose again. Keep {0} stopped.', member.name)),
-			]
-		: [compareAllHosts()];
+	// A member with as much data as the others can be the result of a recovery.
+	if (others.every(endpoint => revisionAt(endpoint) <= revisionAt(member.endpoint))) {
+		return [compareAllHosts()];
+	}
+	const unlessRestored = manual(
+		t(
+			'Continue only if {0} was not restored from a snapshot on purpose. If it was, finish that restore instead.',
+			member.name,
+		),
+	);
+	const [kept, ...more] = currentMembers(facts).filter(({ id, isLearner }) => id !== place.id && !isLearner);
+	if (!kept || more.length > 0) {
+		return [unlessRestored, ...stopAndReplace(place, facts, awaitVoters(facts, member))];
+	}
+	// One of two voters never gets quorum again.
+	const saved = [listedMember(kept), member].map(each => saveSnapshot(each, facts.now));
+	return [unlessRestored, ...saved, ...keepOneMember(kept, [place], facts, false)];
 }

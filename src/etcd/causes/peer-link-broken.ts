@@ -29,8 +29,9 @@ export default manualCause({
 		const names = (ids: readonly string[]) => namesOf(ids.map(id => nameById.get(id) ?? id));
 		// If no other member can connect to a member, that member is the isolated one.
 		const alone =
-			alive.length > 2 ? ends.filter(id => links.filter(link => link.includes(id)).length === alive.length - 1) : [];
-		const others = alive.filter(id => !ends.includes(id));
+			alive.length > 2 && currentMembers(facts).every(({ id }) => alive.includes(id))
+				? ends.filter(id => links.filter(link => link.includes(id)).length === alive.length - 1)
+				: [];
 		const [cutOff] = alone;
 		const isAlone = alone.length === 1 && cutOff !== undefined;
 		const stepMembers = (ids: readonly string[]) =>
@@ -44,9 +45,7 @@ export default manualCause({
 			evidence: [
 				isAlone
 					? t('{0} responds to clients, but has no connection to its peers.', names([cutOff]))
-					: others.length > 0
-						? t('All of them are connected to {0}.', names(others))
-						: t('All of them respond to clients.'),
+					: t('All of them respond to clients.'),
 			],
 			action: [
 				manual(

@@ -1,15 +1,25 @@
 import { t } from '../../base/localize.ts';
-import type { Step, StepMember } from '../../model/action.ts';
+import { onHost, type Step, type StepMember } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { alarmIn } from '../analysis/alarms.ts';
-import { disarmByHand, etcdctl, longTimeout, quorum, respondingVoters, saveSnapshot } from './steps.ts';
-import { isStarted } from '../analysis/cluster.ts';
-import { namesOf } from '../analysis/names.ts';
+import { dataDirOf } from './member-steps.ts';
+import {
+	disarmByHand,
+	etcdctl,
+	hostOf,
+	longTimeout,
+	quorum,
+	respondingVoters,
+	saveSnapshot,
+	start,
+	stop,
+} from './steps.ts';
+import { currentMembers, isStarted } from '../analysis/cluster.ts';
 import { votersOf } from '../analysis/quorum.ts';
 import { listedMember } from '../analysis/votes.ts';
 
-type Known = Pick<Facts, 'statuses' | 'now'> & Partial<Pick<Facts, 'memberLists' | 'metrics'>>;
+type Known = Pick<Facts, 'statuses' | 'now'> & Partial<Pick<Facts, 'memberLists' | 'metrics' | 'manifests'>>;
 
 /** Also those that are down or were not queried: one full database raises the alarm again. The leader is last. */
 export function allVoters(facts: Known): StepMember[] {
@@ -20,17 +30,10 @@ export function allVoters(facts: Known): StepMember[] {
 	return [...others.map(({ member }) => listedMember(member)), ...responding];
 }
 
-/** Goes before steps for `allVoters`. */
-export function awaitVoters(facts: Known): Step[] {
-	const down = votersOf({ memberLists: [], ...facts }).filter(
-		({ state }) => state === 'down' || state === 'leaderless',
-	);
-	const members = down.map(({ member }) => listedMember(member));
-	const text = t(
-		'First make sure that these voters run and have joined the cluster: {0}. The next steps need all voters.',
-		namesOf(members.map(({ name }) => name)),
-	);
-	return members.length === 0 ? [] : [{ kind: 'wait', text, members }];
+export function learnersOf({ statuses, memberLists = [] }: Known): StepMember[] {
+	return currentMembers({ statuses, memberLists })
+		.filter(member => member.isLearner && isStarted(member))
+		.map(listedMember);
 }
 
 function newestRevision({ statuses }: Known): number {
@@ -82,8 +85,41 @@ export function disarmPlan(facts: Known): Step {
 	};
 }
 
+/** A full learner also raises the alarm, and rejects the request to defragment. */
+function defragmentLearners(facts: Known): Step[] {
+	// etcdutl exists from 3.5 on.
+	const isOld = answersOf(facts.statuses).some(({ answer }) => answer.version.startsWith('3.4.'));
+	return learnersOf(facts).flatMap((learner): Step[] => {
+		const { path, hint } = dataDirOf(learner, facts);
+		return [
+			stop([learner]),
+			{
+				kind: 'run',
+				text: t('Defragment the learner {0} while it is stopped, as the user that runs etcd.', learner.name) + hint,
+				members: [learner],
+				host: hostOf(learner),
+				calls: [onHost(isOld ? 'etcdctl' : 'etcdutl', 'defrag', '--data-dir', path(''))],
+			},
+			start([learner], t('Start {0} again with the existing data.', learner.name)),
+		];
+	});
+}
+
 /** Frees space while the alarm is active. */
-export function resolvePlan(facts: Known, mustCompact: boolean): Step {
+export function resolveSteps(facts: Known, mustCompact: boolean): Step[] {
+	const learners = defragmentLearners(facts);
+	if (learners.length === 0) {
+		return [resolvePlan(facts, mustCompact)];
+	}
+	return [...(mustCompact ? compactByHand(facts) : []), ...learners, resolvePlan(facts, false)];
+}
+
+/** Frees space before there is an alarm. */
+export function freeSpaceSteps(facts: Known, mustCompact: boolean): Step[] {
+	return [freeSpacePlan(facts, mustCompact), ...defragmentLearners(facts)];
+}
+
+function resolvePlan(facts: Known, mustCompact: boolean): Step {
 	const voters = respondingVoters(facts);
 	return {
 		kind: 'plan',
@@ -104,8 +140,7 @@ export function resolvePlan(facts: Known, mustCompact: boolean): Step {
 	};
 }
 
-/** Frees space before there is an alarm. */
-export function freeSpacePlan(facts: Known, mustCompact: boolean): Step {
+function freeSpacePlan(facts: Known, mustCompact: boolean): Step {
 	const voters = respondingVoters(facts);
 	const step: Step = {
 		kind: 'plan',

@@ -10,8 +10,8 @@ import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
-import { allVoters, awaitVoters, disarmPlan, freeSpacePlan, resolvePlan } from './space-steps.ts';
-import { restart } from './steps.ts';
+import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from './space-steps.ts';
+import { awaitVoters, restart } from './steps.ts';
 
 /** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
 export default cause({
@@ -97,19 +97,19 @@ function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: bo
 			...disarm,
 		];
 	}
-	const free = isReached ? resolvePlan : freeSpacePlan;
+	const free = isReached ? resolveSteps : freeSpaceSteps;
 	if (full.every(each => fitsAfterDefragmentation(each.inUseBytes, each.quotaBytes))) {
-		return [free(facts, false)];
+		return free(facts, false);
 	}
 	if (hasOldRevisions(facts)) {
-		return [free(facts, true), ...keepCompacting(facts)];
+		return [...free(facts, true), ...keepCompacting(facts)];
 	}
 	const advice = manual(
 		t('Nearly all data is current, so a compaction frees little. Delete keys that are not needed.'),
 	);
 	return largest < largestQuotaBytes
-		? [raise(allVoters(facts), Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
-		: [advice, free(facts, true)];
+		? [raise([...learnersOf(facts), ...allVoters(facts)], Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
+		: [advice, ...free(facts, true)];
 }
 
 /** Without regular compaction, the database fills again. A Kubernetes API server compacts by itself. */

@@ -11,8 +11,9 @@ import {
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { ofCluster } from '../analysis/cluster.ts';
-import { namesOf } from '../analysis/names.ts';
-import { stepMember } from '../analysis/votes.ts';
+import { allNamesOf } from '../analysis/names.ts';
+import { votersOf } from '../analysis/quorum.ts';
+import { listedMember, stepMember } from '../analysis/votes.ts';
 
 /** etcdctl gives up after 5 s, which is too short for a large database. */
 export const longTimeout = '--command-timeout=10m';
@@ -39,8 +40,8 @@ export function hostOf({ name, endpoint }: StepMember): string {
 	return /^(|localhost|127\..*|\[::1\])$/.test(host) ? t('the host of {0}', name) : host;
 }
 
-function names(members: readonly StepMember[]): string {
-	return namesOf(members.map(({ name }) => name));
+export function names(members: readonly StepMember[]): string {
+	return allNamesOf(members.map(({ name }) => name));
 }
 
 type Change = Pick<Step, 'setFlags' | 'removeFlags' | 'version' | 'warning'>;
@@ -97,8 +98,12 @@ export function stampOf(now: number): string {
 	return new Date(now).toISOString().replace(/[-:]|\.\d+/g, '');
 }
 
+export function snapshotName({ name }: StepMember, now: number): string {
+	return `snapshot-${name.replace(/[^\w.-]/g, '_')}-${stampOf(now)}.db`;
+}
+
 export function saveSnapshot(member: StepMember, now: number): Step {
-	const output = `snapshot-${member.name.replace(/[^\w.-]/g, '_')}-${stampOf(now)}.db`;
+	const output = snapshotName(member, now);
 	return {
 		kind: 'run',
 		text: t('Save a snapshot of {0}.', member.name),
@@ -108,4 +113,16 @@ export function saveSnapshot(member: StepMember, now: number): Step {
 
 export function disarmByHand(voters: readonly StepMember[]): Step {
 	return { kind: 'run', text: t('Disarm the alarm.'), calls: [etcdctl(voters.at(-1), 'alarm', 'disarm')] };
+}
+
+/** Goes before steps that need all voters, other than the one that they replace. */
+export function awaitVoters(facts: Pick<Facts, 'statuses'> & Partial<Facts>, replaced?: StepMember): Step[] {
+	const members = votersOf({ memberLists: [], ...facts })
+		.filter(({ member, state }) => member.id !== replaced?.id && (state === 'down' || state === 'leaderless'))
+		.map(({ member }) => listedMember(member));
+	const text = t(
+		'First make sure that these voters run and have joined the cluster: {0}. The next steps need all voters.',
+		names(members),
+	);
+	return members.length === 0 ? [] : [{ kind: 'wait', text, members }];
 }

@@ -44,7 +44,7 @@ export default manualCause({
 					action: [
 						manual(
 							t(
-								'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade it.',
+								'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade that client.',
 							),
 						),
 					],

@@ -3,6 +3,7 @@ import { startCluster, type Cluster, type Member } from '../../support/etcd-clus
 import {
 	acknowledgeKeys,
 	followerOf,
+	idOf,
 	initialOf,
 	leaderOf,
 	settle,
@@ -123,6 +124,21 @@ export const dataStories: readonly Story[] = [
 					await corrupt(cluster, which);
 					await until('the alarm is raised', async () =>
 						(await cluster.etcdctl(['alarm', 'list'])).includes('CORRUPT'),
+					);
+				},
+				cause: 'etcd/data-corrupt',
+				says: /fail because m\d has other data than the majority/,
+				folds: ['etcd/data-differs', 'etcd/alarm-corrupt'],
+			},
+			{
+				incident: 'a corrupt leader raises the alarm for the sound members',
+				async happens(cluster, which) {
+					const leader = await leaderOf(cluster);
+					const sound = BigInt(`0x${await idOf(cluster, leader)}`).toString();
+					const id = await idOf(cluster, await corrupt(cluster, which));
+					await cluster.etcdctl(['move-leader', id], { endpoint: leader.clientUrl });
+					await until('a sound member is blamed', async () =>
+						(await cluster.etcdctl(['alarm', 'list'])).includes(sound),
 					);
 				},
 				cause: 'etcd/data-corrupt',

@@ -7,7 +7,7 @@ import type { ActionStep, StepMember } from '../../../src/model/action.ts';
 import { etcdBinaries } from '../../support/etcd-binaries.ts';
 import type { Cluster, EtcdVersion, Member } from '../../support/etcd-cluster.ts';
 import { cleanEnv } from '../../support/etcd-member.ts';
-import { rootPassword, untilJoined, type Happened } from './scene.ts';
+import { rootPassword, until, untilJoined, type Happened } from './scene.ts';
 
 const cli = join(import.meta.dirname, '..', '..', '..', 'dist', 'cli.js');
 
@@ -104,7 +104,16 @@ export class Operator {
 	async #run(step: ActionStep): Promise<void> {
 		assert.ok(step.commands?.length, `${step.text} has no command.`);
 		for (const command of step.commands) {
-			this.#lastOutput = await this.#shell(command, step, [0]);
+			const isRefused = (error: unknown) => step.text.includes('try again') && /unhealthy cluster/.test(String(error));
+			await until(`etcd accepts ${command}`, async () => {
+				try {
+					this.#lastOutput = await this.#shell(command, step, [0]);
+					return true;
+				} catch (error) {
+					if (!isRefused(error)) throw error;
+					return false;
+				}
+			});
 		}
 	}
 
@@ -123,7 +132,8 @@ export class Operator {
 		const { dir } = this.#cluster;
 		const bin = join(dir, 'bin');
 		mkdirSync(bin, { recursive: true });
-		const programs = { quorum: [process.execPath, cli], etcdctl: [this.#cluster.member(0).binaries.etcdctl] };
+		const { etcdctl, etcdutl = 'false' } = this.#cluster.member(0).binaries;
+		const programs = { quorum: [process.execPath, cli], etcdctl: [etcdctl], etcdutl: [etcdutl] };
 		for (const [name, argv] of Object.entries(programs)) {
 			writeFileSync(join(bin, name), `#!/bin/sh\nexec ${shellCommand(argv)} "$@"\n`, { mode: 0o755 });
 		}

@@ -12,6 +12,7 @@ import { dataStories } from './data-incidents.ts';
 import {
 	fillUp,
 	followerOf,
+	idOf,
 	initialOf,
 	leaderOf,
 	pkiOf,
@@ -24,6 +25,7 @@ import {
 	type Incident,
 	type Story,
 } from './scene.ts';
+import { sizeStories } from './size-incidents.ts';
 import { slowDown } from './slowness.ts';
 import { spaceStories } from './space-incidents.ts';
 
@@ -35,11 +37,6 @@ async function cutOff(cluster: Cluster, follower: Member, others: readonly Membe
 		return page?.body.includes('\netcd_server_has_leader 0\n') === true;
 	});
 	await settle(2000);
-}
-
-async function idOf(cluster: Cluster, { name }: Member): Promise<string> {
-	const list = await cluster.etcdctl(['member', 'list']);
-	return new RegExp(`^([0-9a-f]+), \\w+, ${name},`, 'm').exec(list)?.[1] ?? '';
 }
 
 const ofOneMember: readonly Incident[] = [
@@ -218,6 +215,7 @@ const ofOneMember: readonly Incident[] = [
 export const stories: readonly Story[] = [
 	...dataStories,
 	...spaceStories,
+	...sizeStories,
 	{
 		variants: [
 			['3.6', 0],

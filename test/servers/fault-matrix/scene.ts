@@ -170,3 +170,8 @@ export async function assertKeysAndWrites(cluster: Cluster, flags: readonly stri
 	};
 	await Promise.all(voters.map(check));
 }
+
+export async function idOf(cluster: Cluster, { name }: Member): Promise<string> {
+	const list = await cluster.etcdctl(['member', 'list']);
+	return new RegExp(`^([0-9a-f]+), \\w+, ${name},`, 'm').exec(list)?.[1] ?? '';
+}

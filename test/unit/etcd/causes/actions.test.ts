@@ -170,7 +170,7 @@ describe('Members that respond are not taken for the truth', () => {
 		assert.equal(cause?.cause, 'etcd/forced-new-cluster');
 		assert.deepEqual(
 			cause.steps.map(({ kind }) => kind),
-			['manual', 'stop', 'manual', 'start', 'plan'],
+			['run', 'manual', 'manual', 'stop', 'manual', 'start', 'plan'],
 		);
 		assert.deepEqual(
 			cause.steps.at(-1)?.members?.map(({ name }) => name),
@@ -192,10 +192,10 @@ describe('Members that respond are not taken for the truth', () => {
 				peerConnections: withoutPeer(ids[1]),
 			});
 			const steps = causes.flatMap(cause => cause.steps).filter(({ kind }) => kind !== 'manual');
-			assert.deepEqual(steps.map(({ kind, members }) => `${kind} ${members?.map(({ name }) => name)}`).sort(), [
-				'start m1',
-				'stop m0',
-			]);
+			assert.deepEqual(
+				steps.map(({ kind, members }) => `${kind} ${members?.map(({ name }) => name)}`),
+				['start m1', 'stop m0', 'wait m1,m2', 'plan m0'],
+			);
 		});
 	}
 

@@ -1,0 +1,235 @@
+import assert from 'node:assert/strict';
+import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { defaultSettings } from '../../../../src/engine/check.ts';
+import { explain } from '../../../../src/engine/explain.ts';
+import { restart } from '../../../../src/etcd/causes/steps.ts';
+import type { ActionStep } from '../../../../src/model/action.ts';
+import type { Facts, Member } from '../../../../src/model/facts.ts';
+import {
+	answering,
+	each,
+	except,
+	factsOf,
+	ids,
+	memberListOf,
+	memberOf,
+	metricsOf,
+	now,
+	samplesOf,
+	silent,
+	statusOf,
+} from '../../../support/facts.ts';
+
+function causesOf(overrides: Partial<Facts>) {
+	const options = { settings: defaultSettings, only: [], access: {} };
+	return explain(judgeRun({ facts: factsOf(overrides), gaps: {} }, { name: '' }, options, now).report).causes;
+}
+
+const stepsOf = (overrides: Partial<Facts>) => causesOf(overrides).flatMap(({ steps }) => steps);
+const commandsIn = (steps: readonly ActionStep[]) => steps.flatMap(({ commands = [] }) => commands).join('\n');
+const starts = (steps: readonly ActionStep[]) =>
+	steps
+		.filter(({ kind }) => kind === 'start')
+		.map(({ members = [], setFlags = [] }) => `${members.map(({ name }) => name)} ${setFlags[0] ?? ''}`.trim());
+
+const statuses = each(index => statusOf(index));
+const reads = each(() => ({ tookMs: 2 }));
+const refused = (index: number) => silent(index, 'tcp', 'connect ECONNREFUSED');
+const listing = (...members: Member[]) => each(() => memberListOf({ members }));
+const alone = (index: number) => answering(index, memberListOf({ members: [memberOf(index)] }));
+const hashesWithOther = (index: number) =>
+	except(
+		factsOf().hashes,
+		index,
+		answering(index, { hash: 7, hashRevision: 1000, compactRevision: 900, revision: 1000 }),
+	);
+const alarmOf = (index: number, alarm: 'CORRUPT' | 'NOSPACE') => each(() => [{ memberId: ids[index] ?? '', alarm }]);
+const learner = memberOf(0, {
+	id: 'abc',
+	name: 'm3',
+	isLearner: true,
+	peerUrls: ['http://m3:2380'],
+	clientUrls: ['http://m3:2379'],
+});
+const withLearner = listing(memberOf(0), memberOf(1), memberOf(2), learner);
+
+/** m2 is down, also at its peer port. */
+const lastDown = {
+	statuses: except(statuses, 2, refused(2)),
+	linearizableReads: except(reads, 2, refused(2)),
+	peerConnections: factsOf().peerConnections.map(reply =>
+		reply.memberId === ids[2]
+			? {
+					endpoint: reply.endpoint,
+					memberId: reply.memberId,
+					silence: { stage: 'tcp' as const, message: 'ECONNREFUSED' },
+				}
+			: reply,
+	),
+};
+
+describe('Different data', () => {
+	it('is blamed on the member that the hashes outvote, not on the one in the alarm', () => {
+		const causes = causesOf({ hashes: hashesWithOther(0), alarms: alarmOf(2, 'CORRUPT') });
+		assert.deepEqual(
+			causes.map(({ because }) => because),
+			['m0 has other data than the majority'],
+		);
+	});
+
+	it('removes no member for an alarm alone', () => {
+		const hashes = [0, 1, 2].map(index => silent(index, 'etcd', 'Not hashed.', 'too-large'));
+		const [cause] = causesOf({ hashes, alarms: alarmOf(2, 'CORRUPT') });
+		assert.deepEqual(
+			cause?.steps.map(({ kind }) => kind),
+			['run', 'run', 'run', 'manual', 'manual', 'manual'],
+		);
+		assert.doesNotMatch(commandsIn(cause.steps), /member|disarm/);
+		assert.match(cause.action, /Remove no member yet.*`--deep`/);
+	});
+
+	it('is a cause without a majority, too', () => {
+		const [cause] = causesOf({
+			statuses: statuses.slice(0, 2),
+			memberLists: listing(memberOf(0), memberOf(1)).slice(0, 2),
+			hashes: hashesWithOther(1).slice(0, 2),
+		});
+		assert.equal(cause?.because, 'the members have different data');
+	});
+});
+
+describe('A member that lists only itself', () => {
+	const ofTwo = {
+		statuses: [answering(0, statusOf(0)), refused(1)],
+		linearizableReads: [answering(0, { tookMs: 2 }), refused(1)],
+		memberLists: [alone(0)],
+	};
+
+	it('is saved and compared by key before it is stopped', () => {
+		const steps = stepsOf(ofTwo);
+		const before = steps.slice(
+			0,
+			steps.findIndex(({ kind }) => kind === 'stop'),
+		);
+		assert.match(commandsIn(before), /snapshot save (\S+)\n.*\nquorum inspect \S+ diff \1$/);
+		assert.match(before.at(-1)?.text ?? '', /^Continue only if.*Otherwise keep m0.*remove `--force-new-cluster`/);
+	});
+
+	it('gets a quorum again in a cluster of two', () => {
+		assert.deepEqual(starts(stepsOf(ofTwo)), [
+			'127.0.0.1:22379 --force-new-cluster',
+			'm0 --initial-cluster-state=existing',
+		]);
+	});
+
+	it('is not replaced by a forced start before the uncommitted entries were checked', () => {
+		const steps = stepsOf(ofTwo);
+		const before = steps[steps.findIndex(({ setFlags }) => setFlags?.includes('--force-new-cluster')) - 1];
+		assert.match(`${before?.text} ${before?.commands}`, /after the commit index.*quorum inspect/);
+	});
+
+	it('is not stopped if another one does the same', () => {
+		const [cause, ...more] = causesOf({
+			...lastDown,
+			statuses: [answering(0, statusOf(0)), answering(1, statusOf(1, { leaderId: ids[1] ?? '' })), refused(2)],
+			memberLists: [alone(0), alone(1)],
+		});
+		assert.match(cause?.because ?? '', /^m0 and m1 each list only themselves/);
+		assert.deepEqual([cause?.steps.map(({ kind }) => kind), more], [['run', 'run', 'manual'], []]);
+	});
+
+	it('is not taken for the cluster if it is empty, and the first of two endpoints', () => {
+		const steps = stepsOf({
+			statuses: [
+				answering(0, statusOf(0, { clusterId: 'abc', revision: 1 })),
+				answering(1, statusOf(1, { leaderId: '0' })),
+			],
+			linearizableReads: [answering(0, { tookMs: 2 }), silent(1, 'etcd', 'etcdserver: request timed out')],
+			memberLists: [alone(0), answering(1, memberListOf({ members: [memberOf(0), memberOf(1)] }))],
+		});
+		assert.match(steps[0]?.text ?? '', /^Continue only if m0 was not restored/);
+		assert.deepEqual(starts(steps), ['m1 --force-new-cluster', 'm0 --initial-cluster-state=existing']);
+	});
+});
+
+describe('With a learner', () => {
+	it('a member is replaced without the plan, which needs to add a learner', () => {
+		const commands = commandsIn(stepsOf({ hashes: hashesWithOther(1), memberLists: withLearner }));
+		assert.match(commands, /^etcdctl \S+ member add m1 /m);
+		assert.doesNotMatch(commands, /quorum member/);
+	});
+
+	for (const [version, program] of [
+		['3.6.14', 'etcdutl'],
+		['3.4.23', 'etcdctl'],
+	] as const) {
+		it(`its database is defragmented with ${program} before the alarm is disarmed`, () => {
+			const full = each(index => statusOf(index, { version, dbSizeBytes: 99, dbSizeInUseBytes: 5, quotaBytes: 100 }));
+			const steps = stepsOf({ statuses: full, alarms: alarmOf(1, 'NOSPACE'), memberLists: withLearner });
+			assert.deepEqual(
+				steps.map(({ kind }) => kind),
+				['stop', 'run', 'start', 'plan'],
+			);
+			assert.match(commandsIn(steps), new RegExp(`^${program} defrag --data-dir .*\nquorum alarm resolve`));
+		});
+	}
+});
+
+describe('A member that is down', () => {
+	it('is replaced if it cannot start, but not without quorum', () => {
+		assert.match(stepsOf(lastDown).at(-1)?.text ?? '', /^Only if m2 cannot start/);
+		assert.match(commandsIn(stepsOf(lastDown)), new RegExp(`quorum member replace ${ids[2]} `));
+		const ofTwo = {
+			statuses: [answering(1, statusOf(1, { leaderId: '0' })), refused(2)],
+			linearizableReads: [silent(1, 'etcd', 'etcdserver: request timed out'), refused(2)],
+			memberLists: listing(memberOf(1), memberOf(2)).slice(1, 2),
+		};
+		assert.doesNotMatch(commandsIn(stepsOf({ ...lastDown, ...ofTwo })), /replace/);
+	});
+
+	it('is started without a removed one, which would end again', () => {
+		const removed = { ...refused(2), endpoint: 'http://removed:2379' };
+		const steps = stepsOf({
+			...lastDown,
+			statuses: [...lastDown.statuses, removed],
+			linearizableReads: [...lastDown.linearizableReads, removed],
+		});
+		assert.deepEqual(starts(steps), ['m2']);
+	});
+
+	it('is named if it was not queried, and the others have just restarted', () => {
+		const samples = (peer: number) => [
+			...samplesOf({ process_start_time_seconds: now / 1000 - 5 }),
+			{ name: 'etcd_network_active_peers', labels: { Remote: ids[peer] ?? '' }, value: 1 },
+		];
+		const causes = causesOf({
+			...lastDown,
+			statuses: statuses.slice(0, 2),
+			linearizableReads: reads.slice(0, 2),
+			metrics: [0, 1].map(index => answering(index, metricsOf(samples(1 - index), samples(1 - index), index))),
+		});
+		assert.deepEqual(
+			causes.map(({ because }) => because),
+			['m2 is not running'],
+		);
+	});
+});
+
+describe('A broken link', () => {
+	it('claims no connection to a member whose metrics are missing', () => {
+		const samples = [...samplesOf(), { name: 'etcd_network_active_peers', labels: { Remote: ids[1] ?? '' }, value: 0 }];
+		const connected = [...samples, { name: 'etcd_network_active_peers', labels: { Remote: ids[2] ?? '' }, value: 1 }];
+		const [cause] = causesOf({ metrics: [answering(0, metricsOf(connected, connected)), refused(1), refused(2)] });
+		assert.deepEqual(
+			[cause?.because, cause?.evidence],
+			['m0 and m1 cannot connect to each other', ['All of them respond to clients.']],
+		);
+	});
+});
+
+describe('A step', () => {
+	it('names all of five members', () => {
+		const members = [...'abcde'].map(name => ({ id: name, name, endpoint: '' }));
+		assert.match(restart(members).text, /^Restart etcd on a, b, c, d and e,/);
+	});
+});
