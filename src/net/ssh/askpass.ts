@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -17,18 +17,20 @@ export interface Prompts {
 
 /**
  * Answers password prompts of `ssh` without a terminal. `ssh` starts a script that asks this process over a local
- * connection, so the secret is never in a file, argument, or environment variable.
+ * connection, so the secret is never in a file, argument, or environment variable. The script is below `parent`, if the
+ * caller has a folder: hardened machines run no programs in the temporary one.
  */
-export async function answerPrompts(secrets: HostSecrets | undefined): Promise<Prompts> {
+export async function answerPrompts(secrets: HostSecrets | undefined, parent = tmpdir()): Promise<Prompts> {
 	if (secrets?.password === undefined && secrets?.passphrase === undefined) {
 		return { env: {}, isAnswering: false, forget: async () => undefined };
 	}
+	await mkdir(parent, { recursive: true, mode: 0o700 });
 	const token = randomUUID();
 	const server = createServer({ allowHalfOpen: true }, socket => void answer(socket, token, secrets)).unref();
 	await once(server.listen(0, '127.0.0.1'), 'listening');
 	// The type of an address for a server that listens on a port.
 	const { port } = server.address() as AddressInfo;
-	const folder = await mkdtemp(join(tmpdir(), 'quorum-ssh-'));
+	const folder = await mkdtemp(join(parent, 'quorum-ssh-'));
 	const script = join(folder, 'askpass');
 	await writeOwnFile(script, async file => {
 		await file.chmod(0o700);

@@ -25,7 +25,7 @@ export interface SshRun {
 	readonly stdin?: string | undefined;
 	/** A file to use as standard input. */
 	readonly file?: string | undefined;
-	/** Folder for the sockets of shared connections, if ssh supports them. */
+	/** Folder for the sockets of shared connections, if ssh supports them, and for the script that answers its prompts. */
 	readonly sharing?: string | undefined;
 	/** Receives the output instead of the result. */
 	readonly into?: (output: Readable) => Promise<void>;
@@ -46,7 +46,7 @@ const mostBytes = 64 * 1024 * 1024;
  */
 export async function runOnHost(host: SshHost, argv: readonly string[], run: SshRun): Promise<Ran> {
 	run.signal.throwIfAborted();
-	const prompts = await answerPrompts(run.secrets);
+	const prompts = await answerPrompts(run.secrets, run.sharing);
 	try {
 		const options = [
 			...(await sharingOptions(run.sharing)),

@@ -5,15 +5,18 @@ import { createConnection } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { answerPrompts } from '../../../src/net/ssh/askpass.ts';
+import { makeTempDir } from '../../support/temp-dir.ts';
 
 const run = promisify(execFile);
 
 describe('answerPrompts', () => {
 	it('answers ssh without writing the secret to a file', async () => {
-		const prompts = await answerPrompts({ password: "pass'w ö", passphrase: 'phrase' });
+		const folder = `${makeTempDir('state')}/a b`;
+		const prompts = await answerPrompts({ password: "pass'w ö", passphrase: 'phrase' }, folder);
 		const script = prompts.env['SSH_ASKPASS'] ?? '';
 		const ask = async (question: string) => (await run(script, [question])).stdout;
 		try {
+			assert.ok(script.startsWith(folder), 'The temporary folder can be mounted with noexec.');
 			assert.equal(await ask("root@10.0.0.1's password: "), "pass'w ö\n");
 			assert.equal(await ask("Enter passphrase for key '/root/.ssh/id': "), 'phrase\n');
 			await assert.rejects(ask('Are you sure you want to continue connecting (yes/no)?'), { code: 1 });
