@@ -116,8 +116,11 @@ export const wipedWith =
 		const follower = await followerOf(cluster, which);
 		await follower.stop();
 		wipe(follower);
+		const rejections = () => follower.log().split('cluster ID mismatch').length;
+		const before = rejections();
 		follower.launch(['--initial-cluster-state=new', ...flagsFor(cluster, follower)]);
-		await settle(3000);
+		await until(`${follower.name} rejects its former peers`, async () => rejections() > before);
+		await untilPeerIsLost(cluster, follower);
 	};
 
 export const initialOf = (members: readonly Member[]) =>
