@@ -1,4 +1,4 @@
-import { exceptOthersDown, findingsAbout, nameOf } from '../analysis/names.ts';
+import { exceptOthersDown, findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { whoIs } from '../analysis/alarms.ts';
@@ -19,6 +19,7 @@ import {
 	unlessLearner,
 	type MemberFacts,
 } from './member-steps.ts';
+import { replaceTogether } from './replace-together.ts';
 import { disarmByHand, respondingVoters, saveSnapshot, stop } from './steps.ts';
 
 const sources = ['etcd/data-differs', 'etcd/alarm-corrupt', 'etcd/revision-diverges'];
@@ -52,10 +53,22 @@ export default cause({
 				explains: isRefused ? exceptOthersDown(findings, []) : seen,
 			};
 		}
+		const wrong = currentMembers(facts).filter(({ id }) => ids.includes(id));
+		if (wrong.length > 1) {
+			const members = wrong.map(({ id }) => whoIs(id, facts));
+			yield {
+				because: t('{0} have other data than the majority', namesOf(members.map(nameOf))),
+				evidence: [...outvoted.map(({ message }) => message), contents],
+				action: replaceTogether(wrong, facts, isRefused),
+				impact: isRefused ? 'outage' : 'writes',
+				anchor: etcdFlagAnchor(['data-dir']),
+				explains: isRefused ? exceptOthersDown(findings, members) : findingsAbout(findings, members),
+			};
+			return;
+		}
 		for (const id of new Set(ids)) {
 			const who = whoIs(id, facts);
 			const name = nameOf(who) || id;
-			const own = findings.filter(each => !outvoted.includes(each) || findingsAbout([each], [who]).length > 0);
 			yield {
 				because: hasMoreData(stepMember(who), facts)
 					? t('{0} has more data than the majority, which may have lost it', name)
@@ -68,7 +81,7 @@ export default cause({
 				// Until then, clients of this member read and write other data.
 				impact: isRefused ? 'outage' : 'writes',
 				anchor: etcdFlagAnchor(['data-dir'], who),
-				explains: isRefused ? exceptOthersDown(own, [who]) : findingsAbout(own, [who]),
+				explains: isRefused ? exceptOthersDown(findings, [who]) : findingsAbout(findings, [who]),
 			};
 		}
 	},

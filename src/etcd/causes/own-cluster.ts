@@ -1,6 +1,6 @@
 import { currentMembers } from '../analysis/cluster.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
-import { findingsAbout, nameOf } from '../analysis/names.ts';
+import { findingsAbout, nameOf, namesOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
 import { clusterIdOf, sameUrl } from '../../model/members.ts';
@@ -19,7 +19,8 @@ import {
 } from './member-steps.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { keepOneMember } from './keep-one-member.ts';
-import { awaitVoters, saveSnapshot } from './steps.ts';
+import { replaceTogether } from './replace-together.ts';
+import { awaitVoters, respondingVoters, saveSnapshot } from './steps.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 
@@ -43,39 +44,53 @@ export default cause({
 	*find(facts, findings) {
 		const members = currentMembers(facts);
 		const judged = clusterIdOf(facts);
-		for (const { from, clusterId } of strangersIn(facts, judged)) {
+		const strangers = strangersIn(facts, judged).flatMap(({ from, clusterId }) => {
 			// An endpoint that is not in the member list simply belongs to another cluster.
 			const place = members.find(
 				({ id, clientUrls }) => id === from.memberId || clientUrls.some(url => sameUrl(url, from.endpoint)),
 			);
-			if (place) {
-				const name = place.name || nameOf(from);
-				const member = { ...listedMember(place), endpoint: from.endpoint };
-				const others = othersThan(member, facts);
-				yield {
-					because:
-						clusterId === judged
-							? t('{0} has started a new, empty cluster', name)
-							: t('{0} belongs to another cluster', name),
-					evidence: [
-						clusterId === judged
-							? t('{0} lists only itself as a member and accepts writes, which the other members do not get.', name)
-							: t('{0} responds with cluster ID {1}; the other members have {2}.', name, clusterId, judged),
-						...contentsInWords([member, ...others.slice(-1)], facts),
-					],
-					action: actionOf(place, member, facts),
-					impact: 'redundancy',
-					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
-					explains: findingsAbout(findings, [
-						{ ...from, memberId: place.id },
-						from,
-						// After a restore, the member list does not contain the client URL of a member that has not joined.
-						...silencesOf(facts.statuses).filter(
-							({ memberId }) => memberId === undefined && place.clientUrls.length === 0,
-						),
-					]),
-				};
-			}
+			return place ? [{ from, clusterId, place }] : [];
+		});
+		const places = [...new Set(strangers.map(({ place }) => place))];
+		if (places.length > 1) {
+			const about = strangers.flatMap(({ from, place }) => [from, { ...from, memberId: place.id }]);
+			yield {
+				because: t('{0} belong to other clusters', namesOf(places.map(({ name, id }) => name || id))),
+				evidence: contentsInWords([...places.map(listedMember), ...respondingVoters(facts).slice(-1)], facts),
+				action: replaceTogether(places, facts, false),
+				impact: 'redundancy',
+				anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster']),
+				explains: findingsAbout(findings, about),
+			};
+			return;
+		}
+		for (const { from, clusterId, place } of strangers) {
+			const name = place.name || nameOf(from);
+			const member = { ...listedMember(place), endpoint: from.endpoint };
+			const others = othersThan(member, facts);
+			yield {
+				because:
+					clusterId === judged
+						? t('{0} has started a new, empty cluster', name)
+						: t('{0} belongs to another cluster', name),
+				evidence: [
+					clusterId === judged
+						? t('{0} lists only itself as a member and accepts writes, which the other members do not get.', name)
+						: t('{0} responds with cluster ID {1}; the other members have {2}.', name, clusterId, judged),
+					...contentsInWords([member, ...others.slice(-1)], facts),
+				],
+				action: actionOf(place, member, facts),
+				impact: 'redundancy',
+				anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster'], { memberName: name }),
+				explains: findingsAbout(findings, [
+					{ ...from, memberId: place.id },
+					from,
+					// After a restore, the member list does not contain the client URL of a member that has not joined.
+					...silencesOf(facts.statuses).filter(
+						({ memberId }) => memberId === undefined && place.clientUrls.length === 0,
+					),
+				]),
+			};
 		}
 	},
 });

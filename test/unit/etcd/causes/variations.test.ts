@@ -4,7 +4,7 @@ import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
 import { restart } from '../../../../src/etcd/causes/steps.ts';
 import type { ActionStep } from '../../../../src/model/action.ts';
-import type { Facts, Member } from '../../../../src/model/facts.ts';
+import type { Facts, Member, Status } from '../../../../src/model/facts.ts';
 import {
 	answering,
 	each,
@@ -149,6 +149,46 @@ describe('A member that lists only itself', () => {
 		});
 		assert.match(steps[0]?.text ?? '', /^Continue only if m0 was not restored/);
 		assert.deepEqual(starts(steps), ['m1 --force-new-cluster', 'm0 --initial-cluster-state=existing']);
+	});
+});
+
+describe('Two of five members', () => {
+	const members = [0, 1, 2, 3, 4].map(index =>
+		memberOf(0, {
+			id: `a${index}`,
+			name: `m${index}`,
+			clientUrls: [`http://m${index}:2379`],
+			peerUrls: [`http://m${index}:2380`],
+		}),
+	);
+	const all = <T>(answer: (index: number) => T) =>
+		members.map((_, index) => ({ endpoint: `http://m${index}:2379`, answer: answer(index) }));
+	/** `change` is for m0 and m1; m0 is the leader. */
+	const five = (change: Partial<Status>, hash: number): Partial<Facts> => ({
+		statuses: all(index => statusOf(0, { memberId: `a${index}`, leaderId: 'a0', ...(index < 2 && change) })),
+		memberLists: all(() => memberListOf({ members })),
+		hashes: all(index => ({ hash: index < 2 ? hash : 1, hashRevision: 1000, compactRevision: 900, revision: 1000 })),
+		peerConnections: [],
+		metrics: [],
+	});
+
+	for (const [fault, facts] of [
+		['have other data', five({}, 2)],
+		['are in another cluster', five({ clusterId: 'abc' }, 1)],
+	] as const) {
+		it(`that ${fault} are both removed before one joins again`, () => {
+			assert.deepEqual(
+				commandsIn(stepsOf(facts)).match(/m\d:2379 member \w+ \w+/g),
+				['remove a0', 'remove a1', 'add m0', 'add m1'].map(call => `m4:2379 member ${call}`),
+			);
+		});
+	}
+
+	it('are not replaced if both have more data than the other three', () => {
+		assert.match(
+			causesOf(five({ revision: 90_000 }, 2))[0]?.action ?? '',
+			/^By hand: Stop all clients, and remove no member/,
+		);
 	});
 });
 
