@@ -21,6 +21,8 @@ export interface Adjustments {
 	readonly newVolume?: boolean;
 	/** Another Service has one of its node ports. */
 	readonly newNodePorts?: boolean;
+	/** Another Service has one of its cluster IPs. */
+	readonly newClusterIps?: boolean;
 }
 
 /** Set by the API server, or valid only for the deleted object. */
@@ -99,9 +101,12 @@ const specs: Readonly<Record<string, (spec: Fields, object: KubeObject, adjustme
 	Namespace: spec => without(spec, ['finalizers']),
 	Pod: (spec, pod) =>
 		without(spec, ['ephemeralContainers', 'priority', 'overhead', ...(wasSet(pod, 'nodeName') ? [] : ['nodeName'])]),
-	Service(spec, service, { newNodePorts }) {
+	Service(spec, service, { newNodePorts, newClusterIps }) {
 		const isChosen = spec['clusterIP'] === 'None' || wasSet(service, 'clusterIP') || wasSet(service, 'clusterIPs');
-		const kept = without(spec, ['healthCheckNodePort', ...(isChosen ? [] : ['clusterIP', 'clusterIPs'])]);
+		const kept = without(spec, [
+			...(wasSet(service, 'healthCheckNodePort') && !newNodePorts ? [] : ['healthCheckNodePort']),
+			...(isChosen && !newClusterIps ? [] : ['clusterIP', 'clusterIPs']),
+		]);
 		return newNodePorts ? { ...kept, ports: itemsOf(spec, 'ports').map(port => without(port, ['nodePort'])) } : kept;
 	},
 	PersistentVolumeClaim(spec, { metadata }, { newVolume }) {

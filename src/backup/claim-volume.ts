@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { shellCommand } from '../base/shell-command.ts';
 import { fieldOf, jsonEntriesOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { isRetained } from './left-out.ts';
 
@@ -33,7 +34,10 @@ export function volumeOfClaim(claim: KubeObject, former: KubeObject | undefined,
 	const { present, canRestore } = volumes;
 	const name = textOf(claim, 'spec', 'volumeName') ?? '';
 	if (!present) {
-		return { outcome: 'pending', why: t('the volumes cannot be listed, so {0} was not checked', name) };
+		const release = { volume: name, claimUid: claim.metadata.uid, retain: !former || !isRetained(former) };
+		const command = shellCommand(['kubectl', ...releaseArguments(release)]);
+		const why = t('you cannot list volumes. If {0} is Released, an administrator frees it with `{1}`', name, command);
+		return { outcome: 'pending', why };
 	}
 	const volume = present.find(({ metadata }) => metadata.name === name);
 	if (volume) {

@@ -1,6 +1,14 @@
 import { t } from '../base/localize.ts';
-import { itemsOf, numberOf, objectLabel, referenceOf, textOf, type KubeObject } from '../model/kubernetes.ts';
-import { isAccountToken, type Adjustments } from './applicable.ts';
+import {
+	itemsOf,
+	numberOf,
+	objectLabel,
+	referenceOf,
+	textOf,
+	type Json,
+	type KubeObject,
+} from '../model/kubernetes.ts';
+import { applicable, isAccountToken, type Adjustments } from './applicable.ts';
 import {
 	claimOfVolume,
 	freeVolumeFor,
@@ -162,19 +170,35 @@ function otherOf(
 				]
 			: 'not-served';
 	}
-	const ports = groupKindOf(object) === 'Service' ? nodePortsOf(object) : [];
-	const holder = services.find(
-		each => labelOf(each) !== labelOf(object) && nodePortsOf(each).some(port => ports.includes(port)),
-	);
-	if (holder) {
-		const note = t('It gets new node ports, because {0} has one of the old ones.', labelOf(holder));
-		return [{ ...unchanged(candidate, note), adjustments: { newNodePorts: true } }];
-	}
-	return [unchanged(candidate, ...notesOf(object))];
+	return [
+		groupKindOf(object) === 'Service' ? serviceOf(candidate, services) : unchanged(candidate, ...notesOf(object)),
+	];
 }
 
-function nodePortsOf(service: KubeObject): number[] {
-	return itemsOf(service, 'spec', 'ports').flatMap(port => numberOf(port, 'nodePort') ?? []);
+function serviceOf(candidate: Candidate, services: readonly KubeObject[]): Restored {
+	const wanted = applicable(candidate.object, () => false)['spec'];
+	const others = services.filter(each => labelOf(each) !== labelOf(candidate.object));
+	const holderOf = (addressesOf: (spec: Json | undefined) => readonly Json[]) => {
+		const own = addressesOf(wanted);
+		return others.find(each => addressesOf(each['spec']).some(address => own.includes(address)));
+	};
+	const [ofPort, ofIp] = [holderOf(nodePortsOf), holderOf(clusterIpsOf)];
+	const notes = [
+		ofPort && t('It gets new node ports, because {0} has one of the old ones.', labelOf(ofPort)),
+		ofIp && t('It gets a new cluster IP, because {0} has the old one.', labelOf(ofIp)),
+	].flatMap(note => note ?? []);
+	const adjustments = { newNodePorts: ofPort !== undefined, newClusterIps: ofIp !== undefined };
+	return { ...unchanged(candidate, ...notes), adjustments };
+}
+
+function nodePortsOf(spec: Json | undefined): number[] {
+	const ports = itemsOf(spec, 'ports').map(port => numberOf(port, 'nodePort'));
+	// A stored Service has 0 for a port that is not set.
+	return [...ports, numberOf(spec, 'healthCheckNodePort')].flatMap(port => port || []);
+}
+
+function clusterIpsOf(spec: Json | undefined): Json[] {
+	return itemsOf(spec, 'clusterIPs').filter(address => address !== 'None');
 }
 
 function notesOf(object: KubeObject): string[] {

@@ -29,6 +29,11 @@ export function registryPrefixOf(history: KeptHistory): string | undefined {
 	return undefined;
 }
 
+/** For any name that kubectl accepts: `deploy`, `deployments`, `Deployment`. */
+export function isNamed({ plural, singular, shortNames }: StoredResource, word: string): boolean {
+	return [plural, singular, ...shortNames].includes(word.toLowerCase());
+}
+
 /** The objects of a Kubernetes cluster at one revision of its etcd. */
 export class StoredCluster {
 	readonly revision: number;
@@ -90,12 +95,8 @@ export class StoredCluster {
 		return this.served.find(each => each.group === group && each.version === version && each.plural === plural);
 	}
 
-	/** Finds a resource by any name that kubectl accepts: `deploy`, `deployments`, `Deployment`. */
 	named(word: string): StoredResource[] {
-		const name = word.toLowerCase();
-		return this.resources.filter(({ plural, singular, shortNames }) =>
-			[plural, singular, ...shortNames].includes(name),
-		);
+		return this.resources.filter(resource => isNamed(resource, word));
 	}
 
 	/** The objects of a resource by key, from the key `start` on. Skips those that are known to lack the `required` value. */

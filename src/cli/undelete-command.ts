@@ -13,6 +13,7 @@ import { terminalHost } from './terminal.ts';
 
 interface UndeleteFlags extends ApplyFlags {
 	readonly namespace?: string;
+	readonly definition?: string;
 	readonly at?: string;
 	readonly exclude?: readonly string[];
 	readonly yaml?: boolean;
@@ -28,6 +29,7 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 		.argument('[kind]', t('print the deleted object of this kind'))
 		.argument('[name]', t('NAMESPACE/NAME, or NAME if the kind has no namespace'))
 		.option('--namespace <name>', t('only this namespace and its objects'))
+		.option('--definition <name>', t('only this CustomResourceDefinition and its objects'))
 		.option('--at <moment>', t('the objects that existed at this revision or time, deleted or not'))
 		.option(
 			'--exclude <object>',
@@ -45,11 +47,15 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 			assertUsage(kind, name, flags);
 			const { resolveRevision, withBackup } = await import('../backup/node/open-backup.ts');
 			const { assertFound, findDeletions } = await import('../backup/node/undelete.ts');
-			const { namespace, exclude, all = false } = flags;
+			const { namespace, definition, exclude, all = false } = flags;
 			const host = terminalHost();
 			const undelete = async (backup: Deletions['backup']) => {
 				const at = flags.at === undefined ? undefined : resolveRevision(backup, flags.at);
-				const deletions = await findDeletions(backup, { kind, name, namespace, all, at, exclude }, host.signal);
+				const deletions = await findDeletions(
+					backup,
+					{ kind, name, namespace, definition, all, at, exclude },
+					host.signal,
+				);
 				assertFound(deletions);
 				if (flags.apply) {
 					return (await import('./operations/undelete-apply.ts')).applyDeletions(deletions, flags);
@@ -65,6 +71,9 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 function assertUsage(kind: string | undefined, name: string | undefined, flags: UndeleteFlags): void {
 	if (kind !== undefined && name === undefined) {
 		throw new ExpectedError(t('Specify the object: undelete PATH KIND NAMESPACE/NAME.'));
+	}
+	if (flags.definition !== undefined && (kind ?? flags.namespace) !== undefined) {
+		throw new ExpectedError(t('Use --definition without --namespace, KIND and NAME.'));
 	}
 	if (flags.apply && flags.yaml) {
 		throw new ExpectedError(t('Use either --apply or --yaml.'));

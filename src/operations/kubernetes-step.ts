@@ -90,6 +90,7 @@ export const kubernetesActionShape = v.variant('kind', [
 			keepsStatus: option,
 			newVolume: option,
 			newNodePorts: option,
+			newClusterIps: option,
 		}),
 		fillsBlank: option,
 	}),

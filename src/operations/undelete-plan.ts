@@ -12,6 +12,12 @@ import type { Plan, PlanCluster, Step } from './plan.ts';
 /** The first step of a resumed plan reads the backup again. */
 const restoreMs = 600_000;
 
+/** The owners that an object gets again. */
+export interface Adoption {
+	readonly restored: Restored;
+	readonly owners: readonly Owner[];
+}
+
 export interface Undeletion {
 	readonly cluster: PlanCluster;
 	readonly files: BackupFiles;
@@ -21,8 +27,7 @@ export interface Undeletion {
 	readonly kubectl: readonly string[];
 	/** In the order in which they must be created. */
 	readonly objects: readonly Restored[];
-	/** The owners that an object gets again, by its key. */
-	readonly owners: ReadonlyMap<string, readonly Owner[]>;
+	readonly adoptions: readonly Adoption[];
 	readonly notes: readonly string[];
 	readonly losses: readonly string[];
 }
@@ -41,14 +46,14 @@ export function withoutUid({ uid: _, ...owner }: KubeOwner): Owner {
 }
 
 export function undeletePlan(undeletion: Undeletion, createdAt: number): Plan {
-	const { cluster, objects, owners, kubectl } = undeletion;
+	const { cluster, objects, adoptions, kubectl } = undeletion;
 	const about = (each: Restored, sentences: readonly string[]) =>
 		sentences.map(text => `${labelOf(each.object)}: ${text}`);
 	const steps = [
 		// First, because a provisioner may be about to delete the data.
 		...objects.flatMap(({ release, object }) => (release ? [releaseStep(release, object, kubectl)] : [])),
 		...withParts(objects.map(each => restoreStep(each, undeletion))),
-		...objects.flatMap(each => adoptStep(each, owners.get(each.key) ?? [], kubectl)),
+		...adoptions.map(each => adoptStep(each, kubectl)),
 	];
 	return {
 		id: planId(createdAt, 'undelete'),
@@ -125,10 +130,7 @@ function withParts(steps: readonly RestoreStep[]): Step[] {
 	});
 }
 
-function adoptStep(restored: Restored, owners: readonly Owner[], kubectl: readonly string[]): Step[] {
-	if (owners.length === 0) {
-		return [];
-	}
+function adoptStep({ restored, owners }: Adoption, kubectl: readonly string[]): Step {
 	const adopt = targetOf(restored);
 	const run = (...words: readonly string[]) =>
 		shellCommand([
@@ -143,17 +145,15 @@ function adoptStep(restored: Restored, owners: readonly Owner[], kubectl: readon
 	const patch = JSON.stringify({ metadata: { ownerReferences: owners.map(owner => ({ ...owner, uid: '\0' })) } });
 	const pieces = patch.split(String.raw`\u0000`).map((piece, index) => `${shellCommand([piece])}${uids[index] ?? ''}`);
 	const names = owners.map(({ kind, name }) => `${kind}/${name}`).join(', ');
-	return [
-		{
-			id: `adopt${restored.key}`,
-			title: t('Patch {0}: set its owner {1}', labelOf(restored.object), names),
-			part: t('Patch the restored objects that had owners: set these again'),
-			action: { kind: 'kubernetes', adopt, owners },
-			command: `${run('patch', resourceOf(adopt), adopt.name, '--type=merge', '-p')} ${pieces.join('')}`,
-			canRepeat: true,
-			timeoutMs: callMs,
-		},
-	];
+	return {
+		id: `adopt${restored.key}`,
+		title: t('Patch {0}: set its owner {1}', labelOf(restored.object), names),
+		part: t('Patch the restored objects that had owners: set these again'),
+		action: { kind: 'kubernetes', adopt, owners },
+		command: `${run('patch', resourceOf(adopt), adopt.name, '--type=merge', '-p')} ${pieces.join('')}`,
+		canRepeat: true,
+		timeoutMs: callMs,
+	};
 }
 
 function resourceOf(kind: Pick<Owner, 'apiVersion' | 'kind'>): string {

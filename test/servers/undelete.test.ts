@@ -124,6 +124,13 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		const refused = await apply(foreign, '--namespace', 'shop-system');
 		assert.equal(refused.code, 2);
 		assert.match(refused.stderr, /cluster of the backup.*--other-cluster/s);
+		await shop.sh(`kubectl create clusterrole new --verb=get,create --resource=namespaces
+			for role in new view; do kubectl create clusterrolebinding dev-$role --clusterrole=$role --user=dev; done`);
+		const limited = await run(
+			...['undelete', foreign, '--namespace', 'shop-system', '--exclude', 'secret', '--apply', '--other-cluster'],
+			...['--kubeconfig', shop.server.kubeconfig({ user: 'dev' }), '--unlock', '--yes', '--cluster', 'dev'],
+		);
+		assert.match(limited.stderr, /ConfigMap\/shop-system\/billing: You do not have the permission to create it/);
 		assert.equal(await exists('namespace shop shop-system'), false);
 		assert.equal((await shop.sh('kubectl get pv uploads -o jsonpath={.spec.claimRef.uid}')) === '', false);
 		const confirmed = await apply(foreign, 'namespace', 'shop-system', '--other-cluster');
@@ -207,6 +214,32 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		assert.notEqual(await shop.sh('kubectl get pv uploads -o jsonpath={.spec.claimRef.uid}'), '');
 	});
 
+	it('sets the owners that a stopped plan has not set, if it is run again', async () => {
+		await shop.sh(`kubectl create namespace lab; kubectl -n lab create configmap owner
+			kubectl -n lab wait --for=create configmap/kube-root-ca.crt`);
+		const uid = () => shop.sh('kubectl -n lab get configmap owner -o jsonpath={.metadata.uid}');
+		const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'owner', uid: await uid() }];
+		for (const name of ['first', 'second']) {
+			await shop.server.create({
+				apiVersion: 'v1',
+				kind: 'ConfigMap',
+				metadata: { name, namespace: 'lab', ownerReferences },
+			});
+		}
+		// Each object passes the dry run, but the last one exceeds the quota.
+		await shop.sh(`kubectl -n lab delete configmap first second owner
+			kubectl -n lab create quota few --hard=configmaps=3
+			kubectl -n lab wait --for=jsonpath={.status.used.configmaps}=1 quota/few`);
+		const file = await shop.snapshot('lab.db');
+		assert.match((await apply(file, '--namespace', 'lab')).stderr, /Stopped at step "Create ConfigMap\/lab\/second"/);
+		const { code, stderr } = await apply(file, '--namespace', 'lab', '--exclude', 'cm/lab/second');
+		assert.equal(code, 0, stderr);
+		assert.equal(
+			await shop.sh('kubectl -n lab get configmap first -o jsonpath={..ownerReferences[0].uid}'),
+			await uid(),
+		);
+	});
+
 	it('restores a definition, and then its object', async () => {
 		const size = { type: 'integer', default: 1 };
 		const versions = [
@@ -227,7 +260,13 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		await shop.until('condition=Established', 'crd/pools.lab.example');
 		await shop.server.create({ apiVersion: 'lab.example/v1', kind: 'Pool', metadata: { name: 'main' }, size: 7 });
 		await shop.sh('kubectl delete crd pools.lab.example');
-		const { code, stderr } = await apply(await shop.snapshot('pools.db'), 'pool', 'main');
+		const file = await shop.snapshot('pools.db');
+		assert.match((await run('history', file, 'pool', 'main')).stdout, /created.*\n.*deleted/);
+		const named = await run('undelete', file, 'crd', 'pools.lab.example');
+		const advised = /--definition \S+/.exec(named.stderr)?.[0].split(' ') ?? [];
+		const { stdout } = await run('undelete', file, ...advised, '--yaml');
+		assert.deepEqual(stdout.match(/^kind: .*/gm), ['kind: CustomResourceDefinition', 'kind: Pool']);
+		const { code, stderr } = await apply(file, 'pool', 'main');
 		assert.equal(code, 0, stderr);
 		const [definition] = await shop.objects('crd --field-selector metadata.name=pools.lab.example');
 		assert.deepEqual(fieldOf(definition, 'spec', 'versions'), versions);

@@ -104,6 +104,10 @@ export class Shop {
 export async function startShop(): Promise<Shop> {
 	const programs = [await ensureKubernetes('kubectl', '1.36'), await ensureHelm()].map(({ file }) => file);
 	const { file: manager } = await ensureKubernetes('kube-controller-manager', '1.36');
-	const server = await startKubeApiServer({ admitsAccounts: true, flags: ['--etcd-compaction-interval=0'] });
+	const server = await startKubeApiServer({
+		admitsAccounts: true,
+		users: ['dev'],
+		flags: ['--etcd-compaction-interval=0'],
+	});
 	return new Shop(server, manager, programs);
 }

@@ -1,8 +1,13 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { utcTime } from '../../base/utc-time.ts';
+import { asServed } from '../as-served.ts';
+import { definedBy, type StoredResource } from '../resources.ts';
+import { lifetimesOf, versionBefore } from '../lifetimes.ts';
+import { definitionKey } from '../registry-key.ts';
+import { isUnreadable } from '../stored-object.ts';
 import { objectVersions, type ObjectVersion } from '../object-versions.ts';
-import { StoredCluster } from '../stored-cluster.ts';
+import { isNamed, StoredCluster } from '../stored-cluster.ts';
 import { fieldLines } from '../changed-fields.ts';
 import type { OpenBackup } from './open-backup.ts';
 
@@ -14,27 +19,43 @@ interface ObjectHistory {
 
 /** Every version of an object that the backup still has, oldest first. Throws `ExpectedError` if there is none. */
 export function historyOf(
-	{ history, root, times }: OpenBackup,
+	backup: OpenBackup,
 	{ kind, name }: { readonly kind: string; readonly name: string },
 ): ObjectHistory {
+	const { history, root, times } = backup;
 	const cluster = new StoredCluster(history, root, history.newest, { showSecrets: false });
-	const [resource] = cluster.named(kind);
+	const resource = cluster.named(kind)[0] ?? deletedDefinition(backup, kind);
 	if (resource === undefined) {
 		throw new ExpectedError(t('The cluster has no resource "{0}".', kind));
 	}
 	const versions = [...objectVersions(history, `${resource.prefix}${name}`)];
 	if (versions.length === 0) {
-		throw new ExpectedError(t('{0} "{1}" not found in the backup.', resource.kind, name));
+		const notFound = t('{0} "{1}" not found in the backup.', resource.kind, name);
+		const lacksNamespace = resource.namespaced && !name.includes('/');
+		throw new ExpectedError(lacksNamespace ? `${notFound} ${t('Use NAMESPACE/NAME.')}` : notFound);
 	}
+	// Each time is the earliest possible one, and so holds for all later versions, too.
+	let earliest = 0;
 	return {
 		versions: versions.map(version => {
 			const written = Date.parse(version.writtenAt ?? '') || 0;
 			// Leases from before the oldest revision are not there, and some writes do not change the time in the object.
 			const renewed = version.revision < history.oldest ? 0 : (times.timeOf(version.revision) ?? 0);
-			return { ...version, time: Math.max(written, renewed) || undefined };
+			const own = Math.max(written, renewed);
+			earliest = Math.max(earliest, own);
+			return { ...version, time: own > 0 ? earliest : undefined };
 		}),
 		since: times.timeOf(history.oldest),
 	};
+}
+
+/** The custom resource of that name, from the last version of a definition that was deleted. */
+function deletedDefinition({ history, root }: OpenBackup, word: string): StoredResource | undefined {
+	return [...history.range(definitionKey(root, ''))]
+		.flatMap(key => lifetimesOf(history, key).slice(0, 1))
+		.map(lifetime => versionBefore(history, lifetime, Infinity).object)
+		.flatMap(object => (isUnreadable(object) ? [] : definedBy(asServed(object), root)))
+		.find(resource => isNamed(resource, word));
 }
 
 const mostCharacters = 60;

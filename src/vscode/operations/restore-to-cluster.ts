@@ -106,7 +106,7 @@ async function prepare(
 		const work = findDeletions(backup, wanted, signal).then(deletions => {
 			assertFound(deletions);
 			return prepareUndelete(deletions, through, {
-				...{ env: process.env, signal, confirmOtherCluster },
+				...{ env: process.env, signal, confirmOtherCluster, isDialog: true },
 				timeoutMs: readRunSettings().timeoutMs,
 				progress: message => progress.report({ message }),
 			});

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import { parseAllDocuments } from 'yaml';
+import { volumeOfClaim } from '../../../src/backup/claim-volume.ts';
 import { manifestsOf } from '../../../src/backup/node/manifests.ts';
+import { historyOf as versionsOf } from '../../../src/backup/node/object-history.ts';
 import { hintsOf } from '../../../src/backup/node/undelete-hints.ts';
 import { findDeletions, type Wanted } from '../../../src/backup/node/undelete.ts';
 import { keyParser } from '../../../src/backup/registry-key.ts';
 import { RevisionTimes } from '../../../src/backup/revision-times.ts';
+import { stillDeleting } from '../../../src/backup/still-deleting.ts';
+import type { KubeObject } from '../../../src/model/kubernetes.ts';
 import type { KeptHistory } from '../../../src/storage/format/kept-history.ts';
 
 /** A value under a key below `/registry/`, or its deletion. */
@@ -63,10 +67,14 @@ function deletion(content: readonly Write[], before: readonly Write[] = [], duri
 	];
 }
 
-async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}, oldest = 1) {
+function backupOf(writes: readonly Write[], oldest = 1) {
 	const [history, root] = [historyOf(writes, oldest), '/registry/'];
 	const times = new RevisionTimes(history, root);
-	const backup = { path: 'db', url: new URL('file:///db'), history, root, times, damages: [], close: () => undefined };
+	return { path: 'db', url: new URL('file:///db'), history, root, times, damages: [], close: () => undefined };
+}
+
+async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}, oldest = 1) {
+	const backup = backupOf(writes, oldest);
 	const deletions = await findDeletions(backup, { all: false, ...wanted }, new AbortController().signal);
 	const { yaml, warnings, instructions } = manifestsOf(deletions, true);
 	const objects = parseAllDocuments(yaml).map(document => document.toJS());
@@ -74,6 +82,7 @@ async function undelete(writes: readonly Write[], wanted: Partial<Wanted> = {}, 
 	return {
 		labels,
 		of: (label: string) => objects[labels.indexOf(label)],
+		inDialog: hintsOf(deletions, false).join('\n'),
 		said: [...warnings, ...hintsOf(deletions), ...instructions].join('\n'),
 	};
 }
@@ -145,6 +154,21 @@ describe('which deleted objects are restored', () => {
 		);
 		const earlier = await undelete(writes, { kind: 'cm', name: 'n/b' }, writes.length);
 		assert.deepEqual(earlier.of('ConfigMap/b').data, { k: 'old' });
+	});
+
+	it('names the revision for an earlier deletion of the namespace, and no option in a dialog', async () => {
+		const writes = [...deletion([put('secrets/n/a')]), ...deletion([put('configmaps/n/b')])];
+		const { labels, said, inDialog } = await undelete(writes, { namespace: 'n' });
+		assert.deepEqual(labels, ['Namespace/n', 'ConfigMap/b']);
+		const at = Number(/also deleted.*use --at (\d+)/.exec(said)?.[1]);
+		assert.deepEqual((await undelete(writes, { namespace: 'n', at })).labels, ['Namespace/n', 'Secret/a']);
+		assert.match(inDialog, /also deleted/);
+		assert.doesNotMatch(inDialog, /--/);
+	});
+
+	it('says why it finds nothing of a namespace', async () => {
+		const { said } = await undelete([put('namespaces/m')], { namespace: 'n' });
+		assert.match(said, /no deletion of n since.*snapshot from before/);
 	});
 
 	it('says that a namespace is still terminating', async () => {
@@ -345,6 +369,33 @@ describe('the volume of a restored claim', () => {
 		});
 	}
 
+	it('is freed by an administrator if the user cannot list volumes', () => {
+		const found = volumeOfClaim(claim[1] as KubeObject, retained[1] as KubeObject, {
+			present: undefined,
+			canRestore: true,
+		});
+		assert.match(Object(found).why, /administrator frees it with `kubectl patch pv own .*"Released".*"uid-data"/);
+	});
+
+	it('is freed in the phase Failed if its data could not be deleted', async () => {
+		const failed: Write = [disposable[0], { ...Object(disposable[1]), status: { phase: 'Failed' } }];
+		assert.match((await undelete([failed, ...deletion([claim])])).said, /"\/status\/phase","value":"Failed"/);
+	});
+
+	it('is retained before the user waits for the end of the deletion', () => {
+		const conditions = [{ type: 'NamespaceFinalizersRemaining', status: 'True', message: 'x.io/hold in 1 resource' }];
+		const [namespace, ...volumes] = [
+			put('namespaces/n', { status: { conditions } }, terminating),
+			disposable,
+			volume('kept', { claimRef }),
+			volume('other', { claimRef: { namespace: 'm' }, persistentVolumeReclaimPolicy: 'Delete' }),
+		].map(([, object]) => object as KubeObject);
+		assert.match(
+			stillDeleting(namespace as KubeObject, volumes, ['--context', 'c']),
+			/x\.io\/hold in 1 resource\. .* kubectl --context c patch pv own -p .*"Retain"/,
+		);
+	});
+
 	it('is not a later one of that name, if the backup no longer has the old one', async () => {
 		const { labels } = await undelete([...deletion([claim]), volume('own', {})], { namespace: 'n' });
 		assert.deepEqual(labels, ['Namespace/n']);
@@ -403,6 +454,26 @@ describe('the volume of a restored claim', () => {
 	});
 });
 
+describe('the history of a deleted object', () => {
+	const managedFields = [{ manager: 'kubectl', time: '2026-12-17T18:00:09Z' }];
+	const backup = backupOf([
+		put('leases/n/a', { spec: { renewTime: '2026-12-17T18:00:00Z' } }),
+		...deleted(put('configmaps/n/a', {}, { managedFields })),
+	]);
+
+	it('has no deletion before the creation', () => {
+		const { versions } = versionsOf(backup, { kind: 'cm', name: 'n/a' });
+		assert.deepEqual(
+			versions.map(({ time }) => new Date(time ?? 0).getUTCSeconds()),
+			[9, 9],
+		);
+	});
+
+	it('asks for the namespace', () => {
+		assert.throws(() => versionsOf(backup, { kind: 'cm', name: 'a' }), /Use NAMESPACE\/NAME/);
+	});
+});
+
 describe('the version and fields of a restored object', () => {
 	it('converts a PodDisruptionBudget, whose empty selector has another meaning in v1', async () => {
 		const key = 'pdb.kubernetes.io/deprecated-v1beta1-empty-selector-match';
@@ -435,6 +506,17 @@ describe('the version and fields of a restored object', () => {
 		const { labels, said } = await undelete([definition(versions, 'Webhook'), ...job]);
 		assert.deepEqual(labels, []);
 		assert.match(said, /cannot be converted\): Job\/n\/a/);
+	});
+
+	it('keeps the addresses that the user chose, unless another Service has taken them', async () => {
+		const managedFields = [{ fieldsV1: { 'f:spec': { 'f:clusterIP': {}, 'f:healthCheckNodePort': {} } } }];
+		const address = { clusterIP: '10.96.0.7', clusterIPs: ['10.96.0.7'] };
+		const spec = { ...address, healthCheckNodePort: 30079 };
+		const writes = deleted(put('services/specs/n/a', { spec }, { managedFields }));
+		assert.deepEqual((await undelete(writes)).of('Service/a').spec, spec);
+		const { of, said } = await undelete([...writes, put('services/specs/m/b', { spec: address })]);
+		assert.deepEqual(of('Service/a').spec, { healthCheckNodePort: 30079 });
+		assert.match(said, /new cluster IP, because Service\/m\/b has the old one/);
 	});
 
 	it('gives up a node port that another Service has taken', async () => {

@@ -20,6 +20,7 @@ export async function tryAll(
 ): Promise<{ readonly accepted: number; readonly rejected: readonly Rejected[] }> {
 	const planned = new Set(objects.map(({ object }) => labelOf(object)));
 	const rejected: Rejected[] = [];
+	const allowed = new Map<string, boolean>();
 	let accepted = 0;
 	for (const each of objects) {
 		const { object, adjustments, definition } = each;
@@ -30,7 +31,13 @@ export async function tryAll(
 		}
 		if (!(await live.serves(target))) {
 			rejected.push({ label, why: notServed(target).message });
-		} else if (!planned.has(`Namespace/${target.namespace}`)) {
+		} else if (planned.has(`Namespace/${target.namespace}`)) {
+			const question = `${target.apiVersion} ${target.kind} ${target.namespace}`;
+			allowed.set(question, allowed.get(question) ?? (await live.mayCreate(target)));
+			if (!allowed.get(question)) {
+				rejected.push({ label, why: t('You do not have the permission to create it.') });
+			}
+		} else {
 			try {
 				await live.dryRun(target, exactJsonText(applicable(object, () => false, adjustments)));
 				accepted++;

@@ -2,6 +2,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { parseExactJson } from '../../../base/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError, type ApiClient } from '../../../kubernetes/client/api-client.ts';
+import { isAllowed } from '../../../kubernetes/client/reviews.ts';
 import {
 	fieldOf,
 	itemsOf,
@@ -43,6 +44,14 @@ export class LiveObjects {
 			throw notServed(reference);
 		}
 		await this.#client.text({ verb: 'POST', path: `${collection}?dryRun=All`, body }, this.#signal);
+	}
+
+	/** Asks for the permission only, so the namespace does not have to exist. */
+	async mayCreate(reference: ObjectReference): Promise<boolean> {
+		const resource = (await this.#findCollection(reference))?.split('/').at(-1) ?? '';
+		const [, group = ''] = reference.apiVersion.split('/').reverse();
+		const { namespace = '' } = reference;
+		return isAllowed(this.#client, { verb: 'create', group, resource, namespace }, this.#signal);
 	}
 
 	async #findCollection({ apiVersion, kind }: Kind, namespace?: string): Promise<string | undefined> {

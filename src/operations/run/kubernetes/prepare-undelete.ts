@@ -4,17 +4,19 @@ import { hintsOf } from '../../../backup/node/undelete-hints.ts';
 import { builtInObjects, selected, type Deletions } from '../../../backup/node/undelete.ts';
 import { isRecreated } from '../../../backup/recreated.ts';
 import { labelOf, restorationOf, unusedVolumes, type Restored } from '../../../backup/restoration.ts';
+import { stillDeleting } from '../../../backup/still-deleting.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
-import { textOf } from '../../../model/kubernetes.ts';
+import { textOf, type KubeObject } from '../../../model/kubernetes.ts';
 import type { BackupFiles, Owner } from '../../kubernetes-step.ts';
 import type { Plan, PlanCluster } from '../../plan.ts';
-import { isDefaultAccount, targetOf, undeletePlan, withoutUid } from '../../undelete-plan.ts';
+import { isDefaultAccount, targetOf, undeletePlan, withoutUid, type Adoption } from '../../undelete-plan.ts';
 import { keepObject } from './backup-objects.ts';
 import { tryAll, type Rejected } from './dry-run.ts';
+import { readStoppedPlans } from './earlier-plans.ts';
 import { LiveObjects } from './live-objects.ts';
 import { readSurroundings, type Reader } from './surroundings.ts';
 
@@ -22,6 +24,8 @@ export interface UndeleteHost extends Pick<KubernetesHost, 'env' | 'onMessage' |
 	/** Time limit for the start of each response. */
 	readonly timeoutMs: number;
 	readonly encryptionProviderConfig?: string | undefined;
+	/** Whether the notes are shown in a dialog, where options of the command line do not help. */
+	readonly isDialog?: boolean;
 	progress(message: string): void;
 	/** Whether the user restores to this cluster, although it is not known to be that of the backup. Asked before any object is sent. */
 	confirmOtherCluster(warning: string, cluster: PlanCluster): Promise<boolean>;
@@ -61,11 +65,16 @@ export async function prepareUndelete(
 		if (warning !== undefined && !(await host.confirmOtherCluster(warning, cluster))) {
 			return { outcome: 'refused' };
 		}
-		const reader = { live, lists: opened.lists, signal: host.signal };
-		const { objects, leftOut, notes, losses } = await findMissing(deletions, reader, warning === undefined, host);
-		const omissions = [...leftOutInWords(leftOut.filter(each => !isLoss(each))), ...hintsOf(deletions)];
+		const kubectl = [...(choice.file === undefined ? [] : ['--kubeconfig', choice.file]), '--context', cluster.name];
+		const target = { live, lists: opened.lists, signal: host.signal, kubectl, isOwnCluster: warning === undefined };
+		const { objects, existing, leftOut, notes, losses } = await findMissing(deletions, target, host);
+		const hints = hintsOf(deletions, !host.isDialog);
+		const omissions = [...leftOutInWords(leftOut.filter(each => !isLoss(each))), ...hints];
 		losses.push(...leftOutInWords(leftOut.filter(isLoss)));
-		if (objects.length === 0) {
+		const wasRestored = await readStoppedPlans(cluster.id, why => notes.push(why));
+		const earlier = existing.filter(({ restored, present }) => wasRestored(restored.object, present));
+		const adoptions = await findOwners(objects, earlier, live);
+		if (objects.length === 0 && adoptions.length === 0) {
 			return { outcome: 'nothing', notes: [...losses, ...notes, ...omissions], isComplete: losses.length === 0 };
 		}
 		const { accepted, rejected } = await tryAll(objects, live, host.progress);
@@ -74,13 +83,11 @@ export async function prepareUndelete(
 		}
 		const tried = t('The API server accepts {0} of {1} objects in a dry run.', accepted, objects.length);
 		const untried = t('The others need their namespace, definition or another object first.');
-		const kubectl = [...(choice.file === undefined ? [] : ['--kubeconfig', choice.file]), '--context', cluster.name];
 		const plan = undeletePlan(
 			{
-				...{ cluster, objects, kubectl, losses },
+				...{ cluster, objects, adoptions, kubectl, losses },
 				files: filesOf(deletions, host),
 				oldest: deletions.since.revision,
-				owners: await findOwners(objects, live),
 				notes: [warning, accepted < objects.length ? `${tried} ${untried}` : tried, ...notes, ...omissions].flatMap(
 					each => each ?? [],
 				),
@@ -119,27 +126,36 @@ function isLoss({ reason }: LeftOut): boolean {
 	return ['unreadable', 'not-served', 'other-volume', 'needs-claim'].includes(reason);
 }
 
-async function findMissing(deletions: Deletions, reader: Reader, isOwnCluster: boolean, host: UndeleteHost) {
+interface TargetCluster extends Reader {
+	readonly kubectl: readonly string[];
+	readonly isOwnCluster: boolean;
+}
+
+interface Existing {
+	readonly restored: Restored;
+	readonly present: KubeObject;
+}
+
+async function findMissing(deletions: Deletions, target: TargetCluster, host: UndeleteHost) {
 	const { candidates, leftOut } = selected(deletions);
-	const around = await readSurroundings(candidates, reader, isOwnCluster);
+	const around = await readSurroundings(candidates, target, target.isOwnCluster);
 	const restoration = restorationOf(candidates, around);
 	const objects: Restored[] = [];
+	const existing: Existing[] = [];
 	const losses: string[] = [];
 	for (const each of restoration.objects) {
 		const label = labelOf(each.object);
 		host.progress(t('Checking {0}', label));
-		const present = await reader.live.read(targetOf(each));
+		const present = await target.live.read(targetOf(each));
 		if (present?.metadata.deletionTimestamp) {
-			const finalizers = present.metadata.finalizers?.join(', ') ?? 'kubernetes';
-			throw new ExpectedError(
-				t('{0} is still being deleted (finalizers: {1}). Restore it when it is gone.', label, finalizers),
-			);
+			throw new ExpectedError(stillDeleting(present, around.volumes.present ?? [], target.kubectl));
 		}
 		if (!present || (isDefaultAccount(present) && isRecreated(present))) {
 			objects.push(each);
 			continue;
 		}
 		leftOut.push({ label, reason: 'exists' });
+		existing.push({ restored: each, present });
 		const [old, now] = [each.object, present].map(object => textOf(object, 'spec', 'volumeName'));
 		if (old !== undefined && old !== now && each.loss === undefined) {
 			losses.push(
@@ -153,14 +169,21 @@ async function findMissing(deletions: Deletions, reader: Reader, isOwnCluster: b
 	}
 	const namespaces = [...new Set(candidates.flatMap(({ object }) => object.metadata.namespace ?? []))];
 	const notes = deletions.wanted.name === undefined ? unusedVolumes(restoration, namespaces, around.volumes) : [];
-	return { objects, leftOut: [...leftOut, ...restoration.leftOut], notes, losses };
+	return { objects, existing, leftOut: [...leftOut, ...restoration.leftOut], notes, losses };
 }
 
 /** The owners that the plan restores, and those that still exist. Another object with the name of an owner is not one. */
-async function findOwners(objects: readonly Restored[], live: LiveObjects): Promise<Map<string, Owner[]>> {
-	const restored = new Map(objects.map(each => [each.object.metadata.uid, each]));
-	const owners = new Map<string, Owner[]>();
-	for (const each of objects) {
+async function findOwners(
+	objects: readonly Restored[],
+	earlier: readonly Existing[],
+	live: LiveObjects,
+): Promise<Adoption[]> {
+	const restored = new Map(
+		[...objects, ...earlier.map(each => each.restored)].map(each => [each.object.metadata.uid, each]),
+	);
+	const orphans = earlier.filter(({ present }) => !present.metadata.ownerReferences?.length);
+	const adoptions: Adoption[] = [];
+	for (const each of [...orphans.map(orphan => orphan.restored), ...objects]) {
 		const own: Owner[] = [];
 		for (const owner of each.object.metadata.ownerReferences ?? []) {
 			const planned = restored.get(owner.uid);
@@ -170,9 +193,11 @@ async function findOwners(objects: readonly Restored[], live: LiveObjects): Prom
 				own.push({ ...withoutUid(owner), apiVersion });
 			}
 		}
-		owners.set(each.key, own);
+		if (own.length > 0) {
+			adoptions.push({ restored: each, owners: own });
+		}
 	}
-	return owners;
+	return adoptions;
 }
 
 function keepObjects({ steps }: Plan, objects: readonly Restored[]): void {

@@ -47,7 +47,7 @@ export async function restoreObject(
 		const present = await target.live.read(restore);
 		if (!present) {
 			throw new ExpectedError(
-				`${rejectionOf(error, stored)} ${t('If this cannot be fixed, restore again without this object.')}`,
+				`${rejectionOf(error, stored).replace(/\.?$/, '.')} ${t('If this cannot be fixed, restore again without this object.')}`,
 			);
 		}
 		if (!itemsOf(present, 'metadata', 'managedFields').some(each => textOf(each, 'manager') === restoringManager)) {

@@ -49,7 +49,7 @@ export async function readSurroundings(
 }
 
 /** Returns `denied` without the permission. */
-export async function readOr(
+async function readOr(
 	denied: KubeObject | undefined,
 	reference: ObjectReference,
 	live: LiveObjects,
