@@ -266,8 +266,15 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		const advised = /--definition \S+/.exec(named.stderr)?.[0].split(' ') ?? [];
 		const { stdout } = await run('undelete', file, ...advised, '--yaml');
 		assert.deepEqual(stdout.match(/^kind: .*/gm), ['kind: CustomResourceDefinition', 'kind: Pool']);
-		const { code, stderr } = await apply(file, 'pool', 'main');
+		const apiVersion = 'client.authentication.k8s.io/v1beta1';
+		const credential = JSON.stringify({ apiVersion, kind: 'ExecCredential', status: { token: 'admin-token' } });
+		const [plugin, kubeconfig] = [join(shop.server.dir, 'plugin.sh'), join(shop.server.dir, 'plugin.kubeconfig')];
+		writeFileSync(plugin, `echo run >> "$0.log"; echo '${credential}'`);
+		await shop.sh(`cp $KUBECONFIG ${kubeconfig}; export KUBECONFIG=${kubeconfig}; kubectl config unset users.admin.token
+			kubectl config set-credentials admin --exec-command=sh --exec-arg=${plugin} --exec-api-version=${apiVersion}`);
+		const { code, stderr } = await apply(file, 'pool', 'main', '--kubeconfig', kubeconfig);
 		assert.equal(code, 0, stderr);
+		assert.equal(readFileSync(`${plugin}.log`, 'utf8'), 'run\nrun\n', 'once to plan, and once for all steps');
 		const [definition] = await shop.objects('crd --field-selector metadata.name=pools.lab.example');
 		assert.deepEqual(fieldOf(definition, 'spec', 'versions'), versions);
 		assert.equal(JSON.parse((await shop.server.request('GET', '/apis/lab.example/v1/pools/main')).body).size, 7);

@@ -4,12 +4,10 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { objectLabel, type KubeObject } from '../../../model/kubernetes.ts';
 import type { RestoreAction } from '../../kubernetes-step.ts';
+import { keptOpen } from './kept-open.ts';
 
 /** The objects of the plans of this process. They are never written, and a running etcd can compact them before the approval. */
 const objects = new WeakMap<RestoreAction, KubeObject>();
-
-/** Longer than a step takes, so that a resumed plan opens its backup once. */
-const idleMs = 30_000;
 
 export function keepObject(action: RestoreAction, object: KubeObject): void {
 	objects.set(action, object);
@@ -17,21 +15,13 @@ export function keepObject(action: RestoreAction, object: KubeObject): void {
 
 /** Loads the stored objects of one plan: from memory, or from its backup if the plan is resumed. */
 export function objectLoader(): (action: RestoreAction, signal: AbortSignal) => Promise<KubeObject> {
-	let backup: OpenBackup | undefined;
-	let idle: NodeJS.Timeout | undefined;
-	return async (action, signal) => {
-		const kept = objects.get(action);
-		if (kept) {
-			return kept;
-		}
-		clearTimeout(idle);
-		backup ??= await openBackup(action.from.path, signal, action.from);
-		idle = setTimeout(() => {
-			backup?.close();
-			backup = undefined;
-		}, idleMs).unref();
-		return readObject(backup, action);
-	};
+	const withBackup = keptOpen<OpenBackup>();
+	return async (action, signal) =>
+		objects.get(action) ??
+		withBackup(
+			() => openBackup(action.from.path, signal, action.from),
+			backup => readObject(backup, action),
+		);
 }
 
 function readObject(

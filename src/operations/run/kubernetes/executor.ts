@@ -2,12 +2,18 @@ import { ExpectedError, messageOf } from '../../../base/errors.ts';
 import { parseExactJson } from '../../../base/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
-import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
+import {
+	openCluster,
+	signInMs,
+	type ClusterChoice,
+	type OpenCluster,
+} from '../../../kubernetes/client/open-cluster.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import type { KubernetesAction, KubernetesCondition } from '../../kubernetes-step.ts';
 import { objectLoader } from './backup-objects.ts';
 import type { ObjectRequest } from './client-node.ts';
+import { keptOpen } from './kept-open.ts';
 import { LiveObjects } from './live-objects.ts';
 import { adoptObject, releaseVolume, restoreObject, restoringManager, type Target } from './restore-object.ts';
 
@@ -21,8 +27,15 @@ export function kubernetesExecutor(
 	clusterId: string,
 ): Executor<KubernetesAction, KubernetesCondition> {
 	const loadObject = objectLoader();
+	// Each connection runs the credential plugin of the kubeconfig again.
+	const withCluster = keptOpen<OpenCluster>();
+	const inCluster = <T>({ deadline }: StepRun, work: (access: Access) => Promise<T>) =>
+		withCluster(
+			() => openCluster(choice, { env: process.env, timeoutMs: signInMs, requestMs: signInMs }),
+			async cluster => work(await confirmAccess(cluster, clusterId, deadline)),
+		);
 	const act = (action: KubernetesAction, run: StepRun) =>
-		inCluster(choice, clusterId, run, async access => {
+		inCluster(run, async access => {
 			if ('restore' in action) {
 				return restoreObject(action, await loadObject(action, run.deadline), access);
 			}
@@ -33,7 +46,7 @@ export function kubernetesExecutor(
 			return 'release' in action ? releaseVolume(action, access) : adoptObject(action, access);
 		});
 	const ask = (condition: KubernetesCondition, run: StepRun) =>
-		inCluster(choice, clusterId, run, async ({ live, send }) => {
+		inCluster(run, async ({ live, send }) => {
 			if ('serves' in condition) {
 				const holds = await live.serves(condition.serves);
 				return { holds, reported: holds ? t('The kind is served.') : t('The kind is not served yet.') };
@@ -49,36 +62,23 @@ export function kubernetesExecutor(
 	return { act, ask };
 }
 
-async function inCluster<T>(
-	choice: ClusterChoice,
-	clusterId: string,
-	{ deadline, timeoutMs }: StepRun,
-	work: (access: Access) => Promise<T>,
-): Promise<T> {
-	const cluster = await openCluster(choice, {
-		env: process.env,
-		timeoutMs: signInMs,
-		requestMs: Math.min(timeoutMs, signInMs),
-	});
-	try {
-		const id = await readKubernetesClusterId(cluster, deadline);
-		if (id !== clusterId) {
-			throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
-		}
-		const send: Access['send'] = async ({ verb, ...request }) =>
-			(await cluster.client.text({ verb: allowed(verb), ...request }, deadline)).text;
-		const change: Access['change'] = async (how, { apiVersion, kind, ...metadata }, body) => {
-			const { changeObject } = await import('./client-node.ts');
-			const fieldManager = how === 'create' ? restoringManager : 'quorum';
-			// An API server returns the changed object.
-			return parseExactJson(
-				await changeObject({ how, target: { apiVersion, kind, metadata }, body, fieldManager }, send),
-			) as KubeObject;
-		};
-		return await work({ live: new LiveObjects(cluster.client, deadline), send, change });
-	} finally {
-		cluster.close();
+/** Throws if the server belongs to another cluster by now. */
+async function confirmAccess(cluster: OpenCluster, clusterId: string, deadline: AbortSignal): Promise<Access> {
+	const id = await readKubernetesClusterId(cluster, deadline);
+	if (id !== clusterId) {
+		throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', cluster.client.server.href, id, clusterId));
 	}
+	const send: Access['send'] = async ({ verb, ...request }) =>
+		(await cluster.client.text({ verb: allowed(verb), ...request }, deadline)).text;
+	const change: Access['change'] = async (how, { apiVersion, kind, ...metadata }, body) => {
+		const { changeObject } = await import('./client-node.ts');
+		const fieldManager = how === 'create' ? restoringManager : 'quorum';
+		// An API server returns the changed object.
+		return parseExactJson(
+			await changeObject({ how, target: { apiVersion, kind, metadata }, body, fieldManager }, send),
+		) as KubeObject;
+	};
+	return { live: new LiveObjects(cluster.client, deadline), send, change };
 }
 
 /** No step replaces or deletes an object. */
