@@ -110,10 +110,12 @@ async function inWords<T>(work: () => Promise<T>, clients: readonly MemberClient
 /** A client that accepts responses only from one cluster. */
 class ClusterClient extends MemberClient {
 	readonly #clusterId: string;
+	readonly #signal: AbortSignal;
 
 	constructor(endpoint: string, access: Access, budget: Budget, clusterId: string) {
 		super(endpoint, access, budget);
 		this.#clusterId = clusterId;
+		this.#signal = budget.signal;
 	}
 
 	/**
@@ -122,7 +124,7 @@ class ClusterClient extends MemberClient {
 	 */
 	override async call<T>(call: Call<T>): Promise<T> {
 		let clusterId = '0';
-		const answer = await super.call({
+		const answer = await this.#callPatiently({
 			...call,
 			read: message => {
 				clusterId = message.message(1).id(1);
@@ -130,11 +132,26 @@ class ClusterClient extends MemberClient {
 			},
 		});
 		if (clusterId === '0') {
-			({ clusterId } = await super.call(calls.status));
+			({ clusterId } = await this.#callPatiently(calls.status));
 		}
 		if (clusterId !== this.#clusterId) {
 			throw new ExpectedError(t('{0} belongs to cluster {1}, not {2}.', this.endpoint, clusterId, this.#clusterId));
 		}
 		return answer;
+	}
+
+	/** A learner gets its token from a voter, and refuses it until it has applied the login itself. A refused call has no effect. */
+	async #callPatiently<T>(call: Call<T>): Promise<T> {
+		for (const pauseMs of [50, 200, 750]) {
+			try {
+				return await super.call(call);
+			} catch (error) {
+				if (!(error instanceof ProbeError && error.message.includes('invalid auth token'))) {
+					throw error;
+				}
+				await sleep(pauseMs, this.#signal);
+			}
+		}
+		return super.call(call);
 	}
 }

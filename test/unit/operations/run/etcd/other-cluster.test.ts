@@ -8,9 +8,18 @@ import { etcdExecutor } from '../../../../../src/operations/run/etcd/executor.ts
 const answer = Buffer.from([0, 0, 0, 0, 6, 0x0a, 0x04, 0x08, 0x01, 0x10, 0x02]);
 
 describe('A condition of a plan', () => {
-	it('is not checked on another cluster that now uses the endpoint', async () => {
+	/** A member that refuses the token of its first `refusals` calls. */
+	async function withMember(
+		refusals: number,
+		check: (ask: (id: string) => Promise<{ holds: boolean }>) => Promise<void>,
+	) {
 		const server = createServer();
 		server.on('stream', stream => {
+			if (refusals-- > 0) {
+				const refusal = { 'grpc-status': '16', 'grpc-message': 'etcdserver: invalid auth token' };
+				stream.respond({ ':status': 200, ...refusal }, { endStream: true });
+				return;
+			}
 			stream.respond({ ':status': 200 }, { waitForTrailers: true });
 			stream.on('wantTrailers', () => stream.sendTrailers({ 'grpc-status': '0' }));
 			stream.end(answer);
@@ -26,10 +35,20 @@ describe('A condition of a plan', () => {
 				run,
 			);
 		try {
-			assert.equal((await ask('1')).holds, true);
-			await assert.rejects(ask('f00'), /belongs to cluster 1, not f00/);
+			await check(ask);
 		} finally {
 			server.close();
 		}
+	}
+
+	it('is not checked on another cluster that now uses the endpoint', () =>
+		withMember(0, async ask => {
+			assert.equal((await ask('1')).holds, true);
+			await assert.rejects(ask('f00'), /belongs to cluster 1, not f00/);
+		}));
+
+	it('waits a moment for a member that does not know the token yet', async () => {
+		await withMember(2, async ask => assert.equal((await ask('1')).holds, true));
+		await withMember(Infinity, ask => assert.rejects(ask('1'), /invalid auth token/));
 	});
 });
