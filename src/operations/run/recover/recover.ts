@@ -4,6 +4,7 @@ import { stateFolder } from '../../../base/node/state-folder.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { readText } from '../../../base/node/read-file.ts';
 import { t } from '../../../base/localize.ts';
+import { shellCommand } from '../../../base/shell-command.ts';
 import type { Plan } from '../../plan.ts';
 import { isAssessed, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
@@ -89,7 +90,7 @@ export function demandRecovery(seen: Survey, kind?: Way['kind'], resume?: Resume
 /** For a user who looks for lost data or members in a cluster that has quorum. */
 export function adviceWithQuorum(
 	{ assessments, decision, foreignSnapshots, unfinished }: Survey,
-	resume: ResumeCommand = ({ id }) => `quorum plan resume ${id}`,
+	resume: ResumeCommand = ({ id }) => shellCommand(['quorum', 'plan', 'resume', id]),
 ): string[] {
 	const [first] = decision.ways;
 	if (first?.kind !== 'none-needed' && first?.kind !== 'replace') {
