@@ -20,8 +20,8 @@ import {
 	statusOf,
 } from '../../../support/facts.ts';
 
-function causesOf(overrides: Partial<Facts>) {
-	const options = { settings: defaultSettings, only: [], access: {} };
+function causesOf(overrides: Partial<Facts>, only: readonly string[] = []) {
+	const options = { settings: defaultSettings, only, access: {} };
 	return explain(judgeRun({ facts: factsOf(overrides), gaps: {} }, { name: '' }, options, now).report).causes;
 }
 
@@ -242,12 +242,16 @@ describe('A member that is down', () => {
 			...samplesOf({ process_start_time_seconds: now / 1000 - 5 }),
 			{ name: 'etcd_network_active_peers', labels: { Remote: ids[peer] ?? '' }, value: 1 },
 		];
-		const causes = causesOf({
-			...lastDown,
-			statuses: statuses.slice(0, 2),
-			linearizableReads: reads.slice(0, 2),
-			metrics: [0, 1].map(index => answering(index, metricsOf(samples(1 - index), samples(1 - index), index))),
-		});
+		// As with five members, where quorum is not at risk, only the missing connections show it.
+		const causes = causesOf(
+			{
+				...lastDown,
+				statuses: statuses.slice(0, 2),
+				linearizableReads: reads.slice(0, 2),
+				metrics: [0, 1].map(index => answering(index, metricsOf(samples(1 - index), samples(1 - index), index))),
+			},
+			['etcd/peer-inactive'],
+		);
 		assert.deepEqual(
 			causes.map(({ because }) => because),
 			['m2 is not running'],
