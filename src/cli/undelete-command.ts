@@ -16,6 +16,7 @@ interface UndeleteFlags extends ApplyFlags {
 	readonly definition?: string;
 	readonly at?: string;
 	readonly exclude?: readonly string[];
+	readonly withoutClaims?: boolean;
 	readonly yaml?: boolean;
 	readonly all?: boolean;
 	readonly reveal?: boolean;
@@ -36,6 +37,7 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 			t('leave out KIND or KIND/NAMESPACE/NAME; can be repeated'),
 			(each, all: string[] = []) => [...all, each],
 		)
+		.option('--without-claims', t('print a StatefulSet alone, after you have restored its claims'))
 		.option('--yaml', t('print the objects as YAML, in an order that can be applied'))
 		.option('--all', t('also list objects that controllers create again, such as the pods of a Deployment'))
 		.addOption(encryptionOption())
@@ -47,13 +49,13 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 			assertUsage(kind, name, flags);
 			const { resolveRevision, withBackup } = await import('../backup/node/open-backup.ts');
 			const { assertFound, findDeletions } = await import('../backup/node/undelete.ts');
-			const { namespace, definition, exclude, all = false } = flags;
+			const { namespace, definition, exclude, withoutClaims, all = false } = flags;
 			const host = terminalHost();
 			const undelete = async (backup: Deletions['backup']) => {
 				const at = flags.at === undefined ? undefined : resolveRevision(backup, flags.at);
 				const deletions = await findDeletions(
 					backup,
-					{ kind, name, namespace, definition, all, at, exclude },
+					{ kind, name, namespace, definition, all, at, exclude, withoutClaims },
 					host.signal,
 				);
 				assertFound(deletions);
@@ -74,6 +76,9 @@ function assertUsage(kind: string | undefined, name: string | undefined, flags: 
 	}
 	if (flags.definition !== undefined && (kind ?? flags.namespace) !== undefined) {
 		throw new ExpectedError(t('Use --definition without --namespace, KIND and NAME.'));
+	}
+	if (flags.withoutClaims && (name === undefined || flags.apply)) {
+		throw new ExpectedError(t('Use --without-claims with KIND and NAME, and without --apply.'));
 	}
 	if (flags.apply && flags.yaml) {
 		throw new ExpectedError(t('Use either --apply or --yaml.'));

@@ -92,6 +92,8 @@ function restoreStep(restored: Restored, { files, oldest, kubectl, objects }: Un
 		...(restored.isCompacted ? [] : ['--at', String(Math.max(revision, oldest))]),
 		...(config === undefined ? [] : ['--encryption-provider-config', config]),
 		...(restore.kind === 'Secret' ? ['--reveal'] : []),
+		// They have their own steps, or the user has left them out.
+		...(restore.kind === 'StatefulSet' ? ['--without-claims'] : []),
 	];
 	const create = ['kubectl', ...kubectl, ...(fillsBlank ? ['apply', '--server-side'] : ['create']), '-f', '-'];
 	const step: RestoreStep = {

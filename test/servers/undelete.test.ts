@@ -117,7 +117,10 @@ describe('undelete with a real API server, controller manager and Helm', functio
 			locked.stdout,
 			/^\d+\. Patch PersistentVolume\/uploads: free it for PersistentVolumeClaim\/shop\/uploads$/m,
 		);
-		assert.equal((await apply(snapshot, '--namespace', 'shop', '--dry-run')).code, 0);
+		const runbook = await apply(snapshot, '--namespace', 'shop', '--dry-run');
+		assert.equal(runbook.code, 0);
+		const words = /quorum (undelete \S+ StatefulSet .*) \| kubectl/.exec(runbook.stdout)?.[1]?.split(' ') ?? [];
+		assert.deepEqual((await run(...words)).stdout.match(/^kind: .*/gm), ['kind: StatefulSet']);
 
 		const foreign = join(shop.server.dir, 'foreign.db');
 		writeFileSync(foreign, backupBytes);

@@ -18,6 +18,7 @@ export interface Wanted {
 	readonly kind?: string | undefined;
 	/** `NAMESPACE/NAME`, or `NAME` of an object without a namespace. An object that is named comes with its claims. */
 	readonly name?: string | undefined;
+	readonly withoutClaims?: boolean | undefined;
 	readonly namespace?: string | undefined;
 	/** Only this CustomResourceDefinition and its objects. */
 	readonly definition?: string | undefined;
@@ -72,7 +73,7 @@ export async function findDeletions(backup: OpenBackup, wanted: Wanted, signal: 
 		each => wanted.kind === undefined || isOfKind(each, wanted.kind, cluster),
 	);
 	const [set] = deleted.flatMap(({ object }) => (!isUnreadable(object) && isStatefulSet(object) ? [object] : []));
-	if (set && isNamed) {
+	if (set && isNamed && !wanted.withoutClaims) {
 		const accepts = (key: RegistryKey) => createsClaim(set, key);
 		deleted.push(...(await finish(deletedObjects(history, root, { ...search, accepts }), signal)));
 	}

@@ -420,6 +420,12 @@ describe('the volume of a restored claim', () => {
 			assert.deepEqual(later.labels, ['StatefulSet/db']);
 		});
 
+		it('is left to its own step in a runbook', async () => {
+			const wanted = { kind: 'sts', name: 'n/db', withoutClaims: true };
+			const { labels } = await undelete([released, payroll, ...deleted(set, own)], wanted);
+			assert.deepEqual(labels, ['StatefulSet/db']);
+		});
+
 		it('is not a free one because the claim was left out', async () => {
 			const { labels, said } = await undelete([released, payroll, ...deletion([set, own])], withoutClaim);
 			assert.deepEqual(labels, ['Namespace/n']);

@@ -145,6 +145,7 @@ describe('quorum undelete', () => {
 	it('rejects options that would be ignored, and an exclusion that matches nothing', async () => {
 		for (const [words, message] of [
 			[['--context', 'a'], /need --apply/],
+			[['--without-claims', '--yaml'], /with KIND and NAME/],
 			[['--apply', '--yaml'], /either --apply or --yaml/],
 			[['--yaml', '--exclude', 'cm/shop-system/biling'], /matches no deleted object/],
 		] as const) {
