@@ -24,7 +24,10 @@ export default check({
 						anchor: etcdImage(),
 					}
 				: {
-						message: t('etcd detected corrupt data on {0} and rejects all requests for keys.', labelOf(who) || id),
+						message: t(
+							'etcd found different data on its members and raised the alarm for {0}. It rejects all requests for keys.',
+							labelOf(who) || id,
+						),
 						subject: subjectOf(who),
 						anchor: etcdImage(who),
 					};

@@ -31,9 +31,7 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 		title: t('Save a snapshot of {0}', nameOrId(member)),
 		notes: [
 			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
-			...(isCorrupt(state, member)
-				? [t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.')]
-				: []),
+			...corruptionNotes(state, member),
 			t('The file contains all data of the cluster, including secrets. Only the current user can read it (0600).'),
 			t('The snapshot is added to the catalog only if its SHA-256, structure and revision are correct.'),
 		],
@@ -119,6 +117,16 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 		);
 	}
 	return member;
+}
+
+/** A corrupt leader raises the alarm for a sound member, so no member is above doubt. */
+function corruptionNotes(state: ClusterState, member: LiveMember): string[] {
+	if (isCorrupt(state, member)) {
+		return [t('The member has an active CORRUPT alarm. Its data may differ from that of the other members.')];
+	}
+	return state.alarms.some(({ alarm }) => alarm === 'CORRUPT')
+		? [t('A CORRUPT alarm is active, and the wrong data can also be that of this member. Save a snapshot of each one.')]
+		: [];
 }
 
 function isCorrupt({ alarms }: ClusterState, { id }: LiveMember): boolean {

@@ -1,5 +1,6 @@
 import type { UncommittedEntry } from '../../model/disk-facts.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { isOfOtherCluster, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
 import { dataDirOf, type Assessed, type HostRank } from './assessment.ts';
@@ -20,6 +21,7 @@ export function isRenewed(key: string): boolean {
 /** What is lost if the cluster is recovered from the best files; single entries last. */
 export function lossesOfForce(best: HostRank, { ranking, comparison, seen, discarded }: Seen): string[] {
 	return [
+		...disputedLosses(best, ranking),
 		...aheadOf(best, ranking),
 		...unseenLosses(comparison),
 		...oldEtcd(best.host, seen),
@@ -64,6 +66,20 @@ export function lossesOfNewClusters(hosts: readonly Assessed[]): string[] {
 		),
 		...(writes?.kept.map(key => t('Written to the new cluster on {0}: {1}', host.name, key)) ?? []),
 	]);
+}
+
+/** A CORRUPT alarm shows that two members differ, not which one is right: a corrupt leader raises it for a sound member. */
+function disputedLosses(best: HostRank, ranking: readonly HostRank[]): string[] {
+	return ranking
+		.filter(({ rank }) => rank.obstacles.some(({ kind }) => kind === 'corrupt'))
+		.map(({ host, rank }) =>
+			t(
+				'Possibly the correct data: {0} has a CORRUPT alarm, but the wrong data can also be that of {1}. Compare them first, and do not continue if {0} is right: `{2}`',
+				host,
+				best.host,
+				shellCommand(['quorum', 'inspect', best.rank.document, 'diff', rank.document]),
+			),
+		);
 }
 
 /** Entries that other members committed and these files lack; they are certainly lost. */

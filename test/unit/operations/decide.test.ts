@@ -95,6 +95,15 @@ describe('The recovery decision', () => {
 		assert.deepEqual(unknown, ['h3: No route to host']);
 	});
 
+	it('does not take a CORRUPT alarm for proof that the other member is right', () => {
+		const alarms = [{ memberId: 'b2', alarm: 'CORRUPT' }];
+		const [leader, blamed] = ['a1', 'b2'].map(id => diskOf(id, {}));
+		Object.assign(blamed?.database ?? {}, { alarms });
+		const [way] = decide([host('h1', leader), host('h2', blamed), gone('h3')]).ways;
+		assert.deepEqual([way?.kind, way?.from], ['force-new-cluster', 'h1']);
+		assert.match(way?.losses.join() ?? '', /h2 has a CORRUPT alarm.*that of h1.*`quorum inspect a1 diff b2`/);
+	});
+
 	it('believes a learner that has a leader only if no voter contradicts it', () => {
 		const learner = { ...host('h4', undefined, { isRunning: true }), hasLeader: 'learner' as const };
 		const firstWay = (isRunning: boolean) =>

@@ -328,6 +328,7 @@ describe('Maintenance plans', () => {
 			snapshotPlan(state, { path: snapshotPath, member: 'm1' }).notes.join(),
 			/MiB\.,The member has an active CORRUPT alarm/,
 		);
+		assert.match(snapshotPlan(state, { path: snapshotPath }).notes.join(), /can also be that of this member/);
 		const all = stateOf({ alarms: corrupt('0a', '1a', '2a') });
 		refused(() => snapshotPlan(all, { path: snapshotPath }), /Specify the member that has the correct data/);
 	});
