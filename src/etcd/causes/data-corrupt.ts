@@ -5,6 +5,7 @@ import { whoIs } from '../analysis/alarms.ts';
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
+import type { Member } from '../../model/facts.ts';
 import { currentMembers } from '../analysis/cluster.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { keepOneMember } from './keep-one-member.ts';
@@ -13,6 +14,7 @@ import {
 	compareData,
 	contentsInWords,
 	hasMoreData,
+	hasOnlyHigherRevision,
 	othersThan,
 	replaceByHand,
 	replacePlan,
@@ -70,9 +72,10 @@ export default cause({
 			const who = whoIs(id, facts);
 			const name = nameOf(who) || id;
 			yield {
-				because: hasMoreData(stepMember(who), facts)
-					? t('{0} has more data than the majority, which may have lost it', name)
-					: t('{0} has other data than the majority', name),
+				because:
+					hasMoreData(stepMember(who), facts) && !hasOnlyHigherRevision(stepMember(who), facts)
+						? t('{0} has more data than the majority, which may have lost it', name)
+						: t('{0} has other data than the majority', name),
 				evidence: [
 					...seen.filter(({ subject }) => subject.kind === 'member' && subject.id === id).map(({ message }) => message),
 					contents,
@@ -104,12 +107,19 @@ function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
 function actionOf(member: StepMember, isRefused: boolean, facts: MemberFacts): Step[] {
 	const members = currentMembers(facts);
 	const listed = members.find(({ id }) => id === member.id);
-	const others = othersThan(member, facts);
-	const asked = others.at(-1);
+	const asked = othersThan(member, facts).at(-1);
 	if (!listed || !asked) {
 		return [compareAllHosts()];
 	}
 	const saved = [member, asked].map(each => saveSnapshot(each, facts.now));
+	const replacement = replacementOf(listed, member, isRefused, facts);
+	if (hasOnlyHigherRevision(member, facts)) {
+		const text = t(
+			'A member that was restored alone from a snapshot applies old writes twice, which raises its revision. Continue only if {0} was restored and the others kept their data. Otherwise stop all clients, remove nothing, and compare the snapshots with `quorum inspect PATH diff OTHER`.',
+			member.name,
+		);
+		return [...saved, manual(text), ...replacement];
+	}
 	if (hasMoreData(member, facts, 2)) {
 		const rest = members.filter(each => each !== listed);
 		return [...saved, ...keepOneMember(listed, rest, facts, isRefused)];
@@ -118,6 +128,12 @@ function actionOf(member: StepMember, isRefused: boolean, facts: MemberFacts): S
 	if (hasMoreData(member, facts)) {
 		return [...saved, compareAllHosts()];
 	}
+	return replacement;
+}
+
+function replacementOf(listed: Member, member: StepMember, isRefused: boolean, facts: MemberFacts): Step[] {
+	const others = othersThan(member, facts);
+	const asked = others.at(-1);
 	const compare = compareData(member, asked, facts);
 	const byHand = replaceByHand(listed, facts, asked);
 	// All requests fail until the alarm is disarmed, which is safe as soon as the member is removed.

@@ -38,7 +38,11 @@ export default cause({
 			evidence: [...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 				t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 			),
-			action: [...actionOf(down, isLost), ...(isLost ? [] : replaceIfDamaged(down, facts))],
+			action: [
+				...(isLost ? [] : unlessWaiting(down, facts)),
+				...actionOf(down, isLost),
+				...(isLost ? [] : replaceIfDamaged(down, facts)),
+			],
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -80,6 +84,18 @@ function reasonOf(down: readonly Silent[]): string {
 		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
 	}
 	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
+}
+
+/** A member that starts without quorum does not respond, and only a member list shows whether that is the case. */
+function unlessWaiting(down: readonly Silent[], facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
+	if (!isHanging(down) || currentMembers(facts).length > 0) {
+		return [];
+	}
+	const text = t(
+		'{0} may only wait for quorum. If the cluster has other members, start those that are stopped, with their existing data, and diagnose again with all endpoints instead of the next steps.',
+		namesOf(down.map(nameOf)),
+	);
+	return [manual(text)];
 }
 
 function actionOf(down: readonly Silent[], isLost: boolean): Step[] {

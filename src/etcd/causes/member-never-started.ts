@@ -4,18 +4,19 @@ import { attendanceOf, votersOf } from '../analysis/quorum.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { cause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import { manual } from '../../model/action.ts';
+import { manual, type Step } from '../../model/action.ts';
+import type { Facts, Member } from '../../model/facts.ts';
 import { exceptOthersDown } from '../analysis/names.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { joinFlags } from './member-steps.ts';
-import { etcdctl, quorum, respondingVoters, start } from './steps.ts';
+import { etcdctl, quorum, respondingVoters, saveSnapshot, start } from './steps.ts';
 import { silencesOf } from '../../model/reply.ts';
 
 /** A new voter counts for quorum at once: `member add` on a single member stops it until the second one has started. */
 export default cause({
 	id: 'etcd/member-never-started',
 	title: 'New member has not started',
-	needs: ['statuses', 'memberLists'],
+	needs: ['statuses', 'memberLists', 'now'],
 	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],
 	*find(facts, findings) {
 		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
@@ -46,7 +47,7 @@ export default cause({
 			yield {
 				because: t('the new member {0} has never started', peerUrls.join(',')),
 				evidence: isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')],
-				action: isLost ? [starting] : [starting, removal],
+				action: isLost ? [starting, ...undoByForce(listed, others, facts)] : [starting, removal],
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster']),
 				explains: isDecisive
@@ -56,3 +57,16 @@ export default cause({
 		}
 	},
 });
+
+/** A formerly single member has every acknowledged write. With more members, another one can have later writes. */
+function undoByForce(added: Member, others: readonly Member[], facts: Pick<Facts, 'statuses' | 'now'>): Step[] {
+	const kept = respondingVoters(facts).find(({ id }) => id === others[0]?.id);
+	if (!kept || others.length > 1 || added.isLearner) {
+		return [];
+	}
+	const text = t(
+		'Only if the new member cannot start, for example because its peer URL is wrong: save this snapshot, restart etcd on {0} with `--force-new-cluster`, then remove that flag and restart it again.',
+		kept.name,
+	);
+	return [manual(text, { members: [kept], calls: saveSnapshot(kept, facts.now).calls })];
+}

@@ -184,11 +184,23 @@ export function stopAndReplace(listed: Member, facts: MemberFacts, beforeReplaci
 export function hasMoreData(member: StepMember, facts: MemberFacts, factor = 1.1): boolean {
 	const own = contentsAt(member.endpoint, facts);
 	const others = othersThan(member, facts).flatMap(({ endpoint }) => contentsAt(endpoint, facts) ?? []);
-	const isMore = (mine = 0, theirs = Infinity) => mine > factor * theirs + (theirs === 0 ? 0 : 10);
 	return (
 		own !== undefined &&
 		others.length > 0 &&
-		others.every(({ keys, revision }) => isMore(own.keys, keys) || isMore(own.revision, revision))
+		others.every(({ keys, revision }) => isMore(own.keys, keys, factor) || isMore(own.revision, revision, factor))
+	);
+}
+
+function isMore(mine = 0, theirs = Infinity, factor = 1.1): boolean {
+	return mine > factor * theirs + (theirs === 0 ? 0 : 10);
+}
+
+/** Whether the member has a higher revision than the others, but is known to have no more keys than each of them. */
+export function hasOnlyHigherRevision(member: StepMember, facts: MemberFacts): boolean {
+	const own = contentsAt(member.endpoint, facts)?.keys;
+	const others = othersThan(member, facts).map(({ endpoint }) => contentsAt(endpoint, facts)?.keys);
+	return (
+		own !== undefined && others.every(keys => keys !== undefined && !isMore(own, keys)) && hasMoreData(member, facts)
 	);
 }
 

@@ -259,6 +259,77 @@ describe('A member that is down', () => {
 	});
 });
 
+describe('A member with other data and a higher revision', () => {
+	const causeOf = (revision: number, keys: number) => {
+		const samples = (index: number) => samplesOf({ etcd_debugging_mvcc_keys_total: index === 0 ? keys : 75 });
+		return causesOf({
+			hashes: hashesWithOther(0),
+			statuses: except(statuses, 0, answering(0, statusOf(0, { revision }))),
+			metrics: each(index => metricsOf(samples(index), samples(index), index)),
+		})[0];
+	};
+
+	for (const revision of [1500, 90_000]) {
+		it(`is replaced only if it was restored, if it has no more keys at revision ${revision}`, () => {
+			const { because, steps = [] } = causeOf(revision, 76) ?? {};
+			assert.equal(because, 'm0 has other data than the majority');
+			assert.match(steps[2]?.text ?? '', /Continue only if m0 was restored/);
+			assert.match(commandsIn(steps.slice(3)), new RegExp(`quorum member replace ${ids[0]} `));
+			assert.deepEqual(starts(steps), []);
+		});
+	}
+
+	it('is kept if it also has far more keys', () => {
+		assert.equal(starts(causeOf(90_000, 900)?.steps ?? [])[0], 'm0 --force-new-cluster');
+	});
+});
+
+describe('A new voter that cannot start', () => {
+	const added = memberOf(2, { id: 'abc', name: '', clientUrls: [], peerUrls: ['http://wrong:2380'] });
+	const stepsWith = (...members: Member[]) =>
+		stepsOf({
+			statuses: [answering(0, statusOf(0, { leaderId: '0' })), refused(1)].slice(0, members.length),
+			linearizableReads: [silent(0, 'etcd', 'etcdserver: request timed out')],
+			memberLists: listing(...members, added).slice(0, 1),
+		});
+
+	it('is removed by force from a formerly single member, after a snapshot', () => {
+		const last = stepsWith(memberOf(0)).at(-1);
+		assert.match(last?.text ?? '', /^Only if the new member cannot start.* m0 with `--force-new-cluster`, then remove/);
+		assert.match(last?.commands?.[0] ?? '', /snapshot save/);
+	});
+
+	it('is not removed by force if another voter can have later writes', () => {
+		const texts = stepsWith(memberOf(0), memberOf(1)).map(({ text }) => text);
+		assert.match(texts.join(), /cannot be removed without quorum/);
+		assert.doesNotMatch(texts.join(), /force/);
+	});
+});
+
+describe('A member that accepts connections without a response', () => {
+	const hung = silent(0, 'deadline', 'No response within 5 s.');
+
+	it('may wait for the others if no member list is known', () => {
+		const [first] = stepsOf({ statuses: [hung], linearizableReads: [hung], memberLists: [hung], versions: [hung] });
+		assert.match(first?.text ?? '', /may only wait for quorum.*start those that are stopped/);
+	});
+
+	it('is restarted if the others have quorum', () => {
+		const last = silent(2, 'deadline', 'No response within 5 s.');
+		const steps = stepsOf({
+			statuses: except(statuses, 2, last),
+			linearizableReads: except(reads, 2, last),
+			versions: except(factsOf().versions, 2, last),
+			metrics: except(factsOf().metrics, 2, last),
+			peerConnections: lastDown.peerConnections,
+		});
+		assert.deepEqual(
+			steps.map(({ kind }) => kind),
+			['manual', 'restart'],
+		);
+	});
+});
+
 describe('A broken link', () => {
 	it('claims no connection to a member whose metrics are missing', () => {
 		const samples = [...samplesOf(), { name: 'etcd_network_active_peers', labels: { Remote: ids[1] ?? '' }, value: 0 }];
