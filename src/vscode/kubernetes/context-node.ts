@@ -6,7 +6,7 @@ import type { App } from '../app.ts';
 import { ActionNode } from '../tree/action-node.ts';
 import { treeItem } from '../tree/item.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
-import { verdictGroups } from '../tree/verdict-group-node.ts';
+import { ChecksNode } from '../tree/verdict-group-node.ts';
 import { foundInWords } from '../words-of.ts';
 import { noteNode, SectionNode, type Section } from './section-node.ts';
 
@@ -86,7 +86,7 @@ export function sectionsOf(app: App, cluster: ShownCluster | undefined, name: st
 	return [
 		...sections.map(section => new SectionNode(app, cluster, name, section)),
 		...(run
-			? verdictGroups(run)
+			? [new ChecksNode(run)]
 			: [new ActionNode(`${key}/diagnose`, t('Diagnose Cluster'), 'play', 'quorum.diagnoseCluster', [key])]),
 	];
 }

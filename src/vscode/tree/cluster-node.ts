@@ -17,7 +17,7 @@ import { severityIcon, treeItem } from './item.ts';
 import { MemberNode } from './member-node.ts';
 import type { TreeNode } from './tree-node.ts';
 import { SnapshotsNode } from './snapshots-node.ts';
-import { verdictGroups } from './verdict-group-node.ts';
+import { ChecksNode } from './verdict-group-node.ts';
 
 /** A saved connection or an imported report, with its latest run. Expanding it does not connect. */
 export class ClusterNode implements TreeNode {
@@ -60,7 +60,7 @@ export class ClusterNode implements TreeNode {
 			];
 		}
 		const run = this.#run;
-		return [...run.report.members.map(member => new MemberNode(run, member)), ...snapshots, ...verdictGroups(run)];
+		return [...run.report.members.map(member => new MemberNode(run, member)), ...snapshots, new ChecksNode(run)];
 	}
 
 	/** Only after the user has opened them. */

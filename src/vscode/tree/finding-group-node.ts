@@ -9,12 +9,10 @@ import { repairOfCause } from '../operations/finding-plans.ts';
 export class FindingGroupNode implements TreeNode {
 	readonly #group: FindingGroup;
 	readonly #grouping: Grouping;
-	readonly #namesCluster: boolean;
 
-	constructor(group: FindingGroup, grouping: Grouping, namesCluster: boolean) {
+	constructor(group: FindingGroup, grouping: Grouping) {
 		this.#group = group;
 		this.#grouping = grouping;
-		this.#namesCluster = namesCluster;
 	}
 
 	/** The plan for a cause. */
@@ -24,16 +22,15 @@ export class FindingGroupNode implements TreeNode {
 	}
 
 	item(): TreeItem {
-		const { cause, found, isOfOneCheck } = this.#group;
+		const { cause, found, groups, isOfOneCheck } = this.#group;
+		const icon = severityIcon(found[0]?.finding.severity);
+		const isCluster = groups !== undefined || (this.#grouping === 'cluster' && !isOfOneCheck);
 		return treeItem({
 			id: `${this.#grouping}/${this.#group.id}`,
 			label: this.#group.label,
-			description: extentOf(this.#group, this.#namesCluster),
+			description: extentOf(this.#group),
 			...(cause && { tooltip: [cause.because, ...cause.evidence, `→ ${cause.action}`].join('\n\n') }),
-			icon:
-				this.#grouping === 'cluster' && !isOfOneCheck
-					? new ThemeIcon('server')
-					: severityIcon(found[0]?.finding.severity),
+			icon: isCluster ? new ThemeIcon('server', icon.color) : icon,
 			contextValue: this.repair ? 'findings.fixable' : 'findings',
 			children: isOfOneCheck && (found.length > 3 || found[0]?.finding.severity === 'info') ? 'closed' : 'open',
 		});
@@ -41,8 +38,11 @@ export class FindingGroupNode implements TreeNode {
 
 	/** Several findings of one check share a row, because their titles would look the same. */
 	children(): TreeNode[] {
-		const { id, found, isOfOneCheck = false } = this.#group;
-		const look = { namesCluster: this.#namesCluster, isBelowTitle: isOfOneCheck };
+		const { id, found, groups, isOfOneCheck = false } = this.#group;
+		if (groups) {
+			return groups.map(group => new FindingGroupNode(group, this.#grouping));
+		}
+		const look = { isBelowTitle: isOfOneCheck };
 		return [...Map.groupBy(found, ({ finding }) => finding.check)].flatMap(([check, alike]): TreeNode[] => {
 			if (alike.length === 1 || isOfOneCheck || this.#grouping === 'check') {
 				return alike.map(
@@ -50,13 +50,7 @@ export class FindingGroupNode implements TreeNode {
 				);
 			}
 			const label = t(alike[0]?.run.titles.get(check) ?? check);
-			return [
-				new FindingGroupNode(
-					{ id: `${id}/${check}`, label, found: alike, isOfOneCheck: true },
-					this.#grouping,
-					this.#namesCluster,
-				),
-			];
+			return [new FindingGroupNode({ id: `${id}/${check}`, label, found: alike, isOfOneCheck: true }, this.#grouping)];
 		});
 	}
 }

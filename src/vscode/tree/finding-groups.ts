@@ -3,7 +3,9 @@ import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { groupTitle } from '../../report/report-words.ts';
+import { isBackupKey } from '../kubernetes/backups.ts';
 import type { SessionRun } from '../session.ts';
+import { countsInWords } from '../words-of.ts';
 
 export const groupings = ['cause', 'severity', 'cluster', 'check'] as const;
 export type Grouping = (typeof groupings)[number];
@@ -20,6 +22,8 @@ export interface FindingGroup {
 	readonly cause?: ExplainedCause;
 	/** The label is the title of all its findings. */
 	readonly isOfOneCheck?: true;
+	/** Set for a cluster whose findings are grouped further. */
+	readonly groups?: readonly FindingGroup[];
 }
 
 export function foundIn(runs: readonly SessionRun[]): Found[] {
@@ -42,6 +46,26 @@ export function groupFindings(runs: readonly SessionRun[], grouping: Grouping, f
 	return [...groups].map(([id, members]) => ({ id, label: labelOf(id, members, grouping), found: members }));
 }
 
+/** The top rows of the view: with several clusters, one for each that has findings, the most urgent first. */
+export function topGroups(runs: readonly SessionRun[], grouping: Grouping, filter: string): FindingGroup[] {
+	if (runs.length < 2 || grouping === 'cluster') {
+		return groupFindings(runs, grouping, filter);
+	}
+	return groupFindings(runs, 'cluster', filter).map(cluster => {
+		const own = runs.filter(({ source }) => source.key === cluster.id);
+		const groups = groupFindings(own, grouping, filter).map(group => ({ ...group, id: `${cluster.id}/${group.id}` }));
+		return { ...cluster, groups };
+	});
+}
+
+/** What the badge counts: errors and warnings of running clusters, not those of opened files. */
+export function urgentFindings(runs: readonly SessionRun[]): Finding[] {
+	return runs
+		.filter(({ source }) => ['connection', 'kubernetes'].includes(source.kind) && !isBackupKey(source.key))
+		.flatMap(({ report }) => findingsOf(report))
+		.filter(({ severity }) => severity !== 'info');
+}
+
 function byCause(runs: readonly SessionRun[]): FindingGroup[] {
 	const explained = runs.map(run => ({ run, ...explain(run.report) }));
 	const rest = (of: 'risks' | 'hygiene') =>
@@ -62,14 +86,16 @@ function byCause(runs: readonly SessionRun[]): FindingGroup[] {
 	];
 }
 
-/** The number of findings. Several clusters can have the same cause, so the cluster comes first. */
-export function extentOf({ cause, found }: FindingGroup, namesCluster: boolean): string {
+/** The number of findings. */
+export function extentOf({ cause, found, groups }: FindingGroup): string {
 	const count = found.length;
+	if (groups) {
+		return countsInWords(found.map(({ finding }) => finding));
+	}
 	if (!cause) {
 		return count === 1 ? t('1 finding') : t('{0} findings', count);
 	}
-	const explains = count === 1 ? t('explains 1 finding') : t('explains {0} findings', count);
-	return namesCluster ? `${found[0]?.run.source.name}: ${explains}` : explains;
+	return count === 1 ? t('explains 1 finding') : t('explains {0} findings', count);
 }
 
 function textOf({ run, finding }: Found): string {

@@ -16,15 +16,13 @@ export class FindingNode implements TreeNode {
 	readonly run: SessionRun;
 	readonly finding: Finding;
 	readonly #id: string;
-	readonly #namesCluster: boolean;
 	readonly #isBelowTitle: boolean;
 
-	constructor(run: SessionRun, finding: Finding, id: string, { namesCluster = false, isBelowTitle = false } = {}) {
+	constructor(run: SessionRun, finding: Finding, id: string, { isBelowTitle = false } = {}) {
 		this.#isBelowTitle = isBelowTitle;
 		this.run = run;
 		this.finding = finding;
 		this.#id = id;
-		this.#namesCluster = namesCluster;
 	}
 
 	get repair() {
@@ -44,7 +42,7 @@ export class FindingNode implements TreeNode {
 		return treeItem({
 			id: this.#id,
 			label: this.#isBelowTitle ? subject : t(this.run.titles.get(check) ?? check),
-			description: this.#namesCluster ? `${source.name}: ${rest}` : rest,
+			description: rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
 				`→ ${adviceFor(this.run.report, this.finding)}`,
@@ -59,5 +57,5 @@ export class FindingNode implements TreeNode {
 }
 
 export function isAboutMember({ subject }: Finding, { id, endpoint }: MemberSummary): boolean {
-	return subject.kind === 'member' && (subject.id === undefined ? subject.endpoint === endpoint : subject.id === id);
+	return subject.kind === 'member' && (subject.id && id ? subject.id === id : subject.endpoint === endpoint);
 }

@@ -2,6 +2,8 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import type { CheckVerdict } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { SessionRun } from '../session.ts';
+import { asOf } from '../time.ts';
+import { checksInWords } from './cluster-words.ts';
 import { treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 import { VerdictNode } from './verdict-node.ts';
@@ -9,7 +11,7 @@ import { VerdictNode } from './verdict-node.ts';
 type Kind = CheckVerdict['verdict']['kind'];
 
 const icons: Readonly<Record<Kind, string>> = {
-	failed: 'warning',
+	failed: 'list-unordered',
 	unknown: 'question',
 	passed: 'pass',
 	notApplicable: 'circle-slash',
@@ -48,8 +50,40 @@ class VerdictGroupNode implements TreeNode {
 	}
 }
 
-/** Failed checks first, then unknown ones, then the others. */
-export function verdictGroups(run: SessionRun): TreeNode[] {
+/** One row for all checks of a run. */
+export class ChecksNode implements TreeNode {
+	readonly #run: SessionRun;
+
+	constructor(run: SessionRun) {
+		this.#run = run;
+	}
+
+	item(): TreeItem {
+		const { source, report } = this.#run;
+		const description = checksInWords(report);
+		return treeItem({
+			id: `${source.key}/checks`,
+			label: t('Checks'),
+			description,
+			tooltip: [description, asOf(report.takenAt)].join('\n'),
+			icon: new ThemeIcon('checklist'),
+			contextValue: this.refusedRun ? 'verdicts.refused' : 'verdicts',
+			children: 'closed',
+		});
+	}
+
+	/** For the command that copies the role with all missing permissions. */
+	get refusedRun(): SessionRun | undefined {
+		return this.#run.report.refused ? this.#run : undefined;
+	}
+
+	children(): TreeNode[] {
+		return verdictGroups(this.#run);
+	}
+}
+
+/** Checks with findings first, then unknown ones, then the others. */
+function verdictGroups(run: SessionRun): TreeNode[] {
 	const kinds: readonly Kind[] = ['failed', 'unknown', 'passed', 'notApplicable'];
 	const byKind = Map.groupBy(run.report.verdicts, ({ verdict }) => verdict.kind);
 	return kinds.flatMap(kind => {
@@ -59,5 +93,7 @@ export function verdictGroups(run: SessionRun): TreeNode[] {
 }
 
 function wordOf(kind: Kind): string {
-	return { failed: t('Failed'), unknown: t('Unknown'), passed: t('Passed'), notApplicable: t('Not applicable') }[kind];
+	return { failed: t('With findings'), unknown: t('Unknown'), passed: t('Passed'), notApplicable: t('Not applicable') }[
+		kind
+	];
 }

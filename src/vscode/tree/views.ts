@@ -11,7 +11,7 @@ import { ActionNode } from './action-node.ts';
 import { ClusterNode } from './cluster-node.ts';
 import { dataDirectoryNode } from './data-directory-node.ts';
 import { FindingGroupNode } from './finding-group-node.ts';
-import { foundIn, groupFindings } from './finding-groups.ts';
+import { foundIn, topGroups, urgentFindings } from './finding-groups.ts';
 import { Tree, type TreeNode } from './tree-node.ts';
 
 /** Registers the views of the activity bar. Showing them does not connect to clusters. */
@@ -70,17 +70,18 @@ function registerDataDirectories({ dataDirectories }: App): Disposable {
 
 function registerFindings(app: App): Disposable {
 	const { session, findingsView } = app;
-	const roots = () => groupFindings(session.all(), findingsView.grouping, findingsView.filter);
-	const namesCluster = () => findingsView.grouping !== 'cluster' && session.all().length > 1;
+	const roots = () => topGroups(session.all(), findingsView.grouping, findingsView.filter);
 	const tree = new Tree(
-		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping, namesCluster())),
+		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping)),
 		[session.onDidChange, findingsView.onDidChange],
 	);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
 	const update = () => {
 		const found = foundIn(session.all()).map(({ finding }) => finding);
 		const counts = countsInWords(found);
-		view.badge = found.length > 0 ? { value: found.length, tooltip: t('etcd: {0}', counts) } : undefined;
+		const urgent = urgentFindings(session.all());
+		view.badge =
+			urgent.length > 0 ? { value: urgent.length, tooltip: t('etcd: {0}', countsInWords(urgent)) } : undefined;
 		view.description = findingsView.filter === '' ? counts : t('filter: {0}', findingsView.filter);
 		setContext('quorum.runState', found.length > 0 ? 'found' : stateOf(app));
 		setContext('quorum.isFiltered', findingsView.filter !== '');

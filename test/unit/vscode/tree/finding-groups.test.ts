@@ -1,5 +1,11 @@
 import assert from 'node:assert/strict';
-import { extentOf, groupFindings, groupings } from '../../../../src/vscode/tree/finding-groups.ts';
+import {
+	extentOf,
+	groupFindings,
+	groupings,
+	topGroups,
+	urgentFindings,
+} from '../../../../src/vscode/tree/finding-groups.ts';
 import { runOf } from '../run-of.ts';
 import { each, statusOf } from '../../../support/facts.ts';
 
@@ -39,23 +45,32 @@ describe('Groups of findings', () => {
 		assert.deepEqual(groupFindings(runs, 'severity', 'full nothing-like-it'), []);
 	});
 
-	it('name the cluster of a cause if there are several clusters', () => {
-		const [group] = groupFindings(runs, 'cluster', 'quota-near-limit');
-		assert.ok(group);
-		const cause = {
-			cause: 'etcd/x',
-			title: 'X',
-			because: 'x',
-			evidence: [],
-			action: 'x',
-			impact: 'writes',
-			isFallback: false,
-			explains: [],
-			findings: [],
-			alternatives: [],
-		} as const;
-		assert.equal(extentOf({ ...group, cause }, true), 'full: explains 3 findings');
-		assert.equal(extentOf({ ...group, cause }, false), 'explains 3 findings');
-		assert.equal(extentOf(group, true), '3 findings');
+	it('are below their cluster if there are several, with IDs that differ', () => {
+		const top = topGroups(runs, 'severity', 'quota-near-limit');
+		assert.deepEqual(
+			top.map(group => [group.label, extentOf(group), ids([...(group.groups ?? [])])]),
+			[
+				['full', '3 errors', ['full/error']],
+				['half', '3 warnings', ['half/warning']],
+			],
+		);
+		assert.deepEqual(ids(topGroups(runs.slice(1), 'severity', 'quota-near-limit')), ['error']);
+	});
+});
+
+describe('The badge', () => {
+	const run = runOf({ key: 'full', facts: full });
+
+	it('counts errors and warnings, but no info', () => {
+		const old = runOf({ key: 'old', facts: { statuses: each(index => statusOf(index, { version: '3.6.5' })) } });
+		const all = groupFindings([old], 'severity', '');
+		assert.ok(ids(all).includes('info'));
+		assert.ok(urgentFindings([old]).every(({ severity }) => severity !== 'info'));
+		assert.equal(urgentFindings([run]).filter(({ check }) => check === 'etcd/quota-near-limit').length, 3);
+	});
+
+	it('does not count the findings of opened files', () => {
+		assert.deepEqual(urgentFindings([{ ...run, source: { ...run.source, kind: 'recording' } }]), []);
+		assert.deepEqual(urgentFindings([{ ...run, source: { ...run.source, kind: 'kubernetes', key: 'backup:a' } }]), []);
 	});
 });
