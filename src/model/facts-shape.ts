@@ -98,6 +98,9 @@ export const factShapes = {
 			takenAt: moment,
 			sizeBytes: number,
 			state: v.picklist(['good', 'missing', 'changed']),
+			memberIds: v.exactOptional(v.array(text)),
+			revision: v.exactOptional(number),
+			endpointTags: v.exactOptional(v.array(number)),
 		}),
 	),
 	manifests: v.array(

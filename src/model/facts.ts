@@ -221,6 +221,11 @@ export interface KnownSnapshot {
 	readonly sizeBytes: number;
 	/** Whether the file has changed since it was verified. */
 	readonly state: 'good' | 'missing' | 'changed';
+	/** These tell apart clusters with the same ID. Missing in recordings of earlier versions. */
+	readonly memberIds?: readonly string[];
+	readonly revision?: number;
+	/** `endpointTag` of each endpoint at which a member responded when it was saved. */
+	readonly endpointTags?: readonly number[];
 }
 
 export interface EarlierSize {

@@ -3,7 +3,7 @@ import { check } from '../../engine/check.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { KnownSnapshot } from '../../model/facts.ts';
 import type { Outcome } from '../../model/finding.ts';
-import { clusterIdOf } from '../../model/members.ts';
+import { endpointTag, isOfCluster, seenCluster, type SeenCluster } from '../../model/cluster-identity.ts';
 import { answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -16,6 +16,7 @@ export default check({
 	severity: 'info',
 	isHygiene: true,
 	needs: ['snapshots', 'statuses', 'now'],
+	helps: ['memberLists'],
 	params: {
 		ageDays: {
 			default: 1,
@@ -24,22 +25,41 @@ export default check({
 			source: 'Quorum default: twice the 12-hour snapshot interval of K3s and RKE2',
 		},
 	},
-	*run({ snapshots, statuses, now }, { ageDays }) {
+	*run({ snapshots, statuses, memberLists, now }, { ageDays }) {
 		if (snapshots.length === 0) {
 			yield {
 				notApplicable: t('No snapshots were saved from this machine. Snapshots taken elsewhere are not visible.'),
 			};
 			return;
 		}
-		const clusterId = clusterIdOf({ statuses });
-		if (clusterId === '') {
+		const cluster = seenCluster({ statuses, memberLists, now });
+		if (cluster.clusterId === '') {
 			yield* answered(statuses, 'statuses');
 			return;
 		}
-		const own = snapshots.filter(snapshot => snapshot.clusterId === clusterId);
-		yield* own.length === 0 ? [noneKnown()] : judge(own, now, ageDays * 86_400_000);
+		const alike = snapshots.filter(snapshot => isAlike(snapshot, cluster));
+		const own = alike.filter(snapshot => !isSavedElsewhere(snapshot, cluster));
+		const limitMs = ageDays * 86_400_000;
+		const outcomes = own.length === 0 ? [noneKnown()] : [...judge(own, now, limitMs)];
+		const recent = alike.find(({ state, takenAt }) => state === 'good' && now - takenAt <= limitMs);
+		yield* recent && outcomes.length > 0 ? [notProven(recent)] : outcomes;
 	},
 });
+
+function isAlike({ clusterId, memberIds, revision = 0, takenAt }: KnownSnapshot, cluster: SeenCluster): boolean {
+	return isOfCluster({ clusterId, memberIds: memberIds ?? cluster.memberIds, revision }, takenAt, cluster);
+}
+
+function isSavedElsewhere({ endpointTags = [] }: KnownSnapshot, { endpoints }: SeenCluster): boolean {
+	return endpointTags.length > 0 && !endpoints.some(url => endpointTags.includes(endpointTag(url)));
+}
+
+function notProven({ file }: KnownSnapshot): Outcome {
+	return {
+		unknown: t('{0} was saved from another address. It can be of another cluster with the same ID.', file),
+		missing: ['snapshots'],
+	};
+}
 
 function noneKnown(): Outcome {
 	return {

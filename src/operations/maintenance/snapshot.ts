@@ -74,6 +74,7 @@ export function snapshotSteps(state: ClusterState, member: LiveMember, path: str
 					etcdVersion: status.version,
 					takenAt: state.takenAt,
 					atLeastRevision: status.revision,
+					endpoints: liveMembers(state).map(each => each.endpoint),
 				},
 			},
 			command: shellCommand(['quorum', 'inspect', ...operands(path), 'check']),

@@ -11,6 +11,7 @@ const origin = {
 	etcdVersion: text,
 	takenAt: moment,
 	atLeastRevision: number,
+	endpoints: v.exactOptional(texts),
 };
 
 export const snapshotOriginShape = objectOf<SnapshotOrigin>()(origin);

@@ -11,6 +11,8 @@ export interface SnapshotOrigin {
 	readonly takenAt: number;
 	/** Revision of the member when the snapshot was requested; a snapshot with a lower one is outdated. */
 	readonly atLeastRevision: number;
+	/** Where members responded, which tells apart clusters from one template; undefined in records of earlier versions. */
+	readonly endpoints?: readonly string[];
 }
 
 /** Catalog entry of a valid snapshot, written only after the whole file was verified. */

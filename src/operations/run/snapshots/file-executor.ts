@@ -7,7 +7,8 @@ import {
 	removeFromCatalogue,
 } from '../../../storage/node/snapshot-catalogue.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
-import { identityOfSnapshot } from '../../../storage/analysis/snapshot-record.ts';
+import { isSavedAt } from '../../../storage/analysis/own-snapshots.ts';
+import { identityOfSnapshot, type SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
@@ -49,14 +50,42 @@ async function prune(
 	const all = (await readCatalogue(catalogue, message => unreadable.push(message))).filter(
 		({ clusterId: id, state, path }) => id === clusterId && state === 'good' && dirname(path) === resolve(folder),
 	);
-	const [newest] = all;
-	// Keeps snapshots of an earlier cluster with the same ID, which may be its last ones.
-	const good = all.filter(each => newest && isSameCluster(identityOfSnapshot(each), identityOfSnapshot(newest)));
+	const good = ofNewest(all);
 	const old = good.slice(Math.max(1, keep));
 	for (const record of old) {
 		await removeFromCatalogue(catalogue, record);
 	}
 	return [t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length), ...unreadable].join(' ');
+}
+
+/**
+ * The snapshots that are of the same cluster as the first, newest first. In doubt, one is left out: it can be the last one
+ * of an earlier cluster, or of another one from the same template.
+ */
+function ofNewest([newest, ...older]: readonly SnapshotRecord[]): SnapshotRecord[] {
+	if (!newest) {
+		return [];
+	}
+	const own = [newest];
+	for (const record of older.filter(each => isSameSource(each, newest))) {
+		const isSame = [newest, own.at(-1) ?? newest].every(later =>
+			isSameCluster(identityOfSnapshot(record), identityOfSnapshot(later)),
+		);
+		if (!isSame) {
+			// The cluster was rebuilt here. Its first snapshots can look like those of the new one.
+			break;
+		}
+		own.push(record);
+	}
+	return own;
+}
+
+/** Records of earlier versions have no endpoints; the creation time of a Kubernetes cluster replaces them. */
+function isSameSource(record: SnapshotRecord, { endpoints, createdAt }: SnapshotRecord): boolean {
+	if (endpoints === undefined) {
+		return record.endpoints === undefined;
+	}
+	return record.endpoints ? isSavedAt(record, endpoints) : createdAt !== undefined && createdAt === record.createdAt;
 }
 
 /** The file has its final name only if it is complete. */

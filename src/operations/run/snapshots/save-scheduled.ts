@@ -3,6 +3,9 @@ import { stateFolder } from '../../../base/node/state-folder.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import type { Connection } from '../../../etcd/analysis/connection.ts';
 import { t } from '../../../base/localize.ts';
+import type { SeenCluster } from '../../../model/cluster-identity.ts';
+import { isSavedAt, ownSnapshots } from '../../../storage/analysis/own-snapshots.ts';
+import { identityOfState, liveMembers } from '../../cluster-state.ts';
 import { snapshotPlan } from '../../maintenance/snapshot.ts';
 import { readClusterState } from '../cluster-state.ts';
 import type { Secrets } from '../../../app/connect.ts';
@@ -58,9 +61,39 @@ function demandEntry(connection: Connection, { password }: Secrets): void {
 	}
 }
 
-/** Time of the newest valid snapshot of a connection. Ignores times in the future, caused by a wrong clock. */
-export async function newestGoodOf(name: string, now: number, folder = stateFolder()): Promise<number | undefined> {
+/** Reads who the cluster behind a connection is. Undefined if no member responds. */
+export async function identifyScheduled({
+	connection,
+	secrets,
+	timeoutMs,
+	signal,
+	log,
+}: Omit<ScheduledSave, 'keep'>): Promise<SeenCluster | undefined> {
+	demandEntry(connection, secrets);
+	try {
+		const state = await readClusterState(connection, secrets, timeoutMs, signal);
+		const endpoints = liveMembers(state).map(({ endpoint }) => endpoint);
+		return { ...identityOfState(state), at: state.takenAt, endpoints };
+	} catch (error) {
+		if (!(error instanceof ExpectedError)) {
+			throw error;
+		}
+		log(error.message);
+		return undefined;
+	}
+}
+
+/**
+ * Time of the newest valid snapshot of a cluster, or of the endpoints of one that does not respond. A snapshot that can be
+ * of another cluster does not count, and neither does a time in the future, caused by a wrong clock.
+ */
+export async function newestGoodOf(
+	cluster: SeenCluster | Pick<SeenCluster, 'endpoints'>,
+	now: number,
+	folder = stateFolder(),
+): Promise<number | undefined> {
 	// An unreadable record must not stop backups. The step that deletes old snapshots reports it.
 	const all = await allSnapshots(folder, () => undefined);
-	return all.find(({ cluster, state, takenAt }) => cluster === name && state === 'good' && takenAt <= now)?.takenAt;
+	const own = 'clusterId' in cluster ? ownSnapshots(all, cluster) : all;
+	return own.find(each => each.state === 'good' && each.takenAt <= now && isSavedAt(each, cluster.endpoints))?.takenAt;
 }

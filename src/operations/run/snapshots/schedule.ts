@@ -5,7 +5,7 @@ import { dueAt, type Scheduled } from '../../snapshot-schedule.ts';
 export interface ScheduleHost {
 	now(): number;
 	scheduled(): readonly Scheduled[];
-	/** Time of the newest valid snapshot of this connection before `now`. */
+	/** Time of the newest valid snapshot of the cluster behind this connection before `now`. */
 	newestOf(name: string, now: number): Promise<number | undefined>;
 	/** Saves a snapshot through the plan runner; throws on failure. */
 	save(name: string): Promise<void>;

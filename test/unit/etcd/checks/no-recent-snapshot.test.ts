@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import check from '../../../../src/etcd/checks/no-recent-snapshot.ts';
+import { endpointTag } from '../../../../src/model/cluster-identity.ts';
 import type { KnownSnapshot } from '../../../../src/model/facts.ts';
 import {
 	clusterId,
@@ -52,6 +53,18 @@ describe('etcd/no-recent-snapshot', () => {
 	it('is unknown if there are only snapshots of other clusters', () => {
 		const snapshots = [snapshotOf(1, { clusterId: '1' })];
 		assert.match(unknownReason(check, factsOf({ snapshots })), /No snapshots of this cluster were saved/);
+	});
+
+	it('does not count the snapshots of another cluster with the same ID', () => {
+		for (const other of [{ memberIds: ['ff'] }, { revision: 1e12 }]) {
+			assert.match(
+				onlyFinding(check, factsOf({ snapshots: [snapshotOf(1, other), snapshotOf(30)] })).message,
+				/30\.db/,
+			);
+		}
+		const savedAt = (url = '') => factsOf({ snapshots: [snapshotOf(1, { endpointTags: [endpointTag(url)] })] });
+		assert.match(unknownReason(check, savedAt('http://127.0.0.1:1')), /saved from another address/);
+		isQuiet(check, savedAt(endpoints[1]));
 	});
 
 	it('is unknown without the cluster ID', () => {

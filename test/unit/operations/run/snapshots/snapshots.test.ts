@@ -7,9 +7,14 @@ import { allSnapshots } from '../../../../../src/operations/run/plans.ts';
 import { newestGoodOf } from '../../../../../src/operations/run/snapshots/save-scheduled.ts';
 import { snapshotsKnownHere } from '../../../../../src/storage/inspect/snapshots/known-here.ts';
 import { ExpectedError } from '../../../../../src/base/errors.ts';
+import { endpointTag, seenCluster } from '../../../../../src/model/cluster-identity.ts';
+import { ownSnapshots } from '../../../../../src/storage/analysis/own-snapshots.ts';
+import { addToCatalogue } from '../../../../../src/storage/node/snapshot-catalogue.ts';
 import { diskFixture } from '../../../../support/disk-fixture.ts';
 import { makeTempDir, removeTempDir } from '../../../../support/temp-dir.ts';
 import type { StepRun } from '../../../../../src/operations/executor.ts';
+
+const [here, there] = ['http://127.0.0.1:1', 'http://127.0.0.1:2'];
 
 describe('The snapshot catalog', () => {
 	let folder: string;
@@ -33,6 +38,7 @@ describe('The snapshot catalog', () => {
 		etcdVersion: '3.6.1',
 		takenAt,
 		atLeastRevision: 1,
+		endpoints: [here],
 		...more,
 	});
 
@@ -65,20 +71,75 @@ describe('The snapshot catalog', () => {
 		const path = snapshot('a.db');
 		await verify(path, aboutOf(7));
 		const sizeBytes = statSync(path).size;
-		const known = { clusterId: 'c1', file: 'a.db', takenAt: 7, sizeBytes };
+		const [{ memberIds, revision } = assert.fail()] = await allSnapshots(folder);
+		const endpointTags = [endpointTag(here)];
+		const known = { clusterId: 'c1', file: 'a.db', takenAt: 7, sizeBytes, memberIds, revision, endpointTags };
 		assert.deepEqual(await snapshotsKnownHere(folder), [{ ...known, state: 'good' }]);
 		rmSync(path);
 		assert.deepEqual(await snapshotsKnownHere(folder), [{ ...known, state: 'missing' }]);
 	});
 
-	it('returns the newest valid snapshot of a connection, and ignores future timestamps', async () => {
-		await verify(snapshot('a.db'), aboutOf(7));
-		await verify(snapshot('b.db'), aboutOf(9, { cluster: 'other' }));
+	/** The cluster of the snapshots, a little later. */
+	async function running(more = {}) {
+		const [{ memberIds = [], revision } = assert.fail()] = await allSnapshots(folder);
+		return { clusterId: 'c1', memberIds, revision, at: 100, endpoints: [here], ...more };
+	}
+
+	it('returns the newest valid snapshot of a cluster under any name, and ignores future timestamps', async () => {
+		await verify(snapshot('a.db'), aboutOf(7, { cluster: 'former name' }));
+		await verify(snapshot('b.db'), aboutOf(9, { clusterId: 'c2' }));
+		await verify(snapshot('twin.db'), aboutOf(8, { endpoints: [there] }));
 		await verify(snapshot('c.db'), aboutOf(11));
-		assert.equal(await newestGoodOf('prod', 12, folder), 11);
-		assert.equal(await newestGoodOf('prod', 10, folder), 7, 'the clock was set back since');
+		const cluster = await running();
+		assert.equal(await newestGoodOf(cluster, 12, folder), 11);
+		assert.equal(await newestGoodOf(cluster, 10, folder), 7, 'the clock was set back since');
+		assert.equal(await newestGoodOf({ ...cluster, revision: 1 }, 12, folder), undefined, 'it was rebuilt');
+		assert.equal(await newestGoodOf({ endpoints: [there] }, 12, folder), 8, 'it does not respond');
 		rmSync(join(folder, 'a.db'));
-		assert.equal(await newestGoodOf('prod', 10, folder), undefined);
+		assert.equal(await newestGoodOf(cluster, 10, folder), undefined);
+	});
+
+	it('lists snapshots by the identity of a cluster, and by address for two from one template', async () => {
+		await verify(snapshot('a.db'), aboutOf(1, { cluster: 'former name' }));
+		await verify(snapshot('twin.db'), aboutOf(2, { endpoints: [there] }));
+		await verify(snapshot('other.db'), aboutOf(3, { clusterId: 'c2' }));
+		const all = await allSnapshots(folder);
+		const timesOf = (...clusters: [Awaited<ReturnType<typeof running>>, ...Awaited<ReturnType<typeof running>>[]]) =>
+			ownSnapshots(all, clusters[0], clusters.slice(1)).map(({ takenAt }) => takenAt);
+		const [cluster, twin] = [await running(), await running({ endpoints: [there] })];
+		assert.deepEqual(timesOf(cluster), [2, 1], 'it can have moved');
+		assert.deepEqual([timesOf(cluster, twin), timesOf(twin, cluster)], [[1], [2]]);
+		assert.deepEqual(timesOf({ ...cluster, memberIds: ['ff'] }), []);
+		assert.deepEqual(timesOf({ ...cluster, revision: 1 }), []);
+		assert.deepEqual(timesOf({ ...cluster, revision: 1, at: 1 }), [2], 'saved after the revision was read');
+		const lastKnown = cluster.memberIds.map(id => ({ id, endpoint: here }));
+		assert.equal(ownSnapshots(all.slice(1), seenCluster({}, lastKnown)).length, 2);
+		assert.deepEqual(ownSnapshots(all, seenCluster({})), []);
+		assert.deepEqual(ownSnapshots(all, seenCluster({}, [{ id: '', endpoint: there }])), [all[1]]);
+	});
+
+	it('never deletes a snapshot that can be of another cluster with the same ID and name', async () => {
+		await verify(snapshot('new.db'), aboutOf(9));
+		const [{ createdAt: _, endpoints: __, state: ___, ...record } = assert.fail()] = await allSnapshots(folder);
+		for (const [name, more] of Object.entries({
+			new: { takenAt: 9, revision: 900, endpoints: [here] },
+			twin: { takenAt: 8, revision: 800, endpoints: [there] },
+			own: { takenAt: 7, revision: 5, endpoints: [here] },
+			beforeRebuild: { takenAt: 6, revision: 600, endpoints: [here] },
+			earlyBeforeRebuild: { takenAt: 5, revision: 4, endpoints: [here] },
+			released: { takenAt: 7.5, revision: 700 },
+		})) {
+			const path = snapshot(`${name}.db`);
+			await addToCatalogue(folder, { ...record, ...more, path, verifiedAt: Date.now() + 1000 });
+		}
+		await fileExecutor(folder).act(
+			{ kind: 'file', operation: 'prune-snapshots', folder, clusterId: 'c1', keep: 1 },
+			run,
+		);
+		assert.deepEqual(
+			(await allSnapshots(folder)).map(({ takenAt }) => takenAt),
+			[9, 8, 7.5, 6, 5],
+		);
 	});
 
 	const damages: readonly (readonly [string, (path: string) => void])[] = [
