@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { createVSIX } from '@vscode/vsce';
+import { writeVsix } from './vsix.ts';
 import { problemsOfTranslation } from './words.ts';
 
 /** `npm run package`: creates a VSIX from production bundles, and on Linux the executables. `-- vsix` skips them. */
@@ -15,12 +15,7 @@ const { name, version } = JSON.parse(await readFile('package.json', 'utf8')) as 
 const packagePath = `${name}-${version}.vsix`;
 
 await buildForProduction();
-await createVSIX({
-	packagePath,
-	dependencies: false,
-	allowMissingRepository: true,
-	rewriteRelativeLinks: false,
-});
+await writeVsix(packagePath);
 const { size } = await stat(packagePath);
 if (size > maxBytes) {
 	throw new Error(`${packagePath} has ${size} bytes; ${maxBytes} are allowed.`);

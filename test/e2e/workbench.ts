@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict';
 import { errors, type FrameLocator, type Locator } from 'playwright-core';
-import { root } from '../../scripts/setup/paths.mjs';
 import { accessibilityProblems, openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { startVsCodeServer } from '../support/vscode-server.ts';
 
-/** Starts VS Code with the extension, and opens a window on it. Closing the window ends VS Code. */
+/** Starts VS Code with the installed VSIX of the current build, and opens a window on it. Closing the window ends VS Code. */
 export async function startWindow(
 	options: Parameters<typeof startVsCodeServer>[0],
 	look: Parameters<typeof openWindow>[1] = { width: 1280, height: 800 },
 ): Promise<BrowserWindow> {
-	const server = await startVsCodeServer(options);
+	const server = await startVsCodeServer({ vsix: 'build', ...options });
 	try {
-		const window = await openWindow(server.url({ extensionDevelopmentPath: root }), look);
+		const window = await openWindow(server.url(), look);
 		return { ...window, close: () => window.close().finally(() => server.close()) };
 	} catch (error) {
 		await server.close();
@@ -44,8 +43,15 @@ export function rowOf({ page }: BrowserWindow, text: string | RegExp): Locator {
 	return page.locator('.sidebar .monaco-list-row', { hasText: text }).first();
 }
 
-/** Waits for a notification in the notification center: with its test driver, VS Code shows no pop-ups. */
+/** Waits for a notification to pop up. Pop-ups fade, and only three fit, so it then looks in the notification center. */
 export async function notification(window: BrowserWindow, text: string | RegExp): Promise<Locator> {
+	const shown = window.page.locator('.notification-list-item', { hasText: text }).filter({ visible: true }).first();
+	try {
+		await shown.waitFor({ timeout: 15_000 });
+		return shown;
+	} catch (error) {
+		if (!(error instanceof errors.TimeoutError)) throw error;
+	}
 	const listed = window.page.locator('.notifications-center .notification-list-item', { hasText: text }).first();
 	// If the notification center was already open, the click closes it and the next attempt opens it again.
 	for (const deadline = Date.now() + 30_000; ;) {

@@ -44,11 +44,11 @@ describe('The package', () => {
 		);
 		server = await startVsCodeServer({
 			workspace: join(dir, 'workspace'),
+			vsix: vsix(),
 			extensionsDir: join(dir, 'extensions'),
 			settings: { 'quorum.metricsWindow': '0', 'quorum.timeout': '2s', 'git.enabled': false },
 			env: { XDG_CONFIG_HOME: join(dir, 'config') },
 		});
-		await server.installExtension(vsix());
 		const [folder] = globSync('quorum-tools.quorum-*', { cwd: join(dir, 'extensions') });
 		assert.ok(folder, 'the extension is not installed');
 		installed = join(dir, 'extensions', folder);

@@ -9,7 +9,10 @@ export interface BrowserWindow {
 	console: string[];
 	/** Runs a command from the command palette by its title. */
 	runCommand(title: string): Promise<void>;
+	/** Saves `out/screenshots/NAME.png`. */
 	screenshot(name: string): Promise<void>;
+	/** Reloads the window, which starts a new extension host, and waits for its workbench. */
+	reload(): Promise<void>;
 	close(): Promise<void>;
 }
 
@@ -82,13 +85,22 @@ export async function openWindow(
 		page.on('console', message => lines.push(`${message.type()}: ${message.text()}`));
 		page.on('pageerror', error => lines.push(`page error: ${error.message}`));
 		await page.goto(url, { timeout: 180_000 });
-		await page.waitForSelector('.monaco-workbench .part.statusbar', { timeout: 180_000 });
+		const waitForWorkbench = () => page.waitForSelector('.monaco-workbench .part.statusbar', { timeout: 180_000 });
+		await waitForWorkbench();
 		return {
 			page,
 			console: lines,
 			runCommand: title => runCommand(page, title),
 			async screenshot(name) {
 				await page.screenshot({ path: join(root, 'out', 'screenshots', `${name}.png`) });
+			},
+			async reload() {
+				// Unlike a reload by the browser, the command lets VS Code save its state first.
+				await Promise.all([
+					page.waitForEvent('load', { timeout: 180_000 }),
+					runCommand(page, 'Developer: Reload Window'),
+				]);
+				await waitForWorkbench();
 			},
 			close: () => browser.close(),
 		};

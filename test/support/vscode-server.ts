@@ -3,12 +3,18 @@ import { join } from 'node:path';
 import { ensureCodeServer } from '../../scripts/setup/code-server.mjs';
 import { endChild, run, start } from '../../scripts/setup/exec.mjs';
 import { node24 } from '../../scripts/setup/paths.mjs';
+import { installVsix } from '../../scripts/vsix.ts';
 import { freePort } from './ports.ts';
 import { makeTempDir, removeTempDir } from './temp-dir.ts';
 
 export interface VsCodeServerOptions {
 	/** The default folder of new windows. */
 	workspace: string;
+	/**
+	 * `build` installs the VSIX of the current build, and a path installs that file. Without it, windows load the extension
+	 * from their payload. That needs the test driver of VS Code, which hides notifications.
+	 */
+	vsix?: string;
 	/** Folder of installed extensions; default: a new one. */
 	extensionsDir?: string;
 	/** Data folder of the server; default: a new one. */
@@ -31,8 +37,6 @@ export interface WindowPayload {
 export interface VsCodeServer {
 	port: number;
 	url(payload?: WindowPayload, workspace?: string): string;
-	/** Installs a VSIX for windows that are opened later. */
-	installExtension(vsix: string): Promise<string>;
 	log(): string;
 	ended: Promise<void>;
 	close(): Promise<void>;
@@ -46,12 +50,25 @@ export const quietSettings = {
 	'extensions.ignoreRecommendations': true,
 	'telemetry.telemetryLevel': 'off',
 	'update.mode': 'none',
+	'remote.autoForwardPorts': false,
 	'chat.disableAIFeatures': true,
 	'workbench.secondarySideBar.defaultVisibility': 'hidden',
 };
 
 /** Variables of a parent VS Code would change how another one starts. */
 export const isOfVsCode = (name: string): boolean => /^(VSCODE|ELECTRON)_/.test(name);
+
+/** Variables for an empty home, which hides the connections, history and kubeconfig of the real user. */
+function makeHome(dir: string): NodeJS.ProcessEnv {
+	const home = join(dir, 'home');
+	mkdirSync(home);
+	return {
+		HOME: home,
+		XDG_CONFIG_HOME: join(home, '.config'),
+		XDG_STATE_HOME: join(dir, 'state'),
+		KUBECONFIG: undefined,
+	};
+}
 
 async function waitUntilServing(port: number, log: () => string, ended: () => boolean): Promise<void> {
 	for (const deadline = Date.now() + 30_000; Date.now() < deadline; await new Promise(r => setTimeout(r, 100))) {
@@ -75,12 +92,20 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 	const port = await freePort();
 	const dirs = ['--server-data-dir', dataDir, '--extensions-dir', extensionsDir];
 	const inherited = Object.entries(process.env).filter(([name]) => !isOfVsCode(name));
-	const env = { ...Object.fromEntries(inherited), XDG_STATE_HOME: join(dir, 'state'), ...options.env };
+	// An empty gallery has no address to ask.
+	const env = { ...Object.fromEntries(inherited), ...makeHome(dir), EXTENSIONS_GALLERY: '{}', ...options.env };
+	const install = (vsix: string, folder: string): Promise<string> => {
+		const own = ['--server-data-dir', dataDir, '--extensions-dir', folder];
+		return run(node24, [serverMain, '--install-extension', vsix, '--force', ...own], { env });
+	};
+	if (options.vsix === 'build') await installVsix(extensionsDir, install);
+	else if (options.vsix !== undefined) await install(options.vsix, extensionsDir);
 	const flags = ['--host', '127.0.0.1', '--port', String(port), '--without-connection-token'];
 	const trust = options.isTrusted === false ? [] : ['--disable-workspace-trust'];
-	const quiet = ['--accept-server-license-terms', '--telemetry-level', 'off', ...trust];
+	const quiet = ['--accept-server-license-terms', '--telemetry-level', 'off', '--disable-update-check', ...trust];
 	// A release build only reads the payload in the URL with the smoke test driver.
-	const child = start(node24, [serverMain, ...flags, ...quiet, ...dirs, '--enable-smoke-test-driver'], {
+	const driver = options.vsix === undefined ? ['--enable-smoke-test-driver'] : [];
+	const child = start(node24, [serverMain, ...flags, ...quiet, ...dirs, ...driver], {
 		stdio: ['ignore', 'pipe', 'pipe'],
 		env,
 	});
@@ -109,7 +134,6 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 			if (entries.length > 0) url.searchParams.set('payload', JSON.stringify(entries.map(remote)));
 			return url.href;
 		},
-		installExtension: vsix => run(node24, [serverMain, '--install-extension', vsix, '--force', ...dirs], { env }),
 		log: () => log,
 		ended: end,
 		async close() {

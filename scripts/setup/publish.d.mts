@@ -1,0 +1,1 @@
+export function publish(target: string, fill: (draft: string) => Promise<void>): Promise<boolean>;

@@ -1,0 +1,44 @@
+import { createHash } from 'node:crypto';
+import { cpSync, globSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { run } from './setup/exec.mjs';
+import { root } from './setup/paths.mjs';
+import { publish } from './setup/publish.mjs';
+
+/** The files that ship, as `.vscodeignore` names them. */
+function listShippedFiles(): string[] {
+	const lines = readFileSync(join(root, '.vscodeignore'), 'utf8').split(/\r?\n/);
+	const patterns = lines.filter(line => line.startsWith('!')).map(line => line.slice(1));
+	return globSync(patterns, { cwd: root, withFileTypes: true })
+		.filter(entry => entry.isFile())
+		.map(({ parentPath, name }) => join(parentPath, name))
+		.sort();
+}
+
+/** Packs the bundles in `dist` as they are. */
+export async function writeVsix(packagePath: string): Promise<void> {
+	const vsce = join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
+	const flags = ['--no-dependencies', '--allow-missing-repository', '--no-rewrite-relative-links'];
+	await run(process.execPath, [vsce, 'package', ...flags, '--out', packagePath], { cwd: root });
+}
+
+/**
+ * Fills a folder of extensions with the VSIX of the current build. Packing and installing take seconds, so their result is
+ * kept in `out/installed` until a shipped file changes.
+ */
+export async function installVsix(
+	extensionsDir: string,
+	install: (vsix: string, extensionsDir: string) => Promise<unknown>,
+): Promise<void> {
+	const hash = createHash('sha256');
+	for (const file of listShippedFiles()) hash.update(`${file}\0`).update(readFileSync(file));
+	const kept = join(root, 'out', 'installed', hash.digest('hex').slice(0, 16));
+	await publish(kept, async draft => {
+		await writeVsix(join(draft, 'quorum.vsix'));
+		await install(join(draft, 'quorum.vsix'), join(draft, 'extensions'));
+	});
+	cpSync(join(kept, 'extensions'), extensionsDir, { recursive: true });
+	// Names with a dot are drafts of other processes.
+	const outdated = readdirSync(dirname(kept)).filter(name => name !== basename(kept) && !name.startsWith('.'));
+	for (const name of outdated) rmSync(join(dirname(kept), name), { recursive: true, force: true });
+}
