@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
 import { factsOf, type Check } from '../engine/check.ts';
 import { stateOf } from '../etcd/analysis/state.ts';
+import { hasLostEtcd, kubernetesStateOf } from '../kubernetes/analysis/state.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { identify } from '../model/members.ts';
 import { headlineOf } from '../report/headline.ts';
@@ -36,10 +37,24 @@ export function trackProgress(
 			if (stateFacts.includes(fact) && stateFacts.every(name => answered.has(name))) {
 				const state = stateOf(identify(facts));
 				headline =
-					state && state.reads !== 'unknown' && state.members > 0 ? headlineOf({ state, causes: [] }) : undefined;
+					state && state.reads !== 'unknown' && state.members > 0 ? headlineOf({ state, causes: [] }) : headline;
 			}
+			headline ??= apiServerSoFar(facts);
 			report();
 		},
 		stop: (): void => clearInterval(timer),
 	};
+}
+
+/** An API server can report an old result of its etcd check. A list that is not from its cache proves that it works. */
+function apiServerSoFar(facts: Partial<Facts>): string | undefined {
+	const { apiServerHealth, nodes } = facts;
+	if (apiServerHealth && hasLostEtcd(apiServerHealth)) {
+		return t('The API server cannot reach etcd.');
+	}
+	if (nodes?.cached) {
+		return t('The API server gets no data from etcd.');
+	}
+	const kubernetes = nodes && kubernetesStateOf(facts);
+	return kubernetes && headlineOf({ kubernetes, causes: [] });
 }

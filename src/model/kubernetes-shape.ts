@@ -59,7 +59,11 @@ const listings = Object.fromEntries(resourceNames.map(name => [name, listing])) 
 
 export const kubernetesShapes = {
 	...listings,
-	apiServerHealth: objectOf<K.ApiServerHealth>()({ livez: health, readyz: health }),
+	apiServerHealth: objectOf<K.ApiServerHealth>()({
+		livez: health,
+		readyz: health,
+		silence: v.exactOptional(objectOf<K.ApiServerSilence>()({ reason: text, etcdUrls: v.array(text) })),
+	}),
 	apiServerMetrics: samples,
 	apiServerMetricsLater: samples,
 	apiServerVersion: objectOf<K.ApiServerVersion>()({ gitVersion: text, major: number, minor: number }),

@@ -104,6 +104,15 @@ export interface KubeadmConfig {
 export interface ApiServerHealth {
 	readonly livez: VerboseHealth;
 	readonly readyz: VerboseHealth;
+	/** Set if the API server did not respond. Both pages are then not ok, and list no checks. */
+	readonly silence?: ApiServerSilence;
+}
+
+export interface ApiServerSilence {
+	/** The URL and why the request failed, as a sentence. */
+	readonly reason: string;
+	/** Client URLs of etcd from the last time that the API server responded. */
+	readonly etcdUrls: readonly string[];
 }
 
 export interface VerboseHealth {

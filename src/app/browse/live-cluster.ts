@@ -9,14 +9,25 @@ import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { kubernetesResources, type ResourceName } from '../../model/kubernetes-resources.ts';
-import type { ComponentSpec } from '../../model/facts.ts';
+import type { ComponentSpec, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseOpen, firstContact, type KubernetesOptions, type KubernetesRun } from '../kubernetes/diagnose.ts';
+import {
+	diagnoseOpen,
+	firstContact,
+	judgeOutage,
+	limitsOf,
+	NoResponseError,
+	type KubernetesOptions,
+	type KubernetesRun,
+} from '../kubernetes/diagnose.ts';
+import { pollCluster, pollMs, type PollOptions } from '../kubernetes/poll-cluster.ts';
+import { waitAtMost } from '../../etcd/client/ask.ts';
+import { silentHealth } from '../../kubernetes/client/own-facts.ts';
 import type { Host } from '../diagnose.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { factsOfOpen } from '../kubernetes/facts-of.ts';
 import { EventHistory } from '../kubernetes/keep-events.ts';
-import { openCluster, signInMs, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
+import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import type { Row } from './rows.ts';
@@ -76,6 +87,9 @@ const betweenAsksMs = 30_000;
 /** Time limit for reading the UID of the cluster. */
 const historyMs = 10_000;
 
+/** Time for connecting before a poll, which then still ends within 4 s. */
+const spareMs = 500;
+
 /** One cluster in the sidebar. It does not connect before `connect`, and watches only visible objects. */
 export class LiveCluster implements ShownCluster {
 	readonly key: string;
@@ -89,6 +103,9 @@ export class LiveCluster implements ShownCluster {
 	#asked: { readonly rows: Promise<Row[]>; readonly at: number } | undefined;
 	#askAgain: NodeJS.Timeout | undefined;
 	#signedInAgain = -Infinity;
+	#connecting: Promise<ClusterState> | undefined;
+	/** Why the API server did not respond to the last attempt. Its client is open. */
+	#silence: string | undefined;
 
 	constructor(key: string, source: LiveSource, host: LiveHost) {
 		this.key = key;
@@ -101,7 +118,12 @@ export class LiveCluster implements ShownCluster {
 	}
 
 	/** Connects and returns the new state; never throws. A second call cancels the first. */
-	async connect(): Promise<ClusterState> {
+	connect(): Promise<ClusterState> {
+		this.#connecting = this.#connect();
+		return this.#connecting;
+	}
+
+	async #connect(): Promise<ClusterState> {
 		this.close();
 		const attempt = new AbortController();
 		this.#attempt = attempt;
@@ -122,6 +144,7 @@ export class LiveCluster implements ShownCluster {
 		this.#watches.clear();
 		this.#cluster?.close();
 		this.#cluster = undefined;
+		this.#silence = undefined;
 		this.#history = undefined;
 		this.forgetAsked();
 		this.#become({ kind: 'closed' });
@@ -202,13 +225,55 @@ export class LiveCluster implements ShownCluster {
 		return this.#state.kind === 'connected' ? this.#cluster : undefined;
 	}
 
+	/** `undefined` if `state` has the reason. An API server that does not respond is a result. */
 	async diagnose(
 		manifests: readonly ComponentSpec[],
 		options: KubernetesOptions,
 		host: Host,
 	): Promise<KubernetesRun | undefined> {
-		const cluster = this.opened() ?? ((await this.connect()).kind === 'connected' ? this.opened() : undefined);
-		return cluster && diagnoseOpen(cluster, manifests, options, host);
+		if (!this.opened()) {
+			await (this.#state.kind === 'connecting' ? this.#connecting : this.connect());
+		}
+		if (this.#cluster && this.#silence !== undefined) {
+			return judgeOutage(this.#cluster, silentHealth(this.#silence, options.etcdUrls ?? []), options, host);
+		}
+		const cluster = this.opened();
+		// The kubeconfig of a workload cluster is not on this machine.
+		const kubernetes = 'file' in this.#source ? this.#source : undefined;
+		const access = { ...options.access, kubernetes, etcd: options.etcd };
+		return cluster && diagnoseOpen(cluster, manifests, { ...options, access }, host);
+	}
+
+	/**
+	 * `pollCluster`, which also connects. Without `apiServerHealth` while it is still connecting. Throws `ExpectedError` if the
+	 * user must act, such as to sign in: only `connect` tries that again.
+	 */
+	async poll(options: PollOptions, signal: AbortSignal): Promise<Partial<Facts>> {
+		const started = performance.now();
+		if (this.#state.kind === 'closed') {
+			void this.connect();
+		}
+		if (this.#state.kind === 'connecting' && this.#connecting) {
+			await waitAtMost(this.#connecting, pollMs, signal);
+		}
+		const [cluster, state, silence] = [this.#cluster, this.#state, this.#silence];
+		if ('reason' in state && silence === undefined) {
+			throw new ExpectedError(state.reason);
+		}
+		// With less than the whole time, a slow API server would look like a dead one.
+		if (!cluster || state.kind === 'connecting' || performance.now() - started > spareMs) {
+			const now = Date.now();
+			return silence === undefined ? { now } : { now, apiServerHealth: silentHealth(silence, options.etcdUrls ?? []) };
+		}
+		const facts = await pollCluster(cluster, options, signal);
+		if (cluster !== this.#cluster) {
+			// Closing the connection has ended the requests.
+			return { now: Date.now() };
+		}
+		if (silence !== undefined && facts.apiServerHealth && !facts.apiServerHealth.silence) {
+			void this.connect();
+		}
+		return facts;
 	}
 
 	async #try(signal: AbortSignal): Promise<ClusterState> {
@@ -216,8 +281,7 @@ export class LiveCluster implements ShownCluster {
 		try {
 			const apiHost = {
 				env,
-				timeoutMs: signInMs,
-				requestMs: 30_000,
+				...limitsOf(timeoutMs),
 				onMessage,
 				shellPath: () => shellPath(env),
 			};
@@ -232,6 +296,9 @@ export class LiveCluster implements ShownCluster {
 				? { kind: 'connected', version }
 				: { kind: 'denied', reason: t('This user does not have permission to list nodes or pods.') };
 		} catch (error) {
+			if (error instanceof NoResponseError && !signal.aborted) {
+				this.#silence = error.reason;
+			}
 			return stateAfterError(error);
 		}
 	}

@@ -4,7 +4,7 @@ import {
 	type EtcdCertificates,
 	type EtcdRouteProbes,
 } from '../../kubernetes/client/etcd-routes.ts';
-import { versionOfApiServer } from '../../kubernetes/client/own-facts.ts';
+import { healthOfApiServer, isNoResponse, reasonOf, versionOfApiServer } from '../../kubernetes/client/own-facts.ts';
 import type { Lists } from '../../kubernetes/client/lists.ts';
 import { ownName } from '../../kubernetes/client/reviews.ts';
 import { kubernetesProbes, listProbes } from '../../kubernetes/client/probes.ts';
@@ -13,11 +13,11 @@ import type { Collected } from '../../engine/collect.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
 import { ProbeError } from '../../net/silence.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
-import type { Report } from '../../engine/diagnose.ts';
+import { factsNeeded, type Report } from '../../engine/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { DistributionSigns } from '../../kubernetes/analysis/etcd-pods.ts';
 import type { ComponentSpec, KubernetesProbes, LiveProbes } from '../../model/facts.ts';
-import type { EtcdRoute, Listing } from '../../model/kubernetes.ts';
+import type { ApiServerHealth, EtcdRoute, Listing } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { t } from '../../base/localize.ts';
 import { allChecks } from '../checks-for.ts';
@@ -45,6 +45,8 @@ export interface KubernetesOptions extends DiagnoseOptions {
 	readonly makeCertificate?: boolean;
 	/** Set for a workload cluster of Cluster API that the cluster of the context manages. */
 	readonly workload?: WorkloadName;
+	/** Last known client URLs of etcd, which the report offers if the API server does not respond. */
+	readonly etcdUrls?: readonly string[];
 }
 
 /** Further callbacks of the user interface. */
@@ -59,6 +61,21 @@ export interface KubernetesRun extends Run {
 
 /** Time limit for one request after the first response: lists of large clusters are slow. */
 const listMs = 30_000;
+
+/** The time limits of a cluster, for the editor and the command line. */
+export function limitsOf(timeoutMs: number): Pick<ApiHost, 'timeoutMs' | 'requestMs' | 'responseMs'> {
+	return { timeoutMs: signInMs, requestMs: listMs, responseMs: timeoutMs };
+}
+
+/** The first request to an API server got no response. */
+export class NoResponseError extends ExpectedError {
+	readonly reason: string;
+
+	constructor(reason: string) {
+		super(t('The API server does not respond. Diagnose its etcd by the endpoints of the members. {0}', reason));
+		this.reason = reason;
+	}
+}
 
 /** Diagnoses a cluster through its API server, and its etcd up to the chosen route. Throws without a response. */
 export async function diagnoseKubernetes(
@@ -86,9 +103,7 @@ async function openChosen(
 ): Promise<OpenCluster> {
 	const apiHost = {
 		env,
-		timeoutMs: signInMs,
-		requestMs: listMs,
-		responseMs: timeoutMs,
+		...limitsOf(timeoutMs),
 		...(onMessage && { onMessage }),
 	};
 	const chosen = await answering(await openCluster(choice, apiHost), timeoutMs, signal);
@@ -124,12 +139,8 @@ export async function firstContact({ client }: OpenCluster, timeoutMs: number, s
 		if (!(error instanceof ProbeError)) {
 			throw error;
 		}
-		const reason = `${client.server.origin}: ${error.message.replace(/[.。]?$/, '.')}`;
-		throw new ExpectedError(
-			['tcp', 'deadline'].includes(error.silence.stage)
-				? t('The API server does not respond. Diagnose its etcd by the endpoints of the members. {0}', reason)
-				: reason,
-		);
+		const reason = reasonOf(client, error);
+		throw isNoResponse(error) ? new NoResponseError(reason) : new ExpectedError(reason);
 	}
 }
 
@@ -141,6 +152,13 @@ export async function diagnoseOpen(
 	host: Host,
 ): Promise<KubernetesRun> {
 	const takenAt = Date.now();
+	const askHealth = () => healthOfApiServer(cluster.client, host.signal, options.etcdUrls);
+	// Before all other requests: without a response, each of them would wait for its own time limit.
+	const health = askHealth();
+	const first = await health.catch(orUnknown);
+	if (first?.silence) {
+		return judgeOutage(cluster, first, options, host);
+	}
 	const listed = listProbes(cluster.lists);
 	const hashLimitBytes = hashLimitOf(options.settings);
 	const etcd = await etcdRoutesOf(cluster, listed, { ...options, hashLimitBytes }, host.signal);
@@ -149,18 +167,52 @@ export async function diagnoseOpen(
 			...kubernetesProbes(cluster.client, cluster.discovery, listed, etcd, options.windowMs, options.withLogs),
 			...etcd.probes,
 			now: async () => takenAt,
+			apiServerHealth: () => health,
 			snapshots: () => snapshotsKnownHere(),
 			manifests: async signal => [...manifests, ...componentSpecsOf((await listed.pods(signal)).objects)],
 		};
 		const asked = await askFor(probes, chooseChecks(options.only, allChecks), options, host, ['etcdAccess']);
-		const skipVerify = cluster.client.access.tls.skipVerify ?? false;
-		const about = { name: cluster.context.name, skipVerify };
-		const run = await judgeLive(asked, [], about, options, takenAt, host.signal);
+		// An API server checks etcd at most once a second, and answers other probes with its previous result.
+		const last = first?.readyz.ok ? await askHealth().catch(orUnknown) : undefined;
+		const facts = last ? { ...asked.facts, apiServerHealth: last } : asked.facts;
+		const run = await judge(cluster, { ...asked, facts }, options, takenAt, host);
 		const refused = await refusedOf(cluster, asked, host.signal);
-		return { ...run, report: { ...run.report, ...(refused && { refused }) }, skipVerify };
+		return { ...run, report: { ...run.report, ...(refused && { refused }) } };
 	} finally {
 		etcd.close();
 	}
+}
+
+/** The report of a cluster whose API server does not respond. Sends no request. */
+export function judgeOutage(
+	cluster: OpenCluster,
+	apiServerHealth: ApiServerHealth,
+	options: DiagnoseOptions,
+	host: Host,
+): Promise<KubernetesRun> {
+	const facts = { now: Date.now(), apiServerHealth };
+	const missing = [...factsNeeded(allChecks, options.settings)].filter(name => !(name in facts));
+	const gaps = Object.fromEntries(missing.map(name => [name, t('The API server does not respond.')]));
+	return judge(cluster, { facts, gaps }, options, facts.now, host);
+}
+
+async function judge(
+	{ client, context }: OpenCluster,
+	asked: Collected,
+	options: DiagnoseOptions,
+	takenAt: number,
+	{ signal }: Host,
+): Promise<KubernetesRun> {
+	const skipVerify = client.access.tls.skipVerify ?? false;
+	return { ...(await judgeLive(asked, [], { name: context.name, skipVerify }, options, takenAt, signal)), skipVerify };
+}
+
+/** For a fact that can be missing. Other errors are bugs. */
+export function orUnknown(error: unknown): undefined {
+	if (error instanceof ExpectedError) {
+		return undefined;
+	}
+	throw error;
 }
 
 interface RouteOptions extends Pick<

@@ -149,13 +149,24 @@ function ownOf(pods: readonly KubeObject[]): ReturnType<typeof distributionOf> {
 	if (etcd) {
 		return { distribution: 'kubeadm', evidence: `${etcd.namespace}/${etcd.name}` };
 	}
-	const servers = pods
+	const servers = etcdServersIn(pods);
+	return servers === undefined
+		? { distribution: 'unknown', evidence: '' }
+		: { distribution: 'external', evidence: servers };
+}
+
+function etcdServersIn(pods: readonly KubeObject[]): string | undefined {
+	return pods
 		.filter(pod => pod.metadata.labels?.['component'] === 'kube-apiserver')
 		.flatMap(pod =>
 			itemsOf(pod, 'spec', 'containers').map(container => containerFlags(container)['etcd-servers'] ?? ''),
 		)
 		.find(urls => urls !== '');
-	return servers === undefined
-		? { distribution: 'unknown', evidence: '' }
-		: { distribution: 'external', evidence: servers };
+}
+
+/** The client URLs of etcd: those of its pods, or else those that an API server uses. Without user and password. */
+export function etcdUrlsIn(pods: readonly KubeObject[]): string[] {
+	const own = etcdPodsIn(pods).map(({ clientUrl }) => clientUrl);
+	const urls = own.length > 0 ? own : (etcdServersIn(pods)?.split(',') ?? []);
+	return [...new Set(urls.filter(url => /^https?:/.test(url) && URL.canParse(url)).map(url => new URL(url).origin))];
 }

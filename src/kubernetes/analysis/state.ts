@@ -1,6 +1,6 @@
 import type { KubernetesState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf } from '../../model/kubernetes.ts';
+import { conditionOf, type ApiServerHealth } from '../../model/kubernetes.ts';
 
 /** Availability of the API servers and nodes; undefined if no API server was queried. */
 export function kubernetesStateOf({ apiServerHealth, nodes }: Partial<Facts>): KubernetesState | undefined {
@@ -11,4 +11,9 @@ export function kubernetesStateOf({ apiServerHealth, nodes }: Partial<Facts>): K
 			...(nodes && ready && nodes.objects.length > 0 && { nodes: nodes.objects.length, readyNodes: ready.length }),
 		}
 	);
+}
+
+/** Whether a check of etcd fails. Such an API server serves only its cache. */
+export function hasLostEtcd({ livez, readyz }: ApiServerHealth): boolean {
+	return [...readyz.checks, ...livez.checks].some(({ ok, name }) => !ok && /^etcd\b/.test(name));
 }

@@ -1,4 +1,5 @@
 import type { Cause } from '../../engine/cause.ts';
+import apiServerSilent from './api-server-silent.ts';
 import controlPlaneDown from './control-plane-down.ts';
 import etcdExits from './etcd-exits.ts';
 import etcdRestored from './etcd-restored.ts';
@@ -7,6 +8,7 @@ import kubeletStopped from './kubelet-stopped.ts';
 
 /** Causes found from Kubernetes facts. If several explain the same number of findings, the first is shown. */
 export const clusterCauses: readonly Cause[] = [
+	apiServerSilent,
 	etcdRestored,
 	kubeletStopped,
 	etcdExits,

@@ -38,7 +38,13 @@ export interface ListQuery {
 }
 
 /** Pages with information about the API server itself. */
-export type ApiPage = '/version' | '/livez?verbose' | '/readyz' | '/readyz?verbose' | '/metrics' | '/apis';
+export type ApiPage =
+	| '/version'
+	| '/livez?verbose&exclude=etcd'
+	| '/readyz'
+	| '/readyz?verbose&exclude=etcd-readiness'
+	| '/metrics'
+	| '/apis';
 
 /** The etcdctl commands that can run in an etcd pod; all are read-only. */
 export const etcdctlCommands = {
@@ -63,6 +69,8 @@ export const apiCalls = {
 		path,
 		...(path === '/metrics' ? { accept: 'text/plain', connection: 'metrics' } : { accept: '*/*' }),
 	}),
+	/** With connections of its own, so that it never waits behind lists that wait for etcd. */
+	health: (path: ApiPage): ApiCall => ({ verb: 'GET', path, accept: '*/*', connection: 'health' }),
 	resources: (group: string, version: string): ApiCall => ({
 		verb: 'GET',
 		path: `/apis/${segment(group)}/${segment(version)}`,

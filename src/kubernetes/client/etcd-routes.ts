@@ -214,10 +214,7 @@ function metricsStep(
 				t('No etcd pod serves metrics without a client certificate: --listen-metrics-urls is not set.'),
 			);
 		}
-		const clients = withMetrics.map(({ namespace, name, metricsPort = 0 }) => {
-			const dial = forwardTo(settings.client, namespace, name, metricsPort);
-			return new MemberClient(`http://127.0.0.1:${metricsPort}`, { dial }, settings.budget);
-		});
+		const clients = withMetrics.map(pod => metricsClientOf(settings.client, pod, settings.budget));
 		open.push(...clients);
 		const questions = questionsOf(settings, clients, withMetrics, {});
 		const named = <T>(replies: readonly Reply<T>[]) => replies.map((reply, index) => ofPod(reply, withMetrics[index]));
@@ -228,8 +225,20 @@ function metricsStep(
 	});
 }
 
+export function metricsClientOf(client: ApiClient, pod: EtcdPod, budget: Budget): MemberClient {
+	const { namespace, name, metricsPort = 0 } = pod;
+	const dial = forwardTo(client, namespace, name, metricsPort);
+	return new MemberClient(`http://127.0.0.1:${metricsPort}`, { dial }, budget);
+}
+
+export function memberClientOf(client: ApiClient, pod: EtcdPod, access: Access, budget: Budget): MemberClient {
+	const { namespace, name, clientUrl } = pod;
+	const dial = forwardTo(client, namespace, name, Number(new URL(clientUrl).port) || 2379);
+	return new MemberClient(clientUrl, { ...access, dial }, budget);
+}
+
 /** Assigns the reply to the pod's member, because the forwarded address is the same for every pod. */
-function ofPod<T>(reply: Reply<T>, pod: EtcdPod | undefined): Reply<T> {
+export function ofPod<T>(reply: Reply<T>, pod: EtcdPod | undefined): Reply<T> {
 	return pod ? { ...reply, endpoint: pod.clientUrl, memberName: pod.memberName } : reply;
 }
 
@@ -252,10 +261,7 @@ function directStep(
 			throw new ExpectedError(t('The route "direct" requires an etcd client certificate, but none is set.'));
 		}
 		const access = await certificates.get(signal);
-		const clients = pods.map(({ namespace, name, clientUrl }) => {
-			const dial = forwardTo(settings.client, namespace, name, Number(new URL(clientUrl).port) || 2379);
-			return new MemberClient(clientUrl, { ...access, dial }, settings.budget);
-		});
+		const clients = pods.map(pod => memberClientOf(settings.client, pod, access, settings.budget));
 		open.push(...clients);
 		// Peer ports are not reachable through the port-forward, because etcd opens them only on the node's address.
 		const { peerConnections: _direct, ...probes } = etcdProbes(questionsOf(settings, clients, pods, access));

@@ -11,30 +11,59 @@ import { plain } from '../../base/plain.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { certificateOf, parsePem } from '../../net/certificates.ts';
+import { ProbeError } from '../../net/silence.ts';
 import { parseMetrics } from '../../etcd/client/metrics-text.ts';
 import { ApiError, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';
-import { apiCalls, type ApiPage } from './calls.ts';
+import { apiCalls, type ApiCall, type ApiPage } from './calls.ts';
 
-export async function healthOfApiServer(client: ApiClient, signal: AbortSignal): Promise<ApiServerHealth> {
-	const [livez, readyz] = await Promise.all([
-		page(client, '/livez?verbose', signal),
-		page(client, '/readyz?verbose', signal),
-	]);
-	return { livez: verboseHealth(livez), readyz: verboseHealth(readyz) };
+/**
+ * Each check of etcd takes 2 s to fail, so only one is requested, and `/livez` shows at once whether the server responds.
+ * No response is a result, which names `etcdUrls`.
+ */
+export async function healthOfApiServer(
+	client: ApiClient,
+	signal: AbortSignal,
+	etcdUrls: readonly string[] = [],
+): Promise<ApiServerHealth> {
+	const ask = async (path: ApiPage) => verboseHealth(await page(client, apiCalls.health(path), signal));
+	const pages = [ask('/livez?verbose&exclude=etcd'), ask('/readyz?verbose&exclude=etcd-readiness')] as const;
+	const errors = (await Promise.allSettled(pages)).map((each): unknown => each.status === 'rejected' && each.reason);
+	const [first] = errors;
+	if (isNoResponse(first) && errors.every(isNoResponse)) {
+		return silentHealth(reasonOf(client, first), etcdUrls);
+	}
+	const [livez, readyz] = await Promise.all(pages);
+	return { livez, readyz };
 }
 
-/** Parses lines such as `[+]etcd ok` and `[-]etcd failed: reason withheld`. */
+export function silentHealth(reason: string, etcdUrls: readonly string[]): ApiServerHealth {
+	const none = { ok: false, checks: [] };
+	return { livez: none, readyz: none, silence: { reason, etcdUrls } };
+}
+
+/** A server that shows a wrong certificate, or rejects ours, does respond. */
+export function isNoResponse(error: unknown): error is ProbeError {
+	return error instanceof ProbeError && ['dns', 'tcp', 'deadline', 'protocol'].includes(error.silence.stage);
+}
+
+export function reasonOf({ server }: ApiReader, { message }: ProbeError): string {
+	return `${server.origin}: ${message.replace(/[.。]?$/, '.')}`;
+}
+
+/** Parses lines such as `[+]etcd ok` and `[-]etcd failed: reason withheld`. An excluded check was not run. */
 function verboseHealth({ status, text }: ApiAnswer): VerboseHealth {
-	const checks = [...text.matchAll(/^\[([+-])\](\S+) ?(.*)$/gm)].map(([, sign, name = '', reason = '']) => ({
-		name,
-		ok: sign === '+',
-		reason: plain(reason, 300),
-	}));
+	const checks = [...text.matchAll(/^\[([+-])\](\S+)(?!\S| excluded) ?(.*)$/gm)].map(
+		([, sign, name = '', reason = '']) => ({
+			name,
+			ok: sign === '+',
+			reason: plain(reason, 300),
+		}),
+	);
 	return { ok: status === 200, checks };
 }
 
 export async function metricsOfApiServer(client: ApiClient, signal: AbortSignal): Promise<Sample[]> {
-	const { text } = await page(client, '/metrics', signal);
+	const { text } = await page(client, apiCalls.page('/metrics'), signal);
 	const wanted = new Set(apiServerMetricNames);
 	// The names of a histogram's series start with its family name.
 	const families = new Set(apiServerMetricNames.map(name => name.replace(/_(bucket|sum|count)$/, '')));
@@ -70,8 +99,9 @@ export async function certificatesOfApiServer(client: ApiClient, signal: AbortSi
 }
 
 /** Health pages are valid with any status except an authorization error. */
-async function page(client: ApiClient, path: ApiPage, signal: AbortSignal): Promise<ApiAnswer> {
-	const answer = await client.anyStatus(apiCalls.page(path), signal);
+async function page(client: ApiClient, call: ApiCall, signal: AbortSignal): Promise<ApiAnswer> {
+	const { path } = call;
+	const answer = await client.anyStatus(call, signal);
 	if (answer.status === 403) {
 		throw new PermissionError({ verbs: ['get'], page: path.replace(/\?.*/, '') });
 	}

@@ -6,6 +6,8 @@ import { t } from '../../base/localize.ts';
 import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { EtcdMemory } from './etcd-memory.ts';
 
 /**
  * The contexts of all kubeconfigs, and the state of opened clusters. Reading the names does not connect to clusters; the
@@ -126,6 +128,20 @@ export class KubeHub {
 		);
 		this.#clusters.set(key, made);
 		return made;
+	}
+
+	/** What is remembered about the etcd of a context. */
+	async etcdOf(entry: ContextEntry): Promise<EtcdMemory> {
+		const { EtcdMemory } = await import('./etcd-memory.ts');
+		return new EtcdMemory(this.#memento, entry);
+	}
+
+	/** The state of a context now, with the access to etcd that the user allowed; see `LiveCluster.poll`. */
+	async poll(entry: ContextEntry, signal: AbortSignal): Promise<Partial<Facts>> {
+		const [cluster, etcd] = await Promise.all([this.cluster(entry), this.etcdOf(entry)]);
+		const facts = await cluster.poll(etcd.options(), signal);
+		await etcd.keepUrls(facts);
+		return facts;
 	}
 
 	/** The entry of a workload cluster if it was opened. */

@@ -9,6 +9,7 @@ const query = { namespace: 'kube-system', limit: 500, labelSelector: 'a=b' };
 
 const made: Readonly<Record<keyof typeof apiCalls, readonly ApiCall[]>> = {
 	page: [apiCalls.page('/version'), apiCalls.page('/metrics')],
+	health: [apiCalls.health('/readyz')],
 	resources: [apiCalls.resources('cluster.x-k8s.io', 'v1beta2')],
 	list: [apiCalls.list(pods, 'v1', query), apiCalls.list(kubernetesResources.secrets, 'v1', {})],
 	get: [apiCalls.get(pods, 'v1', 'kube-system', 'etcd-cp-1')],

@@ -1,0 +1,133 @@
+import { withDeadline } from '../../base/node/with-deadline.ts';
+import { askAll, waitAtMost } from '../../etcd/client/ask.ts';
+import { healthOf } from '../../etcd/client/front.ts';
+import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
+import { etcdProbes } from '../../etcd/client/probes.ts';
+import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
+import { reaches } from '../../kubernetes/analysis/etcd-route-facts.ts';
+import { controlPlanePods, staticComponents } from '../../kubernetes/analysis/pods.ts';
+import { hasLostEtcd } from '../../kubernetes/analysis/state.ts';
+import { memberClientOf, metricsClientOf, ofPod } from '../../kubernetes/client/etcd-routes.ts';
+import { SignInError } from '../../kubernetes/client/exec-plugin.ts';
+import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
+import { healthOfApiServer } from '../../kubernetes/client/own-facts.ts';
+import type { Facts } from '../../model/facts.ts';
+import { kubernetesResources } from '../../model/kubernetes-resources.ts';
+import { identify } from '../../model/members.ts';
+import { isOmitted } from '../../model/reply.ts';
+import { accessOf } from '../connect.ts';
+import { orUnknown, type KubernetesOptions } from './diagnose.ts';
+
+export type PollOptions = Pick<KubernetesOptions, 'route' | 'etcd' | 'etcdUrls'>;
+
+/** Time limit of a poll. An API server needs 2 s to report that etcd does not respond. */
+export const pollMs = 3200;
+/** A credential that takes longer is being renewed, which says nothing about the cluster. */
+const credentialMs = 200;
+
+/** The checks of Kubernetes that a poll can judge. It has only the pods of the control plane, which would mislead others. */
+export const polledChecks: readonly string[] = [
+	'kubernetes/api-server-not-ready',
+	'kubernetes/api-server-loses-etcd',
+	'kubernetes/control-plane-pod-crashing',
+];
+
+/**
+ * The health of the API server and the pods of the control plane. With access to etcd also the state of its members, through
+ * port-forwards only: nothing runs in a pod. A fact that could not be read is missing. Throws `SignInError`.
+ */
+export async function pollCluster(
+	cluster: OpenCluster,
+	options: PollOptions,
+	signal: AbortSignal,
+): Promise<Partial<Facts>> {
+	const now = Date.now();
+	const signedIn = cluster.client.clientCertificate(signal).then(() => true);
+	if (!(await waitAtMost(signedIn, credentialMs, signal))) {
+		return { now };
+	}
+	const [apiServerHealth, { pods, ...members }] = await withDeadline(pollMs, [signal], inTime =>
+		Promise.all([
+			healthOfApiServer(cluster.client, inTime, options.etcdUrls).catch(unlessSignedOut),
+			askControlPlane(cluster, options, { timeoutMs: pollMs, signal: inTime }),
+		]),
+	);
+	if (signal.aborted || !apiServerHealth) {
+		return { now };
+	}
+	if (hasLostEtcd(apiServerHealth) || apiServerHealth.silence) {
+		// No kubelet can report that a pod has stopped, and a port-forward fails before it reaches a member.
+		return pods ? { now, apiServerHealth, pods: { ...pods, cached: true } } : { now, apiServerHealth };
+	}
+	return identify(pods ? { now, apiServerHealth, pods, ...members } : { now, apiServerHealth });
+}
+
+/** The pods of a diagnosis, with those of the control plane as a poll has read them. */
+export function withPolledPods(earlier: Facts['pods'] | undefined, polled: Facts['pods']): Facts['pods'] {
+	const replaced = new Set(controlPlanePods(earlier?.objects ?? []));
+	const others = (earlier?.objects ?? []).filter(pod => !replaced.has(pod));
+	return { ...polled, objects: [...others, ...polled.objects] };
+}
+
+function unlessSignedOut(error: unknown): undefined {
+	if (error instanceof SignInError) {
+		throw error;
+	}
+	return orUnknown(error);
+}
+
+async function askControlPlane(cluster: OpenCluster, options: PollOptions, budget: Budget): Promise<Partial<Facts>> {
+	// From the cache of the API server, which costs etcd nothing.
+	const query = {
+		namespace: 'kube-system',
+		labelSelector: `component in (${staticComponents.join(',')})`,
+		resourceVersion: '0',
+	};
+	const listed = await cluster.lists.all(kubernetesResources.pods, budget.signal, query).catch(orUnknown);
+	if (!listed) {
+		return {};
+	}
+	const pods = { ...listed, objects: controlPlanePods(listed.objects) };
+	const etcd = etcdPodsIn(pods.objects);
+	const members = await askMembers(cluster, etcd, options, budget).catch(orUnknown);
+	return { pods, ...(members ?? (await askHealth(cluster, etcd, options, budget))) };
+}
+
+/** `undefined` without a client certificate for etcd, or if no port-forward could be opened. */
+async function askMembers(
+	{ client }: OpenCluster,
+	pods: readonly EtcdPod[],
+	{ route, etcd }: PollOptions,
+	budget: Budget,
+): Promise<Partial<Facts> | undefined> {
+	if (route !== 'direct' || !etcd) {
+		return undefined;
+	}
+	const access = await accessOf({ name: '', endpoints: [], ...etcd }, {});
+	const clients = pods.map(pod => memberClientOf(client, pod, access, budget));
+	const endpoints = pods.map(({ clientUrl }) => ({ url: clientUrl, source: 'discovered' as const }));
+	const { signal } = budget;
+	const nothingMore = { windowMs: 0, deep: false, hashLimitBytes: undefined, metricsUrlsOf: () => [] };
+	const probes = etcdProbes({ endpoints, clients, access, budget, runSignal: signal, ...nothingMore });
+	const [statuses, memberLists, linearizableReads] = await closing(clients, () =>
+		Promise.all([probes.statuses(signal), probes.memberLists(signal), probes.linearizableReads(signal)]),
+	);
+	return statuses.every(isOmitted) ? undefined : { endpoints, statuses, memberLists, linearizableReads };
+}
+
+/** The health pages on the metrics port need no certificate. */
+async function askHealth(
+	{ client }: OpenCluster,
+	pods: readonly EtcdPod[],
+	{ route }: PollOptions,
+	budget: Budget,
+): Promise<Partial<Facts>> {
+	const asked = reaches(route, 'metrics') ? pods.filter(({ metricsPort }) => metricsPort !== undefined) : [];
+	const clients = asked.map(pod => metricsClientOf(client, pod, budget));
+	const replies = await closing(clients, () => askAll(clients, healthOf));
+	return replies.every(isOmitted) ? {} : { health: replies.map((reply, index) => ofPod(reply, asked[index])) };
+}
+
+function closing<T>(clients: readonly MemberClient[], ask: () => Promise<T>): Promise<T> {
+	return ask().finally(() => clients.forEach(each => each.close()));
+}
