@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/setup/paths.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
@@ -28,6 +28,7 @@ describe('A window of a new user', () => {
 		const workspace = join(dir, 'workspace');
 		mkdirSync(workspace);
 		cpSync(join(root, 'media', 'sample', 'recording.json'), join(workspace, 'prod.recording.json'));
+		writeFileSync(join(dir, '.bashrc'), 'echo "found $(quorum --version)"\n');
 		cluster = await startCluster({ size: 1 });
 		for (const args of [
 			['user', 'add', `root:${password}`],
@@ -41,7 +42,7 @@ describe('A window of a new user', () => {
 			workspace,
 			serverDataDir: join(dir, 'server'),
 			settings: { 'quorum.metricsWindow': '0', 'git.enabled': false },
-			env: { XDG_CONFIG_HOME: join(dir, 'config') },
+			env: { HOME: dir, SHELL: '/bin/bash', XDG_CONFIG_HOME: join(dir, 'config') },
 		});
 	});
 
@@ -49,6 +50,12 @@ describe('A window of a new user', () => {
 		await window?.close();
 		await cluster?.close();
 		removeTempDir(dir);
+	});
+
+	it('has `quorum` in the first terminal, although nothing else has activated the extension', async () => {
+		await window.runCommand('Terminal: Create New Terminal');
+		await window.page.locator('.terminal .xterm-rows', { hasText: /found \d+\.\d+/ }).waitFor();
+		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
 	it('shows a welcome text', async () => {
