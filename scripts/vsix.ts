@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { cpSync, globSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { run } from './setup/exec.mjs';
 import { root } from './setup/paths.mjs';
 import { publish } from './setup/publish.mjs';
@@ -15,11 +16,30 @@ function listShippedFiles(): string[] {
 		.sort();
 }
 
-/** Packs the bundles in `dist` as they are. */
-export async function writeVsix(packagePath: string): Promise<void> {
+/** Packs the extension in a folder as it is. */
+export async function packFolder(folder: string, packagePath: string): Promise<void> {
 	const vsce = join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
-	const flags = ['--no-dependencies', '--allow-missing-repository', '--no-rewrite-relative-links'];
-	await run(process.execPath, [vsce, 'package', ...flags, '--out', packagePath], { cwd: root });
+	const flags = ['--no-dependencies', '--allow-missing-repository', '--no-rewrite-relative-links', '--skip-license'];
+	await run(process.execPath, [vsce, 'package', ...flags, '--out', resolve(packagePath)], { cwd: folder });
+}
+
+/**
+ * Packs the bundles in `dist`. On the details page, VS Code removes each link and picture that is not on the web, so the
+ * package has a README of its own, and a changelog without links to the manual.
+ */
+export async function writeVsix(packagePath: string): Promise<void> {
+	const folder = mkdtempSync(join(tmpdir(), 'quorum-vsix-'));
+	try {
+		for (const file of [...listShippedFiles(), join(root, '.vscodeignore')]) {
+			cpSync(file, join(folder, relative(root, file)));
+		}
+		renameSync(join(folder, 'media', 'details.md'), join(folder, 'README.md'));
+		const changelog = join(folder, 'CHANGELOG.md');
+		writeFileSync(changelog, readFileSync(changelog, 'utf8').replace(/\[([^[\]]+)\]\((?!https:)[^)\s]+\)/g, '$1'));
+		await packFolder(folder, packagePath);
+	} finally {
+		rmSync(folder, { recursive: true, force: true });
+	}
 }
 
 /**

@@ -81,6 +81,8 @@ describe('The package', () => {
 			'docs/checks.md',
 			'dist/extension.js',
 			'dist/cli.js',
+			'bin/quorum',
+			'bin/quorum.cmd',
 			'dist/THIRD_PARTY_NOTICES.txt',
 			'media/sample/recording.json',
 			'media/icon.png',
@@ -97,6 +99,12 @@ describe('The package', () => {
 			files.filter(file => /node_modules|\.ts$|\.map$|^(src|test|scripts|out)\//.test(file)),
 			[],
 		);
+	});
+
+	it('has no link or picture in its README or changelog that the details page would remove', () => {
+		for (const name of ['readme.md', 'changelog.md']) {
+			assert.doesNotMatch(readFileSync(join(installed, name), 'utf8'), /\]\((?!https:)|<img/, name);
+		}
 	});
 
 	it('lists all bundled packages in its third-party notices', () => {
