@@ -1,5 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Connection } from '../../src/etcd/analysis/connection.ts';
 import type { Cluster, Member } from '../../test/support/etcd-cluster.ts';
 import { backupBytes } from '../../test/support/kubernetes-backup.ts';
 import { demo } from './cluster.ts';
@@ -92,10 +93,10 @@ etcd:
       value: "${demo.quotaBytes}"
 `;
 
-/** Creates a workspace folder with manifests and a connection of the demo cluster. */
-export function writeDemoWorkspace(folder: string, cluster: Cluster): void {
+/** Creates a workspace folder with the manifests of the demo cluster. */
+export function writeDemoFiles(folder: string, cluster: Cluster): void {
 	const manifests = join(folder, 'manifests');
-	for (const dir of [manifests, join(folder, '.vscode')]) mkdirSync(dir, { recursive: true });
+	mkdirSync(manifests, { recursive: true });
 	// Another cluster, in which the ConfigMap of an application was deleted.
 	writeFileSync(join(folder, 'snapshot-of-shop.db'), backupBytes);
 	const peers: string[] = [];
@@ -106,7 +107,16 @@ export function writeDemoWorkspace(folder: string, cluster: Cluster): void {
 		writeFileSync(join(manifests, `etcd-${member.name}.yaml`), pod);
 	}
 	writeFileSync(join(manifests, 'kubeadm.yaml'), clusterConfiguration);
-	const connection = { name: 'demo', endpoints: cluster.endpoints, paths: ['manifests'] };
-	const settings = { 'quorum.connections': [connection] };
+}
+
+export function demoConnection(cluster: Cluster): Connection {
+	return { name: 'demo', endpoints: cluster.endpoints, paths: ['manifests'] };
+}
+
+/** Also adds the connection to the settings of the workspace, where it is read-only. */
+export function writeDemoWorkspace(folder: string, cluster: Cluster): void {
+	writeDemoFiles(folder, cluster);
+	mkdirSync(join(folder, '.vscode'), { recursive: true });
+	const settings = { 'quorum.connections': [demoConnection(cluster)] };
 	writeFileSync(join(folder, '.vscode', 'settings.json'), `${JSON.stringify(settings, undefined, '\t')}\n`);
 }

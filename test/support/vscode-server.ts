@@ -15,6 +15,8 @@ export interface VsCodeServerOptions {
 	 * from their payload. That needs the test driver of VS Code, which hides notifications.
 	 */
 	vsix?: string;
+	/** Another extension to install. */
+	otherVsix?: string;
 	/** Folder of installed extensions; default: a new one. */
 	extensionsDir?: string;
 	/** Data folder of the server; default: a new one. */
@@ -51,6 +53,8 @@ export const quietSettings = {
 	'telemetry.telemetryLevel': 'off',
 	'update.mode': 'none',
 	'remote.autoForwardPorts': false,
+	// Without a GPU, this is faster, and the text of terminals is in the DOM.
+	'terminal.integrated.gpuAcceleration': 'off',
 	'chat.disableAIFeatures': true,
 	'workbench.secondarySideBar.defaultVisibility': 'hidden',
 };
@@ -100,6 +104,7 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 	};
 	if (options.vsix === 'build') await installVsix(extensionsDir, install);
 	else if (options.vsix !== undefined) await install(options.vsix, extensionsDir);
+	if (options.otherVsix !== undefined) await install(options.otherVsix, extensionsDir);
 	const flags = ['--host', '127.0.0.1', '--port', String(port), '--without-connection-token'];
 	const trust = options.isTrusted === false ? [] : ['--disable-workspace-trust'];
 	const quiet = ['--accept-server-license-terms', '--telemetry-level', 'off', '--disable-update-check', ...trust];

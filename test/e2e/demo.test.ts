@@ -1,0 +1,130 @@
+import assert from 'node:assert/strict';
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { endChild, start } from '../../scripts/setup/exec.mjs';
+import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
+import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
+import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { rowOf, webviewOf } from './workbench.ts';
+
+const MiB = 1024 * 1024;
+const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
+
+describe('The demo of `npm start`', function () {
+	this.timeout(180_000);
+	let dir: string;
+	let demo: ChildProcess;
+	let printed = '';
+	let window: BrowserWindow;
+
+	before(async () => {
+		dir = makeTempDir('e2e-demo');
+		for (const name of ['home', 'bin']) mkdirSync(join(dir, name));
+		const home = join(dir, 'home');
+		// The folder `bin` stands for the user's programs. Its `node` fails, so the launcher must use that of the editor.
+		writeFileSync(join(dir, 'bin', 'node'), '#!/bin/sh\nexit 1\n', { mode: 0o755 });
+		const env = {
+			PATH: [join(dir, 'bin'), '/usr/bin', '/bin'].join(delimiter),
+			SHELL: '/bin/bash',
+			HOME: home,
+			XDG_CONFIG_HOME: home,
+			XDG_STATE_HOME: home,
+			QUORUM_CACHE: cacheDir(),
+			QUORUM_ETCD_BINARIES: process.env['QUORUM_ETCD_BINARIES'],
+		};
+		demo = start(node24, [join(root, 'scripts', 'demo.ts')], { env, stdio: ['ignore', 'pipe', 'pipe'] });
+		const url = await new Promise<string>((resolve, reject) => {
+			demo.once('close', () => reject(new Error(`The demo ended:\n${printed}`)));
+			demo.stderr?.on('data', data => (printed += data));
+			demo.stdout?.on('data', data => {
+				printed += data;
+				const address = /Open in a browser:\s+(\S+)\s/.exec(printed)?.[1];
+				if (address) resolve(address);
+			});
+		});
+		window = await openWindow(url, { width: 1366, height: 800 });
+	});
+
+	afterEach(async function () {
+		if (this.currentTest?.isFailed()) await window.screenshot(`demo-failed-${this.currentTest.title.slice(0, 12)}`);
+	});
+
+	after(async () => {
+		await window?.close();
+		if (demo?.exitCode === null) {
+			endChild(demo);
+			await once(demo, 'close');
+		}
+		removeTempDir(dir);
+	});
+
+	async function fetchDatabaseSize(member: string): Promise<number> {
+		const url = new RegExp(`${member} (http://[\\d.:]+)`).exec(printed)?.[1];
+		const status = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
+		return Number(Object(await status.json()).dbSize);
+	}
+
+	async function runInTerminal(command: string, expected: string | RegExp): Promise<void> {
+		await window.page.locator('.terminal .xterm-screen').click();
+		await window.page.keyboard.type(`${command}\n`);
+		await window.page.locator('.terminal .xterm-rows', { hasText: expected }).waitFor();
+	}
+
+	it('opens on the page of the diagnosed cluster, beside Clusters', async () => {
+		await webviewOf(window).getByRole('link', { name: 'Free Space…' }).first().waitFor({ timeout: 90_000 });
+		await window.page.locator('.pane-header', { hasText: 'Clusters' }).waitFor();
+		await rowOf(window, 'demo').waitFor();
+		await window.screenshot('demo-diagnosed');
+	});
+
+	it('is repaired by its main button', async () => {
+		const page = webviewOf(window);
+		assert.ok((await fetchDatabaseSize('cp-3')) > 256 * MiB);
+		await page.getByRole('link', { name: 'Free Space…' }).first().click();
+		const run = page.getByRole('link', { name: 'Run Plan' });
+		await run.waitFor();
+		await window.screenshot('demo-plan');
+		await run.click();
+		await page.locator('section.plan', { hasText: /Freed \d+ MiB/ }).waitFor({ timeout: 90_000 });
+		await page.getByText('Database size is close to its quota').first().waitFor({ state: 'detached' });
+		await window.screenshot('demo-repaired');
+		assert.ok((await fetchDatabaseSize('cp-3')) < 128 * MiB);
+	});
+
+	it('stores nothing in the home of the user', () => {
+		assert.deepEqual(readdirSync(join(dir, 'home')), []);
+	});
+
+	it('has `quorum` in its terminal, with the same connection', async () => {
+		await window.runCommand('Terminal: Create New Terminal');
+		await window.page.locator('.terminal .xterm-rows', { hasText: 'demo-cluster' }).waitFor();
+		await runInTerminal('echo "version $(quorum --version)"', `version ${version}`);
+		const check = '--check etcd/learner-not-promoted --fail-on info';
+		await runInTerminal(`quorum diagnose --connection demo --window 0 ${check}; echo "code $?"`, 'code 1');
+		await window.screenshot('terminal');
+	});
+
+	it('prefers a `quorum` that the user has installed', async () => {
+		writeFileSync(join(dir, 'bin', 'quorum'), '#!/bin/sh\necho "the installed one"\n', { mode: 0o755 });
+		await runInTerminal('hash -r; quorum', 'the installed one');
+		await window.runCommand('Terminal: Kill All Terminals');
+	});
+
+	it('has a details page with the three journeys, and nothing that VS Code has removed', async () => {
+		await window.page.locator('.activitybar [aria-label^="Extensions"]').first().click();
+		await window.page.locator('.extension-list-item', { hasText: 'Quorum: etcd' }).click();
+		const page = webviewOf(window);
+		for (const name of ['Browse the state of a cluster', 'Diagnose etcd', 'Go to the line']) {
+			await page.getByRole('heading', { name }).waitFor();
+		}
+		assert.equal(await page.locator('pre').count(), 3);
+		const removed = 'a:not([href]), img:not([src])';
+		assert.equal(await page.locator(removed).count(), 0);
+		await window.screenshot('details');
+		await window.page.locator('.extension-editor .navbar').getByText('Changelog').click();
+		await page.getByRole('heading', { name: 'Changelog' }).waitFor();
+		assert.equal(await page.locator(removed).count(), 0);
+	});
+});
