@@ -12,6 +12,9 @@ export function headlineOf({ state, kubernetes, causes, crashed }: Known): strin
 	if (crashed && !first && !isFailing) {
 		return t('The result is incomplete because of a bug in Quorum.');
 	}
+	if (first?.cause === 'kubernetes/api-server-silent') {
+		return t('The API server does not respond.');
+	}
 	if (kubernetes && (state === undefined || state.reads === 'unknown')) {
 		const works = worksOf(kubernetes);
 		if (!kubernetes.isReady && first?.impact === 'outage') {
