@@ -22,6 +22,7 @@ import { registerCommands } from './vscode/register-commands.ts';
 import { Session } from './vscode/session.ts';
 import { onConnectionSettingsChanged, readConnections } from './vscode/settings.ts';
 import { registerStatusBar } from './vscode/status-bar.ts';
+import { addToTerminalPath } from './vscode/terminal-path.ts';
 import { registerViews } from './vscode/tree/views.ts';
 import { registerUriHandler } from './vscode/uri-handler.ts';
 
@@ -55,6 +56,7 @@ export function activate(context: ExtensionContext): Api {
 		log,
 	};
 	registerDocuments(app);
+	addToTerminalPath(context);
 	context.subscriptions.push(
 		log,
 		connections,
