@@ -113,6 +113,8 @@ describe('The demo of `npm start`', function () {
 	});
 
 	it('has a details page with the three journeys, and nothing that VS Code has removed', async () => {
+		await window.runCommand('View: Close All Editors');
+		await window.page.locator('iframe.webview').waitFor({ state: 'hidden' });
 		await window.page.locator('.activitybar [aria-label^="Extensions"]').first().click();
 		await window.page.locator('.extension-list-item', { hasText: 'Quorum: etcd' }).click();
 		const page = webviewOf(window);

@@ -38,7 +38,9 @@ async function runCommand(page: Page, title: string): Promise<void> {
 		await page.keyboard.press('F1');
 		try {
 			await input.fill(`>${title}`, { timeout: 3000 });
-			await row.click({ timeout: 1500 });
+			await row.waitFor({ timeout: 1500 });
+			// On a busy machine, a click that ends at a short limit can still arrive, and the command would run twice.
+			await row.click({ timeout: 10_000 });
 			return;
 		} catch (error) {
 			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
