@@ -2,6 +2,8 @@ import { l10n, workspace, type ExtensionContext } from 'vscode';
 import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
 import type { App } from './vscode/app.ts';
+import { registerClusterPages } from './vscode/cluster-page.ts';
+import { Clusters } from './vscode/clusters/clusters.ts';
 import { Connections } from './vscode/connection/connections.ts';
 import { DataDirectories } from './vscode/data-directories.ts';
 import { registerDocuments } from './vscode/documents/index.ts';
@@ -29,6 +31,7 @@ import { registerUriHandler } from './vscode/uri-handler.ts';
 /** API for other extensions: the reports of this window. */
 export interface Api {
 	readonly session: Session;
+	readonly clusters: Pick<Clusters, 'stateOf' | 'onDidChange'>;
 }
 
 /** Registers all parts. Reads no files, opens no connections, and starts no programs; large modules are imported on first use. */
@@ -45,6 +48,10 @@ export function activate(context: ExtensionContext): Api {
 	const app: App = {
 		extensionUri: context.extensionUri,
 		version: String(context.extension.packageJSON.version),
+		globalState: context.globalState,
+		workspaceState: context.workspaceState,
+		storageUri: context.storageUri ?? context.globalStorageUri,
+		clusters: new Clusters(() => app),
 		connections,
 		session,
 		findingsView: new FindingsView(),
@@ -60,6 +67,7 @@ export function activate(context: ExtensionContext): Api {
 	context.subscriptions.push(
 		log,
 		connections,
+		app.clusters.start(),
 		app.openKeys,
 		documents,
 		registerCommands(app),
@@ -71,8 +79,9 @@ export function activate(context: ExtensionContext): Api {
 		registerLanguageModelTools(app),
 		registerEditors(app),
 		registerStatusBar(app),
+		registerClusterPages(app),
 		registerSnapshotSchedule(app),
 		registerUriHandler(app),
 	);
-	return { session };
+	return { session, clusters: app.clusters };
 }

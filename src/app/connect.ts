@@ -52,8 +52,9 @@ export async function endpointsOf(
 	clientOf: (url: string) => MemberClient,
 ): Promise<Endpoint[]> {
 	const urls = await givenUrls(connection, budget);
+	const { lastKnown } = connection;
 	return connection.discover
-		? discoverByMemberList(urls.map(clientOf))
+		? discoverByMemberList(urls.map(clientOf), lastKnown && { ...lastKnown, clientOf })
 		: urls.map(url => ({ url, source: connection.discoverySrv ? 'discovered' : 'given' }));
 }
 

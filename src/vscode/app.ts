@@ -1,4 +1,5 @@
-import type { Uri } from 'vscode';
+import type { Memento, Uri } from 'vscode';
+import type { Clusters } from './clusters/clusters.ts';
 import type { Connections } from './connection/connections.ts';
 import type { DataDirectories } from './data-directories.ts';
 import type { VirtualDocuments } from './documents/virtual-documents.ts';
@@ -13,6 +14,11 @@ import type { Session } from './session.ts';
 export interface App {
 	readonly extensionUri: Uri;
 	readonly version: string;
+	readonly globalState: Memento;
+	readonly workspaceState: Memento;
+	/** A folder for what this workspace remembers. */
+	readonly storageUri: Uri;
+	readonly clusters: Clusters;
 	readonly connections: Connections;
 	readonly session: Session;
 	readonly findingsView: FindingsView;

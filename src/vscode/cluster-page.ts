@@ -1,105 +1,186 @@
-import { Uri, ViewColumn, window, type WebviewPanel } from 'vscode';
+import { Disposable, Uri, ViewColumn, window, type WebviewOptions, type WebviewPanel } from 'vscode';
 import { t } from '../base/localize.ts';
-import type { Location } from '../model/finding.ts';
-import type { PageLinks } from '../report/page/links.ts';
+import type { Html } from '../report/page/html.ts';
 import type { App } from './app.ts';
-import { actionsOf } from './finding-actions.ts';
+import type { Cluster } from './clusters/cluster.ts';
+import type { Ending } from './emitter.ts';
 import type { SessionRun } from './session.ts';
-import { watchMembers } from './watch-members.ts';
 
-/** Open pages by source key, one per cluster. */
-const panels = new Map<string, WebviewPanel>();
+const viewType = 'quorum.cluster';
 
 /** Commands that links of the page may run. */
-const commands = {
+export const pageCommands = {
 	diagnose: 'quorum.diagnoseEtcd',
+	connect: 'quorum.connectCluster',
 	maintain: 'quorum.operateCluster',
 	compare: 'quorum.compareReports',
 	export: 'quorum.exportReport',
 	fix: 'quorum.fixFinding',
+	answerPlan: 'quorum.answerPlan',
 	recover: 'quorum.recoverCluster',
 	change: 'quorum.changeFiles',
+	chooseFiles: 'quorum.chooseClusterFiles',
 	ignore: 'quorum.ignoreFinding',
 	copy: 'quorum.copyFinding',
 	show: 'quorum.showFinding',
 	check: 'quorum.showCheck',
 } as const;
 
-/** Shows the cluster on a page that is updated by later runs. */
-export async function showClusterPage(app: App, run: SessionRun, preserveFocus = false): Promise<void> {
-	const { key, name } = run.source;
-	const title = t('{0} (etcd)', name);
-	const open = panels.get(key);
-	if (open) {
-		open.title = title;
-		open.reveal(undefined, preserveFocus);
-		return;
-	}
-	const panel = window.createWebviewPanel(
-		'quorum.cluster',
-		title,
-		{ viewColumn: ViewColumn.Active, preserveFocus },
-		{
-			enableScripts: true,
-			enableCommandUris: Object.values(commands),
-			localResourceRoots: [Uri.joinPath(app.extensionUri, 'dist')],
-		},
-	);
-	panels.set(key, panel);
-	const { pageOf } = await import('../report/page/page.ts');
-	const src = panel.webview.asWebviewUri(Uri.joinPath(app.extensionUri, 'dist', 'webview.js')).toString();
-	let shown: SessionRun | undefined;
-	const update = () => {
-		const latest = app.session.latest(key);
-		if (latest) {
-			shown = latest;
-			const links = { ...linksOf(app, latest), script: { src, nonce: crypto.randomUUID() } };
-			panel.webview.html = pageOf({ ...latest, facts: latest.collected.facts, checks: [] }, links);
+/** Open pages by cluster key, one per cluster. */
+const pages = new Map<string, ClusterPage>();
+/** By cluster key, then by name. They outlive a page. */
+const parts = new Map<string, Map<string, Html>>();
+
+/** Restores the pages of the last window, without connecting. */
+export function registerClusterPages(app: App): Disposable {
+	const deserializeWebviewPanel = async (panel: WebviewPanel, state: unknown) => {
+		const { key } = Object(state) as { readonly key?: unknown };
+		// An opened file is not restored, and a connection can have been removed.
+		const cluster = typeof key === 'string' ? await app.clusters.find(key) : undefined;
+		if (!cluster || pages.has(cluster.key)) {
+			panel.dispose();
+			return;
 		}
+		panel.webview.options = optionsOf(app);
+		await new ClusterPage(app, cluster.key, panel).load();
 	};
-	const following = app.session.onDidChange(() => app.session.latest(key) !== shown && update());
-	const watching = watchMembers(app, key, panel);
-	panel.onDidDispose(() => {
-		following.dispose();
-		watching.dispose();
-		panels.delete(key);
-	});
-	update();
+	return Disposable.from(
+		window.registerWebviewPanelSerializer(viewType, { deserializeWebviewPanel }),
+		app.clusters.onDidRename(({ from, to }) => {
+			parts.delete(from.key);
+			pages.get(from.key)?.moveTo(to.key);
+		}),
+		app.clusters.onDidForget(key => parts.delete(key)),
+	);
 }
 
-function linksOf(app: App, run: SessionRun): PageLinks {
-	const { key, kind } = run.source;
-	const action = (label: string, command: string) => ({ label, href: commandLink(command, key) });
-	return {
-		check: id => commandLink(commands.check, id),
-		fileAt: location => fileLink(run, location),
-		actionsOf: about =>
-			actionsOf(run, about).map(({ title, command, args, isMain = false }) => ({
-				label: title,
-				href: commandLink(command, ...args),
-				isMain,
-			})),
-		compareWith: takenAt => commandLink(commands.compare, key, takenAt),
-		actions: [
-			...(kind === 'connection'
-				? [
-						{ ...action(t('Diagnose Again'), commands.diagnose), isMain: true },
-						action(t('Run Maintenance…'), commands.maintain),
-					]
-				: []),
-			...(app.session.previous(key) ? [action(t('Compare with Previous'), commands.compare)] : []),
-			action(t('Export Report…'), commands.export),
-		],
-	};
+/** Shows the page of a cluster, which follows its state. It polls only if the user has connected or diagnosed. */
+export async function showClusterPage(app: App, of: string | SessionRun, preserveFocus = false): Promise<WebviewPanel> {
+	const key = typeof of === 'string' ? of : of.source.key;
+	const open = pages.get(key);
+	if (open) {
+		open.panel.reveal(undefined, preserveFocus);
+		return open.panel;
+	}
+	const name = app.clusters.stateOf(key).shown?.source.name ?? 'etcd';
+	const where = { viewColumn: ViewColumn.Active, preserveFocus };
+	const page = new ClusterPage(app, key, window.createWebviewPanel(viewType, titleOf(name), where, optionsOf(app)));
+	await page.load();
+	return page.panel;
 }
 
-function fileLink({ files }: SessionRun, { file, line, column, endLine, endColumn }: Location): string | undefined {
-	const uri = files.get(file);
-	return uri === undefined
-		? undefined
-		: commandLink(commands.show, uri, line - 1, column - 1, endLine - 1, endColumn - 1);
+export function isPageVisible(key: string): boolean {
+	return pages.get(key)?.panel.visible ?? false;
+}
+
+/** Shows markup below the headline of a cluster's page, or removes it. */
+export function setPagePart(key: string, name: string, part: Html | undefined): void {
+	const own = parts.get(key) ?? new Map<string, Html>();
+	parts.set(key, own);
+	if (part) {
+		own.set(name, part);
+	} else {
+		own.delete(name);
+	}
+	pages.get(key)?.update();
 }
 
 export function commandLink(command: string, ...args: readonly unknown[]): string {
 	return `command:${command}?${encodeURIComponent(JSON.stringify(args))}`;
+}
+
+function titleOf(name: string): string {
+	return t('{0} (etcd)', name);
+}
+
+function optionsOf({ extensionUri }: App): WebviewOptions {
+	return {
+		enableScripts: true,
+		enableCommandUris: Object.values(pageCommands),
+		localResourceRoots: [Uri.joinPath(extensionUri, 'dist')],
+	};
+}
+
+class ClusterPage {
+	readonly panel: WebviewPanel;
+	readonly #app: App;
+	#key: string;
+	#cluster: Cluster | undefined;
+	#content: typeof import('./cluster-page-content.ts') | undefined;
+	#watching: Ending | undefined;
+	#isDisposed = false;
+
+	constructor(app: App, key: string, panel: WebviewPanel) {
+		this.#app = app;
+		this.#key = key;
+		this.panel = panel;
+		pages.set(key, this);
+		const listening = Disposable.from(
+			app.clusters.onDidChange(changed =>
+				changed === undefined ? this.#reload() : changed === this.#key && this.update(),
+			),
+			panel.onDidChangeViewState(() => this.#watch()),
+			panel.webview.onDidReceiveMessage(() => this.update()),
+		);
+		panel.onDidDispose(() => {
+			this.#isDisposed = true;
+			listening.dispose();
+			this.#watching?.dispose();
+			pages.delete(this.#key);
+		});
+	}
+
+	async load(): Promise<void> {
+		const [content, cluster] = await Promise.all([
+			import('./cluster-page-content.ts'),
+			this.#app.clusters.find(this.#key),
+		]);
+		if (this.#isDisposed) {
+			return;
+		}
+		const isFirst = !this.#content;
+		this.#content = content;
+		this.#cluster = cluster;
+		if (cluster) {
+			this.panel.title = titleOf(cluster.name);
+		}
+		if (isFirst) {
+			const { webview } = this.panel;
+			const src = webview.asWebviewUri(Uri.joinPath(this.#app.extensionUri, 'dist', 'webview.js')).toString();
+			// Empty, because VS Code loads this text again each time the page is shown: old state must not flash up.
+			webview.html = content.documentOf(this.panel.title, { html: '' }, { src, nonce: crypto.randomUUID() });
+		}
+		this.#watch();
+		this.update();
+	}
+
+	moveTo(key: string): void {
+		this.#watching?.dispose();
+		this.#watching = undefined;
+		pages.delete(this.#key);
+		pages.set(key, this);
+		this.#key = key;
+	}
+
+	update(): void {
+		if (this.#content && this.panel.visible) {
+			const own = [...(parts.get(this.#key)?.values() ?? [])];
+			void this.panel.webview.postMessage({
+				body: this.#content.bodyOf(this.#app, this.#key, this.#cluster, own).html,
+			});
+		}
+	}
+
+	#reload(): void {
+		this.load().catch(error => this.#app.log.failure(error));
+	}
+
+	#watch(): void {
+		if (this.panel.visible) {
+			this.#watching ??= this.#app.clusters.watch(this.#key);
+		} else {
+			this.#watching?.dispose();
+			this.#watching = undefined;
+		}
+	}
 }

@@ -4,7 +4,6 @@ import type { Secrets } from '../app/connect.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';
-import { resolvePaths } from './connection/local-paths.ts';
 import type { SavedConnection } from './connection/saved-connection.ts';
 import { findManifestFiles, maxFiles } from './manifest-files.ts';
 import { parseManifests } from './manifests.ts';
@@ -41,7 +40,7 @@ async function diagnose(
 ): Promise<SessionRun | undefined> {
 	const { checks: settings, ...limits } = readRunSettings();
 	const options: DiagnoseOptions = { ...limits, deep, settings, only: [] };
-	const connection: Connection = resolvePaths(saved);
+	const connection: Connection = await app.clusters.connectionOf(saved);
 	app.log.info(`${connection.name}: asking ${connection.endpoints.join(', ') || connection.discoverySrv}`);
 	const { diagnoseCluster } = await import('../app/diagnose.ts');
 	const files = await findManifestFiles(saved, token);

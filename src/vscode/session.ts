@@ -21,7 +21,12 @@ export interface SessionRun extends Run {
 	readonly titles: ReadonlyMap<string, string>;
 }
 
-/** The last two runs of each source in this window. Not saved to disk. */
+export function renamed(run: SessionRun, { key, name }: Pick<Source, 'key' | 'name'>): SessionRun {
+	const named = (report: Report): Report => ({ ...report, cluster: { ...report.cluster, name } });
+	return { ...run, source: { ...run.source, key, name }, report: named(run.report), judged: named(run.judged) };
+}
+
+/** The last two diagnoses of each source, as they were made. Views show `Clusters`, which adds the live state. */
 export class Session {
 	readonly #runs = new Map<string, readonly SessionRun[]>();
 	readonly #running = new Map<string, Promise<SessionRun | undefined>>();
@@ -42,6 +47,11 @@ export class Session {
 		return [...this.#runs.values()].flatMap(runs => runs.slice(0, 1));
 	}
 
+	/** The sources that have a run, or one in progress. */
+	keys(): string[] {
+		return [...new Set([...this.#runs.keys(), ...this.#running.keys()])];
+	}
+
 	/** The same run from another file, such as a copy of a recording. Without it, each finding would be listed twice. */
 	sameRun({ takenAt, cluster }: Report): SessionRun | undefined {
 		return this.all().find(
@@ -56,6 +66,28 @@ export class Session {
 
 	add(run: SessionRun): void {
 		this.#runs.set(run.source.key, [run, ...(this.#runs.get(run.source.key) ?? [])].slice(0, 2));
+		this.#changed.fire();
+	}
+
+	/** Replaces the latest run of its source, for example after its findings were placed again. */
+	replace(run: SessionRun): void {
+		const [latest, ...older] = this.#runs.get(run.source.key) ?? [];
+		if (latest?.report.takenAt === run.report.takenAt) {
+			this.#runs.set(run.source.key, [run, ...older]);
+			this.#changed.fire();
+		}
+	}
+
+	/** Moves the runs of a renamed source. */
+	move(key: string, to: Pick<Source, 'key' | 'name'>): void {
+		const runs = this.#runs.get(key) ?? [];
+		this.#runs.delete(key);
+		if (runs.length > 0) {
+			this.#runs.set(
+				to.key,
+				runs.map(run => renamed(run, to)),
+			);
+		}
 		this.#changed.fire();
 	}
 

@@ -37,13 +37,3 @@ export function unknownInWords(report: Report): string {
 	const count = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
 	return count === 0 ? '' : count === 1 ? t('1 check unknown') : t('{0} checks unknown', count);
 }
-
-/** A one-line summary of all reports; "healthy" only if no check is unknown. */
-export function stateInWords(reports: readonly Report[]): string {
-	const unseen = reports.filter(report => !isAnyReachable(report));
-	const silent = unseen.map(({ cluster }) => t('{0}: no member responded', cluster.name));
-	const found = [countsInWords(reports.flatMap(findingsOf)), ...silent].filter(part => part !== '').join(', ');
-	const doubtful =
-		reports.find(report => report.crashed) ?? reports.find(report => unknownInWords(report) !== '') ?? reports[0];
-	return found !== '' || !doubtful ? found : summaryInWords(doubtful);
-}

@@ -1,31 +1,104 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import { diagnoseCluster } from '../../src/app/diagnose.ts';
-import { pollMembers } from '../../src/app/live-members.ts';
+import { judgePoll } from '../../src/app/live/judge-poll.ts';
+import { MemberPoller } from '../../src/app/live/member-poller.ts';
+import { withPoll } from '../../src/app/live/with-poll.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
-import { startCluster } from '../support/etcd-cluster.ts';
+import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
+import { explain } from '../../src/engine/explain.ts';
+import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import { healthOf } from '../../src/report/health.ts';
+import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
-describe('The members of an open page', () => {
-	it('report a new alarm and a lost leader, although they still respond', async () => {
-		const cluster = await startCluster({ size: 2, quotaBytes: 100_000 });
-		try {
-			const { signal } = new AbortController();
-			const connection = { name: '', endpoints: cluster.endpoints.slice(0, 1) };
-			const options = { timeoutMs: 5000, windowMs: 0, deep: false, settings: defaultSettings, only: [] };
-			const run = await diagnoseCluster(connection, {}, [], options, {
-				signal,
-				progress: () => undefined,
-				bug: assert.ifError,
-			});
-			const changes = async () => (await pollMembers(connection, {}, run, 5000, signal)).changes;
-			assert.deepEqual(await changes(), []);
-			await assert.rejects(cluster.etcdctl(['put', 'large', 'x'.repeat(100_000)]), /space exceeded/);
-			await cluster.member(1).kill();
-			while (!(await cluster.member(0).get('/metrics'))?.body.includes('\netcd_server_has_leader 0'))
-				await setTimeout(100);
-			assert.deepEqual(await changes(), ['m0 has lost its leader.', 'The NOSPACE alarm is now active.']);
-		} finally {
-			await cluster.close();
+const { signal } = new AbortController();
+const timeoutMs = 2000;
+
+async function diagnose(connection: Connection) {
+	const options = { timeoutMs, windowMs: 0, deep: false, settings: defaultSettings, only: [] };
+	const host = { signal, progress: () => undefined, bug: assert.ifError };
+	return (await diagnoseCluster(connection, {}, [], options, host)).report;
+}
+
+async function pollUntil(poller: MemberPoller, short: string): Promise<Report> {
+	for (const deadline = Date.now() + 30_000; ; await setTimeout(100)) {
+		const about = { name: 'prod', skipVerify: false, secrets: [], settings: defaultSettings, takenAt: Date.now() };
+		const { report } = await judgePoll(await poller.poll({ timeoutMs, signal, bug: assert.ifError }), about, signal);
+		if (healthOf(report).short === short || Date.now() > deadline) {
+			assert.equal(healthOf(report).short, short);
+			return report;
 		}
+	}
+}
+
+const checksOf = (report: Report) => new Set(findingsOf(report).map(({ check }) => check));
+
+describe('The live state of a cluster', () => {
+	let cluster: Cluster;
+	let connection: Connection;
+	let poller: MemberPoller;
+	let healthy: Report;
+
+	before(async () => {
+		cluster = await startCluster({ size: 3, quotaBytes: 1_000_000 });
+		connection = { name: 'prod', endpoints: cluster.endpoints.slice(0, 1), discover: true };
+		poller = new MemberPoller(connection, {});
+		healthy = await diagnose(connection);
+	});
+
+	after(async () => {
+		poller?.close();
+		await cluster?.close();
+	});
+
+	it('leaves a diagnosis as it is while nothing changes', async () => {
+		const now = withPoll(healthy, await pollUntil(poller, '3/3 healthy'));
+		assert.deepEqual([now.verdicts, now.takenAt], [healthy.verdicts, healthy.takenAt]);
+	});
+
+	it('uses the last known members if the only endpoint is dead, but not those of another cluster', async () => {
+		await cluster.member(0).kill();
+		await pollUntil(poller, '2/3 healthy');
+		const lastKnown = { clusterId: healthy.cluster.id, urls: cluster.endpoints };
+		assert.equal(healthOf(await diagnose({ ...connection, lastKnown })).short, '2/3 healthy');
+		const other = await diagnose({ ...connection, lastKnown: { ...lastKnown, clusterId: 'abc' } });
+		assert.deepEqual(
+			other.members.map(({ endpoint, reachable }) => [endpoint, reachable]),
+			[[cluster.endpoints[0], false]],
+		);
+		const given = await diagnose({ ...connection, lastKnown, discover: false });
+		assert.equal(given.members.length, 1);
+	});
+
+	it('shows a lost quorum without steps of its own, and drops the symptoms of an outage that has ended', async () => {
+		await cluster.member(1).kill();
+		const lost = withPoll(healthy, await pollUntil(poller, 'no quorum, 1/3 respond'));
+		assert.equal(healthOf(lost).level, 'error');
+		assert.ok(checksOf(lost).isSupersetOf(checksOf(healthy)));
+		assert.deepEqual(
+			new Set(explain(lost).causes.flatMap(({ steps }) => steps.map(({ kind }) => kind))),
+			new Set(['manual']),
+		);
+
+		const outage = await diagnose({ ...connection, endpoints: cluster.endpoints });
+		const still = withPoll(outage, await pollUntil(poller, 'no quorum, 1/3 respond'));
+		assert.equal(explain(still).causes[0]?.action, explain(outage).causes[0]?.action);
+
+		await Promise.all([cluster.member(0).restart(), cluster.member(1).restart()]);
+		const back = withPoll(outage, await pollUntil(poller, '3/3 healthy'));
+		assert.deepEqual(
+			explain(back).risks.map(({ check }) => check),
+			[],
+		);
+		assert.deepEqual(explain(back).causes, []);
+	});
+
+	it('shows a new alarm', async () => {
+		await assert.rejects(async () => {
+			for (let count = 0; count < 50; count++) {
+				await cluster.etcdctl(['put', 'large', 'x'.repeat(100_000)]);
+			}
+		}, /space exceeded/);
+		assert.ok(checksOf(withPoll(healthy, await pollUntil(poller, 'writes fail'))).has('etcd/alarm-nospace'));
 	});
 });

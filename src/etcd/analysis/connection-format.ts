@@ -27,7 +27,7 @@ const options = {
 
 const defaults: StoredFields = { skipVerify: false, access: 'read-only', isProduction: false };
 
-type StoredConnection = Omit<Connection, 'through'>;
+type StoredConnection = Omit<Connection, 'through' | 'lastKnown'>;
 
 /** One entry of `connections.json` or of the setting. Each has its own version, so that the file stays a list. */
 export const connectionFormat: StoredFormat<StoredConnection> = {

@@ -5,14 +5,14 @@ import type { Finding, Location } from '../../model/finding.ts';
 export interface PageLinks {
 	/** Undefined for a file that cannot be opened. */
 	fileAt?(location: Location): string | undefined;
+	/** Where a finding without a file is shown. */
+	placeOf?(about: Finding | ExplainedCause): PageAction | undefined;
 	check?(id: string): string;
 	/** Actions for a finding or a cause, the most useful first, or those for all findings of a group. */
 	actionsOf?(about: Finding | ExplainedCause | ProblemGroup): readonly PageAction[];
 	/** Compares the report with an earlier one, by its time. */
 	compareWith?(takenAt: number): string;
 	readonly actions?: readonly PageAction[];
-	/** Updates the page while it is visible. */
-	readonly script?: { readonly src: string; readonly nonce: string };
 }
 
 export interface PageAction {

@@ -19,6 +19,7 @@ summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; pa
 
 .top { display: grid; grid-template-columns: auto 1fr; gap: 0 12px; border-bottom: 1px solid var(--line); padding-bottom: 12px; margin-bottom: 16px; } .top .actions { grid-column: 2; }
 .state { width: 30px; height: 30px; border: 2px solid; border-radius: 50%; text-align: center; line-height: 26px; font-weight: 700; }
+.old { --good: var(--dim); }
 .healthy .state { color: var(--good); } .error .state { color: var(--error); } .warning .state { color: var(--warning); } .unknown .state { color: var(--dim); }
 main { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); gap: 24px 28px; } aside { order: -1; container-type: inline-size; }
 @media (max-width: 860px) { main { display: flex; flex-direction: column; } main:not(.calm) aside { order: 1; } } @media (max-width: 500px) { body { padding: 10px; } .top .actions { grid-column: 1 / -1; } }

@@ -1,6 +1,6 @@
 import { languageTag, t } from '../../base/localize.ts';
-import { explain, type Explained } from '../../engine/explain.ts';
-import { headlineOf } from '../headline.ts';
+import { explain } from '../../engine/explain.ts';
+import { healthOf, type Health, type HealthLevel } from '../health.ts';
 import type { ReportedRun } from '../run.ts';
 import { summaryOf } from '../text.ts';
 import { actions, findingsSection } from './findings-section.ts';
@@ -11,30 +11,64 @@ import { latencySection } from './latency-section.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection } from './members-section.ts';
 import { pageStyle } from './page-style.ts';
-import { isMostlyUnknown } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/diagnose.ts';
 
 /** The report as one HTML file without scripts or external resources. */
 export function toHtml(run: ReportedRun, quorum: string): string {
 	return pageOf(run, {}, t('Created at {0} by Quorum {1}.', new Date(run.report.takenAt).toISOString(), quorum));
 }
 
-/** The HTML document. Its content security policy allows only inline styles, and the script that updates a live page. */
+/** What the editor adds to the page of a cluster. */
+export interface LiveView {
+	readonly key: string;
+	readonly name: string;
+	readonly health: Health;
+	/** Greys out what would be green. */
+	readonly isOld: boolean;
+	/** False if the run has only the findings of the live state. */
+	readonly isDiagnosed: boolean;
+	/** How current the page is. */
+	readonly status: string;
+	readonly notes: readonly string[];
+	/** Shown below the headline. */
+	readonly parts: readonly Html[];
+}
+
 export function pageOf(run: ReportedRun, links: PageLinks, footer?: string): string {
-	const name = nameOf(run);
-	const { script } = links;
+	const body = html`${bodyOf(run, links)} ${footer === undefined ? undefined : html`<footer>${footer}</footer>`}`;
+	return documentOf(nameOf(run), body);
+}
+
+/** Its content security policy allows only inline styles, and the script that updates a live page. */
+export function documentOf(
+	title: string,
+	body: Html,
+	script?: { readonly src: string; readonly nonce: string },
+): string {
 	const scripts = script ? `; script-src 'nonce-${script.nonce}'` : '';
 	const page = html`<head>
 			<meta charset="utf-8" />
 			<meta name="viewport" content="width=device-width, initial-scale=1" />
 			<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scripts}" />
-			<title>${name}</title>
+			<title>${title}</title>
 			${{ html: `<style>${pageStyle}</style>` }}
 		</head>
 		<body data-screen="cluster">
-			${bodyOf(run, links)} ${footer === undefined ? undefined : html`<footer>${footer}</footer>`}
+			<div id="page">${body}</div>
 			${script && html`<script nonce="${script.nonce}" src="${script.src}"></script>`}
 		</body>`;
 	return `<!DOCTYPE html>\n<html lang="${languageTag()}">\n${page.html}\n</html>\n`;
+}
+
+/** The content of a cluster's page in the editor. Without a run, nothing is known of the cluster yet. */
+export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live: LiveView): Html {
+	const about = [live.name, live.status, run && live.isDiagnosed ? summaryOf(run.report) : ''];
+	const notes = [...live.notes, ...(run?.report.notes ?? [])];
+	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
+		${headerOf(live.health, about, notes, links)}
+		<div>${live.parts.map(part => html`<div>${part}</div>`)}</div>
+		${run && mainOf(run, links, live.isDiagnosed)}
+	</div>`;
 }
 
 function nameOf({ report }: ReportedRun): string {
@@ -43,59 +77,45 @@ function nameOf({ report }: ReportedRun): string {
 
 function bodyOf(run: ReportedRun, links: PageLinks): Html {
 	const { report } = run;
+	return html`${headerOf(healthOf(report), [nameOf(run), summaryOf(report)], report.notes, links)}${mainOf(run, links, true)}`;
+}
+
+const signs: Readonly<Record<HealthLevel, string>> = { healthy: '✓', warning: '!', error: '✕', unknown: '?' };
+
+function headerOf(
+	{ level, sentence }: Health,
+	about: readonly string[],
+	notes: readonly string[],
+	links: PageLinks,
+): Html {
+	return html`<header class="top ${level}">
+		<span class="state" aria-hidden="true">${signs[level]}</span>
+		<div>
+			<h1 aria-live="polite">${sentence}</h1>
+			<p class="dim">${about.filter(part => part !== '').join(' · ')}</p>
+			${notes.map(note => html`<p class="note">${note}</p>`)}
+		</div>
+		${actions(links.actions)}
+	</header>`;
+}
+
+function mainOf(run: ReportedRun, links: PageLinks, isDiagnosed: boolean): Html {
+	const { report, facts } = run;
 	const explained = explain(report);
-	const { kind, sign } = lookOf(explained, report);
-	const headline = headlineOf(explained) ?? t('The state of the cluster is not known.');
-	return html`<header class="top ${kind}">
-			<span class="state" aria-hidden="true">${sign}</span>
-			<div>
-				<h1>${headline}</h1>
-				<p class="dim">${nameOf(run)} · ${summaryOf(report)}</p>
-				<div id="changes" role="status"></div>
-				${report.notes.map(note => html`<p class="note">${note}</p>`)}
-			</div>
-			${actions(links.actions)}
-		</header>
-		<main${explained.causes.length + explained.risks.length === 0 ? html` class="calm"` : undefined}>
-			<div>${findingsSection(report, explained, links)}</div>
-			<aside>
-				<div id="members">${membersPart(run)}</div>
-				${historySection(keptRunOf(report, run.facts), run.earlier, links)}
-			</aside>
-		</main>`;
+	const isCalm = explained.causes.length + explained.risks.length === 0;
+	const findings =
+		isDiagnosed || findingsOf(report).length > 0
+			? findingsSection(report, explained, links)
+			: html`<p>${t('Not diagnosed yet.')}</p>`;
+	return html`<main${isCalm ? html` class="calm"` : undefined}>
+		<div>${findings}</div>
+		<aside>
+			<div id="members">${membersPart(run)}</div>
+			${isDiagnosed ? historySection(keptRunOf(report, facts), run.earlier, links) : undefined}
+		</aside>
+	</main>`;
 }
 
-/** The part that changes while the page is visible. */
-export function membersPart({ report, facts }: Pick<ReportedRun, 'report' | 'facts'>): Html {
+function membersPart({ report, facts }: ReportedRun): Html {
 	return html`${report.members.length === 0 ? undefined : membersSection(report, facts)}${latencySection(facts)}`;
-}
-
-export function changesPart(changes: readonly string[], time: string): Html {
-	return changes.length === 0
-		? html`<p class="dim">${t('Members updated at {0}', time)}</p>`
-		: html`<p class="note">
-				<strong>${t('Changed since this report:')}</strong> ${changes.join(' ')}
-				${t('Diagnose again to see the cause.')}
-			</p>`;
-}
-
-/** Color and sign of the headline. Healthy only if reads work and nothing needs a fix. */
-function lookOf(
-	{ state, kubernetes, causes, risks, hygiene }: Explained,
-	report: ReportedRun['report'],
-): {
-	readonly kind: string;
-	readonly sign: string;
-} {
-	if (state?.reads === 'fail' || state?.writes === 'fail') {
-		return { kind: 'error', sign: '✕' };
-	}
-	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
-		return { kind: 'warning', sign: '!' };
-	}
-	return !report.crashed &&
-		!isMostlyUnknown(report) &&
-		(state?.reads === 'work' || (state === undefined && kubernetes?.isReady))
-		? { kind: 'healthy', sign: '✓' }
-		: { kind: 'unknown', sign: '?' };
 }

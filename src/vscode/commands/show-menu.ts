@@ -1,9 +1,10 @@
 import { commands, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { summaryInWords } from '../words-of.ts';
+import { stateInWords } from '../clusters/state-words.ts';
+import { asOf } from '../time.ts';
 
-/** The menu of the status bar: the reports of this window, then what can be done next. */
+/** The menu of the status bar: the clusters of this window, then what can be done next. */
 export default async function showMenu(app: App): Promise<unknown> {
 	const hasConnection = (await app.connections.all()).length > 0;
 	const item = (icon: string, label: string, command: string, ...args: readonly unknown[]) => ({
@@ -13,12 +14,14 @@ export default async function showMenu(app: App): Promise<unknown> {
 		args,
 	});
 	const items = [
-		...app.session.all().map(({ source, report }) => ({
-			...item('output', source.name, 'quorum.showReport', source.key),
-			description: summaryInWords(report),
-		})),
+		...app.clusters.states().flatMap(state => {
+			const source = state.shown?.source;
+			return source
+				? { ...item('output', source.name, 'quorum.showReport', source.key), description: stateInWords(state, asOf) }
+				: [];
+		}),
 		item('play', t('Diagnose etcd'), 'quorum.diagnoseEtcd'),
-		...(app.session.all().length > 0 ? [item('list-tree', t('Show Findings'), 'quorum.findings.focus')] : []),
+		...(app.clusters.runs().length > 0 ? [item('list-tree', t('Show Findings'), 'quorum.findings.focus')] : []),
 		...(hasConnection
 			? [
 					item('archive', t('Save Snapshot…'), 'quorum.saveSnapshot'),

@@ -15,7 +15,7 @@ import { toJson } from '../../../src/report/json.ts';
 import { toLintText } from '../../../src/report/lint-text.ts';
 import { toPrometheus } from '../../../src/report/prometheus.ts';
 import { toText } from '../../../src/report/text.ts';
-import { stateInWords } from '../../../src/vscode/words-of.ts';
+import { summaryInWords } from '../../../src/vscode/words-of.ts';
 import { factsOf, now } from '../../support/facts.ts';
 import { expectBugs } from '../../support/fail-on-bugs.ts';
 import { runInProcess } from '../../support/run-in-process.ts';
@@ -81,12 +81,7 @@ describe('A check or cause that throws', () => {
 
 	it('never reads as healthy', () => {
 		const [sound, report] = [reportOf([passing]), reportOf([passing, passing, broken])];
-		for (const render of [
-			toText,
-			toLintText,
-			(each: Report) => toJson(each, ''),
-			(each: Report) => stateInWords([sound, each]),
-		]) {
+		for (const render of [toText, toLintText, (each: Report) => toJson(each, ''), summaryInWords]) {
 			assert.match(render(sound), /no problems|are healthy/i);
 			assert.doesNotMatch(render(report), /no problems|are healthy/i);
 			assert.match(render(report), /bug/);

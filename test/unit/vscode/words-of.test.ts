@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import { stateInWords, summaryInWords } from '../../../src/vscode/words-of.ts';
+import { summaryInWords } from '../../../src/vscode/words-of.ts';
 import { each, silent, statusOf } from '../../support/facts.ts';
 import { runOf } from './run-of.ts';
 
 const refusals = [0, 1, 2].map(index => silent(index, 'etcd', 'The file does not tell it.', 'omitted'));
 const unseen = runOf({ key: 'unseen', facts: { statuses: refusals, memberLists: refusals } }).report;
-const healthy = runOf({ key: 'healthy' }).report;
 const full = runOf({
 	key: 'full',
 	facts: { statuses: each(i => statusOf(i, { quotaBytes: 100, dbSizeBytes: 99 })) },
@@ -14,7 +13,6 @@ const full = runOf({
 describe('The summary of a report', () => {
 	it('never says healthy if no member responded', () => {
 		assert.match(summaryInWords(unseen), /member.*checks unknown/);
-		assert.match(stateInWords([healthy, unseen]), /unseen.*member/);
 	});
 
 	it('includes unknown results', () => {
@@ -25,10 +23,5 @@ describe('The summary of a report', () => {
 		};
 		const count = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
 		assert.match(summaryInWords(report), new RegExp(`errors?.*, ${count} checks unknown$`));
-	});
-
-	it('counts by severity over all reports, and is empty without any', () => {
-		assert.match(stateInWords([full, healthy]), /^\d+ errors?/);
-		assert.equal(stateInWords([]), '');
 	});
 });

@@ -1,0 +1,136 @@
+import { t } from '../../base/localize.ts';
+import { findingsOf, type CheckVerdict, type Report } from '../../engine/diagnose.ts';
+import type { FoundCause } from '../../model/cause.ts';
+import { findingKey, type Finding, type Verdict } from '../../model/finding.ts';
+import type { MemberSummary } from '../../model/members.ts';
+
+/** How long the headline repeats what only a diagnosis observes, such as writes. */
+const diagnosedStateMs = 30_000;
+
+/** The checks that the few facts of a poll decide: who responds, leader, quorum and alarms. */
+export const liveChecks: readonly string[] = [
+	'etcd/alarm-corrupt',
+	'etcd/alarm-nospace',
+	'etcd/authentication-required',
+	'etcd/cluster-ids-differ',
+	'etcd/health-failing',
+	'etcd/leader-disagreement',
+	'etcd/member-lists-differ',
+	'etcd/member-not-started',
+	'etcd/member-unreachable',
+	'etcd/no-leader',
+	'etcd/not-etcd',
+	'etcd/quorum-at-risk',
+	'etcd/quorum-lost',
+	'etcd/read-fails',
+	'etcd/tls-refused',
+	'kubernetes/api-server-loses-etcd',
+	'kubernetes/api-server-not-ready',
+	'kubernetes/control-plane-pod-crashing',
+];
+
+/**
+ * A diagnosis as it stands after a later poll. The poll decides the members, the state and its checks. Other findings stay,
+ * unless they followed from a cause that has ended.
+ */
+export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenAt): Report {
+	const isEtcdSame = poll.members.length === 0 || attendanceOf(diagnosis) === attendanceOf(poll);
+	const isSameAttendance = isEtcdSame && isApiSame(diagnosis, poll);
+	const polled = new Map(poll.verdicts.map(({ check, verdict }) => [check, verdict]));
+	const current = diagnosis.verdicts.map(({ check, verdict }) => ({
+		check,
+		verdict: currentVerdict(verdict, polled.get(check), isSameAttendance),
+	}));
+	const standing = new Set(findingsOf({ verdicts: current }).map(findingKey));
+	const gone = except(findingsOf(diagnosis).map(findingKey), standing);
+	const hasEnded = ({ explains }: FoundCause) => explains.some(key => gone.has(key));
+	const causes = (diagnosis.causes ?? []).filter(cause => !hasEnded(cause));
+	const symptoms = except(explainedBy((diagnosis.causes ?? []).filter(hasEnded)), explainedBy(causes));
+	const verdicts = current.map(each => (isDecided(polled.get(each.check)) ? each : without(each, symptoms)));
+	const isSame = verdicts.every(({ verdict }, index) => verdict === diagnosis.verdicts[index]?.verdict);
+	const { state: _, kubernetes: __, ...lasting } = diagnosis;
+	if (isSame && isSameAttendance) {
+		const isRecent = polledAt - diagnosis.takenAt < diagnosedStateMs;
+		const isConfirmed = poll.members.length === 0 && isDecided(polled.get('etcd/health-failing'));
+		const state = isRecent || isConfirmed ? diagnosis.state : poll.state;
+		const members = poll.members.length === 0 ? diagnosis.members : currentMembers(diagnosis, poll);
+		return {
+			...lasting,
+			members,
+			...(state && { state }),
+			...(diagnosis.kubernetes && { kubernetes: diagnosis.kubernetes }),
+		};
+	}
+	const kubernetes = isApiSame(diagnosis, poll) ? diagnosis.kubernetes : poll.kubernetes;
+	return {
+		...lasting,
+		takenAt: Math.max(poll.takenAt, diagnosis.takenAt),
+		members: currentMembers(diagnosis, poll),
+		verdicts,
+		causes: [...causes, ...(poll.causes ?? [])],
+		votes: poll.members.length > 0 ? (poll.votes ?? []) : (diagnosis.votes ?? []),
+		changes: [],
+		...(poll.state && { state: poll.state }),
+		...(kubernetes && { kubernetes }),
+	};
+}
+
+function isApiSame(diagnosis: Report, poll: Report): boolean {
+	return diagnosis.kubernetes?.isReady === poll.kubernetes?.isReady;
+}
+
+/** Who responds and in which role. */
+function attendanceOf({ members, state }: Report): string {
+	const each = members.map(({ id, role, reachable, isLeaderless }) => [id, role, reachable, isLeaderless].join());
+	return JSON.stringify([each.sort(), state?.reads]);
+}
+
+/** The same findings keep the words of the diagnosis, which its causes refer to. */
+function currentVerdict(before: Verdict, now: Verdict | undefined, isSameAttendance: boolean): Verdict {
+	if (now === undefined || !isDecided(now)) {
+		return now && before.kind === 'passed' && !isSameAttendance ? now : before;
+	}
+	if (before.kind !== 'failed' || now.kind !== 'failed') {
+		return before.kind === 'failed' || now.kind === 'failed' ? now : before;
+	}
+	const isAboutMembers = now.findings.every(({ subject }) => subject.kind === 'member');
+	const isSame = subjectsOf(before.findings) === subjectsOf(now.findings) && (isAboutMembers || isSameAttendance);
+	return isSame ? before : now;
+}
+
+function isDecided(verdict: Verdict | undefined): boolean {
+	return verdict?.kind === 'passed' || verdict?.kind === 'failed';
+}
+
+function subjectsOf(findings: readonly Finding[]): string {
+	return findings
+		.map(({ subject }) => (subject.kind === 'member' ? subject.endpoint : JSON.stringify(subject)))
+		.sort()
+		.join();
+}
+
+function explainedBy(causes: readonly FoundCause[]): Set<string> {
+	return new Set(causes.flatMap(({ explains }) => explains));
+}
+
+function except(keys: Iterable<string>, others: ReadonlySet<string>): Set<string> {
+	return new Set([...keys].filter(key => !others.has(key)));
+}
+
+function without(judged: CheckVerdict, keys: ReadonlySet<string>): CheckVerdict {
+	const { check, verdict } = judged;
+	if (verdict.kind !== 'failed' || !verdict.findings.some(finding => keys.has(findingKey(finding)))) {
+		return judged;
+	}
+	const findings = verdict.findings.filter(finding => !keys.has(findingKey(finding)));
+	const reason = t('The cluster has changed since the diagnosis.');
+	return { check, verdict: findings.length > 0 ? { ...verdict, findings } : { kind: 'unknown', missing: [], reason } };
+}
+
+/** Before etcd 3.6, the quota is only in the metrics, which a poll does not read. */
+function currentMembers(diagnosis: Report, poll: Report): MemberSummary[] {
+	return poll.members.map(member => {
+		const quotaBytes = member.quotaBytes ?? diagnosis.members.find(({ id }) => id === member.id)?.quotaBytes;
+		return quotaBytes === undefined || !member.reachable ? member : { ...member, quotaBytes };
+	});
+}

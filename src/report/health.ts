@@ -1,0 +1,62 @@
+import { t } from '../base/localize.ts';
+import { findingsOf, isMostlyUnknown, type Report } from '../engine/diagnose.ts';
+import { explain, type Explained } from '../engine/explain.ts';
+import { headlineOf } from './headline.ts';
+
+export type HealthLevel = 'healthy' | 'warning' | 'error' | 'unknown';
+
+/** The state of a cluster as every view shows it. */
+export interface Health {
+	readonly level: HealthLevel;
+	/** A few words for a row or the status bar, such as "3/3 healthy". */
+	readonly short: string;
+	readonly sentence: string;
+}
+
+export function healthOf(report: Report): Health {
+	const explained = explain(report);
+	const level = levelOf(explained, report);
+	return {
+		level,
+		short: shortOf(explained, report, level),
+		sentence: headlineOf(explained) ?? t('The state of the cluster is not known.'),
+	};
+}
+
+/** Healthy only if reads work and nothing needs a fix. */
+function levelOf({ state, kubernetes, causes, risks, hygiene }: Explained, report: Report): HealthLevel {
+	const isDown = kubernetes?.isReady === false || causes.some(({ impact }) => impact === 'outage');
+	if (state?.reads === 'fail' || state?.writes === 'fail' || isDown) {
+		return 'error';
+	}
+	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
+		return 'warning';
+	}
+	const works = state?.reads === 'work' || (state === undefined && kubernetes?.isReady === true);
+	return works && !report.crashed && !isMostlyUnknown(report) ? 'healthy' : 'unknown';
+}
+
+function shortOf({ state, kubernetes }: Explained, report: Report, level: HealthLevel): string {
+	const { members } = report;
+	const responding = members.filter(({ reachable }) => reachable).length;
+	if (findingsOf(report).some(({ check }) => check === 'etcd/quorum-lost')) {
+		return t('no quorum, {0}/{1} respond', responding, members.length);
+	}
+	if (state?.reads === 'fail' && responding > 0) {
+		return t('reads fail, {0}/{1} respond', responding, members.length);
+	}
+	if (kubernetes?.isReady === false) {
+		const isSilent = report.causes?.some(({ cause }) => cause === 'kubernetes/api-server-silent');
+		return isSilent ? t('API server does not respond') : t('API server not ready');
+	}
+	if (state?.reads === 'work') {
+		return state.writes === 'fail' ? t('writes fail') : t('{0}/{1} healthy', state.healthy, state.members);
+	}
+	if (kubernetes) {
+		return t('API server ready');
+	}
+	if (members.length > 0) {
+		return responding === 0 ? t('no member responds') : t('{0}/{1} respond', responding, members.length);
+	}
+	return level === 'error' ? t('no response') : t('state unknown');
+}

@@ -1,0 +1,99 @@
+import { t } from '../base/localize.ts';
+import type { Location } from '../model/finding.ts';
+import type { Html } from '../report/page/html.ts';
+import type { PageAction, PageLinks } from '../report/page/links.ts';
+import { liveBodyOf } from '../report/page/page.ts';
+import type { App } from './app.ts';
+import { commandLink, pageCommands as commands } from './cluster-page.ts';
+import type { Cluster, ClusterState } from './clusters/cluster.ts';
+import { actionsOf } from './finding-actions.ts';
+import type { SessionRun } from './session.ts';
+import { dayAndTime } from './time.ts';
+
+export { documentOf } from '../report/page/page.ts';
+
+/** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
+export function bodyOf(app: App, key: string, cluster: Cluster | undefined, parts: readonly Html[]): Html {
+	const state = app.clusters.stateOf(key);
+	const { shown, health, diagnosis } = state;
+	const links = { ...(shown && linksOf(shown)), actions: cluster ? clusterActions(app, cluster, state) : [] };
+	const isOld = !health.isLive;
+	const sentence =
+		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
+	return liveBodyOf(shown && { ...shown, facts: state.facts, checks: [] }, links, {
+		key,
+		name: cluster?.name ?? shown?.source.name ?? '',
+		health: { ...health, sentence },
+		isOld,
+		isDiagnosed: diagnosis !== undefined,
+		status: statusOf(state),
+		notes: notesOf(state, cluster),
+		parts,
+	});
+}
+
+function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterState): string {
+	const live = isConnecting ? t('connecting…') : health.isLive ? t('live') : '';
+	const diagnosed = diagnosis ? t('diagnosed at {0}', dayAndTime(diagnosis.report.takenAt)) : '';
+	return [live, isDiagnosing ? t('diagnosing…') : diagnosed].filter(part => part !== '').join(' · ');
+}
+
+function notesOf({ shown, diagnosis, problem }: ClusterState, cluster: Cluster | undefined): string[] {
+	const notes: string[] = [];
+	if (!cluster) {
+		notes.push(t('This cluster is no longer in the list.'));
+	}
+	if (shown && problem !== undefined) {
+		notes.push(problem);
+	}
+	if (diagnosis && shown && shown.report.takenAt > diagnosis.report.takenAt) {
+		notes.push(t('The cluster has changed since the diagnosis.'));
+	}
+	return notes;
+}
+
+function clusterActions(app: App, { key, access }: Cluster, state: ClusterState): PageAction[] {
+	const action = (label: string, command: string, isMain = false) => ({
+		label,
+		href: commandLink(command, key),
+		isMain,
+	});
+	const actions: PageAction[] = [];
+	if (access.kind !== 'report') {
+		actions.push(action(state.diagnosis ? t('Diagnose Again') : t('Diagnose etcd'), commands.diagnose, true));
+	}
+	if (['connection', 'context'].includes(access.kind) && (!state.isConnected || state.problem !== undefined)) {
+		actions.push(action(t('Connect'), commands.connect));
+	}
+	if (access.kind === 'connection') {
+		actions.push(action(t('Run Maintenance…'), commands.maintain));
+	}
+	if (app.session.previous(key)) {
+		actions.push(action(t('Compare with Previous'), commands.compare));
+	}
+	if (state.diagnosis) {
+		actions.push(action(t('Export Report…'), commands.export));
+	}
+	return actions;
+}
+
+function linksOf(run: SessionRun): PageLinks {
+	return {
+		check: id => commandLink(commands.check, id),
+		fileAt: location => fileLink(run, location),
+		actionsOf: about =>
+			actionsOf(run, about).map(({ title, command, args, isMain = false }) => ({
+				label: title,
+				href: commandLink(command, ...args),
+				isMain,
+			})),
+		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
+	};
+}
+
+function fileLink({ files }: SessionRun, { file, line, column, endLine, endColumn }: Location): string | undefined {
+	const uri = files.get(file);
+	return uri === undefined
+		? undefined
+		: commandLink(commands.show, uri, line - 1, column - 1, endLine - 1, endColumn - 1);
+}

@@ -1,0 +1,298 @@
+import type { Run } from '../../app/diagnose.ts';
+import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { findingKey } from '../../model/finding.ts';
+import type { App } from '../app.ts';
+import { readRunSettings } from '../settings.ts';
+import { renamed, type SessionRun } from '../session.ts';
+import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
+import { appearanceOf, clusterStateOf, mergedFacts, nothingKnown, type Knowledge } from './cluster-state.ts';
+import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
+
+/** State that was not seen again for this long is old. */
+const liveMs = 10_000;
+
+export interface ModelListener {
+	onChange(key: string): void;
+	onForget(key: string): void;
+}
+
+/** One cluster: its identity, live state and last diagnosis. It polls while it is connected and a view shows it. */
+export class ClusterModel {
+	readonly #app: App;
+	readonly #listener: ModelListener;
+	#key: string;
+	#cluster: Cluster | undefined;
+	#knowledge = nothingKnown;
+	#state = clusterStateOf(nothingKnown);
+	#appearance = appearanceOf(this.#state);
+	#isListed = false;
+	#views = 0;
+	#polling: AbortController | undefined;
+	#aging: NodeJS.Timeout | undefined;
+	#restored: Promise<void> | undefined;
+	#restoredAt: number | undefined;
+	/** Reads and writes of the store, in order. */
+	#storing: Promise<void> = Promise.resolve();
+
+	constructor(app: App, key: string, listener: ModelListener) {
+		this.#app = app;
+		this.#key = key;
+		this.#listener = listener;
+	}
+
+	get state(): ClusterState {
+		return this.#state;
+	}
+
+	get known(): KnownMembers | undefined {
+		return this.#knowledge.known;
+	}
+
+	get cluster(): Cluster | undefined {
+		return this.#cluster;
+	}
+
+	/** Sets how the cluster is reached now. Resolves when what an earlier window stored is loaded. */
+	bind(cluster: Cluster): Promise<void> {
+		const before = this.#cluster;
+		if (before && targetOf(before) !== targetOf(cluster)) {
+			this.forget();
+		}
+		this.#cluster = cluster;
+		this.#isListed = true;
+		if (before && settingsOf(before) !== settingsOf(cluster)) {
+			this.#stopPolling();
+		}
+		this.#restored ??= this.#withStore(store => this.#restore(store, cluster));
+		this.#updatePolling();
+		return this.#restored;
+	}
+
+	/** The cluster is no longer listed, as after a change of the kubeconfig. What is known stays. */
+	unbind(): void {
+		this.#isListed = false;
+		this.#updatePolling();
+	}
+
+	/** Takes the latest diagnosis from the session. */
+	followSession(): void {
+		const { session } = this.#app;
+		const [before, diagnosis] = [this.#knowledge.diagnosis, session.latest(this.#key)];
+		const isNew =
+			diagnosis !== undefined && ![before?.report.takenAt, this.#restoredAt].includes(diagnosis.report.takenAt);
+		this.#knowledge = { ...this.#knowledge, diagnosis, isDiagnosing: session.isRunning(this.#key) };
+		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
+			this.#markSeen(diagnosis.report);
+			this.#storeRun('diagnosis', diagnosis);
+			// The diagnosis can have got a password or a way to etcd that the poll lacks.
+			this.connect();
+		}
+		this.#publish({}, diagnosis !== before);
+	}
+
+	/** Allows polls, and starts the next one now. */
+	connect(): void {
+		this.#stopPolling();
+		this.#knowledge = { ...this.#knowledge, isConnected: true, problem: undefined };
+		this.#updatePolling();
+	}
+
+	disconnect(): void {
+		this.#knowledge = { ...this.#knowledge, isConnected: false, isLive: false, problem: undefined };
+		this.#updatePolling();
+	}
+
+	/** Counts a visible view, until the returned function is called. */
+	addView(): () => void {
+		let isCounted = true;
+		this.#views++;
+		this.#updatePolling();
+		return () => {
+			this.#views -= Number(isCounted);
+			isCounted = false;
+			this.#updatePolling();
+		};
+	}
+
+	async rename(cluster: Cluster): Promise<void> {
+		const { poll, diagnosis } = this.#knowledge;
+		this.#stopPolling();
+		const moved = this.#withStore(async store => store.moveTo(await openStore(this.#app, cluster)));
+		this.#key = cluster.key;
+		this.#isListed = true;
+		this.#cluster = cluster;
+		this.#knowledge = {
+			...this.#knowledge,
+			poll: poll && renamed(poll, cluster),
+			diagnosis: diagnosis && renamed(diagnosis, cluster),
+		};
+		this.#publish({}, true);
+		this.#updatePolling();
+		await moved;
+	}
+
+	/** Drops all that is known, also on disk. */
+	forget(): void {
+		this.#stopPolling();
+		void this.#withStore(store => store.remove());
+		this.#cluster = undefined;
+		this.#restored = undefined;
+		this.#publish(nothingKnown, true);
+		this.#app.session.forget(this.#key);
+		this.#listener.onForget(this.#key);
+	}
+
+	dispose(): void {
+		this.#stopPolling();
+		clearTimeout(this.#aging);
+	}
+
+	#updatePolling(): void {
+		const cluster = this.#isListed ? this.#cluster : undefined;
+		const { isConnected, isLive } = this.#knowledge;
+		if (!isConnected || this.#views === 0 || !cluster || targetOf(cluster) === undefined) {
+			this.#stopPolling();
+		} else if (!this.#polling) {
+			this.#polling = new AbortController();
+			this.#knowledge = { ...this.#knowledge, isConnecting: !isLive };
+			this.#poll(cluster, this.#polling.signal).catch(error => this.#app.log.bug(error));
+		}
+		this.#publish({});
+	}
+
+	#stopPolling(): void {
+		this.#polling?.abort();
+		this.#polling = undefined;
+		this.#knowledge = { ...this.#knowledge, isConnecting: false };
+	}
+
+	async #poll(cluster: Cluster, signal: AbortSignal): Promise<void> {
+		const [{ keepPolling }] = await Promise.all([import('./polling.ts'), this.#restored]);
+		const listener = {
+			wantsEarly: () => !this.#knowledge.isLive,
+			onPoll: (run: Run) => this.#takePoll(cluster, run, signal),
+			onProblem: (problem: string) => this.#publish({ problem, isLive: false, isConnecting: false }),
+		};
+		await keepPolling(this.#app, cluster, listener, signal);
+	}
+
+	async #takePoll(cluster: Cluster, run: Run, signal: AbortSignal): Promise<void> {
+		const before = this.#knowledge.poll;
+		const isSame = before !== undefined && situationOf(before.judged) === situationOf(run.report);
+		const poll = isSame ? refreshed(before, run) : await this.#place(cluster, run);
+		if (signal.aborted) {
+			return;
+		}
+		this.#markSeen(run.report);
+		this.#publish({ poll, polledAt: Date.now(), isConnecting: false, problem: undefined });
+		if (!isSame) {
+			this.#storeRun('poll', poll);
+		}
+	}
+
+	/** The diagnosis knows more of the cluster than a poll, which helps to find its files. */
+	async #place(cluster: Cluster, run: Run): Promise<SessionRun> {
+		const { placeRun } = await import('./place-run.ts');
+		const facts = mergedFacts(this.#knowledge.diagnosis?.collected.facts ?? {}, run.collected.facts);
+		const placed = await placeRun(this.#app, cluster, { ...run, collected: { ...run.collected, facts } });
+		return { ...placed, collected: run.collected };
+	}
+
+	#markSeen({ cluster: { id: clusterId }, members: all }: Report): void {
+		clearTimeout(this.#aging);
+		this.#aging = setTimeout(() => this.#publish({ isLive: false }), liveMs);
+		const members = all
+			.filter(({ id, endpoint }) => id && endpoint)
+			.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
+		const known = clusterId === '' ? this.#knowledge.known : { clusterId, members };
+		if (known && JSON.stringify(known) !== JSON.stringify(this.#knowledge.known) && keepsRuns()) {
+			void this.#withStore(store => store.writeMembers(known));
+		}
+		this.#knowledge = { ...this.#knowledge, isLive: true, known };
+	}
+
+	#storeRun(kind: RunKind, run: SessionRun): void {
+		if (keepsRuns()) {
+			void this.#withStore(store => store.writeRun(kind, run, this.#app.version, run.source.skipVerify));
+		}
+	}
+
+	async #restore(store: ClusterStore, cluster: Cluster): Promise<void> {
+		const [known, diagnosed, polled] = await Promise.all([
+			store.readMembers(),
+			store.readRun('diagnosis'),
+			store.readRun('poll'),
+		]);
+		this.#knowledge = { ...this.#knowledge, known: this.#knowledge.known ?? known };
+		if (!diagnosed && !polled) {
+			return;
+		}
+		const [judge, { placeRun }] = await Promise.all([import('./restore.ts'), import('./place-run.ts')]);
+		const source = { ...sourceOf(cluster), skipVerify: diagnosed?.connection.skipVerify ?? false };
+		const diagnosis =
+			diagnosed && (await placeRun(this.#app, cluster, await judge.judgeStoredDiagnosis(cluster, diagnosed)));
+		const poll = polled && (await this.#place(cluster, await judge.judgeStoredPoll(cluster, polled)));
+		if (this.#cluster?.key !== cluster.key || targetOf(this.#cluster) !== targetOf(cluster)) {
+			return;
+		}
+		if (poll && !this.#knowledge.poll) {
+			this.#knowledge = { ...this.#knowledge, poll, polledAt: poll.report.takenAt };
+		}
+		if (diagnosis && !this.#app.session.latest(cluster.key)) {
+			this.#restoredAt = diagnosis.report.takenAt;
+			this.#app.session.add({ ...diagnosis, source });
+		}
+		this.#publish({});
+	}
+
+	/** A failure is logged: the cluster can be shown without its store. */
+	#withStore(work: (store: ClusterStore) => Promise<void>): Promise<void> {
+		const cluster = this.#cluster;
+		if (cluster && targetOf(cluster) !== undefined) {
+			this.#storing = this.#storing
+				.then(async () => work(await openStore(this.#app, cluster)))
+				.catch(error => this.#app.log.failure(error));
+		}
+		return this.#storing;
+	}
+
+	#publish(change: Partial<Knowledge>, isForced = false): void {
+		this.#knowledge = { ...this.#knowledge, ...change };
+		const state = clusterStateOf(this.#knowledge);
+		const appearance = appearanceOf(state);
+		if (isForced || appearance !== this.#appearance) {
+			this.#state = state;
+			this.#appearance = appearance;
+			this.#listener.onChange(this.#key);
+		}
+	}
+}
+
+async function openStore({ storageUri }: App, cluster: Cluster): Promise<ClusterStore> {
+	const { ClusterStore } = await import('./cluster-store.ts');
+	return new ClusterStore(storageUri.fsPath, cluster.key, targetOf(cluster) ?? '');
+}
+
+function keepsRuns(): boolean {
+	return (readRunSettings().keepRuns ?? 0) > 0;
+}
+
+function settingsOf({ access }: Cluster): string {
+	return access.kind === 'connection' ? JSON.stringify(access.saved) : '';
+}
+
+function situationOf(report: Report): string {
+	const members = report.members.map(({ id, role, reachable }) => [id, role, reachable]);
+	return JSON.stringify([
+		report.cluster.id,
+		members,
+		report.state,
+		report.kubernetes,
+		findingsOf(report).map(findingKey),
+	]);
+}
+
+/** Keeps the places of the findings, and the time since when they hold. */
+function refreshed(before: SessionRun, { collected, report: { members } }: Run): SessionRun {
+	return { ...before, collected, report: { ...before.report, members }, judged: { ...before.judged, members } };
+}

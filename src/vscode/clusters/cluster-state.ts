@@ -1,0 +1,119 @@
+import { withPoll } from '../../app/live/with-poll.ts';
+import { formatBytes } from '../../base/bytes.ts';
+import { t } from '../../base/localize.ts';
+import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
+import type { Facts } from '../../model/facts.ts';
+import { findingKey } from '../../model/finding.ts';
+import { sameUrl } from '../../model/members.ts';
+import { healthOf } from '../../report/health.ts';
+import type { SessionRun } from '../session.ts';
+import type { ClusterHealth, ClusterState } from './cluster.ts';
+import type { KnownMembers } from './cluster-store.ts';
+
+/** All that is known of a cluster. */
+export interface Knowledge extends Pick<
+	ClusterState,
+	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
+> {
+	/** The latest poll; its time is that of the first poll with the same findings. */
+	readonly poll: SessionRun | undefined;
+	readonly polledAt: number;
+	readonly known: KnownMembers | undefined;
+	readonly isLive: boolean;
+}
+
+export const nothingKnown: Knowledge = {
+	diagnosis: undefined,
+	poll: undefined,
+	polledAt: 0,
+	known: undefined,
+	isLive: false,
+	isDiagnosing: false,
+	isConnected: false,
+	isConnecting: false,
+	problem: undefined,
+};
+
+export function clusterStateOf(knowledge: Knowledge): ClusterState {
+	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem } = knowledge;
+	const poll = polledAt >= (knowledge.diagnosis?.report.takenAt ?? 0) ? knowledge.poll : undefined;
+	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll) ? undefined : knowledge.diagnosis;
+	const merged = diagnosis && poll ? mergedRun(diagnosis, poll, polledAt) : (diagnosis ?? poll);
+	const shown = merged && withKnownNames(merged, known);
+	return {
+		health: clusterHealthOf(shown?.report, poll ? polledAt : shown?.report.takenAt, knowledge),
+		id: [shown?.report.cluster.id, poll?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
+		members: shown?.report.members ?? [],
+		facts: shown?.collected.facts ?? {},
+		diagnosis,
+		run: shown && (diagnosis || findingsOf(shown.report).length > 0) ? shown : undefined,
+		shown,
+		isDiagnosing,
+		isConnected,
+		isConnecting,
+		problem,
+	};
+}
+
+/** Equal for two states that look the same, so that views are not rebuilt at each poll. */
+export function appearanceOf({ health, members, shown, facts, ...state }: ClusterState): string {
+	const sizes = (...bytes: readonly (number | undefined)[]) => bytes.map(each => formatBytes(each ?? 0));
+	return JSON.stringify([
+		{ ...health, at: health.isLive ? 0 : health.at },
+		members.map(({ dbSizeBytes, dbSizeInUseBytes, ...member }) => [member, sizes(dbSizeBytes, dbSizeInUseBytes)]),
+		shown && findingsOf(shown.report).map(finding => [findingKey(finding), finding.location]),
+		controlPlanePods(facts.pods?.objects ?? []).map(({ metadata, status }) => [metadata.name, status]),
+		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem],
+	]);
+}
+
+function clusterHealthOf(report: Report | undefined, at: number | undefined, knowledge: Knowledge): ClusterHealth {
+	const { isLive, problem } = knowledge;
+	if (!report) {
+		const short = problem === undefined ? '' : t('cannot connect');
+		const sentence = problem ?? t('The state of the cluster is not known.');
+		return { level: 'unknown', short, sentence, at, isLive: false };
+	}
+	const health = healthOf(report);
+	return { ...health, level: health.level === 'healthy' && !isLive ? 'unknown' : health.level, at, isLive };
+}
+
+/** An address can lead to another cluster later, as through a tunnel. */
+function isOfOtherCluster(diagnosis: SessionRun | undefined, poll: SessionRun | undefined): boolean {
+	const [before, now] = [diagnosis?.report.cluster.id, poll?.report.cluster.id];
+	return Boolean(before && now && before !== now);
+}
+
+function mergedRun(diagnosis: SessionRun, poll: SessionRun, polledAt: number): SessionRun {
+	return {
+		...diagnosis,
+		report: withPoll(diagnosis.report, poll.report, polledAt),
+		judged: withPoll(diagnosis.judged, poll.judged, polledAt),
+		collected: { ...diagnosis.collected, facts: mergedFacts(diagnosis.collected.facts, poll.collected.facts) },
+		files: new Map([...diagnosis.files, ...poll.files]),
+	};
+}
+
+/** A poll reads only the pods of the control plane. */
+export function mergedFacts(diagnosed: Partial<Facts>, polled: Partial<Facts>): Partial<Facts> {
+	const facts = { ...diagnosed, ...polled };
+	if (diagnosed.pods && polled.pods) {
+		const replaced = new Set(controlPlanePods(diagnosed.pods.objects));
+		const others = diagnosed.pods.objects.filter(pod => !replaced.has(pod));
+		facts.pods = { ...polled.pods, objects: [...others, ...polled.pods.objects] };
+	}
+	return facts;
+}
+
+/** If no member responds, there is no member list with their names. */
+function withKnownNames(run: SessionRun, known: KnownMembers | undefined): SessionRun {
+	if (!known || run.report.members.every(({ id }) => id !== '')) {
+		return run;
+	}
+	const members = run.report.members.map(member => {
+		const former = member.id === '' && known.members.find(({ endpoint }) => sameUrl(endpoint, member.endpoint));
+		return former ? { ...member, id: former.id, name: former.name } : member;
+	});
+	return { ...run, report: { ...run.report, members } };
+}

@@ -1,0 +1,73 @@
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
+import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { MemberSummary } from '../../model/members.ts';
+import type { Health } from '../../report/health.ts';
+import type { SavedConnection } from '../connection/saved-connection.ts';
+import type { SessionRun, Source } from '../session.ts';
+
+/** How a cluster is reached. */
+export type ClusterAccess =
+	| { readonly kind: 'connection'; readonly saved: SavedConnection }
+	| { readonly kind: 'context'; readonly entry: ContextEntry }
+	| { readonly kind: 'backup'; readonly backup: BackupCluster }
+	| { readonly kind: 'report'; readonly source: Source };
+
+export interface Cluster {
+	readonly key: string;
+	readonly name: string;
+	readonly access: ClusterAccess;
+}
+
+/** If `isLive` is false, `level` is never `healthy`. `short` is empty if nothing is known, and never has the age. */
+export interface ClusterHealth extends Health {
+	/** When the state was last seen, in milliseconds since 1970. */
+	readonly at: number | undefined;
+	/** Whether it was seen within the last seconds. */
+	readonly isLive: boolean;
+}
+
+/** All that the views show of a cluster. The same object is returned until something changes. */
+export interface ClusterState {
+	readonly health: ClusterHealth;
+	/** The ID of the etcd cluster; empty until a member has responded. */
+	readonly id: string;
+	readonly members: readonly MemberSummary[];
+	readonly facts: Partial<Facts>;
+	/** The last diagnosis as it was made. */
+	readonly diagnosis: SessionRun | undefined;
+	/** The last diagnosis with the live state. Without a diagnosis, only if the live state has findings. */
+	readonly run: SessionRun | undefined;
+	/** `run`, or else the live state. */
+	readonly shown: SessionRun | undefined;
+	readonly isDiagnosing: boolean;
+	/** Whether the user has asked to connect in this window. */
+	readonly isConnected: boolean;
+	/** Whether the first response is pending. */
+	readonly isConnecting: boolean;
+	/** Why the cluster cannot be asked, such as an unreadable certificate. */
+	readonly problem: string | undefined;
+}
+
+export function sourceOf({ key, name, access }: Cluster): Source {
+	switch (access.kind) {
+		case 'connection':
+			return { key, name, kind: 'connection', skipVerify: access.saved.connection.skipVerify ?? false };
+		case 'report':
+			return access.source;
+		default:
+			return { key, name, kind: 'kubernetes', skipVerify: false };
+	}
+}
+
+/** Where the requests go. What is known of a cluster holds only while this is the same. Undefined for a file. */
+export function targetOf({ access }: Cluster): string | undefined {
+	switch (access.kind) {
+		case 'connection':
+			return JSON.stringify([access.saved.connection.endpoints.toSorted(), access.saved.connection.discoverySrv]);
+		case 'context':
+			return JSON.stringify([access.entry.server]);
+		default:
+			return undefined;
+	}
+}
