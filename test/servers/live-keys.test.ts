@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { run } from '../../scripts/setup/exec.mjs';
@@ -88,6 +90,64 @@ describe('The keys of a running cluster', function () {
 		await keys.watch('/a', false, host, new AbortController().signal);
 		await sleep(timeoutMs + 500);
 		assert.deepEqual(states, []);
+	});
+
+	it('are watched without a gap or repetition if the connection is lost again while the watch catches up', async () => {
+		cluster = await startCluster({ size: 1 });
+		const member = cluster.member(0);
+		const port = Number(new URL(member.clientUrl).port);
+		const sockets = new Set<Socket>();
+		let isOpen = true;
+		const cut = () => sockets.forEach(socket => socket.destroy());
+		const proxy = createServer(near => {
+			const far = connect(port, '127.0.0.1');
+			[near, far].forEach(socket => sockets.add(socket.on('error', cut)));
+			return isOpen ? near.pipe(far).pipe(near) : cut();
+		}).unref();
+		await once(proxy.listen(0, '127.0.0.1'), 'listening');
+		const endpoints = [`http://127.0.0.1:${(proxy.address() as AddressInfo).port}`];
+		keys = await LiveKeys.open({ name: '', endpoints }, {}, 20_000);
+		const seen: string[] = [];
+		let cuts = 1;
+		const host = {
+			onChange: ({ changes }: LiveChange) => seen.push(String(changes[0]?.after)),
+			onState(problem: string | undefined) {
+				seen.push(problem?.replace(/\..*/s, '') ?? 'connected');
+				// etcd confirms a watch at once, and sends older changes up to 100 ms later.
+				if (problem === undefined && cuts-- > 0) cut();
+			},
+			onEnd: assert.fail,
+		};
+		const duringOutage = async (...commands: string[][]) => {
+			isOpen = false;
+			cut();
+			for (const command of commands) await cluster?.etcdctl(command);
+			isOpen = true;
+		};
+		await keys.watch('/a', false, host, new AbortController().signal);
+		await duringOutage(['put', '/a', '1'], ['put', '/a', '2']);
+		await until('the second connection', () => seen.filter(each => each === 'connected').length === 2, 60_000);
+		await cluster.etcdctl(['put', '/a', '3']);
+		await until('the last change', () => seen.includes('3'), 60_000);
+		const isChange = (each: string) => /^\d$/.test(each);
+		assert.deepEqual(seen.filter(isChange), ['1', '2', '3']);
+		const outage = ['The connection was lost', 'connected'];
+		assert.deepEqual(
+			seen.filter(each => !isChange(each)),
+			[...outage, ...outage],
+		);
+
+		seen.length = 0;
+		await duringOutage(['put', '/a', '4'], ['put', 'b', ''], ['put', 'b', ''], ['compact', '7']);
+		await until('the note about the compaction', () => seen.length >= 3, 60_000);
+		await cluster.etcdctl(['put', '/a', '5']);
+		await cluster.etcdctl(['put', '/a', '6']);
+		await until('a change after the compaction', () => seen.includes('6'), 60_000);
+		assert.deepEqual(
+			seen.filter(each => !isChange(each)),
+			[...outage, 'Changes after revision 4 may be missing because of a compaction'],
+		);
+		proxy.close();
 	});
 
 	it('let the process end if they are closed during a watch', async () => {

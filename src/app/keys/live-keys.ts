@@ -11,13 +11,12 @@ import { MemberClient } from '../../etcd/client/member-client.ts';
 import { openRelay, type Relay } from '../../net/relay.ts';
 import { silenceOfCall } from '../../net/silence.ts';
 import { openSocket, silenceOfTls } from '../../net/socket.ts';
-import { changedFields, type FieldChange } from '../../backup/object-versions.ts';
-import type { KubeObject } from '../../model/kubernetes.ts';
-import { decodeValue } from '../../storage/format/decoded-value.ts';
 import { mapKeyOf } from '../../storage/format/live-keys.ts';
 import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
-import { shownValue } from '../../storage/inspect/shown-value.ts';
 import { accessOf, givenUrls, type Secrets } from '../connect.ts';
+import { KeyWatch, type WatchHost } from './key-watch.ts';
+
+export type { LiveChange, WatchHost } from './key-watch.ts';
 
 /** Keys and folders below a prefix. Names are those of `mapKeyOf`. */
 export interface LiveKeyPage {
@@ -33,15 +32,6 @@ export interface LiveValue {
 	readonly createRevision: number;
 	readonly version: number;
 	readonly lease?: string;
-}
-
-/** A write to a watched key. */
-export interface LiveChange {
-	readonly key: Uint8Array;
-	readonly revision: number;
-	readonly what: 'created' | 'changed' | 'deleted';
-	/** Fields of an object, or the whole value with an empty path. Secrets are hidden. */
-	readonly changes: readonly FieldChange[];
 }
 
 interface LiveLease {
@@ -70,14 +60,6 @@ export interface Account {
 	readonly roles: readonly string[];
 }
 
-export interface WatchHost {
-	onChange(change: LiveChange): void;
-	/** The connection was lost (with the reason), or is there again. No change is missed in between. */
-	onState(problem: string | undefined): void;
-	/** The watch has ended, for example because its revision was compacted. */
-	onEnd(reason: string): void;
-}
-
 /** Maximum number of leases to query individually. */
 const mostLeases = 200;
 /** Keys that are read at once; a folder needs only the first. */
@@ -91,7 +73,7 @@ export class LiveKeys {
 	readonly #client: Etcd3;
 	readonly #sockets: MemberSockets;
 	readonly #relay: Relay;
-	readonly #watchers = new Set<Watcher>();
+	readonly #watches = new Set<KeyWatch>();
 
 	private constructor(client: Etcd3, sockets: MemberSockets, relay: Relay) {
 		this.#relay = relay;
@@ -108,9 +90,10 @@ export class LiveKeys {
 		return new LiveKeys(openEtcd3(relay, sockets), sockets, relay);
 	}
 
-	close(): void {
+	/** With a reason, the hosts of running watches are informed. */
+	close(reason?: string): void {
 		// The library would try to reconnect them forever.
-		this.#watchers.forEach(watcher => this.#cancel(watcher));
+		this.#watches.forEach(watch => watch.stop(reason));
 		this.#client.close();
 		this.#relay.close();
 		this.#sockets.close();
@@ -169,24 +152,27 @@ export class LiveKeys {
 
 	/** Reports each change of a key, or of all keys with a prefix, until `signal` aborts. Continues after a lost connection. */
 	async watch(key: string, isPrefix: boolean, host: WatchHost, signal: AbortSignal): Promise<void> {
-		const builder = this.#client.watch().withPreviousKV();
-		const place = isPrefix
-			? builder.inRange({ start: bufferOf(key), end: bufferOf(prefixRangeEnd(key)) })
-			: builder.key(bufferOf(key));
+		const create = (): Watcher => {
+			const builder = this.#client.watch().withPreviousKV();
+			const range = { start: bufferOf(key), end: bufferOf(prefixRangeEnd(key)) };
+			return (isPrefix ? builder.inRange(range) : builder.key(range.start)).watcher();
+		};
 		// The library would wait for the first connection without an end.
 		await this.count(key);
 		const inTime = AbortSignal.any([signal, AbortSignal.timeout(this.#sockets.timeoutMs)]);
-		const watcher = await this.#ask(() => orAborted(place.create(), inTime));
-		report(watcher, host, error => this.#sockets.failure?.message ?? error.message);
-		this.#watchers.add(watcher);
-		signal.addEventListener('abort', () => this.#cancel(watcher), { once: true });
-	}
-
-	#cancel(watcher: Watcher): void {
-		if (this.#watchers.delete(watcher)) {
-			// Fails only if the connection is closed, which also ends the watch.
-			watcher.cancel().catch(() => undefined);
+		const watch = new KeyWatch(create, host, error => this.#sockets.failure?.message ?? error.message);
+		const stop = (): void => {
+			this.#watches.delete(watch);
+			watch.stop();
+		};
+		this.#watches.add(watch);
+		try {
+			await this.#ask(() => orAborted(watch.started, inTime));
+		} catch (error) {
+			stop();
+			throw error;
 		}
+		signal.addEventListener('abort', stop, { once: true });
 	}
 
 	async leases(): Promise<LiveLeases> {
@@ -317,32 +303,6 @@ class MemberSockets implements Etcd3Host {
 		this.failure = new ExpectedError([t('No member responded.'), ...reasons].join(' '));
 		throw this.failure;
 	}
-}
-
-function report(watcher: Watcher, host: WatchHost, problem: (error: Error) => string): void {
-	const tell = (isDeleted: boolean) => (now: IKeyValue, before?: IKeyValue) => {
-		const what = isDeleted ? 'deleted' : before ? 'changed' : 'created';
-		const changes = changesOf(now.key, before?.value, isDeleted ? undefined : now.value);
-		host.onChange({ key: now.key, revision: Number(now.mod_revision), what, changes });
-	};
-	watcher
-		.on('put', tell(false))
-		.on('delete', tell(true))
-		.on('disconnected', error => host.onState(problem(error)))
-		.on('connected', () => host.onState(undefined))
-		.on('error', error => host.onEnd(error.message));
-}
-
-/** The changed fields of an object; otherwise the value before and after. */
-function changesOf(key: Uint8Array, before: Uint8Array | undefined, after: Uint8Array | undefined): FieldChange[] {
-	const objectOf = (value: Uint8Array | undefined) => value && decodeValue(key, value, true).object;
-	const [old, now] = [objectOf(before), objectOf(after)];
-	if (old && now) {
-		// An object in etcd has the fields of every Kubernetes object.
-		return changedFields(old as unknown as KubeObject, now as unknown as KubeObject);
-	}
-	const shown = (value: Uint8Array | undefined) => value && String(shownValue(key, value)['shownValue']);
-	return [{ path: '', before: shown(before), after: shown(after) }];
 }
 
 function valueOf(pair: IKeyValue): LiveValue {

@@ -57,11 +57,17 @@ export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyT
 	});
 	const host: WatchHost = {
 		onChange: change => add(...changeInWords(change)),
-		onState: problem => add(`# ${problem ?? t('Connected. No change was missed.')}`),
+		onState: problem => add(`# ${problem ?? t('Connected again. The watch continues where it stopped.')}`),
 		onEnd: reason => add(`# ${t('The watch has ended: {0}', reason)}`),
 	};
 	add();
-	await keys.watch(name, isPrefix, host, stop.signal);
+	try {
+		await keys.watch(name, isPrefix, host, stop.signal);
+	} catch (error) {
+		closing.dispose();
+		watched.delete(id);
+		throw error;
+	}
 	return open(app, uri);
 }
 

@@ -1,23 +1,40 @@
 import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import { t } from '../../base/localize.ts';
+import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter } from '../emitter.ts';
 
 /** The clusters whose keys the user has opened in this window. */
 export class OpenKeys {
-	readonly #open = new Map<string, { readonly keys: LiveKeys; readonly connection: string }>();
+	readonly #open = new Map<string, { readonly keys: LiveKeys; readonly way: string }>();
 	readonly #changed = new Emitter<void>();
 	readonly onDidChange = this.#changed.event;
 
-	/** Undefined if the connection has changed: it can be another cluster now. */
+	/** Undefined if the address or the credentials have changed: it can be another cluster now. */
 	of({ key, connection }: SavedConnection): LiveKeys | undefined {
 		const opened = this.#open.get(key);
-		return opened?.connection === JSON.stringify(connection) ? opened.keys : undefined;
+		return opened?.way === wayOf(connection) ? opened.keys : undefined;
 	}
 
 	add({ key, connection }: SavedConnection, keys: LiveKeys): void {
-		this.#open.get(key)?.keys.close();
-		this.#open.set(key, { keys, connection: JSON.stringify(connection) });
+		this.close(key);
+		this.#open.set(key, { keys, way: wayOf(connection) });
 		this.#changed.fire();
+	}
+
+	/** Watches continue. */
+	rename(oldKey: string, newKey: string): void {
+		const opened = this.#open.get(oldKey);
+		if (opened) {
+			this.#open.delete(oldKey);
+			this.#open.set(newKey, opened);
+			this.#changed.fire();
+		}
+	}
+
+	close(key: string): void {
+		this.#open.get(key)?.keys.close(t('The connection was changed or removed.'));
+		this.#open.delete(key);
 	}
 
 	/** Shows new and deleted keys. */
@@ -28,4 +45,17 @@ export class OpenKeys {
 	dispose(): void {
 		this.#open.forEach(({ keys }) => keys.close());
 	}
+}
+
+function wayOf({
+	endpoints,
+	discoverySrv,
+	caFile,
+	certFile,
+	keyFile,
+	serverName,
+	skipVerify,
+	user,
+}: Connection): string {
+	return JSON.stringify([endpoints, discoverySrv, caFile, certFile, keyFile, serverName, skipVerify, user]);
 }
