@@ -2,42 +2,49 @@ import { window } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
-import type { KeyEdit } from '../../operations/run/edit-keys.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { decodeText } from '../../storage/format/value-kind.ts';
+import { isSecretKey } from '../../storage/format/value-secrets.ts';
+import { printable } from '../../storage/inspect/printable.ts';
 import type { App } from '../app.ts';
 import { readUri } from '../read-uri.ts';
-import { perform } from '../commands/operate-cluster.ts';
+import { changeKey, storedText } from './change-key.ts';
 import type { KeyTarget } from './keys-of.ts';
+import { openValue } from './value-editor.ts';
 
-/** Asks for the new value: one line is typed, a longer one comes from a file. */
+/** Asks for the new value: one line in an input box, several in an editor. */
 export async function editKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | undefined> {
-	const stored = await target.keys.value(bytesOf(target.name));
-	const text = stored ? decodeText(stored.value) : '';
-	const isLine = text !== undefined && !text.includes('\n');
-	const title = t('Value of {0}', decodeText(bytesOf(target.name)) ?? '');
-	const value = isLine
-		? await window.showInputBox({ title, value: text, ignoreFocusOut: true })
-		: await fromFile(title);
-	return value === undefined ? undefined : change(app, target, key => ({ key, value }));
+	const name = bytesOf(target.name);
+	// The plan would be refused, so the secret is not shown.
+	if (isSecretKey(name)) {
+		throw new ExpectedError(
+			t('{0} can contain a secret, and plans are saved on disk. Use etcdctl put instead.', printable(name)),
+		);
+	}
+	const stored = await target.keys.value(name);
+	const [text, revision] = stored ? [storedText(stored.value), stored.revision] : ['', 0];
+	if (text !== undefined && /[\r\n]/.test(text)) {
+		await openValue(target, { revision, text });
+		return undefined;
+	}
+	const title = t('Value of {0}', printable(name));
+	const value =
+		text === undefined ? await askFile(title) : await window.showInputBox({ title, value: text, ignoreFocusOut: true });
+	return value === undefined ? undefined : changeKey(app, target, key => ({ key, value }), revision);
 }
 
 export function deleteKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | undefined> {
-	return change(app, target, key => ({ key, isPrefix: target.isPrefix }));
+	return changeKey(app, target, key => ({ key, isPrefix: target.isPrefix }));
 }
 
-async function fromFile(title: string): Promise<string | undefined> {
-	const [file] = (await window.showOpenDialog({ title })) ?? [];
-	return file && new TextDecoder('utf-8', { fatal: true }).decode(await readUri(file));
-}
-
-async function change(app: App, target: KeyTarget, edit: (key: string) => KeyEdit): Promise<PlanEnd | undefined> {
-	const key = decodeText(bytesOf(target.name));
-	if (key === undefined) {
-		throw new ExpectedError(t('Only keys that are text can be changed.'));
+async function askFile(title: string): Promise<string | undefined> {
+	const select = t('Select File…');
+	const detail = t('The value is binary and cannot be edited. You can replace it with the text of a file.');
+	const chosen = await window.showInformationMessage(title, { modal: true, detail }, select);
+	const [file] = (chosen === select ? await window.showOpenDialog({ title }) : undefined) ?? [];
+	const text = file && decodeText(await readUri(file));
+	if (file && text === undefined) {
+		throw new ExpectedError(t('{0} is not text in UTF-8. Use etcdctl put for binary values.', file.fsPath));
 	}
-	const { planEdit } = await import('../../operations/run/edit-keys.ts');
-	const end = await perform(app, target.saved.key, { plan: state => planEdit(state, target.keys, edit(key)) });
-	app.openKeys.refresh();
-	return end;
+	return text;
 }

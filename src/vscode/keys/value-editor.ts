@@ -1,0 +1,94 @@
+import { commands, languages, TextDocumentSaveReason, window, workspace, type TextDocument, type Uri } from 'vscode';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { bytesOf } from '../../storage/format/live-keys.ts';
+import { printable } from '../../storage/inspect/printable.ts';
+import type { App } from '../app.ts';
+import { documentUri } from '../documents/virtual-documents.ts';
+import { changeKey, storedText } from './change-key.ts';
+import type { KeyTarget } from './keys-of.ts';
+import { ValueDrafts, valueScheme, type ValueDraft } from './value-drafts.ts';
+
+let registered: ValueDrafts | undefined;
+
+/** Opens a value in an editor. Only an explicit save creates the plan that writes it. */
+export async function openValue({ keys, name }: KeyTarget, base: ValueDraft['base']): Promise<void> {
+	registered ??= register();
+	const title = printable(bytesOf(name.split('/').filter(Boolean).join('/')));
+	const { uri } = registered.open(keys, name, title, base, each => documentOf(each)?.isDirty ?? false);
+	await window.showTextDocument(uri, { preview: false });
+	if (base.text.includes('\r') && /(?<!\r)\n|\r(?!\n)/.test(base.text)) {
+		void window.showWarningMessage(t('This value has mixed line endings. Saving it makes them all the same.'));
+	}
+}
+
+/** Plans the change to the text of an editor. Nothing is written if the key has changed since it was opened. */
+export async function saveValue(app: App, uri: Uri): Promise<PlanEnd | undefined> {
+	const draft = registered?.find(uri);
+	const saved = draft && (await app.connections.all()).find(each => app.openKeys.of(each) === draft.keys);
+	if (!draft || !saved) {
+		throw new ExpectedError(t('The connection of this value has changed. Copy your text, and open the value again.'));
+	}
+	const { keys, name } = draft;
+	const value = documentOf(uri)?.getText() ?? draft.text;
+	const stored = await keys.value(bytesOf(name));
+	const now = { revision: stored?.revision ?? 0, text: (stored && storedText(stored.value)) ?? '' };
+	if (stored && now.text === value) {
+		draft.base = now;
+		void window.showInformationMessage(t('{0} already has this value.', printable(bytesOf(name))));
+		return undefined;
+	}
+	if (stored && now.text === draft.planned) {
+		draft.base = now;
+	}
+	if (now.revision !== draft.base.revision) {
+		await offerComparison(app, draft, now);
+		return undefined;
+	}
+	draft.planned = value;
+	return changeKey(app, { saved, keys, name, isPrefix: false }, key => ({ key, value }), now.revision);
+}
+
+/** After the user has seen the other change, the next save can replace it. */
+async function offerComparison(app: App, draft: ValueDraft, now: ValueDraft['base']): Promise<void> {
+	const key = printable(bytesOf(draft.name));
+	const compare = t('Compare');
+	const message =
+		now.revision === 0
+			? t('{0} was deleted after you opened it. Nothing was written.', key)
+			: t('{0} was changed after you opened it. Nothing was written.', key);
+	const detail = t('Compare the stored value with yours, then save again.');
+	if ((await window.showWarningMessage(message, { modal: true, detail }, compare)) === compare) {
+		const kind = `stored-${draft.uri.query}`;
+		app.documents.register(kind, async () => now.text);
+		const title = t('{0}: in the cluster ↔ your value', key);
+		await commands.executeCommand('vscode.diff', documentUri(kind, key, String(now.revision)), draft.uri, title);
+		draft.base = now;
+	}
+}
+
+/** The registrations last as long as the extension, because drafts outlive their tabs. */
+function register(): ValueDrafts {
+	const drafts = new ValueDrafts();
+	workspace.registerFileSystemProvider(valueScheme, drafts, { isCaseSensitive: true });
+	languages.registerCodeLensProvider({ scheme: valueScheme }, drafts);
+	const explicit = new WeakSet<TextDocument>();
+	workspace.onWillSaveTextDocument(({ document, reason }) => {
+		if (document.uri.scheme === valueScheme && reason === TextDocumentSaveReason.Manual) {
+			explicit.add(document);
+		} else {
+			explicit.delete(document);
+		}
+	});
+	workspace.onDidSaveTextDocument(document => {
+		if (explicit.delete(document)) {
+			void commands.executeCommand('quorum.editKey', document.uri);
+		}
+	});
+	return drafts;
+}
+
+function documentOf(uri: Uri): TextDocument | undefined {
+	return workspace.textDocuments.find(each => String(each.uri) === String(uri));
+}
