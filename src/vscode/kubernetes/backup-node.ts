@@ -1,7 +1,6 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
-import { createsClaim } from '../../backup/set-claims.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell-command.ts';
@@ -134,24 +133,20 @@ export async function renderDeleted({ backups }: App, key: string): Promise<stri
 	if (!backup || !deletions || !deletion?.candidate) {
 		return undefined;
 	}
-	const { object } = deletion.candidate;
-	const { kind } = object;
-	const { comments, manifestsOf } = await import('../../backup/node/manifests.ts');
+	const { kind } = deletion.candidate.object;
+	const { comments } = await import('../../backup/node/manifests.ts');
+	const { manifestOfOne } = await import('../../backup/node/manifest-of-one.ts');
 	const name = [deletion.parts.namespace, deletion.parts.name].filter(Boolean).join('/');
 	const restore = t('To restore it, choose "Restore to Cluster…" in its menu.');
 	if (kind === 'Secret') {
 		const command = shellCommand(['quorum', 'undelete', backup.backup.path, 'secret', name, '--reveal']);
-		return comments([restore, t('The values of Secrets are hidden. Print them in a terminal:'), command]);
+		return comments([
+			restore,
+			t('The values of Secrets are hidden. Choose "Save Manifest…" in its menu, or print them in a terminal:'),
+			command,
+		]);
 	}
-	const one = {
-		...deletions,
-		wanted: { kind, name, all: false },
-		found: deletions.found
-			.filter(each => each === deletion || createsClaim(object, each.parts))
-			.map(each => ({ ...each, reason: undefined })),
-		recreated: [],
-	};
-	const { yaml, warnings, instructions } = manifestsOf(one, false);
+	const { yaml, warnings, instructions } = manifestOfOne(deletions, deletion, false);
 	const head = [t('Deleted {0}.', timeOfDeletion(deletion)), restore];
 	return `${comments([...head, ...(yaml === '' ? warnings : instructions)])}${yaml}`;
 }
