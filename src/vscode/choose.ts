@@ -1,4 +1,4 @@
-import { commands, ThemeIcon, window } from 'vscode';
+import { commands, ThemeIcon, window, type QuickPickItem } from 'vscode';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';
@@ -40,28 +40,33 @@ export async function chooseConnection(
 	return all.length === 1 ? all[0] : pickConnection(all);
 }
 
-/** Offers the cluster that the workspace describes, which needs no further input. */
 async function offerToAdd(): Promise<void> {
+	const chosen = await window.showQuickPick(addItems(), { placeHolder: t('There are no connections yet.') });
+	await chosen?.run();
+}
+
+export interface CommandItem extends QuickPickItem {
+	run(): Thenable<unknown>;
+}
+
+/** The ways to a first connection. The cluster that the workspace describes is first, because it needs no further input. */
+export async function addItems(): Promise<CommandItem[]> {
 	const found = await (await import('./found-cluster.ts')).findCluster();
-	const items = [
-		...(found
-			? [
-					{
-						label: foundInFiles(found),
-						iconPath: new ThemeIcon('search'),
-						detail: found.endpoints.join(', '),
-						command: 'quorum.addConnection',
-					},
-				]
-			: []),
-		{ label: t('Add Connection…'), iconPath: new ThemeIcon('add'), detail: '', command: 'quorum.addConnection' },
-		{ label: t('Open Sample'), iconPath: new ThemeIcon('output'), detail: '', command: 'quorum.openSample' },
-	];
-	const chosen = await window.showQuickPick(items, { placeHolder: t('There are no connections yet.') });
-	const args = found && chosen === items[0] ? [found.endpoints.join(','), found.folder] : [];
-	if (chosen) {
-		await commands.executeCommand(chosen.command, ...args);
+	const items = [addConnectionItem(), commandItem(t('Open Sample'), 'output', 'quorum.openSample')];
+	if (found) {
+		const { endpoints, folder } = found;
+		const item = commandItem(foundInFiles(found), 'search', 'quorum.addConnection', endpoints.join(','), folder);
+		items.unshift({ ...item, detail: endpoints.join(', ') });
 	}
+	return items;
+}
+
+export function addConnectionItem(): CommandItem {
+	return commandItem(t('Add Connection…'), 'add', 'quorum.addConnection');
+}
+
+function commandItem(label: string, icon: string, command: string, ...args: readonly string[]): CommandItem {
+	return { label, iconPath: new ThemeIcon(icon), run: () => commands.executeCommand(command, ...args) };
 }
 
 export function foundInFiles({ members, folder }: FoundCluster): string {
@@ -69,16 +74,19 @@ export function foundInFiles({ members, folder }: FoundCluster): string {
 }
 
 async function pickConnection(all: readonly SavedConnection[]): Promise<SavedConnection | undefined> {
-	const items = all.map(saved => ({
-		label: saved.connection.name,
-		description: [
-			...(saved.connection.skipVerify ? [t('⚠ TLS not verified')] : []),
-			...(saved.origin === 'workspace' ? [t('from workspace settings')] : []),
-		].join(', '),
-		detail: saved.connection.discoverySrv ?? saved.connection.endpoints.join(', '),
-		saved,
-	}));
+	const items = all.map(saved => ({ ...connectionItem(saved), saved }));
 	return (await window.showQuickPick(items, { placeHolder: t('Select a cluster') }))?.saved;
+}
+
+export function connectionItem({ connection, origin }: SavedConnection): QuickPickItem {
+	return {
+		label: connection.name,
+		description: [
+			...(connection.skipVerify ? [t('⚠ TLS not verified')] : []),
+			...(origin === 'workspace' ? [t('from workspace settings')] : []),
+		].join(', '),
+		detail: connection.discoverySrv ?? connection.endpoints.join(', '),
+	};
 }
 
 /** The run to use, chosen in the same way. */

@@ -29,8 +29,9 @@ describe('quorum diagnose --kubeconfig', function () {
 		const { report, code } = await run('reader');
 		assert.notEqual(code, 2);
 		assert.equal(report.cluster.name, 'reader');
-		assert.match(verdictOf(report, 'etcd/no-leader').reason ?? '', /Requires the route "exec"/);
-		assert.match(verdictOf(report, 'etcd/slow-wal-fsync').reason ?? '', /Requires the route "metrics"/);
+		assert.match(verdictOf(report, 'etcd/no-leader').reason ?? '', /Requires access to etcd: etcdctl/);
+		assert.match(verdictOf(report, 'etcd/slow-wal-fsync').reason ?? '', /Requires access to etcd: .* metrics/);
+		assert.match(JSON.stringify(report), /`--route metrics`.*`--route exec`/);
 	});
 
 	it('checks its permissions before it connects to a pod, and prints the missing role', async () => {

@@ -57,7 +57,7 @@ describe('quorum diagnose --route', function () {
 		const { report } = await run('metrics');
 		passed(report, 'etcd/slow-wal-fsync');
 		passed(report, 'etcd/proposals-pending');
-		assert.match(verdictOf(report, 'etcd/no-leader').reason ?? '', /Requires the route "exec"/);
+		assert.match(verdictOf(report, 'etcd/no-leader').reason ?? '', /Requires access to etcd: etcdctl/);
 		assert.deepEqual(kubelet.ran, []);
 	});
 

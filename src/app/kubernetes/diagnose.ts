@@ -11,6 +11,7 @@ import { kubernetesProbes, listProbes } from '../../kubernetes/client/probes.ts'
 import { onceForRun } from '../../etcd/client/ask.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
+import { routeInWords } from '../../kubernetes/analysis/etcd-route-facts.ts';
 import { ProbeError } from '../../net/silence.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import { factsNeeded, type Report } from '../../engine/diagnose.ts';
@@ -89,10 +90,18 @@ export async function diagnoseKubernetes(
 		// The kubeconfig of a workload cluster is not on this machine, and the current context can change.
 		const kubernetes = options.workload ? undefined : { ...choice, context: cluster.context.name };
 		const access = { ...options.access, kubernetes, etcd: options.etcd };
-		return await diagnoseOpen(cluster, manifests, { ...options, access }, host);
+		return withFlagHint(await diagnoseOpen(cluster, manifests, { ...options, access }, host));
 	} finally {
 		cluster.close();
 	}
+}
+
+/** The editor has a button for this. */
+function withFlagHint(run: KubernetesRun): KubernetesRun {
+	const untried = (run.collected.facts.etcdAccess?.steps ?? []).filter(({ outcome }) => outcome === 'notTried');
+	const flags = untried.map(({ route }) => `\`--route ${route}\` (${routeInWords(route)})`);
+	const hints = flags.length > 0 ? [t('To check more of etcd, use {0}.', flags.join(', '))] : [];
+	return { ...run, report: { ...run.report, notes: [...run.report.notes, ...hints] } };
 }
 
 /** Opens the cluster of the context, or a workload cluster that it manages, and waits for a response. */

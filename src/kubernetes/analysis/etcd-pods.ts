@@ -18,6 +18,12 @@ export interface EtcdPod {
 
 const rke2Folder = '/var/lib/rancher/rke2/server/tls/etcd';
 
+/** Namespaces and labels of etcd pods: kubeadm and RKE2, then OpenShift. */
+export const etcdPlaces = [
+	{ namespace: 'kube-system', labelSelector: 'component=etcd' },
+	{ namespace: 'openshift-etcd', labelSelector: 'app=etcd' },
+] as const;
+
 /** Finds etcd pods: by label for kubeadm and RKE2, by namespace for OpenShift. */
 export function etcdPodsIn(pods: readonly KubeObject[]): EtcdPod[] {
 	return pods.flatMap(pod => {

@@ -29,10 +29,19 @@ export function reaches(route: EtcdRoute, wanted: EtcdRoute): boolean {
 export function missingRoute(wanted: EtcdRoute): string {
 	return {
 		api: t('The API server does not provide this data.'),
-		metrics: t('Requires the route "metrics": a port-forward to the metrics endpoint of the etcd pods.'),
-		exec: t('Requires the route "exec": etcdctl in the etcd pods.'),
-		direct: t('Requires the route "direct": a port-forward to etcd itself, with a client certificate.'),
+		metrics: t('Requires access to etcd: a port-forward to the metrics endpoint of its pods.'),
+		exec: t('Requires access to etcd: etcdctl in its pods.'),
+		direct: t('Requires access to etcd: a port-forward to its pods, with a client certificate.'),
 	}[wanted];
+}
+
+export function routeInWords(route: EtcdRoute): string {
+	return {
+		api: t('through the API server'),
+		metrics: t('metrics through port-forwards'),
+		exec: t('read-only etcdctl commands in its pods'),
+		direct: t('port-forwards with a client certificate'),
+	}[route];
 }
 
 /** Why etcd pods cannot be queried in such a cluster; otherwise `undefined`. */
@@ -56,8 +65,8 @@ export function notesOn({ used, steps }: EtcdAccess): string[] {
 	const denied = steps.filter(({ outcome }) => outcome === 'denied');
 	const noted = steps.filter(({ outcome, reason }) => outcome === 'used' && reason !== '');
 	return [
-		...(used === undefined ? [] : [t('etcd was accessed through the route "{0}".', used)]),
+		...(used === undefined || used === 'api' ? [] : [t('Access to etcd: {0}.', routeInWords(used))]),
 		...noted.map(({ reason }) => reason),
-		...denied.map(({ route, reason }) => t('Access through the route "{0}" was denied. {1}', route, reason)),
+		...denied.map(({ route, reason }) => t('Access to etcd was denied: {0}. {1}', routeInWords(route), reason)),
 	];
 }

@@ -10,13 +10,15 @@ export default check({
 	severity: 'error',
 	needs: ['apiServerHealth'],
 	// Source: kubernetes.io, Kubernetes API health endpoints
-	*run({ apiServerHealth: { livez, readyz } }) {
+	*run({ apiServerHealth: { livez, readyz, silence } }) {
 		const failing = [...readyz.checks, ...livez.checks].find(({ ok, name }) => !ok && /^etcd\b/.test(name));
 		if (failing) {
 			yield {
 				message: t('The API server check "{0}" fails: etcd is not reachable.', failing.name),
 				subject: { kind: 'cluster' },
 			};
+		} else if (silence) {
+			yield { unknown: t('The API server does not respond.'), missing: ['apiServerHealth'] };
 		} else if (readyz.checks.length === 0 && !readyz.ok) {
 			yield { unknown: t('The API server does not list its health checks.'), missing: ['apiServerHealth'] };
 		}

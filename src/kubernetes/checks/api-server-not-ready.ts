@@ -9,7 +9,15 @@ export default check({
 	severity: 'error',
 	needs: ['apiServerHealth'],
 	// Source: kubernetes.io, Kubernetes API health endpoints
-	*run({ apiServerHealth: { livez, readyz } }) {
+	*run({ apiServerHealth: { livez, readyz, silence } }) {
+		if (silence) {
+			yield {
+				message: t('The API server does not respond. {0}', silence.reason),
+				remedy: t('Check the network path to the API server, then whether etcd and the API server run.'),
+				subject: { kind: 'cluster' },
+			};
+			return;
+		}
 		const failing = [...readyz.checks, ...livez.checks].filter(({ ok, name }) => !ok && !isOfEtcd(name));
 		const names = [...new Set(failing.map(({ name }) => name))];
 		// Failures of etcd have their own check.

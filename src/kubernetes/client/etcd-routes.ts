@@ -188,7 +188,7 @@ async function step(
 }
 
 /** Checks each pod by name, because a role can be limited to pod names. */
-function demandStream(
+export function demandStream(
 	client: ApiClient,
 	subresource: 'portforward' | 'exec',
 	pods: readonly EtcdPod[],
@@ -258,7 +258,7 @@ function directStep(
 	const { certificates } = settings;
 	const probes = async () => {
 		if (certificates === undefined) {
-			throw new ExpectedError(t('The route "direct" requires an etcd client certificate, but none is set.'));
+			throw new ExpectedError(t('Requires an etcd client certificate, but none is set.'));
 		}
 		const access = await certificates.get(signal);
 		const clients = pods.map(pod => memberClientOf(settings.client, pod, access, settings.budget));

@@ -1,4 +1,4 @@
-import { window } from 'vscode';
+import { commands, window } from 'vscode';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -10,7 +10,7 @@ import { chooseContext } from './choose-context.ts';
 
 type Draft = Record<keyof EtcdFiles, string>;
 
-/** Prompts for CA, certificate, and key, and saves their paths for the route `direct`. An empty path removes them. */
+/** Prompts for CA, certificate, and key, and saves their paths. An empty path removes them. */
 export async function chooseEtcdCertificates(app: App, cluster?: unknown): Promise<EtcdFiles | undefined> {
 	const entry = await chooseContext(app, cluster);
 	if (!entry) {
@@ -28,9 +28,12 @@ export async function chooseEtcdCertificates(app: App, cluster?: unknown): Promi
 	const message =
 		files === undefined
 			? t('The etcd certificates for {0} were removed.', name)
-			: t('Saved. Quorum uses these certificates for the etcd of {0} if the setting quorum.route is "direct".', name);
+			: t('Saved. Quorum uses these certificates for the etcd of {0} if you allow access to it.', name);
 	app.log.info(message);
-	void window.showInformationMessage(message);
+	const isUnused = files !== undefined && (await app.kubernetes.etcdOf(entry)).options().route !== 'direct';
+	void window
+		.showInformationMessage(message, ...(isUnused ? [t('Allow Access to etcd…')] : []))
+		.then(chosen => chosen && commands.executeCommand('quorum.allowEtcdAccess', entry.key));
 	return files;
 }
 

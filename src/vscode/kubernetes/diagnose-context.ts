@@ -13,38 +13,33 @@ import { chooseContext } from './choose-context.ts';
 import { contextStateInWords } from './context-node.ts';
 import { findWorkspaceManifests } from '../manifest-files.ts';
 import { parseManifests } from '../manifests.ts';
-import { etcdFilesOf, readKubernetesSettings, readRunSettings } from '../settings.ts';
+import { readRunSettings } from '../settings.ts';
 import { unlessCancelled } from '../unless-cancelled.ts';
-import { summaryInWords } from '../words-of.ts';
-import { tellOf } from '../commands/diagnose-etcd.ts';
+import { showResult } from '../show-result.ts';
 
-/** Diagnoses a cluster of a kubeconfig, with the routes to etcd that the settings allow, or a backup. Returns the report. */
-export async function diagnoseContext(app: App, cluster?: unknown): Promise<Report | undefined> {
+/** Diagnoses a context, with the access to etcd that the user allowed, or a backup. Returns the report. */
+export async function diagnoseContext(app: App, cluster?: unknown, deep = false): Promise<Report | undefined> {
 	const backup = app.backups.find(clusterKeyOf(cluster));
 	if (backup) {
 		return diagnoseShown(app, backup, (...asked) => backup.diagnose(...asked));
 	}
 	const entry = await chooseContext(app, cluster);
-	return entry && diagnoseEntry(app, entry, { route: readKubernetesSettings().route, ...filesFor(entry) });
+	return entry && diagnoseEntry(app, entry, { deep });
 }
 
-function filesFor(entry: ContextEntry): Pick<KubernetesOptions, 'etcd'> {
-	const etcd = etcdFilesOf(entry);
-	return etcd ? { etcd } : {};
-}
+type Overrides = Partial<Pick<KubernetesOptions, 'route' | 'makeCertificate' | 'deep'>>;
 
-type RouteSettings = Pick<KubernetesOptions, 'route' | 'etcd' | 'makeCertificate'>;
-
-export function diagnoseEntry(app: App, entry: ContextEntry, route: RouteSettings): Promise<Report | undefined> {
+export function diagnoseEntry(app: App, entry: ContextEntry, overrides: Overrides = {}): Promise<Report | undefined> {
 	const { name } = entry.context;
 	return diagnoseShown(app, { key: entry.key, name }, async (manifests, options, host) => {
-		const live = await app.kubernetes.cluster(entry);
-		const diagnosed = await live.diagnose(manifests, { ...options, ...route }, host);
+		const [live, etcd] = await Promise.all([app.kubernetes.cluster(entry), app.kubernetes.etcdOf(entry)]);
+		const diagnosed = await live.diagnose(manifests, { ...options, ...etcd.options(), ...overrides }, host);
 		if (!diagnosed && !host.signal.aborted) {
 			const { state } = live;
 			const why = 'reason' in state ? `: ${state.reason}` : '';
 			throw new ExpectedError(t('Could not diagnose {0}: {1}', name, `${contextStateInWords(state)}${why}`));
 		}
+		await etcd.keepUrls(diagnosed?.collected.facts ?? {});
 		return diagnosed;
 	});
 }
@@ -61,6 +56,7 @@ async function diagnoseShown(
 	{ key, name }: { readonly key: string; readonly name: string },
 	diagnose: Diagnose,
 ): Promise<Report | undefined> {
+	const joins = app.session.isRunning(key);
 	const run = await app.session.run(key, async () =>
 		window.withProgress(
 			{ location: ProgressLocation.Notification, title: t('Diagnosing {0}', name), cancellable: true },
@@ -79,9 +75,8 @@ async function diagnoseShown(
 			},
 		),
 	);
-	if (run) {
-		app.log.info(`${name}: ${summaryInWords(run.report)}`);
-		void tellOf(app, run);
+	if (run && !joins) {
+		await showResult(app, run);
 	}
 	return run?.report;
 }

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import type { Memento } from 'vscode';
 import type { PollOptions } from '../../app/kubernetes/poll-cluster.ts';
+import { isLoopback } from '../../base/hosts.ts';
 import { etcdUrlsIn } from '../../kubernetes/analysis/etcd-pods.ts';
 import { reaches } from '../../kubernetes/analysis/etcd-route-facts.ts';
 import { etcdRoutes } from '../../kubernetes/analysis/etcd-routes.ts';
@@ -49,10 +50,15 @@ export class EtcdMemory {
 
 	async keepUrls({ pods }: Partial<Facts>): Promise<void> {
 		const known = this.#read();
-		const urls = etcdUrlsIn(pods?.objects ?? []).slice(0, mostUrls);
+		const urls = this.reachable(etcdUrlsIn(pods?.objects ?? [])).slice(0, mostUrls);
 		if (urls.length > 0 && urls.join() !== known.urls?.join()) {
 			await this.#memento.update(this.#name, { ...known, urls });
 		}
+	}
+
+	/** A loopback address of a remote node would lead to this machine. */
+	reachable(urls: readonly string[]): string[] {
+		return urls.filter(url => !isLoopback(url) || isLoopback(this.#entry.server));
 	}
 
 	get #name(): string {

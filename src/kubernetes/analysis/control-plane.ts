@@ -1,0 +1,139 @@
+import { t } from '../../base/localize.ts';
+import { isDown } from '../../etcd/analysis/quorum.ts';
+import type { Facts, Reply } from '../../model/facts.ts';
+import { conditionOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { summarizeMembers } from '../../model/members.ts';
+import { isAnswered, isOmitted } from '../../model/reply.ts';
+import type { ControlPlane, ControlPlaneNode, PartState } from '../../model/control-plane.ts';
+import { etcdPodsIn, etcdUrlsIn, type EtcdPod } from './etcd-pods.ts';
+import { unreachableIn } from './etcd-route-facts.ts';
+import { runsEtcd } from './nodes.ts';
+import { containerStatusesOf, controlPlanePods, nodeNameOf, staticComponents } from './pods.ts';
+import { hasLostEtcd } from './state.ts';
+
+/** `undefined` if no API server was asked. */
+export function controlPlaneOf(facts: Partial<Facts>): ControlPlane | undefined {
+	const { apiServerHealth: health, etcdAccess, pods: { objects: pods = [] } = {} } = facts;
+	if (!health && !etcdAccess) {
+		return undefined;
+	}
+	const hasPods = etcdPodsIn(pods).length > 0;
+	const storageUrls = hasPods ? [] : (health?.silence?.etcdUrls ?? etcdUrlsIn(pods));
+	return {
+		apiServer: apiServerStateOf(facts),
+		storage: storageStateOf(facts),
+		storageNote: hasPods ? undefined : storageNoteOf(facts, storageUrls),
+		storageUrls,
+		nodes: nodesOf(facts),
+	};
+}
+
+function storageNoteOf(
+	{ apiServerHealth, etcdAccess, pods }: Partial<Facts>,
+	urls: readonly string[],
+): string | undefined {
+	if (apiServerHealth?.silence) {
+		return urls.length > 0 ? t('Last known client URLs:') : undefined;
+	}
+	if (urls.length > 0) {
+		return t('External etcd:');
+	}
+	const hidden = etcdAccess && unreachableIn(etcdAccess.distribution, etcdAccess.evidence);
+	return hidden ?? (pods ? t('No etcd pods found.') : t('The pods could not be listed.'));
+}
+
+function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
+	const [nodes, pods] = [facts.nodes?.objects ?? [], facts.pods?.objects ?? []];
+	const placed = staticComponents.flatMap(component => {
+		const own = component === 'etcd' ? pods.filter(isEtcd) : controlPlanePods(pods, component);
+		return own.map(pod => ({ component, pod, node: nodeNameOf(pod) ?? '' }));
+	});
+	const names = new Set([
+		...nodes.filter(runsEtcd).map(({ metadata }) => metadata.name),
+		...placed.map(({ node }) => node),
+	]);
+	return [...names].sort().map(name => {
+		const node = nodes.find(({ metadata }) => metadata.name === name);
+		const isReported = !isStale(facts) && (!node || conditionOf(node, 'Ready')?.status !== 'Unknown');
+		const components = placed
+			.filter(each => each.node === name)
+			.map(({ component, pod }) => {
+				const [etcd] = etcdPodsIn([pod]);
+				const state = (etcd && memberState(etcd, facts)) ?? (isReported ? podState(pod) : notKnown());
+				return { component, member: etcd, ...state };
+			});
+		return { name, state: node && (isStale(facts) ? notKnown() : nodeState(node)), components };
+	});
+}
+
+function apiServerStateOf({ apiServerHealth: health }: Partial<Facts>): PartState {
+	if (!health) {
+		return notKnown();
+	}
+	if (health.silence) {
+		return { level: 'error', text: t('no response') };
+	}
+	return health.readyz.ok ? { level: 'healthy', text: t('ready') } : { level: 'error', text: t('not ready') };
+}
+
+function storageStateOf({ apiServerHealth: health }: Partial<Facts>): PartState {
+	if (health && hasLostEtcd(health)) {
+		return { level: 'error', text: t('not reachable from the API server') };
+	}
+	return health?.readyz.checks.some(({ name }) => name === 'etcd')
+		? { level: 'healthy', text: t('responds to the API server') }
+		: notKnown();
+}
+
+/** Without etcd, no kubelet can report a change: the API server keeps showing pods and nodes as they were. */
+function isStale({ apiServerHealth: health, pods }: Partial<Facts>): boolean {
+	return pods?.cached === true || (health !== undefined && (health.silence !== undefined || hasLostEtcd(health)));
+}
+
+function isEtcd(pod: KubeObject): boolean {
+	return etcdPodsIn([pod]).length > 0;
+}
+
+function notKnown(): PartState {
+	return { level: 'unknown', text: t('state unknown') };
+}
+
+function nodeState(node: KubeObject): PartState {
+	return conditionOf(node, 'Ready')?.status === 'True'
+		? { level: 'healthy', text: t('ready') }
+		: { level: 'error', text: t('not ready') };
+}
+
+function podState(pod: KubeObject): PartState {
+	if (conditionOf(pod, 'Ready')?.status === 'True') {
+		return { level: 'healthy', text: t('pod ready') };
+	}
+	const waiting = containerStatusesOf(pod).find(each => each.waiting)?.waiting?.reason;
+	return { level: 'error', text: waiting ?? textOf(pod, 'status', 'reason') ?? t('pod not ready') };
+}
+
+/** What the member itself says; undefined if it was not asked. */
+function memberState({ clientUrl }: EtcdPod, facts: Partial<Facts>): PartState | undefined {
+	const own = <T>(replies: readonly Reply<T>[] = []) =>
+		replies.find(reply => reply.endpoint === clientUrl && !isOmitted(reply));
+	const [status, health] = [own(facts.statuses), own(facts.health)];
+	if (status && !isAnswered(status)) {
+		// With another error, such as an expired certificate of ours, the member runs.
+		return isDown(status) ? { level: 'error', text: t('no response') } : undefined;
+	}
+	if (health && !isAnswered(health)) {
+		return { level: 'error', text: t('no response to health check') };
+	}
+	const member = summarizeMembers(facts).find(({ endpoint, reachable }) => reachable && endpoint === clientUrl);
+	if (member?.isLeaderless) {
+		return { level: 'error', text: t('no leader') };
+	}
+	const page = health?.answer.health;
+	if (page?.ok === false) {
+		return { level: 'error', text: t('unhealthy') };
+	}
+	if (isStale(facts) || (!member && !page)) {
+		return undefined;
+	}
+	return { level: 'healthy', text: member?.role === 'leader' ? t('leader') : t('responds') };
+}

@@ -1,0 +1,49 @@
+import type { Memento } from 'vscode';
+import { etcdOfferOf } from '../../app/kubernetes/etcd-offer.ts';
+import { t } from '../../base/localize.ts';
+import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { Facts } from '../../model/facts.ts';
+import { actions } from '../../report/page/findings-section.ts';
+import { html, type Html } from '../../report/page/html.ts';
+import type { PageAction } from '../../report/page/links.ts';
+import { EtcdMemory } from './etcd-memory.ts';
+
+/** The page must allow these commands. */
+const etcdAccessCommands = {
+	allow: 'quorum.allowEtcdAccess',
+	revoke: 'quorum.revokeEtcdAccess',
+	certificates: 'quorum.chooseEtcdCertificates',
+	connect: 'quorum.addConnection',
+} as const;
+
+/** For the page of a context: how deep Quorum looks into etcd, with a button for the next step. */
+export function etcdAccessPart(
+	memento: Memento,
+	entry: ContextEntry,
+	facts: Partial<Facts>,
+	commandLink: (command: string, ...args: readonly string[]) => string,
+): Html | undefined {
+	const memory = new EtcdMemory(memento, entry);
+	const offer = etcdOfferOf(facts, memory.options());
+	const link = (label: string, command: string): PageAction => ({ label, href: commandLink(command, entry.key) });
+	const links: PageAction[] = [];
+	const urls = offer?.action === 'connect' ? memory.reachable(offer.urls) : [];
+	if (offer?.action === 'connect') {
+		const href = commandLink(etcdAccessCommands.connect, ...(urls.length > 0 ? [urls.join(',')] : []));
+		links.push({ label: t('Connect to etcd Directly…'), href, isMain: true });
+	} else if (offer?.action === 'allow') {
+		links.push({ ...link(t('Allow Access to etcd…'), etcdAccessCommands.allow), isMain: !memory.allowed });
+	} else if (offer?.action === 'certificates') {
+		links.push(link(t('Set etcd Client Certificates…'), etcdAccessCommands.certificates));
+	}
+	if (memory.allowed) {
+		links.push(link(t('Revoke Access'), etcdAccessCommands.revoke));
+	}
+	return (
+		offer &&
+		html`<section class="card info">
+			<p>${offer.text} ${urls.map(url => html`<code>${url}</code> `)}</p>
+			${actions(links)}
+		</section>`
+	);
+}

@@ -1,0 +1,44 @@
+import { TabInputWebview, window } from 'vscode';
+import { t } from '../base/localize.ts';
+import { isAnyReachable } from '../engine/diagnose.ts';
+import type { App } from './app.ts';
+import { showReportOf } from './documents/show.ts';
+import type { SessionRun } from './session.ts';
+import { opensPage } from './settings.ts';
+import { focusFindings } from './tree/views.ts';
+import { summaryInWords } from './words-of.ts';
+
+/** Shows a finished diagnosis once: on the page of its cluster, or else in a notification. */
+export async function showResult(app: App, run: SessionRun): Promise<void> {
+	app.log.info(`${run.source.name}: ${summaryInWords(run.report)}`);
+	if (opensPage()) {
+		await (await import('./cluster-page.ts')).showClusterPage(app, run, true);
+	} else if (!isPageVisible(run)) {
+		// Not awaited, because the notification stays open until the user closes it.
+		void tellOf(app, run);
+	}
+}
+
+function isPageVisible({ source }: SessionRun): boolean {
+	return window.tabGroups.all.some(
+		({ activeTab: tab }) => tab?.input instanceof TabInputWebview && tab.label === t('{0} (etcd)', source.name),
+	);
+}
+
+/** Shows the result of a run in a notification with a button for the report. */
+async function tellOf(app: App, run: SessionRun): Promise<void> {
+	const [report, findings] = [t('Show Report'), t('Show Findings')];
+	const message = isAnyReachable(run.report)
+		? t('{0}: {1}.', run.source.name, summaryInWords(run.report))
+		: t('{0}: no member responded ({1}).', run.source.name, summaryInWords(run.report));
+	const hasError = run.report.verdicts.some(
+		({ verdict }) => verdict.kind === 'failed' && verdict.findings.some(({ severity }) => severity === 'error'),
+	);
+	const show = hasError ? window.showWarningMessage : window.showInformationMessage;
+	const chosen = await show(message, report, findings);
+	if (chosen === report) {
+		await showReportOf(app, run);
+	} else if (chosen === findings) {
+		await focusFindings();
+	}
+}
