@@ -190,6 +190,19 @@ export class ClusterModel {
 		}
 	}
 
+	/** Keeps the result of `place` unless a later poll has other findings. */
+	async placePollAgain(place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
+		const { poll, diagnosis } = this.#knowledge;
+		if (poll) {
+			const facts = mergedFacts(diagnosis?.collected.facts ?? {}, poll.collected.facts);
+			const placed = await place({ ...poll, collected: { ...poll.collected, facts } });
+			const latest = this.#knowledge.poll;
+			if (latest && situationOf(latest.judged) === situationOf(poll.judged)) {
+				this.#publish({ poll: refreshed(placed, latest) });
+			}
+		}
+	}
+
 	/** The diagnosis knows more of the cluster than a poll, which helps to find its files. */
 	async #place(cluster: Cluster, run: Run): Promise<SessionRun> {
 		const { placeRun } = await import('./place-run.ts');

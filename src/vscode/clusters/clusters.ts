@@ -114,6 +114,11 @@ export class Clusters {
 		this.#models.get(key)?.disconnect();
 	}
 
+	/** Places the findings of the live state again, after a file or the user's choice of files has changed. */
+	async placePollAgain(key: string, place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
+		await this.#models.get(key)?.placePollAgain(place);
+	}
+
 	/** The connection as it is used: with absolute paths and the last known members. */
 	async connectionOf(saved: SavedConnection): Promise<Connection> {
 		const model = this.#modelOf(saved.key);
