@@ -3,6 +3,8 @@ import type { Command } from '../app.ts';
 /** Every command of the manifest, loaded on first use. A test compares the two lists. */
 export const commands = {
 	'quorum.addConnection': () => import('./add-connection.ts'),
+	'quorum.allowEtcdAccess': () => import('./allow-etcd-access.ts'),
+	'quorum.revokeEtcdAccess': () => import('./revoke-etcd-access.ts'),
 	'quorum.changeFiles': () => import('./change-files.ts'),
 	'quorum.browseKeys': () => import('./browse-keys.ts'),
 	'quorum.deleteKey': () => import('./delete-key.ts'),
