@@ -65,6 +65,10 @@ const proposal = objectOf<F.Proposal>()({
 	component: text,
 	members: texts,
 	flags: v.exactOptional(textsByName),
+	remove: v.exactOptional(texts),
+	accepted: v.exactOptional(v.object({ flag: text, min: number, max: v.exactOptional(number) })),
+	isSet: v.exactOptional(flag),
+	running: v.exactOptional(texts),
 	version: v.exactOptional(v.object({ from: text, to: text })),
 });
 
@@ -81,6 +85,7 @@ export const findingShape = objectOf<F.Finding>()({
 	fix: v.exactOptional(objectOf<Fix>()({ title: text, edits: v.array(edit) })),
 	proposal: v.exactOptional(proposal),
 	change: v.exactOptional(objectOf<F.ShownChange>()({ removed: texts, added: texts, files: texts })),
+	notApplied: v.exactOptional(v.object({ files: texts, remedy: text })),
 	peerId: v.exactOptional(text),
 	isHygiene: v.exactOptional(v.literal(true)),
 	firstSeenAt: v.exactOptional(moment),

@@ -81,6 +81,14 @@ export interface Proposal {
 	readonly members: readonly string[];
 	/** By flag, without dashes. */
 	readonly flags?: Readonly<Record<string, string>>;
+	/** Flags to remove. */
+	readonly remove?: readonly string[];
+	/** A file in which this flag has a number in this range needs no change. */
+	readonly accepted?: { readonly flag: string; readonly min: number; readonly max?: number };
+	/** The members run with one of `flags`, so a file that lacks it may not be the one that sets it. */
+	readonly isSet?: boolean;
+	/** The etcd versions that the members run, if `flags` depend on them. */
+	readonly running?: readonly string[];
 	/** Replaces the version `from` in the image. */
 	readonly version?: { readonly from: string; readonly to: string };
 }
@@ -113,6 +121,8 @@ export interface Finding extends Problem {
 	readonly previousSeverity?: Severity;
 	/** What `proposal` changes in the files, if they were found. */
 	readonly change?: ShownChange;
+	/** The files that already have `proposal`. `remedy` of the finding then says how to apply them; this is the former one. */
+	readonly notApplied?: { readonly files: readonly string[]; readonly remedy: string };
 }
 
 /** The changed lines of the first file, and all files that change in the same way. */

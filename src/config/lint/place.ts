@@ -13,7 +13,7 @@ import {
 	type ManifestSet,
 	type Place,
 } from '../parse/index.ts';
-import { shownChange } from './proposed-changes.ts';
+import { withProposedChange } from './not-applied.ts';
 
 /** The files of a workspace that describe a cluster. */
 export interface Workspace {
@@ -86,9 +86,7 @@ function placeFinding(
 	placed: Finding,
 	set: ManifestSet,
 ): { readonly finding: Finding; readonly suppressedAt?: string } {
-	const { location: _former, change: _before, ...found } = placed;
-	const change = found.proposal && shownChange(found, set);
-	const finding = { ...found, ...(change && { change }) };
+	const { location: _former, ...finding } = withProposedChange(placed, set);
 	const place = placeOf(finding, set);
 	if (place === undefined) {
 		return { finding };

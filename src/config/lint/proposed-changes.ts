@@ -1,14 +1,12 @@
-import { t } from '../../base/localize.ts';
 import { defaultSettings } from '../../engine/check.ts';
 import type { Finding, Proposal, ShownChange } from '../../model/finding.ts';
 import type { Fix, TextEdit } from '../../model/fix.ts';
-import { rootOf } from '../analysis/config-tree.ts';
+import { fieldAt, rootOf } from '../analysis/config-tree.ts';
 import { applyEdits, editsOf, type ManifestSet } from '../parse/index.ts';
-import { settingOf } from '../schema/components.ts';
-import { readComponents } from '../schema/read-components.ts';
-import { addSetting, flagFix } from '../schema/setting-fix.ts';
+import { componentsOf, settingOf } from '../schema/components.ts';
 import type { Component } from '../schema/settings.ts';
 import { addedErrors, changeOf, nearestFiles } from './added-errors.ts';
+import { hasProposal, proposalFix, type Concerned } from './proposal-fix.ts';
 
 /** The edits that fix a finding in one file. */
 export interface ProposedChange {
@@ -29,12 +27,12 @@ export function proposedChanges(finding: Finding, set: ManifestSet): ProposedCha
 	});
 	const [first] = changes;
 	const unchanged = set.files.filter(file => !changes.some(({ before }) => before === file));
-	const context = {
-		settings: defaultSettings,
-		targets: {},
-		others: first ? nearestFiles(first.before, unchanged) : [],
-	};
-	if (!first || addedErrors(changes, context, [finding]).length > 0) {
+	const others = first ? nearestFiles(first.before, unchanged) : [];
+	// As lint sees the files, and as each running version reads them.
+	const isHarmful = [{}, ...(proposal?.running ?? []).map(etcd => ({ etcd }))].some(
+		targets => first && addedErrors(changes, { settings: defaultSettings, targets, others }, [finding]).length > 0,
+	);
+	if (isHarmful) {
 		return [];
 	}
 	return changes.map(({ before: { source }, edits }) => ({
@@ -44,54 +42,65 @@ export function proposedChanges(finding: Finding, set: ManifestSet): ProposedCha
 	}));
 }
 
-/** None if two files start the same member: one of them belongs to another cluster. */
-function fixesOf(proposal: Proposal, { files }: ManifestSet): Fix[] {
-	const components = files
-		.flatMap(({ configs }) => configs.flatMap(document => readComponents(rootOf(document))))
-		.filter(({ name }) => name === proposal.component)
-		.map(component => ({ component, member: settingOf(component, 'name')?.text }))
-		.filter(({ member }) => member === undefined || proposal.members.includes(member));
-	const isClear = new Set(components.map(({ member }) => member)).size === components.length;
-	return isClear ? components.flatMap(({ component }) => fixesIn(component, proposal)) : [];
+/** Where a proposal belongs. Nowhere if two files start the same member: one of them belongs to another cluster. */
+export function concernedBy({ component: name, members }: Proposal, { files }: ManifestSet): Concerned[] {
+	const all = files
+		.flatMap(file =>
+			file.configs.flatMap(document => {
+				const bundle = file.configs.filter(each => each.bundle === document.bundle);
+				return componentsOf(rootOf(document), { bundle, documents: file.configs, targets: {} }, name).map(
+					component => ({ file, component }),
+				);
+			}),
+		)
+		.filter(({ component }) => hasEffect(component))
+		.filter(({ component }) => {
+			const member = settingOf(component, 'name')?.text;
+			return member === undefined || members.includes(member);
+		});
+	return new Set(all.map(({ component }) => roleOf(component))).size === all.length ? all : [];
+}
+
+/** Not a copy of a live pod, and not a command line with a configuration file, beside which etcd ignores all else. */
+function hasEffect(component: Component): boolean {
+	return !fieldAt(component.root, 'metadata', 'uid') && !settingOf(component, 'config-file');
+}
+
+/** A unit and its environment file configure one process together. */
+function roleOf(component: Component): string {
+	const own = settingOf(component, 'name') ?? settingOf(component, 'advertise-address');
+	return JSON.stringify([own?.text, isEnvironmentFile(component)]);
+}
+
+function isEnvironmentFile({ root }: Component): boolean {
+	return root.document.kind === 'etcd-environment';
+}
+
+function fixesOf(proposal: Proposal, set: ManifestSet): Fix[] {
+	const concerned = concernedBy(proposal, set);
+	const all = concerned.map(({ component }) => component);
+	return concerned
+		.filter(({ component }) => !hasProposal(component, proposal))
+		.flatMap(each => proposalFix(each, proposal, flag => mayAdd(each.component, flag, proposal, all)) ?? []);
+}
+
+/** Whether no other source of the same process can have the flag. kubeadm and similar tools merge their arguments. */
+function mayAdd(component: Component, flag: string, { isSet }: Proposal, all: readonly Component[]): boolean {
+	if (component.origin === 'systemd-unit') {
+		// A drop-in can set a variable.
+		return !component.isPartial && !isSet;
+	}
+	if (!component.isPartial || ['kubeadm', 'arguments'].includes(component.origin)) {
+		return true;
+	}
+	const isInUnit = all.some(each => each.origin === 'systemd-unit' && settingOf(each, flag));
+	return component.origin === 'environment' && !isSet && !isInUnit;
 }
 
 export function shownChange(finding: Finding, set: ManifestSet): ShownChange | undefined {
 	const changes = proposedChanges(finding, set);
 	const [first] = changes;
 	return first && { removed: first.removed, added: first.added, files: changes.map(({ path }) => path) };
-}
-
-function fixesIn(component: Component, { flags = {}, version }: Proposal): Fix[] {
-	return [
-		...Object.entries(flags).flatMap(([flag, value]) => fixOf(component, flag, value) ?? []),
-		...(version ? imageFix(component, version) : []),
-	];
-}
-
-function fixOf(component: Component, flag: string, value: string): Fix | undefined {
-	const title = t('Set {0}', `${flag}=${value}`);
-	const own = settingOf(component, flag);
-	if (own) {
-		// Feature gates are a list: the others stay.
-		const merged = flag === 'feature-gates' && own.text ? `${own.text},${value}` : value;
-		return own.text === value ? undefined : flagFix(title, component, own, flag, merged);
-	}
-	const beside = component.settings.findLast(({ isApart, isInScript }) => !isApart && !isInScript);
-	return beside && addSetting(title, beside, flag, value);
-}
-
-/** A digest would keep the old image, so such an image is not changed. */
-function imageFix({ root, versionSite }: Component, { from, to }: NonNullable<Proposal['version']>): Fix[] {
-	const { node, path } = versionSite ?? {};
-	const text = node?.kind === 'scalar' ? node.text : undefined;
-	return path === undefined || text === undefined || !text.includes(from) || text.includes('@')
-		? []
-		: [
-				{
-					title: t('Update etcd to {0}', to),
-					edits: [{ document: root.document.id, kind: 'set', path, value: text.replace(from, to) }],
-				},
-			];
 }
 
 /** The lines that differ, without their common indentation. */

@@ -2,9 +2,10 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { parseDuration } from '../../base/duration.ts';
-import { parseVersion } from '../../base/version.ts';
-import type { ComponentSpec, Facts, From } from '../../model/facts.ts';
-import { answered, answersOf, labelOf, memberNames } from '../../model/reply.ts';
+import { compareVersions, parseVersion } from '../../base/version.ts';
+import type { ComponentSpec, Facts, From, Status } from '../../model/facts.ts';
+import type { Problem } from '../../model/finding.ts';
+import { answered, answersOf, labelOf, memberNames, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
 const gates = ['InitialCorruptCheck', 'CompactHashCheck'];
@@ -21,11 +22,29 @@ export default check({
 	needs: ['metrics'],
 	helps: ['statuses', 'manifests'],
 	*run(facts) {
-		const off: From[] = [];
+		const off: Answered<Status>[] = [];
+		const offInFile: Answered<Status>[] = [];
 		for (const reply of yield* answered(ofCluster(facts.statuses, facts.statuses), 'statuses')) {
-			const reported = [byMetrics(reply, facts.metrics), byManifest(reply, facts.manifests)];
-			const isOn = reported.find(each => each === true) ?? reported.find(each => each !== undefined);
-			if (isOn === undefined) {
+			const isOn = byMetrics(reply, facts.metrics);
+			const files = filesOf(reply, facts.manifests);
+			if (isOn === true) {
+				continue;
+			}
+			// No member reports the periodic check, and none before 3.6 the others.
+			if (files.some(({ flags }) => isPeriodic(flags) || (isOn === undefined && isGated(flags)))) {
+				yield {
+					unknown: t(
+						'A file enables a corruption check on {0}, which does not report whether it runs.',
+						labelOf(reply),
+					),
+					missing: ['metrics'],
+				};
+			} else if (isOn === false) {
+				off.push(reply);
+			} else if (files.some(({ isPartial }) => !isPartial)) {
+				// kubeadm enables the check although its configuration does not contain it.
+				offInFile.push(reply);
+			} else {
 				yield {
 					unknown: t(
 						'{0} does not report its feature gates, and no file in the workspace sets its flags.',
@@ -33,33 +52,49 @@ export default check({
 					),
 					missing: ['metrics', 'manifests'],
 				};
-			} else if (!isOn) {
-				off.push(reply);
 			}
 		}
 		if (off.length > 0) {
-			yield {
-				message: t(
-					'Data corruption checks are disabled on {0}.',
-					off.map(from => from.memberName ?? from.endpoint).join(', '),
-				),
-				subject: { kind: 'cluster' },
-				anchor: etcdFlagAnchor(
-					['feature-gates', 'experimental-initial-corrupt-check', 'data-dir'],
-					off.length === 1 ? off[0] : {},
-				),
-				proposal: { component: 'etcd', members: memberNames(off), flags: flagsFor(facts.statuses) },
-			};
+			yield problemOf(off, t('Data corruption checks are disabled on {0}.', namesOf(off)));
+		}
+		if (offInFile.length > 0) {
+			yield problemOf(
+				offInFile,
+				t('No file enables data corruption checks on {0}. The running settings are not reported.', namesOf(offInFile)),
+			);
 		}
 	},
 });
 
-/** The feature gates exist since 3.6. */
-function flagsFor(statuses: Facts['statuses'] = []): Readonly<Record<string, string>> {
-	const hasGates = answersOf(statuses).every(({ answer }) => (parseVersion(answer.version)?.minor ?? 0) >= 6);
-	return hasGates
-		? { 'feature-gates': gates.map(gate => `${gate}=true`).join(',') }
-		: { 'experimental-initial-corrupt-check': 'true', 'experimental-compact-hash-check-enabled': 'true' };
+function namesOf(replies: readonly From[]): string {
+	return replies.map(from => from.memberName ?? from.endpoint).join(', ');
+}
+
+function problemOf(off: readonly Answered<Status>[], message: string): Problem {
+	const running = [...new Set(off.map(({ answer }) => answer.version))];
+	return {
+		message,
+		subject: { kind: 'cluster' },
+		anchor: etcdFlagAnchor(
+			['feature-gates', 'experimental-initial-corrupt-check', 'data-dir'],
+			off.length === 1 ? off[0] : {},
+		),
+		proposal: { component: 'etcd', members: memberNames(off), flags: flagsFor(running), running },
+	};
+}
+
+/** The feature gates exist since 3.6, and the check after each compaction since 3.5.5. */
+function flagsFor(running: readonly string[]): Readonly<Record<string, string>> {
+	const isSince = (minor: number, patch: number): boolean =>
+		running.every(text => {
+			const version = parseVersion(text);
+			return version !== undefined && compareVersions(version, { major: 3, minor, patch }) >= 0;
+		});
+	if (isSince(6, 0)) {
+		return { 'feature-gates': gates.map(gate => `${gate}=true`).join(',') };
+	}
+	const initial = { 'experimental-initial-corrupt-check': 'true' };
+	return isSince(5, 5) ? { ...initial, 'experimental-compact-hash-check-enabled': 'true' } : initial;
 }
 
 /** Reported by etcd 3.6 and newer. The flag for periodic checks has no feature gate, so `false` is not conclusive. */
@@ -71,23 +106,23 @@ function byMetrics(from: From, metrics: Facts['metrics']): boolean | undefined {
 	return reported && reported.length > 0 ? reported.some(({ value }) => value === 1) : undefined;
 }
 
-function byManifest(from: From, manifests: readonly ComponentSpec[]): boolean | undefined {
-	const etcd = manifests.filter(spec => spec.component === 'etcd');
-	// A file that names a member applies only to that member.
-	const own = etcd.filter(spec => spec.memberName === undefined || spec.memberName === from.memberName);
-	const isOn = own.some(({ flags }) => isChecking(flags));
-	// kubeadm enables the check although its configuration does not contain it.
-	return isOn || own.some(({ isPartial }) => !isPartial) ? isOn : undefined;
+/** A file that names a member applies only to that member. */
+function filesOf(from: From, manifests: readonly ComponentSpec[]): ComponentSpec[] {
+	return manifests.filter(
+		({ component, memberName = from.memberName }) => component === 'etcd' && memberName === from.memberName,
+	);
 }
 
-function isChecking(flags: ComponentSpec['flags']): boolean {
-	const given = (name: string) => flags[name] ?? flags[`experimental-${name}`];
-	const isTrue = (value: string | undefined) => value === '' || value === 'true';
+function isPeriodic(flags: ComponentSpec['flags']): boolean {
+	return (parseDuration(flags['corrupt-check-time'] ?? flags['experimental-corrupt-check-time'] ?? '0') ?? 0) > 0;
+}
+
+function isGated(flags: ComponentSpec['flags']): boolean {
+	const isTrue = (name: string): boolean => ['', 'true'].includes(flags[`experimental-${name}`] ?? 'false');
 	const gated = (flags['feature-gates'] ?? '').split(',').map(gate => gate.trim());
 	return (
 		gates.some(gate => gated.includes(`${gate}=true`)) ||
-		isTrue(given('initial-corrupt-check')) ||
-		isTrue(given('compact-hash-check-enabled')) ||
-		(parseDuration(given('corrupt-check-time') ?? '0') ?? 0) > 0
+		isTrue('initial-corrupt-check') ||
+		isTrue('compact-hash-check-enabled')
 	);
 }

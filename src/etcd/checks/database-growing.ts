@@ -8,6 +8,7 @@ import type { Facts, Status } from '../../model/facts.ts';
 import { growthOf, type Size } from '../analysis/growth.ts';
 import { quotaOf } from '../../model/members.ts';
 import { answered, isAnswered, labelOf, subjectOf } from '../../model/reply.ts';
+import { raisedQuotaOf } from '../analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 
 const hourMs = 3_600_000;
@@ -49,13 +50,14 @@ export default check({
 	},
 	*run({ metrics, statuses, earlierSizes, now }, { hours, forecastHours, fromBytes }) {
 		for (const reply of yield* answered(metrics, 'metrics')) {
-			const about = {
-				subject: subjectOf(reply),
-				anchor: etcdFlagAnchor(['quota-backend-bytes', 'auto-compaction-retention', 'data-dir'], reply),
-			};
 			const watch = watchOf(reply);
 			const status = statuses.find(({ endpoint }) => endpoint === reply.endpoint);
 			const quota = status && quotaOf(status, metrics);
+			const about = {
+				subject: subjectOf(reply),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'auto-compaction-retention', 'data-dir'], reply),
+				...(quota !== undefined && raisedQuotaOf({ statuses, metrics }, quota)),
+			};
 			const sizes = status && isAnswered(status) ? sizesOf(status.answer, earlierSizes, now) : [];
 			const forecast = quota === undefined ? undefined : forecastOf(sizes, quota, forecastHours * hourMs);
 			if (forecast !== undefined) {

@@ -3,7 +3,8 @@ import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { Facts } from '../../model/facts.ts';
-import { answered, answersOf } from '../../model/reply.ts';
+import type { Problem } from '../../model/finding.ts';
+import { answered, answersOf, memberNames } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
 /** Without compaction, the database only grows. In Kubernetes, the API server compacts every five minutes. Elsewhere, compaction must be configured. */
@@ -58,10 +59,35 @@ export default check({
 					compacted > 0
 						? t('{0} revisions have been written since the last compaction.', history)
 						: t('etcd was never compacted and keeps all {0} revisions.', history),
+				...(compacted <= 0 && enabling(facts)),
 			};
 		}
 	},
 });
+
+/** The members do not report their retention, so one that a file sets is not replaced. An API server compacts by itself. */
+function enabling({
+	statuses,
+	manifests,
+}: Pick<Facts, 'statuses' | 'manifests'>): Pick<Problem, 'proposal' | 'remedy'> {
+	const flag = 'auto-compaction-retention';
+	const inFile = manifests.map(({ flags }) => flags[flag] ?? '').find(value => parseFloat(value) > 0);
+	if (inFile !== undefined) {
+		return {
+			remedy: t(
+				'A file sets --auto-compaction-retention={0}, which etcd does not report. If the file is applied, wait for the first compaction. Otherwise, apply it to one member at a time, and only while the cluster tolerates a failure.',
+				inFile,
+			),
+		};
+	}
+	const proposal = {
+		component: 'etcd',
+		members: memberNames(ofCluster(statuses, statuses)),
+		flags: { 'auto-compaction-mode': 'periodic', [flag]: '1h' },
+		accepted: { flag, min: Number.MIN_VALUE },
+	};
+	return manifests.some(({ component }) => component === 'kube-apiserver') ? {} : { proposal };
+}
 
 type Sources = Pick<Facts, 'now' | 'metrics' | 'hashes' | 'statuses'>;
 

@@ -3,6 +3,9 @@ import { formatBytes, GiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
+import { loweredQuotaOf } from '../analysis/quota-proposal.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 
 /** A very large database is slow to start, to send to a new member, and to defragment, which blocks the member. */
@@ -35,8 +38,18 @@ export default check({
 					),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					...lowering(facts, maximumBytes),
 				};
 			}
 		}
 	},
 });
+
+function lowering(facts: Pick<Facts, 'statuses' | 'metrics'>, bytes: number): Pick<Problem, 'proposal' | 'remedy'> {
+	const { proposal } = loweredQuotaOf(facts, bytes);
+	const remedy = t(
+		'The database is small: set --quota-backend-bytes={0} on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		String(bytes),
+	);
+	return proposal ? { proposal, remedy } : {};
+}

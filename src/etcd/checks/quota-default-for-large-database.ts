@@ -3,6 +3,7 @@ import { formatBytes, GiB } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
+import { raisedQuotaOf } from '../analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 
 /** DefaultQuotaBytes in etcd's quota.go. */
@@ -38,6 +39,7 @@ export default check({
 					),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					...raisedQuotaOf(facts, quota),
 				};
 			}
 		}

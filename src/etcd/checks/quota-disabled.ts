@@ -2,6 +2,7 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
+import { raisedQuotaOf } from '../analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 
 /** The quota stops a client that writes too much before the disk is full. A full disk is harder to recover from. */
@@ -22,6 +23,7 @@ export default check({
 					message: t('{0} has no space quota.', labelOf(reply)),
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					...raisedQuotaOf(facts, quota),
 				};
 			}
 		}

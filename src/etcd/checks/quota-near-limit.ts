@@ -4,6 +4,7 @@ import { check } from '../../engine/check.ts';
 import { quotasOf } from '../analysis/quotas.ts';
 import { fitsAfterDefragmentation } from '../analysis/space.ts';
 import { answersOf, labelOf, subjectOf } from '../../model/reply.ts';
+import { raisedQuotaOf } from '../analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 import { quotaOf } from '../../model/members.ts';
 
@@ -58,12 +59,14 @@ export default check({
 						formatBytes(dbSizeBytes),
 						formatBytes(quota),
 					),
-					...(fitsAfterDefragmentation(dbSizeInUseBytes, quota) && {
-						remedy: t(
-							'Run `quorum defrag NAME` for this member, which frees {0}.',
-							formatBytes(dbSizeBytes - dbSizeInUseBytes),
-						),
-					}),
+					...(fitsAfterDefragmentation(dbSizeInUseBytes, quota)
+						? {
+								remedy: t(
+									'Run `quorum defrag NAME` for this member, which frees {0}.',
+									formatBytes(dbSizeBytes - dbSizeInUseBytes),
+								),
+							}
+						: raisedQuotaOf(facts, quota)),
 					severity: percent > errorPercent ? 'error' : 'warning',
 					subject: subjectOf(reply),
 					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),

@@ -3,6 +3,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { unasked } from '../analysis/cluster.ts';
 import { quotasOf } from '../analysis/quotas.ts';
+import { raisedQuotaOf } from '../analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 
 /** The smallest quota applies to the whole cluster: the first member that reaches its quota stops all writes. */
@@ -24,6 +25,7 @@ export default check({
 				message: t('The space quotas differ: {0}.', each.join(', ')),
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], smallest[0]),
+				...raisedQuotaOf(facts, smallest[1]),
 			};
 		}
 	},

@@ -29,7 +29,7 @@ export default check({
 			default: 150,
 			unit: 'milliseconds',
 			description:
-				'p99 round-trip time that causes a warning. If a file sets a shorter heartbeat interval, that value is used.',
+				'p99 round-trip time that causes a warning. Above a shorter heartbeat interval in a file, the result is unknown.',
 			source: 'etcd mixin alert etcdMemberCommunicationSlow',
 		},
 	},
@@ -39,7 +39,10 @@ export default check({
 			const heartbeatMs = heartbeatOf(reply, facts.manifests);
 			const limitMs = Math.min(warnMs, heartbeatMs ?? warnMs);
 			for (const way of latencies) {
-				yield* judge(way, sinceStartWords(newestOf(reply), facts.now), limitMs, heartbeatMs);
+				const span = sinceStartWords(newestOf(reply), facts.now);
+				const problems = [...judge(way, span, warnMs, heartbeatMs)];
+				const isAboveFile = problems.length === 0 && [...judge(way, span, limitMs, heartbeatMs)].length > 0;
+				yield* isAboveFile ? [aboveFile(way, limitMs)] : problems;
 			}
 			yield* tooFew(latencies.filter(way => !isJudged(way, limitMs)));
 			if (latencies.length === 0) {
@@ -82,6 +85,18 @@ function heartbeatOf({ memberName }: From, manifests: Facts['manifests']): numbe
 	return ms > 0 ? ms : undefined;
 }
 
+/** The file is no proof: the member can run with another interval. */
+function aboveFile({ reply, peer }: PeerLatency, heartbeatMs: number): Outcome {
+	return {
+		unknown: t(
+			'{0}: round trips to {1} take longer than the heartbeat interval in the file, {2}. The running interval is not reported.',
+			labelOf(reply),
+			peer,
+			formatDuration(heartbeatMs),
+		),
+	};
+}
+
 function* judge(
 	{ reply, peer, histogram }: PeerLatency,
 	span: string,
@@ -110,7 +125,7 @@ function* judge(
 				heartbeatMs === undefined
 					? t('{0}: p99 round-trip time to {1} is {2} ({3} measurements {4}).', ...times)
 					: t(
-							'{0}: p99 round-trip time to {1} is {2} ({3} measurements {4}). The heartbeat interval is {5}.',
+							'{0}: p99 round-trip time to {1} is {2} ({3} measurements {4}). The heartbeat interval in the file is {5}.',
 							...times,
 							formatDuration(heartbeatMs),
 						),

@@ -21,7 +21,7 @@ export function subjectOfObject({ apiVersion, kind, namespace, name }: ObjectRef
 export function problemWith(
 	object: KubeObject,
 	message: string,
-	more: Partial<Pick<Problem, 'anchor' | 'severity' | 'remedy'>> = {},
+	more: Partial<Pick<Problem, 'anchor' | 'severity' | 'remedy' | 'proposal'>> = {},
 ): Problem {
 	return { message, subject: subjectOfObject(referenceOf(object)), ...more };
 }

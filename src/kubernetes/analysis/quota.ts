@@ -9,7 +9,12 @@ export function quotaOfPods(pods: readonly KubeObject[]): number | undefined {
 	if (etcds.length === 0 || etcds.some(flags => 'config-file' in flags)) {
 		return undefined;
 	}
-	// 0 means the default.
-	const quotas = etcds.map(flags => Number(flags['quota-backend-bytes'] ?? 0) || 2 * GiB);
-	return Math.min(...quotas);
+	return Math.min(...quotasOfPods(pods).map(({ quotaBytes }) => quotaBytes));
+}
+
+/** The quota in the flags of each etcd pod; 0 means the default. */
+export function quotasOfPods(pods: readonly KubeObject[]): { name: string | undefined; quotaBytes: number }[] {
+	return controlPlanePods(pods, 'etcd')
+		.map(flagsOf)
+		.map(flags => ({ name: flags['name'], quotaBytes: Number(flags['quota-backend-bytes'] ?? 0) || 2 * GiB }));
 }

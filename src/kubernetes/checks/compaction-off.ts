@@ -28,6 +28,14 @@ export default check({
 				message: t('Neither the API servers nor etcd itself compact old revisions.'),
 				subject: { kind: 'cluster' },
 				anchor: flagAnchor('kube-apiserver', 'etcd-compaction-interval'),
+				proposal: {
+					component: 'kube-apiserver',
+					members: [],
+					// The default of the API server.
+					flags: { 'etcd-compaction-interval': '5m' },
+					accepted: { flag: 'etcd-compaction-interval', min: Number.MIN_VALUE },
+					isSet: true,
+				},
 			};
 		}
 	},

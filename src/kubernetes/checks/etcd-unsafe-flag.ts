@@ -17,8 +17,12 @@ export default check({
 	*run({ pods }) {
 		for (const pod of yield* podsWithFlags(pods.objects, 'etcd')) {
 			const flags = flagsOf(pod);
+			const members = flags['name'] === undefined ? [] : [flags['name']];
 			for (const flag of Object.keys(unsafe).filter(each => flags[each] === unsafe[each])) {
-				yield problemWith(pod, t('{0} runs with --{1}.', called(pod), flag), { anchor: flagAnchor('etcd', flag) });
+				yield problemWith(pod, t('{0} runs with --{1}.', called(pod), flag), {
+					anchor: flagAnchor('etcd', flag),
+					proposal: { component: 'etcd', members, remove: [flag] },
+				});
 			}
 		}
 	},

@@ -3,7 +3,8 @@ import { formatBytes } from '../../base/bytes.ts';
 import { check } from '../../engine/check.ts';
 import { samplesOf } from '../../etcd/analysis/counters.ts';
 import { flagAnchor } from '../analysis/problem.ts';
-import { quotaOfPods } from '../analysis/quota.ts';
+import { quotaOfPods, quotasOfPods } from '../analysis/quota.ts';
+import { raisedQuota } from '../../etcd/analysis/quota-proposal.ts';
 import { t } from '../../base/localize.ts';
 
 /** Works without access to etcd, from metrics of the API server. */
@@ -62,6 +63,7 @@ export default check({
 					severity: percent >= errorPercent ? 'error' : 'warning',
 					subject: { kind: 'cluster' },
 					anchor: flagAnchor('etcd', 'quota-backend-bytes', 'data-dir'),
+					...raisedQuota(quotasOfPods(pods.objects), quota, Math.max(...sizes.map(size => size.value))),
 				};
 			}
 		}

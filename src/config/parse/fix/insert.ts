@@ -94,9 +94,17 @@ function blockLines(key: string, value: PlainValue, indent: string): string[] {
 		return [`${indent}${scalarText(key)}: ${scalarText(value)}`];
 	}
 	const inside = Array.isArray(value)
-		? value.map(item => `${indent}- ${flowText(item)}`)
+		? value.flatMap(item => itemLines(item, indent))
 		: Object.entries(value).flatMap(([name, inner]) => blockLines(name, inner, `${indent}  `));
 	return [`${indent}${scalarText(key)}:`, ...inside];
+}
+
+function itemLines(item: PlainValue, indent: string): string[] {
+	const isMap = typeof item === 'object' && !Array.isArray(item);
+	const lines = isMap ? Object.entries(item).flatMap(([key, inner]) => blockLines(key, inner, '')) : [];
+	return (lines.length > 0 ? lines : [flowText(item)]).map(
+		(line, index) => `${indent}${index === 0 ? '- ' : '  '}${line}`,
+	);
 }
 
 function flowEntry(key: string, value: PlainValue): string {

@@ -49,21 +49,42 @@ describe('etcd/corruption-check-off', () => {
 		assert.equal(finding.anchor?.kind === 'flag' && finding.anchor.member, 'm1');
 	});
 
-	it('uses the flags in files for older versions', () => {
+	it('does not pass by a file if the member does not report the check', () => {
 		for (const flags of [
 			{ 'experimental-initial-corrupt-check': 'true' },
 			{ 'experimental-compact-hash-check-enabled': 'true' },
 			{ 'feature-gates': 'Other=true,InitialCorruptCheck=true' },
 			{ 'corrupt-check-time': '4h' },
 		]) {
-			isQuiet(check, factsOf({ metrics: olderMetrics, manifests: [{ document: 'a', component: 'etcd', flags }] }));
+			const facts = factsOf({ metrics: olderMetrics, manifests: [{ document: 'a', component: 'etcd', flags }] });
+			assert.match(unknownReason(check, facts), /A file enables .* m0.* does not report/);
 		}
 		const off = {
 			document: 'a',
 			component: 'etcd',
 			flags: { 'corrupt-check-time': '0s', 'feature-gates': 'InitialCorruptCheck=false' },
 		};
-		assert.ok(onlyFinding(check, factsOf({ metrics: olderMetrics, manifests: [off] })));
+		assert.match(onlyFinding(check, factsOf({ metrics: olderMetrics, manifests: [off] })).message, /^No file enables/);
+	});
+
+	it('believes the member, not a file that enables the gates', () => {
+		const manifests = [{ document: 'a', component: 'etcd', flags: { 'feature-gates': 'InitialCorruptCheck=true' } }];
+		assert.match(onlyFinding(check, factsOf({ manifests })).message, /disabled on m0, m1, m2/);
+	});
+
+	it('proposes only flags that the running version has', () => {
+		const flagsOf = (version: string) => {
+			const manifests = [{ document: 'a', component: 'etcd', flags: {} }];
+			const facts = factsOf({ metrics: olderMetrics, manifests, statuses: each(i => statusOf(i, { version })) });
+			return Object.keys(onlyFinding(check, facts).proposal?.flags ?? {});
+		};
+		const initial = 'experimental-initial-corrupt-check';
+		assert.deepEqual(['3.4.37', '3.5.4', '3.5.5', '3.6.0'].map(flagsOf), [
+			[initial],
+			[initial],
+			[initial, 'experimental-compact-hash-check-enabled'],
+			['feature-gates'],
+		]);
 	});
 
 	it('applies a file with a member name only to that member', () => {

@@ -47,7 +47,7 @@ describe('etcd/slow-peer-round-trip', () => {
 		assert.equal(verdictOf(check, facts({ 0.1024: 2, 0.2048: 2 })).kind, 'unknown', '102 to 205 ms may be below 150');
 	});
 
-	it('uses a shorter heartbeat interval from a file', () => {
+	it('is unknown above a heartbeat interval that only a file shows', () => {
 		const spec = (flags: Record<string, string>, isPartial = false) =>
 			({ document: 'f', component: 'etcd', flags, ...(isPartial && { isPartial }) }) as const;
 		const slow = facts({ 0.1024: 10, 0.0512: 20 });
@@ -55,8 +55,8 @@ describe('etcd/slow-peer-round-trip', () => {
 		assert.equal(findingsWith([]).length, 0);
 		assert.equal(findingsWith([spec({ 'heartbeat-interval': '500' })]).length, 0);
 		assert.equal(findingsWith([spec({}, true)]).length, 0, 'another file may set it');
-		const [finding] = findingsWith([spec({ 'heartbeat-interval': '50' })]);
-		assert.match(finding?.message ?? '', /between 51\.2 ms and 102 ms.*heartbeat interval is 50 ms/);
+		const verdict = verdictOf(check, { ...slow, manifests: [spec({ 'heartbeat-interval': '50' })] });
+		assert.match(verdict.kind === 'unknown' ? verdict.reason : '', /heartbeat interval in the file, 50 ms/);
 	});
 
 	it('ignores a peer that is down or never started', () => {
