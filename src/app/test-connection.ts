@@ -19,6 +19,8 @@ export interface EndpointTest {
 	readonly advice?: string;
 	/** The certificate of the server, even if it was rejected. */
 	readonly certificate?: string;
+	/** The certificate is trusted, but not valid for the host name. */
+	readonly isNameMismatch?: boolean;
 	readonly tookMs: number;
 }
 
@@ -50,11 +52,12 @@ async function testEndpoint(endpoint: string, access: Access, budget: Budget): P
 	const started = performance.now();
 	try {
 		const outcome = await testStages(client);
-		const leaf = client.handshake?.chain[0];
+		const { chain: [leaf] = [], untrusted, nameMismatch } = client.handshake ?? {};
 		return {
 			endpoint,
 			...outcome,
 			...(leaf && { certificate: describeCertificate(leaf) }),
+			isNameMismatch: !access.skipVerify && untrusted === undefined && nameMismatch !== undefined,
 			tookMs: Math.round(performance.now() - started),
 		};
 	} finally {

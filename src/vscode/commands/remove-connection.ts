@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { chooseConnection } from '../choose.ts';
 
-/** Removes a user connection with its secrets and its reports in this window. */
+/** Removes a user connection with its secrets and all that is known about its cluster. */
 export default async function removeConnection(app: App, cluster?: unknown): Promise<void> {
 	const saved = await chooseConnection(app, cluster, ({ origin }) => origin === 'user');
 	if (!saved) {
@@ -17,6 +17,7 @@ export default async function removeConnection(app: App, cluster?: unknown): Pro
 	const question = t('Remove connection {0} and its password?', saved.connection.name);
 	if ((await window.showWarningMessage(question, { modal: true }, remove)) === remove) {
 		await app.connections.remove(saved);
-		app.session.forget(saved.key);
+		app.openKeys.close(saved.key);
+		app.clusters.forget(saved.key);
 	}
 }

@@ -1,11 +1,13 @@
 import { isSecure, kubeadmCertificates, normalizeEndpoint, type Connection } from '../../etcd/analysis/connection.ts';
 import type { Secrets } from '../../app/connect.ts';
+import { t } from '../../base/localize.ts';
 
 export type Security = 'plain' | 'files' | 'kubeadm' | 'system' | 'unverified';
 
 export interface Draft {
-	readonly by: 'endpoints' | 'dns';
 	readonly connection: Connection;
+	/** The endpoints as they were typed, while it is open whether they use TLS. */
+	readonly typedEndpoints?: readonly string[] | undefined;
 	readonly security?: Security;
 	readonly isKeyEncrypted: boolean;
 	readonly hasUser: boolean;
@@ -13,7 +15,6 @@ export interface Draft {
 }
 
 export const emptyDraft: Draft = {
-	by: 'endpoints',
 	connection: { name: '', endpoints: [], discover: true },
 	isKeyEncrypted: false,
 	hasUser: false,
@@ -22,7 +23,6 @@ export const emptyDraft: Draft = {
 
 export function draftOf(connection: Connection, secrets: Secrets): Draft {
 	return {
-		by: connection.discoverySrv === undefined ? 'endpoints' : 'dns',
 		connection,
 		security: securityOf(connection),
 		isKeyEncrypted: secrets.passphrase !== undefined,
@@ -56,6 +56,7 @@ export function secured(draft: Draft, security: Security): Draft {
 	return {
 		...draft,
 		security,
+		typedEndpoints: undefined,
 		isKeyEncrypted: security === 'files' || security === 'unverified' ? draft.isKeyEncrypted : false,
 		connection: {
 			...rest,
@@ -76,6 +77,30 @@ export function withText(
 ): Connection {
 	const { [field]: _, ...rest } = connection;
 	return text === '' ? rest : { ...rest, [field]: text };
+}
+
+/** The endpoints without TLS for which the user has not chosen that. */
+export function guessedPlain({ connection, typedEndpoints = [] }: Draft): string[] {
+	return connection.endpoints.filter(
+		(url, at) => url.startsWith('http:') && !/^http:/i.test(typedEndpoints[at] ?? url),
+	);
+}
+
+/** Whether the connections have no address in common. The scheme does not count. */
+export function pointsElsewhere(before: Connection, after: Connection): boolean {
+	const addressesOf = ({ endpoints, discoverySrv }: Connection): string[] =>
+		(discoverySrv ? [discoverySrv] : endpoints.map(url => normalizeEndpoint(url, true).replace(/^https?:/, ''))).map(
+			address => address.toLowerCase(),
+		);
+	return !addressesOf(after).some(address => addressesOf(before).includes(address));
+}
+
+/** Why the text cannot be the name of a connection. `taken` are the names of the others. */
+export function nameProblem(name: string, taken: readonly string[]): string | undefined {
+	if (name === '') {
+		return t('Enter a name.');
+	}
+	return taken.includes(name) ? t('A connection with this name already exists.') : undefined;
 }
 
 /** Default name: the first host. */

@@ -1,8 +1,18 @@
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
-import { Uri } from 'vscode';
+import { Uri, workspace } from 'vscode';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { SavedConnection } from './saved-connection.ts';
+
+/** A typed path as the command line can use it, too: `~/` is the user's home, and a relative path is in the workspace. */
+export function absolutePath(typed: string): string {
+	const path = typed.replace(/^(["'])(.*)\1$/, '$2');
+	if (path === '' || isAbsolute(path)) {
+		return path;
+	}
+	const folder = workspace.workspaceFolders?.find(({ uri }) => uri.scheme === 'file')?.uri.fsPath;
+	return path.startsWith('~/') ? join(homedir(), path.slice(2)) : join(folder ?? homedir(), path);
+}
 
 /** Resolves certificate paths: `~/` is the user's home, other relative paths are relative to the folder. */
 export function resolvePaths({ connection, folder }: SavedConnection): Connection {

@@ -8,7 +8,10 @@ import { emptyDraft, splitEndpoints, type Draft } from './draft.ts';
 const option =
 	/^(?:--|ETCDCTL_)(endpoints|cacert|cert|key|user|password|discovery[-_]srv|insecure[-_]skip[-_]tls[-_]verify)(?:=([^]*))?$/i;
 
-/** Reads client URLs, or an etcdctl command with its flags or variables; returns a sentence if there is no endpoint. */
+/**
+ * Reads client URLs, or an etcdctl command with its flags or variables; returns a sentence if there is no endpoint. An
+ * endpoint without a scheme gets `https`.
+ */
 export function draftFrom(text: string): Draft | string {
 	const words = splitWords(text).map(word => word.text);
 	const given = new Map(
@@ -32,16 +35,15 @@ export function draftFrom(text: string): Draft | string {
 	const [caFile, certFile, keyFile] = ['cacert', 'cert', 'key'].map(name => given.get(name));
 	const [user, ownPassword] = given.get('user')?.split(/:(.*)/s) ?? [];
 	const password = given.get('password') ?? ownPassword;
-	const isSecure = caFile !== undefined || certFile !== undefined;
 	const secrets: Secrets = password === undefined ? {} : { password };
 	return {
 		...emptyDraft,
-		by: discoverySrv ? 'dns' : 'endpoints',
+		typedEndpoints: endpoints,
 		hasUser: user !== undefined,
 		secrets,
 		connection: {
 			...emptyDraft.connection,
-			endpoints: endpoints.map(each => normalizeEndpoint(each, isSecure)),
+			endpoints: endpoints.map(each => normalizeEndpoint(each, true)),
 			...(discoverySrv && { discoverySrv }),
 			...(caFile && { caFile }),
 			...(certFile && { certFile }),

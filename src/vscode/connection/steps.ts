@@ -1,4 +1,5 @@
 import {
+	InputBoxValidationSeverity,
 	QuickInputButtons,
 	ThemeIcon,
 	window,
@@ -10,42 +11,69 @@ import {
 import { t } from '../../base/localize.ts';
 import { away, back, type Left, type Place } from './take-steps.ts';
 
+/** A warning lets the user continue with a second Enter. */
+export type Problem = string | { readonly message: string; readonly isWarning?: boolean };
+
 export interface Text {
 	readonly prompt: string;
 	readonly value: string;
 	readonly placeholder?: string;
+	/** The text is hidden, and spaces at its ends are kept. */
 	readonly isSecret?: boolean;
-	/** Returns a message if the text is invalid. */
-	problem?(text: string): string | undefined;
+	/** Called for the initial text, after each change, and on Enter. */
+	problem?(text: string): Problem | undefined | Promise<Problem | undefined>;
 	/** Adds a browse button, which replaces the text. */
 	readonly browse?: () => Promise<string | undefined>;
+	/** Gets the text however the step ends, also if it is invalid. */
+	keep?(text: string): void;
 }
 
-export function askText(
+export async function askText(
 	place: Place,
-	{ prompt, value, placeholder, isSecret, problem, browse }: Text,
+	{ prompt, value, placeholder, isSecret, problem, browse, keep }: Text,
 ): Promise<string | Left> {
 	const box = window.createInputBox();
 	Object.assign(box, { prompt, value, placeholder, password: isSecret ?? false });
 	box.buttons = [...backButton(place), ...(browse ? [browseButton()] : [])];
 	// A file dialog hides the input box temporarily.
 	let isBrowsing = false;
-	const accept = () => {
-		box.validationMessage = problem?.(box.value);
-		return box.validationMessage === undefined;
+	let warnedAbout: string | undefined;
+	const typed = (): string => (isSecret ? box.value : box.value.trim());
+	/** Whether the text can be accepted. */
+	const validate = async (isEnter: boolean): Promise<boolean> => {
+		const text = typed();
+		// Each part of a secret would be reported as wrong.
+		const found = isEnter || (text !== '' && !isSecret) ? await problem?.(text) : undefined;
+		if (text !== typed()) {
+			return false;
+		}
+		if (typeof found === 'object' && found.isWarning) {
+			const isConfirmed = isEnter && warnedAbout === text;
+			warnedAbout = isEnter ? text : warnedAbout;
+			const message =
+				warnedAbout === text ? t('{0} Press Enter again to use it anyway.', found.message) : found.message;
+			box.validationMessage = { message, severity: InputBoxValidationSeverity.Warning };
+			return isConfirmed;
+		}
+		box.validationMessage = typeof found === 'object' ? found.message : found;
+		return found === undefined;
 	};
 	const browseInto = async () => {
 		isBrowsing = true;
 		box.value = (await browse?.()) ?? box.value;
 		isBrowsing = false;
 		box.show();
+		await validate(false);
 	};
-	return answerOf(box, place, (settle: (answer: string | Left) => void) => [
-		box.onDidChangeValue(() => accept()),
-		box.onDidAccept(() => accept() && settle(box.value.trim())),
+	void validate(false);
+	const answer = await answerOf(box, place, (settle: (answer: string | Left) => void) => [
+		box.onDidChangeValue(() => validate(false)),
+		box.onDidAccept(async () => (await validate(true)) && settle(typed())),
 		box.onDidTriggerButton(button => (button === QuickInputButtons.Back ? settle(back) : browseInto())),
 		box.onDidHide(() => isBrowsing || settle(away)),
 	]);
+	keep?.(typed());
+	return answer;
 }
 
 export interface Choice<T> extends QuickPickItem {
@@ -73,8 +101,8 @@ export function isLeft(answer: unknown): answer is Left {
 	return answer === back || answer === away;
 }
 
-function backButton({ step }: Place): QuickInputButton[] {
-	return step > 1 ? [QuickInputButtons.Back] : [];
+function backButton({ step, canLeave }: Place): QuickInputButton[] {
+	return step > 1 || canLeave ? [QuickInputButtons.Back] : [];
 }
 
 function browseButton(): QuickInputButton {
@@ -86,7 +114,7 @@ async function answerOf<T>(
 	{ title, step, totalSteps }: Place,
 	listen: (settle: (answer: T) => void) => Disposable[],
 ): Promise<T> {
-	Object.assign(input, { title, step, totalSteps, ignoreFocusOut: true });
+	Object.assign(input, { title, ignoreFocusOut: true }, totalSteps > 1 ? { step, totalSteps } : {});
 	let listening: Disposable[] = [];
 	try {
 		return await new Promise<T>(resolve => {

@@ -14,11 +14,27 @@ export interface Place {
 	readonly title: string;
 	readonly step: number;
 	readonly totalSteps: number;
+	/** The first step has a Back button, too. */
+	readonly canLeave?: boolean;
 }
 
 /** Runs the steps in order; going back keeps the answers. `undefined` if the user cancels. */
 export async function takeSteps<T>(title: string, steps: readonly Step<T>[], empty: T): Promise<T | undefined> {
-	let draft = empty;
+	const answer = await walk({ title }, steps, empty);
+	return answer === back || answer === away ? undefined : answer;
+}
+
+/** Steps that follow another question. `back` if the user returns to it. */
+export function takeFurtherSteps<T>(title: string, steps: readonly Step<T>[], draft: T): Promise<T | Left> {
+	return walk({ title, canLeave: true }, steps, draft);
+}
+
+async function walk<T>(
+	look: Pick<Place, 'title' | 'canLeave'>,
+	steps: readonly Step<T>[],
+	first: T,
+): Promise<T | Left> {
+	let draft = first;
 	const taken: Step<T>[] = [];
 	for (;;) {
 		const open = steps.filter(step => !taken.includes(step) && step.applies(draft));
@@ -26,10 +42,10 @@ export async function takeSteps<T>(title: string, steps: readonly Step<T>[], emp
 		if (!next) {
 			return draft;
 		}
-		const place = { title, step: taken.length + 1, totalSteps: taken.length + open.length };
+		const place = { ...look, step: taken.length + 1, totalSteps: taken.length + open.length };
 		const answer = await next.ask(draft, place);
-		if (answer === away) {
-			return undefined;
+		if (answer === away || (answer === back && taken.length === 0)) {
+			return answer;
 		}
 		if (answer === back) {
 			taken.pop();

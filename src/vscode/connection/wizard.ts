@@ -1,253 +1,171 @@
-import { type Uri, window, workspace } from 'vscode';
-import { endpointProblem } from '../../etcd/analysis/connection.ts';
+import { window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { dialsFrom } from '../host-name.ts';
-import { secured, splitEndpoints, suggestedName, withText, type Draft, type Security } from './draft.ts';
-import { browseFile } from './browse-file.ts';
-import { isEncryptedKey } from './key-file.ts';
-import { askChoice, askText, isLeft, type Choice } from './steps.ts';
-import { takeSteps, type Left, type Place, type Step } from './take-steps.ts';
+import { guessedPlain, withText, type Draft } from './draft.ts';
+import { securityStep, stepsOf, type TextField, type Typed } from './fields.ts';
+import { fileFields, isEncryptedKey } from './file-problems.ts';
+import { absolutePath } from './local-paths.ts';
+import { draftFrom } from './pasted.ts';
+import { askText, isLeft } from './steps.ts';
+import { away, back, takeFurtherSteps, type Left } from './take-steps.ts';
+import { confirmPlainPassword, findBadFile, findSchemes, tryDraft, type Failure } from './try-draft.ts';
 
-/** Prompts for a connection. `taken` are the names of the others. */
-export function askConnection(title: string, draft: Draft, taken: readonly string[]): Promise<Draft | undefined> {
-	return takeSteps(title, [...endpointSteps, ...trust, ...login, ...files, ...name(taken)], draft);
+export interface NewConnection {
+	readonly draft: Draft;
+	/** False if the user saves it although it fails. */
+	readonly isReachable: boolean;
 }
 
-/** Asks only how to secure the connection. */
-export function askTrust(title: string, draft: Draft): Promise<Draft | undefined> {
-	return takeSteps(title, trust, draft);
+/** The input of a wizard that was closed, by Escape or by another input box. It stays in memory only. */
+let unfinished: Typed | undefined;
+
+/** Asks for the cluster in one box, unless `text` is its answer. Then it connects, and asks only for what failed. */
+export async function askNewConnection(text: string | undefined): Promise<NewConnection | undefined> {
+	const typed = (text === undefined ? unfinished : undefined) ?? new Map<string, string>();
+	const result = await new Wizard(typed).run(text);
+	// The next cluster can be another one, which must not get them.
+	typed.delete('password');
+	typed.delete('passphrase');
+	unfinished = result ? undefined : typed;
+	return result;
 }
 
-/** Asks only for the etcd user. */
-export function askLogin(title: string, draft: Draft): Promise<Draft | undefined> {
-	return takeSteps(title, login.slice(1), draft);
-}
+const fileSteps: readonly TextField[] = [...fileFields, 'passphrase'];
 
-const isTls = ({ security }: Draft) => security !== undefined && security !== 'plain';
-const hasFiles = ({ security }: Draft) => security === 'files' || security === 'unverified';
-const always = () => true;
+class Wizard {
+	readonly #title = t('Add an etcd connection');
+	readonly #typed: Typed;
+	/** The text of the first box, and the draft that has grown from it. */
+	#last: { readonly text: string; draft: Draft } | undefined;
+	/** The user has seen the warnings about the files. */
+	#areFilesAccepted = false;
+	#isPlainAccepted = false;
 
-const endpointSteps: readonly Step<Draft>[] = [
-	choiceStep(
-		always,
-		() => t('Select how to find the cluster. Quorum connects from {0}.', dialsFrom()),
-		() => [
-			{ label: t('Endpoints'), description: 'https://10.0.0.1:2379, …', value: 'endpoints' as const },
-			{ label: t('DNS SRV records of a domain'), description: '_etcd-client-ssl._tcp', value: 'dns' as const },
-		],
-		draft => draft.by,
-		(draft, by) => ({
-			...draft,
-			by,
-			connection:
-				by === 'dns' ? { ...draft.connection, endpoints: [] } : withText(draft.connection, 'discoverySrv', ''),
-		}),
-	),
-	textStep(
-		({ by }) => by === 'endpoints',
-		{
-			prompt: () => t('Client URLs of one or more members, separated by commas'),
-			placeholder: 'https://10.0.0.1:2379, https://10.0.0.2:2379',
-			value: ({ connection }) => connection.endpoints.join(', '),
-			problem: endpointsProblem,
-		},
-		(draft, text) => ({ ...draft, connection: { ...draft.connection, endpoints: splitEndpoints(text) } }),
-	),
-	textStep(
-		({ by }) => by === 'dns',
-		{
-			prompt: () => t('Domain whose SRV records contain the members'),
-			placeholder: 'example.com',
-			value: ({ connection }) => connection.discoverySrv ?? '',
-			problem: text => (/^[\w-]+(\.[\w-]+)*\.?$/.test(text.trim()) ? undefined : t('Not a valid domain name.')),
-		},
-		(draft, text) => ({ ...draft, connection: { ...draft.connection, discoverySrv: text } }),
-	),
-];
+	constructor(typed: Typed) {
+		this.#typed = typed;
+	}
 
-const trust: readonly Step<Draft>[] = [
-	choiceStep(
-		always,
-		() => t('Select how to secure the connection'),
-		securityChoices,
-		draft => draft.security ?? (draft.connection.endpoints.some(each => each.startsWith('http:')) ? 'plain' : 'files'),
-		secured,
-	),
-	fileStep('caFile', () => t('CA certificate file (PEM). Leave empty to trust the system CA certificates.')),
-	fileStep('certFile', () => t('Client certificate file (PEM). Leave empty if etcd does not require one.')),
-	fileStep('keyFile', () => t('Private key file for the client certificate (PEM)')),
-	textStep(
-		draft => draft.isKeyEncrypted,
-		{
-			prompt: () => t('Passphrase of the private key. It is saved in the secret storage.'),
-			value: ({ secrets }) => secrets.passphrase ?? '',
-			isSecret: true,
-		},
-		(draft, passphrase) => ({ ...draft, secrets: { ...draft.secrets, passphrase } }),
-	),
-	textStep(
-		isTls,
-		{
-			prompt: () =>
-				t('Host name expected in the server certificates. Leave empty to use the host name of the endpoint.'),
-			value: ({ connection }) => connection.serverName ?? '',
-		},
-		(draft, text) => ({ ...draft, connection: withText(draft.connection, 'serverName', text) }),
-	),
-];
+	async run(text: string | undefined): Promise<NewConnection | undefined> {
+		let answer: Draft | NewConnection | Left = text === undefined ? back : await this.#read(text);
+		while (answer !== away) {
+			if (answer !== back && 'isReachable' in answer) {
+				return answer;
+			}
+			answer = answer === back ? await this.#askCluster() : await this.#advance(answer);
+		}
+		return undefined;
+	}
 
-const login: readonly Step<Draft>[] = [
-	choiceStep(
-		always,
-		() => t('Does etcd require a user name and password?'),
-		() => [
-			{ label: t('No'), value: false },
-			{ label: t('Yes'), value: true },
-		],
-		draft => draft.hasUser,
-		(draft, hasUser) =>
-			hasUser ? { ...draft, hasUser } : { ...draft, hasUser, connection: withText(draft.connection, 'user', '') },
-	),
-	textStep(
-		draft => draft.hasUser,
-		{
-			prompt: () => t('User'),
-			value: ({ connection }) => connection.user ?? '',
-			problem: text => (text.trim() === '' ? t('Enter a user name.') : undefined),
-		},
-		(draft, text) => ({ ...draft, connection: withText(draft.connection, 'user', text) }),
-	),
-	textStep(
-		draft => draft.hasUser,
-		{
-			prompt: () => t('Password. It is saved in the secret storage.'),
-			value: ({ secrets }) => secrets.password ?? '',
-			isSecret: true,
-		},
-		(draft, password) => ({ ...draft, secrets: { ...draft.secrets, password } }),
-	),
-];
-
-const files: readonly Step<Draft>[] = [
-	textStep(
-		() => (workspace.workspaceFolders?.length ?? 0) > 0,
-		{
-			prompt: () =>
-				t(
-					'Workspace files or folders that configure this cluster, separated by commas. Leave empty to search all YAML files.',
-				),
-			placeholder: 'clusters/prod, etcd.yaml',
-			value: ({ connection }) => connection.paths?.join(', ') ?? '',
-			browse: browsePath,
-		},
-		(draft, text) => {
-			const { paths: _, ...connection } = draft.connection;
-			const paths = text.split(',').flatMap(path => path.trim() || []);
-			return { ...draft, connection: { ...connection, ...(paths.length > 0 && { paths }) } };
-		},
-	),
-	choiceStep(
-		always,
-		() => t('Select the members to query'),
-		() => [
-			{ label: t('All members in the member list'), description: t('recommended'), value: true },
-			{ label: t('Only the specified endpoints'), value: false },
-		],
-		draft => draft.connection.discover ?? true,
-		(draft, discover) => ({ ...draft, connection: { ...draft.connection, discover } }),
-	),
-];
-
-function name(taken: readonly string[]): Step<Draft>[] {
-	return [
-		textStep(
-			always,
+	async #askCluster(): Promise<Draft | Left> {
+		const text = await askText(
+			{ title: this.#title, step: 1, totalSteps: 1 },
 			{
-				prompt: () => t('Name of this connection'),
-				value: ({ connection }) => connection.name || suggestedName(connection),
-				problem: text =>
-					text.trim() === ''
-						? t('Enter a name.')
-						: taken.includes(text.trim())
-							? t('A connection with this name already exists.')
-							: undefined,
+				prompt: t('Client URLs of one or more members, or an etcdctl command with its flags or ETCDCTL_ variables'),
+				placeholder: 'https://10.0.0.1:2379',
+				value: this.#typed.get('cluster') ?? '',
+				keep: kept => this.#typed.set('cluster', kept),
+				problem(typed) {
+					const read = draftFrom(typed);
+					return typeof read === 'string' ? read : undefined;
+				},
 			},
-			(draft, text) => ({ ...draft, connection: { ...draft.connection, name: text } }),
-		),
-	];
-}
+		);
+		return isLeft(text) ? text : this.#read(text);
+	}
 
-function securityChoices(): Choice<Security>[] {
-	return [
-		{ label: t('TLS with certificate files'), value: 'files' },
-		{ label: t('TLS with the kubeadm certificates'), description: '/etc/kubernetes/pki/etcd', value: 'kubeadm' },
-		{ label: t('TLS with the system CA certificates'), value: 'system' },
-		{ label: t('No TLS (plain HTTP)'), value: 'plain' },
-		{
-			label: t('⚠ TLS without verification'),
-			description: t('an attacker can impersonate the cluster'),
-			value: 'unverified',
-		},
-	];
-}
+	async #read(text: string): Promise<Draft | Left> {
+		this.#typed.set('cluster', text);
+		if (text === this.#last?.text) {
+			return this.#last.draft;
+		}
+		const pasted = draftFrom(text);
+		if (typeof pasted === 'string') {
+			return back;
+		}
+		let { connection } = pasted;
+		for (const field of fileFields) {
+			connection = withText(connection, field, absolutePath(connection[field] ?? ''));
+		}
+		const given = { ...connection, ...pasted.secrets };
+		[...fileFields, 'user' as const, 'password' as const]
+			.filter(field => given[field] !== undefined)
+			.forEach(field => this.#typed.delete(field));
+		this.#areFilesAccepted = false;
+		this.#isPlainAccepted = false;
+		this.#last = { text, draft: { ...pasted, connection, isKeyEncrypted: await isEncryptedKey(connection.keyFile) } };
+		return this.#last.draft;
+	}
 
-function endpointsProblem(text: string): string | undefined {
-	const endpoints = splitEndpoints(text);
-	return endpoints.length === 0
-		? t('Enter at least one endpoint.')
-		: endpoints.map(endpointProblem).find(problem => problem !== undefined);
-}
+	/** Finds the next obstacle, and asks about it. */
+	async #advance(given: Draft): Promise<Draft | NewConnection | Left> {
+		if (this.#last) {
+			this.#last.draft = given;
+		}
+		const badFile = this.#areFilesAccepted ? undefined : await findBadFile(given);
+		if (badFile) {
+			const steps = stepsOf(fileSteps.slice(fileSteps.indexOf(badFile)), this.#typed);
+			const security = given.connection.skipVerify ? 'unverified' : 'files';
+			const answer = await takeFurtherSteps<Draft>(this.#title, steps, { ...given, security });
+			this.#areFilesAccepted = !isLeft(answer);
+			return answer;
+		}
+		const draft = await findSchemes(given);
+		if (!draft) {
+			return back;
+		}
+		const plain = guessedPlain(draft);
+		if (draft.hasUser && plain.length > 0 && !this.#isPlainAccepted) {
+			this.#isPlainAccepted = await confirmPlainPassword(plain);
+			if (!this.#isPlainAccepted) {
+				return back;
+			}
+		}
+		const result = await tryDraft(draft);
+		return result ? this.#askAbout(result, draft) : back;
+	}
 
-interface TextStep {
-	/** A function, because the language is not known when the module is loaded. */
-	readonly prompt: () => string;
-	readonly placeholder?: string;
-	readonly isSecret?: boolean;
-	readonly value: (draft: Draft) => string;
-	readonly problem?: (text: string) => string | undefined;
-	readonly browse?: () => Promise<string | undefined>;
-}
+	async #askAbout(failure: Failure, draft: Draft): Promise<Draft | NewConnection | Left> {
+		const { stage, message, certificate, isNameMismatch } = failure;
+		const title = `${this.#title}: ${message}`;
+		if (stage === 'passed' || stage === 'etcd' || stage === 'permission') {
+			return { draft, isReachable: true };
+		}
+		if (stage === 'authentication') {
+			return takeFurtherSteps(title, stepsOf(['user', 'password'], this.#typed), draft);
+		}
+		if (stage !== 'tls') {
+			return this.#offerToSave(failure, draft, t('Change Address'), () => Promise.resolve(back));
+		}
+		const askTrust = async (): Promise<Draft | Left> => {
+			const steps = isNameMismatch
+				? stepsOf(['serverName'], this.#typed)
+				: [securityStep(certificate === undefined ? [] : ['plain']), ...stepsOf(fileSteps, this.#typed)];
+			const answer = await takeFurtherSteps(title, steps, draft);
+			if (!isLeft(answer) && !isNameMismatch) {
+				this.#areFilesAccepted = answer.security !== 'kubeadm';
+				if (!this.#areFilesAccepted) {
+					fileFields.forEach(field => this.#typed.delete(field));
+				}
+			}
+			return answer;
+		};
+		// If the user's choice fails, too, the cluster may be the problem, as with expired certificates.
+		const isNew = isNameMismatch ? !this.#typed.has('serverName') : draft.security === undefined;
+		return isNew ? askTrust() : this.#offerToSave(failure, draft, t('Change TLS Settings'), askTrust);
+	}
 
-function textStep(
-	applies: (draft: Draft) => boolean,
-	{ prompt, value, ...rest }: TextStep,
-	then: (draft: Draft, text: string) => Draft | Promise<Draft>,
-): Step<Draft> {
-	const ask = async (draft: Draft, place: Place): Promise<Draft | Left> => {
-		const text = await askText(place, { ...rest, prompt: prompt(), value: value(draft) });
-		return isLeft(text) ? text : then(draft, text);
-	};
-	return { applies, ask };
-}
-
-function choiceStep<T>(
-	applies: (draft: Draft) => boolean,
-	placeholder: () => string,
-	choices: () => readonly Choice<T>[],
-	current: (draft: Draft) => T,
-	then: (draft: Draft, value: T) => Draft,
-): Step<Draft> {
-	const ask = async (draft: Draft, place: Place): Promise<Draft | Left> => {
-		const chosen = await askChoice(place, placeholder(), choices(), current(draft));
-		return isLeft(chosen) ? chosen : then(draft, chosen.value);
-	};
-	return { applies, ask };
-}
-
-function fileStep(field: 'caFile' | 'certFile' | 'keyFile', prompt: () => string): Step<Draft> {
-	const applies = (draft: Draft) => hasFiles(draft) && (field !== 'keyFile' || draft.connection.certFile !== undefined);
-	return textStep(
-		applies,
-		{ prompt, value: ({ connection }) => connection[field] ?? '', browse: browseFile },
-		async (draft, text) => ({
-			...draft,
-			connection: withText(draft.connection, field, text),
-			...(field === 'keyFile' && { isKeyEncrypted: await isEncryptedKey(text) }),
-		}),
-	);
-}
-
-async function browsePath(): Promise<string | undefined> {
-	const chosen = await window.showOpenDialog({ canSelectFolders: true, canSelectFiles: true, canSelectMany: true });
-	return chosen?.map((uri: Uri) => workspace.asRelativePath(uri, false)).join(', ');
+	async #offerToSave(
+		{ endpoint, message, advice }: Failure,
+		draft: Draft,
+		change: string,
+		ask: () => Promise<Draft | Left>,
+	): Promise<Draft | NewConnection | Left> {
+		const save = t('Save Anyway');
+		const detail = [advice ?? '', t('Quorum connects from {0}.', dialsFrom())].join(' ').trim();
+		const chosen = await window.showWarningMessage(`${endpoint}: ${message}`, { modal: true, detail }, change, save);
+		if (chosen === save) {
+			return { draft, isReachable: false };
+		}
+		return chosen === change ? ask() : away;
+	}
 }

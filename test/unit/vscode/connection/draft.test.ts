@@ -1,6 +1,15 @@
 import assert from 'node:assert/strict';
 import { kubeadmCertificates } from '../../../../src/etcd/analysis/connection.ts';
-import { draftOf, emptyDraft, secretsOf, secured, splitEndpoints } from '../../../../src/vscode/connection/draft.ts';
+import {
+	draftOf,
+	emptyDraft,
+	guessedPlain,
+	nameProblem,
+	pointsElsewhere,
+	secretsOf,
+	secured,
+	splitEndpoints,
+} from '../../../../src/vscode/connection/draft.ts';
 
 const endpoints = ['10.0.0.1:2379', 'http://10.0.0.2'];
 const draft = { ...emptyDraft, connection: { ...emptyDraft.connection, endpoints } };
@@ -39,6 +48,26 @@ describe('A connection in the wizard', () => {
 		assert.deepEqual(secretsOf({ ...draft, secrets }), {});
 		assert.deepEqual(secretsOf({ ...draft, secrets, hasUser: true }), { password: 'a' });
 		assert.deepEqual(secretsOf({ ...draft, secrets, isKeyEncrypted: true }), { passphrase: 'b' });
+	});
+
+	it('knows which endpoints lack TLS only because of a guess', () => {
+		const connection = { name: '', endpoints: ['http://a:1', 'http://b:1', 'https://c:1'] };
+		const guessed = { ...emptyDraft, connection, typedEndpoints: ['a:1', 'HTTP://b:1', 'c:1'] };
+		assert.deepEqual(guessedPlain(guessed), ['http://a:1']);
+		assert.deepEqual(guessedPlain(secured(guessed, 'plain')), []);
+	});
+
+	it('points elsewhere if no address remains', () => {
+		const at = (...endpoints: string[]) => ({ name: '', endpoints });
+		assert.equal(pointsElsewhere(at('http://a'), at('https://A:2379', 'https://b:2379')), false);
+		assert.equal(pointsElsewhere(at('http://127.0.0.1:2379'), at('http://127.0.0.1:12379')), true);
+		assert.equal(pointsElsewhere({ ...at(), discoverySrv: 'a.test' }, { ...at(), discoverySrv: 'b.test' }), true);
+	});
+
+	it('needs a name of its own', () => {
+		assert.match(nameProblem('', []) ?? '', /Enter a name/);
+		assert.match(nameProblem('a', ['a']) ?? '', /already exists/);
+		assert.equal(nameProblem('b', ['a']), undefined);
 	});
 
 	it('accepts endpoints separated by commas, spaces, or line breaks', () => {

@@ -11,7 +11,7 @@ function read(text: string) {
 describe('A pasted connection', () => {
 	it('is one or more client URLs', () => {
 		assert.deepEqual(read('https://10.0.0.1:2379, 10.0.0.2'), {
-			endpoints: ['https://10.0.0.1:2379', 'http://10.0.0.2:2379'],
+			endpoints: ['https://10.0.0.1:2379', 'https://10.0.0.2:2379'],
 		});
 	});
 
@@ -34,7 +34,7 @@ describe('A pasted connection', () => {
 	});
 
 	it('uses the default endpoint of etcdctl', () => {
-		assert.deepEqual(read('etcdctl member list').endpoints, ['http://127.0.0.1:2379']);
+		assert.deepEqual(read('etcdctl member list').endpoints, ['https://127.0.0.1:2379']);
 	});
 
 	it('is refused without a valid endpoint', () => {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {
 	away,
 	back,
+	takeFurtherSteps,
 	takeSteps,
 	type Left,
 	type Place,
@@ -42,6 +43,10 @@ describe('Wizard steps', () => {
 		const steps = [stepOf('a', ['x', 'y'], prompts), stepOf('b', [back, 'z'], prompts)];
 		assert.deepEqual(await takeSteps('', steps, {}), { a: 'y', b: 'z' });
 		assert.deepEqual(prompts, ['a 1/2', 'b 2/2', 'a 1/2 x', 'b 2/2']);
+	});
+
+	it('return to the question before them', async () => {
+		assert.equal(await takeFurtherSteps('', [stepOf('a', ['x', back], []), stepOf('b', [back], [])], {}), back);
 	});
 
 	it('return undefined if the user cancels', async () => {

@@ -1,0 +1,33 @@
+import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import { nameProblem } from './draft.ts';
+import type { SavedConnection } from './saved-connection.ts';
+import { askText, isLeft } from './steps.ts';
+
+/** Renames a user connection with all that belongs to it. Undefined if the user cancels. */
+export async function askNewName(app: App, before: SavedConnection): Promise<SavedConnection | undefined> {
+	const findProblem = async (name: string): Promise<string | undefined> => {
+		const others = (await app.connections.all()).filter(({ key }) => key !== before.key);
+		return nameProblem(
+			name,
+			others.map(({ connection }) => connection.name),
+		);
+	};
+	const name = await askText(
+		{ title: t('Rename {0}', before.connection.name), step: 1, totalSteps: 1 },
+		{ prompt: t('Name of this connection'), value: before.connection.name, problem: findProblem },
+	);
+	// It can have been locked or removed while the box was open.
+	const current = await app.connections.find(before.key);
+	if (isLeft(name) || !current || name === current.connection.name) {
+		return undefined;
+	}
+	const saved = await app.connections.save(
+		{ ...current.connection, name },
+		await app.connections.secretsOf(current),
+		current,
+	);
+	app.openKeys.rename(current.key, saved.key);
+	await app.clusters.rename(current.key, saved.key, name);
+	return saved;
+}

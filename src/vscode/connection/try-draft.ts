@@ -1,0 +1,67 @@
+import { ProgressLocation, window } from 'vscode';
+import { findScheme } from '../../app/find-scheme.ts';
+import { testConnection, type EndpointTest } from '../../app/test-connection.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { isSecure } from '../../etcd/analysis/connection.ts';
+import { readRunSettings } from '../settings.ts';
+import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
+import { secretsOf, type Draft } from './draft.ts';
+import { findFileProblem, fileFields, type FileField } from './file-problems.ts';
+
+export type Failure = Omit<EndpointTest, 'tookMs'>;
+
+/** Finds out which of the typed endpoints use TLS. With certificate files, all do. Undefined if the user cancels. */
+export async function findSchemes(draft: Draft): Promise<Draft | undefined> {
+	const { connection, typedEndpoints } = draft;
+	if (!typedEndpoints || isSecure(connection)) {
+		return draft;
+	}
+	const endpoints = await whileConnecting((timeoutMs, signal) =>
+		Promise.all(typedEndpoints.map(typed => findScheme(typed, timeoutMs, signal))),
+	);
+	return endpoints && { ...draft, connection: { ...connection, endpoints } };
+}
+
+/** `passed` if any endpoint works; otherwise the failure of one that is reachable, if any is. Undefined if the user cancels. */
+export function tryDraft(draft: Draft): Promise<Failure | undefined> {
+	return whileConnecting(async (timeoutMs, signal): Promise<Failure | undefined> => {
+		const { connection } = draft;
+		try {
+			const { endpoints } = await testConnection(connection, secretsOf(draft), timeoutMs, signal);
+			const passed = endpoints.find(({ stage }) => stage === 'passed');
+			return passed ?? endpoints.find(({ stage }) => !['dns', 'tcp', 'deadline'].includes(stage)) ?? endpoints[0];
+		} catch (error) {
+			if (!(error instanceof ExpectedError)) {
+				throw error;
+			}
+			const endpoint = connection.discoverySrv ?? connection.endpoints.join(', ');
+			return { endpoint, stage: connection.discoverySrv ? 'dns' : 'tls', message: error.message };
+		}
+	});
+}
+
+/** The first file with a problem. */
+export async function findBadFile({ connection, secrets, isKeyEncrypted }: Draft): Promise<FileField | undefined> {
+	for (const field of fileFields) {
+		if (await findFileProblem(field, connection, isKeyEncrypted ? (secrets.passphrase ?? '') : undefined)) {
+			return field;
+		}
+	}
+	return undefined;
+}
+
+export async function confirmPlainPassword(endpoints: readonly string[]): Promise<boolean> {
+	const send = t('Send Without TLS');
+	const detail = t('{0} does not use TLS. Anyone on the network path can read the password.', endpoints.join(', '));
+	return (await window.showWarningMessage(t('Send the password unencrypted?'), { modal: true, detail }, send)) === send;
+}
+
+async function whileConnecting<T>(
+	work: (timeoutMs: number, signal: AbortSignal) => Promise<T>,
+): Promise<T | undefined> {
+	const where = { location: ProgressLocation.Notification, title: t('Connecting to etcd'), cancellable: true };
+	return window.withProgress(where, (_, token) =>
+		unlessCancelled(token, work(readRunSettings().timeoutMs, signalOf(token))),
+	);
+}
