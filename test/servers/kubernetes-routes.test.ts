@@ -2,6 +2,11 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
+import { limitsOf } from '../../src/app/kubernetes/diagnose.ts';
+import { pollCluster, type PollOptions } from '../../src/app/kubernetes/poll-cluster.ts';
+import { reviewEtcdAccess } from '../../src/app/kubernetes/review-etcd-access.ts';
+import { controlPlaneOf as controlPlaneIn } from '../../src/kubernetes/analysis/control-plane.ts';
+import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-cluster.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { diagnose, quorum, verdictOf, type JsonReport } from '../support/command-line.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -17,7 +22,7 @@ describe('quorum diagnose --route', function () {
 	let kubelet: KubeletDouble;
 
 	before(async () => {
-		const users = ['reader', 'keyless'];
+		const users = ['reader', 'keyless', 'forwarder'];
 		server = await startKubeApiServer({ etcd: { size: 3, names, tls: true, metricsUrls: true }, users });
 		kubelet = await startKubelet(server.pki);
 		const { pki, members } = server.etcd;
@@ -88,6 +93,41 @@ describe('quorum diagnose --route', function () {
 		['etcd/no-leader', 'etcd/certificate-expires', 'etcd/client-auth-off', 'etcd/data-differs'].forEach(check =>
 			passed(report, check),
 		);
+	});
+
+	const withLive = async (user: string, work: (opened: OpenCluster) => Promise<void>) => {
+		const opened = await openCluster({ file: server.kubeconfig({ user }) }, { env: {}, ...limitsOf(5000) });
+		await work(opened).finally(() => opened.close());
+	};
+	const { signal } = new AbortController();
+
+	it('polls the members without running anything in a pod', () =>
+		withLive('admin', async opened => {
+			const { pki } = server.etcd;
+			assert.ok(pki);
+			const etcd = { caFile: pki.ca.cert, certFile: pki.client.cert, keyFile: pki.client.key };
+			const ran = kubelet.ran.length;
+			const states = async (options: PollOptions) =>
+				controlPlaneIn(await pollCluster(opened, options, signal))?.nodes.map(({ components }) => components[0]?.text);
+			assert.deepEqual(await states({ route: 'api', etcd }), ['pod ready', 'pod ready', 'pod ready']);
+			assert.deepEqual(await states({ route: 'exec' }), ['responds', 'responds', 'responds']);
+			assert.deepEqual((await states({ route: 'direct', etcd }))?.sort(), ['leader', 'responds', 'responds']);
+			assert.equal(kubelet.ran.length, ran);
+		}));
+
+	it('finds the deepest access that the permissions allow', async () => {
+		const listing = { apiGroups: [''], resources: ['pods'], verbs: ['list'] };
+		const forwarding = { apiGroups: [''], resources: ['pods/portforward'], verbs: ['get', 'create'] };
+		await server.createAll(grantOf('forwarder', [listing, forwarding], 'kube-system'));
+		await withLive('admin', async opened => {
+			assert.deepEqual((await reviewEtcdAccess(opened, false, signal)).routes, ['exec', 'metrics']);
+			assert.deepEqual((await reviewEtcdAccess(opened, true, signal)).routes, ['direct', 'exec', 'metrics']);
+		});
+		await withLive('forwarder', async opened => {
+			const { routes, denied } = await reviewEtcdAccess(opened, false, signal);
+			assert.deepEqual(routes, ['metrics']);
+			assert.match(denied?.role ?? '', /pods\/exec.*forwarder/s);
+		});
 	});
 
 	it('diagnoses the other members if one node does not respond', async () => {
