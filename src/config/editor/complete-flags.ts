@@ -4,9 +4,6 @@ import { minorOf, parseVersion, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf } from '../schema/components.ts';
 import { variableOf } from '../schema/setting-fix.ts';
-import { argumentsAt } from '../schema/settings.ts';
-import { isListShape, shapeAt } from '../schema/config-fields.ts';
-import { shapeOfDocument } from '../schema/document-shape.ts';
 import { describeFlag } from '../schema/describe.ts';
 import { etcdConfigKeys, etcdConfigMinors, type KeyType } from '../schema/etcd-config-keys.ts';
 import { etcdFlag, etcdFlagNames, etcdMinors, flagStatus } from '../schema/etcd-flags.ts';
@@ -39,32 +36,6 @@ export function availableFlags(component: string, version: Version): Flag[] {
 				name,
 				isDeprecated: kubernetesFlag(component, name)?.deprecated !== undefined,
 			}));
-}
-
-/** Names of arguments in kubeadm documents: keys of a map, or `name` and `value` of an item. */
-export function argumentNames(cursor: Cursor, component: string, around: Surroundings): Completion[] {
-	const { site, role, column } = cursor;
-	const isMap = role === 'key' && typeof site.path.at(-1) !== 'number';
-	const list = isMap ? site : fieldAt(rootOf(site.document), ...site.path.slice(0, role === 'key' ? -1 : -2));
-	const present = new Set(argumentsAt(list).map(({ flag }) => flag));
-	const isList = isMap && isListed(site);
-	return availableFlags(component, versionFor(component, site, around))
-		.filter(({ name }) => !present.has(name))
-		.map(flag => ({
-			...completionOf(component, flag, flag.name),
-			insert: isList
-				? `- name: ${flag.name}\n${' '.repeat((column ?? 0) + 2)}value: `
-				: isMap
-					? `${flag.name}: `
-					: flag.name,
-			asksForMore: isMap && hasValues(component, flag.name),
-		}));
-}
-
-/** Since v1beta4 arguments are a list. */
-function isListed({ document, path }: Site): boolean {
-	const shape = shapeAt(shapeOfDocument(document), path);
-	return shape !== undefined && typeof shape !== 'string' && isListShape(shape);
 }
 
 /** Lists in K3s and RKE2 files that contain flags without dashes. */
@@ -159,9 +130,17 @@ export function completeFlagValue(cursor: Cursor, around: Surroundings): Complet
 	const { site, typed, range } = cursor;
 	const isName = site.path.at(-1) === 'name' && componentAt(site.path.slice(0, -2)) !== undefined;
 	const meaning = isName ? undefined : meaningOf(site, around);
-	return meaning?.kind === 'flag'
-		? { range: tail(range, typed), items: valuesOf(meaning.component, meaning.flag, meaning.version ?? newest) }
-		: undefined;
+	if (meaning?.kind !== 'flag') {
+		return undefined;
+	}
+	const items = valuesOf(meaning.component, meaning.flag, meaning.version ?? newest);
+	// kubeadm rejects a number or a boolean as the value of an argument.
+	const isBare = site.path.includes('extraArgs') && /\s/.test(cursor.file.source.text[range.start - 1] ?? '');
+	const quoted = (item: Completion): Completion =>
+		isBare && !typed.includes(',') && /^(?:[\d.-]+|true|false|on|off)$/.test(item.insert)
+			? { ...item, insert: `"${item.insert}"` }
+			: item;
+	return { range: tail(range, typed), items: items.map(quoted) };
 }
 
 export function valuesOf(component: string, flag: string, version: Version): Completion[] {
@@ -204,7 +183,7 @@ function isOld(key: KeyType | string, version: Version): boolean {
 }
 
 /** The version in this document or a related one; for etcd, the newest one by default. */
-function versionFor(component: string, { document }: Site, around: Surroundings): Version {
+export function versionFor(component: string, { document }: Site, around: Surroundings): Version {
 	return componentsOf(rootOf(document), around, component).find(({ version }) => version)?.version ?? newest;
 }
 

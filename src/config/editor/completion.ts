@@ -2,7 +2,7 @@ import type { Surroundings } from '../analysis/config-check.ts';
 import { entriesOf } from '../analysis/config-tree.ts';
 import type { Targets } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { isEnvironment, isUnit } from '../analysis/relevance.ts';
+import { isEnvironment, isRelevant, isUnit } from '../analysis/relevance.ts';
 import { t } from '../../base/localize.ts';
 import type { SourceFile } from '../parse/source.ts';
 import { isArgumentsShape, isListShape, kindsOf, knownApiVersions, shapeAt } from '../schema/config-fields.ts';
@@ -12,17 +12,24 @@ import { describeField } from '../schema/describe.ts';
 import { kubeadmApis, kubeadmGates } from '../schema/kubernetes-versions.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
 import { kubernetesOf } from '../schema/targets.ts';
-import { argumentNames, configKeys, completeFlagValue, listedFlags, variableNames, words } from './complete-flags.ts';
+import { completeArguments } from './complete-arguments.ts';
+import { configKeys, completeFlagValue, listedFlags, variableNames, words } from './complete-flags.ts';
 import { completionsInLines } from './complete-lines.ts';
+import { kubernetesVersionsAt } from './complete-versions.ts';
 import { cursorIn, type Cursor } from './cursor.ts';
 import { typeWords } from './hover.ts';
 import { componentAt, surroundingsOf } from './meaning.ts';
+import { skeletonsAt } from './skeletons.ts';
 import { type Completion, type Completions, valueCompletion } from './completion-item.ts';
 
 /** Completions at an offset, by kind and version of the document; undefined for unknown documents. */
 export function completionsAt(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
 	if (isUnit(source.text) || isEnvironment(source.text)) {
 		return completionsInLines(source.text, offset, targets);
+	}
+	const skeletons = skeletonsAt(source.text, offset, targets);
+	if (skeletons) {
+		return skeletons;
 	}
 	const head = headCompletions(source.text, offset);
 	// In a nested map, a field can have the same name as `apiVersion` or `kind`.
@@ -45,18 +52,26 @@ function itemsAt(cursor: Cursor, around: Surroundings): Completions | undefined 
 	if (flags) {
 		return flags;
 	}
+	const versions = role === 'value' ? kubernetesVersionsAt(cursor, around.targets) : undefined;
+	if (versions) {
+		return { range, items: versions };
+	}
 	const component = componentAt(role === 'key' ? path : path.slice(0, -2));
 	const shape = shapeAt(shapeOfDocument(document), path);
 	if (
 		component !== undefined &&
 		(role === 'key' ? shape === undefined || isArgumentsShape(shape) : path.at(-1) === 'name')
 	) {
-		return { range, items: argumentNames(cursor, component, around) };
+		return completeArguments(cursor, component, around);
 	}
 	if (document.kind === 'etcd-config' && role === 'key') {
 		return { range, items: configKeys(cursor, around), areOfFields: true };
 	}
 	const ofFields = fieldItems(cursor, shape, around);
+	const ofItem = role === 'key' && isItem(path) && entriesOf(site).length === 0 && componentAt(path.slice(0, -1));
+	if (ofItem && ofFields) {
+		return { range, items: [...ofFields.items, ...completeArguments(cursor, ofItem, around).items] };
+	}
 	return ofFields && { ...ofFields, areOfFields: true };
 }
 
@@ -138,7 +153,10 @@ function headCompletions(text: string, offset: number): (Completions & { readonl
 	const range = { start: offset - typed.length, end: offset + rest.length };
 	const isNested = indent !== '';
 	if (key === 'apiVersion') {
-		return { range, isNested, items: knownApiVersions.map(apiVersionOf) };
+		// In other files, Enter after `v1` must not accept `kubeadm.k8s.io/v1beta4`, which the editor finds similar.
+		const isOther = !isRelevant(text);
+		const versions = knownApiVersions.filter(version => !isOther || version.startsWith(typed));
+		return { range, isNested, items: versions.map(apiVersionOf), isIncomplete: isOther };
 	}
 	const items = kindsOf(versionNear(text, lineStart, indent ?? '')).map(kind => valueCompletion(kind, false));
 	return items.length > 0 ? { range, isNested, items } : undefined;

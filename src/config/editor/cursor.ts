@@ -14,6 +14,8 @@ export interface Cursor {
 	readonly role: 'key' | 'value';
 	readonly typed: string;
 	readonly range: Range;
+	/** The word is an existing key, which is being changed. */
+	readonly hasColon: boolean;
 	/** Indentation of the line; missing in flow style. */
 	readonly column?: number;
 }
@@ -37,7 +39,7 @@ export function cursorIn({ path, text }: SourceFile, offset: number): Cursor | u
 	const word = isKey && !hasColon ? `${marker}: ` : marker;
 	const file = parseFile({ path, text: text.slice(0, range.start) + word + text.slice(range.end) });
 	const found = siteOf(file.configs);
-	return found && { file, ...found, typed, range, ...(isKey && { column: lead.length }) };
+	return found && { file, ...found, typed, range, hasColon, ...(isKey && { column: lead.length }) };
 }
 
 function siteOf(configs: readonly ConfigDocument[]): Pick<Cursor, 'site' | 'role'> | undefined {

@@ -2,8 +2,10 @@ import {
 	CompletionItem,
 	CompletionItemKind,
 	CompletionItemTag,
+	CompletionList,
 	MarkdownString,
 	Range,
+	SnippetString,
 	type CompletionItemProvider,
 	type Position,
 	type TextDocument,
@@ -17,6 +19,7 @@ const kinds: Readonly<Record<Completion['kind'], CompletionItemKind>> = {
 	field: CompletionItemKind.Property,
 	flag: CompletionItemKind.Constant,
 	value: CompletionItemKind.Value,
+	skeleton: CompletionItemKind.Snippet,
 };
 
 /** Completes fields, flags, and their values, by kind and version. */
@@ -28,27 +31,35 @@ export class Completions implements CompletionItemProvider {
 		this.#yaml = yaml;
 	}
 
-	async provideCompletionItems(document: TextDocument, position: Position): Promise<CompletionItem[]> {
+	async provideCompletionItems(document: TextDocument, position: Position): Promise<CompletionList | undefined> {
 		// A new YAML file may not be recognizable yet.
-		if (document.languageId !== 'yaml' && !isOurs(document)) {
-			return [];
+		if (document.languageId !== 'yaml' && !isOurs(document) && !isNew(document)) {
+			return undefined;
 		}
 		const { completionsAt } = await import('../../config/editor/completion.ts');
 		const source = { path: document.uri.toString(), text: document.getText() };
 		const found = completionsAt(source, document.offsetAt(position), readTargets());
 		if (!found || (found.areOfFields && (await this.#yaml.tellsOf(document)))) {
-			return [];
+			return undefined;
 		}
 		const range = new Range(document.positionAt(found.range.start), document.positionAt(found.range.end));
-		return found.items.map((item, index) => itemOf(item, range, index));
+		return new CompletionList(
+			found.items.map((item, index) => itemOf(item, range, index)),
+			found.isIncomplete,
+		);
 	}
 }
 
+/** An empty file in another language, or one with only the start of "kubeadm". Notes can start with "etcd" or "cluster". */
+function isNew(document: TextDocument): boolean {
+	return document.lineCount < 5 && /^\s*(?:kubea\w*)?\s*$/i.test(document.getText());
+}
+
 function itemOf(completion: Completion, range: Range, index: number): CompletionItem {
-	const { label, kind, insert, detail, documentation, isDeprecated, asksForMore } = completion;
+	const { label, kind, insert, snippet, detail, documentation, isDeprecated, asksForMore } = completion;
 	const item = new CompletionItem({ label, ...(detail !== '' && { description: detail }) }, kinds[kind]);
 	item.range = range;
-	item.insertText = insert;
+	item.insertText = snippet === undefined ? insert : new SnippetString(snippet);
 	// New lines already contain their indentation.
 	item.keepWhitespace = true;
 	// In table order, deprecated items last.

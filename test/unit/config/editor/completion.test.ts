@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { completionsAt } from '../../../../src/config/editor/completion.ts';
 import type { Completion } from '../../../../src/config/editor/completion-item.ts';
 import type { Targets } from '../../../../src/model/facts.ts';
+import { findings, lintText } from '../lint-of.ts';
 import { etcdPod } from '../parse/sample.ts';
 import { cluster, marked } from './file-of.ts';
 
@@ -93,11 +94,11 @@ describe('Completion', () => {
 
 	it('offers arguments in the format of the version', () => {
 		const list = cluster('v1beta4', 'etcd:', '  local:', '    extraArgs:', '      |');
-		assert.match(taken(list, 'quota-backend-bytes'), /\n {6}- name: quota-backend-bytes\n {8}value: \n/);
+		assert.match(taken(list, 'quota-backend-bytes'), /\n {6}- name: quota-backend-bytes\n {8}value: "0"\n/);
 		const name = cluster('v1beta4', 'etcd:', '  local:', '    extraArgs:', '    - name: quo|');
-		assert.match(taken(name, 'quota-backend-bytes'), /- name: quota-backend-bytes\n/);
+		assert.match(taken(name, 'quota-backend-bytes'), /- name: quota-backend-bytes\n {6}value: "0"\n/);
 		const map = cluster('v1beta3', 'etcd:', '  local:', '    extraArgs:', '      quo|');
-		assert.match(taken(map, 'quota-backend-bytes'), /\n {6}quota-backend-bytes: \n/);
+		assert.match(taken(map, 'quota-backend-bytes'), /\n {6}quota-backend-bytes: "0"\n/);
 		const flags = labels(cluster('v1beta4', 'apiServer:', '  extraArgs:', '  - name: |'));
 		assert.ok(flags.includes('authorization-config') && !flags.includes('insecure-port'));
 		assert.ok(labels(cluster('v1beta4', 'apiServer:', '  extraArgs:', '  - name: |')).includes('etcd-servers'));
@@ -119,6 +120,82 @@ describe('Completion', () => {
 			['new', 'existing'],
 		);
 	});
+
+	for (const [before, after] of [
+		['- name: hear|', '- name: heartbeat-interval\n      value: "100"'],
+		['- name: "hear|"', '- name: "heartbeat-interval"\n      value: "100"'],
+		['- hear|', '- name: heartbeat-interval\n      value: "100"'],
+		['- { name: hear| }', '- { name: heartbeat-interval, value: "100" }'],
+		['- name: hear|\n      value: "200"', '- name: heartbeat-interval\n      value: "200"'],
+		['- name: heartbeat-interval\n      value: |', '- name: heartbeat-interval\n      value: "100"'],
+	] as const) {
+		it(`completes an argument to a valid one: ${JSON.stringify(before)}`, () => {
+			const file = (item: string) => cluster('v1beta4', 'etcd:', '  local:', '    extraArgs:', `    ${item}`);
+			assert.equal(taken(file(before), before.endsWith(': |') ? '100' : 'heartbeat-interval'), file(after));
+			assert.deepEqual(
+				findings(file(after)).filter(({ severity }) => severity === 'error'),
+				[],
+			);
+		});
+	}
+
+	it('does not propose a default that undoes a setting of kubeadm', () => {
+		const text = cluster('v1beta4', 'apiServer:', '  extraArgs:', '  - name: auth|');
+		assert.match(taken(text, 'authorization-mode'), /authorization-mode\n {4}value: ""\n/);
+	});
+
+	it('offers the Kubernetes versions that accept the API version', () => {
+		const versions = (api: string, targets?: Targets) => labels(cluster(api, 'kubernetesVersion: |'), targets);
+		assert.deepEqual(versions('v1beta4'), ['v1.36.0', 'v1.35.0', 'v1.34.0', 'v1.33.0', 'v1.32.0', 'v1.31.0']);
+		assert.equal(versions('v1beta2')[0], 'v1.26.0');
+		assert.equal(versions('v1beta4', { kubernetes: '1.33.4' })[0], 'v1.33.4');
+		assert.equal(versions('v1beta4', { kubernetes: '1.29.4' })[0], 'v1.36.0');
+		const plane = 'apiVersion: controlplane.cluster.x-k8s.io/v1beta2\nkind: KubeadmControlPlane\nspec:\n  version: |\n';
+		assert.equal(labels(plane)[0], 'v1.36.0');
+	});
+
+	it('offers skeletons in an empty file, and the missing ones in an empty document', () => {
+		for (const text of ['|', '# Staging\n---\n|\n', 'kubea|', 'Clu|']) {
+			assert.ok(labels(text).includes('kubeadm ClusterConfiguration'), text);
+		}
+		assert.deepEqual(labels('api|'), ['apiVersion']);
+		const second = `${cluster('v1beta3')}---\n|`;
+		assert.deepEqual(labels(second), ['kubeadm InitConfiguration', 'kubeadm JoinConfiguration', 'apiVersion']);
+		assert.match(taken(second, 'kubeadm InitConfiguration'), /---\napiVersion: kubeadm.k8s.io\/v1beta3\n/);
+	});
+
+	it('offers nothing to those who write other YAML', () => {
+		for (const text of [
+			'k|',
+			'kind|',
+			'name|',
+			'services|',
+			' |',
+			'a: 1\n|',
+			'|\na: 1',
+			'a: 1\n---\n|',
+			'apiVersion: v1|',
+		]) {
+			assert.deepEqual(labels(text), [], text);
+		}
+	});
+
+	for (const targets of [{}, { kubernetes: '1.30.4' }]) {
+		it(`offers skeletons that pass the rules: ${JSON.stringify(targets)}`, () => {
+			const skeletons = offered('|', targets).filter(({ kind }) => kind === 'skeleton');
+			assert.equal(skeletons.length, 5);
+			for (const { insert } of skeletons) {
+				assert.notDeepEqual(lintText(insert, targets).report.notes, ['No control plane configuration files found.']);
+				const found = findings(insert, targets).filter(({ severity }) =>
+					'kubernetes' in targets ? severity === 'error' : true,
+				);
+				assert.deepEqual(
+					found.map(({ message }) => message),
+					[],
+				);
+			}
+		});
+	}
 
 	it("offers the keys of etcd's configuration file", () => {
 		const file = 'name: m0\nlisten-client-urls: http://127.0.0.1:2379\n';
@@ -143,7 +220,6 @@ describe('Completion', () => {
 			cluster('v1beta4', 'networking:|'),
 			'services:\n  we|\n',
 			'a: {{ if .b }}\nlisten-client-urls: |\n',
-			'|',
 		]) {
 			assert.deepEqual(labels(text), [], text);
 		}
