@@ -65,12 +65,14 @@ function hintsForEtcd(process: Component): SiteHint[] {
 function wordsOf(process: Component, { flag }: Setting, text: string): string | undefined {
 	switch (flag) {
 		case 'quota-backend-bytes':
-			return text === '0' ? '2 GiB' : humanValue(text, 'bytes');
+			return text === '0' ? t('default {0}', '2 GiB') : humanValue(text, 'bytes');
 		case 'election-timeout':
 			return ratioWords(text, settingOf(process, 'heartbeat-interval')?.text ?? '100');
-		case 'heartbeat-interval':
+		case 'heartbeat-interval': {
 			// If both are set, the hint is at the election timeout.
-			return settingOf(process, 'election-timeout') ? undefined : ratioWords('1000', text);
+			const ratio = settingOf(process, 'election-timeout') ? undefined : ratioWords('1000', text);
+			return ratio && t('default election timeout (1000 ms) is {0}', ratio);
+		}
 		case 'initial-cluster':
 			return listsAllMembers(process)
 				? membersWords(text.split(',').filter(part => part.includes('=')).length)
@@ -86,7 +88,8 @@ function wordsOf(process: Component, { flag }: Setting, text: string): string | 
 
 function ratioWords(election: string, heartbeat: string): string | undefined {
 	const ratio = Number(election) / Number(heartbeat);
-	return Number.isFinite(ratio) && ratio > 0 ? t('{0} × heartbeat', Number(ratio.toFixed(1))) : undefined;
+	// Rounded down, because etcd refuses a ratio just below 5.
+	return Number.isFinite(ratio) && ratio >= 0.1 ? t('{0} × heartbeat', Math.floor(ratio * 10) / 10) : undefined;
 }
 
 export function membersWords(count: number): string | undefined {
@@ -115,7 +118,9 @@ function retentionWords(text: string, mode: string): string | undefined {
 
 function hintsForExternalEtcd(root: Site): SiteHint[] {
 	const endpoints = fieldAt(root, 'etcd', 'external', 'endpoints');
-	const text = endpoints && membersWords(itemSites(endpoints).length);
+	const count = endpoints ? itemSites(endpoints).length : 0;
+	// One endpoint is often a load balancer in front of all members.
+	const text = count > 1 ? membersWords(count) : undefined;
 	return endpoints && text !== undefined ? [{ site: endpoints, part: 'key', text }] : [];
 }
 

@@ -36,7 +36,10 @@ describe('Inlay hints', () => {
 		assert.deepEqual(shown(etcdPod('--heartbeat-interval=500', '--election-timeout=5000')), [
 			'- --election-timeout=5000 «10 × heartbeat»',
 		]);
-		assert.deepEqual(shown(etcdPod('--heartbeat-interval=300')), ['- --heartbeat-interval=300 «3.3 × heartbeat»']);
+		assert.deepEqual(shown(etcdPod('--heartbeat-interval=300')), [
+			'- --heartbeat-interval=300 «default election timeout (1000 ms) is 3.3 × heartbeat»',
+		]);
+		assert.deepEqual(shown(etcdPod('--election-timeout=499')), ['- --election-timeout=499 «4.9 × heartbeat»']);
 		assert.deepEqual(shown(etcdPod('--election-timeout=none')), []);
 	});
 
@@ -47,7 +50,8 @@ describe('Inlay hints', () => {
 		// On a member that joined, the flag contains the members at that time.
 		assert.deepEqual(shown(etcdPod('--initial-cluster=a=https://a:2380', '--initial-cluster-state=existing')), []);
 		const external = cluster('v1beta4', 'etcd:', '  external:', '    endpoints:', '    - https://a:2379');
-		assert.deepEqual(shown(external), ['endpoints «1 member: tolerates no failures»']);
+		assert.deepEqual(shown(external), []);
+		assert.deepEqual(shown(`${external}    - https://b:2379\n`), ['endpoints «2 members: tolerate no failures»']);
 		const all = [0, 1, 2, 3, 4, 5].map(membersWords);
 		assert.deepEqual(all, [
 			undefined,
