@@ -1,9 +1,8 @@
 import { Disposable, languages, workspace, type TextDocument } from 'vscode';
 import type { Finding } from '../../model/finding.ts';
-import type { ParsedFile } from '../../config/parse/index.ts';
+import type { KeptFindings } from '../../config/editor/kept-findings.ts';
 import type { Log } from '../log.ts';
-import { diagnosticOf, lintOptions } from './finding-diagnostics.ts';
-import { selector } from './ours.ts';
+import { diagnosticOf } from './finding-diagnostics.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
 
@@ -26,6 +25,7 @@ export class FileFindings {
 	readonly #collection = languages.createDiagnosticCollection('quorum-files');
 	readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 	readonly #judged = new Map<string, Judged>();
+	readonly #kept = new WeakMap<TextDocument, KeptFindings>();
 	readonly #listeners: Disposable;
 
 	constructor(log: Log, understood: Understood, together: Together) {
@@ -63,25 +63,29 @@ export class FileFindings {
 	}
 
 	#soon(document: TextDocument, delayMs: number): void {
-		if (languages.match([...selector], document) > 0) {
-			const key = document.uri.toString();
-			clearTimeout(this.#timers.get(key));
-			this.#timers.set(
-				key,
-				setTimeout(() => void this.#judge(document).catch((error: unknown) => this.#log.bug(error)), delayMs),
-			);
-		}
+		const key = document.uri.toString();
+		clearTimeout(this.#timers.get(key));
+		this.#timers.set(
+			key,
+			setTimeout(() => void this.#judge(document).catch((error: unknown) => this.#log.bug(error)), delayMs),
+		);
 	}
 
 	async #judge(document: TextDocument): Promise<void> {
 		const { version, uri } = document;
 		const file = await this.#understood.of(document);
-		const findings = file ? await this.#findingsIn(document, file) : [];
+		if (!file && !this.#kept.has(document)) {
+			return;
+		}
+		const rules = await import('./lint-document.ts');
 		if (document.isClosed || document.version !== version) {
 			return;
 		}
+		const kept = this.#kept.get(document) ?? new rules.KeptFindings();
+		this.#kept.set(document, kept);
+		const findings = rules.findingsIn(document, file, this.#together.of(document), kept);
 		const former = this.#judged.get(uri.toString());
-		// New markers make VS Code cancel a running "Fix All", even if they are the same as before.
+		// New markers make VS Code cancel a slow request for quick fixes, even if they are the same as before.
 		if (former?.version === version && JSON.stringify(former.findings) === JSON.stringify(findings)) {
 			return;
 		}
@@ -90,20 +94,6 @@ export class FileFindings {
 			uri,
 			findings.flatMap(finding => diagnosticOf(finding) ?? []),
 		);
-	}
-
-	/** Findings from the comparison with other files are slightly older; their positions are adjusted until the next one. */
-	async #findingsIn(document: TextDocument, file: ParsedFile): Promise<readonly Finding[]> {
-		const [{ lintParsed }, { idsOfSeveral }, { placeAnew }, { findingsOf }] = await Promise.all([
-			import('../../config/lint/lint.ts'),
-			import('../../config/lint/lint-together.ts'),
-			import('../../config/lint/place.ts'),
-			import('../../engine/diagnose.ts'),
-		]);
-		const { report, set } = lintParsed([file], lintOptions());
-		const alone = findingsOf(report);
-		const together = this.#together.of(document);
-		return together ? [...alone.filter(({ check }) => !idsOfSeveral.has(check)), ...placeAnew(together, set)] : alone;
 	}
 
 	#forget({ uri }: TextDocument): void {

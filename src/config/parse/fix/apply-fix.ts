@@ -14,8 +14,12 @@ import { take } from './move.ts';
 import { reshape } from './reshape.ts';
 import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
 
-/** Converts a fix to text edits; undefined if the result would lose a comment or have a new syntax error. */
+/** Converts a fix to text edits; undefined if the file is not valid YAML, or the result would lose a comment or be invalid. */
 export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undefined {
+	// Also for its valid documents: their Kubernetes version can be in the invalid one.
+	if (file.problems.some(({ kind }) => kind === 'invalid')) {
+		return undefined;
+	}
 	const edits: TextEdit[] = [];
 	for (const edit of fix.edits) {
 		const document = documentIn(file, edit.document);
