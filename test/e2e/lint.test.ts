@@ -66,6 +66,8 @@ function webExtension(dir: string): string {
 for (const host of ['extension host', 'web worker host'] as const) {
 	describe(`Lint in the ${host}`, function () {
 		this.timeout(180_000);
+		// Plain Text and Properties: the name does not say that it is YAML.
+		const name = host === 'extension host' ? 'kubeadm-config' : 'kubeadm.conf';
 		let dir: string;
 		let file: string;
 		let server: VsCodeServer | undefined;
@@ -75,7 +77,7 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			dir = makeTempDir('lint');
 			const workspace = join(dir, 'workspace');
 			mkdirSync(workspace);
-			file = join(workspace, 'kubeadm.yaml');
+			file = join(workspace, name);
 			writeFileSync(file, broken);
 			members.forEach((text, index) => writeFileSync(join(workspace, `cp-${index + 1}.service`), text));
 			server = await startVsCodeServer({ workspace, settings: { 'git.enabled': false } });
@@ -89,9 +91,9 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			removeTempDir(dir);
 		});
 
-		it('reports errors in a kubeadm file', async () => {
+		it('reports errors in a kubeadm file of any name, as the first file of the window', async () => {
 			const { page } = window;
-			await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'kubeadm.yaml' }).dblclick();
+			await page.locator('.explorer-folders-view .monaco-list-row', { hasText: name }).dblclick();
 			await page.locator('.squiggly-error').first().waitFor({ timeout: 60_000 });
 			await window.runCommand('Problems: Focus on Problems View');
 			await page.locator('.markers-panel', { hasText: 'podsubnet' }).waitFor({ timeout: 30_000 });
@@ -101,8 +103,6 @@ for (const host of ['extension host', 'web worker host'] as const) {
 		it('fixes all errors at once', async () => {
 			const { page } = window;
 			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
-			// VS Code looks for quick fixes 250 ms after the cursor has moved, which cancels a Fix All that has begun.
-			await page.locator('.editor-instance [class*="light"][class*="bulb"]:visible').first().waitFor();
 			await window.runCommand('Fix All');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
 			await window.runCommand('File: Save');
@@ -118,8 +118,8 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			const { page } = window;
 			await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'cp-1.service' }).dblclick();
 			await window.runCommand('Problems: Focus on Problems View');
-			for (const name of ['cp-1', 'cp-2']) {
-				const message = `The file of "${name}" has a different URL for "cp-2".`;
+			for (const member of ['cp-1', 'cp-2']) {
+				const message = `The file of "${member}" has a different URL for "cp-2".`;
 				await page.locator('.markers-panel', { hasText: message }).waitFor({ timeout: 60_000 });
 			}
 			await window.screenshot(`lint-${host.replaceAll(' ', '-')}-together`);

@@ -2,10 +2,14 @@ import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import {
 	commands,
+	languages,
 	MarkdownString,
+	Position,
 	Range,
 	Uri,
 	workspace,
+	WorkspaceEdit,
+	type CodeAction,
 	type CodeLens,
 	type CompletionList,
 	type DocumentLink,
@@ -14,7 +18,7 @@ import {
 	type TextDocument,
 } from 'vscode';
 import { makePki } from '../support/pki.ts';
-import { activate, scene, workspaceUri } from './window.ts';
+import { activate, codeOf, diagnosticsOf, eventually, scene, workspaceUri } from './window.ts';
 
 const text = [
 	'apiVersion: kubeadm.k8s.io/v1beta4',
@@ -75,6 +79,35 @@ describe('The editor with a kubeadm file', () => {
 		const pod = ['apiVersion: v1', 'kind: Pod', 'spec:', '  containers:', '  - command:', '    - etcd', '    - --quo'];
 		assert.ok((await offered(pod.join('\n'))).includes('--quota-backend-bytes'));
 	});
+
+	for (const language of ['plaintext', 'properties', 'markdown']) {
+		it(`recognizes the file in the language mode ${language}, and keeps its markers while a line is typed`, async () => {
+			const typed = await workspace.openTextDocument({ language, content: text.replace('podSubnet', 'podSubnt') });
+			const { uri } = typed;
+			const { range } = await eventually('the typo', () => diagnosticsOf(uri, 'config/unknown-field')[0]);
+			const fixesAt = async (place: Range) =>
+				(await commands.executeCommand<CodeAction[]>('vscode.executeCodeActionProvider', uri, place))
+					.map(({ title }) => title)
+					.filter(title => title.startsWith('Rename'));
+			assert.deepEqual(await fixesAt(range), ['Rename to "podSubnet"']);
+			assert.match(await hovered(typed, '8589934592'), /is 8 GiB/);
+
+			const edit = new WorkspaceEdit();
+			edit.insert(uri, new Position(5, 0), '    ser\n');
+			await workspace.applyEdit(edit);
+			await eventually('the syntax error', () => diagnosticsOf(uri, 'config/yaml-invalid')[0]);
+			const kept = languages.getDiagnostics(uri).find(each => codeOf(each) === 'config/unknown-field');
+			assert.ok(kept);
+			assert.equal(typed.getText(kept.range), 'podSubnt');
+			assert.deepEqual(await fixesAt(kept.range), []);
+			const list = await commands.executeCommand<CompletionList>(
+				'vscode.executeCompletionItemProvider',
+				uri,
+				new Position(5, 7),
+			);
+			assert.ok(list.items.some(({ label }) => typeof label !== 'string' && label.label === 'serverCertSANs'));
+		});
+	}
 
 	it('shows inlay hints for numbers', async () => {
 		const hints = await commands.executeCommand<InlayHint[]>(

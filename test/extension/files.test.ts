@@ -10,6 +10,7 @@ import {
 	type CodeAction,
 	type TextDocument,
 } from 'vscode';
+import { fixAll } from './fix-all.ts';
 
 const broken = [
 	'apiVersion: kubeadm.k8s.io/v1beta4',
@@ -50,15 +51,7 @@ describe('An edited file', () => {
 		const quick = await commands.executeCommand<CodeAction[]>('vscode.executeCodeActionProvider', document.uri, range);
 		assert.ok(quick.some(({ title }) => title === 'Convert to a list' || title === 'Rename to "podSubnet"'));
 
-		const fullRange = document.validateRange(shown[0]?.range ?? assert.fail());
-		const [all] = await commands.executeCommand<CodeAction[]>(
-			'vscode.executeCodeActionProvider',
-			document.uri,
-			fullRange,
-			'source.fixAll.quorum',
-		);
-		assert.ok(all?.edit);
-		await workspace.applyEdit(all.edit);
+		assert.ok(await fixAll(document));
 		assert.match(document.getText(), /- name: quota-backend-bytes\n {8}value: "8589934592" # 8 GiB/);
 		await until('no problem', () => (ours(document).length === 0 ? true : undefined));
 	});
@@ -70,13 +63,7 @@ describe('An edited file', () => {
 		await until('problems', () => ours(document)[0]);
 		edit.replace(document.uri, start, '# changed\n');
 		await workspace.applyEdit(edit);
-		const [all] = await commands.executeCommand<CodeAction[]>(
-			'vscode.executeCodeActionProvider',
-			document.uri,
-			start,
-			'source.fixAll.quorum',
-		);
-		await workspace.applyEdit(all?.edit ?? assert.fail('There is no fix.'));
+		assert.ok(await fixAll(document));
 		assert.match(document.getText(), /podSubnet/);
 	});
 

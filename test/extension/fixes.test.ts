@@ -1,5 +1,19 @@
 import assert from 'node:assert/strict';
-import { commands, Range, window, workspace, type CodeAction, type TextDocument } from 'vscode';
+import {
+	commands,
+	Diagnostic,
+	Disposable,
+	languages,
+	Position,
+	Range,
+	Uri,
+	window,
+	workspace,
+	type CodeAction,
+	type TextDocument,
+} from 'vscode';
+import { fixAll } from './fix-all.ts';
+import { SlowDisk } from './slow-disk.ts';
 import { activate, diagnosticsOf, eventually, workspaceUri } from './window.ts';
 
 const head = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\n';
@@ -42,8 +56,7 @@ describe('Fixes in the editor', () => {
 		it(`keep the other bytes of a file: ${name}`, async () => {
 			const document = await open(`${name}/a.yaml`, encode(subnet('podSubnt')), encoding);
 			await typoIn(document);
-			const [all] = await editsIn(document, 'source.fixAll.quorum');
-			assert.ok(all?.edit && (await workspace.applyEdit(all.edit)) && (await document.save()));
+			assert.ok((await fixAll(document)) && (await document.save()));
 			assert.deepEqual(Buffer.from(await workspace.fs.readFile(document.uri)), encode(subnet('podSubnet')));
 		});
 	}
@@ -55,17 +68,16 @@ describe('Fixes in the editor', () => {
 		it(`are not offered if saving would change other bytes: ${name}`, async () => {
 			const document = await open(`${name}/a.yaml`, inLatin1(comment + subnet('podSubnt')));
 			await typoIn(document);
-			assert.deepEqual(
-				[...(await editsIn(document, 'quickfix')), ...(await editsIn(document, 'source.fixAll.quorum'))],
-				[],
-			);
+			assert.deepEqual(await editsIn(document, 'quickfix'), []);
+			assert.equal(await fixAll(document), false);
 		});
 	}
 
 	it('are not offered if they would add an error', async () => {
 		const document = await open('error/a.yaml', subnet('podSubnt', 'nonsense'));
 		await typoIn(document);
-		const actions = [...(await editsIn(document, 'quickfix')), ...(await editsIn(document, 'source.fixAll.quorum'))];
+		assert.equal(await fixAll(document), false);
+		const actions = await editsIn(document, 'quickfix');
 		assert.deepEqual(
 			actions.map(({ title }) => title),
 			['Ignore config/unknown-field here'],
@@ -79,6 +91,51 @@ describe('Fixes in the editor', () => {
 		await commands.executeCommand('quorum.migrateKubeadm');
 		assert.equal(document.getText(), 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\n');
 		await document.save();
-		assert.deepEqual(await editsIn(document, 'source.fixAll.quorum'), []);
+		assert.equal(await fixAll(document), false);
+	});
+
+	it('are all applied when the file is saved', async () => {
+		const settings = workspace.getConfiguration('editor');
+		await settings.update('codeActionsOnSave', { 'source.fixAll.quorum': 'explicit' }, true);
+		try {
+			const document = await open('save/a.yaml', head);
+			const editor = await window.showTextDocument(document);
+			await editor.edit(edit => edit.insert(new Position(3, 0), subnet('podSubnt').slice(head.length)));
+			await commands.executeCommand('workbench.action.files.save');
+			assert.equal(Buffer.from(await workspace.fs.readFile(document.uri)).toString(), subnet('podSubnet'));
+		} finally {
+			await settings.update('codeActionsOnSave', undefined, true);
+		}
+	});
+
+	it('are all applied if VS Code asks for other actions while Fix All waits for the file', async () => {
+		const disk = new SlowDisk(subnet('podSubnt'));
+		const markers = languages.createDiagnosticCollection('other');
+		let requests = 0;
+		const ending = Disposable.from(
+			markers,
+			workspace.registerFileSystemProvider('slow', disk),
+			languages.registerCodeActionsProvider({ scheme: 'slow' }, { provideCodeActions: () => void requests++ }),
+		);
+		try {
+			const { document } = await window.showTextDocument(Uri.parse('slow:/kubeadm.yaml'));
+			await typoIn(document);
+			await eventually('the first request', () => requests || undefined);
+			disk.hold();
+			await commands.executeCommand('editor.action.fixAll');
+			await eventually('the read', () => disk.waiting || undefined);
+			// Each marker causes a request after 250 ms, and the first request replaces that of Fix All after 500 ms.
+			for (const message of ['a', 'b', 'c', 'd']) {
+				const before = requests;
+				markers.set(document.uri, [new Diagnostic(new Range(0, 0, 0, 1), message)]);
+				await eventually('the next request', () => requests > before || undefined);
+			}
+			disk.release();
+			await eventually('the fix', () => document.getText() === subnet('podSubnet') || undefined);
+		} finally {
+			disk.release();
+			await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+			ending.dispose();
+		}
 	});
 });

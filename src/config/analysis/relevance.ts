@@ -19,6 +19,13 @@ export function isRelevant(text: string): boolean {
 	return pattern.test(text);
 }
 
+/** Whether a line starts with the API group of a supported file, which tells what even invalid YAML was meant to be. */
+export function hasKnownApi(text: string): boolean {
+	return /^apiVersion:\s*["']?(?:[\w.-]*(?:kubeadm|audit|config)\.k8s|[\w.-]*(?:kind|cluster)\.x-k8s)\.io\//m.test(
+		text,
+	);
+}
+
 export function isUnit(text: string): boolean {
 	return /^\[Service\][ \t]*$/m.test(text);
 }

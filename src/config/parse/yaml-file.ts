@@ -4,6 +4,7 @@ import { splitWords } from '../../base/shell-words.ts';
 import { t } from '../../base/localize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
+import { hasKnownApi } from '../analysis/relevance.ts';
 import { anchorsOf, type Anchors } from './anchors.ts';
 import { emptyPieces, configDocumentOf } from './config-documents.ts';
 import { shiftedDescription, type Description } from './description.ts';
@@ -78,7 +79,8 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	const read = roots
 		.flatMap(root => unfold(root, embeddingDepth))
 		.map((root, index) => readRoot(documentIdOf(file.path, index), root, file));
-	if (isBroken && !/\.(?:ya?ml|json)$/i.test(file.path) && read.every(({ config }) => config.kind === 'other/')) {
+	const mayBeOther = isBroken && !/\.(?:ya?ml|json)$/i.test(file.path) && !hasKnownApi(file.text);
+	if (mayBeOther && read.every(({ config }) => config.kind === 'other/')) {
 		// A configuration of another program, such as BIND or WireGuard.
 		return nothingRead;
 	}

@@ -1,6 +1,6 @@
 import { CodeAction, CodeActionKind, Range, WorkspaceEdit, type TextDocument } from 'vscode';
 import { memoize } from '../../base/memoize.ts';
-import { fixFile, offeredFix } from '../../config/lint/fix-files.ts';
+import { offeredFix } from '../../config/lint/fix-files.ts';
 import { migrateFile, type Migrated } from '../../config/lint/migrate.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { TextEdit } from '../../model/fix.ts';
@@ -60,13 +60,6 @@ export function quickFixesOf(
 		}
 		return [action];
 	});
-}
-
-export function fixAllOf(document: TextDocument, file: ParsedFile, others: Files, kind: CodeActionKind): CodeAction[] {
-	const result = fixFile(file, { ...lintOptions(), others });
-	const action = new CodeAction(t('Fix all auto-fixable problems'), kind);
-	action.edit = replacement(document, result.file.source.text);
-	return result.fixed > 0 ? [action] : [];
 }
 
 /** Disables the actions that edit a document if saving it would change other bytes. */

@@ -1,4 +1,5 @@
 import {
+	commands,
 	Disposable,
 	languages,
 	Hover,
@@ -13,7 +14,7 @@ import { Completions } from './completions.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
 import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';
-import { selector } from './ours.ts';
+import { registerForOurLanguages } from './ours.ts';
 import { Together } from './together.ts';
 import { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';
@@ -26,32 +27,36 @@ export function registerEditing(
 	understood = new Understood(),
 	certificates?: ReadCertificates,
 ): Disposable {
-	const ours = [...selector];
 	const together = new Together(log, understood, certificates);
 	const findings = new FileFindings(log, understood, together);
-	const fixes = languages.registerCodeActionsProvider(ours, new Fixes(findings, understood, together), {
-		providedCodeActionKinds: Fixes.kinds,
-	});
+	const fixes = new Fixes(findings, understood, together);
 	const yamlExtension = new YamlExtension(extensionUri);
 	return Disposable.from(
 		together,
 		findings,
-		fixes,
-		languages.registerHoverProvider(ours, new Hovers(understood, yamlExtension)),
-		languages.registerCompletionItemProvider(ours, new Completions(yamlExtension), ...Completions.triggers),
-		languages.registerInlayHintsProvider(ours, {
-			async provideInlayHints(document, range) {
-				const file = await understood.of(document);
-				return file && (await import('./inlay-hints.ts')).inlayHintsIn(file, document, range);
-			},
-		}),
-		languages.registerDocumentLinkProvider(ours, {
-			async provideDocumentLinks(document) {
-				const file = await understood.of(document);
-				return file && (await import('./links.ts')).linksIn(file, document);
-			},
-		}),
-		new VersionStatus(understood, ours, log),
+		new VersionStatus(understood, log),
+		commands.registerCommand(Fixes.fixAllCommand, (uri: unknown, isOnSave: unknown) =>
+			fixes.applyAll(uri, isOnSave === true),
+		),
+		registerForOurLanguages(ours =>
+			Disposable.from(
+				languages.registerCodeActionsProvider(ours, fixes, { providedCodeActionKinds: Fixes.kinds }),
+				languages.registerHoverProvider(ours, new Hovers(understood, yamlExtension)),
+				languages.registerCompletionItemProvider(ours, new Completions(yamlExtension), ...Completions.triggers),
+				languages.registerInlayHintsProvider(ours, {
+					async provideInlayHints(document, range) {
+						const file = await understood.of(document);
+						return file && (await import('./inlay-hints.ts')).inlayHintsIn(file, document, range);
+					},
+				}),
+				languages.registerDocumentLinkProvider(ours, {
+					async provideDocumentLinks(document) {
+						const file = await understood.of(document);
+						return file && (await import('./links.ts')).linksIn(file, document);
+					},
+				}),
+			),
+		),
 	);
 }
 

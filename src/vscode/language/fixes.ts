@@ -1,19 +1,28 @@
 import {
+	CodeAction,
 	CodeActionKind,
-	type CodeAction,
+	CodeActionTriggerKind,
+	workspace,
+	type CancellationToken,
 	type CodeActionContext,
 	type CodeActionProvider,
 	type Range,
 	type TextDocument,
 } from 'vscode';
+import { t } from '../../base/localize.ts';
 import type { FileFindings } from './file-findings.ts';
 import { diagnosticOf } from './finding-diagnostics.ts';
+import { isOurs } from './ours.ts';
 import type { Together } from './together.ts';
 import type { Understood } from './understood.ts';
+
+/** Time for the answer to an earlier request, and for the cancellation of this one, to get through. */
+const yieldMs = 10;
 
 /** Quick fixes for findings, individually or all at once. */
 export class Fixes implements CodeActionProvider {
 	static readonly fixAll = CodeActionKind.SourceFixAll.append('quorum');
+	static readonly fixAllCommand = 'quorum.applyAllFixes';
 	static readonly migrate = CodeActionKind.RefactorRewrite.append('quorum');
 	static readonly kinds = [CodeActionKind.QuickFix, Fixes.fixAll, Fixes.migrate];
 	readonly #findings: FileFindings;
@@ -26,29 +35,65 @@ export class Fixes implements CodeActionProvider {
 		this.#together = together;
 	}
 
+	/**
+	 * VS Code asks for actions by itself after the cursor or a marker has changed, and then silently drops a Fix All that
+	 * is still waiting for its answer. So that answer is immediate, and its command does the work.
+	 */
+	provideCodeActions(
+		document: TextDocument,
+		range: Range,
+		context: CodeActionContext,
+		token: CancellationToken,
+	): CodeAction[] | Promise<CodeAction[]> {
+		if (!context.only?.contains(Fixes.fixAll)) {
+			return this.#findActionsAt(document, range, context, token);
+		}
+		const action = new CodeAction(t('Fix all auto-fixable problems'), Fixes.fixAll);
+		const isOnSave = context.triggerKind === CodeActionTriggerKind.Automatic;
+		action.command = {
+			title: action.title,
+			command: Fixes.fixAllCommand,
+			arguments: [document.uri.toString(), isOnSave],
+		};
+		return isOurs(document) ? [action] : [];
+	}
+
+	/** Does not use the findings: a file can be saved before its last change was checked. */
+	async applyAll(uri: unknown, isOnSave: boolean): Promise<void> {
+		const document = workspace.textDocuments.find(each => each.uri.toString() === uri);
+		if (document) {
+			const { fixAllIn } = await import('./fix-all.ts');
+			await fixAllIn(document, { understood: this.#understood, together: this.#together, isOnSave });
+		}
+	}
+
 	/** Only the fixes at the cursor are tried, and only when VS Code asks: typing does not wait for them. */
-	async provideCodeActions(document: TextDocument, range: Range, context: CodeActionContext): Promise<CodeAction[]> {
-		const isAsked = (kind: CodeActionKind) => !context.only || context.only.contains(kind);
-		// Does not use the findings: a file can be saved before its last change was checked.
-		const isAll = context.only?.contains(Fixes.fixAll) === true;
+	async #findActionsAt(
+		document: TextDocument,
+		range: Range,
+		{ only }: CodeActionContext,
+		token: CancellationToken,
+	): Promise<CodeAction[]> {
+		await new Promise(resolve => setTimeout(resolve, yieldMs));
+		const isAsked = (kind: CodeActionKind) => !token.isCancellationRequested && (!only || only.contains(kind));
 		const here = isAsked(CodeActionKind.QuickFix)
 			? this.#findings.of(document).filter(finding => finding.fix && diagnosticOf(finding)?.range.intersection(range))
 			: [];
 		const isOld = isAsked(Fixes.migrate) && isOfOldKubeadm(document);
 		const { version } = document;
-		const file = isAll || isOld || here.length > 0 ? await this.#understood.of(document) : undefined;
+		const file = isOld || here.length > 0 ? await this.#understood.of(document) : undefined;
 		if (!file) {
 			return [];
 		}
-		const [{ disabledIfUnsafe, fixAllOf, migrationsOf, quickFixesOf }, others] = await Promise.all([
+		const [{ disabledIfUnsafe, migrationsOf, quickFixesOf }, others] = await Promise.all([
 			import('./code-actions.ts'),
 			this.#together.around(document, file),
 		]);
-		if (document.version !== version) {
+		if (document.version !== version || token.isCancellationRequested) {
 			return [];
 		}
-		const actions = isAll ? fixAllOf(document, file, others, Fixes.fixAll) : quickFixesOf(document, file, others, here);
-		if (isOld && !isAll) {
+		const actions = quickFixesOf(document, file, others, here);
+		if (isOld) {
 			actions.push(...migrationsOf(document, file, others, Fixes.migrate));
 		}
 		return disabledIfUnsafe(document, actions);

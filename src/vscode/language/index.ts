@@ -1,10 +1,10 @@
-import { CodeActionKind, Disposable, languages, workspace } from 'vscode';
+import { CodeActionKind, Disposable, languages, workspace, type DocumentFilter } from 'vscode';
 import type { App } from '../app.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
 import { ClusterLens } from './cluster-lens.ts';
 import { registerEditing } from './editing.ts';
 import { registerLogFindings } from './log-findings.ts';
-import { selector } from './ours.ts';
+import { registerForOurLanguages } from './ours.ts';
 import { Understood } from './understood.ts';
 
 /** Language features for open files. Rules are loaded on first use. */
@@ -14,32 +14,38 @@ export function registerLanguage(app: App): Disposable {
 	return Disposable.from(
 		registerLogFindings(app.log),
 		registerEditing(app, understood, readCertificates),
-		languages.registerInlayHintsProvider([...selector], {
+		lens,
+		registerForOurLanguages(ours => registerProviders(ours, app, understood, lens)),
+	);
+}
+
+function registerProviders(ours: DocumentFilter[], app: App, understood: Understood, lens: ClusterLens): Disposable {
+	return Disposable.from(
+		languages.registerInlayHintsProvider(ours, {
 			async provideInlayHints(document, range) {
 				const file = workspace.isTrusted ? await understood.of(document) : undefined;
 				return file && (await import('./certificate-hints.ts')).certificateHintsIn(file, document, range);
 			},
 		}),
-		languages.registerCodeActionsProvider([...selector], {
+		languages.registerCodeActionsProvider(ours, {
 			async provideCodeActions(document, _range, { diagnostics, only }) {
-				const ours = diagnostics.filter(({ source }) => source === 'etcd');
-				if (ours.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
+				const marked = diagnostics.filter(({ source }) => source === 'etcd');
+				if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
 					return [];
 				}
-				const actions = (await import('./actions-at.ts')).actionsAt(app, document, ours);
+				const actions = (await import('./actions-at.ts')).actionsAt(app, document, marked);
 				return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
 			},
 		}),
-		languages.registerHoverProvider([...selector], {
+		languages.registerHoverProvider(ours, {
 			async provideHover({ uri }, position) {
-				const ours = languages
+				const marked = languages
 					.getDiagnostics(uri)
 					.filter(({ source, range }) => source === 'etcd' && range.contains(position));
-				return ours.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(app, ours);
+				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(app, marked);
 			},
 		}),
-		lens,
-		languages.registerCodeLensProvider([...selector], lens),
+		languages.registerCodeLensProvider(ours, lens),
 	);
 }
 

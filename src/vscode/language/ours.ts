@@ -1,26 +1,57 @@
-import type { DocumentFilter, TextDocument, Uri } from 'vscode';
-import { isEnvironment, isRelevant, isUnit } from '../../config/analysis/relevance.ts';
+import { Disposable, workspace, type DocumentFilter, type TextDocument, type Uri } from 'vscode';
+import { isEnvironment, isIniInventory, isRelevant, isUnit } from '../../config/analysis/relevance.ts';
+import { isYamlShaped } from '../../config/analysis/yaml-shape.ts';
 
 /** Languages that VS Code or extensions assign to systemd units and environment files. */
 const inLines = ['plaintext', 'ini', 'properties', 'dotenv', 'systemd-unit-file', 'systemd-conf', 'systemd', 'env'];
 const json = ['json', 'jsonc'];
+const usual = ['yaml', ...json, ...inLines];
 
-/** The languages of supported files. */
-export const selector: readonly DocumentFilter[] = ['yaml', ...json, ...inLines].map(language => ({ language }));
-
-const languages = new Set(selector.map(({ language }) => language));
+/** The usual languages of supported files. */
+export const selector: readonly DocumentFilter[] = usual.map(language => ({ language }));
 
 /** Longer files are not configuration, and scanning them on each keystroke is slow. */
 const mostLines = 20_000;
 
-/** Whether a document may be a supported file: for YAML a quick check, for other languages a check of the content. */
+/** Whether a document may be a supported file. Its content decides; its language can be wrong. */
 export function isOurs(document: TextDocument): boolean {
-	const { languageId, lineCount } = document;
-	if (!languages.has(languageId) || (languageId !== 'yaml' && lineCount > mostLines)) {
+	const { languageId, lineCount, uri } = document;
+	if (languageId !== 'yaml' && (lineCount > mostLines || uri.scheme === 'output')) {
 		return false;
 	}
-	const text = document.getText();
-	return isRelevant(text) && (!inLines.includes(languageId) || isUnit(text) || isEnvironment(text));
+	if (languageId === 'yaml' || json.includes(languageId) || isYamlShaped(linesOf(document))) {
+		return isRelevant(document.getText());
+	}
+	const text = inLines.includes(languageId) ? document.getText() : '';
+	return isRelevant(text) && (isUnit(text) || isEnvironment(text) || isIniInventory(text));
+}
+
+function* linesOf(document: TextDocument): Generator<string> {
+	for (let line = 0; line < document.lineCount; line++) {
+		yield document.lineAt(line).text;
+	}
+}
+
+/**
+ * Registers providers for the usual languages, and for each other one when a supported file has it. With a provider for all
+ * languages, VS Code would offer Fix All in every editor.
+ */
+export function registerForOurLanguages(register: (languages: DocumentFilter[]) => Disposable): Disposable {
+	const known = new Set(usual);
+	const registered = [register([...selector])];
+	const look = (document: TextDocument): void => {
+		const language = document.languageId;
+		if (!known.has(language) && isOurs(document)) {
+			known.add(language);
+			registered.push(register([{ language }]));
+		}
+	};
+	workspace.textDocuments.forEach(look);
+	return Disposable.from(
+		workspace.onDidOpenTextDocument(look),
+		workspace.onDidChangeTextDocument(({ document }) => look(document)),
+		new Disposable(() => registered.forEach(each => void each.dispose())),
+	);
 }
 
 /** Local files and files of the remote workspace; other schemes could access the network. */

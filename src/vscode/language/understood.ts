@@ -1,4 +1,5 @@
 import type { TextDocument } from 'vscode';
+import { hasKnownApi } from '../../config/analysis/relevance.ts';
 import type { ParsedFile } from '../../config/parse/index.ts';
 import { isOurs } from './ours.ts';
 
@@ -34,7 +35,7 @@ async function parse(
 ): Promise<ParsedFile | undefined> {
 	const [{ parseFile }, before] = await Promise.all([import('../../config/parse/index.ts'), former]);
 	const file = parseFile({ path, text }, before);
-	return language === 'yaml' || isJudged(file) ? file : undefined;
+	return language === 'yaml' || isJudged(file) || hasKnownApi(text) ? file : undefined;
 }
 
 /** Many programs read JSON, so a mention of etcd is not sufficient. */

@@ -1,12 +1,4 @@
-import {
-	Disposable,
-	languages,
-	window,
-	workspace,
-	type DocumentSelector,
-	type LanguageStatusItem,
-	type TextDocument,
-} from 'vscode';
+import { Disposable, languages, window, workspace, type LanguageStatusItem, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { Log } from '../log.ts';
 import { readTargets } from '../settings.ts';
@@ -19,17 +11,17 @@ const settleMs = 300;
 export class VersionStatus {
 	readonly #understood: Understood;
 	readonly #log: Log;
-	readonly #selector: DocumentSelector;
 	readonly #listeners: Disposable;
 	#item: LanguageStatusItem | undefined;
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(understood: Understood, selector: DocumentSelector, log: Log) {
+	constructor(understood: Understood, log: Log) {
 		this.#understood = understood;
-		this.#selector = selector;
 		this.#log = log;
 		this.#listeners = Disposable.from(
 			window.onDidChangeActiveTextEditor(() => this.#soon(0)),
+			// Also fires for a new language mode.
+			workspace.onDidOpenTextDocument(() => this.#soon(0)),
 			workspace.onDidChangeTextDocument(({ document }) => {
 				if (document === window.activeTextEditor?.document) {
 					this.#soon(settleMs);
@@ -57,20 +49,18 @@ export class VersionStatus {
 	}
 
 	async #show(document: TextDocument | undefined): Promise<void> {
-		const isOurs = document !== undefined && languages.match(this.#selector, document) > 0;
-		const [file, { versionsOf }] = isOurs
-			? await Promise.all([this.#understood.of(document), import('../../config/editor/versions.ts')])
-			: [undefined, { versionsOf: () => undefined }];
-		const versions = file && versionsOf(file, readTargets());
+		const file = document && (await this.#understood.of(document));
+		const versions = file && (await import('../../config/editor/versions.ts')).versionsOf(file, readTargets());
 		if (document !== window.activeTextEditor?.document) {
 			return;
 		}
-		if (!versions || versions.parts.length === 0) {
+		if (!document || !versions || versions.parts.length === 0) {
 			this.#item?.dispose();
 			this.#item = undefined;
 			return;
 		}
-		this.#item ??= languages.createLanguageStatusItem('quorum.versions', this.#selector);
+		this.#item ??= languages.createLanguageStatusItem('quorum.versions', []);
+		this.#item.selector = { language: document.languageId };
 		this.#item.name = t('Versions used to check this file');
 		this.#item.text = versions.parts.join(' · ');
 		this.#item.detail = versions.sources.join(' ');

@@ -1,0 +1,49 @@
+import { window, workspace, type TextDocument } from 'vscode';
+import { t } from '../../base/localize.ts';
+import { fixFile } from '../../config/lint/fix-files.ts';
+import { replacement } from './code-actions.ts';
+import { lintOptions } from './finding-diagnostics.ts';
+import type { Together } from './together.ts';
+import type { Understood } from './understood.ts';
+import { whyUnsafeToSave } from './unsafe-to-save.ts';
+
+/** Each attempt is for a newer text. */
+const mostAttempts = 3;
+
+/** Applies all fixes to a document, without saving it. `isOnSave`: nothing to fix is not worth a message. */
+export async function fixAllIn(
+	document: TextDocument,
+	{ understood, together, isOnSave }: { understood: Understood; together: Together; isOnSave: boolean },
+): Promise<void> {
+	for (let attempt = 0; attempt < mostAttempts && !document.isClosed; attempt++) {
+		const { version } = document;
+		const file = await understood.of(document);
+		const [others, unsafe] = await Promise.all([file && together.around(document, file), whyUnsafeToSave(document)]);
+		if (document.version !== version) {
+			continue;
+		}
+		const result = file && fixFile(file, { ...lintOptions(), others: others ?? [] });
+		if (!result || result.fixed === 0) {
+			const invalid = file?.problems.find(({ kind }) => kind === 'invalid');
+			if (!isOnSave) {
+				void window.showInformationMessage(
+					invalid
+						? t('Nothing was changed. Fix the YAML syntax in line {0} first.', invalid.line ?? 1)
+						: t('No problem in this file has an automatic fix.'),
+				);
+			}
+			return;
+		}
+		if (unsafe !== undefined) {
+			void window.showWarningMessage(unsafe);
+			return;
+		}
+		// VS Code refuses the edit if the user has typed since this version.
+		if (await workspace.applyEdit(replacement(document, result.file.source.text))) {
+			return;
+		}
+	}
+	if (!isOnSave && !document.isClosed) {
+		void window.showWarningMessage(t('The fixes were not applied: the file is read-only or keeps changing.'));
+	}
+}
