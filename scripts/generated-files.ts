@@ -5,16 +5,15 @@ import { diskChecks } from '../src/storage/checks/index.ts';
 import { checks as liveChecks } from '../src/etcd/checks/index.ts';
 import { clusterChecks } from '../src/kubernetes/checks/index.ts';
 import { logChecks } from '../src/logs/checks/index.ts';
-import { factsOf, type Check } from '../src/engine/check.ts';
+import { type Check } from '../src/engine/check.ts';
 import { inputSchemaOf, type Tool } from '../src/mcp/tool.ts';
 import { tools } from '../src/mcp/tools/index.ts';
 import { severities } from '../src/model/finding.ts';
 import { idsOf } from '../src/model/former-check-ids.ts';
 import { etcdSchema, kubeadmSchema } from '../src/config/schema/json-schema.ts';
+import { checksPage, chinese, english } from './checks-page.ts';
 import { cliPage } from './cli-page.ts';
-import { configExamples } from './examples.ts';
 import { catalogOf } from './words.ts';
-import { fileOfCheck } from './check-files.ts';
 
 /**
  * Path and text of every file that is generated from the checks and the tables: the settings and the tools in package.json, the
@@ -27,7 +26,8 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
 		['package.json', manifest],
 		['package.nls.json', words[0]],
 		['package.nls.zh-cn.json', words[1]],
-		['docs/checks.md', await pageText()],
+		['docs/checks.md', await checksPage(checks, english)],
+		['l10n/checks.zh-cn.md', await checksPage(checks, chinese())],
 		['docs/cli.md', cliPage()],
 		['schemas/etcd.json', await schemaText('schemas/etcd.json', etcdSchema({ strict: false }))],
 		['schemas/kubeadm.json', await schemaText('schemas/kubeadm.json', kubeadmSchema({ strict: false }))],
@@ -45,7 +45,7 @@ export async function staleFiles(lists: ReadonlyMap<string, string>): Promise<st
 	return stale;
 }
 
-const checks: readonly Check[] = [...liveChecks, ...clusterChecks, ...configChecks, ...diskChecks, ...logChecks];
+export const checks: readonly Check[] = [...liveChecks, ...clusterChecks, ...configChecks, ...diskChecks, ...logChecks];
 
 type Json = Record<string, unknown>;
 
@@ -127,68 +127,6 @@ async function wordsText(path: string, language?: string): Promise<string> {
 		]),
 	]);
 	return pretty(JSON.stringify(Object.fromEntries([...written, ...made])), path);
-}
-
-async function pageText(): Promise<string> {
-	const sections = await Promise.all(checks.map(sectionOf));
-	const introduction = [
-		'# Checks',
-		'Generated from the checks by `npm run generate`. The result of a check is passed, failed, not applicable, or unknown; the last two include the reason.',
-		'Change severities and parameters with the settings `quorum.severity` and `quorum.parameters`. The comment `# quorum-ignore: ID` suppresses a finding on its line or the next one.',
-	];
-	return `${[...introduction, ...sections].join('\n\n')}\n`;
-}
-
-async function sectionOf(check: Check): Promise<string> {
-	const { why, sources } = await commentsOf(check.id);
-	const params = parametersOf(check).map(
-		({ id, unit, default: value, description, source }) =>
-			`| \`${id}\` | ${value} | ${unit} | ${description} | ${source} |`,
-	);
-	return [
-		`## ${check.id}`,
-		`**${check.title}.** ${why}`,
-		`*What to do:* ${check.remedy}`,
-		`*Severity:* ${check.severity}. *Facts:* ${factsOf(check).join(', ')}.${sources.map(source => ` *Source:* ${source}`).join('')}`,
-		...(params.length > 0
-			? [['| parameter | default | unit | description | source |', '|---|---|---|---|---|', ...params].join('\n')]
-			: []),
-		...exampleOf(check.id),
-	].join('\n\n');
-}
-
-const examples = configExamples();
-
-/** The examples of a configuration rule. Other checks have none. */
-function exampleOf(id: string): string[] {
-	const [, name] = /^config\/(.+)$/.exec(id) ?? [];
-	if (name === undefined) {
-		return [];
-	}
-	const example = examples.get(name);
-	if (!example) {
-		throw new Error(`${id} has no example: write test/fixtures/config-examples/${name}.yaml.`);
-	}
-	const fenced = (text: string) => `\`\`\`${example.language}\n${text.trimEnd()}\n\`\`\``;
-	return ['*Bad:*', fenced(example.bad), '*Good:*', fenced(example.good)];
-}
-
-/** The comment above a check explains why it matters. A line `// Source:` contains its source. */
-async function commentsOf(id: string): Promise<{ readonly why: string; readonly sources: string[] }> {
-	const source = await readFile(fileOfCheck(id), 'utf8');
-	const [, above] = /\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*export default/.exec(source) ?? [];
-	if (above === undefined) {
-		throw new Error(`${fileOfCheck(id)} has no comment above the check that says why it matters.`);
-	}
-	const sources = [...source.matchAll(/\/\/ Source: (.*(?:\n\s*\/\/ (?!Source:).*)*)/g)];
-	return {
-		why: oneLine(above, /^\s*\*?/gm),
-		sources: sources.map(([, text]) => oneLine(text ?? '', /^\s*\/\//gm)),
-	};
-}
-
-function oneLine(text: string, lead: RegExp): string {
-	return text.replace(lead, ' ').replace(/\s+/g, ' ').trim();
 }
 
 /** JSON schemas for other editors. They are not strict, because our rules report the problems. */

@@ -56,4 +56,11 @@ describe('A window in Simplified Chinese', () => {
 		);
 		await window.screenshot('chinese-report');
 	});
+
+	it('explains a finding in Chinese', async () => {
+		await webviewOf(window).locator('a[href*="quorum.showCheck"]').first().dispatchEvent('click');
+		await window.page.locator('.tab.active', { hasText: 'checks.zh-cn.md' }).waitFor();
+		await webviewOf(window).getByText('处理方法').first().waitFor({ state: 'attached' });
+		await window.screenshot('chinese-explain');
+	});
 });
