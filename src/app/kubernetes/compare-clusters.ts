@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { isObject } from '../../base/shapes.ts';
 import { isMissed } from '../../backup/deleted-objects.ts';
 import { groupVersionOf, type StoredResource } from '../../backup/resources.ts';
+import { ApiError } from '../../kubernetes/client/api-client.ts';
 import { rawPages } from '../../kubernetes/client/lists.ts';
 import {
 	itemsOf,
@@ -43,7 +44,13 @@ export async function compareClusters(
 	for (const resource of new Map(backup.resources.map(each => [each.prefix, each])).values()) {
 		try {
 			const before = await objectsOf(backup, resource, signal);
-			const now = await objectsOf(live, resource, signal);
+			const now = await objectsOf(live, resource, signal).catch((error: unknown) => {
+				// A backup knows every built-in resource, also those that the cluster has not enabled.
+				if (before.size === 0 && error instanceof ApiError && error.status === 404) {
+					return before;
+				}
+				throw error;
+			});
 			found.push(...differencesOf(before, now));
 		} catch (error) {
 			if (!(error instanceof ExpectedError) || signal.aborted) {

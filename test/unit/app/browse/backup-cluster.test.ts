@@ -6,6 +6,8 @@ import { BackupCluster } from '../../../../src/app/browse/backup-cluster.ts';
 import { compareClusters } from '../../../../src/app/kubernetes/compare-clusters.ts';
 import { objectText } from '../../../../src/app/browse/object-text.ts';
 import { openBackup, type OpenBackup } from '../../../../src/backup/node/open-backup.ts';
+import { ApiError } from '../../../../src/kubernetes/client/api-client.ts';
+import type { ApiCall } from '../../../../src/kubernetes/client/calls.ts';
 import { objectLabel } from '../../../../src/model/kubernetes.ts';
 import { backupBytes, beforeDeletion, canary } from '../../../support/kubernetes-backup.ts';
 
@@ -48,6 +50,20 @@ describe('a backup in the sidebar', () => {
 		]);
 		const back = await compareClusters(newest.opened(), before.opened(), signal);
 		assert.deepEqual(new Set(back.found.map(({ what }) => what)), new Set(['created']));
+	});
+
+	it('skips resources that neither side has, and reports those that only the backup has', async () => {
+		const stored = new BackupCluster('a', backup).opened();
+		// Stands in for an API server that serves the group of these resources, but not the resources.
+		const client = Object.create(stored.client);
+		client.sizedJson = (call: ApiCall, inTime: AbortSignal) =>
+			/\/(clustertrustbundles|podtemplates|namespaces)\?/.test(call.path)
+				? Promise.reject(new ApiError(404, 'not found', {}))
+				: stored.client.sizedJson(call, inTime);
+		const { found, gaps } = await compareClusters(stored, { ...stored, client }, signal);
+		assert.deepEqual(found, []);
+		assert.ok(gaps.includes('namespaces: not found'));
+		assert.doesNotMatch(gaps.join(), /clustertrustbundles|podtemplates/);
 	});
 
 	it('never shows the value of a Secret', async () => {
