@@ -12,7 +12,7 @@ import { diagnosing, factsNeeded, type CheckVerdict, type Report } from '../engi
 import { readingEvents } from '../kubernetes/events/events.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { notesOn, unreachableIn } from '../kubernetes/analysis/etcd-route-facts.ts';
-import type { ComponentSpec, FactName, LiveProbes, Probes } from '../model/facts.ts';
+import type { ComponentSpec, FactName, Facts, LiveProbes, Probes } from '../model/facts.ts';
 import { presentIdOf } from '../model/former-check-ids.ts';
 import { removingSecrets } from '../engine/redact.ts';
 import { t } from '../base/localize.ts';
@@ -41,7 +41,11 @@ export interface DiagnoseOptions {
 	readonly withLogs?: boolean;
 	/** For the commands in actions. */
 	readonly access?: CommandAccess;
+	readonly selectSpecs?: SelectSpecs | undefined;
 }
+
+/** Returns the fact `manifests` without the files of other clusters, which only the other facts can show. */
+export type SelectSpecs = (facts: Partial<Facts>) => readonly ComponentSpec[];
 
 /** Callbacks of the user interface. */
 export interface Host {
@@ -76,6 +80,7 @@ export async function diagnoseCluster(
 	try {
 		const endpoints = await endpointsOf(connection, budget, open.clientOf);
 		const takenAt = Date.now();
+		const known = options.selectSpecs?.({ endpoints, manifests }) ?? manifests;
 		const probes: LiveProbes = {
 			now: async () => takenAt,
 			manifests: async () => manifests,
@@ -89,7 +94,7 @@ export async function diagnoseCluster(
 				windowMs: options.windowMs,
 				deep: options.deep,
 				hashLimitBytes: hashLimitOf(options.settings),
-				metricsUrlsOf: endpoint => metricsUrls(endpoint, manifests),
+				metricsUrlsOf: endpoint => metricsUrls(endpoint, known),
 			}),
 		};
 		const asked = await askFor(probes, chosen, options, host);
@@ -130,14 +135,21 @@ export async function judgeAsked(
 }
 
 type Judged = Pick<Connection, 'name' | 'skipVerify'>;
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'selectSpecs'>;
 
 /** Judges collected facts, now or from a recording. */
 export function judgeRun(collected: Collected, connection: Judged, options: Judging, takenAt: number): Run {
 	return atOnce(judging(collected, connection, options, takenAt));
 }
 
-function* judging(collected: Collected, connection: Judged, options: Judging, takenAt: number): Generator<void, Run> {
+function withOwnSpecs(all: Collected, { selectSpecs }: Judging): Collected {
+	return selectSpecs && all.facts.manifests
+		? { ...all, facts: { ...all.facts, manifests: selectSpecs(all.facts) } }
+		: all;
+}
+
+function* judging(all: Collected, connection: Judged, options: Judging, takenAt: number): Generator<void, Run> {
+	const collected = withOwnSpecs(all, options);
 	const chosen = chooseChecks(options.only, checksFor(collected));
 	const off = chosen.filter(check => !isEnabled(check, options.settings)).map(({ id }) => id);
 	const state = stateOf(collected.facts);

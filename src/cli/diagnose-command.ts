@@ -50,7 +50,7 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 /** One diagnosis, its findings placed in the configuration files of the cluster. */
 export async function runOnce(source: Source, flags: Flags, host: Host): Promise<ReadRun> {
 	const workspace = await workspaceOf(flags, source.isLive, host.signal);
-	const learned = await source.run(workspace.specs, host);
+	const learned = await source.run(workspace.specs, host, workspace.selectSpecs);
 	return { ...learned, report: await workspace.place(learned) };
 }
 
@@ -67,18 +67,10 @@ async function workspaceOf({ manifests, workload }: Flags, isLive: boolean, sign
 	const isOther = manifests.length > 0 || !isLive || workload !== undefined;
 	const paths = isOther ? manifests : await ownManifests();
 	if (paths.length === 0) {
-		return { specs: [], place: async ({ report }: ReadRun) => report };
+		return { specs: [], selectSpecs: undefined, place: async ({ report }: ReadRun) => report };
 	}
-	const [{ openWorkspace }, { placeInWorkspace }, { withLint }] = await Promise.all([
-		import('../config/lint/workspace.ts'),
-		import('../config/lint/place.ts'),
-		import('../app/lint-manifests.ts'),
-	]);
-	const workspace = await openWorkspace(paths, signal);
-	return {
-		specs: workspace.specs,
-		place: async (run: ReadRun) => placeInWorkspace(await withLint(run, workspace, paths, signal), workspace),
-	};
+	const { openClusterFiles } = await import('../app/cluster-files.ts');
+	return openClusterFiles(paths, isOther, signal);
 }
 
 /** kubeadm's manifests and certificates, if this machine is a control-plane node. */

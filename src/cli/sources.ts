@@ -1,4 +1,4 @@
-import { diagnoseCluster, type DiagnoseOptions, type Host } from '../app/diagnose.ts';
+import { diagnoseCluster, type DiagnoseOptions, type Host, type SelectSpecs } from '../app/diagnose.ts';
 import type { Secrets } from '../app/connect.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { defaultSettings } from '../engine/check.ts';
@@ -17,12 +17,13 @@ import { askPassword } from './ask-password.ts';
 export interface Source {
 	/** False if no cluster is queried: then it is not an error that no member responded. */
 	readonly isLive: boolean;
-	run(manifests: readonly ComponentSpec[], host: Host): Promise<ReadRun>;
+	run(manifests: readonly ComponentSpec[], host: Host, selectSpecs?: SelectSpecs): Promise<ReadRun>;
 }
 
 /** Exactly one source must be specified; `isTyped` distinguishes options from environment variables. */
 export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean): Source {
 	const options = optionsOf(flags);
+	const optionsWith = (selectSpecs?: SelectSpecs): DiagnoseOptions => ({ ...options, selectSpecs });
 	const named = ([...single, 'kubernetes'] as const).filter(source =>
 		source === 'kubernetes' ? isKubernetes(isTyped) : isTyped(source),
 	);
@@ -39,30 +40,38 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 		throw new ExpectedError(t('--at requires --backup PATH.'));
 	}
 	if (isKubernetes(isTyped)) {
-		return { isLive: true, run: (manifests, host) => askKubernetes(flags, isTyped, options, manifests, host) };
+		return {
+			isLive: true,
+			run: (manifests, host, selectSpecs) => askKubernetes(flags, isTyped, optionsWith(selectSpecs), manifests, host),
+		};
 	}
 	if (path !== undefined) {
 		return {
 			isLive: false,
-			run: async (manifests, host) => {
+			run: async (manifests, host, selectSpecs) => {
 				const { diagnoseBackup } = await import('../app/kubernetes/diagnose-backup.ts');
-				return diagnoseBackup({ path, ...reading }, manifests, options, host);
+				return diagnoseBackup({ path, ...reading }, manifests, optionsWith(selectSpecs), host);
 			},
 		};
 	}
 	if (replay !== undefined) {
 		return {
 			isLive: false,
-			run: async manifests => (await import('../app/runs/replay.ts')).replayFile(replay, options, manifests),
+			run: async (manifests, _host, selectSpecs) =>
+				(await import('../app/runs/replay.ts')).replayFile(replay, optionsWith(selectSpecs), manifests),
 		};
 	}
 	if (imports.length > 0) {
 		return {
 			isLive: false,
-			run: async manifests => (await import('../app/runs/import.ts')).importFiles(imports, options, manifests),
+			run: async (manifests, _host, selectSpecs) =>
+				(await import('../app/runs/import.ts')).importFiles(imports, optionsWith(selectSpecs), manifests),
 		};
 	}
-	return { isLive: true, run: (manifests, host) => askCluster(flags, options, manifests, host) };
+	return {
+		isLive: true,
+		run: (manifests, host, selectSpecs) => askCluster(flags, optionsWith(selectSpecs), manifests, host),
+	};
 }
 
 const single = ['endpoints', 'discoverySrv', 'connection', 'replay', 'import', 'backup'] as const;

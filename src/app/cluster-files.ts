@@ -1,0 +1,48 @@
+import { t } from '../base/localize.ts';
+import { ownSpecsOf, sortFiles, type Said } from '../config/belonging/sort-files.ts';
+import { fewOf, placeInWorkspace } from '../config/lint/place.ts';
+import { openWorkspace } from '../config/lint/workspace.ts';
+import { specsOf, type ManifestSet } from '../config/parse/index.ts';
+import type { Report } from '../engine/diagnose.ts';
+import type { ComponentSpec, Facts } from '../model/facts.ts';
+import type { Run, SelectSpecs } from './diagnose.ts';
+import { withLint } from './lint-manifests.ts';
+
+export interface ClusterFiles {
+	readonly specs: readonly ComponentSpec[];
+	readonly selectSpecs: SelectSpecs;
+	/** The report with the errors of the cluster's files, and with its findings on their lines. */
+	place(run: Run): Promise<Report>;
+}
+
+/** Reads files and folders for a diagnosis. `isNamed` is false for those of this machine, which the user did not ask for. */
+export async function openClusterFiles(
+	paths: readonly string[],
+	isNamed: boolean,
+	signal: AbortSignal,
+): Promise<ClusterFiles> {
+	const { set, specs, notes } = await openWorkspace(paths, signal);
+	const saidFor = (facts: Partial<Facts>): Said => {
+		const said = isNamed || !isOfOtherCluster(set, facts);
+		return () => said;
+	};
+	return {
+		specs,
+		selectSpecs: facts => ownSpecsOf(set, facts, saidFor(facts)),
+		async place(run) {
+			const { facts } = run.collected;
+			const { own, files } = sortFiles(set, facts, saidFor(facts));
+			const unused = files
+				.filter(({ answer }) => isNamed && answer === 'no')
+				.map(({ path, reason }) => t('{0} is not used, because it is for another cluster. {1}', path, reason));
+			const workspace = { set: own, specs: specsOf(own), notes: [...notes, ...fewOf(unused)] };
+			return placeInWorkspace(await withLint(run, workspace, paths, signal), workspace);
+		},
+	};
+}
+
+/** The files of one node belong together. In an outage, nothing responds that could confirm them, and they matter most. */
+function isOfOtherCluster(set: ManifestSet, facts: Partial<Facts>): boolean {
+	const answers = sortFiles(set, facts, () => undefined).files.map(({ answer }) => answer);
+	return answers.includes('no') && !answers.includes('yes');
+}
