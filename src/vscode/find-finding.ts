@@ -1,10 +1,10 @@
-import { Uri } from 'vscode';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { findingsOf } from '../engine/diagnose.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import type { App } from './app.ts';
-import { readTexts, type WorkspaceFile } from './manifest-files.ts';
-import { findingsIn } from './manifests.ts';
+import type { WorkspaceFile } from './manifest-files.ts';
+import { placeAgain, readFilesOf } from './manifests.ts';
 import type { SessionRun } from './session.ts';
 import { FindingNode } from './tree/finding-node.ts';
 
@@ -17,10 +17,10 @@ export interface FoundNow {
 
 /** A finding with its place in the current files, given as a tree item or as the keys of its run and itself. */
 export async function findFinding(app: App, from: unknown, key: unknown): Promise<FoundNow> {
-	const run = from instanceof FindingNode ? from.run : app.session.latest(String(from));
+	const run = from instanceof FindingNode ? from.run : app.clusters.stateOf(String(from)).run;
 	const wanted = from instanceof FindingNode ? findingKey(from.finding) : String(key);
-	const files = await readTexts([...(run?.files.values() ?? [])].map(uri => Uri.parse(uri)));
-	const finding = run && (await findingsIn(files, run)).find(each => findingKey(each) === wanted);
+	const files = run ? await readFilesOf(run) : [];
+	const finding = run && findingsOf((await placeAgain(run, files)).report).find(each => findingKey(each) === wanted);
 	if (!finding) {
 		throw new ExpectedError(t('The finding no longer exists. Diagnose the cluster again.'));
 	}

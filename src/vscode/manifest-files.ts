@@ -9,6 +9,8 @@ export interface WorkspaceFile {
 	readonly path: string;
 	readonly uri: string;
 	readonly text: string;
+	/** Whether the user has said that it belongs to the cluster, also by naming its path. */
+	readonly isOwn?: boolean | undefined;
 }
 
 /** Maximum number of files in a search; the report mentions omitted ones. */
@@ -21,7 +23,7 @@ const excluded = '**/{node_modules,.git}/**';
 /** The files that may describe a cluster: those in the connection, else matching files of the workspace. */
 export async function findManifestFiles(saved: SavedConnection, token?: CancellationToken): Promise<WorkspaceFile[]> {
 	const paths = saved.connection.paths ?? [];
-	return paths.length > 0 ? readTexts(await urisOf(paths, saved, token), true) : findWorkspaceManifests(token);
+	return paths.length > 0 ? readTexts(await urisOf(saved, token), true) : findWorkspaceManifests(token);
 }
 
 export async function findWorkspaceManifests(token?: CancellationToken): Promise<WorkspaceFile[]> {
@@ -33,22 +35,31 @@ export async function readTexts(uris: readonly Uri[], isNamed = false): Promise<
 	const open = new Map(workspace.textDocuments.map(document => [document.uri.toString(), document]));
 	const read = async (uri: Uri): Promise<WorkspaceFile[]> => {
 		const text = open.get(uri.toString())?.getText() ?? (await textIfReadable(uri, { maxBytes, isNamed }));
-		return text === undefined ? [] : [{ path: workspace.asRelativePath(uri), uri: uri.toString(), text }];
+		const isOwn = isNamed || undefined;
+		return text === undefined ? [] : [{ path: workspace.asRelativePath(uri), uri: uri.toString(), text, isOwn }];
 	};
 	const files = (await Promise.all(uris.map(read))).flat();
 	// Sorted, so that the result does not depend on the order of the search.
 	return files.sort((a, b) => (a.path < b.path ? -1 : 1));
 }
 
-async function urisOf(paths: readonly string[], saved: SavedConnection, token?: CancellationToken): Promise<Uri[]> {
-	const bases = saved.folder ? [Uri.parse(saved.folder)] : (workspace.workspaceFolders ?? []).map(({ uri }) => uri);
-	const found = bases.flatMap(base =>
-		paths.map(async path => {
-			const uri = isAbsolute(path) && base.scheme === 'file' ? Uri.file(path) : Uri.joinPath(base, path);
-			return (await isFolder(uri)) ? find(new RelativePattern(uri, inFolder), token) : [uri];
-		}),
+/** Whether the connection names the file or one of its parent folders. */
+export function isNamedBy(saved: SavedConnection, uri: Uri): boolean {
+	return namedIn(saved).some(({ path }) => `${uri.path}/`.startsWith(path.endsWith('/') ? path : `${path}/`));
+}
+
+function namedIn({ connection: { paths = [] }, folder }: SavedConnection): Uri[] {
+	const bases = folder ? [Uri.parse(folder)] : (workspace.workspaceFolders ?? []).map(({ uri }) => uri);
+	return bases.flatMap(base =>
+		paths.map(path => (isAbsolute(path) && base.scheme === 'file' ? Uri.file(path) : Uri.joinPath(base, path))),
 	);
-	return (await Promise.all(found)).flat().slice(0, maxFiles);
+}
+
+async function urisOf(saved: SavedConnection, token?: CancellationToken): Promise<Uri[]> {
+	const found = namedIn(saved).map(async uri =>
+		(await isFolder(uri)) ? find(new RelativePattern(uri, inFolder), token) : [uri],
+	);
+	return [...new Map((await Promise.all(found)).flat().map(uri => [uri.toString(), uri])).values()].slice(0, maxFiles);
 }
 
 async function find(pattern: GlobPattern, token?: CancellationToken): Promise<Uri[]> {

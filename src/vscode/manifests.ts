@@ -1,51 +1,97 @@
-import type { Run } from '../app/diagnose.ts';
-import { findingsOf } from '../engine/diagnose.ts';
-import type { ComponentSpec } from '../model/facts.ts';
-import type { Finding } from '../model/finding.ts';
-import type { WorkspaceFile } from './manifest-files.ts';
+import { Uri, type CancellationToken } from 'vscode';
+import type { Run, SelectSpecs } from '../app/diagnose.ts';
+import type { SortedFiles } from '../config/belonging/sort-files.ts';
+import type { ComponentSpec, Facts } from '../model/facts.ts';
+import type { App } from './app.ts';
+import { readFileAnswers } from './file-answers.ts';
+import {
+	findManifestFiles,
+	findWorkspaceManifests,
+	maxFiles,
+	readTexts,
+	type WorkspaceFile,
+} from './manifest-files.ts';
+import type { PlacedRun } from './own-files.ts';
 import type { SessionRun, Source } from './session.ts';
 
-/** The cluster configurations in workspace files. */
+/** The configurations in workspace files, of any cluster. */
 export interface Manifests {
+	readonly files: readonly WorkspaceFile[];
+	/** Whether the search stopped at `maxFiles`. */
+	readonly isCutOff: boolean;
+	/** Of all files: checks get them through `selectSpecs`. */
 	readonly specs: readonly ComponentSpec[];
+	readonly selectSpecs: SelectSpecs;
 	/** Files that could not be parsed, for the log. */
 	readonly problems: readonly string[];
-	/** Adds positions to the findings of a run, and removes suppressed ones. */
-	place(run: Run, source: Source): Promise<SessionRun>;
+	sort(facts: Partial<Facts>): SortedFiles;
+	/** Adds positions in the cluster's own files to the findings of a run, and removes suppressed ones. */
+	place(run: Run, source: Source): Promise<PlacedRun>;
+}
+
+/** The files that may belong to a cluster, with what the user has said about them. */
+export async function openManifests(app: App, key: string, token?: CancellationToken): Promise<Manifests> {
+	const saved = await app.connections.find(key);
+	const files = await (saved ? findManifestFiles(saved, token) : findWorkspaceManifests(token));
+	const answers = readFileAnswers(app.workspaceState, key);
+	return parseManifests(files.map(file => ({ ...file, isOwn: answers.get(file.uri) ?? file.isOwn })));
 }
 
 /** The YAML parser is loaded on first use. */
 export async function parseManifests(files: readonly WorkspaceFile[]): Promise<Manifests> {
-	const { locate, parseFiles, problemsOf, specsOf } = await import('../config/parse/index.ts');
+	const [{ parseFiles, problemsOf, specsOf }, { ownSpecsOf, sortFiles }, { placedIn, saidOf }] = await Promise.all([
+		import('../config/parse/index.ts'),
+		import('../config/belonging/sort-files.ts'),
+		import('./own-files.ts'),
+	]);
 	const set = parseFiles(files);
+	const said = saidOf(files);
 	return {
+		files,
+		isCutOff: files.length >= maxFiles,
 		specs: specsOf(set),
+		selectSpecs: facts => ownSpecsOf(set, facts, said),
 		problems: problemsOf(set).map(({ path, line, kind, reason = '' }) => `${path}:${line ?? 1}: ${kind} ${reason}`),
+		sort: facts => sortFiles(set, facts, said),
 		async place(run, source) {
-			const [{ placeFindings }, { allChecks: checks }] = await Promise.all([
-				import('../config/lint/place.ts'),
-				import('../app/checks-for.ts'),
-			]);
-			const judged = run.report;
-			const report = placeFindings(judged, set);
-			const anchored = findingsOf(judged).flatMap(({ anchor }) => (anchor && locate(anchor, set)?.path) ?? []);
-			const placed = findingsOf(report).flatMap(({ location }) => location?.file ?? []);
-			const changed = findingsOf(report).flatMap(({ change }) => change?.files ?? []);
-			const titles = new Map(checks.map(({ id, title }) => [id, title]));
-			const governing = new Set([...anchored, ...placed, ...changed]);
-			const uris = new Map(files.filter(({ path }) => governing.has(path)).map(({ path, uri }) => [path, uri]));
-			return { ...run, judged, report, source, files: uris, titles };
+			const { allChecks } = await import('../app/checks-for.ts');
+			const titles = new Map(allChecks.map(({ id, title }) => [id, title]));
+			return placedIn({ ...run, judged: run.report, source, files: new Map(), titles }, set, files);
 		},
 	};
 }
 
-export async function findingsIn(files: readonly WorkspaceFile[], { judged }: SessionRun): Promise<Finding[]> {
-	if (files.length === 0) {
-		return findingsOf(judged);
+export async function readFilesOf(run: SessionRun): Promise<WorkspaceFile[]> {
+	const paths = new Map([...run.files].map(([path, uri]) => [uri, path]));
+	const files = await readTexts(
+		[...paths.keys()].map(uri => Uri.parse(uri)),
+		true,
+	);
+	return files.map(file => ({ ...file, path: paths.get(file.uri) ?? file.path }));
+}
+
+/** The run with the findings of `judged` at their positions in the current text of its files. */
+export async function placeAgain(run: SessionRun, files?: readonly WorkspaceFile[]): Promise<PlacedRun> {
+	if (run.files.size === 0) {
+		return { ...run, report: run.judged };
 	}
-	const [{ placeFindings }, { parseFiles }] = await Promise.all([
-		import('../config/lint/place.ts'),
+	const [{ parseFiles }, { placedAgain }] = await Promise.all([
 		import('../config/parse/index.ts'),
+		import('./own-files.ts'),
 	]);
-	return findingsOf(placeFindings(judged, parseFiles(files)));
+	return placedAgain(run, parseFiles(files ?? (await readFilesOf(run))));
+}
+
+/** What is known of a cluster without connecting: its last state and diagnosis, or else the endpoints of its connection. */
+export async function knownFactsOf(app: App, key: string): Promise<Partial<Facts>> {
+	const saved = await app.connections.find(key);
+	const endpoints = (saved?.connection.endpoints ?? []).map(url => ({ url, source: 'given' as const }));
+	return { endpoints, ...app.clusters.stateOf(key).facts };
+}
+
+/** The files that belong to a cluster. */
+export async function findOwnFiles(app: App, key: string): Promise<WorkspaceFile[]> {
+	const manifests = await openManifests(app, key);
+	const own = new Set(manifests.sort(await knownFactsOf(app, key)).own.files.map(({ source }) => source.path));
+	return manifests.files.filter(({ path }) => own.has(path));
 }

@@ -3,8 +3,7 @@ import type { DiagnoseOptions } from '../app/diagnose.ts';
 import type { ComponentSpec } from '../model/facts.ts';
 import type { App } from './app.ts';
 import { showReportOf } from './documents/show.ts';
-import type { WorkspaceFile } from './manifest-files.ts';
-import { parseManifests } from './manifests.ts';
+import type { Manifests } from './manifests.ts';
 import type { SessionRun, Source } from './session.ts';
 import { readRunSettings } from './settings.ts';
 import { summaryInWords } from './words-of.ts';
@@ -13,11 +12,14 @@ import { summaryInWords } from './words-of.ts';
 export async function openRun(
 	app: App,
 	about: Omit<Source, 'skipVerify'>,
-	manifests: readonly WorkspaceFile[],
+	parsed: Manifests,
 	read: (options: Pick<DiagnoseOptions, 'settings' | 'only'>, specs: readonly ComponentSpec[]) => Promise<ReadRun>,
 ): Promise<SessionRun> {
-	const parsed = await parseManifests(manifests);
-	const run = await read({ settings: readRunSettings().checks, only: [] }, parsed.specs);
+	const options = { settings: readRunSettings().checks, only: [] };
+	// Only the facts show which files belong to the cluster. If none does, the recorded settings stay.
+	const recorded = await read(options, []);
+	const specs = parsed.selectSpecs({ ...recorded.collected.facts, manifests: parsed.specs });
+	const run = specs.length > 0 ? await read(options, specs) : recorded;
 	const key = app.session.sameRun(run.report)?.source.key ?? about.key;
 	const opened = await parsed.place(run, { ...about, key, skipVerify: run.skipVerify });
 	app.session.add(opened);

@@ -2,7 +2,7 @@ import { Uri, window } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { findWorkspaceManifests } from '../manifest-files.ts';
+import { openManifests } from '../manifests.ts';
 import { openRun } from '../open-run.ts';
 
 /** Diagnoses a cluster from output files of etcd-diagnosis or etcdctl; prompts for the files if they are missing. */
@@ -15,7 +15,7 @@ export default async function importReport(app: App, files?: unknown): Promise<R
 	const { importFiles } = await import('../../app/runs/import.ts');
 	const name = paths.map(path => path.split(/[/\\]/).pop()).join(', ');
 	const about = { key: `import:${paths.join('|')}`, name, kind: 'import' } as const;
-	const manifests = await findWorkspaceManifests();
+	const manifests = await openManifests(app, about.key);
 	return (await openRun(app, about, manifests, (options, specs) => importFiles(paths, options, specs))).report;
 }
 

@@ -3,6 +3,7 @@ import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { readTexts } from '../manifest-files.ts';
+import { parseManifests } from '../manifests.ts';
 import { openRun } from '../open-run.ts';
 import { readRecordingText } from './replay-recording.ts';
 
@@ -13,9 +14,14 @@ export default async function openSample(app: App): Promise<Report> {
 	const names = files.map(([name]) => name).filter(name => name.endsWith('.yaml'));
 	const [source, manifests, { replay }] = await Promise.all([
 		readRecordingText(Uri.joinPath(folder, 'recording.json')),
-		readTexts(names.map(name => Uri.joinPath(folder, name))),
+		readTexts(
+			names.map(name => Uri.joinPath(folder, name)),
+			true,
+		),
 		import('../../app/runs/replay.ts'),
 	]);
 	const about = { key: 'recording:sample', name: t('sample'), kind: 'recording' } as const;
-	return (await openRun(app, about, manifests, async (options, specs) => replay(source, options, specs))).report;
+	return (
+		await openRun(app, about, await parseManifests(manifests), async (options, specs) => replay(source, options, specs))
+	).report;
 }

@@ -2,7 +2,7 @@ import { Uri, window, workspace } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { findWorkspaceManifests } from '../manifest-files.ts';
+import { openManifests } from '../manifests.ts';
 import { openRun } from '../open-run.ts';
 import { readUri } from '../read-uri.ts';
 
@@ -16,8 +16,8 @@ export default async function replayRecording(app: App, file?: unknown): Promise
 	const { replay } = await import('../../app/runs/replay.ts');
 	const source = await readRecordingText(uri);
 	const name = workspace.asRelativePath(uri);
-	const manifests = await findWorkspaceManifests();
 	const about = { key: `recording:${uri.toString()}`, name, kind: 'recording' } as const;
+	const manifests = await openManifests(app, about.key);
 	return (await openRun(app, about, manifests, async (options, specs) => replay(source, options, specs))).report;
 }
 

@@ -1,36 +1,67 @@
-import { Range, Uri, window } from 'vscode';
+import { Range, Uri, window, workspace } from 'vscode';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { findingsOf } from '../../engine/diagnose.ts';
+import { explain } from '../../engine/explain.ts';
+import { findingKey } from '../../model/finding.ts';
 import type { App } from '../app.ts';
-import { findingsNow, editorLocationOf } from '../live-diagnostics.ts';
+import { finderOf } from '../finding-location.ts';
+import { causeKey, findingFor } from '../finding-place.ts';
 import { groupFindings, type Found } from '../tree/finding-groups.ts';
 import { FindingNode } from '../tree/finding-node.ts';
 
-/** Shows the line that causes a finding, or else the status document of its cluster. Default: the most urgent one. */
+/**
+ * Shows the line of a finding, given as a tree item, or as the keys of its cluster and itself. Default: the most urgent
+ * one. A link can also give a file and a zero-based position.
+ */
 export default async function showFinding(
 	app: App,
-	node?: unknown,
-	...position: readonly unknown[]
+	from?: unknown,
+	...more: readonly unknown[]
 ): Promise<Uri | undefined> {
-	// A link in the cluster page contains the file and the zero-based position.
-	if (typeof node === 'string') {
-		const [line = 0, column = 0, endLine = line, endColumn = column] = position.map(Number);
-		return show(Uri.parse(node), new Range(line, column, endLine, endColumn));
+	if (typeof from === 'string' && typeof more[0] !== 'string') {
+		const [line = 0, column = 0, endLine = line, endColumn = column] = more.map(Number);
+		return show(Uri.parse(from), new Range(line, column, endLine, endColumn));
 	}
-	const found = node instanceof FindingNode ? node : mostUrgent(app);
+	const found = foundOf(app, from, more[0]);
 	if (!found) {
 		return undefined;
 	}
 	const { run, finding } = found;
-	const now = await findingsNow(run);
-	const same = now.find(({ check, message }) => check === finding.check && message === finding.message);
-	const { uri, range } = editorLocationOf(run, same ?? finding);
+	// The line of an object is known only when its current text is there.
+	await workspace.openTextDocument(finderOf(run)(finding).uri);
+	const { uri, range } = finderOf(run)(finding);
 	return show(uri, range);
 }
 
-/** Of all clusters, the first finding on a line of a file, in the order of the Findings view. */
-function mostUrgent({ session }: App): Found | undefined {
-	return groupFindings(session.all(), 'cause', '')
-		.flatMap(({ found }) => found)
-		.find(({ finding }) => finding.location);
+function foundOf(app: App, from: unknown, key: unknown): Found | undefined {
+	if (from instanceof FindingNode) {
+		return findByKey(app, from.run.source.key, findingKey(from.finding)) ?? from;
+	}
+	if (typeof from !== 'string') {
+		return mostUrgent(app);
+	}
+	const found = findByKey(app, from, String(key));
+	if (!found) {
+		throw new ExpectedError(t('The finding no longer exists. Diagnose the cluster again.'));
+	}
+	return found;
+}
+
+function findByKey({ clusters }: App, cluster: string, key: string): Found | undefined {
+	const { run } = clusters.stateOf(cluster);
+	if (!run) {
+		return undefined;
+	}
+	const cause = explain(run.report).causes.find(each => causeKey(each) === key);
+	const finding = cause ? findingFor(cause) : findingsOf(run.report).find(each => findingKey(each) === key);
+	return finding && { run, finding };
+}
+
+/** Of all clusters, in the order of the Findings view; one on a line of a file comes first. */
+function mostUrgent({ clusters }: App): Found | undefined {
+	const all = groupFindings(clusters.runs(), 'cause', '').flatMap(({ found }) => found);
+	return all.find(({ finding }) => finding.location) ?? all[0];
 }
 
 async function show(uri: Uri, selection: Range): Promise<Uri> {

@@ -25,7 +25,8 @@ export function registerDocuments(app: App): void {
 		return now && before && comparisonToMarkdown(before.report, now.report);
 	});
 	documents.register('status', async key => {
-		const run = session.latest(key);
+		await app.clusters.find(key);
+		const run = app.clusters.stateOf(key).shown;
 		return run && statusDocumentOf(run).text;
 	});
 }

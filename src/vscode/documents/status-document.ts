@@ -1,37 +1,64 @@
+import { memoize } from '../../base/memoize.ts';
+import { findingsOf } from '../../engine/diagnose.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { Subject } from '../../model/finding.ts';
+import { findingKey, type Finding, type Subject } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { sizeOf } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
 import { memberAlarms, memberProperties } from '../member-properties.ts';
 import type { SessionRun } from '../session.ts';
 
-/** The members' status as text, with positions for findings that belong to no file. */
+/** The members' status and the findings as text, with positions for findings that are in no file or object. */
 export interface StatusDocument {
 	readonly text: string;
+	readonly lines: readonly string[];
 	/** Zero-based line of the member, else of the cluster. */
 	lineOf(subject: Subject): number;
+	/** Zero-based line that states the finding. */
+	lineOfFinding(finding: Finding): number;
 }
 
-export function statusDocumentOf({ report, source, collected }: SessionRun): StatusDocument {
+export const statusDocumentOf = memoize(({ report, source, collected }: SessionRun): StatusDocument => {
 	const lines = [
-		`# ${t('Status of the members of {0} on {1}. This document is generated and read-only.', source.name, new Date(report.takenAt).toISOString())}`,
+		`# ${t('Status of {0}. This document is generated and read-only.', source.name)}`,
 		`cluster: ${quoted(report.cluster.name || source.name)}`,
-		`id: ${quoted(report.cluster.id)}`,
-		'members:',
 	];
-	const starts = new Map<string, number>();
+	if (report.cluster.id !== '') {
+		lines.push(`id: ${quoted(report.cluster.id)}`);
+	}
+	lines.push(`diagnosed: ${quoted(new Date(report.takenAt).toISOString())}`);
+	const memberOf = (subject: Subject) =>
+		subject.kind === 'member'
+			? (report.members.find(({ id }) => id === subject.id) ??
+				report.members.find(({ endpoint }) => endpoint === subject.endpoint))
+			: undefined;
+	const byMember = Map.groupBy(findingsOf(report), ({ subject }) => memberOf(subject));
+	const starts = new Map<MemberSummary | string | undefined, number>();
+	const addFindings = (member: MemberSummary | undefined, indent: string) => {
+		for (const [index, finding] of (byMember.get(member) ?? []).entries()) {
+			if (index === 0) {
+				lines.push(`${indent}findings:`);
+			}
+			starts.set(findingKey(finding), lines.length);
+			lines.push(`${indent}  - ${finding.check}: ${quoted(finding.message)}`);
+		}
+	};
+	addFindings(undefined, '');
+	if (report.members.length > 0) {
+		lines.push('members:');
+	}
 	for (const member of report.members) {
-		starts.set(member.endpoint, lines.length);
-		starts.set(member.id, lines.length);
+		starts.set(member, lines.length);
 		lines.push(...memberLines(member, collected.facts));
+		addFindings(member, '    ');
 	}
 	return {
 		text: `${lines.join('\n')}\n`,
-		lineOf: subject =>
-			subject.kind === 'member' ? (starts.get(subject.id ?? '') ?? starts.get(subject.endpoint) ?? 1) : 1,
+		lines,
+		lineOf: subject => starts.get(memberOf(subject)) ?? 1,
+		lineOfFinding: finding => starts.get(findingKey(finding)) ?? 1,
 	};
-}
+});
 
 /** Omits unknown values. */
 function memberLines(member: MemberSummary, facts: Partial<Facts>): string[] {

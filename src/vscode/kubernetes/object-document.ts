@@ -1,10 +1,11 @@
 import type { Uri } from 'vscode';
 import type { ObjectReference } from '../../model/kubernetes.ts';
+import { messageOf } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { timeInWords } from './backup-node.ts';
+import { dayAndTime } from '../time.ts';
 import type { RowNode } from './row-node.ts';
 
 export interface Target {
@@ -29,22 +30,54 @@ function isReference(value: unknown): value is ObjectReference {
 	return isObject(value) && ['apiVersion', 'kind', 'name'].every(field => typeof value[field] === 'string');
 }
 
-export function objectUri(target: Target): Uri {
-	const { kind, namespace, name } = target.object;
+/** Equal for equal objects, so that the side bar opens the document that has the markers. */
+export function objectUri({ cluster, object: { apiVersion, kind, namespace, name } }: Target): Uri {
 	const title = [kind, namespace, name].filter(part => part !== undefined).join('.');
-	return documentUri('object', `${title}.yaml`, JSON.stringify(target));
+	return documentUri(
+		'object',
+		`${title}.yaml`,
+		JSON.stringify({ cluster, object: { apiVersion, kind, namespace, name } }),
+	);
 }
 
-/** Updated whenever it is opened; requires an existing connection to the cluster. */
-export async function renderObject({ kubernetes, backups }: App, key: string): Promise<string> {
+/** Time limits for the API server. If the last state is known, it is shown instead of a long wait. */
+const limitsMs = { withLastState: 3000, without: 30_000 };
+
+/** Updated whenever it is opened. Never connects: without a connection or a response, it has the last known state. */
+export async function renderObject(app: App, key: string): Promise<string> {
 	const target: unknown = JSON.parse(key);
 	const found = isObject(target) ? objectTargetOf(target['cluster'], target['object']) : undefined;
-	const backup = backups.find(found?.cluster);
-	const opened = found && (backup ?? kubernetes.known(found.cluster))?.opened();
+	const seen = found && (await lastStateOf(app, found));
+	const backup = app.backups.find(found?.cluster);
+	const opened = found && (backup ?? app.kubernetes.known(found.cluster))?.opened();
 	if (!found || !opened) {
-		return `# ${t('This cluster is not connected.')}\n`;
+		return (
+			seen ?? `# ${t('This cluster is not connected. Expand it in the Clusters view, and open the object again.')}\n`
+		);
 	}
-	const { objectText } = await import('../../app/browse/object-text.ts');
+	const [{ objectText }, { timeInWords }] = await Promise.all([
+		import('../../app/browse/object-text.ts'),
+		import('./backup-node.ts'),
+	]);
 	const source = backup && t('State in the backup of {0}', timeInWords(backup));
-	return objectText(opened, found.object, AbortSignal.timeout(30_000), source);
+	const signal = AbortSignal.timeout(seen === undefined ? limitsMs.without : limitsMs.withLastState);
+	const text = await objectText(opened, found.object, signal, source).catch((error: unknown) => {
+		if (seen === undefined) {
+			throw error;
+		}
+		return `# ${messageOf(error)}\n`;
+	});
+	// Only a comment, which says why the object is missing.
+	return /^kind:/m.test(text) ? text : `${seen ?? ''}${text}`;
+}
+
+async function lastStateOf({ clusters }: App, { cluster, object }: Target): Promise<string | undefined> {
+	const [{ objectIn }, { seenObjectText }] = await Promise.all([
+		import('../../kubernetes/analysis/object-of-finding.ts'),
+		import('../documents/seen-object.ts'),
+		clusters.find(cluster),
+	]);
+	const { shown } = clusters.stateOf(cluster);
+	const seen = shown && objectIn(shown.collected.facts, object);
+	return seen && seenObjectText(seen, dayAndTime(shown.report.takenAt));
 }

@@ -1,60 +1,67 @@
-import { CodeLens, EventEmitter, Range, Uri, workspace, type CodeLensProvider, type TextDocument } from 'vscode';
+import { CodeLens, Disposable, EventEmitter, Range, type CodeLensProvider, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
-import type { Connections } from '../connection/connections.ts';
-import type { SavedConnection } from '../connection/saved-connection.ts';
+import type { App } from '../app.ts';
+import { readFileAnswers } from '../file-answers.ts';
+import { isNamedBy } from '../manifest-files.ts';
+import { knownFactsOf } from '../manifests.ts';
+import type { PlacedRun } from '../own-files.ts';
 import type { Understood } from './understood.ts';
 
-/** "Diagnose this cluster" above a file that belongs to a saved connection. Connects only when clicked. */
+/** "Diagnose this cluster" above a file that belongs to a connection or a known context. Connects only when clicked. */
 export class ClusterLens implements CodeLensProvider {
 	readonly #understood: Understood;
-	readonly #connections: Connections;
+	readonly #app: App;
 	readonly #changed = new EventEmitter<void>();
-	readonly #listening: { dispose(): void };
+	readonly #listening: Disposable;
 	readonly onDidChangeCodeLenses = this.#changed.event;
 
-	constructor(understood: Understood, connections: Connections) {
+	constructor(understood: Understood, app: App) {
 		this.#understood = understood;
-		this.#connections = connections;
-		this.#listening = connections.onDidChange(() => this.#changed.fire());
+		this.#app = app;
+		const fire = () => this.#changed.fire();
+		this.#listening = Disposable.from(app.connections.onDidChange(fire), app.session.onDidChange(fire));
 	}
 
 	async provideCodeLenses(document: TextDocument): Promise<CodeLens[]> {
-		const [file, { isConnectionTo, whereaboutsOf }] = await Promise.all([
+		const app = this.#app;
+		const [file, { sortFiles }, { startOfSettings }] = await Promise.all([
 			this.#understood.of(document),
-			import('../../config/editor/fits.ts'),
+			import('../../config/belonging/sort-files.ts'),
+			import('../../config/editor/start-of-settings.ts'),
 		]);
-		const where = file && whereaboutsOf(file);
-		if (!where) {
+		const offset = file && startOfSettings(file);
+		if (!file || offset === undefined) {
 			return [];
 		}
-		const position = document.positionAt(where.offset);
-		const fitting = (await this.#connections.all()).filter(
-			saved => isConnectionTo(where, saved.connection) || isOf(saved, document.uri),
-		);
-		return fitting.map(
-			({ key, connection }) =>
-				new CodeLens(new Range(position, position), {
-					title: t('Diagnose this cluster ({0})', connection.name),
-					command: 'quorum.diagnoseEtcd',
-					arguments: [key],
-				}),
-		);
+		const [set, uri, position] = [{ files: [file] }, document.uri.toString(), document.positionAt(offset)];
+		const connections = (await app.connections.all()).map(saved => ({
+			key: saved.key,
+			name: saved.connection.name,
+			isNamed: isNamedBy(saved, document.uri),
+		}));
+		const contexts = app.clusters
+			.runs()
+			.filter(({ source }) => source.kind === 'kubernetes' && !app.backups.find(source.key))
+			.map(({ source: { key, name } }) => ({ key, name, isNamed: false }));
+		const lenses = [...connections, ...contexts].map(async ({ key, name, isNamed }) => {
+			// A diagnosis has also seen the other files of the workspace.
+			const run: PlacedRun | undefined = app.clusters.stateOf(key).run;
+			const said = readFileAnswers(app.workspaceState, key).get(uri) ?? (isNamed || undefined);
+			const sorted =
+				run?.candidates?.find(each => each.uri === uri) ??
+				sortFiles(set, await knownFactsOf(app, key), () => said).files[0];
+			const command = {
+				title: t('Diagnose this cluster ({0})', name),
+				command: 'quorum.diagnoseEtcd',
+				arguments: [key],
+			};
+			return sorted?.answer === 'yes' ? [new CodeLens(new Range(position, position), command)] : [];
+		});
+		return (await Promise.all(lenses)).flat();
 	}
 
 	dispose(): void {
 		this.#listening.dispose();
 		this.#changed.dispose();
 	}
-}
-
-/** Whether the connection refers to the file or to one of its parent folders. */
-function isOf({ connection, folder }: SavedConnection, uri: Uri): boolean {
-	const bases = folder === undefined ? (workspace.workspaceFolders ?? []).map(each => each.uri) : [Uri.parse(folder)];
-	const paths = (connection.paths ?? []).map(path => path.replace(/(?<![\\/])[\\/]+$/, ''));
-	return bases.some(base =>
-		paths.some(path => {
-			const named = Uri.joinPath(base, path).path;
-			return uri.path === named || uri.path.startsWith(`${named}/`);
-		}),
-	);
 }

@@ -10,7 +10,7 @@ import { Understood } from './understood.ts';
 /** Language features for open files. Rules are loaded on first use. */
 export function registerLanguage(app: App): Disposable {
 	const understood = new Understood();
-	const lens = new ClusterLens(understood, app.connections);
+	const lens = new ClusterLens(understood, app);
 	return Disposable.from(
 		registerLogFindings(app.log),
 		registerEditing(app, understood, readCertificates),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { completionsAt } from '../../../../src/config/editor/completion.ts';
-import { whereaboutsOf } from '../../../../src/config/editor/fits.ts';
+import { cluesOf } from '../../../../src/config/belonging/clues.ts';
 import { hintsIn } from '../../../../src/config/editor/hints.ts';
 import { hoverAt } from '../../../../src/config/editor/hover.ts';
 import { pathsIn } from '../../../../src/config/editor/links.ts';
@@ -57,7 +57,7 @@ describe('In a systemd unit', () => {
 			pathsIn(fileOf(unit), {}).map(({ path, range }) => [path, unit.slice(range.start, range.end)]),
 			[['/pki/a.crt', '/pki/a.crt']],
 		);
-		assert.ok(whereaboutsOf(fileOf(unit))?.clients.has('10.0.0.1:2379'));
+		assert.match(JSON.stringify(cluesOf({ files: [fileOf(unit)] })), /"host":"10.0.0.1","port":"2379"/);
 	});
 
 	it('missing flags and their values are completed', () => {
