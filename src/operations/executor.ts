@@ -14,6 +14,8 @@ export interface StepRun {
 	/** Aborted when the user cancels. Only operations that can be interrupted safely may react to it. */
 	readonly cancelled: AbortSignal;
 	tell(message: string): void;
+	/** Reports by how much the action has shrunk a database file, as measured before and after it. */
+	freed?(bytes: number): void;
 }
 
 /** Runs actions and checks conditions of one kind. Throws `ExpectedError` on failure. */

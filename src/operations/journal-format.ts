@@ -16,6 +16,7 @@ const entry = v.variant('kind', [
 		step: text,
 		outcome: v.picklist(['done', 'was-done', 'failed', 'cancelled']),
 		reported: v.exactOptional(text),
+		freedBytes: v.exactOptional(v.number()),
 	}),
 	v.object({ kind: v.literal('end'), at: moment, outcome: v.picklist(['completed', 'cancelled', 'failed']) }),
 ]);

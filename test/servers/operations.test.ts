@@ -61,6 +61,10 @@ for (const version of etcdVersions) {
 			completed(ran);
 			assert.deepEqual(errors, []);
 			assert.ok(puts > 10, `${puts} puts are not enough load`);
+			assert.equal(ran.stderr.match(/Database size: [\d.]+ MiB before, [\d.]+ \w+ after/g)?.length, 3, ran.stderr);
+			// Each member had 8 MiB of revisions, of which 1 MiB is still in use.
+			const freed = Number(/^Freed ([\d.]+) MiB\.$/m.exec(ran.stderr)?.[1]);
+			assert.ok(freed > 15 && freed < 45, ran.stderr);
 			const spans = defragmentationsOf(cluster).slice(earlier);
 			assert.equal(spans.length, 3);
 			assert.equal(spans.at(-1)?.member, leader, 'the leader was not the last');

@@ -2,6 +2,7 @@ import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
+import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { shellCommand } from '../../base/shell-command.ts';
@@ -132,6 +133,9 @@ export function resumeWith(flags: ResumeFlags): (plan: Plan) => string {
 function exitCodeOf(end: PlanEnd, id: string, flags: ResumeFlags): number {
 	switch (end.outcome) {
 		case 'completed':
+			if (end.freedBytes !== undefined) {
+				notify(freedInWords(end.freedBytes));
+			}
 			return 0;
 		case 'refused':
 			notify(t('No changes were made.'));

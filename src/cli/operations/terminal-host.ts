@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import type { Approval, ApprovalRequest, PlanHost } from '../../operations/run/plan-host.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { StepOutcome } from '../../operations/journal.ts';
+import { outcomeInWords } from '../../operations/outcome-in-words.ts';
 import { planSummary } from '../../operations/plan-summary.ts';
 import { saveRunbook } from '../../operations/run/journals.ts';
 import { clusterLabel, isCluster, type Plan, type Step } from '../../operations/plan.ts';
@@ -55,15 +55,6 @@ function progressLines(): PlanHost['progress'] {
 			notify(line);
 		}
 	};
-}
-
-export function outcomeInWords(outcome: StepOutcome): string {
-	return {
-		done: t('done'),
-		'was-done': t('already done'),
-		failed: t('failed'),
-		cancelled: t('stopped'),
-	}[outcome];
 }
 
 /** A wrong cluster name ends the command before any change, even if no question would be asked. */

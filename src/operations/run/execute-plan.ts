@@ -14,9 +14,9 @@ import { accessOf, type Secrets } from '../../app/connect.ts';
 import { executeStep, whyNotDone, type StepEnd } from './execute-step.ts';
 import type { PlanHost } from './plan-host.ts';
 
-/** `stopped` is the step that failed or was not started. */
+/** `stopped` is the step that failed or was not started. `freedBytes` is measured, in all runs of the plan together. */
 export type PlanEnd =
-	| { readonly outcome: 'completed' }
+	| { readonly outcome: 'completed'; readonly freedBytes?: number }
 	| { readonly outcome: 'refused' }
 	| { readonly outcome: Exclude<PlanOutcome, 'completed'>; readonly stopped: Step; readonly reported: string };
 
@@ -162,6 +162,7 @@ async function executeSteps(
 	host: PlanHost,
 ): Promise<Exclude<PlanEnd, { outcome: 'refused' }>> {
 	const { steps } = before.plan;
+	const ends: StepEnd[] = before.entries.filter(entry => entry.kind === 'after');
 	for (const [index, step] of steps.entries()) {
 		const standing = standingOf(before, step);
 		if (standing === 'done') {
@@ -181,12 +182,16 @@ async function executeSteps(
 		host.progress(index + 1, steps.length, step);
 		const tell = (message: string) => host.progress(index + 1, steps.length, step, message);
 		const end = await journaled(journal, step, () => executeStep(step, standing, executors, host, tell));
+		ends.push(end);
 		host.ended(index + 1, steps.length, step, end.outcome, end.reported);
 		if (end.outcome === 'failed' || end.outcome === 'cancelled') {
 			return { outcome: end.outcome, stopped: step, reported: end.reported ?? '' };
 		}
 	}
-	return { outcome: 'completed' };
+	const freed = ends.flatMap(({ freedBytes }) => freedBytes ?? []);
+	return freed.length === 0
+		? { outcome: 'completed' }
+		: { outcome: 'completed', freedBytes: freed.reduce((sum, bytes) => sum + bytes) };
 }
 
 /** Writes a line to disk before and after the step. */

@@ -10,6 +10,7 @@ import type { PlanHost } from './plan-host.ts';
 export interface StepEnd {
 	readonly outcome: StepOutcome;
 	readonly reported?: string;
+	readonly freedBytes?: number;
 }
 
 /** The interval between checks of a postcheck doubles from the first value to the second. */
@@ -32,7 +33,9 @@ export async function executeStep(
 	host: Pick<PlanHost, 'signal' | 'byHand'>,
 	tell: (message: string) => void,
 ): Promise<StepEnd> {
-	const asker = { executors, cancelled: host.signal, tell };
+	const measured: { freedBytes?: number } = {};
+	const freed = (bytes: number) => void (measured.freedBytes = bytes);
+	const asker = { executors, cancelled: host.signal, tell, freed };
 	try {
 		const wasDone = step.doneWhen && (await look(step.doneWhen, asker));
 		if (!wasDone?.holds) {
@@ -42,10 +45,10 @@ export async function executeStep(
 		const acted = wasDone?.holds ? wasDone.reported : await act(step, asker, host);
 		const reported = [acted, await waitFor(step, asker)].filter(Boolean).join(' ');
 		const outcome = wasDone?.holds ? 'was-done' : 'done';
-		return reported === '' ? { outcome } : { outcome, reported };
+		return reported === '' ? { outcome, ...measured } : { outcome, reported, ...measured };
 	} catch (error) {
 		if (error instanceof ExpectedError) {
-			return { outcome: error instanceof Stopped ? 'cancelled' : 'failed', reported: error.message };
+			return { outcome: error instanceof Stopped ? 'cancelled' : 'failed', reported: error.message, ...measured };
 		}
 		throw error;
 	}
@@ -66,10 +69,8 @@ export async function whyNotDone({ leaves }: Step, executors: Executors, cancell
 
 class Stopped extends ExpectedError {}
 
-interface Asker {
+interface Asker extends Omit<StepRun, 'deadline' | 'timeoutMs'> {
 	readonly executors: Executors;
-	readonly cancelled: AbortSignal;
-	tell(message: string): void;
 }
 
 function refuseRepetition({ canRepeat, doneWhen }: Step, standing: Standing): void {
@@ -208,14 +209,14 @@ async function lookAtAll(conditions: readonly Condition[], asker: Asker): Promis
 }
 
 /** Does not wait for an executor that exceeds its time limit. */
-async function inTime<T>(ms: number, { cancelled, tell }: Asker, work: (run: StepRun) => Promise<T>): Promise<T> {
+async function inTime<T>(ms: number, { executors: _, ...run }: Asker, work: (run: StepRun) => Promise<T>): Promise<T> {
 	// Node.js timers need an integer of at most 31 bits.
 	const deadline = AbortSignal.timeout(Math.min(Math.ceil(ms), 2 ** 31 - 1));
 	const late = new Promise<never>((_, reject) => {
 		const giveUp = () => reject(new ExpectedError(t('No response within {0} s.', ms / 1000)));
 		deadline.addEventListener('abort', giveUp, { once: true });
 	});
-	return Promise.race([work({ deadline, timeoutMs: ms, cancelled, tell }), late]);
+	return Promise.race([work({ ...run, deadline, timeoutMs: ms }), late]);
 }
 
 /** Action and condition have a `kind` that selects the executor. */

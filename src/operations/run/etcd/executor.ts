@@ -1,3 +1,4 @@
+import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import type { MemberRef } from '../../etcd-call.ts';
@@ -62,7 +63,21 @@ async function act({ call, memberId }: EtcdAction, client: MemberClient, run: St
 	}
 	const member = call.name === 'member-promote' ? await idOf(call.member, client) : undefined;
 	await untilAccepted(() => client.call(changingCall(call, member)), run);
-	return undefined;
+	return call.name === 'defragment' ? measureFreed(client, found.dbSizeBytes, run) : undefined;
+}
+
+/** The defragmentation has succeeded, also if the member does not report its new size. */
+async function measureFreed(client: MemberClient, beforeBytes: number, run: StepRun): Promise<string> {
+	try {
+		const { dbSizeBytes } = await client.call(calls.status);
+		run.freed?.(Math.max(0, beforeBytes - dbSizeBytes));
+		return t('Database size: {0} before, {1} after.', formatBytes(beforeBytes), formatBytes(dbSizeBytes));
+	} catch (error) {
+		if (error instanceof ProbeError) {
+			return t('Could not read the new database size: {0}', error.message);
+		}
+		throw error;
+	}
 }
 
 /**

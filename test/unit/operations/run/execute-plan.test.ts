@@ -132,6 +132,17 @@ describe('Running a plan', () => {
 		assert.equal(end.outcome, 'failed');
 	});
 
+	it('adds up the space that its steps have freed, also before an interruption', async () => {
+		const abort = new AbortController();
+		const plan = planOf([stepOf(1), stepOf(2)]);
+		const executors: PlanRunner['executors'] = {
+			etcd: { act: async (_, run) => void run.freed?.(100), ask: async () => ({ holds: true, reported: '' }) },
+		};
+		await executePlan(plan, doorOf(executors), yesHost({ signal: abort.signal, ended: () => abort.abort() }));
+		const end = await resumePlan(plan.id, doorOf(executors), yesHost());
+		assert.deepEqual(end, { outcome: 'completed', freedBytes: 200 });
+	});
+
 	it('stops between steps if the user cancels, and can be resumed there', async () => {
 		const abort = new AbortController();
 		const plan = planOf([stepOf(1), stepOf(2)]);

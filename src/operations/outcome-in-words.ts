@@ -1,0 +1,16 @@
+import { formatBytes } from '../base/bytes.ts';
+import { t } from '../base/localize.ts';
+import type { StepOutcome } from './journal.ts';
+
+export function outcomeInWords(outcome: StepOutcome): string {
+	return {
+		done: t('done'),
+		'was-done': t('already done'),
+		failed: t('failed'),
+		cancelled: t('stopped'),
+	}[outcome];
+}
+
+export function freedInWords(bytes: number): string {
+	return t('Freed {0}.', formatBytes(bytes));
+}
