@@ -1,49 +1,88 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { MiB } from '../../src/base/bytes.ts';
+import type { Connection } from '../../src/etcd/analysis/connection.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
+import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
+import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, openView, startWindow } from './workbench.ts';
+import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
+import { assertAccessible, notification, openView, startWindow, webviewOf } from './workbench.ts';
 
-/** A healthy cluster with three connections: locked, unlocked, and unlocked with a snapshot schedule. */
+/** A healthy cluster with four connections: locked, unlocked, production with a snapshot schedule, and of the workspace. */
 describe('A window with locked and unlocked connections', function () {
 	this.timeout(180_000);
 	let dir: string;
 	let state: string;
 	let cluster: Cluster | undefined;
+	let server: KubeApiServer | undefined;
+	let kubelet: KubeletDouble | undefined;
 	let window: BrowserWindow;
+	const connectionsFile = () => join(dir, 'config', 'quorum', 'connections.json');
 
 	before(async () => {
 		dir = makeTempDir('e2e-operations');
 		state = join(dir, 'state', 'quorum');
 		cluster = await startCluster();
+		const kubeconfig = await startKubernetes();
 		await cluster.etcdctl(['put', 'kept', 'value']);
 		const { endpoints } = cluster;
 		const workspace = join(dir, 'operated');
 		const config = join(dir, 'config', 'quorum');
-		[workspace, config].forEach(each => mkdirSync(each, { recursive: true }));
+		[join(workspace, '.vscode'), config].forEach(each => mkdirSync(each, { recursive: true }));
+		const team = { 'quorum.connections': [{ name: 'team', endpoints, access: 'operations' }] };
+		writeFileSync(join(workspace, '.vscode', 'settings.json'), JSON.stringify(team));
 		const connections = [
 			{ name: 'locked', endpoints },
 			{ name: 'open', endpoints, access: 'operations' },
 			{ name: 'nightly', endpoints, access: 'operations', isProduction: true },
 		];
-		writeFileSync(join(config, 'connections.json'), JSON.stringify(connections));
+		writeFileSync(connectionsFile(), JSON.stringify(connections));
 		window = await startWindow({
 			workspace,
 			settings: {
 				'git.enabled': false,
 				'window.title': '${rootName}',
 				'remote.autoForwardPorts': false,
+				'quorum.route': 'exec',
+				'quorum.metricsWindow': '0',
+				'quorum.parameters': { 'etcd/database-fragmented.minSizeBytes': MiB },
 				'quorum.snapshotSchedule': { nightly: '12h', gone: '12h' },
 			},
-			env: { XDG_CONFIG_HOME: join(dir, 'config'), XDG_STATE_HOME: join(dir, 'state') },
+			env: { XDG_CONFIG_HOME: join(dir, 'config'), XDG_STATE_HOME: join(dir, 'state'), KUBECONFIG: kubeconfig },
 		});
 	});
 
+	/** A control plane whose etcd pod allows exec and port-forward. */
+	async function startKubernetes(): Promise<string> {
+		server = await startKubeApiServer({ etcd: { names: ['cp-1'], tls: true } });
+		kubelet = await startKubelet(server.pki);
+		const { clientUrl, binaries } = server.etcd.member(0);
+		const { server: files, ca } = server.etcd.pki ?? assert.fail();
+		const etcdFlags = [
+			...[`--advertise-client-urls=${clientUrl}`, `--listen-client-urls=${clientUrl}`],
+			...[`--cert-file=${files.cert}`, `--key-file=${files.key}`, `--trusted-ca-file=${ca.cert}`],
+		];
+		await server.createAll(controlPlaneOf('cp-1', { kubeletPort: kubelet.port, etcdFlags }));
+		const port = Number(new URL(clientUrl).port);
+		kubelet.pods.set('etcd-cp-1', { ports: { [port]: port }, commands: { etcdctl: binaries.etcdctl } });
+		return server.kubeconfig({ name: 'staging' });
+	}
+
+	async function fragment(etcd: Cluster): Promise<void> {
+		await etcd.fill({ bytes: 12 * MiB, keys: 1, valueBytes: 256 * 1024 });
+		await etcd.etcdctl(['compact', '--physical', await etcd.revision()]);
+		// etcd counts the free pages at the next commit.
+		await etcd.fill({ bytes: 1024, keys: 1, valueBytes: 256 });
+	}
+
 	after(async () => {
 		await window?.close();
-		await cluster?.close();
+		await kubelet?.close();
+		await Promise.all([cluster?.close(), server?.close()]);
 		removeTempDir(dir);
 	});
 
@@ -76,25 +115,114 @@ describe('A window with locked and unlocked connections', function () {
 		assert.deepEqual(catalogued(), ['nightly']);
 	});
 
+	const own = () => JSON.parse(readFileSync(connectionsFile(), 'utf8')) as Connection[];
+	const change = (name: string, more: Partial<Connection>) =>
+		writeFileSync(
+			connectionsFile(),
+			JSON.stringify(own().map(each => (each.name === name ? { ...each, ...more } : each))),
+		);
+	const started = (kind: string) => namesIn('plans').filter(name => name.endsWith(`${kind}.jsonl`)).length;
+
+	async function planDefragmentation(connection: string): Promise<void> {
+		await choose('Quorum: Run Maintenance', connection);
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment all members' }).click();
+	}
+
 	it('saves a snapshot of a locked connection after approval, because it only reads', async () => {
 		await choose('Quorum: Save Snapshot', 'locked');
-		const dialog = window.page.locator('.monaco-dialog-box');
-		await dialog.waitFor({ timeout: 60_000 });
-		const text = await dialog.innerText();
-		assert.match(text, /on cluster locked\?/);
-		assert.match(text, /The file contains all data of the cluster/, 'the warning is shown');
-		assert.match(text, /1\. Save the database of m\d/);
+		await buttonOfPlan(window, 'Run Plan');
+		assert.match(
+			await planOf(window).innerText(),
+			/The file contains all data of the cluster[^]*Save the database of m\d[^]*snapshot save[^]*on cluster locked\?/,
+		);
 		assert.deepEqual(catalogued(), ['nightly'], 'nothing is saved before approval');
-		await dialog.getByRole('button', { name: 'Execute' }).click();
-		await until('the snapshot', () => catalogued().includes('locked'));
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, /completed[^]*Saved .*iB/).waitFor();
+		assert.ok(catalogued().includes('locked'));
 	});
 
-	it('only shows the plan of a locked connection', async () => {
-		await choose('Quorum: Run Maintenance', 'locked');
-		const rows = window.page.locator('.quick-input-list .monaco-list-row');
-		await rows.filter({ hasText: 'Defragment all members' }).click();
-		await notification(window, 'locked is read-only. The plan is shown, but cannot run.');
+	it('continues after unlocking, but does not take a double click for the approval', async () => {
+		await planDefragmentation('locked');
+		const unlock = await buttonOfPlan(window, 'Unlock for Operations');
+		await assertAccessible(window);
+		await window.screenshot('plan-unlock');
+		await unlock.dblclick({ delay: 150 });
+		await buttonOfPlan(window, 'Run Plan');
+		assert.equal(own().find(({ name }) => name === 'locked')?.access, 'operations');
 		assert.equal(await window.page.locator('.monaco-dialog-box').count(), 0);
-		assert.deepEqual(catalogued().sort(), ['locked', 'nightly']);
+		assert.equal(started('defragment'), 0);
+	});
+
+	it('refuses the plan if the connection was locked while it was shown', async () => {
+		change('locked', { access: 'read-only' });
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, 'Connection "locked" has changed in the meantime').waitFor();
+		assert.equal(started('defragment'), 0);
+	});
+
+	it('shows which step failed and why, and resumes there', async () => {
+		await planDefragmentation('open');
+		await buttonOfPlan(window, 'Run Plan');
+		await cluster?.member(2).kill();
+		await pressInPlan(window, 'Run Plan');
+		await buttonOfPlan(window, 'Resume…');
+		assert.match(await planOf(window).innerText(), /Step 1 of 4 failed: Defragment m\d\s+.*precondition[^]*resume/);
+		await window.screenshot('plan-failed');
+		await cluster?.member(2).restart();
+		await cluster?.member(2).ready();
+		await pressInPlan(window, 'Resume…');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, 'Defragment 3 members: completed').waitFor({ timeout: 60_000 });
+		assert.equal(started('defragment'), 1);
+	});
+
+	it('goes from the finding of a workspace connection to its end: copy, typed name, figure, new diagnosis', async () => {
+		await fragment(cluster ?? assert.fail());
+		await choose('Quorum: Diagnose etcd', 'team');
+		const buttons = webviewOf(window).getByRole('link', { name: 'Defragment…' });
+		await buttons.nth(2).waitFor({ timeout: 60_000 });
+		await buttons.last().dblclick();
+		await buttonOfPlan(window, 'Copy Connection and Unlock');
+		await window.screenshot('plan-copy');
+		assert.ok(own().every(({ name }) => name !== 'team'));
+		await pressInPlan(window, 'Copy Connection and Unlock');
+		// The connection "nightly" marks the same members as production.
+		await pressInPlan(window, 'Run Plan…');
+		const input = window.page.locator('.quick-input-widget', { hasText: 'Type the cluster name' }).locator('.input');
+		await input.fill('nightly');
+		await input.press('Enter');
+		await window.page.getByText('Type team to confirm').first().waitFor();
+		await window.screenshot('plan-typed-name');
+		assert.equal(started('defragment'), 1);
+		await input.fill('team');
+		await window.page.getByText('Type team to confirm').first().waitFor({ state: 'hidden' });
+		await input.press('Enter');
+		await planOf(window, /completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
+		await buttons.nth(2).waitFor({ state: 'detached', timeout: 60_000 });
+		await window.screenshot('plan-completed');
+		assert.equal(started('defragment'), 2);
+		assert.equal(own().find(({ name }) => name === 'team')?.access, 'operations');
+	});
+
+	it('asks for the certificate that the plan of a context needs, and continues through the API server', async () => {
+		const etcd = server?.etcd ?? assert.fail();
+		await fragment(etcd);
+		await choose('Quorum: Diagnose etcd', 'staging');
+		await window.page.locator('.tab.active', { hasText: 'staging' }).waitFor({ timeout: 60_000 });
+		const defragment = webviewOf(window).getByRole('link', { name: 'Defragment…' });
+		await defragment.click({ timeout: 60_000 });
+		await buttonOfPlan(window, 'Add Connection…');
+		await window.screenshot('plan-context');
+		await pressInPlan(window, 'Choose etcd Certificates…');
+		const { cert = '', key = '', ca = '' } = etcd.tls ?? {};
+		for (const [index, path] of [cert, key, ca].entries()) {
+			await window.page.locator('.quick-input-title', { hasText: `(${index + 1}/3)` }).waitFor();
+			await window.page.locator('.quick-input-widget input:visible').fill(path);
+			await window.page.keyboard.press('Enter');
+		}
+		await pressInPlan(window, 'Unlock for This Plan');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, /Defragment cp-1: completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
+		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
 	});
 });

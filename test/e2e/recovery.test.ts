@@ -5,7 +5,8 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { quorum } from '../support/command-line.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, startWindow } from './workbench.ts';
+import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
+import { startWindow } from './workbench.ts';
 
 /** Runs the wizard by keyboard for three hosts, of which two have lost etcd and its data. */
 describe('A window with a cluster that has lost quorum', function () {
@@ -61,25 +62,22 @@ describe('A window with a cluster that has lost quorum', function () {
 
 	it('shows the plan and the possible data loss before it changes anything', async () => {
 		await window.page.keyboard.press('Enter');
-		const dialog = window.page.locator('.monaco-dialog-box');
-		await dialog.waitFor({ timeout: 60_000 });
-		assert.match(await dialog.innerText(), /prod-1/);
-		assert.match(await dialog.innerText(), /Stop etcd on cp-1/);
-		assert.match(await dialog.innerText(), /acknowledged writes may be missing/);
+		await buttonOfPlan(window, 'Run Plan');
+		const text = await planOf(window).innerText();
+		assert.match(text, /Stop etcd on cp-1[^]*acknowledged writes may be missing[^]*on cluster prod-1\?/);
+		assert.equal(await planOf(window).locator('a:focus').count(), 0, 'Enter does not confirm a loss of data');
 		await window.screenshot('recovery-plan');
 		assert.ok(cluster);
 		assert.match(await cluster.hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), /etcd\.yaml/);
 	});
 
 	it('completes the plan after approval', async () => {
-		await window.page.locator('.monaco-dialog-box').getByRole('button', { name: 'Execute' }).click();
+		await pressInPlan(window, 'Run Plan');
 		assert.ok(cluster);
-		const deadline = Date.now() + 180_000;
-		for (let list = ''; !/cp-3.*false/.test(list) && Date.now() < deadline;) {
-			list = await cluster.etcdctl(['member', 'list'], ['cp-1']).catch(String);
-			await new Promise(resolve => setTimeout(resolve, 1000));
-		}
-		await notification(window, /Start a new cluster from cp-1 and rejoin the other members/);
+		await planOf(window, /Step \d\d of/).waitFor({ timeout: 120_000 });
+		await window.screenshot('recovery-running');
+		await planOf(window, 'from cp-1 and rejoin the other members: completed').waitFor({ timeout: 180_000 });
+		assert.match(await cluster.etcdctl(['member', 'list'], ['cp-1']), /cp-3.*false/);
 		assert.match(await cluster.etcdctl(['get', 'kept']), /value/);
 		await window.screenshot('recovered');
 	});
@@ -94,10 +92,10 @@ describe('A window with a cluster that has lost quorum', function () {
 		await window.runCommand('Quorum: Restore Snapshot…');
 		await choose('hosts.json');
 		await choose('revision');
-		const dialog = window.page.locator('.monaco-dialog-box');
-		await dialog.waitFor({ timeout: 60_000 });
-		assert.match(await dialog.innerText(), /Save a snapshot of the present state[^]*Lost: later/);
-		await dialog.getByRole('button', { name: 'Cancel' }).click();
+		await buttonOfPlan(window, 'Run Plan');
+		assert.match(await planOf(window).innerText(), /Save [^]*Lost: later/);
+		await pressInPlan(window, 'Cancel');
+		await planOf(window).waitFor({ state: 'detached' });
 	});
 
 	it('offers a restore only after the user has declared an unreadable host lost', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
 import { startWindow, webviewOf } from './workbench.ts';
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
@@ -33,11 +34,17 @@ describe('A certificate that expires soon', function () {
 	it('is renewed with the plan on its card, without a restart', async () => {
 		const { page } = window;
 		await window.runCommand('Quorum: Diagnose etcd');
-		await page.locator('.statusbar', { hasText: 'etcd: 1 error' }).waitFor();
-		await webviewOf(window).getByText('Renew Certificates…').click();
-		await page.locator('.monaco-dialog-box', { hasText: 'Renew the certificates of m0' }).waitFor();
+		const renew = webviewOf(window).getByRole('link', { name: 'Renew Certificates…' });
+		await renew.click({ timeout: 60_000 });
+		await planOf(window, 'Renew the certificates of m0').locator('a:focus', { hasText: 'Run Plan' }).waitFor();
 		await page.keyboard.press('Enter');
-		await page.locator('.monaco-dialog-box', { hasText: 'to a safe place' }).waitFor();
+		await buttonOfPlan(window, 'Mark as Done');
+		await pressInPlan(window, 'Cancel');
+		await planOf(window, 'Canceled at step 1').waitFor();
+		await pressInPlan(window, 'Resume…');
+		await pressInPlan(window, 'Run Plan');
+		await buttonOfPlan(window, 'Mark as Done');
+		await planOf(window, 'to a safe place').waitFor();
 		await window.screenshot('renew');
 		const renewed = await cluster.pki?.issue('renewed', {
 			ipAddresses: ['127.0.0.1'],
@@ -46,7 +53,8 @@ describe('A certificate that expires soon', function () {
 		for (const part of ['cert', 'key'] as const) {
 			copyFileSync(renewed?.[part] ?? '', cluster.pki?.server[part] ?? '');
 		}
-		await page.keyboard.press('Enter');
-		await page.locator('.statusbar', { hasText: /etcd: \d+ (warning|info)/ }).waitFor();
+		await pressInPlan(window, 'Mark as Done');
+		await planOf(window, 'completed').waitFor();
+		await renew.waitFor({ state: 'detached' });
 	});
 });

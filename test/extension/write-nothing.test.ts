@@ -19,10 +19,16 @@ describe('With a locked connection,', function () {
 	let recorders: RpcRecorder[];
 	let memberId: string;
 	let restore: () => void;
+	let restorePages: () => void;
+	/** The enabled buttons of the plan that a page has shown last. */
+	let questions: readonly PlanLink[] = [];
+	let isAsking = false;
 	let choose: (count: number) => number;
 
 	before(async () => {
 		await activate();
+		await commands.executeCommand('workbench.action.closeAllEditors');
+		restorePages = watchPlans((links, isReview) => ([questions, isAsking] = [links, isReview]));
 		recorders = await Promise.all(scene.healthy.map(recordRpcs));
 		saveConnection({});
 		const { members } = await diagnose(name);
@@ -31,6 +37,7 @@ describe('With a locked connection,', function () {
 	});
 	after(async () => {
 		restore();
+		restorePages();
 		recorders.forEach(recorder => recorder.close());
 	});
 
@@ -42,13 +49,29 @@ describe('With a locked connection,', function () {
 		writeFileSync(file, JSON.stringify([...others, own]));
 	}
 
-	/** Runs a command to its end, and closes custom prompts. */
+	async function linkOf(label: string): Promise<string> {
+		for (const deadline = Date.now() + 30_000; ; await pause(50)) {
+			const link = questions.find(each => each.label === label);
+			if (link) {
+				return link.token;
+			}
+			assert.ok(Date.now() < deadline, `No plan has the button ${label}.`);
+		}
+	}
+
+	const answer = (token: unknown) => commands.executeCommand('quorum.answerPlan', token);
+
+	/** Runs a command to its end, and closes custom prompts and the page on which a plan waits. */
 	async function run(command: string): Promise<void> {
 		let isOver = false;
 		const node = { key: `user:${name}`, memberId };
 		const ended = Promise.resolve(commands.executeCommand(command, node)).finally(() => (isOver = true));
 		for (await pause(50); !isOver; await Promise.race([ended, pause(300)])) {
 			await commands.executeCommand('workbench.action.closeQuickOpen');
+			if (isAsking) {
+				isAsking = false;
+				await commands.executeCommand('workbench.action.closeAllEditors');
+			}
 		}
 		await ended;
 	}
@@ -119,9 +142,21 @@ describe('With a locked connection,', function () {
 		const before = process.env['XDG_STATE_HOME'];
 		const state = mkdtempSync(join(tmpdir(), 'quorum-state-'));
 		process.env['XDG_STATE_HOME'] = state;
-		Object.assign(window, { showWarningMessage: async (...args: readonly unknown[]) => args.at(-1) });
+		const plan = () => commands.executeCommand('quorum.saveSnapshot', `user:${name}`);
 		try {
-			await run('quorum.saveSnapshot');
+			const dropped = plan();
+			const stale = await linkOf('Run Plan');
+			await commands.executeCommand('workbench.action.closeAllEditors');
+			assert.deepEqual(await dropped, { outcome: 'refused' });
+			questions = [];
+			const ended = plan();
+			const token = await linkOf('Run Plan');
+			for (const wrong of [stale, undefined, true, 'Run Plan', `user:${name}`]) {
+				assert.equal(await answer(wrong), false);
+			}
+			assert.deepEqual(unexpected(), []);
+			assert.deepEqual(await Promise.all([answer(token), answer(token)]), [true, false]);
+			assert.deepEqual(await ended, { outcome: 'completed' });
 			assert.deepEqual(unexpected(), ['/etcdserverpb.Maintenance/Snapshot']);
 		} finally {
 			Object.assign(process.env, { XDG_STATE_HOME: before });
@@ -129,6 +164,34 @@ describe('With a locked connection,', function () {
 		}
 	});
 });
+
+interface PlanLink {
+	readonly label: string;
+	readonly token: string;
+}
+
+/** A test cannot click in a webview, so it reads the links of plans from what is sent to new pages. */
+function watchPlans(onShown: (links: readonly PlanLink[], isReview: boolean) => void): () => void {
+	const { createWebviewPanel } = window;
+	const read = (text: string) => {
+		const links = text.matchAll(/command:quorum\.answerPlan\?%5B%22([\w-]+)%22%5D[^>]*>([^<]+)</g);
+		if (text.includes('card plan')) {
+			onShown(
+				[...links].map(([, token = '', label = '']) => ({ label, token })),
+				text.includes('card plan review'),
+			);
+		}
+	};
+	Object.assign(window, {
+		createWebviewPanel: (...args: Parameters<typeof createWebviewPanel>) => {
+			const panel = createWebviewPanel(...args);
+			const post = panel.webview.postMessage.bind(panel.webview);
+			panel.webview.postMessage = message => (read(JSON.stringify(message)), post(message));
+			return panel;
+		},
+	});
+	return () => Object.assign(window, { createWebviewPanel });
+}
 
 /** Returns the next combination of choices, like a counter; undefined after the last one. */
 function nextPath(path: readonly number[], counts: readonly number[]): number[] | undefined {

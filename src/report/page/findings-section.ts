@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { Explained, ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
-import type { Finding, Location, ShownChange } from '../../model/finding.ts';
+import type { Finding, ShownChange } from '../../model/finding.ts';
 import { canWait, urgencyOf } from '../headline.ts';
 import { nothingFound, severityWord } from '../report-words.ts';
 import { html, prose, type Html } from './html.ts';
@@ -25,9 +25,9 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 }
 
 function causeCard(each: ExplainedCause, number: number, explained: Explained, links: PageLinks): Html {
-	const { title, evidence, steps, location, findings, alternatives, verify } = each;
+	const { title, evidence, steps, findings, alternatives, verify } = each;
 	return html`<article class="card ${canWait(each, explained) ? 'warning' : 'error'}">
-		${heading(`${number}. ${title}`, urgencyOf(each, explained), location, links)}
+		${heading(`${number}. ${title}`, urgencyOf(each, explained), place(each, links))}
 		${evidence.map(sentence => html`<p>${sentence}</p>`)}
 		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps)}</div>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
@@ -38,7 +38,10 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 			<ul>
 				${findings.map(
 					finding =>
-						html`<li>${severityWord(finding.severity)}: ${finding.message} ${checkName(finding.check, links)}</li>`,
+						html`<li>
+							${severityWord(finding.severity)}: ${finding.message} ${place(finding, links)}
+							${checkName(finding.check, links)}
+						</li>`,
 				)}
 			</ul>
 		</details>
@@ -72,7 +75,7 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 	const shared = links.actionsOf?.(isOne ? first : group) ?? [];
 	const items = findings.map(
 		finding =>
-			html`<p>${finding.message} ${isOne ? undefined : place(finding.location, links)}</p>
+			html`<p>${finding.message} ${isOne ? undefined : place(finding, links)}</p>
 				${diff(finding.change)} ${hasOneRemedy ? undefined : remedyOf(finding)}
 				${isOne ? undefined : actions(links.actionsOf?.(finding).filter(({ label }) => !shared.some(each => each.label === label)))}`,
 	);
@@ -93,18 +96,18 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 					<h3>${title}</h3>
 					<span class="urgency">${severityWord(severity)}</span>
 				</summary>
-				${content}
+				${isOne ? place(first, links) : undefined} ${content}
 			</details> `
 		: html`<article class="card ${severity}">
-				${heading(`${number}${title}`, severityWord(severity), isOne ? first.location : undefined, links)} ${content}
+				${heading(`${number}${title}`, severityWord(severity), isOne ? place(first, links) : undefined)} ${content}
 			</article> `;
 }
 
-function heading(title: string, urgency: string, location: Location | undefined, links: PageLinks): Html {
+function heading(title: string, urgency: string, where: Html | undefined): Html {
 	return html`<header>
 		<h3>${title}</h3>
 		<span class="urgency">${urgency}</span>
-		${location && html`<p>${place(location, links)}</p>`}
+		${where && html`<p>${where}</p>`}
 	</header>`;
 }
 
@@ -130,9 +133,12 @@ export function actions(all: readonly PageAction[] = []): Html | undefined {
 			</p>`;
 }
 
-function place(location: Location | undefined, { fileAt }: PageLinks): Html | undefined {
+/** The line in a file, or else the live object. */
+function place(about: Finding | ExplainedCause, { fileAt, placeOf }: PageLinks): Html | undefined {
+	const { location } = about;
 	if (location === undefined) {
-		return undefined;
+		const link = placeOf?.(about);
+		return link && html`<a class="place" href="${link.href}">${link.label}</a>`;
 	}
 	const href = fileAt?.(location);
 	// Absolute paths are long; the link opens the file.

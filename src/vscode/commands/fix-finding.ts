@@ -17,6 +17,9 @@ export default async function fixFinding(
 		from instanceof FindingNode || from instanceof FindingGroupNode
 			? (from.repair?.args ?? [])
 			: [clusterKeyOf(from), String(id), typeof member === 'string' ? member : undefined];
-	const repair = repairOf(check, { kind: 'connection' }, memberId);
-	return key === undefined || repair === undefined ? undefined : perform(app, key, repairOperation(repair, memberId));
+	const repair = key === undefined ? undefined : repairOf(check, { kind: 'connection', key }, memberId);
+	if (key === undefined || repair === undefined) {
+		return undefined;
+	}
+	return perform(app, key, repairOperation(repair, memberId));
 }

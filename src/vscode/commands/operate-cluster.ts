@@ -2,28 +2,26 @@ import { window } from 'vscode';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { chooseConnection } from '../choose.ts';
 import type { Operation } from '../operations/cluster-operations.ts';
+import { choosePlanTarget } from '../operations/plan-target.ts';
 
 /** Prompts for an operation on the cluster and runs it through the plan runner. */
 export default async function operateCluster(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
-	const saved = await chooseConnection(app, cluster);
+	const target = await choosePlanTarget(app, cluster);
 	const { clusterOperations } = await import('../operations/cluster-operations.ts');
-	const placeHolder =
-		saved && t('Select an operation for {0}. You can review the plan before it runs.', saved.connection.name);
+	const placeHolder = target && t('Select an operation for {0}. You can review the plan before it runs.', target.name);
 	const chosen = placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder }));
-	return saved && chosen ? perform(app, saved.key, chosen) : undefined;
+	return target && chosen ? perform(app, target.key, chosen) : undefined;
 }
 
-/** Reads the cluster's state, creates the plan, and runs it. Returns the result. */
+/** Reads the state of a connection or context, creates the plan, and runs it on the cluster's page. Returns the result. */
 export async function perform(
 	app: App,
 	cluster: unknown,
-	operation: Pick<Operation, 'plan'>,
+	operation: Pick<Operation, 'plan'> & { readonly label?: string },
 ): Promise<PlanEnd | undefined> {
-	const saved = await chooseConnection(app, cluster);
-	const { lookAt, runPlan } = await import('../operations/run-plan.ts');
-	const seen = saved && (await lookAt(app, saved));
-	const plan = saved && seen && (await operation.plan(seen.state, saved));
-	return saved && seen && plan ? runPlan(app, saved, seen.secrets, plan) : undefined;
+	const target = await choosePlanTarget(app, cluster);
+	const { performOnPage } = await import('../operations/perform-on-page.ts');
+	const retry = () => perform(app, target?.key, operation);
+	return target && performOnPage(app, target, { label: t('New plan'), ...operation }, retry);
 }

@@ -25,11 +25,16 @@ export default async function resumePlan(app: App): Promise<PlanEnd | undefined>
 		const { chooseContext } = await import('../kubernetes/choose-context.ts');
 		const { runAtApiServer } = await import('../operations/run-plan.ts');
 		const entry = await chooseContext(app, chosen.plan.cluster.name);
-		return entry && runAtApiServer(app, { file: entry.file, context: entry.context.name }, chosen.plan, true);
+		return entry && runAtApiServer(app, entry, chosen.plan, { isResumed: true });
 	}
 	const saved = chosen && (await app.connections.find(chosen.plan.cluster.name));
 	if (chosen && !saved) {
-		throw new ExpectedError(t('Connection "{0}" no longer exists.', clusterLabel(chosen.plan.cluster)));
+		const { entries } = await app.kubernetes.contexts();
+		const entry = entries.find(({ context }) => context.name === chosen.plan.cluster.name);
+		if (!entry) {
+			throw new ExpectedError(t('Connection "{0}" no longer exists.', clusterLabel(chosen.plan.cluster)));
+		}
+		return (await import('../operations/context-access.ts')).resumeThrough(app, entry, chosen.plan);
 	}
 	const { resumeIn } = await import('../operations/run-plan.ts');
 	return chosen && saved ? resumeIn(app, saved, chosen.plan) : undefined;

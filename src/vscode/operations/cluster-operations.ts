@@ -8,7 +8,7 @@ import { findManifestFiles } from '../manifest-files.ts';
 
 /** An operation; `plan` prompts for missing options. `undefined` if the user cancels. */
 export interface Operation extends QuickPickItem {
-	plan(state: ClusterState, saved: SavedConnection): Promise<Plan | undefined>;
+	plan(state: ClusterState, saved: SavedConnection | undefined): Promise<Plan | undefined>;
 }
 
 /** Operations on the whole cluster. Their plans are loaded on first use. */
@@ -49,7 +49,10 @@ export async function planCompaction(state: ClusterState): Promise<Plan | undefi
 }
 
 /** Asks for a new quota only if the data fills the current one. Shows where workspace files set it. */
-export async function resolveNospace(state: ClusterState, saved: SavedConnection): Promise<Plan | undefined> {
+export async function resolveNospace(
+	state: ClusterState,
+	saved: SavedConnection | undefined,
+): Promise<Plan | undefined> {
 	const { mustCompact, nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlaces } = await import('../../operations/run/maintenance.ts');
 	const text = mustCompact(state)
@@ -67,7 +70,7 @@ export async function resolveNospace(state: ClusterState, saved: SavedConnection
 	return nospacePlan(state, {
 		isEarly: true,
 		snapshotPath: newSnapshotPath(state),
-		placeOf: quotaPlaces(await findManifestFiles(saved)),
+		placeOf: quotaPlaces(saved ? await findManifestFiles(saved) : []),
 		...(quotaBytes !== undefined && { quotaBytes }),
 	});
 }

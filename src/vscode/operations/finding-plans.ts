@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Finding, Subject } from '../../model/finding.ts';
 import type { SessionRun, Source } from '../session.ts';
+import { isBackupKey } from '../kubernetes/backups.ts';
 import type { Operation } from './cluster-operations.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
@@ -21,9 +22,14 @@ const repairs: Readonly<Record<string, Repair>> = {
 	'etcd/space-used-up': 'free-space',
 };
 
-/** The plan for a check, or the one with this name; undefined if there is none, or if the report does not come from a connection. */
-export function repairOf(id: string, { kind }: Pick<Source, 'kind'>, memberId: string | undefined): Repair | undefined {
-	const repair = kind === 'connection' ? (repairs[id] ?? allRepairs.find(each => each === id)) : undefined;
+/** The plan for a check, or the one with this name; undefined if there is none, or if the report is not of a live cluster. */
+export function repairOf(
+	id: string,
+	{ kind, key }: Pick<Source, 'kind' | 'key'>,
+	memberId: string | undefined,
+): Repair | undefined {
+	const isLive = kind === 'connection' || (kind === 'kubernetes' && !isBackupKey(key));
+	const repair = isLive ? allRepairs.find(each => each === (repairs[id] ?? id)) : undefined;
 	const needsMember = repair === 'promote' || repair === 'renew' || repair === 'replace';
 	return needsMember && !memberId ? undefined : repair;
 }
@@ -65,8 +71,9 @@ function memberIdOf(subject: Subject | undefined): string | undefined {
 }
 
 /** Creates the plan for a repair. `memberId` is the member of the finding. */
-export function repairOperation(repair: Repair, memberId: string | undefined): Pick<Operation, 'plan'> {
+export function repairOperation(repair: Repair, memberId: string | undefined): Operation {
 	return {
+		label: repairLabel(repair).replace('…', ''),
 		plan: async (state, saved) => {
 			const cluster = await import('./cluster-operations.ts');
 			const member = memberId === undefined ? undefined : await import('./member-operations.ts');

@@ -27,8 +27,8 @@ export async function grantRole(app: App, target: unknown): Promise<PlanEnd | un
 	const host = { env: process.env, signal: new AbortController().signal, timeoutMs };
 	const kubectl = ['--kubeconfig', through.file, '--context', through.context];
 	const plan = grantPlan(await readPlanCluster(through, host), rolesIn(missing.role), kubectl, Date.now());
-	const end = await runAtApiServer(app, through, plan);
-	if (end.outcome === 'completed' && missing.source.kind === 'kubernetes') {
+	const end = await runAtApiServer(app, entry, plan, { key: missing.source.key });
+	if (end?.outcome === 'completed' && missing.source.kind === 'kubernetes') {
 		void commands.executeCommand('quorum.diagnoseCluster', missing.source.key);
 	}
 	return end;

@@ -1,42 +1,91 @@
-import { window, type CancellationToken, type Progress } from 'vscode';
+import { window } from 'vscode';
 import type { Approval, ApprovalRequest, PlanHost } from '../../operations/run/plan-host.ts';
 import { t } from '../../base/localize.ts';
-import type { Plan, Step } from '../../operations/plan.ts';
-import { planSummary } from '../../operations/plan-summary.ts';
+import type { Plan } from '../../operations/plan.ts';
+import { runbook } from '../../operations/runbook.ts';
 import type { App } from '../app.ts';
 import { showBehindPrompt } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
+import type { Button } from './plan-buttons.ts';
+import type { PlanPart } from './plan-part.ts';
 
-/** The plan runner's interface in VS Code: runbook, modal prompt, and a notification with progress and a cancel button. */
-export function planHost(app: App, progress: Progress<{ message: string }>, token: CancellationToken): PlanHost {
+export interface Confirmation {
+	/** Whether Enter may confirm a plan that loses no data. Not after another question: the key can still be down. */
+	readonly isFirstQuestion: boolean;
+	/** Called after the user has confirmed. Throws if the plan must not run any more. */
+	demandCurrent(): Promise<void>;
+}
+
+/** The plan runner's interface in VS Code: plan, question, progress and manual steps are on the cluster's page. */
+export function planHost(app: App, part: PlanPart, confirmation: Confirmation): PlanHost {
 	const abort = new AbortController();
-	token.onCancellationRequested(() => abort.abort());
+	let status = '';
+	let shown: string | undefined;
+	const showStatus = (buttons?: readonly Button[]) => {
+		const sentences = abort.signal.aborted ? [status, t('Stopping after this step.')] : [status];
+		part.show({ stage: 'running', sentences }, buttons);
+	};
+	const cancel = {
+		label: t('Cancel'),
+		press: () => {
+			abort.abort();
+			showStatus();
+		},
+	};
 	return {
 		signal: abort.signal,
-		show: (runbook, plan) => showRunbook(app, plan, runbook),
-		approve,
-		progress: (number, all, step, message) =>
-			progress.report({
-				message: [`${number}/${all} ${step.title}`, ...(message === undefined ? [] : [message])].join(': '),
-			}),
-		ended: (number, all, step, outcome, reported) =>
-			app.log.info(`${number}/${all} ${step.title}: ${outcome}${reported === undefined ? '' : `. ${reported}`}`),
-		byHand,
+		show: text => void (shown = text),
+		approve: async request => {
+			const approval = await approve(part, request, confirmation, runbookButton(app, request.plan, shown));
+			if (approval.approved) {
+				status = t('Starting…');
+				showStatus([cancel]);
+				await confirmation.demandCurrent();
+			}
+			return approval;
+		},
+		progress: (number, all, step, detail) => {
+			status = t('Step {0} of {1}: {2}', number, all, step.title);
+			part.showStep(step.id, { state: 'running', detail });
+			showStatus();
+		},
+		ended: (number, all, step, state, detail) => {
+			app.log.info(`${number}/${all} ${step.title}: ${state}${detail === undefined ? '' : `. ${detail}`}`);
+			// The reason for a stop is shown above the steps.
+			part.showStep(step.id, state === 'failed' || state === 'cancelled' ? { state } : { state, detail });
+		},
+		byHand: async ({ command }, instructions) => {
+			if (abort.signal.aborted) {
+				return false;
+			}
+			const answer = part.ask({ stage: 'running', sentences: [status, ...instructions], command }, [
+				{ label: t('Mark as Done'), value: true, isMain: true },
+				{ label: t('Cancel'), value: false },
+			]);
+			void part.notifyIfHidden();
+			const isDone = (await answer) ?? false;
+			showStatus([cancel]);
+			return isDone;
+		},
 	};
 }
 
-/** Shows the runbook as a read-only document that does not change after approval. */
-export async function showRunbook(app: App, plan: Plan, runbook: string): Promise<void> {
-	runbooks.set(plan.id, runbook);
-	app.documents.register('plan', async id => runbooks.get(id));
-	await showBehindPrompt(app, documentUri('plan', `${plan.title}.md`, plan.id));
-}
-
-/** Runbooks of this window, so that they can be reopened. */
-const runbooks = new Map<string, string>();
-
-async function approve({ plan, question, wanted }: ApprovalRequest): Promise<Approval> {
-	if (wanted !== undefined) {
+async function approve(
+	part: PlanPart,
+	{ plan, question, wanted }: ApprovalRequest,
+	{ isFirstQuestion }: Confirmation,
+	runbookLink: Button,
+): Promise<Approval> {
+	for (let isDefault = isFirstQuestion && plan.losses.length === 0; ; isDefault = false) {
+		const choices = [
+			{ label: wanted === undefined ? t('Run Plan') : t('Run Plan…'), value: true, isMain: true, isDefault },
+			{ label: t('Cancel'), value: false },
+		];
+		const shown = { stage: 'review', title: plan.title, plan, sentences: [question] } as const;
+		const isChosen = await part.ask(shown, choices, [runbookLink]);
+		if (!isChosen || wanted === undefined) {
+			return { approved: isChosen === true && part.isOpen };
+		}
 		const typed = await window.showInputBox({
 			title: plan.title,
 			prompt: question,
@@ -44,15 +93,22 @@ async function approve({ plan, question, wanted }: ApprovalRequest): Promise<App
 			ignoreFocusOut: true,
 			validateInput: text => (text === wanted ? undefined : t('Type {0} to confirm', wanted)),
 		});
-		return { approved: typed !== undefined, ...(typed !== undefined && { typed }) };
+		if (typed !== undefined) {
+			return { approved: part.isOpen, typed };
+		}
 	}
-	const execute = t('Execute');
-	const chosen = await window.showWarningMessage(question, { modal: true, detail: planSummary(plan) }, execute);
-	return { approved: chosen === execute };
 }
 
-async function byHand({ title, command }: Step, instructions: readonly string[]): Promise<boolean> {
-	const done = t('Mark as Done');
-	const detail = [...instructions, ...(command === '' ? [] : [command])].join('\n\n');
-	return (await window.showInformationMessage(title, { modal: true, detail }, done)) === done;
+/** Runbooks of this window, so that they can be reopened. */
+const runbooks = new Map<string, string>();
+
+/** Opens the plan as a read-only document, with the conditions of each step and how to undo it. */
+export function runbookButton(app: App, plan: Plan, text = runbook(plan)): Button {
+	const open = () => {
+		runbooks.set(plan.id, text);
+		app.documents.register('plan', async id => runbooks.get(id));
+		return showBehindPrompt(app, documentUri('plan', `${plan.title}.md`, plan.id));
+	};
+	const press = () => void open().catch((error: unknown) => app.log.bug(error));
+	return { label: t('Open Runbook'), isRepeatable: true, press };
 }

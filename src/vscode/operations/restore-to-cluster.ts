@@ -40,7 +40,7 @@ export async function restoreToCluster(app: App, what: unknown, context: unknown
 	for (;;) {
 		const prepared: Prepared | undefined = await prepare(backup, wanted, through);
 		if (prepared?.outcome === 'plan') {
-			return runAtApiServer(app, through, prepared.plan);
+			return runAtApiServer(app, entry, prepared.plan);
 		}
 		if (prepared?.outcome === 'nothing') {
 			void window.showInformationMessage(t('Nothing to restore.'), { modal: true, detail: prepared.notes.join('\n') });

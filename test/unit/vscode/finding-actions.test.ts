@@ -29,6 +29,17 @@ describe('The actions', () => {
 		assert.equal(firstFor(finding('etcd/no-compaction', { kind: 'cluster' })), 'Compact…');
 	});
 
+	it('include a plan for a kubeconfig context, but not for a backup or a report', () => {
+		const titleFor = (kind: 'kubernetes' | 'import', key: string) => {
+			const run = runOf({ key });
+			const about = finding('etcd/no-compaction', { kind: 'cluster' });
+			return actionsOf({ ...run, source: { ...run.source, kind } }, about)[0]?.title;
+		};
+		assert.equal(titleFor('kubernetes', '/kubeconfig#prod'), 'Compact…');
+		assert.equal(titleFor('kubernetes', 'backup:/a.db'), 'Explain');
+		assert.equal(titleFor('import', 'report.json'), 'Explain');
+	});
+
 	it('include a recovery if members are down, but not during a defragmentation', () => {
 		const none = [0, 1, 2].map(index => silent(index));
 		const facts = factsOf({

@@ -1,0 +1,41 @@
+import { t } from '../../base/localize.ts';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import type { App } from '../app.ts';
+import { secretsFor } from '../ask-secrets.ts';
+import type { Operation } from './cluster-operations.ts';
+import { PlanPart } from './plan-part.ts';
+import type { PlanTarget } from './plan-target.ts';
+import { accessBy, readState } from './run-plan.ts';
+import { walkPlan, type Walk } from './walk-plan.ts';
+
+/** Creates and runs a plan for a connection or a context. Each stage, and each error, is shown on the cluster's page. */
+export async function performOnPage(
+	app: App,
+	{ key, saved, entry }: PlanTarget,
+	operation: Operation,
+	startAgain: () => Promise<unknown>,
+): Promise<PlanEnd | undefined> {
+	const part = await PlanPart.open(app, key, operation.label);
+	const retry = part.button(t('Try Again'), startAgain, { isMain: true });
+	const showChecking = () =>
+		part.show({ stage: 'preparing', sentences: [t('Checking the cluster…')] }, [
+			{ label: t('Cancel'), press: () => part.close() },
+		]);
+	try {
+		showChecking();
+		const secrets = saved && (await secretsFor(app, saved));
+		const access: Omit<Walk, 'plan'> | undefined = entry
+			? await (await import('./context-access.ts')).accessThrough(app, part, entry)
+			: saved && secrets && accessBy(saved, secrets);
+		showChecking();
+		const state = access && (await readState(access.runner.connection, access.runner.secrets, part.closed));
+		const plan = state && part.isOpen ? await operation.plan(state, saved) : undefined;
+		if (access && plan) {
+			return await walkPlan(app, part, { ...access, plan, retry });
+		}
+		part.close();
+	} catch (error) {
+		part.fail(error, retry);
+	}
+	return undefined;
+}

@@ -1,0 +1,166 @@
+import { commands } from 'vscode';
+import { ExpectedError } from '../../base/errors.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { t } from '../../base/localize.ts';
+import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { standingOf } from '../../operations/journal.ts';
+import { freedInWords } from '../../operations/outcome-in-words.ts';
+import { changesCluster, type Plan } from '../../operations/plan.ts';
+import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
+import { journalOf } from '../../operations/run/plans.ts';
+import type { App } from '../app.ts';
+import { resolvePaths } from '../connection/local-paths.ts';
+import type { SavedConnection } from '../connection/saved-connection.ts';
+import type { Button } from './plan-buttons.ts';
+import { planHost, runbookButton } from './plan-host.ts';
+import { PlanPart } from './plan-part.ts';
+import { demandUnchanged, unlock, unlockOffer } from './unlock.ts';
+
+/** A plan, and the way to its cluster. */
+export interface Walk {
+	readonly plan: Plan;
+	readonly runner: PlanRunner;
+	/** Undefined for a kubeconfig context, which is unlocked for one plan only. */
+	readonly saved?: SavedConnection;
+	readonly isResumed?: boolean;
+	/** The command that diagnoses the cluster of the page, if the plan can fix its findings. */
+	readonly diagnose?: string;
+	/** Creates the plan again from the present state of the cluster. */
+	readonly retry?: Button | undefined;
+}
+
+/** A plan names the leader, revisions and possible losses of the moment at which it was created. Quorum default. */
+const freshMs = 30 * 60_000;
+
+/** Takes a plan from unlocking to its result in one section of the page. Undefined if it ends with an error. */
+export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<PlanEnd | undefined> {
+	try {
+		if (given.isResumed) {
+			await showDoneSteps(part, given.plan);
+		}
+		const isLocked = changesCluster(given.plan) && !isUnlocked(given.runner.connection);
+		const walk = isLocked ? await askToUnlock(app, part, given) : given;
+		const end = walk ? await execute(app, part, walk, !isLocked) : ({ outcome: 'refused' } as const);
+		showEnd(app, part, walk ?? given, end);
+		return end;
+	} catch (error) {
+		part.fail(error, given.retry);
+		return undefined;
+	}
+}
+
+async function showDoneSteps(part: PlanPart, plan: Plan): Promise<void> {
+	const journal = await journalOf(plan.id);
+	for (const step of plan.steps) {
+		const standing = standingOf(journal, step);
+		if (standing !== 'open') {
+			part.showStep(step.id, { state: standing === 'done' ? 'done' : 'cancelled' });
+		}
+	}
+}
+
+async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk | undefined> {
+	const { plan, runner, saved } = walk;
+	const { label, sentences } = saved
+		? unlockOffer(saved)
+		: {
+				label: t('Unlock for This Plan'),
+				sentences: [t('Quorum only reads from {0}. Allow this plan to change its etcd?', runner.connection.name)],
+			};
+	const choices = [
+		{ label, value: true, isMain: true },
+		{ label: t('Cancel'), value: false },
+	];
+	if (!(await part.ask({ stage: 'review', title: plan.title, plan, sentences }, choices, [runbookButton(app, plan)]))) {
+		return undefined;
+	}
+	if (!saved) {
+		return { ...walk, runner: { ...runner, connection: { ...runner.connection, access: 'operations' } } };
+	}
+	const own = await unlock(app, saved);
+	// A copy can have another name, by which an interrupted plan finds its connection.
+	const cluster = { ...plan.cluster, name: own.connection.name };
+	return withConnection(app, { ...walk, plan: { ...plan, cluster } }, own);
+}
+
+async function withConnection(app: App, walk: Walk, saved: SavedConnection): Promise<Walk> {
+	const secrets = await app.connections.secretsOf(saved);
+	return { ...walk, saved, runner: { ...walk.runner, connection: resolvePaths(saved), secrets } };
+}
+
+async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: boolean): Promise<PlanEnd> {
+	const { plan, runner, saved, isResumed } = walk;
+	const demandCurrent = async () => {
+		if (!isResumed && Date.now() - plan.createdAt > freshMs) {
+			throw new ExpectedError(
+				t('The plan is older than {0}. No changes were made. Create it again.', formatDuration(freshMs)),
+			);
+		}
+		if (saved) {
+			await demandUnchanged(app, saved);
+		}
+	};
+	const host = planHost(app, part, { isFirstQuestion, demandCurrent });
+	try {
+		return await (isResumed ? resumePlan(plan.id, runner, host) : executePlan(plan, runner, host));
+	} finally {
+		// The plan may have saved or deleted snapshots.
+		app.connections.refresh();
+	}
+}
+
+function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
+	const { plan, diagnose } = walk;
+	if (end.outcome === 'refused') {
+		part.close();
+	} else if (end.outcome === 'completed') {
+		const sentences = end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)];
+		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, []);
+		if (diagnose !== undefined && app.session.latest(part.key)) {
+			void diagnoseAfter(app, part.key, diagnose);
+		}
+	} else {
+		showStop(app, part, walk, end);
+	}
+}
+
+/** A diagnosis that is still running has seen the cluster before the last step, and a new one would only join it. */
+async function diagnoseAfter(app: App, key: string, command: string): Promise<void> {
+	if (app.session.isRunning(key)) {
+		await Promise.allSettled([app.session.run(key, async () => undefined)]);
+	}
+	await commands.executeCommand(command, key);
+}
+
+function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { stopped: unknown }>): void {
+	const { plan, diagnose, saved } = walk;
+	const { outcome, stopped, reported } = end;
+	const number = plan.steps.findIndex(({ id }) => id === stopped.id) + 1;
+	const sentences =
+		outcome === 'failed'
+			? [
+					t('Step {0} of {1} failed: {2}', number, plan.steps.length, stopped.title),
+					reported,
+					t('Fix the cause, then resume the plan. Completed steps are not repeated.'),
+				]
+			: [
+					t('Canceled at step {0} of {1}: {2}', number, plan.steps.length, stopped.title),
+					reported,
+					t('Completed steps are not undone. You can resume the plan.'),
+				];
+	const resume = async () => {
+		// The user can have changed the connection to fix the cause.
+		const now = saved && (await app.connections.find(saved.key));
+		const current = now ? await withConnection(app, walk, now) : walk;
+		await walkPlan(app, await PlanPart.open(app, part.key, plan.title), { ...current, isResumed: true });
+	};
+	const buttons = [part.button(t('Resume…'), resume, { isMain: true })];
+	if (diagnose !== undefined) {
+		const again = () => commands.executeCommand(diagnose, part.key);
+		buttons.push(part.button(t('Find the Cause'), again, { isRepeatable: true }));
+	}
+	part.end({ stage: 'stopped', title: t('{0}: stopped', plan.title), sentences }, [
+		...buttons,
+		runbookButton(app, plan),
+	]);
+}
