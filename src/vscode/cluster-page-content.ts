@@ -7,6 +7,7 @@ import type { App } from './app.ts';
 import { commandLink, pageCommands as commands } from './cluster-page.ts';
 import type { Cluster, ClusterState } from './clusters/cluster.ts';
 import { actionsOf } from './finding-actions.ts';
+import { placeLinkOf } from './finding-place.ts';
 import type { SessionRun } from './session.ts';
 import { dayAndTime } from './time.ts';
 
@@ -81,6 +82,7 @@ function linksOf(run: SessionRun): PageLinks {
 	return {
 		check: id => commandLink(commands.check, id),
 		fileAt: location => fileLink(run, location),
+		placeOf: about => placeLinkOf(run, about),
 		actionsOf: about =>
 			actionsOf(run, about).map(({ title, command, args, isMain = false }) => ({
 				label: title,

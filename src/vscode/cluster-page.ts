@@ -85,9 +85,7 @@ export function setPagePart(key: string, name: string, part: Html | undefined): 
 	pages.get(key)?.update();
 }
 
-export function commandLink(command: string, ...args: readonly unknown[]): string {
-	return `command:${command}?${encodeURIComponent(JSON.stringify(args))}`;
-}
+export { commandLink } from './command-link.ts';
 
 function titleOf(name: string): string {
 	return t('{0} (etcd)', name);

@@ -5,8 +5,8 @@ import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';
 import type { SavedConnection } from './connection/saved-connection.ts';
-import { findManifestFiles, maxFiles } from './manifest-files.ts';
-import { parseManifests } from './manifests.ts';
+import { maxFiles } from './manifest-files.ts';
+import { openManifests } from './manifests.ts';
 import type { SessionRun, Source } from './session.ts';
 import { readRunSettings } from './settings.ts';
 import { signalOf, unlessCancelled } from './unless-cancelled.ts';
@@ -39,12 +39,11 @@ async function diagnose(
 	token: CancellationToken,
 ): Promise<SessionRun | undefined> {
 	const { checks: settings, ...limits } = readRunSettings();
-	const options: DiagnoseOptions = { ...limits, deep, settings, only: [] };
 	const connection: Connection = await app.clusters.connectionOf(saved);
 	app.log.info(`${connection.name}: asking ${connection.endpoints.join(', ') || connection.discoverySrv}`);
 	const { diagnoseCluster } = await import('../app/diagnose.ts');
-	const files = await findManifestFiles(saved, token);
-	const manifests = await parseManifests(files);
+	const manifests = await openManifests(app, saved.key, token);
+	const options: DiagnoseOptions = { ...limits, deep, settings, only: [], selectSpecs: manifests.selectSpecs };
 	manifests.problems.forEach(problem => app.log.warn(problem));
 	const host = editorHost(app, progress, token);
 	const asking = diagnoseCluster(connection, secrets, manifests.specs, options, host);
@@ -53,7 +52,7 @@ async function diagnose(
 		app.log.info(`${connection.name}: cancelled`);
 		return undefined;
 	}
-	return manifests.place(files.length < maxFiles ? run : withNote(run), connectionSource(saved));
+	return manifests.place(manifests.isCutOff ? withNote(run) : run, connectionSource(saved));
 }
 
 function withNote(run: Run): Run {

@@ -13,6 +13,7 @@ export const commands = {
 	'quorum.watchKey': () => import('./watch-key.ts'),
 	'quorum.clearFilter': () => import('./clear-filter.ts'),
 	'quorum.closeDataDirectory': () => import('./close-data-directory.ts'),
+	'quorum.chooseClusterFiles': () => import('./choose-cluster-files.ts'),
 	'quorum.chooseEtcdCertificates': () => import('./choose-etcd-certificates.ts'),
 	'quorum.chooseMoment': () => import('./choose-moment.ts'),
 	'quorum.closeBackup': () => import('./close-backup.ts'),
