@@ -6,6 +6,7 @@ export const commands = {
 	'quorum.allowEtcdAccess': () => import('./allow-etcd-access.ts'),
 	'quorum.revokeEtcdAccess': () => import('./revoke-etcd-access.ts'),
 	'quorum.changeFiles': () => import('./change-files.ts'),
+	'quorum.answerPlan': () => import('./answer-plan.ts'),
 	'quorum.browseKeys': () => import('./browse-keys.ts'),
 	'quorum.deleteKey': () => import('./delete-key.ts'),
 	'quorum.editKey': () => import('./edit-key.ts'),
