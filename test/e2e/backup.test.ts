@@ -51,10 +51,6 @@ describe('A window with a backup in which objects were deleted', () => {
 		await window.page.keyboard.press('Enter');
 		await rowOf(window, /shop\.db.*backup of .*17.*:43:59, read-only/s).waitFor({ timeout: 40_000 });
 		await widenSideBar(window, 600);
-		for (const title of ['Clusters']) {
-			await window.page.locator('.pane-header', { hasText: title }).first().click();
-		}
-		await open(/^shop\.db/);
 		await open(/^Nodes/);
 		await rowOf(window, /cp3.*ready, control-plane/s).waitFor();
 	});

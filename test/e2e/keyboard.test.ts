@@ -42,7 +42,7 @@ describe('A window that is used by keyboard only', function () {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'Diagnose etcd in' }).waitFor();
 		await page.keyboard.press('Enter');
-		await notification(window, /127\.0\.0\.1: .*1 warning/);
+		await page.locator('.statusbar', { hasText: /127\.0\.0\.1: .*1 warning/ }).waitFor({ timeout: 60_000 });
 		await window.runCommand('Quorum: Show Most Urgent Finding');
 		await page.locator('.editor-instance .view-line', { hasText: '--initial-cluster' }).first().waitFor();
 		// Name and extension are in separate elements.

@@ -26,7 +26,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		kubelet = await startKubelet(cluster.pki);
 		const member = cluster.etcd.member(0);
 		const port = Number(new URL(member.clientUrl).port);
-		kubelet.pods.set('etcd-cp-1', { ports: { [port]: port } });
+		kubelet.pods.set('etcd-cp-1', { ports: { [port]: port }, log: 'elected leader at term 7\n' });
 		const flags = [`--advertise-client-urls=${member.clientUrl}`];
 		await cluster.createAll([
 			...controlPlaneOf('cp-1', { kubeletPort: kubelet.port, etcdFlags: flags }),
@@ -98,9 +98,6 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		this.timeout(240_000);
 		await openView(window);
 		await widenSideBar(window, 520);
-		for (const title of ['Clusters', 'Kubernetes']) {
-			await window.page.locator('.pane-header', { hasText: title }).first().click();
-		}
 		await open(/^dead/);
 		await rowOf(window, /dead.*unreachable/s).waitFor({ timeout: 60_000 });
 		await rowOf(window, /TCP connection failed/).waitFor();
@@ -117,10 +114,45 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('shows new members without a refresh', async function () {
 		this.timeout(120_000);
-		await open(/^etcd members/);
 		await rowOf(window, /cp-2.*pod ready/s).waitFor({ timeout: 60_000 });
 		await cluster?.createAll(controlPlaneOf('cp-3'));
-		await rowOf(window, /cp-3.*ready/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, /cp-3.*pod ready/s).waitFor({ timeout: 60_000 });
+	});
+
+	it('opens the log and the manifest of an etcd pod, or says how to get the log', async function () {
+		this.timeout(120_000);
+		const line = (text: RegExp) => window.page.locator('.editor-instance .view-line', { hasText: text }).first();
+		await choose(rowOf(window, /^cp-1pod ready/), 'Show Logs');
+		await line(/elected\sleader\sat\sterm\s7/).waitFor();
+		await choose(rowOf(window, /^cp-1pod ready/), 'Open Manifest');
+		await window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ }).waitFor();
+		await choose(rowOf(window, /^cp-2pod ready/), 'Show Logs');
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' }).waitFor();
+		await window.screenshot('member-without-log');
+		await window.page.keyboard.press('Escape');
+	});
+
+	it('ends the watches of a collapsed cluster and of a hidden view, and starts them again', async function () {
+		this.timeout(120_000);
+		const watches = async () => {
+			const { body = '' } = (await cluster?.request('GET', '/metrics')) ?? {};
+			return Number(/^apiserver_longrunning_requests\{.*resource="nodes".*verb="WATCH".* (\d+)$/m.exec(body)?.[1]);
+		};
+		const awaitWatches = async (count: number) => {
+			while ((await watches()) !== count) await window.page.waitForTimeout(200);
+		};
+		const withOurs = await watches();
+		await window.runCommand('View: Show Explorer');
+		await awaitWatches(withOurs - 1);
+		await openView(window);
+		await awaitWatches(withOurs);
+		await fold(/^healthy/, 'closed');
+		await awaitWatches(withOurs - 1);
+		await fold(/^healthy/, 'open');
+		await fold(/^Control plane/, 'open');
+		await awaitWatches(withOurs);
+		await fold(/^Control plane/, 'closed');
+		await awaitWatches(withOurs - 1);
 	});
 
 	it('saves the client certificate for etcd', async function () {
@@ -158,7 +190,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		this.timeout(120_000);
 		await rowOf(window, 'Diagnose Cluster').click();
 		await window.page.locator('.pane-header', { hasText: 'Findings' }).first().click({ timeout: 90_000 });
-		await rowOf(window, /^Unknown/).waitFor({ timeout: 90_000 });
+		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
 		await rowOf(window, /^healthy.*(error|warning|info)/s).waitFor({ timeout: 30_000 });
 		// Only etcd reports its leader, so the client certificate was used.
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
@@ -173,7 +205,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await rowOf(window, 'Diagnose Cluster').click();
 		// The tree is redrawn when a run ends. A menu that is open at that moment has no effect.
 		for (let attempt = 1; ; attempt++) {
-			await choose(rowOf(window, /^Unknown/), 'Copy Missing RBAC Role');
+			await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
 			try {
 				await notification(window, 'The role was copied.');
 				break;
@@ -185,8 +217,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('creates the missing RBAC role with the permissions of another context, and diagnoses again', async function () {
 		this.timeout(120_000);
-		const unknown = await rowOf(window, /^Unknown/).innerText();
-		await choose(rowOf(window, /^Unknown/), 'Create Missing RBAC Role');
+		const unknown = await rowOf(window, /^Checks.*unknown/).innerText();
+		await choose(rowOf(window, /^Checks.*unknown/), 'Create Missing RBAC Role');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: /^healthy/ }).click();
 		const dialog = window.page.locator('.monaco-dialog-box', { hasText: 'Grant permissions on cluster healthy?' });
 		await dialog.waitFor({ timeout: 30_000 });
@@ -196,7 +228,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await notification(window, 'Grant permissions: completed.');
 		// More checks can run now.
 		await rowOf(window, unknown).waitFor({ state: 'detached', timeout: 60_000 });
-		await rowOf(window, /^Unknown/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 60_000 });
 	});
 
 	it('asks before it creates a client certificate for the etcd of a workload cluster', async function () {
@@ -214,8 +246,6 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('client-certificate');
 		await dialog.getByRole('button', { name: 'Create Certificate and Diagnose' }).click();
 		await rowOf(window, /^fleet\/prod.*(error|warning|info)/s).waitFor({ timeout: 90_000 });
-		await workload.locator('.monaco-tl-twistie').click();
-		await open(/^etcd members/);
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
 	});
 
@@ -228,14 +258,29 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('other-explorer');
 	});
 
-	it('filters the contexts', async () => {
+	it('shows that the API server has stopped', async function () {
+		this.timeout(120_000);
+		await openView(window);
+		await fold(/^fleet\/prod/, 'closed');
+		await fold(/^healthy/, 'open');
+		await fold(/^Nodes/, 'open');
+		await rowOf(window, /^cp-1ready/).waitFor();
+		await cluster?.stop();
+		await rowOf(window, /^healthy/)
+			.locator('.codicon-error, .codicon-debug-disconnect')
+			.waitFor();
+		await window.page.locator('.sidebar .codicon-pass').first().waitFor({ state: 'detached' });
+		await window.screenshot('api-server-stopped');
+	});
+
+	it('filters the contexts in the Kubernetes view, which is hidden by default', async () => {
 		const { page } = window;
 		await window.runCommand('Quorum: Focus on Kubernetes View');
 		await page.locator('.pane-header', { hasText: 'Kubernetes' }).hover();
 		await page.getByRole('button', { name: 'Filter Contexts…' }).click();
 		await page.locator('.quick-input-widget input:visible').fill('Signed');
 		await page.keyboard.press('Enter');
-		const pane = page.locator('.pane', { hasText: 'Only contexts with "signed"' });
+		const pane = page.locator('.pane', { hasText: /^Kubernetes.*Only contexts with "signed"/s });
 		await pane.locator('.monaco-list-row[aria-level="1"][aria-setsize="1"]', { hasText: 'signed-out' }).waitFor();
 		await window.screenshot('contexts-filtered');
 	});

@@ -11,6 +11,7 @@ export interface PodDouble {
 	/** Port in the pod → local port. */
 	readonly ports?: Readonly<Record<number, number>>;
 	readonly commands?: Readonly<Record<string, string>>;
+	readonly log?: string;
 	/** Never responds, like a hanging node. */
 	readonly hangs?: boolean;
 }
@@ -24,7 +25,7 @@ export interface KubeletDouble {
 	close(): Promise<void>;
 }
 
-/** Simulates the kubelet's side of port-forward and exec (WebSocket), which the real API server needs for these requests. */
+/** Simulates the kubelet's side of logs, port-forward and exec (WebSocket), which the real API server needs for these requests. */
 export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 	const pods = new Map<string, PodDouble>();
 	const ran: string[][] = [];
@@ -51,6 +52,11 @@ export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 				server.close(() => resolve());
 			}),
 	};
+	server.on('request', (request, response) => {
+		const [, kind, , name = ''] = (request.url ?? '').split('/');
+		const log = kind === 'containerLogs' ? pods.get(name)?.log : undefined;
+		response.writeHead(log === undefined ? 404 : 200).end(log ?? 'not found');
+	});
 	server.on('upgrade', (request, socket) => {
 		socket.on('error', () => socket.destroy());
 		if (double.refusing) {

@@ -1,8 +1,19 @@
 import type { App } from '../app.ts';
+import { clusterKeyOf } from '../choose.ts';
 
-/** Connects to a cluster, also after a failed attempt; returns the result. */
+/** Connects to a cluster, also after a failed attempt. For a context, returns the result. */
 export default async function connectCluster(app: App, cluster?: unknown): Promise<unknown> {
+	const key = clusterKeyOf(cluster);
+	const saved = key === undefined ? undefined : await app.connections.find(key);
+	if (saved) {
+		const { secretsFor } = await import('../ask-secrets.ts');
+		return (await secretsFor(app, saved)) && app.clusters.refresh(saved.key);
+	}
 	const { chooseContext } = await import('../kubernetes/choose-context.ts');
 	const entry = await chooseContext(app, cluster);
-	return entry && (await app.kubernetes.cluster(entry)).connect();
+	const state = entry && (await (await app.kubernetes.cluster(entry)).connect());
+	if (entry && state?.kind === 'connected') {
+		app.clusters.refresh(entry.key);
+	}
+	return state;
 }

@@ -5,6 +5,7 @@ export default async function disconnectCluster(app: App, cluster?: unknown): Pr
 	const { chooseContext } = await import('../kubernetes/choose-context.ts');
 	const entry = await chooseContext(app, cluster);
 	if (entry) {
+		app.clusters.disconnect(entry.key);
 		app.kubernetes.disconnect(entry);
 	}
 }

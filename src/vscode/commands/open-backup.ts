@@ -17,7 +17,7 @@ export default async function openBackup(app: App, file?: unknown): Promise<stri
 		(_, token) => unlessCancelled(token, app.backups.open(wholeOf(path), signalOf(token))),
 	);
 	if (opened) {
-		await commands.executeCommand('quorum.kubernetes.focus');
+		await commands.executeCommand('quorum.clusters.focus');
 	}
 	return opened?.key;
 }

@@ -8,12 +8,14 @@ import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../time.ts';
 import { treeItem } from '../tree/item.ts';
-import type { TreeNode } from '../tree/tree-node.ts';
-import { findingsInWords, sectionsOf } from './context-node.ts';
-import { noteNode } from './section-node.ts';
+import { noteNode } from '../tree/note-node.ts';
+import { checksRow, summaryOf } from '../tree/state-rows.ts';
+import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
+import { foundInWords } from '../words-of.ts';
+import { SectionNode, sections } from './section-node.ts';
 
 /** A backup between the live clusters, with the same sections below it. */
-export class BackupNode implements TreeNode {
+export class BackupNode implements ClusterRow {
 	readonly key: string;
 	readonly #app: App;
 	readonly #cluster: BackupCluster;
@@ -26,7 +28,9 @@ export class BackupNode implements TreeNode {
 
 	item(): TreeItem {
 		const { name, revision, backup } = this.#cluster;
-		const words = [t('backup of {0}, read-only', timeInWords(this.#cluster)), ...findingsInWords(this.#app, this.key)];
+		const { isDiagnosing, run } = this.#app.clusters.stateOf(this.key);
+		const found = isDiagnosing ? [t('diagnosing…')] : run ? [foundInWords(run.report)] : [];
+		const words = [t('backup of {0}, read-only', timeInWords(this.#cluster)), ...found];
 		return treeItem({
 			id: this.key,
 			label: name,
@@ -45,8 +49,17 @@ export class BackupNode implements TreeNode {
 				noteNode(`${key}/damage/${index}`, t('Objects may be missing: {0} is damaged. {1}', file, message), 'error'),
 			),
 			new DeletionsNode(this.#app, this.#cluster),
-			...sectionsOf(this.#app, this.#cluster, name),
+			...sections.map(section => new SectionNode(this.#app, this.#cluster, name, section)),
+			checksRow(key, this.#app.clusters.stateOf(key), t('Diagnose Cluster'), 'quorum.diagnoseCluster'),
 		];
+	}
+
+	summary(): string {
+		return summaryOf(this.key, this.item(), this.#app.clusters.stateOf(this.key));
+	}
+
+	reasonToOpen(): object {
+		return this.#cluster;
 	}
 }
 

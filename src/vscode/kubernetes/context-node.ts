@@ -1,99 +1,100 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import { shortNameOf, type ContextEntry } from '../../kubernetes/client/contexts.ts';
-import type { ClusterState, ShownCluster } from '../../app/browse/live-cluster.ts';
+import type { ClusterState } from '../../app/browse/live-cluster.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { ActionNode } from '../tree/action-node.ts';
+import { healthInWords } from '../tree/cluster-words.ts';
 import { treeItem } from '../tree/item.ts';
-import type { TreeNode } from '../tree/tree-node.ts';
-import { ChecksNode } from '../tree/verdict-group-node.ts';
-import { foundInWords } from '../words-of.ts';
-import { noteNode, SectionNode, type Section } from './section-node.ts';
+import { noteNode } from '../tree/note-node.ts';
+import {
+	checksRow,
+	connectRows,
+	healthIcon,
+	healthLines,
+	memberRows,
+	retryRows,
+	summaryOf,
+} from '../tree/state-rows.ts';
+import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
+import { SectionNode, sections } from './section-node.ts';
 
-const sections: readonly Section[] = ['controlPlane', 'etcd', 'nodes', 'workloads', 'events', 'clusterApi'];
-
-/** One context. Gets its state from the hub each time and holds no client. */
-export class ContextNode implements TreeNode {
+/** One context, with its etcd members and the categories of its objects. Holds no client. */
+export class ContextNode implements ClusterRow {
+	readonly key: string;
 	readonly entry: ContextEntry;
 	readonly #app: App;
 	/** Whether several contexts have this short name. */
 	readonly #isAmbiguous: boolean;
 
 	constructor(app: App, entry: ContextEntry, isAmbiguous: boolean) {
+		this.key = entry.key;
 		this.#app = app;
 		this.entry = entry;
 		this.#isAmbiguous = isAmbiguous;
 	}
 
 	item(): TreeItem {
-		const { context, server, file, isCurrent } = this.entry;
-		const state = this.#state();
+		const { context, server, file, isCurrent, workload } = this.entry;
+		const state = this.#app.clusters.stateOf(this.key);
+		const link = this.#link();
 		const label = shortNameOf(context.name);
 		const words = [
-			...(this.#app.kubernetes.isFavorite(this.entry.key) ? [t('favorite')] : []),
+			...('reason' in link ? [] : healthInWords(state, Date.now())),
+			link.kind === 'connecting' && state.isConnecting ? '' : contextStateInWords(link),
+			...(this.#app.kubernetes.isFavorite(this.key) ? [t('favorite')] : []),
 			...(isCurrent ? [t('current')] : []),
-			contextStateInWords(state),
 			...(this.#isAmbiguous ? [label === context.name ? file : context.name] : []),
-			...findingsInWords(this.#app, this.entry.key),
 		];
+		const lines = [context.name, ...('reason' in link ? [link.reason] : []), ...healthLines(state), server, file];
+		const isOpen = state.isConnected || link.kind === 'connected';
 		return treeItem({
-			id: this.entry.key,
+			id: this.key,
 			label,
 			description: words.filter(word => word !== '').join(', '),
-			tooltip: [
-				`${context.name}: ${contextStateInWords(state)}`,
-				...('reason' in state ? [state.reason] : []),
-				server,
-				file,
-			].join('\n'),
-			icon: iconOf(state),
-			contextValue: `kubeContext.${state.kind === 'connected' ? 'connected' : 'closed'}${this.entry.workload ? '.workload' : ''}`,
+			tooltip: [...new Set(lines)].join('\n'),
+			icon: failureIcon(link) ?? healthIcon(state, 'server-environment'),
+			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${workload ? '.workload' : ''}${state.diagnosis ? '.diagnosed' : ''}`,
 			children: 'closed',
 		});
 	}
 
 	children(): TreeNode[] {
-		const state = this.#state();
-		const { key } = this.entry;
-		const retry = new ActionNode(`${key}/retry`, t('Try Again'), 'refresh', 'quorum.connectCluster', [key]);
-		switch (state.kind) {
-			case 'closed':
-				return [new ActionNode(`${key}/connect`, t('Connect'), 'plug', 'quorum.connectCluster', [key])];
-			case 'connecting':
-				return [
-					noteNode(`${key}/connecting`, t('connecting…'), 'loading'),
-					new ActionNode(`${key}/cancel`, t('Cancel'), 'close', 'quorum.disconnectCluster', [key]),
-				];
-			case 'connected':
-				return sectionsOf(this.#app, this.#app.kubernetes.known(key), this.entry.context.name);
-			default:
-				return [noteNode(`${key}/why`, state.reason, 'error'), retry];
+		const { key } = this;
+		const state = this.#app.clusters.stateOf(key);
+		const link = this.#link();
+		const cluster = link.kind === 'connected' ? this.#app.kubernetes.known(key) : undefined;
+		const members = memberRows(key, state);
+		// The section of etcd pods says why there are no members.
+		const shown = sections.filter(section => section !== 'etcd' || (members.length === 0 && !state.isConnecting));
+		return [
+			...this.#linkRows(link),
+			...members,
+			...(cluster ? shown.map(section => new SectionNode(this.#app, cluster, this.entry.context.name, section)) : []),
+			checksRow(key, state, t('Diagnose Cluster'), 'quorum.diagnoseCluster'),
+		];
+	}
+
+	summary(): string {
+		return summaryOf(this.key, this.item(), this.#app.clusters.stateOf(this.key));
+	}
+
+	#linkRows(link: ClusterState): TreeNode[] {
+		const { key } = this;
+		if (link.kind === 'connecting') {
+			// Signing in can wait for the user.
+			return [
+				noteNode(`${key}/connecting`, t('connecting…'), 'loading'),
+				new ActionNode(`${key}/cancel`, t('Cancel'), 'close', 'quorum.disconnectCluster', [key]),
+			];
 		}
+		return 'reason' in link ? retryRows(key, link.reason) : connectRows(key, this.#app.clusters.stateOf(key));
 	}
 
-	#state(): ClusterState {
-		return this.#app.kubernetes.known(this.entry.key)?.state ?? { kind: 'closed' };
+	/** The state of the connection to the API server. */
+	#link(): ClusterState {
+		return this.#app.kubernetes.known(this.key)?.state ?? { kind: 'closed' };
 	}
-}
-
-/** The categories of a readable cluster, and the result of its diagnosis. */
-export function sectionsOf(app: App, cluster: ShownCluster | undefined, name: string): TreeNode[] {
-	if (cluster === undefined) {
-		return [];
-	}
-	const { key } = cluster;
-	const run = app.session.latest(key);
-	return [
-		...sections.map(section => new SectionNode(app, cluster, name, section)),
-		...(run
-			? [new ChecksNode(run)]
-			: [new ActionNode(`${key}/diagnose`, t('Diagnose Cluster'), 'play', 'quorum.diagnoseCluster', [key])]),
-	];
-}
-
-export function findingsInWords({ session }: App, key: string): string[] {
-	const run = session.latest(key);
-	return session.isRunning(key) ? [t('diagnosing…')] : run ? [foundInWords(run.report)] : [];
 }
 
 /** State for display and screen readers. */
@@ -114,19 +115,15 @@ export function contextStateInWords(state: ClusterState): string {
 	}
 }
 
-function iconOf(state: ClusterState): ThemeIcon {
+function failureIcon(state: ClusterState): ThemeIcon | undefined {
 	switch (state.kind) {
-		case 'closed':
-			return new ThemeIcon('server-environment');
-		case 'connecting':
-			return new ThemeIcon('loading~spin');
 		case 'needs-sign-in':
 			return new ThemeIcon('key', new ThemeColor('list.warningForeground'));
 		case 'denied':
 			return new ThemeIcon('lock', new ThemeColor('list.warningForeground'));
 		case 'unreachable':
 			return new ThemeIcon('debug-disconnect', new ThemeColor('list.errorForeground'));
-		case 'connected':
-			return new ThemeIcon('vm-active', new ThemeColor('testing.iconPassed'));
+		default:
+			return undefined;
 	}
 }

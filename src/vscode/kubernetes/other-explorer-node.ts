@@ -8,7 +8,7 @@ import { treeItem } from '../tree/item.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
 import { contextStateInWords } from './context-node.ts';
 import { RowNode } from './row-node.ts';
-import { noteNode } from './section-node.ts';
+import { noteNode } from '../tree/note-node.ts';
 
 export interface ExplorerNode {
 	getTreeItem(): TreeItem;
@@ -61,11 +61,13 @@ async function membersOf(app: App, context: string, kubeconfig: string | undefin
 		return [noteNode(id, `${contextStateInWords(state)}${why}`, 'error')];
 	}
 	const { etcdRows } = await import('../../app/browse/etcd-rows.ts');
-	const members = app.session.latest(entry.key)?.report.members ?? [];
+	const { health, members: last } = app.clusters.stateOf(entry.key);
+	// These rows are not redrawn, so an old leader is not named.
+	const members = health.isLive ? last : [];
 	const rows = await etcdRows(opened, members, AbortSignal.timeout(30_000));
 	return [
 		new ActionNode(`${id}/diagnose`, t('Diagnose Cluster'), 'play', 'quorum.diagnoseCluster', [entry.key]),
-		...rows.map(row => new RowNode(entry.key, 'etcd', row)),
+		...rows.map(row => new RowNode(entry.key, 'etcd', row, false)),
 		...(rows.length === 0 ? [noteNode(id, t('No etcd pods found.'), 'nothing')] : []),
 	];
 }

@@ -11,11 +11,14 @@ export class RowNode implements TreeNode {
 	readonly #cluster: string;
 	readonly #section: string;
 	readonly #row: Row;
+	/** Only a state that is known to be current is green. */
+	readonly #isCurrent: boolean;
 
-	constructor(cluster: string, section: string, row: Row) {
+	constructor(cluster: string, section: string, row: Row, isCurrent: boolean) {
 		this.#cluster = cluster;
 		this.#section = section;
 		this.#row = row;
+		this.#isCurrent = isCurrent;
 	}
 
 	item(): TreeItem {
@@ -35,7 +38,7 @@ export class RowNode implements TreeNode {
 	}
 
 	children(): TreeNode[] {
-		return this.#row.children.map(child => new RowNode(this.#cluster, this.#section, child));
+		return this.#row.children.map(child => new RowNode(this.#cluster, this.#section, child, this.#isCurrent));
 	}
 
 	/** Arguments for the commands of its menu. */
@@ -59,6 +62,9 @@ export class RowNode implements TreeNode {
 		if (isUnknown) {
 			return new ThemeIcon('question', new ThemeColor('list.warningForeground'));
 		}
-		return severity !== undefined || object ? severityIcon(severity) : new ThemeIcon('symbol-property');
+		if (severity !== undefined || (object && this.#isCurrent)) {
+			return severityIcon(severity);
+		}
+		return new ThemeIcon(object ? 'circle-large-outline' : 'symbol-property');
 	}
 }

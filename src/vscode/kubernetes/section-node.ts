@@ -1,22 +1,34 @@
-import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
+import { ThemeIcon, type TreeItem } from 'vscode';
 import type { ShownCluster } from '../../app/browse/live-cluster.ts';
-import type { Lists, SectionName, Surroundings } from '../../app/browse/rows.ts';
+import {
+	isShown,
+	rowsOf,
+	sectionLists,
+	type Lists,
+	type SectionName,
+	type Surroundings,
+} from '../../app/browse/rows.ts';
 import { findingsOf } from '../../engine/diagnose.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
+import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { treeItem } from '../tree/item.ts';
+import { noteNode } from '../tree/note-node.ts';
+import type { WatchingSection } from '../tree/section-watches.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
 import { asOf } from '../time.ts';
 import { RowNode } from './row-node.ts';
 
 export type Section = SectionName | 'clusterApi';
 
+export const sections: readonly Section[] = ['controlPlane', 'etcd', 'nodes', 'workloads', 'events', 'clusterApi'];
+
 /** One category below a connected cluster. Its data is loaded and watched while it is expanded. */
-export class SectionNode implements TreeNode {
+export class SectionNode implements TreeNode, WatchingSection {
 	readonly section: Section;
 	readonly cluster: ShownCluster;
 	readonly #app: App;
@@ -27,6 +39,10 @@ export class SectionNode implements TreeNode {
 		this.cluster = cluster;
 		this.#name = name;
 		this.section = section;
+	}
+
+	get lists(): readonly ResourceName[] {
+		return this.section === 'clusterApi' ? [] : sectionLists[this.section];
 	}
 
 	item(): TreeItem {
@@ -50,23 +66,22 @@ export class SectionNode implements TreeNode {
 	}
 
 	async #clusterApi(): Promise<TreeNode[]> {
-		const { kubernetes, session, log } = this.#app;
+		const { kubernetes, clusters, log } = this.#app;
 		const { rows, at } = await this.cluster.clusterApi({
 			signal: AbortSignal.timeout(60_000),
 			bug: error => log.bug(error),
 			workload: name => {
 				const { key } = kubernetes.workload(this.cluster.key, name) ?? {};
 				const cluster = key === undefined ? undefined : kubernetes.known(key)?.opened();
-				const facts = key === undefined ? undefined : session.latest(key)?.collected.facts;
+				const facts = key === undefined ? undefined : clusters.stateOf(key).diagnosis?.collected.facts;
 				return cluster && { cluster, etcd: etcdOf(facts ?? {}) };
 			},
 		});
 		const asked = noteNode(`${this.cluster.key}/clusterApi/asked`, asOf(at), 'nothing');
-		return [asked, ...rows.map(row => new RowNode(this.cluster.key, this.section, row))];
+		return [asked, ...rows.map(row => new RowNode(this.cluster.key, this.section, row, this.#isCurrent()))];
 	}
 
 	async #watched(section: SectionName): Promise<TreeNode[]> {
-		const { isShown, rowsOf, sectionLists } = await import('../../app/browse/rows.ts');
 		const lists = await Promise.all(
 			sectionLists[section].map(async name => [name, await this.cluster.watched(name, isShown)] as const),
 		);
@@ -102,7 +117,14 @@ export class SectionNode implements TreeNode {
 						),
 					]
 				: [];
-		return [...state, ...cut, ...nothing, ...rows.map(row => new RowNode(this.cluster.key, section, row))];
+		const isCurrent = notes.length === 0 && this.#isCurrent();
+		return [...state, ...cut, ...nothing, ...rows.map(row => new RowNode(this.cluster.key, section, row, isCurrent))];
+	}
+
+	/** An API server without etcd keeps its watches open, and the objects stay as they were. */
+	#isCurrent(): boolean {
+		const { health } = this.#app.clusters.stateOf(this.cluster.key);
+		return health.isLive && health.level !== 'error';
 	}
 
 	get #filter(): string {
@@ -110,8 +132,8 @@ export class SectionNode implements TreeNode {
 	}
 
 	#latest(): Pick<Surroundings, 'members' | 'findings'> {
-		const report = this.#app.session.latest(this.cluster.key)?.report;
-		return { members: report?.members ?? [], findings: report ? findingsOf(report) : [] };
+		const { members, run } = this.#app.clusters.stateOf(this.cluster.key);
+		return { members, findings: run ? findingsOf(run.report) : [] };
 	}
 
 	/** Errors in the history do not affect the current events. */
@@ -159,17 +181,4 @@ function nothingIn(section: SectionName): string {
 		workloads: t('No pods with problems found.'),
 		events: t('No events found.'),
 	}[section];
-}
-
-const noteIcons = {
-	error: new ThemeIcon('error', new ThemeColor('list.errorForeground')),
-	loading: new ThemeIcon('loading~spin'),
-	nothing: new ThemeIcon('dash'),
-} as const;
-
-export function noteNode(id: string, text: string, kind: keyof typeof noteIcons): TreeNode {
-	return {
-		item: () =>
-			treeItem({ id: `${id}/note`, label: text, icon: noteIcons[kind], contextValue: 'kubeNote', children: 'none' }),
-	};
 }

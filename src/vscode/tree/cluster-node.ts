@@ -1,71 +1,79 @@
-import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
+import type { TreeItem } from 'vscode';
 import type { LiveKeys } from '../../app/keys/live-keys.ts';
-import { findingsOf, isAnyReachable } from '../../engine/diagnose.ts';
-import { explain } from '../../engine/explain.ts';
-import { headlineOf } from '../../report/headline.ts';
 import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { seenCluster, type SeenCluster } from '../../model/cluster-identity.ts';
+import { ownSnapshots } from '../../storage/analysis/own-snapshots.ts';
 import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import { sourceOf, type Cluster, type ClusterState } from '../clusters/cluster.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
-import type { OpenKeys } from '../keys/open-keys.ts';
 import { dialsFrom } from '../host-name.ts';
-import type { Session, SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
-import { foundInWords, unknownInWords } from '../words-of.ts';
-import { ActionNode } from './action-node.ts';
+import { foundInWords } from '../words-of.ts';
+import { healthInWords } from './cluster-words.ts';
 import type { ContextValue } from './context-values.ts';
-import { severityIcon, treeItem } from './item.ts';
-import { MemberNode } from './member-node.ts';
-import type { TreeNode } from './tree-node.ts';
+import { treeItem } from './item.ts';
 import { SnapshotsNode } from './snapshots-node.ts';
-import { ChecksNode } from './verdict-group-node.ts';
+import { checksRow, connectRows, healthIcon, healthLines, memberRows, summaryOf } from './state-rows.ts';
+import type { ClusterRow, TreeNode } from './tree-node.ts';
 
-/** A saved connection or an imported report, with its latest run. Expanding it does not connect. */
-export class ClusterNode implements TreeNode {
+/** A saved connection or an opened report, with its members. */
+export class ClusterNode implements ClusterRow {
 	readonly key: string;
-	readonly #name: string;
+	readonly #app: App;
+	readonly #cluster: Cluster;
 	readonly #saved: SavedConnection | undefined;
-	readonly #run: SessionRun | undefined;
-	readonly #isRunning: boolean;
-	readonly #keys: LiveKeys | undefined;
 
-	constructor(about: { key: string; name: string; saved?: SavedConnection }, session: Session, openKeys?: OpenKeys) {
-		this.key = about.key;
-		this.#name = about.name;
-		this.#saved = about.saved;
-		this.#run = session.latest(about.key);
-		this.#keys = about.saved && openKeys?.of(about.saved);
-		this.#isRunning = session.isRunning(about.key);
+	constructor(app: App, cluster: Cluster) {
+		this.key = cluster.key;
+		this.#app = app;
+		this.#cluster = cluster;
+		this.#saved = cluster.access.kind === 'connection' ? cluster.access.saved : undefined;
 	}
 
 	item(): TreeItem {
 		return treeItem({
-			// A stable ID keeps the item expanded; it changes after the first run and with its keys, to expand the item automatically.
-			id: `${this.key}${this.#run ? '' : '/new'}${this.#keys ? '/keys' : ''}`,
-			label: this.#name,
-			description: [...this.#warnings(), this.#state(), ...this.#origin()].join(', '),
+			id: this.key,
+			label: this.#cluster.name,
+			description: [...this.#stateInWords(), ...this.#notes()].join(', '),
 			tooltip: this.#tooltip(),
-			icon: this.#icon(),
+			icon: healthIcon(this.#state, 'server'),
 			contextValue: this.#contextValue(),
-			children: this.#run || this.#keys ? 'open' : 'closed',
+			children: 'closed',
 		});
 	}
 
 	async children(): Promise<TreeNode[]> {
-		const snapshots = [...(await this.#openedKeys()), ...(await this.#snapshots())];
-		if (!this.#run) {
-			const diagnose = t('Diagnose etcd');
-			return [
-				new ActionNode(`${this.key}/diagnose`, diagnose, 'play', 'quorum.diagnoseEtcd', [this.key]),
-				...snapshots,
-			];
-		}
-		const run = this.#run;
-		return [...run.report.members.map(member => new MemberNode(run, member)), ...snapshots, new ChecksNode(run)];
+		const files = [...(await this.#openedKeys()), ...(await this.#snapshots())];
+		const state = this.#state;
+		return [
+			...(this.#saved ? connectRows(this.key, state) : []),
+			...memberRows(this.key, state),
+			...files,
+			checksRow(this.key, state, t('Diagnose etcd'), 'quorum.diagnoseEtcd'),
+		];
+	}
+
+	summary(): string {
+		return summaryOf(this.key, this.item(), this.#state);
+	}
+
+	reasonToOpen(): object | undefined {
+		return this.#saved ? this.#keys : this.#state.diagnosis?.judged;
+	}
+
+	get #state(): ClusterState {
+		return this.#app.clusters.stateOf(this.key);
 	}
 
 	/** Only after the user has opened them. */
+	get #keys(): LiveKeys | undefined {
+		return this.#saved && this.#app.openKeys.of(this.#saved);
+	}
+
 	async #openedKeys(): Promise<TreeNode[]> {
-		return this.#keys ? [(await import('../keys/key-nodes.ts')).keysNode(this.key, this.#keys)] : [];
+		const keys = this.#keys;
+		return keys ? [(await import('../keys/key-nodes.ts')).keysNode(this.key, keys)] : [];
 	}
 
 	/** From local files; does not connect. */
@@ -74,44 +82,46 @@ export class ClusterNode implements TreeNode {
 			return [];
 		}
 		const { allSnapshots } = await import('../../operations/run/plans.ts');
-		const own = (await allSnapshots()).filter(({ cluster }) => cluster === this.#name);
+		const others = (await this.#app.connections.all()).filter(({ key }) => key !== this.key);
+		const own = ownSnapshots(
+			await allSnapshots(),
+			this.#seen(this.#saved),
+			others.map(each => this.#seen(each)),
+		);
 		return own.length === 0 ? [] : [new SnapshotsNode(this.key, own)];
 	}
 
-	#warnings(): string[] {
+	#seen({ key, connection }: SavedConnection): SeenCluster {
+		const { facts, members, id } = this.#app.clusters.stateOf(key);
+		const known = members.length > 0 ? members : connection.endpoints.map(endpoint => ({ id: '', endpoint }));
+		return seenCluster(facts, known, id);
+	}
+
+	#stateInWords(): string[] {
+		const { run } = this.#state;
+		if (!this.#saved && run) {
+			const kind = run.source.kind === 'recording' ? t('recording') : t('imported');
+			return [kind, foundInWords(run.report), asOf(run.report.takenAt)];
+		}
+		const words = healthInWords(this.#state, Date.now());
+		return words.length > 0 ? words : [t('not connected')];
+	}
+
+	#notes(): string[] {
 		const connection = this.#saved?.connection;
 		return [
-			...((connection?.skipVerify ?? this.#run?.source.skipVerify) ? [t('⚠ TLS not verified')] : []),
+			...(sourceOf(this.#cluster).skipVerify ? [t('⚠ TLS not verified')] : []),
 			...(connection && isUnlocked(connection) ? [t('unlocked')] : []),
 			...(connection?.isProduction ? [t('production')] : []),
-		];
-	}
-
-	#origin(): string[] {
-		return [
 			...(this.#saved?.origin === 'workspace' ? [t('from workspace settings')] : []),
-			...(this.#run?.source.kind === 'recording' ? [t('recording')] : []),
-			...(this.#run?.source.kind === 'import' ? [t('imported')] : []),
 		];
-	}
-
-	#state(): string {
-		if (this.#isRunning) {
-			return t('diagnosing…');
-		}
-		if (!this.#run) {
-			return t('not diagnosed yet');
-		}
-		const { report } = this.#run;
-		const parts = [foundInWords(report), asOf(report.takenAt), unknownInWords(report)];
-		return parts.filter(part => part !== '').join(', ');
 	}
 
 	#tooltip(): string {
 		const connection = this.#saved?.connection;
 		const lines = [
-			`${this.#name}: ${this.#state()}`,
-			...(this.#run ? [headlineOf(explain(this.#run.report)) ?? ''] : []),
+			`${this.#cluster.name}: ${[...this.#stateInWords(), ...this.#notes()].join(', ')}`,
+			...healthLines(this.#state),
 			...(connection ? [(connection.discoverySrv ?? connection.endpoints.join(', ')) || ''] : []),
 			...(connection ? [t('Quorum connects from {0}.', dialsFrom())] : []),
 			...(connection?.skipVerify
@@ -121,27 +131,12 @@ export class ClusterNode implements TreeNode {
 		return lines.join('\n');
 	}
 
-	#icon(): ThemeIcon {
-		if (this.#isRunning) {
-			return new ThemeIcon('loading~spin');
-		}
-		if (!this.#run) {
-			return new ThemeIcon('server');
-		}
-		const { report } = this.#run;
-		const worst = findingsOf(report)[0]?.severity;
-		const isUnknown = report.verdicts.some(({ verdict }) => verdict.kind === 'unknown');
-		return worst === undefined && (isUnknown || !isAnyReachable(report))
-			? new ThemeIcon('question', new ThemeColor('list.warningForeground'))
-			: severityIcon(worst);
-	}
-
 	#contextValue(): ContextValue {
 		if (!this.#saved) {
 			return 'report.diagnosed';
 		}
 		const { origin, connection } = this.#saved;
 		const kind = origin === 'user' && isUnlocked(connection) ? ('user.unlocked' as const) : origin;
-		return this.#run ? `connection.${kind}.diagnosed` : `connection.${kind}`;
+		return this.#state.diagnosis ? `connection.${kind}.diagnosed` : `connection.${kind}`;
 	}
 }

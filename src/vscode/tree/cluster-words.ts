@@ -1,5 +1,44 @@
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
+import { shortAge } from '../../base/short-age.ts';
+import type { HealthLevel } from '../../report/health.ts';
+import type { ClusterState } from '../clusters/cluster.ts';
+import { stateInWords } from '../clusters/state-words.ts';
+
+const minuteMs = 60_000;
+
+/** `3/3 healthy, 1 warning`. The age of an old state comes first, so that it is never cut off. */
+export function healthInWords(state: ClusterState, now: number): string[] {
+	const { health, isDiagnosing, isConnecting, problem } = state;
+	const seen = stateInWords(state, () => '');
+	const words = [
+		isDiagnosing
+			? t('diagnosing…')
+			: isConnecting
+				? t('connecting…')
+				: problem === undefined
+					? ''
+					: t('cannot connect'),
+		health.isLive || health.at === undefined ? seen : `${t('{0} ago', ageInMinutes(now - health.at))}: ${seen}`,
+	];
+	return [...new Set(words)].filter(word => word !== '');
+}
+
+function ageInMinutes(ms: number): string {
+	return ms < minuteMs ? '<1m' : ms < 2 * minuteMs ? '1m' : shortAge(ms);
+}
+
+/** What the icon of a cluster shows. `none`: nothing is known. */
+export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 'none' {
+	const { level, isLive, at } = state.health;
+	if (state.isDiagnosing || state.isConnecting) {
+		return 'busy';
+	}
+	if (isLive || level === 'error' || level === 'warning') {
+		return level;
+	}
+	return state.problem !== undefined ? 'unknown' : at === undefined ? 'none' : 'old';
+}
 
 /** `71 passed, 5 unknown, 2 with findings`; omits zero counts. */
 export function checksInWords({ verdicts }: Report): string {

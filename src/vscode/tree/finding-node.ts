@@ -1,9 +1,9 @@
 import type { TreeItem } from 'vscode';
 import type { Finding } from '../../model/finding.ts';
-import type { MemberSummary } from '../../model/members.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
+import { isAboutMember } from '../member-properties.ts';
 import { repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { asOf } from '../time.ts';
@@ -54,8 +54,4 @@ export class FindingNode implements TreeNode {
 			children: 'none',
 		});
 	}
-}
-
-export function isAboutMember({ subject }: Finding, { id, endpoint }: MemberSummary): boolean {
-	return subject.kind === 'member' && (subject.id && id ? subject.id === id : subject.endpoint === endpoint);
 }

@@ -3,54 +3,69 @@ import { findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
-import { memberProperties } from '../member-properties.ts';
-import type { SessionRun } from '../session.ts';
+import { t } from '../../base/localize.ts';
+import type { ClusterState } from '../clusters/cluster.ts';
+import { isAboutMember } from '../member-properties.ts';
+import { memberLook } from '../members/member-look.ts';
+import { memberTargetOf, type MemberTarget } from '../members/member-of.ts';
+import { membersOf } from '../members/member-pods.ts';
 import { asOf } from '../time.ts';
-import { FindingNode, isAboutMember } from './finding-node.ts';
+import { FindingNode } from './finding-node.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 
-/** A member with role, version, size, and alarms; its children are its findings. */
-export class MemberNode implements TreeNode {
-	/** IDs of cluster and member, for the commands of its menu. */
+/** A member with role, version, size, and alarms. A click shows its details; its children are its findings. */
+export class MemberNode implements TreeNode, MemberTarget {
 	readonly key: string;
 	readonly memberId: string;
-	readonly #run: SessionRun;
+	readonly memberName: string;
+	readonly endpoint: string;
+	readonly #state: ClusterState;
 	readonly #member: MemberSummary;
+	readonly #id: string;
 
-	constructor(run: SessionRun, member: MemberSummary) {
-		this.key = run.source.key;
+	constructor(key: string, state: ClusterState, member: MemberSummary) {
+		this.key = key;
 		this.memberId = member.id;
-		this.#run = run;
+		this.memberName = member.name;
+		this.endpoint = member.endpoint;
+		this.#state = state;
 		this.#member = member;
+		// Pods can advertise the same URL.
+		this.#id = `${key}/member/${member.id || `${member.name}/${member.endpoint}`}`;
 	}
 
 	item(): TreeItem {
-		const { name, id, endpoint, reachable, asked, role } = this.#member;
+		const { name, id, endpoint } = this.#member;
+		const { health, shown } = this.#state;
 		const findings = this.#findings();
-		const description = memberProperties(this.#member, this.#run.collected.facts).join(', ');
+		const { words, icon, severity } = memberLook(this.#member, this.#state, findings);
+		const description = words.join(', ');
+		const age = health.isLive || health.at === undefined ? '' : asOf(health.at);
+		const isFile = shown?.source.kind === 'import' || shown?.source.kind === 'recording';
 		return treeItem({
-			id: `${this.#run.source.key}/member/${id || endpoint}`,
-			label: shortMemberLabel(this.#member, this.#run.report.members),
+			id: this.#id,
+			label: shortMemberLabel(this.#member, membersOf(this.#state)),
 			description,
-			tooltip: [name, description, id, endpoint, asOf(this.#run.report.takenAt)].filter(line => line !== '').join('\n'),
-			icon:
-				role === 'leader' && reachable
-					? new ThemeIcon('star-full', findings[0] && severityIcon(findings[0].severity).color)
-					: findings[0]
-						? severityIcon(findings[0].severity)
-						: new ThemeIcon(reachable ? 'vm-active' : asked ? 'vm-outline' : 'question'),
-			contextValue: this.#run.source.kind === 'connection' ? 'member.connection' : 'member',
+			tooltip: [name, description, id, endpoint, age].filter(line => line !== '').join('\n'),
+			icon: new ThemeIcon(icon, severity && severityIcon(severity).color),
+			contextValue: isFile ? 'member' : 'member.running',
+			command: {
+				command: 'quorum.showMember',
+				title: t('Show'),
+				arguments: [memberTargetOf(this.key, this.#member)],
+			},
 			children: findings.length > 0 ? 'closed' : 'none',
 		});
 	}
 
 	children(): TreeNode[] {
-		const prefix = `${this.#run.source.key}/member/${this.#member.id || this.#member.endpoint}`;
-		return this.#findings().map((finding, index) => new FindingNode(this.#run, finding, `${prefix}/${index}`));
+		const { run } = this.#state;
+		return run ? this.#findings().map((finding, index) => new FindingNode(run, finding, `${this.#id}/${index}`)) : [];
 	}
 
 	#findings(): Finding[] {
-		return findingsOf(this.#run.report).filter(finding => isAboutMember(finding, this.#member));
+		const { run } = this.#state;
+		return run ? findingsOf(run.report).filter(finding => isAboutMember(finding, this.#member)) : [];
 	}
 }

@@ -1,66 +1,43 @@
-import { commands, Disposable, window } from 'vscode';
+import { commands, Disposable, window, workspace } from 'vscode';
 import { isAnyReachable } from '../../engine/diagnose.ts';
-import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { foundInFiles } from '../choose.ts';
 import { setContext } from '../context-keys.ts';
-import type { Source } from '../session.ts';
+import { registerMemberDocuments } from '../members/member-documents.ts';
 import { countsInWords } from '../words-of.ts';
-import { ActionNode } from './action-node.ts';
-import { ClusterNode } from './cluster-node.ts';
+import { ClusterTree } from './cluster-tree.ts';
 import { dataDirectoryNode } from './data-directory-node.ts';
 import { FindingGroupNode } from './finding-group-node.ts';
 import { foundIn, topGroups, urgentFindings } from './finding-groups.ts';
-import { Tree, type TreeNode } from './tree-node.ts';
+import { SectionWatches } from './section-watches.ts';
+import { Tree } from './tree-node.ts';
 
 /** Registers the views of the activity bar. Showing them does not connect to clusters. */
 export function registerViews(app: App): Disposable {
-	return Disposable.from(registerClusters(app), registerFindings(app), registerDataDirectories(app));
+	return Disposable.from(
+		registerClusters(app),
+		registerFindings(app),
+		registerDataDirectories(app),
+		registerMemberDocuments(app),
+	);
 }
 
 function registerClusters(app: App): Disposable {
-	const tree = new Tree(
-		() => rootsOrReason(),
-		[app.connections.onDidChange, app.session.onDidChange, app.openKeys.onDidChange],
-	);
-	const view = window.createTreeView('quorum.clusters', { treeDataProvider: tree, showCollapseAll: true });
-	const rootsOrReason = async () => {
-		try {
-			const nodes = await clusterNodes(app);
-			view.message = (await app.connections.problems()).join('\n');
-			return nodes;
-		} catch (error) {
-			// Shown in the view, because there is no command that could report the error.
-			view.message = messageOf(error);
-			app.log.failure(error);
-			return [];
-		}
-	};
-	return view;
-}
-
-async function clusterNodes(app: App): Promise<TreeNode[]> {
-	const saved = await app.connections.all();
-	setContext('quorum.connectionCount', saved.length);
-	const keys = new Set(saved.map(({ key }) => key));
-	const isElsewhere = (source: Source) => keys.has(source.key) || source.kind === 'kubernetes';
-	const opened = app.session.all().filter(({ source }) => !isElsewhere(source));
-	const found = saved.length === 0 ? await (await import('../found-cluster.ts')).findCluster() : undefined;
-	return [
-		...(found
-			? [
-					new ActionNode('found', foundInFiles(found), 'search', 'quorum.addConnection', [
-						found.endpoints.join(','),
-						found.folder,
-					]),
-				]
-			: []),
-		...saved.map(
-			each => new ClusterNode({ key: each.key, name: each.connection.name, saved: each }, app.session, app.openKeys),
+	const watches = new SectionWatches();
+	const all = new ClusterTree(app, 'all', watches);
+	const kubernetes = new ClusterTree(app, 'kubernetes', watches);
+	return Disposable.from(
+		all.showIn(window.createTreeView('quorum.clusters', { treeDataProvider: all, showCollapseAll: true })),
+		kubernetes.showIn(
+			window.createTreeView('quorum.kubernetes', { treeDataProvider: kubernetes, showCollapseAll: true }),
 		),
-		...opened.map(({ source }) => new ClusterNode(source, app.session)),
-	];
+		workspace.onDidChangeConfiguration(
+			event => event.affectsConfiguration('quorum.kubeconfigs') && app.kubernetes.refresh(),
+		),
+		workspace.onDidGrantWorkspaceTrust(() => app.kubernetes.refresh()),
+		app.backups,
+		app.kubernetes,
+	);
 }
 
 function registerDataDirectories({ dataDirectories }: App): Disposable {
@@ -69,17 +46,17 @@ function registerDataDirectories({ dataDirectories }: App): Disposable {
 }
 
 function registerFindings(app: App): Disposable {
-	const { session, findingsView } = app;
-	const roots = () => topGroups(session.all(), findingsView.grouping, findingsView.filter);
+	const { clusters, findingsView } = app;
+	const roots = () => topGroups(clusters.runs(), findingsView.grouping, findingsView.filter);
 	const tree = new Tree(
 		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping)),
-		[session.onDidChange, findingsView.onDidChange],
+		[clusters.onDidChange, findingsView.onDidChange],
 	);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
 	const update = () => {
-		const found = foundIn(session.all()).map(({ finding }) => finding);
+		const found = foundIn(clusters.runs()).map(({ finding }) => finding);
 		const counts = countsInWords(found);
-		const urgent = urgentFindings(session.all());
+		const urgent = urgentFindings(clusters.runs());
 		view.badge =
 			urgent.length > 0 ? { value: urgent.length, tooltip: t('etcd: {0}', countsInWords(urgent)) } : undefined;
 		view.description = findingsView.filter === '' ? counts : t('filter: {0}', findingsView.filter);
@@ -87,15 +64,15 @@ function registerFindings(app: App): Disposable {
 		setContext('quorum.isFiltered', findingsView.filter !== '');
 	};
 	update();
-	return Disposable.from(view, session.onDidChange(update), findingsView.onDidChange(update));
+	return Disposable.from(view, clusters.onDidChange(update), findingsView.onDidChange(update));
 }
 
 /**
  * Selects the welcome text of an empty view. There is none if there are findings, so that the view does not briefly report a
  * healthy cluster while it loads.
  */
-function stateOf({ session }: App): 'running' | 'none' | 'unseen' | 'done' {
-	const runs = session.all();
+function stateOf({ clusters, session }: App): 'running' | 'none' | 'unseen' | 'done' {
+	const runs = clusters.runs();
 	if (runs.length === 0) {
 		return session.isRunning() ? 'running' : 'none';
 	}

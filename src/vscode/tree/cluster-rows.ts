@@ -1,0 +1,54 @@
+import { t } from '../../base/localize.ts';
+import { shortNameOf } from '../../kubernetes/client/contexts.ts';
+import type { App } from '../app.ts';
+import { foundInFiles } from '../choose.ts';
+import type { Cluster } from '../clusters/cluster.ts';
+import { setContext } from '../context-keys.ts';
+import { BackupNode } from '../kubernetes/backup-node.ts';
+import { ContextNode } from '../kubernetes/context-node.ts';
+import { ActionNode } from './action-node.ts';
+import { ClusterNode } from './cluster-node.ts';
+import type { ClusterRow, TreeNode } from './tree-node.ts';
+
+/** `kubernetes` has only contexts and backups. */
+export type Scope = 'all' | 'kubernetes';
+
+/** The top rows of a view and the message above them. Contexts come last, because there can be thousands. */
+export async function listRows(app: App, scope: Scope): Promise<{ nodes: TreeNode[]; message: string }> {
+	const byKind = Map.groupBy(await app.clusters.all(), ({ access }) => access.kind);
+	const [connections = [], reports = [], backups = [], contexts = []] = (
+		['connection', 'report', 'backup', 'context'] as const
+	).map(kind => byKind.get(kind));
+	setContext('quorum.connectionCount', connections.length);
+	setContext('quorum.contextCount', contexts.length + backups.length);
+	const filter = app.kubernetes.contextFilter;
+	const namesakes = Map.groupBy(contexts, ({ name }) => shortNameOf(name));
+	const rowOf = (cluster: Cluster): ClusterRow => {
+		const { access, name } = cluster;
+		if (access.kind === 'context') {
+			return new ContextNode(app, access.entry, namesakes.get(shortNameOf(name))?.length !== 1);
+		}
+		return access.kind === 'backup' ? new BackupNode(app, access.backup) : new ClusterNode(app, cluster);
+	};
+	const isAll = scope === 'all';
+	const nodes = [
+		...(isAll ? [...connections, ...reports, ...backups] : backups).map(rowOf),
+		...(isAll && connections.length === 0 ? await findInFiles() : []),
+		...contexts.filter(({ name }) => name.toLowerCase().includes(filter)).map(rowOf),
+	];
+	const lines = [
+		...(isAll ? await app.connections.problems() : []),
+		...(await app.kubernetes.contexts()).problems,
+		...(filter === '' ? [] : [t('Only contexts with "{0}"', filter)]),
+	];
+	return { nodes, message: lines.join('\n') };
+}
+
+async function findInFiles(): Promise<TreeNode[]> {
+	const found = await (await import('../found-cluster.ts')).findCluster();
+	if (!found) {
+		return [];
+	}
+	const args = [found.endpoints.join(','), found.folder];
+	return [new ActionNode('found', foundInFiles(found), 'search', 'quorum.addConnection', args)];
+}

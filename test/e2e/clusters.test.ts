@@ -1,0 +1,168 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { BrowserWindow } from '../support/browser-window.ts';
+import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { openView, pointInMenu, rowOf, startWindow } from './workbench.ts';
+
+describe('The Clusters view with two connections and thousands of contexts', function () {
+	this.timeout(120_000);
+	let dir: string;
+	let prod: Cluster;
+	let staging: Cluster;
+	let window: BrowserWindow;
+
+	before(async () => {
+		dir = makeTempDir('e2e-clusters');
+		const [workspace, config] = [join(dir, 'work'), join(dir, 'config', 'quorum')];
+		[workspace, config].forEach(each => mkdirSync(each, { recursive: true }));
+		[prod, staging] = await Promise.all([
+			startCluster({ size: 3, names: ['cp-1', 'cp-2', 'cp-3'] }),
+			startCluster({ size: 1, names: ['test-1'] }),
+		]);
+		const connections = [
+			{ name: 'prod', endpoints: prod.endpoints },
+			{ name: 'staging', endpoints: staging.endpoints },
+		];
+		writeFileSync(join(config, 'connections.json'), JSON.stringify(connections));
+		const kubeconfig = {
+			clusters: [{ name: 'edge', cluster: { server: 'https://127.0.0.1:1' } }],
+			contexts: Array.from({ length: 2000 }, (_, at) => ({ name: `edge-${at}`, context: { cluster: 'edge' } })),
+		};
+		writeFileSync(join(dir, 'kubeconfig'), JSON.stringify(kubeconfig));
+		window = await startWindow(
+			{
+				workspace,
+				settings: { 'git.enabled': false, 'remote.autoForwardPorts': false, 'quorum.metricsWindow': '0' },
+				env: {
+					XDG_CONFIG_HOME: join(dir, 'config'),
+					XDG_STATE_HOME: join(dir, 'state'),
+					KUBECONFIG: join(dir, 'kubeconfig'),
+				},
+			},
+			{ width: 1400, height: 900 },
+		);
+	});
+
+	after(async () => {
+		await window?.close();
+		await Promise.all([prod?.close(), staging?.close()]);
+		removeTempDir(dir);
+	});
+
+	const toggle = (name: RegExp) => rowOf(window, name).locator('.monaco-tl-twistie').click();
+	const icon = (name: RegExp, id: string) => rowOf(window, name).locator(`.codicon-${id}`);
+	const choose = async (name: RegExp, action: string) => {
+		await pointInMenu(window, rowOf(window, name), action);
+		await window.page.keyboard.press('Enter');
+	};
+	const clipboard = () => window.page.evaluate<string>('navigator.clipboard.readText()');
+
+	async function statusCalls(cluster: Cluster): Promise<number> {
+		const metrics = await (await fetch(`${cluster.member(0).clientUrl}/metrics`)).text();
+		return Number(/^grpc_server_started_total\{grpc_method="Status".* (\d+)$/m.exec(metrics)?.[1]);
+	}
+
+	/** The polls of the expanded cluster are the clock for the other one. */
+	async function awaitPollOfStaging(): Promise<void> {
+		for (const before = await statusCalls(staging); (await statusCalls(staging)) === before;) {
+			await window.page.waitForTimeout(100);
+		}
+	}
+
+	it('is the first view, and lists them together without connecting', async () => {
+		const before = await statusCalls(prod);
+		await openView(window);
+		await rowOf(window, /^prod.*not connected/).waitFor();
+		await rowOf(window, /^edge-0/).waitFor();
+		const titles = await window.page.locator('.sidebar .pane-header .title').allTextContents();
+		assert.deepEqual(titles, ['Clusters', 'Data Directories']);
+		assert.equal(await statusCalls(prod), before);
+	});
+
+	it('lists the members of an expanded cluster without a diagnosis', async () => {
+		await toggle(/^prod/);
+		await rowOf(window, /^prod.*3\/3 healthy/).waitFor();
+		await icon(/^prod/, 'pass').waitFor();
+		await icon(/^cp-\dleader/, 'star-full').waitFor();
+		await rowOf(window, /^Diagnose etcd/).waitFor();
+	});
+
+	it('shows the details of a member, and the ways to its endpoint, log and manifest', async () => {
+		const { page } = window;
+		await rowOf(window, /^cp-2/).click();
+		await page.locator('.editor-instance .view-line', { hasText: prod.member(1).peerUrl }).waitFor();
+		await page.locator('.codelens-decoration a', { hasText: 'Copy Endpoint' }).click();
+		await page.locator('.statusbar', { hasText: 'Copied' }).waitFor();
+		assert.equal(await clipboard(), prod.member(1).clientUrl);
+		const step = (text: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: text });
+		await choose(/^cp-2/, 'Show Logs');
+		await step('journalctl').waitFor();
+		await window.screenshot('member');
+		await step('journalctl').click();
+		await page.locator('.notification-list-item', { hasText: 'Run it as root on 127.0.0.1' }).waitFor();
+		assert.match(await clipboard(), /^journalctl --unit=etcd/);
+		await choose(/^cp-2/, 'Open Manifest');
+		await step('Choose Files of This Cluster').waitFor();
+		await page.keyboard.press('Escape');
+		await choose(/^cp-2/, 'Run Member Maintenance');
+		await step('Defragment this member').waitFor();
+		await page.keyboard.press('Escape');
+	});
+
+	it('has one row for checks, and the findings below their cluster', async () => {
+		await rowOf(window, /^Diagnose etcd/).click();
+		await rowOf(window, /^Checks\d+ passed/).waitFor({ timeout: 60_000 });
+		await choose(/^staging/, 'Diagnose etcd');
+		const findings = window.page.locator('.pane', { has: window.page.getByLabel('Findings Section') });
+		for (const name of [/^prod\d/, /^staging\d/]) {
+			await findings.locator('[aria-level="1"]', { hasText: name }).waitFor({ timeout: 60_000 });
+		}
+		await rowOf(window, /^test-1leader/).waitFor();
+		await window.screenshot('clusters');
+		const [above, below] = [
+			await window.page.locator('.sidebar .pane').first().boundingBox(),
+			await findings.boundingBox(),
+		];
+		assert.ok(above && below && above.height > below.height, `${above?.height} and ${below?.height}`);
+	});
+
+	it('does not ask a collapsed cluster', async () => {
+		await window.runCommand('View: Close All Editors');
+		await toggle(/^prod/);
+		await awaitPollOfStaging();
+		const before = await statusCalls(prod);
+		await awaitPollOfStaging();
+		await awaitPollOfStaging();
+		assert.equal(await statusCalls(prod), before);
+		await toggle(/^prod/);
+		await icon(/^prod/, 'pass').waitFor();
+	});
+
+	it('shows the last members with their age after a reload, and connects with one click', async () => {
+		await window.reload();
+		await rowOf(window, /^prod.*m ago: 3\/3/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^cp-\dwas leader/).waitFor();
+		await rowOf(window, /^staging.*m ago/).waitFor();
+		await window.screenshot('clusters-restored');
+		assert.equal(await window.page.locator('.sidebar .codicon-pass, .sidebar .codicon-star-full').count(), 0);
+		const before = await statusCalls(prod);
+		const connect = window.page.locator('.sidebar .monaco-list-row', { hasText: /^Connect$/ });
+		await connect.nth(1).click();
+		await rowOf(window, /^test-1leader/).waitFor();
+		await awaitPollOfStaging();
+		assert.equal(await statusCalls(prod), before);
+		await connect.click();
+		await icon(/^prod/, 'pass').waitFor();
+	});
+
+	it('shows a lost leader and a lost quorum', async () => {
+		const leader = Number(/cp-(\d)/.exec(await rowOf(window, /^cp-\dleader/).innerText())?.[1]) - 1;
+		await Promise.all([leader, (leader + 1) % 3].map(index => prod.member(index).kill()));
+		await icon(/^prod.*no quorum/, 'error').waitFor();
+		await icon(new RegExp(`^cp-${leader + 1}no response`), 'error').waitFor();
+		await window.screenshot('clusters-no-quorum');
+		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);
+	});
+});
