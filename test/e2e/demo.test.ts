@@ -79,6 +79,19 @@ describe('The demo of `npm start`', function () {
 		await window.screenshot('demo-diagnosed');
 	});
 
+	it('leads from the cause to its line', async () => {
+		const { page } = window;
+		await webviewOf(window)
+			.getByRole('link', { name: /etcd-cp-3\.yaml:\d+/ })
+			.first()
+			.click();
+		await page.locator('.monaco-editor .squiggly-warning').first().waitFor();
+		await page.locator('.view-line').getByText('--quota-backend-bytes').hover();
+		await page.locator('.monaco-hover', { hasText: /cp-3 uses .* space quota/ }).waitFor();
+		await window.screenshot('demo-marker');
+		await page.getByRole('tab', { name: /etcd-cp-3\.yaml/ }).click({ button: 'middle' });
+	});
+
 	it('is repaired by its main button', async () => {
 		const page = webviewOf(window);
 		assert.ok((await fetchDatabaseSize('cp-3')) > 256 * MiB);

@@ -94,7 +94,7 @@ export async function openWindow(
 			console: lines,
 			runCommand: title => runCommand(page, title),
 			async screenshot(name) {
-				await page.screenshot({ path: join(root, 'out', 'screenshots', `${name}.png`) });
+				await page.screenshot({ path: join(root, 'out', 'screenshots', `${name}.png`), animations: 'disabled' });
 			},
 			async reload() {
 				// Unlike a reload by the browser, the command lets VS Code save its state first.
