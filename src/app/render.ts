@@ -1,4 +1,5 @@
 import { checksFor } from './checks-for.ts';
+import { controlPlaneOf } from '../kubernetes/analysis/control-plane.ts';
 import { formats, type Format } from '../report/index.ts';
 import type { TextOptions } from '../report/text.ts';
 import type { Run } from './diagnose.ts';
@@ -11,7 +12,14 @@ export function render(
 	options: TextOptions = {},
 ): string {
 	return formats[format](
-		{ report, facts: collected.facts, checks: checksFor(collected), ...(earlier && { earlier }), ...options },
+		{
+			report,
+			facts: collected.facts,
+			controlPlane: controlPlaneOf(collected.facts),
+			checks: checksFor(collected),
+			...(earlier && { earlier }),
+			...options,
+		},
 		quorum,
 	);
 }

@@ -1,5 +1,6 @@
 import type { Check } from '../engine/check.ts';
 import type { Report } from '../engine/diagnose.ts';
+import type { ControlPlane } from '../model/control-plane.ts';
 import type { Facts } from '../model/facts.ts';
 import type { KeptRun } from './kept-run.ts';
 import type { TextOptions } from './text.ts';
@@ -11,5 +12,6 @@ export interface ReportedRun extends TextOptions {
 	readonly facts: Partial<Facts>;
 	/** Earlier runs of the same cluster on this machine, oldest first. */
 	readonly earlier?: readonly KeptRun[];
+	readonly controlPlane?: ControlPlane | undefined;
 	readonly checks: readonly Pick<Check, 'id' | 'title' | 'remedy' | 'severity' | 'needs' | 'helps'>[];
 }

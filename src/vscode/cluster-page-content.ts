@@ -1,4 +1,6 @@
 import { t } from '../base/localize.ts';
+import { explain } from '../engine/explain.ts';
+import { controlPlaneOf } from '../kubernetes/analysis/control-plane.ts';
 import type { Location } from '../model/finding.ts';
 import type { Html } from '../report/page/html.ts';
 import type { PageAction, PageLinks } from '../report/page/links.ts';
@@ -8,6 +10,7 @@ import { commandLink, pageCommands as commands } from './cluster-page.ts';
 import type { Cluster, ClusterState } from './clusters/cluster.ts';
 import { actionsOf } from './finding-actions.ts';
 import { placeLinkOf } from './finding-place.ts';
+import { etcdAccessPart } from './kubernetes/etcd-access-part.ts';
 import type { SessionRun } from './session.ts';
 import { dayAndTime } from './time.ts';
 
@@ -18,19 +21,25 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	const state = app.clusters.stateOf(key);
 	const { shown, health, diagnosis } = state;
 	const links = { ...(shown && linksOf(shown)), actions: cluster ? clusterActions(app, cluster, state) : [] };
+	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
+	const accessPart = entry && shown && etcdAccessPart(app.globalState, entry, state.facts, commandLink);
 	const isOld = !health.isLive;
 	const sentence =
 		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
-	return liveBodyOf(shown && { ...shown, facts: state.facts, checks: [] }, links, {
-		key,
-		name: cluster?.name ?? shown?.source.name ?? '',
-		health: { ...health, sentence },
-		isOld,
-		isDiagnosed: diagnosis !== undefined,
-		status: statusOf(state),
-		notes: notesOf(state, cluster),
-		parts,
-	});
+	return liveBodyOf(
+		shown && { ...shown, facts: state.facts, controlPlane: controlPlaneOf(state.facts), checks: [] },
+		links,
+		{
+			key,
+			name: cluster?.name ?? shown?.source.name ?? '',
+			health: { ...health, sentence },
+			isOld,
+			isDiagnosed: diagnosis !== undefined,
+			status: statusOf(state),
+			notes: notesOf(state, cluster),
+			parts: accessPart ? [...parts, accessPart] : parts,
+		},
+	);
 }
 
 function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterState): string {
@@ -59,9 +68,10 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 		href: commandLink(command, key),
 		isMain,
 	});
-	const actions: PageAction[] = [];
+	const repair = firstRepair(state);
+	const actions: PageAction[] = repair ? [repair] : [];
 	if (access.kind !== 'report') {
-		actions.push(action(state.diagnosis ? t('Diagnose Again') : t('Diagnose etcd'), commands.diagnose, true));
+		actions.push(action(state.diagnosis ? t('Diagnose Again') : t('Diagnose etcd'), commands.diagnose, !repair));
 	}
 	if (['connection', 'context'].includes(access.kind) && (!state.isConnected || state.problem !== undefined)) {
 		actions.push(action(t('Connect'), commands.connect));
@@ -76,6 +86,17 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 		actions.push(action(t('Export Report…'), commands.export));
 	}
 	return actions;
+}
+
+/** The plan for what has to be fixed first, while the diagnosis still describes the cluster. */
+function firstRepair({ run, diagnosis, health }: ClusterState): PageAction | undefined {
+	if (!run || !health.isLive || run.report.takenAt !== diagnosis?.report.takenAt) {
+		return undefined;
+	}
+	const { causes, risks } = explain(run.report);
+	const first = causes[0] ?? risks[0]?.findings[0];
+	const repair = first && actionsOf(run, first).find(({ command }) => command === commands.fix);
+	return repair && { label: repair.title, href: commandLink(repair.command, ...repair.args), isMain: true };
 }
 
 function linksOf(run: SessionRun): PageLinks {

@@ -49,9 +49,9 @@ describe('A window with a faulty cluster', () => {
 		await window.screenshot('clusters-before');
 	});
 
-	it('shows members, findings, and one notification after "Diagnose etcd"', async () => {
+	it('shows members, findings and the page after "Diagnose etcd"', async () => {
 		await window.runCommand('Quorum: Diagnose etcd');
-		await notification(window, /demo: .*3 warnings, \d+ info/);
+		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor();
 		await window.screenshot('diagnosed');
 		assert.match(await rowOf(window, /^cp-3/).innerText(), /follower|leader/);
 		assert.match(await rowOf(window, /^cp-4/).innerText(), /learner/);

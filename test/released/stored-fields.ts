@@ -5,6 +5,7 @@ import { lockFormat } from '../../src/operations/run/plan-lock.ts';
 import { recordingFormat } from '../../src/report/recording.ts';
 import { runFormat } from '../../src/report/run-format.ts';
 import { snapshotFormat } from '../../src/storage/analysis/snapshot-format.ts';
+import { knownMembersFormat } from '../../src/vscode/clusters/cluster-store.ts';
 import { favoritesFormat } from '../../src/vscode/kubernetes/favorites.ts';
 
 const formats = {
@@ -12,6 +13,7 @@ const formats = {
 	event: eventFormat,
 	favorites: favoritesFormat,
 	journal: journalFormat,
+	knownMembers: knownMembersFormat,
 	lock: lockFormat,
 	recording: recordingFormat,
 	run: runFormat,

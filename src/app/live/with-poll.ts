@@ -51,9 +51,10 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 	const { state: _, kubernetes: __, ...lasting } = diagnosis;
 	if (isSame && isSameAttendance) {
 		const isRecent = polledAt - diagnosis.takenAt < diagnosedStateMs;
-		const isConfirmed = poll.members.length === 0 && isDecided(polled.get('etcd/health-failing'));
-		const state = isRecent || isConfirmed ? diagnosis.state : poll.state;
-		const members = poll.members.length === 0 ? diagnosis.members : currentMembers(diagnosis, poll);
+		// A poll through an API server can lack the members. Those of the diagnosis then hold only while their health does.
+		const holds = isRecent || (poll.members.length === 0 && isDecided(polled.get('etcd/health-failing')));
+		const state = holds ? diagnosis.state : poll.state;
+		const members = holds && poll.members.length === 0 ? diagnosis.members : currentMembers(diagnosis, poll);
 		return {
 			...lasting,
 			members,

@@ -3,6 +3,7 @@ import { explain } from '../../engine/explain.ts';
 import { healthOf, type Health, type HealthLevel } from '../health.ts';
 import type { ReportedRun } from '../run.ts';
 import { summaryOf } from '../text.ts';
+import { controlPlaneSection, controlPlaneStyle } from './control-plane-section.ts';
 import { actions, findingsSection } from './findings-section.ts';
 import { keptRunOf } from '../kept-run.ts';
 import { historySection } from './history-section.ts';
@@ -51,7 +52,7 @@ export function documentOf(
 			<meta name="viewport" content="width=device-width, initial-scale=1" />
 			<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scripts}" />
 			<title>${title}</title>
-			${{ html: `<style>${pageStyle}</style>` }}
+			${{ html: `<style>${pageStyle}${controlPlaneStyle}</style>` }}
 		</head>
 		<body data-screen="cluster">
 			<div id="page">${body}</div>
@@ -91,7 +92,7 @@ function headerOf(
 	return html`<header class="top ${level}">
 		<span class="state" aria-hidden="true">${signs[level]}</span>
 		<div>
-			<h1 aria-live="polite">${sentence}</h1>
+			<div aria-live="polite"><h1>${sentence}</h1></div>
 			<p class="dim">${about.filter(part => part !== '').join(' · ')}</p>
 			${notes.map(note => html`<p class="note">${note}</p>`)}
 		</div>
@@ -116,6 +117,6 @@ function mainOf(run: ReportedRun, links: PageLinks, isDiagnosed: boolean): Html 
 	</main>`;
 }
 
-function membersPart({ report, facts }: ReportedRun): Html {
-	return html`${report.members.length === 0 ? undefined : membersSection(report, facts)}${latencySection(facts)}`;
+function membersPart({ report, facts, controlPlane }: ReportedRun): Html {
+	return html`${controlPlane && controlPlaneSection(controlPlane)}${report.members.length === 0 ? undefined : membersSection(report, facts)}${latencySection(facts)}`;
 }

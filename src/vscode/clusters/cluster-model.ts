@@ -231,10 +231,11 @@ export class ClusterModel {
 	}
 
 	async #restore(store: ClusterStore, cluster: Cluster): Promise<void> {
+		const skip = (error: unknown): undefined => void this.#app.log.failure(error);
 		const [known, diagnosed, polled] = await Promise.all([
-			store.readMembers(),
-			store.readRun('diagnosis'),
-			store.readRun('poll'),
+			store.readMembers().catch(skip),
+			store.readRun('diagnosis').catch(skip),
+			store.readRun('poll').catch(skip),
 		]);
 		this.#knowledge = { ...this.#knowledge, known: this.#knowledge.known ?? known };
 		if (!diagnosed && !polled) {

@@ -86,11 +86,15 @@ function isOfOtherCluster(diagnosis: SessionRun | undefined, poll: SessionRun | 
 }
 
 function mergedRun(diagnosis: SessionRun, poll: SessionRun, polledAt: number): SessionRun {
+	const report = withPoll(diagnosis.report, poll.report, polledAt);
+	const { statuses: _, health: __, linearizableReads: ___, ...lasting } = diagnosis.collected.facts;
+	const areMembersOld = report.members.length === 0 && diagnosis.report.members.length > 0;
+	const facts = mergedFacts(areMembersOld ? lasting : diagnosis.collected.facts, poll.collected.facts);
 	return {
 		...diagnosis,
-		report: withPoll(diagnosis.report, poll.report, polledAt),
+		report,
 		judged: withPoll(diagnosis.judged, poll.judged, polledAt),
-		collected: { ...diagnosis.collected, facts: mergedFacts(diagnosis.collected.facts, poll.collected.facts) },
+		collected: { ...diagnosis.collected, facts },
 		files: new Map([...diagnosis.files, ...poll.files]),
 	};
 }

@@ -39,17 +39,27 @@ export class ClusterStore {
 		return stored === undefined ? undefined : demandReadable(parseStored(knownMembersFormat, stored), path);
 	}
 
-	writeMembers(known: KnownMembers): Promise<void> {
-		return writeOwnFile(join(this.#folder, 'members.json'), JSON.stringify(withVersion(knownMembersFormat, known)));
+	/** Like `writeRun`, throws instead of replacing a file that it cannot read. */
+	async writeMembers(known: KnownMembers): Promise<void> {
+		await this.readMembers();
+		await writeOwnFile(join(this.#folder, 'members.json'), JSON.stringify(withVersion(knownMembersFormat, known)));
 	}
 
 	async readRun(kind: RunKind): Promise<Recording | undefined> {
-		const stored = await readTextIfExists(join(this.#folder, `${kind}.json`), { maxBytes });
-		return stored === undefined ? undefined : parseRecording(stored);
+		const path = join(this.#folder, `${kind}.json`);
+		const stored = await readTextIfExists(path, { maxBytes });
+		try {
+			return stored === undefined ? undefined : parseRecording(stored);
+		} catch (error) {
+			throw error instanceof ExpectedError
+				? new ExpectedError(t('Cannot read recording {0}: {1}', path, error.message))
+				: error;
+		}
 	}
 
 	async writeRun(kind: RunKind, run: Run, quorum: string, skipVerify: boolean): Promise<void> {
 		const path = join(this.#folder, `${kind}.json`);
+		await this.readRun(kind);
 		const recorded = record(run, { quorum, skipVerify, anonymize: false });
 		if (Buffer.byteLength(recorded) > maxBytes) {
 			await writing(path, () => rm(path, { force: true }));

@@ -1,0 +1,118 @@
+import assert from 'node:assert/strict';
+import { judgeRun } from '../../../src/app/diagnose.ts';
+import { judgePoll } from '../../../src/app/live/judge-poll.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
+import { findingsOf } from '../../../src/engine/diagnose.ts';
+import { checks } from '../../../src/etcd/checks/index.ts';
+import type { Facts } from '../../../src/model/facts.ts';
+import { identify } from '../../../src/model/members.ts';
+import {
+	appearanceOf,
+	clusterStateOf,
+	nothingKnown,
+	type Knowledge,
+} from '../../../src/vscode/clusters/cluster-state.ts';
+import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-words.ts';
+import type { SessionRun } from '../../../src/vscode/session.ts';
+import { clusterId, each, endpoints, except, factsOf, ids, now, silent, statusOf } from '../../support/facts.ts';
+
+const source = { key: 'prod', name: 'prod', kind: 'connection', skipVerify: false } as const;
+const placed = { source, files: new Map(), titles: new Map() };
+const later = now + 120_000;
+
+function diagnosisOf(facts: Partial<Facts> = {}): SessionRun {
+	const collected = { facts: identify(factsOf(facts)), gaps: {} };
+	const run = judgeRun(
+		collected,
+		source,
+		{ settings: defaultSettings, only: checks.filter(({ isHygiene }) => !isHygiene).map(({ id }) => id) },
+		now,
+	);
+	return { ...run, ...placed, judged: run.report };
+}
+
+async function pollOf(changed: Partial<Facts> = {}): Promise<SessionRun> {
+	const { endpoints, statuses, memberLists, linearizableReads } = factsOf(changed);
+	const collected = { facts: identify({ endpoints, statuses, memberLists, linearizableReads }), gaps: {} };
+	const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
+	const run = await judgePoll(collected, about, new AbortController().signal);
+	return { ...run, ...placed, judged: run.report };
+}
+
+function down(...indexes: number[]): Partial<Facts> {
+	const { statuses, memberLists, linearizableReads } = factsOf();
+	const lose = (replies, lost = indexes) => lost.reduce((all, index) => except(all, index, silent(index)), replies);
+	return {
+		statuses: lose(statuses),
+		memberLists: lose(memberLists),
+		linearizableReads: lose(linearizableReads, indexes.length > 1 ? [0, 1, 2] : indexes),
+	};
+}
+
+const stateOf = (known: Partial<Knowledge>) =>
+	clusterStateOf({ ...nothingKnown, isLive: true, polledAt: later, ...known });
+const words = (known: Partial<Knowledge>) => stateInWords(stateOf(known), () => 'as of then');
+
+describe('The state of a cluster', () => {
+	it('has members and health from a poll alone, but no run that could read as "no problems"', async () => {
+		const { health, members, run } = stateOf({ poll: await pollOf() });
+		assert.deepEqual([health.level, health.short, members.length, run], ['healthy', '3/3 healthy', 3, undefined]);
+	});
+
+	it('is never healthy when it is old, and stays an error', async () => {
+		const old = { diagnosis: diagnosisOf(), isLive: false };
+		assert.equal(stateOf({ diagnosis: diagnosisOf() }).health.level, 'healthy');
+		assert.equal(stateOf(old).health.level, 'unknown');
+		assert.equal(words(old), '3/3 healthy, as of then');
+		assert.equal(stateOf({ ...old, poll: await pollOf(down(0, 1)) }).health.level, 'error');
+	});
+
+	it('follows a later poll, and ignores an earlier one', async () => {
+		const known = { diagnosis: diagnosisOf(), poll: await pollOf(down(0, 1)) };
+		assert.equal(words(known), 'no quorum, 1/3 respond');
+		assert.deepEqual(
+			stateOf(known).members.filter(({ role }) => role === 'leader'),
+			[],
+		);
+		assert.equal(words({ ...known, polledAt: now - 1 }), '3/3 healthy');
+	});
+
+	it('keeps a finding that a poll cannot judge while a member stops and returns', async () => {
+		const statuses = each(index => statusOf(index, { quotaBytes: 100_000_000, dbSizeBytes: 85_000_000 }));
+		const diagnosis = diagnosisOf({ ...down(2), statuses: except(statuses, 2, silent(2)) });
+		const { run, health } = stateOf({ diagnosis, poll: await pollOf() });
+		const found = findingsOf(run.report).map(({ check }) => check);
+		assert.ok(found.includes('etcd/quota-near-limit'));
+		assert.ok(!found.includes('etcd/member-unreachable'));
+		assert.equal(health.level, 'warning');
+	});
+
+	it('does not show the diagnosis of another cluster at the same address', async () => {
+		const poll = await pollOf({ statuses: each(index => statusOf(index, { clusterId: 'abc' })) });
+		const { id, diagnosis } = stateOf({ diagnosis: diagnosisOf(), poll });
+		assert.deepEqual([id, diagnosis], ['abc', undefined]);
+	});
+
+	it('keeps the names of the members if none responds', async () => {
+		const known = {
+			clusterId,
+			members: ids.map((id, index) => ({ id, name: `cp-${index}`, endpoint: endpoints[index] })),
+		};
+		const { id, members, health } = stateOf({ poll: await pollOf(down(0, 1, 2)), known });
+		assert.deepEqual([id, members.map(({ name }) => name)], [clusterId, ['cp-0', 'cp-1', 'cp-2']]);
+		assert.deepEqual([health.level, health.short], ['error', 'no member responds']);
+	});
+
+	it('looks the same after a poll without news', async () => {
+		const poll = await pollOf();
+		assert.equal(appearanceOf(stateOf({ poll })), appearanceOf(stateOf({ poll, polledAt: later + 2000 })));
+		assert.notEqual(appearanceOf(stateOf({ poll })), appearanceOf(stateOf({ poll: await pollOf(down(2)) })));
+	});
+
+	it('puts a live outage first in the status bar, and the sample last', async () => {
+		const lost = stateOf({ poll: await pollOf(down(0, 1)) });
+		const healthy = stateOf({ poll: await pollOf() });
+		const sample = stateOf({ diagnosis: { ...diagnosisOf(down(0, 1)), source: { ...source, kind: 'recording' } } });
+		assert.deepEqual([sample, healthy, lost].sort(byUrgency), [lost, healthy, sample]);
+	});
+});
