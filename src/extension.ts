@@ -14,7 +14,6 @@ import { Backups } from './vscode/kubernetes/backups.ts';
 import { OpenKeys } from './vscode/keys/open-keys.ts';
 import { KubeHub } from './vscode/kubernetes/kube-hub.ts';
 import { registerOtherExplorer } from './vscode/kubernetes/other-explorer.ts';
-import { registerKubernetesView } from './vscode/kubernetes/view.ts';
 import { registerLanguage } from './vscode/language/index.ts';
 import { registerLanguageModelTools } from './vscode/language-model-tools.ts';
 import { registerLiveDiagnostics } from './vscode/live-diagnostics.ts';
@@ -72,7 +71,6 @@ export function activate(context: ExtensionContext): Api {
 		documents,
 		registerCommands(app),
 		registerViews(app),
-		registerKubernetesView(app),
 		registerOtherExplorer(app),
 		registerLiveDiagnostics(app),
 		registerLanguage(app),
