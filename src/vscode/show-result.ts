@@ -1,4 +1,4 @@
-import { TabInputWebview, window } from 'vscode';
+import { window } from 'vscode';
 import { t } from '../base/localize.ts';
 import { isAnyReachable } from '../engine/diagnose.ts';
 import type { App } from './app.ts';
@@ -11,18 +11,13 @@ import { summaryInWords } from './words-of.ts';
 /** Shows a finished diagnosis once: on the page of its cluster, or else in a notification. */
 export async function showResult(app: App, run: SessionRun): Promise<void> {
 	app.log.info(`${run.source.name}: ${summaryInWords(run.report)}`);
+	const { isPageVisible, showClusterPage } = await import('./cluster-page.ts');
 	if (opensPage()) {
-		await (await import('./cluster-page.ts')).showClusterPage(app, run, true);
-	} else if (!isPageVisible(run)) {
+		await showClusterPage(app, run, true);
+	} else if (!isPageVisible(run.source.key)) {
 		// Not awaited, because the notification stays open until the user closes it.
 		void tellOf(app, run);
 	}
-}
-
-function isPageVisible({ source }: SessionRun): boolean {
-	return window.tabGroups.all.some(
-		({ activeTab: tab }) => tab?.input instanceof TabInputWebview && tab.label === t('{0} (etcd)', source.name),
-	);
 }
 
 /** Shows the result of a run in a notification with a button for the report. */

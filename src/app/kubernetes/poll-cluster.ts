@@ -25,13 +25,6 @@ export const pollMs = 3200;
 /** A credential that takes longer is being renewed, which says nothing about the cluster. */
 const credentialMs = 200;
 
-/** The checks of Kubernetes that a poll can judge. It has only the pods of the control plane, which would mislead others. */
-export const polledChecks: readonly string[] = [
-	'kubernetes/api-server-not-ready',
-	'kubernetes/api-server-loses-etcd',
-	'kubernetes/control-plane-pod-crashing',
-];
-
 /**
  * The health of the API server and the pods of the control plane. With access to etcd also the state of its members, through
  * port-forwards only: nothing runs in a pod. A fact that could not be read is missing. Throws `SignInError`.
@@ -60,13 +53,6 @@ export async function pollCluster(
 		return pods ? { now, apiServerHealth, pods: { ...pods, cached: true } } : { now, apiServerHealth };
 	}
 	return identify(pods ? { now, apiServerHealth, pods, ...members } : { now, apiServerHealth });
-}
-
-/** The pods of a diagnosis, with those of the control plane as a poll has read them. */
-export function withPolledPods(earlier: Facts['pods'] | undefined, polled: Facts['pods']): Facts['pods'] {
-	const replaced = new Set(controlPlanePods(earlier?.objects ?? []));
-	const others = (earlier?.objects ?? []).filter(pod => !replaced.has(pod));
-	return { ...polled, objects: [...others, ...polled.objects] };
 }
 
 function unlessSignedOut(error: unknown): undefined {

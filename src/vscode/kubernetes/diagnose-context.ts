@@ -11,8 +11,7 @@ import { clusterKeyOf } from '../choose.ts';
 import { editorHost } from '../diagnose.ts';
 import { chooseContext } from './choose-context.ts';
 import { contextStateInWords } from './context-node.ts';
-import { findWorkspaceManifests } from '../manifest-files.ts';
-import { parseManifests } from '../manifests.ts';
+import { openManifests } from '../manifests.ts';
 import { readRunSettings } from '../settings.ts';
 import { unlessCancelled } from '../unless-cancelled.ts';
 import { showResult } from '../show-result.ts';
@@ -62,8 +61,8 @@ async function diagnoseShown(
 			{ location: ProgressLocation.Notification, title: t('Diagnosing {0}', name), cancellable: true },
 			async (progress, token) => {
 				const { checks: settings, ...limits } = readRunSettings();
-				const manifests = await parseManifests(await findWorkspaceManifests(token));
-				const options = { ...limits, deep: false, settings, only: [] };
+				const manifests = await openManifests(app, key, token);
+				const options = { ...limits, deep: false, settings, only: [], selectSpecs: manifests.selectSpecs };
 				const asking = diagnose(manifests.specs, options, editorHost(app, progress, token));
 				const diagnosed = await unlessCancelled(token, asking);
 				if (!diagnosed) {
