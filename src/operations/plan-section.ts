@@ -56,9 +56,8 @@ export function planSection(view: PlanView): Html {
 			? html`${review(plan, view)}${prompt(view)}`
 			: html`${progress(view)}${prompt(view)}${plan && stepList(plan, view)}`;
 	return html`<section class="card plan ${stage}" aria-label="${title}" data-reveal="${revealId}">
-		${{ html: `<style>${style}</style>` }}
 		<h2>${title}</h2>
-		${content}
+		${content} ${{ html: `<style>${style}</style>` }}
 	</section>`;
 }
 

@@ -110,8 +110,7 @@ describe('A window with locked and unlocked connections', function () {
 		await until('the scheduled snapshot', () => catalogued().includes('nightly'));
 		assert.equal(namesIn(join('snapshots', 'nightly', 'scheduled')).length, 1);
 		await notification(window, 'Could not save the scheduled snapshot of gone');
-		// The same click closes the list again.
-		await window.page.locator('.statusbar [id="status.notifications"]').click();
+		await window.runCommand('Notifications: Clear All Notifications');
 		assert.deepEqual(catalogued(), ['nightly']);
 	});
 
@@ -144,7 +143,6 @@ describe('A window with locked and unlocked connections', function () {
 	it('continues after unlocking, but does not take a double click for the approval', async () => {
 		await planDefragmentation('locked');
 		const unlock = await buttonOfPlan(window, 'Unlock for Operations');
-		await assertAccessible(window);
 		await window.screenshot('plan-unlock');
 		await unlock.dblclick({ delay: 150 });
 		await buttonOfPlan(window, 'Run Plan');
@@ -179,7 +177,7 @@ describe('A window with locked and unlocked connections', function () {
 	it('goes from the finding of a workspace connection to its end: copy, typed name, figure, new diagnosis', async () => {
 		await fragment(cluster ?? assert.fail());
 		await choose('Quorum: Diagnose etcd', 'team');
-		const buttons = webviewOf(window).getByRole('link', { name: 'Defragment…' });
+		const buttons = webviewOf(window).locator('main').getByRole('link', { name: 'Defragment…' });
 		await buttons.nth(2).waitFor({ timeout: 60_000 });
 		await buttons.last().dblclick();
 		await buttonOfPlan(window, 'Copy Connection and Unlock');
@@ -209,7 +207,7 @@ describe('A window with locked and unlocked connections', function () {
 		await fragment(etcd);
 		await choose('Quorum: Diagnose etcd', 'staging');
 		await window.page.locator('.tab.active', { hasText: 'staging' }).waitFor({ timeout: 60_000 });
-		const defragment = webviewOf(window).getByRole('link', { name: 'Defragment…' });
+		const defragment = webviewOf(window).locator('main').getByRole('link', { name: 'Defragment…' });
 		await defragment.click({ timeout: 60_000 });
 		await buttonOfPlan(window, 'Add Connection…');
 		await window.screenshot('plan-context');
@@ -224,5 +222,6 @@ describe('A window with locked and unlocked connections', function () {
 		await pressInPlan(window, 'Run Plan');
 		await planOf(window, /Defragment cp-1: completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
 		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
+		await assertAccessible(window);
 	});
 });

@@ -34,7 +34,7 @@ describe('A certificate that expires soon', function () {
 	it('is renewed with the plan on its card, without a restart', async () => {
 		const { page } = window;
 		await window.runCommand('Quorum: Diagnose etcd');
-		const renew = webviewOf(window).getByRole('link', { name: 'Renew Certificates…' });
+		const renew = webviewOf(window).locator('main').getByRole('link', { name: 'Renew Certificates…' });
 		await renew.click({ timeout: 60_000 });
 		await planOf(window, 'Renew the certificates of m0').locator('a:focus', { hasText: 'Run Plan' }).waitFor();
 		await page.keyboard.press('Enter');

@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
+import { liveVoters } from '../../src/operations/cluster-state.ts';
+import { readClusterState } from '../../src/operations/run/cluster-state.ts';
 import { quorum, type Ran } from '../support/command-line.ts';
 import { startCluster, type Cluster, type Member } from '../support/etcd-cluster.ts';
 import { Writer } from '../support/load.ts';
 import { clusterIdOf, contents, planIds, raiseQuota, readPlan, until } from '../support/operations.ts';
+import { freePort } from '../support/ports.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 
 const MiB = 1024 * 1024;
@@ -49,6 +52,17 @@ for (const version of etcdVersions) {
 				completed(await operate('snapshot', 'save', join(state, 'forgot.db')));
 			});
 		}
+
+		it('plans with the last known members if the only endpoint is dead, but not with another cluster', async () => {
+			const connection = { name: 'a', endpoints: [`http://127.0.0.1:${await freePort()}`], discover: true };
+			const stateWith = (lastKnown: { clusterId: string; urls: string[] }) =>
+				readClusterState({ ...connection, lastKnown }, {}, 5000, new AbortController().signal);
+			assert.equal(liveVoters(await stateWith({ clusterId, urls: cluster.endpoints })).length, 3);
+			await assert.rejects(
+				stateWith({ clusterId: 'abc', urls: cluster.endpoints }),
+				/No endpoint returned the member list/,
+			);
+		});
 
 		it('defragments one member at a time, the leader last, without errors for a client that retries', async () => {
 			await cluster.fill({ bytes: 8 * MiB, keys: 4, valueBytes: 256 * 1024 });

@@ -1,6 +1,7 @@
 import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster } from './etcd/cluster-state.ts';
-import { MemberClient } from '../../etcd/client/member-client.ts';
+import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
+import type { Access } from '../../net/access.ts';
 import { ProbeError } from '../../net/silence.ts';
 import type { ClusterIdentity } from '../../storage/analysis/cluster-identity.ts';
 import { createdAtOf } from '../../storage/format/cluster-created.ts';
@@ -9,8 +10,8 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { leaderOf, liveVoters, voters, type ClusterState } from '../cluster-state.ts';
 import { sleep } from '../../etcd/client/ask.ts';
-import { accessOf, givenUrls, type Secrets } from '../../app/connect.ts';
-import { quorumOf } from '../../model/members.ts';
+import { accessOf, clientsOf, givenUrls, type Secrets } from '../../app/connect.ts';
+import { quorumOf, sameUrl } from '../../model/members.ts';
 
 const electionPauseMs = 500;
 
@@ -90,7 +91,9 @@ async function withClients<T>(
 	work: (clients: readonly MemberClient[], open: (url: string) => MemberClient) => Promise<T>,
 ): Promise<T> {
 	const access = await accessOf(connection, secrets);
-	const budget = { timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
+	const newBudget = () => ({ timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) });
+	const former = await formerMembers(connection, access, newBudget());
+	const budget = newBudget();
 	const clients: MemberClient[] = [];
 	const open = (url: string) => {
 		const client = new MemberClient(url, access, budget);
@@ -98,10 +101,38 @@ async function withClients<T>(
 		return client;
 	};
 	try {
-		const given = (await givenUrls(connection, budget)).map(open);
+		const given = (former.length > 0 ? former : await givenUrls(connection, budget)).map(open);
 		return await work(given, open);
 	} finally {
 		clients.forEach(client => client.close());
+	}
+}
+
+/** The last known members that still belong to the cluster, if no endpoint of the connection responds. */
+async function formerMembers(connection: Connection, access: Access, budget: Budget): Promise<string[]> {
+	const { lastKnown, discover } = connection;
+	if (!lastKnown || !discover) {
+		return [];
+	}
+	const { clientOf, close } = clientsOf(access, budget);
+	const ask = (url: string) => clientOf(url).call(calls.status);
+	try {
+		const given = await givenUrls(connection, budget);
+		const answered = Promise.any(given.map(ask)).then(
+			() => true,
+			() => false,
+		);
+		if (await Promise.race([answered, sleep(budget.timeoutMs / 2, budget.signal)])) {
+			return [];
+		}
+		const urls = lastKnown.urls.filter(url => !given.some(each => sameUrl(each, url)));
+		const answers = await Promise.allSettled(urls.map(ask));
+		return urls.filter((_, index) => {
+			const answer = answers[index];
+			return answer?.status === 'fulfilled' && answer.value.clusterId === lastKnown.clusterId;
+		});
+	} finally {
+		close();
 	}
 }
 

@@ -10,13 +10,14 @@ import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
  * preview, Auto Save would write all files at once, and in a live manifest folder restart all members.
  */
 export default async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
-	const { finding, files } = await findFinding(app, from, key);
-	const [{ proposedChanges }, { parseFiles }] = await Promise.all([
+	const { run, finding, files } = await findFinding(app, from, key);
+	const [{ proposedChanges }, { parseFiles }, { ownSetOf }] = await Promise.all([
 		import('../../config/lint/proposed-changes.ts'),
 		import('../../config/parse/index.ts'),
+		import('../own-files.ts'),
 	]);
 	const documents = new Map<string, TextDocument>();
-	for (const { path } of proposedChanges(finding, parseFiles(files))) {
+	for (const { path } of proposedChanges(finding, ownSetOf(run, parseFiles(files)))) {
 		const document = await workspace.openTextDocument(Uri.parse(files.find(file => file.path === path)?.uri ?? ''));
 		const reason = await whyUnsafeToSave(document);
 		if (reason !== undefined) {
@@ -28,7 +29,7 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
 	const edit = new WorkspaceEdit();
 	const preview = { needsConfirmation: true, label: finding.title };
-	for (const { path, edits } of proposedChanges(finding, parseFiles(texts))) {
+	for (const { path, edits } of proposedChanges(finding, ownSetOf(run, parseFiles(texts)))) {
 		const document = documents.get(path);
 		for (const { start, end, text } of edits) {
 			if (document) {

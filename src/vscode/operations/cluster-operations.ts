@@ -3,12 +3,14 @@ import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
-import type { SavedConnection } from '../connection/saved-connection.ts';
-import { findManifestFiles } from '../manifest-files.ts';
+import type { WorkspaceFile } from '../manifest-files.ts';
+
+/** Finds the files of the workspace that belong to the cluster. */
+type FindFiles = () => Promise<readonly WorkspaceFile[]>;
 
 /** An operation; `plan` prompts for missing options. `undefined` if the user cancels. */
 export interface Operation extends QuickPickItem {
-	plan(state: ClusterState, saved: SavedConnection | undefined): Promise<Plan | undefined>;
+	plan(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined>;
 }
 
 /** Operations on the whole cluster. Their plans are loaded on first use. */
@@ -49,10 +51,7 @@ export async function planCompaction(state: ClusterState): Promise<Plan | undefi
 }
 
 /** Asks for a new quota only if the data fills the current one. Shows where workspace files set it. */
-export async function resolveNospace(
-	state: ClusterState,
-	saved: SavedConnection | undefined,
-): Promise<Plan | undefined> {
+export async function resolveNospace(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined> {
 	const { mustCompact, nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlaces } = await import('../../operations/run/maintenance.ts');
 	const text = mustCompact(state)
@@ -70,7 +69,7 @@ export async function resolveNospace(
 	return nospacePlan(state, {
 		isEarly: true,
 		snapshotPath: newSnapshotPath(state),
-		placeOf: quotaPlaces(saved ? await findManifestFiles(saved) : []),
+		placeOf: quotaPlaces(await findFiles()),
 		...(quotaBytes !== undefined && { quotaBytes }),
 	});
 }

@@ -29,6 +29,10 @@ export async function accessThrough(
 	const cancel = { label: t('Cancel'), value: undefined };
 	let urls: readonly string[];
 	try {
+		if (entry.workload) {
+			// Its file is the kubeconfig of the management cluster.
+			throw new ExpectedError(t('Add the kubeconfig of this workload cluster, and run the plan on its context.'));
+		}
 		({ urls } = await membersOfPods(through));
 	} catch (error) {
 		if (!(error instanceof ExpectedError)) {

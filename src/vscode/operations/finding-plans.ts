@@ -74,7 +74,7 @@ function memberIdOf(subject: Subject | undefined): string | undefined {
 export function repairOperation(repair: Repair, memberId: string | undefined): Operation {
 	return {
 		label: repairLabel(repair).replace('…', ''),
-		plan: async (state, saved) => {
+		plan: async (state, findFiles) => {
 			const cluster = await import('./cluster-operations.ts');
 			const member = memberId === undefined ? undefined : await import('./member-operations.ts');
 			switch (repair) {
@@ -90,7 +90,7 @@ export function repairOperation(repair: Repair, memberId: string | undefined): O
 				case 'disarm':
 					return cluster.disarm(state);
 				case 'free-space':
-					return cluster.resolveNospace(state, saved);
+					return cluster.resolveNospace(state, findFiles);
 				case 'promote':
 					return member?.promote(state, memberId ?? '');
 				case 'replace':

@@ -1,11 +1,14 @@
 import { t } from '../../base/localize.ts';
+import { readClusterState } from '../../operations/run/cluster-state.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';
+import { findOwnFiles } from '../manifests.ts';
+import { readRunSettings } from '../settings.ts';
 import type { Operation } from './cluster-operations.ts';
 import { PlanPart } from './plan-part.ts';
 import type { PlanTarget } from './plan-target.ts';
-import { accessBy, readState } from './run-plan.ts';
+import { accessBy } from './run-plan.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
 
 /** Creates and runs a plan for a connection or a context. Each stage, and each error, is shown on the cluster's page. */
@@ -26,10 +29,12 @@ export async function performOnPage(
 		const secrets = saved && (await secretsFor(app, saved));
 		const access: Omit<Walk, 'plan'> | undefined = entry
 			? await (await import('./context-access.ts')).accessThrough(app, part, entry)
-			: saved && secrets && accessBy(saved, secrets);
+			: saved && secrets && (await accessBy(app, saved, secrets));
 		showChecking();
-		const state = access && (await readState(access.runner.connection, access.runner.secrets, part.closed));
-		const plan = state && part.isOpen ? await operation.plan(state, saved) : undefined;
+		const { timeoutMs } = readRunSettings();
+		const runner = access?.runner;
+		const state = runner && (await readClusterState(runner.connection, runner.secrets, timeoutMs, part.closed));
+		const plan = state && part.isOpen ? await operation.plan(state, () => findOwnFiles(app, key)) : undefined;
 		if (access && plan) {
 			return await walkPlan(app, part, { ...access, plan, retry });
 		}

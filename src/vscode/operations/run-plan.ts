@@ -1,42 +1,13 @@
-import { ProgressLocation, window } from 'vscode';
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Secrets } from '../../app/connect.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import { t } from '../../base/localize.ts';
 import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
-import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
-import { readRunSettings } from '../settings.ts';
-import { signalOf } from '../unless-cancelled.ts';
 import { PlanPart } from './plan-part.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';
-
-export async function lookAt(
-	app: App,
-	saved: SavedConnection,
-): Promise<{ readonly state: ClusterState; readonly secrets: Secrets } | undefined> {
-	const secrets = await secretsFor(app, saved);
-	if (!secrets) {
-		return undefined;
-	}
-	const title = t('Checking {0}', saved.connection.name);
-	return window.withProgress(
-		{ location: ProgressLocation.Notification, title, cancellable: true },
-		async (_, token) => {
-			const state = await readState(resolvePaths(saved), secrets, signalOf(token));
-			return token.isCancellationRequested ? undefined : { state, secrets };
-		},
-	);
-}
-
-export async function readState(connection: Connection, secrets: Secrets, signal: AbortSignal): Promise<ClusterState> {
-	const { readClusterState } = await import('../../operations/run/cluster-state.ts');
-	return readClusterState(connection, secrets, readRunSettings().timeoutMs, signal);
-}
 
 /** Shows a plan on the page of the connection, offers to unlock it, asks for approval, and runs the plan. */
 export async function runPlan(
@@ -46,23 +17,25 @@ export async function runPlan(
 	plan: Plan,
 	hostSecrets: NonNullable<PlanRunner['hostSecrets']> = {},
 ): Promise<PlanEnd | undefined> {
-	const part = await PlanPart.open(app, saved.key, plan.title);
-	return walkPlan(app, part, { plan, ...accessBy(saved, secrets, hostSecrets) });
+	const access = await accessBy(app, saved, secrets, hostSecrets);
+	return walkPlan(app, await PlanPart.open(app, saved.key, plan.title), { ...access, plan });
 }
 
 /** Resumes a plan that was interrupted in this or another window. */
 export async function resumeIn(app: App, saved: SavedConnection, plan: Plan): Promise<PlanEnd | undefined> {
 	const secrets = await secretsFor(app, saved);
-	const part = secrets && (await PlanPart.open(app, saved.key, plan.title));
-	return secrets && part && walkPlan(app, part, { plan, ...accessBy(saved, secrets), isResumed: true });
+	const access = secrets && (await accessBy(app, saved, secrets));
+	return access && walkPlan(app, await PlanPart.open(app, saved.key, plan.title), { ...access, plan, isResumed: true });
 }
 
-export function accessBy(
+export async function accessBy(
+	app: App,
 	saved: SavedConnection,
 	secrets: Secrets,
 	hostSecrets: NonNullable<PlanRunner['hostSecrets']> = {},
-): Omit<Walk, 'plan'> {
-	return { saved, runner: { connection: resolvePaths(saved), secrets, hostSecrets }, diagnose: 'quorum.diagnoseEtcd' };
+): Promise<Omit<Walk, 'plan'>> {
+	const connection = await app.clusters.connectionOf(saved);
+	return { saved, runner: { connection, secrets, hostSecrets }, diagnose: 'quorum.diagnoseEtcd' };
 }
 
 /**

@@ -9,7 +9,6 @@ import { changesCluster, type Plan } from '../../operations/plan.ts';
 import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
 import { journalOf } from '../../operations/run/plans.ts';
 import type { App } from '../app.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { Button } from './plan-buttons.ts';
 import { planHost, runbookButton } from './plan-host.ts';
@@ -34,6 +33,8 @@ const freshMs = 30 * 60_000;
 
 /** Takes a plan from unlocking to its result in one section of the page. Undefined if it ends with an error. */
 export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<PlanEnd | undefined> {
+	// The page shows the members next to the plan, also of a cluster that was not connected.
+	app.clusters.refresh(part.key);
 	try {
 		if (given.isResumed) {
 			await showDoneSteps(part, given.plan);
@@ -85,7 +86,8 @@ async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk |
 
 async function withConnection(app: App, walk: Walk, saved: SavedConnection): Promise<Walk> {
 	const secrets = await app.connections.secretsOf(saved);
-	return { ...walk, saved, runner: { ...walk.runner, connection: resolvePaths(saved), secrets } };
+	const connection = await app.clusters.connectionOf(saved);
+	return { ...walk, saved, runner: { ...walk.runner, connection, secrets } };
 }
 
 async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: boolean): Promise<PlanEnd> {
@@ -106,6 +108,7 @@ async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: bo
 	} finally {
 		// The plan may have saved or deleted snapshots.
 		app.connections.refresh();
+		app.clusters.refresh(part.key);
 	}
 }
 
@@ -116,7 +119,7 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 	} else if (end.outcome === 'completed') {
 		const sentences = end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)];
 		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, []);
-		if (diagnose !== undefined && app.session.latest(part.key)) {
+		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
 			void diagnoseAfter(app, part.key, diagnose);
 		}
 	} else {
