@@ -5,7 +5,6 @@ import type { SeenCluster } from '../../model/cluster-identity.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import { readRunSettings, readSnapshotSchedule } from '../settings.ts';
 
 /** Interval between checks for due snapshots. */
@@ -80,7 +79,7 @@ async function readAccess(app: App, name: string, signal: AbortSignal): Promise<
 	app.log.hide(secrets.passphrase);
 	const { timeoutMs } = readRunSettings();
 	const log = (line: string) => app.log.info(`${name}: ${line}`);
-	return { connection: resolvePaths(saved), secrets, timeoutMs, signal, log };
+	return { connection: await app.clusters.connectionOf(saved), secrets, timeoutMs, signal, log };
 }
 
 async function save(app: App, name: string, signal: AbortSignal): Promise<void> {
