@@ -86,10 +86,11 @@ export function disarmPlan(facts: Known): Step {
 }
 
 /** A full learner also raises the alarm, and rejects the request to defragment. */
-function defragmentLearners(facts: Known): Step[] {
+function defragmentLearners(facts: Known, mustCompact: boolean): Step[] {
 	// etcdutl exists from 3.5 on.
 	const isOld = answersOf(facts.statuses).some(({ answer }) => answer.version.startsWith('3.4.'));
-	return learnersOf(facts).flatMap((learner): Step[] => {
+	const learners = learnersOf(facts).filter(learner => mustCompact || !isDefragmented(learner, facts));
+	return learners.flatMap((learner): Step[] => {
 		const { path, hint } = dataDirOf(learner, facts);
 		return [
 			stop([learner]),
@@ -105,9 +106,16 @@ function defragmentLearners(facts: Known): Step[] {
 	});
 }
 
+/** False if the member does not report its sizes. */
+function isDefragmented({ id }: StepMember, { statuses }: Known): boolean {
+	return answersOf(statuses).some(
+		({ answer }) => answer.memberId === id && answer.dbSizeInUseBytes > 0.95 * answer.dbSizeBytes,
+	);
+}
+
 /** Frees space while the alarm is active. */
 export function resolveSteps(facts: Known, mustCompact: boolean): Step[] {
-	const learners = defragmentLearners(facts);
+	const learners = defragmentLearners(facts, mustCompact);
 	if (learners.length === 0) {
 		return [resolvePlan(facts, mustCompact)];
 	}
@@ -116,7 +124,7 @@ export function resolveSteps(facts: Known, mustCompact: boolean): Step[] {
 
 /** Frees space before there is an alarm. */
 export function freeSpaceSteps(facts: Known, mustCompact: boolean): Step[] {
-	return [freeSpacePlan(facts, mustCompact), ...defragmentLearners(facts)];
+	return [freeSpacePlan(facts, mustCompact), ...defragmentLearners(facts, mustCompact)];
 }
 
 function resolvePlan(facts: Known, mustCompact: boolean): Step {
