@@ -8,6 +8,7 @@ import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
+import { freePort } from '../support/ports.ts';
 
 describe('The keys of a running cluster', function () {
 	this.timeout(120_000);
@@ -148,6 +149,22 @@ describe('The keys of a running cluster', function () {
 			[...outage, 'Changes after revision 4 may be missing because of a compaction'],
 		);
 		proxy.close();
+	});
+
+	it('are read from a last known member if the saved one is dead, but not from another cluster', async () => {
+		cluster = await startCluster({ size: 1 });
+		const { header } = JSON.parse(
+			(await cluster.etcdctl(['member', 'list', '--write-out=json'])).replace(/("cluster_id":)(\d+)/, '$1"$2"'),
+		);
+		const endpoints = [`http://127.0.0.1:${await freePort()}`];
+		const count = async (clusterId: string) => {
+			keys?.close();
+			const lastKnown = { clusterId, urls: cluster?.endpoints ?? [] };
+			keys = await LiveKeys.open({ name: '', endpoints, discover: true, lastKnown }, {}, 20_000);
+			return keys.count('');
+		};
+		assert.equal(await count(BigInt(header.cluster_id).toString(16)), 0);
+		await assert.rejects(count('1'), /No member responded/);
 	});
 
 	it('let the process end if they are closed during a watch', async () => {

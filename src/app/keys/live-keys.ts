@@ -13,7 +13,8 @@ import { silenceOfCall } from '../../net/silence.ts';
 import { openSocket, silenceOfTls } from '../../net/socket.ts';
 import { mapKeyOf } from '../../storage/format/live-keys.ts';
 import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
-import { accessOf, givenUrls, type Secrets } from '../connect.ts';
+import { accessOf, type Secrets } from '../connect.ts';
+import { findKeyUrls } from './key-urls.ts';
 import { KeyWatch, type WatchHost } from './key-watch.ts';
 
 export type { LiveChange, WatchHost } from './key-watch.ts';
@@ -83,7 +84,7 @@ export class LiveKeys {
 
 	static async open(connection: Connection, secrets: Secrets, timeoutMs: number): Promise<LiveKeys> {
 		const access = await accessOf(connection, secrets);
-		const urls = await givenUrls(connection, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
+		const urls = await findKeyUrls(connection, access, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
 		const sockets = new MemberSockets(urls, access, timeoutMs);
 		const { openEtcd3 } = await import('../../etcd/client/etcd3.ts');
 		const relay = await openRelay(() => sockets.open());

@@ -4,7 +4,6 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';
 import { chooseConnection } from '../choose.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { readRunSettings } from '../settings.ts';
 
@@ -23,7 +22,7 @@ export async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys
 	if (opened || !secrets) {
 		return opened;
 	}
-	const keys = await LiveKeys.open(resolvePaths(saved), secrets, readRunSettings().timeoutMs);
+	const keys = await LiveKeys.open(await app.clusters.connectionOf(saved), secrets, readRunSettings().timeoutMs);
 	try {
 		await keys.count('');
 	} catch (error) {
