@@ -1,3 +1,4 @@
+import { ConfigurationTarget, workspace } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { nameProblem } from './draft.ts';
@@ -29,5 +30,16 @@ export async function askNewName(app: App, before: SavedConnection): Promise<Sav
 	);
 	app.openKeys.rename(current.key, saved.key);
 	await app.clusters.rename(current.key, saved.key, name);
+	await moveSchedule(current.connection.name, name);
 	return saved;
+}
+
+/** The setting names connections. A workspace cannot set it. */
+async function moveSchedule(from: string, to: string): Promise<void> {
+	const settings = workspace.getConfiguration('quorum');
+	const entries = Object.entries(Object(settings.inspect('snapshotSchedule')?.globalValue));
+	if (entries.some(([name]) => name === from)) {
+		const moved = entries.filter(([name]) => name !== to).map(([name, every]) => [name === from ? to : name, every]);
+		await settings.update('snapshotSchedule', Object.fromEntries(moved), ConfigurationTarget.Global);
+	}
 }
