@@ -29,6 +29,7 @@ export function withProposedChange(placed: Finding, set: ManifestSet): Finding {
 	const files = [...new Set(changed.map(({ file }) => file.source.path))];
 	const sentences = [
 		t('Changed, not yet applied: {0}.', files.join(', ')),
+		t('Compare the whole file with what runs: its other differences are applied, too.'),
 		...new Set(changed.map(({ component }) => applyStep(component))),
 		change ? finding.remedy : t('Change one node at a time, and only while the cluster tolerates a failure.'),
 	];
