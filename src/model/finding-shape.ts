@@ -85,7 +85,7 @@ export const findingShape = objectOf<F.Finding>()({
 	fix: v.exactOptional(objectOf<Fix>()({ title: text, edits: v.array(edit) })),
 	proposal: v.exactOptional(proposal),
 	change: v.exactOptional(objectOf<F.ShownChange>()({ removed: texts, added: texts, files: texts })),
-	notApplied: v.exactOptional(v.object({ files: texts, remedy: text })),
+	notApplied: v.exactOptional(v.object({ files: texts, message: text, remedy: text })),
 	peerId: v.exactOptional(text),
 	isHygiene: v.exactOptional(v.literal(true)),
 	firstSeenAt: v.exactOptional(moment),

@@ -121,8 +121,8 @@ export interface Finding extends Problem {
 	readonly previousSeverity?: Severity;
 	/** What `proposal` changes in the files, if they were found. */
 	readonly change?: ShownChange;
-	/** The files that already have `proposal`. `remedy` of the finding then says how to apply them; this is the former one. */
-	readonly notApplied?: { readonly files: readonly string[]; readonly remedy: string };
+	/** The files that already have `proposal`. The finding then says so, and how to apply them; these are its former texts. */
+	readonly notApplied?: { readonly files: readonly string[]; readonly message: string; readonly remedy: string };
 }
 
 /** The changed lines of the first file, and all files that change in the same way. */
@@ -133,8 +133,8 @@ export interface ShownChange {
 }
 
 /** Identifies a finding, with or without its location in a file. */
-export function findingKey({ check, message }: Pick<Finding, 'check' | 'message'>): string {
-	return `${check} ${message}`;
+export function findingKey({ check, message, notApplied }: Pick<Finding, 'check' | 'message' | 'notApplied'>): string {
+	return `${check} ${notApplied?.message ?? message}`;
 }
 
 /** Lines and columns are 1-based, the end exclusive, columns in UTF-16 units. */

@@ -15,7 +15,8 @@ const changesIn = memoize((_set: ManifestSet) => new Map<string, ShownChange | u
  */
 export function withProposedChange(placed: Finding, set: ManifestSet): Finding {
 	const { change: _, notApplied, ...rest } = placed;
-	const finding = { ...rest, remedy: notApplied?.remedy ?? rest.remedy };
+	const { message, remedy } = notApplied ?? rest;
+	const finding = { ...rest, message, remedy };
 	const { proposal } = finding;
 	if (!proposal) {
 		return finding;
@@ -28,12 +29,18 @@ export function withProposedChange(placed: Finding, set: ManifestSet): Finding {
 	}
 	const files = [...new Set(changed.map(({ file }) => file.source.path))];
 	const sentences = [
-		t('Changed, not yet applied: {0}.', files.join(', ')),
+		t('The fix is already in {0}.', files.join(', ')),
 		t('Compare the whole file with what runs: its other differences are applied, too.'),
 		...new Set(changed.map(({ component }) => applyStep(component))),
 		change ? finding.remedy : t('Change one node at a time, and only while the cluster tolerates a failure.'),
 	];
-	return { ...open, remedy: sentences.join(' '), notApplied: { files, remedy: finding.remedy } };
+	return {
+		...open,
+		// First, because one-line views cut the end.
+		message: change ? message : t('Changed, not yet applied: {0}', message),
+		remedy: sentences.join(' '),
+		notApplied: { files, message, remedy },
+	};
 }
 
 function changeOf(finding: Finding, proposal: Proposal, set: ManifestSet): ShownChange | undefined {

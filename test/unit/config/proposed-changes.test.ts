@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { proposedChanges } from '../../../src/config/lint/proposed-changes.ts';
 import { placeAnew } from '../../../src/config/lint/place.ts';
 import { applyEdits, parseFiles, specsOf } from '../../../src/config/parse/index.ts';
-import type { Finding, Proposal } from '../../../src/model/finding.ts';
+import { findingKey, type Finding, type Proposal } from '../../../src/model/finding.ts';
 
 const pod = (name: string, ...flags: string[]) => `apiVersion: v1
 kind: Pod
@@ -23,6 +23,7 @@ const filesOf = (...texts: string[]) => parseFiles(texts.map((text, index) => ({
 const findingWith = (proposal: Omit<Proposal, 'component' | 'members'>) =>
 	({
 		check: 'etcd/a',
+		message: 'It is off.',
 		remedy: 'Set it.',
 		subject: { kind: 'cluster' },
 		proposal: { component: 'etcd', members: ['cp-1', 'cp-2'], ...proposal },
@@ -186,7 +187,8 @@ describe('A proposal in each kind of file', () => {
 				assert.deepEqual(flagsIn(changed), { ...flagsIn(text), ...finding.proposal?.flags }, changed);
 				const after = placed(placed(finding, { [path]: text }), { [path]: changed });
 				assert.deepEqual([after.change, after.notApplied?.files], [undefined, [path]]);
-				assert.match(after.remedy, /^Changed, not yet applied/);
+				assert.equal(after.message, 'Changed, not yet applied: It is off.');
+				assert.equal(findingKey(after), findingKey(finding));
 				assert.match(after.remedy, step);
 				assert.deepEqual(placed(after, { [path]: text }), placed(finding, { [path]: text }), 'after Undo');
 			}
