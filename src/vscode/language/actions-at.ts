@@ -14,7 +14,8 @@ export function actionsAt(app: App, document: TextDocument, diagnostics: readonl
 		const found = liveActions(app, check, diagnostic.message) ?? [
 			{ title: t('Explain'), command: 'quorum.showCheck', args: [check] },
 		];
-		const ignoring = ignoringEdit(document, diagnostic.range.start.line, check);
+		const isReadOnly = document.uri.scheme === 'quorum';
+		const ignoring = isReadOnly ? undefined : ignoringEdit(document, diagnostic.range.start.line, check);
 		return [
 			...found
 				.filter(({ command }) => command !== 'quorum.ignoreFinding')
@@ -45,7 +46,7 @@ function checkOf({ code }: Diagnostic): string {
 }
 
 function liveActions(app: App, check: string, message: string): readonly FindingAction[] | undefined {
-	for (const run of app.session.all()) {
+	for (const run of app.clusters.runs()) {
 		const finding = findingsOf(run.report).find(each => each.check === check && message === liveMessageOf(run, each));
 		if (finding) {
 			return actionsOf(run, finding);
