@@ -67,12 +67,12 @@ export async function replaceRuns(
 ): Promise<void> {
 	for (let run = app.session.latest(key); run;) {
 		const placed = await place(run);
+		// If a diagnosis has ended in the meantime, that one is placed.
 		const latest = app.session.latest(key);
-		if (latest === run) {
+		if (latest === run && placed !== run) {
 			app.session.replace(placed);
-			break;
 		}
-		run = latest;
+		run = latest === run ? undefined : latest;
 	}
 	await app.clusters.placePollAgain(key, place);
 }

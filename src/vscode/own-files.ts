@@ -58,8 +58,10 @@ export function ownSetOf(run: PlacedRun, set: ManifestSet): ManifestSet {
 	return { files: set.files.flatMap(file => (mixed.has(file.source.path) ? partOf(file.source.path) : file)) };
 }
 
+/** Returns `run` itself if no finding has changed. */
 export function placedAgain(run: PlacedRun, set: ManifestSet): PlacedRun {
-	return { ...run, report: placeFindings(run.judged, ownSetOf(run, set)) };
+	const report = placeFindings(run.judged, ownSetOf(run, set));
+	return JSON.stringify(report) === JSON.stringify(run.report) ? run : { ...run, report };
 }
 
 function relevantIn({ files }: ManifestSet, report: Report): Set<string> {

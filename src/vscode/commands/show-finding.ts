@@ -29,7 +29,11 @@ export default async function showFinding(
 	}
 	const { run, finding } = found;
 	// The line of an object is known only when its current text is there.
-	await workspace.openTextDocument(finderOf(run)(finding).uri);
+	const document = finderOf(run)(finding).uri;
+	if (!finding.location) {
+		app.documents.refresh(document);
+	}
+	await workspace.openTextDocument(document);
 	const { uri, range } = finderOf(run)(finding);
 	return show(uri, range);
 }
