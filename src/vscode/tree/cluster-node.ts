@@ -59,7 +59,7 @@ export class ClusterNode implements ClusterRow {
 	}
 
 	reasonToOpen(): object | undefined {
-		return this.#saved ? this.#keys : this.#state.diagnosis?.judged;
+		return this.#saved ? this.#keys : this.#state.diagnosis?.collected;
 	}
 
 	get #state(): ClusterState {

@@ -41,6 +41,7 @@ export class ClusterTree extends Tree {
 		return Disposable.from(
 			view,
 			clusters.onDidChange(key => this.#changed(key)),
+			clusters.onDidRename(({ from, to }) => this.#open.has(from.key) && this.#expand(to.key)),
 			kubernetes.onDidChange(key => key !== undefined && this.#redraw(key)),
 			openKeys.onDidChange(() => this.#redraw()),
 			view.onDidExpandElement(({ element }) => this.#expanded(element)),

@@ -9,8 +9,11 @@ import { repairOfCause } from '../operations/finding-plans.ts';
 export class FindingGroupNode implements TreeNode {
 	readonly #group: FindingGroup;
 	readonly #grouping: Grouping;
+	/** Of a cluster whose state is not live. */
+	readonly #age: string;
 
-	constructor(group: FindingGroup, grouping: Grouping) {
+	constructor(group: FindingGroup, grouping: Grouping, age = '') {
+		this.#age = age;
 		this.#group = group;
 		this.#grouping = grouping;
 	}
@@ -28,7 +31,7 @@ export class FindingGroupNode implements TreeNode {
 		return treeItem({
 			id: `${this.#grouping}/${this.#group.id}`,
 			label: this.#group.label,
-			description: extentOf(this.#group),
+			description: [extentOf(this.#group), this.#age].filter(part => part !== '').join(', '),
 			...(cause && { tooltip: [cause.because, ...cause.evidence, `→ ${cause.action}`].join('\n\n') }),
 			icon: isCluster ? new ThemeIcon('server', icon.color) : icon,
 			contextValue: this.repair ? 'findings.fixable' : 'findings',

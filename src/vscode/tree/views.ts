@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { setContext } from '../context-keys.ts';
 import { registerMemberDocuments } from '../members/member-documents.ts';
+import { asOf } from '../time.ts';
 import { countsInWords } from '../words-of.ts';
 import { ClusterTree } from './cluster-tree.ts';
 import { dataDirectoryNode } from './data-directory-node.ts';
@@ -48,14 +49,20 @@ function registerDataDirectories({ dataDirectories }: App): Disposable {
 function registerFindings(app: App): Disposable {
 	const { clusters, findingsView } = app;
 	const roots = () => topGroups(clusters.runs(), findingsView.grouping, findingsView.filter);
+	const ageOf = (key: string) => {
+		const { isLive, at } = clusters.stateOf(key).health;
+		return isLive || at === undefined ? '' : asOf(at);
+	};
 	const tree = new Tree(
-		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping)),
+		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping, ageOf(group.id))),
 		[clusters.onDidChange, findingsView.onDidChange],
 	);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
 	const update = () => {
 		const found = foundIn(clusters.runs()).map(({ finding }) => finding);
-		const counts = countsInWords(found);
+		const [only, ...others] = clusters.runs();
+		const age = only && others.length === 0 ? ageOf(only.source.key) : '';
+		const counts = [countsInWords(found), age].filter(part => part !== '').join(', ');
 		const urgent = urgentFindings(clusters.runs());
 		view.badge =
 			urgent.length > 0 ? { value: urgent.length, tooltip: t('etcd: {0}', countsInWords(urgent)) } : undefined;
