@@ -5,7 +5,8 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
+import { planOf, pressInPlan } from './plan.ts';
+import { pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
 
 describe('A window with a backup in which objects were deleted', () => {
 	let dir: string;
@@ -51,6 +52,7 @@ describe('A window with a backup in which objects were deleted', () => {
 		await window.page.keyboard.press('Enter');
 		await rowOf(window, /shop\.db.*backup of .*17.*:43:59, read-only/s).waitFor({ timeout: 40_000 });
 		await widenSideBar(window, 600);
+		await window.page.locator('.pane-header', { hasText: 'Findings' }).click();
 		await open(/^Nodes/);
 		await rowOf(window, /cp3.*ready, control-plane/s).waitFor();
 	});
@@ -71,11 +73,11 @@ describe('A window with a backup in which objects were deleted', () => {
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: server.url }).click();
 		const dialog = (text: string) => window.page.locator('.monaco-dialog-box', { hasText: text });
 		await dialog('Restore to another cluster?').getByRole('button', { name: 'Use This Cluster' }).click();
-		const plan = dialog('Restore deleted objects on cluster');
+		const plan = planOf(window, 'Restore deleted objects on cluster');
 		assert.match(await plan.innerText(), /Left out \(controllers create it again\).*1 Namespace, 1 ServiceAccount/s);
 		await window.screenshot('backup-restore');
-		await plan.getByRole('button', { name: 'Execute' }).click();
-		await notification(window, 'Restore deleted objects: completed.');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, 'Restore deleted objects: completed').waitFor();
 		const { body } = await server.request('GET', '/apis/apps/v1/namespaces/shop-system/deployments/billing');
 		assert.equal(JSON.parse(body).spec.replicas, 2);
 	});

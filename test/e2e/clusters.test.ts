@@ -27,7 +27,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		];
 		writeFileSync(join(config, 'connections.json'), JSON.stringify(connections));
 		const kubeconfig = {
-			clusters: [{ name: 'edge', cluster: { server: 'https://127.0.0.1:1' } }],
+			clusters: [{ name: 'edge', cluster: { server: staging.member(0).clientUrl } }],
 			contexts: Array.from({ length: 2000 }, (_, at) => ({ name: `edge-${at}`, context: { cluster: 'edge' } })),
 		};
 		writeFileSync(join(dir, 'kubeconfig'), JSON.stringify(kubeconfig));
@@ -77,7 +77,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await rowOf(window, /^prod.*not connected/).waitFor();
 		await rowOf(window, /^edge-0/).waitFor();
 		const titles = await window.page.locator('.sidebar .pane-header .title').allTextContents();
-		assert.deepEqual(titles, ['Clusters', 'Data Directories']);
+		assert.deepEqual(titles, ['Clusters', 'Findings', 'Data Directories']);
 		assert.equal(await statusCalls(prod), before);
 	});
 
@@ -115,7 +115,9 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await rowOf(window, /^Diagnose etcd/).click();
 		await rowOf(window, /^Checks\d+ passed/).waitFor({ timeout: 60_000 });
 		await choose(/^staging/, 'Diagnose etcd');
-		const findings = window.page.locator('.pane', { has: window.page.getByLabel('Findings Section') });
+		const findings = window.page.locator('.pane', {
+			has: window.page.locator('.pane-header', { hasText: 'Findings' }),
+		});
 		for (const name of [/^prod\d/, /^staging\d/]) {
 			await findings.locator('[aria-level="1"]', { hasText: name }).waitFor({ timeout: 60_000 });
 		}
@@ -125,7 +127,10 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 			await window.page.locator('.sidebar .pane').first().boundingBox(),
 			await findings.boundingBox(),
 		];
-		assert.ok(above && below && above.height > below.height, `${above?.height} and ${below?.height}`);
+		assert.ok(
+			above && below && above.height > below.height && below.height > 200,
+			`${above?.height} and ${below?.height}`,
+		);
 	});
 
 	it('does not ask a collapsed cluster', async () => {
@@ -162,6 +167,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await Promise.all([leader, (leader + 1) % 3].map(index => prod.member(index).kill()));
 		await icon(/^prod.*no quorum/, 'error').waitFor();
 		await icon(new RegExp(`^cp-${leader + 1}no response`), 'error').waitFor();
+		await rowOf(window, /^prod\d+ errors/).waitFor();
 		await window.screenshot('clusters-no-quorum');
 		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);
 	});

@@ -5,7 +5,8 @@ import { writeDemoWorkspace } from '../../scripts/demo/workspace.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, startWindow } from './workbench.ts';
+import { planOf } from './plan.ts';
+import { startWindow } from './workbench.ts';
 
 /** Each interaction is one command, choice or key chord. */
 describe('A window that is used by keyboard only', function () {
@@ -61,9 +62,9 @@ describe('A window that is used by keyboard only', function () {
 		await page.keyboard.press('Control+.');
 		await page.locator('.action-widget .monaco-list-row', { hasText: 'Promote to Voter' }).waitFor();
 		await page.keyboard.press('Enter');
-		await page.locator('.monaco-dialog-box', { hasText: 'cp-2' }).waitFor({ timeout: 60_000 });
+		await planOf(window, 'cp-2').locator('a:focus', { hasText: 'Run Plan' }).waitFor({ timeout: 60_000 });
 		await page.keyboard.press('Enter');
-		await notification(window, /completed/);
+		await planOf(window, /completed/).waitFor();
 		assert.doesNotMatch(await cluster.etcdctl(['member', 'list']), /, true$/m);
 	});
 });

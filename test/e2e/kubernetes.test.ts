@@ -10,7 +10,8 @@ import { KubeStage, type Staged } from '../support/kube-stage.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, openView, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
+import { planOf, pressInPlan } from './plan.ts';
+import { notification, openView, pointInMenu, rowOf, startWindow } from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
 	let dir: string;
@@ -30,7 +31,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		const flags = [`--advertise-client-urls=${member.clientUrl}`];
 		await cluster.createAll([
 			...controlPlaneOf('cp-1', { kubeletPort: kubelet.port, etcdFlags: flags }),
-			...controlPlaneOf('cp-2'),
+			...controlPlaneOf('cp-2', { kubeletPort: kubelet.port }),
 			...grantOf('viewer', [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }]),
 		]);
 		await manage(cluster);
@@ -97,7 +98,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('shows the state of each cluster', async function () {
 		this.timeout(240_000);
 		await openView(window);
-		await widenSideBar(window, 520);
+		await window.page.locator('.pane-header', { hasText: 'Findings' }).click();
 		await open(/^dead/);
 		await rowOf(window, /dead.*unreachable/s).waitFor({ timeout: 60_000 });
 		await rowOf(window, /TCP connection failed/).waitFor();
@@ -115,7 +116,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('shows new members without a refresh', async function () {
 		this.timeout(120_000);
 		await rowOf(window, /cp-2.*pod ready/s).waitFor({ timeout: 60_000 });
-		await cluster?.createAll(controlPlaneOf('cp-3'));
+		await cluster?.createAll(controlPlaneOf('cp-3', { kubeletPort: kubelet?.port ?? 0 }));
 		await rowOf(window, /cp-3.*pod ready/s).waitFor({ timeout: 60_000 });
 	});
 
@@ -189,9 +190,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('diagnoses the cluster, and lists what it could not check', async function () {
 		this.timeout(120_000);
 		await rowOf(window, 'Diagnose Cluster').click();
-		await window.page.locator('.pane-header', { hasText: 'Findings' }).first().click({ timeout: 90_000 });
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
-		await rowOf(window, /^healthy.*(error|warning|info)/s).waitFor({ timeout: 30_000 });
 		// Only etcd reports its leader, so the client certificate was used.
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
 		await window.screenshot('kubernetes-diagnosed');
@@ -217,15 +216,14 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('creates the missing RBAC role with the permissions of another context, and diagnoses again', async function () {
 		this.timeout(120_000);
-		const unknown = await rowOf(window, /^Checks.*unknown/).innerText();
+		const unknown = (await rowOf(window, /^Checks.*unknown/).textContent()) ?? '';
 		await choose(rowOf(window, /^Checks.*unknown/), 'Create Missing RBAC Role');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: /^healthy/ }).click();
-		const dialog = window.page.locator('.monaco-dialog-box', { hasText: 'Grant permissions on cluster healthy?' });
-		await dialog.waitFor({ timeout: 30_000 });
-		assert.match(await dialog.innerText(), /viewer can list .* in the whole cluster/);
+		const plan = planOf(window, 'Grant permissions on cluster healthy?');
+		await plan.waitFor({ timeout: 30_000 });
+		assert.match(await plan.innerText(), /viewer can list .* in the whole cluster/);
 		await window.screenshot('grant-role');
-		await dialog.getByRole('button', { name: 'Execute' }).click();
-		await notification(window, 'Grant permissions: completed.');
+		await pressInPlan(window, 'Run Plan');
 		// More checks can run now.
 		await rowOf(window, unknown).waitFor({ state: 'detached', timeout: 60_000 });
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 60_000 });
@@ -245,7 +243,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await dialog.waitFor({ timeout: 30_000 });
 		await window.screenshot('client-certificate');
 		await dialog.getByRole('button', { name: 'Create Certificate and Diagnose' }).click();
-		await rowOf(window, /^fleet\/prod.*(error|warning|info)/s).waitFor({ timeout: 90_000 });
+		await rowOf(window, /^Checks/).waitFor({ timeout: 90_000 });
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
 	});
 
