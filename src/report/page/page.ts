@@ -68,7 +68,7 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
 		${headerOf(live.health, about, notes, links)}
 		<div>${live.parts.map(part => html`<div>${part}</div>`)}</div>
-		${run && mainOf(run, links, live.isDiagnosed)}
+		${run ? mainOf(run, links, live.isDiagnosed) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
 	</div>`;
 }
 
