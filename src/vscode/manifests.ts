@@ -1,8 +1,8 @@
-import { Uri, type CancellationToken } from 'vscode';
+import { Uri, type CancellationToken, type Memento } from 'vscode';
 import type { Run, SelectSpecs } from '../app/diagnose.ts';
 import type { SortedFiles } from '../config/belonging/sort-files.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
-import type { App } from './app.ts';
+import type { Connections } from './connection/connections.ts';
 import { readFileAnswers } from './file-answers.ts';
 import {
 	findManifestFiles,
@@ -29,8 +29,18 @@ export interface Manifests {
 	place(run: Run, source: Source): Promise<PlacedRun>;
 }
 
+/** The parts of `App` that say which files are a cluster's. */
+export interface FileSources {
+	readonly connections: Connections;
+	readonly workspaceState: Memento;
+}
+
+interface WithState extends FileSources {
+	readonly clusters: { stateOf(key: string): { readonly facts: Partial<Facts> } };
+}
+
 /** The files that may belong to a cluster, with what the user has said about them. */
-export async function openManifests(app: App, key: string, token?: CancellationToken): Promise<Manifests> {
+export async function openManifests(app: FileSources, key: string, token?: CancellationToken): Promise<Manifests> {
 	const saved = await app.connections.find(key);
 	const files = await (saved ? findManifestFiles(saved, token) : findWorkspaceManifests(token));
 	const answers = readFileAnswers(app.workspaceState, key);
@@ -83,14 +93,14 @@ export async function placeAgain(run: SessionRun, files?: readonly WorkspaceFile
 }
 
 /** What is known of a cluster without connecting: its last state and diagnosis, or else the endpoints of its connection. */
-export async function knownFactsOf(app: App, key: string): Promise<Partial<Facts>> {
+export async function knownFactsOf(app: WithState, key: string): Promise<Partial<Facts>> {
 	const saved = await app.connections.find(key);
 	const endpoints = (saved?.connection.endpoints ?? []).map(url => ({ url, source: 'given' as const }));
 	return { endpoints, ...app.clusters.stateOf(key).facts };
 }
 
 /** The files that belong to a cluster. */
-export async function findOwnFiles(app: App, key: string): Promise<WorkspaceFile[]> {
+export async function findOwnFiles(app: WithState, key: string): Promise<WorkspaceFile[]> {
 	const manifests = await openManifests(app, key);
 	const own = new Set(manifests.sort(await knownFactsOf(app, key)).own.files.map(({ source }) => source.path));
 	return manifests.files.filter(({ path }) => own.has(path));

@@ -1,12 +1,11 @@
 import type { Run } from '../../app/diagnose.ts';
 import { findingsOf } from '../../engine/diagnose.ts';
-import type { App } from '../app.ts';
-import { openManifests, parseManifests } from '../manifests.ts';
+import { openManifests, parseManifests, type FileSources } from '../manifests.ts';
 import type { SessionRun } from '../session.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
 
 /** Puts the findings of a poll or of a stored run on the files of its cluster. */
-export async function placeRun(app: App, cluster: Cluster, run: Run): Promise<SessionRun> {
+export async function placeRun(app: FileSources, cluster: Cluster, run: Run): Promise<SessionRun> {
 	const manifests = findingsOf(run.report).length === 0 ? parseManifests([]) : openManifests(app, cluster.key);
 	return (await manifests).place(run, sourceOf(cluster));
 }
