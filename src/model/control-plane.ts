@@ -28,6 +28,6 @@ export interface ControlPlaneNode {
 
 export interface ComponentState extends PartState {
 	readonly component: 'etcd' | 'kube-apiserver' | 'kube-controller-manager' | 'kube-scheduler';
-	/** Set for etcd. */
-	readonly member: { readonly memberName: string; readonly clientUrl: string } | undefined;
+	/** Set for etcd; `name` is that of the pod. */
+	readonly member: { readonly name: string; readonly memberName: string; readonly clientUrl: string } | undefined;
 }

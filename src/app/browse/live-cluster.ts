@@ -106,6 +106,8 @@ export class LiveCluster implements ShownCluster {
 	#connecting: Promise<ClusterState> | undefined;
 	/** Why the API server did not respond to the last attempt. Its client is open. */
 	#silence: string | undefined;
+	/** A failure that a poll has reported, and that the next one tries again. */
+	#passing: ClusterState | undefined;
 
 	constructor(key: string, source: LiveSource, host: LiveHost) {
 		this.key = key;
@@ -246,11 +248,11 @@ export class LiveCluster implements ShownCluster {
 
 	/**
 	 * `pollCluster`, which also connects. Without `apiServerHealth` while it is still connecting. Throws `ExpectedError` if the
-	 * user must act, such as to sign in: only `connect` tries that again.
+	 * API server refuses. Only `connect` signs in again.
 	 */
 	async poll(options: PollOptions, signal: AbortSignal): Promise<Partial<Facts>> {
 		const started = performance.now();
-		if (this.#state.kind === 'closed') {
+		if (this.#state.kind === 'closed' || this.#state === this.#passing) {
 			void this.connect();
 		}
 		if (this.#state.kind === 'connecting' && this.#connecting) {
@@ -258,6 +260,8 @@ export class LiveCluster implements ShownCluster {
 		}
 		const [cluster, state, silence] = [this.#cluster, this.#state, this.#silence];
 		if ('reason' in state && silence === undefined) {
+			// An API server that has just started fails requests, and denies them until it knows its roles.
+			this.#passing = state.kind === 'needs-sign-in' ? undefined : state;
 			throw new ExpectedError(state.reason);
 		}
 		// With less than the whole time, a slow API server would look like a dead one.

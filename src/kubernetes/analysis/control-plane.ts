@@ -59,7 +59,9 @@ function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
 			.filter(each => each.node === name)
 			.map(({ component, pod }) => {
 				const [etcd] = etcdPodsIn([pod]);
-				const state = (etcd && memberState(etcd, facts)) ?? (isReported ? podState(pod) : notKnown());
+				const [asked, listed] = [etcd && memberState(etcd, facts), isReported ? podState(pod) : notKnown()];
+				// The reply of a member can be older than the state of its pod.
+				const state = asked?.level === 'healthy' && listed.level === 'error' ? listed : (asked ?? listed);
 				return { component, member: etcd, ...state };
 			});
 		return { name, state: node && (isStale(facts) ? notKnown() : nodeState(node)), components };

@@ -61,6 +61,13 @@ describe('The drawing of a control plane', () => {
 		assert.match(drawn({ ...stacked, health }), /m0 ready ✕ etcd no response.* m1 ready ✓ etcd pod ready/);
 	});
 
+	it('shows a crashing pod, although its member responded earlier', () => {
+		const health = urls.map(endpoint => ({ endpoint, answer: { health: { ok: true, reason: '' } } }));
+		const crashed = pods.map(pod => (pod.metadata.name === 'etcd-m1' ? { ...pod, status: {} } : pod));
+		const text = drawn({ ...stacked, health, pods: listingOf(...crashed) });
+		assert.match(text, /m0 ready ✓ etcd responds.* m1 ready ✕ etcd pod not ready/);
+	});
+
 	it('says where an etcd without pods is', () => {
 		assert.match(drawn(external), /✓ etcd responds to the API server External etcd: https:\/\/10\.0\.0\.9:2379 /);
 		assert.match(
