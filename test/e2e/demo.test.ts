@@ -7,6 +7,7 @@ import { endChild, start } from '../../scripts/setup/exec.mjs';
 import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { buttonOfPlan, planOf } from './plan.ts';
 import { rowOf, webviewOf } from './workbench.ts';
 
 const MiB = 1024 * 1024;
@@ -60,6 +61,8 @@ describe('The demo of `npm start`', function () {
 		removeTempDir(dir);
 	});
 
+	const mainButton = () => webviewOf(window).locator('header a.main');
+
 	async function fetchDatabaseSize(member: string): Promise<number> {
 		const url = new RegExp(`${member} (http://[\\d.:]+)`).exec(printed)?.[1];
 		const status = await fetch(`${url}/v3/maintenance/status`, { method: 'POST', body: '{}' });
@@ -73,9 +76,9 @@ describe('The demo of `npm start`', function () {
 	}
 
 	it('opens on the page of the diagnosed cluster, beside Clusters', async () => {
-		await webviewOf(window).getByRole('link', { name: 'Free Space…' }).first().waitFor({ timeout: 90_000 });
+		await mainButton().filter({ hasText: 'Free Space…' }).waitFor({ timeout: 90_000 });
 		await window.page.locator('.pane-header', { hasText: 'Clusters' }).waitFor();
-		await rowOf(window, 'demo').waitFor();
+		await rowOf(window, /^cp-3/).waitFor();
 		await window.screenshot('demo-diagnosed');
 	});
 
@@ -95,13 +98,13 @@ describe('The demo of `npm start`', function () {
 	it('is repaired by its main button', async () => {
 		const page = webviewOf(window);
 		assert.ok((await fetchDatabaseSize('cp-3')) > 256 * MiB);
-		await page.getByRole('link', { name: 'Free Space…' }).first().click();
-		const run = page.getByRole('link', { name: 'Run Plan' });
-		await run.waitFor();
+		await mainButton().click();
+		const run = await buttonOfPlan(window, 'Run Plan');
 		await window.screenshot('demo-plan');
 		await run.click();
-		await page.locator('section.plan', { hasText: /Freed \d+ MiB/ }).waitFor({ timeout: 90_000 });
-		await page.getByText('Database size is close to its quota').first().waitFor({ state: 'detached' });
+		await planOf(window, /Freed [\d.]+ MiB/).waitFor({ timeout: 90_000 });
+		await page.locator('h1').filter({ hasNotText: 'quota' }).waitFor();
+		await rowOf(window, 'Database size is close to its quota').waitFor({ state: 'detached' });
 		await window.screenshot('demo-repaired');
 		assert.ok((await fetchDatabaseSize('cp-3')) < 128 * MiB);
 	});

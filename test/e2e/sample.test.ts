@@ -5,7 +5,7 @@ import { root } from '../../scripts/setup/paths.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { notification, openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 const password = 'correct-horse-7c1';
 
@@ -52,6 +52,11 @@ describe('A window of a new user', () => {
 		removeTempDir(dir);
 	});
 
+	const waitForDiagnosis = () =>
+		webviewOf(window)
+			.locator('header', { hasText: /\d+ passed/ })
+			.waitFor();
+
 	it('has `quorum` in the first terminal, although nothing else has activated the extension', async () => {
 		await window.runCommand('Terminal: Create New Terminal');
 		await window.page.locator('.terminal .xterm-rows', { hasText: /found \d+\.\d+/ }).waitFor();
@@ -61,7 +66,7 @@ describe('A window of a new user', () => {
 	it('shows a welcome text', async () => {
 		await openView(window);
 		const { page } = window;
-		await page.locator('.welcome-view-content', { hasText: 'Add a connection to diagnose an etcd cluster' }).waitFor();
+		await page.locator('.welcome-view-content', { hasText: /add (a|an etcd) connection/i }).waitFor();
 		await page.locator('.sidebar .monaco-button', { hasText: 'Add Connection' }).waitFor();
 		await window.screenshot('welcome');
 	});
@@ -99,6 +104,7 @@ describe('A window of a new user', () => {
 		await report.locator('.diagram').getByText('cp-4', { exact: true }).waitFor({ timeout: 20_000 });
 		await rowOf(window, 'sample').waitFor();
 		await window.screenshot('sample');
+		await window.runCommand('View: Close All Editors');
 	});
 
 	it('adds a connection with one question, and asks for the password because etcd requires one', async () => {
@@ -118,21 +124,21 @@ describe('A window of a new user', () => {
 		await asks('Password');
 		await type(password);
 		await rowOf(window, '127.0.0.1').waitFor();
-		await notification(window, /127\.0\.0\.1: /);
-		await window.runCommand('Notifications: Clear All Notifications');
+		await waitForDiagnosis();
+		await window.runCommand('View: Close All Editors');
+		await page.locator('iframe.webview').first().waitFor({ state: 'hidden' });
 	});
 
 	it('uses the saved password, and writes it to no file', async () => {
 		await rowOf(window, '127.0.0.1').click();
 		await window.runCommand('Quorum: Diagnose etcd');
-		await notification(window, /127\.0\.0\.1: /);
+		await waitForDiagnosis();
 		await rowOf(window, /^.*m0.*leader/).waitFor();
 		await window.screenshot('guarded');
 		const connections = readFileSync(join(dir, 'config', 'quorum', 'connections.json'), 'utf8');
 		assert.match(connections, /"user": "root"/);
 		assert.deepEqual(filesWith(dir, password), []);
 		assert.ok(filesWith(dir, '"127.0.0.1"').length > 0, 'the search finds other text');
-		await window.runCommand('Notifications: Clear All Notifications');
 	});
 
 	it('removes the connection and its report after confirmation', async () => {

@@ -9,7 +9,7 @@ import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startVsCodeServer, type VsCodeServer } from '../support/vscode-server.ts';
-import { notification, openView, rowOf } from '../e2e/workbench.ts';
+import { openView, rowOf, webviewOf } from '../e2e/workbench.ts';
 
 /** The entry point and all files that it imports statically, directly or indirectly. */
 function startup(file: string, seen = new Set<string>()): Set<string> {
@@ -155,7 +155,9 @@ describe('The package', () => {
 		await openView(window);
 		await rowOf(window, 'three').waitFor();
 		await window.runCommand('Quorum: Diagnose etcd');
-		await notification(window, /three: /);
+		await webviewOf(window)
+			.locator('header', { hasText: /\d+ passed/ })
+			.waitFor();
 		await rowOf(window, 'Member is not reachable').waitFor();
 		assert.match(await rowOf(window, /^m0/).innerText(), /leader|follower/);
 		await window.screenshot('installed');
