@@ -15,7 +15,7 @@ const { name, version } = JSON.parse(await readFile('package.json', 'utf8')) as 
 const packagePath = `${name}-${version}.vsix`;
 
 await buildForProduction();
-await writeVsix(packagePath);
+await writeVsix(packagePath, 'release');
 const { size } = await stat(packagePath);
 if (size > maxBytes) {
 	throw new Error(`${packagePath} has ${size} bytes; ${maxBytes} are allowed.`);

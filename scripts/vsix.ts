@@ -16,10 +16,14 @@ function listShippedFiles(): string[] {
 		.sort();
 }
 
+/** A `local` package never leaves this machine. It skips the scan for secrets, which takes most of the time. */
+type Use = 'release' | 'local';
+
 /** Packs the extension in a folder as it is. */
-export async function packFolder(folder: string, packagePath: string): Promise<void> {
+export async function packFolder(folder: string, packagePath: string, use: Use): Promise<void> {
 	const vsce = join(root, 'node_modules', '@vscode', 'vsce', 'vsce');
 	const flags = ['--no-dependencies', '--allow-missing-repository', '--no-rewrite-relative-links', '--skip-license'];
+	if (use === 'local') flags.push('--allow-package-all-secrets', '--allow-package-env-file');
 	await run(process.execPath, [vsce, 'package', ...flags, '--out', resolve(packagePath)], { cwd: folder });
 }
 
@@ -27,7 +31,7 @@ export async function packFolder(folder: string, packagePath: string): Promise<v
  * Packs the bundles in `dist`. On the details page, VS Code removes each link and picture that is not on the web, so the
  * package has a README of its own, and a changelog without links to the manual.
  */
-export async function writeVsix(packagePath: string): Promise<void> {
+export async function writeVsix(packagePath: string, use: Use): Promise<void> {
 	const folder = mkdtempSync(join(tmpdir(), 'quorum-vsix-'));
 	try {
 		for (const file of [...listShippedFiles(), join(root, '.vscodeignore')]) {
@@ -36,7 +40,7 @@ export async function writeVsix(packagePath: string): Promise<void> {
 		renameSync(join(folder, 'media', 'details.md'), join(folder, 'README.md'));
 		const changelog = join(folder, 'CHANGELOG.md');
 		writeFileSync(changelog, readFileSync(changelog, 'utf8').replace(/\[([^[\]]+)\]\((?!https:)[^)\s]+\)/g, '$1'));
-		await packFolder(folder, packagePath);
+		await packFolder(folder, packagePath, use);
 	} finally {
 		rmSync(folder, { recursive: true, force: true });
 	}
@@ -54,7 +58,7 @@ export async function installVsix(
 	for (const file of listShippedFiles()) hash.update(`${file}\0`).update(readFileSync(file));
 	const kept = join(root, 'out', 'installed', hash.digest('hex').slice(0, 16));
 	await publish(kept, async draft => {
-		await writeVsix(join(draft, 'quorum.vsix'));
+		await writeVsix(join(draft, 'quorum.vsix'), 'local');
 		await install(join(draft, 'quorum.vsix'), join(draft, 'extensions'));
 	});
 	cpSync(join(kept, 'extensions'), extensionsDir, { recursive: true });

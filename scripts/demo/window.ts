@@ -29,7 +29,7 @@ export async function prepareWindow(dir: string, workspace: string, cluster: Clu
 			? { APPDATA: config, LOCALAPPDATA: state }
 			: { XDG_CONFIG_HOME: config, XDG_STATE_HOME: state };
 	const opener = join(dir, 'opener.vsix');
-	await packFolder(join(import.meta.dirname, 'opener'), opener);
+	await packFolder(join(import.meta.dirname, 'opener'), opener, 'local');
 	return { dir, workspace, env: { ...folders, KUBECONFIG: kubeconfig }, opener };
 }
 
