@@ -67,7 +67,7 @@ function entriesOf(run: SessionRun, { finderOf, statusLocation }: typeof import(
 		if (finding.subject.kind === 'member') {
 			const { name, endpoint } = finding.subject;
 			const where = statusLocation(run, statusDocumentOf(run).lineOf(finding.subject));
-			const message = t('Status of member {0} at that time', name ? `${name} (${endpoint})` : endpoint);
+			const message = t('Status of member {0}', name ? `${name} (${endpoint})` : endpoint);
 			diagnostic.relatedInformation = [new DiagnosticRelatedInformation(where, message)];
 		}
 		return { uri, diagnostic };

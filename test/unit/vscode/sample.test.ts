@@ -3,26 +3,35 @@ import { globSync, readFileSync } from 'node:fs';
 import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
-import { findingsIn, parseManifests } from '../../../src/vscode/manifests.ts';
-import type { Source } from '../../../src/vscode/session.ts';
+import { parseFiles, specsOf, type SourceFile } from '../../../src/config/parse/index.ts';
+import { placedAgain, placedIn } from '../../../src/vscode/own-files.ts';
+import type { SessionRun, Source } from '../../../src/vscode/session.ts';
 
 const source: Source = { key: 'sample', name: 'sample', kind: 'recording', skipVerify: false };
 
-async function openSample() {
+function openSample() {
 	const files = globSync('media/sample/*.yaml').map(path => ({
 		path,
 		uri: `file:///${path}`,
 		text: readFileSync(path, 'utf8'),
+		isOwn: true,
 	}));
-	const manifests = await parseManifests(files);
+	const set = parseFiles(files);
 	const recording = readFileSync('media/sample/recording.json', 'utf8');
-	const run = replay(recording, { settings: defaultSettings, only: [] }, manifests.specs);
-	return { files, run: await manifests.place(run, source) };
+	const run = replay(recording, { settings: defaultSettings, only: [] }, specsOf(set));
+	return {
+		files,
+		run: placedIn({ ...run, judged: run.report, source, files: new Map(), titles: new Map() }, set, files),
+	};
+}
+
+function findingsIn(files: readonly SourceFile[], run: SessionRun) {
+	return findingsOf(placedAgain(run, parseFiles(files)).report);
 }
 
 describe('The bundled sample', () => {
-	it('has problems on the lines of its manifests', async () => {
-		const { run } = await openSample();
+	it('has problems on the lines of its manifests', () => {
+		const { run } = openSample();
 		const findings = findingsOf(run.report);
 		const ids = findings.map(({ check }) => check);
 		for (const id of ['etcd/learner-not-promoted', 'etcd/quota-near-limit', 'etcd/database-fragmented']) {
@@ -42,27 +51,27 @@ describe('The bundled sample', () => {
 describe('Findings in an edited file', () => {
 	const id = 'etcd/quota-near-limit';
 
-	it('move with their flag', async () => {
-		const { files, run } = await openSample();
+	it('move with their flag', () => {
+		const { files, run } = openSample();
 		const before = findingsOf(run.report).find(({ check }) => check === id)?.location;
 		const edited = files.map(file => ({ ...file, text: `# one\n# two\n${file.text}` }));
-		const after = (await findingsIn(edited, run)).find(({ check }) => check === id)?.location;
+		const after = findingsIn(edited, run).find(({ check }) => check === id)?.location;
 		assert.deepEqual(after, before && { ...before, line: before.line + 2, endLine: before.endLine + 2 });
 	});
 
-	it('are removed by a suppression comment and return without it', async () => {
-		const { files, run } = await openSample();
+	it('are removed by a suppression comment and return without it', () => {
+		const { files, run } = openSample();
 		const file = findingsOf(run.report).find(({ check }) => check === id)?.location?.file;
 		const edited = files.map(each =>
 			each.path === file ? { ...each, text: `# quorum-ignore-file: ${id}\n${each.text}` } : each,
 		);
-		assert.ok(!(await findingsIn(edited, run)).some(({ check }) => check === id));
-		assert.ok((await findingsIn(files, run)).some(({ check }) => check === id));
+		assert.ok(!findingsIn(edited, run).some(({ check }) => check === id));
+		assert.ok(findingsIn(files, run).some(({ check }) => check === id));
 	});
 
-	it('are still reported if their file was deleted', async () => {
-		const { run } = await openSample();
-		const found = (await findingsIn([], run)).find(({ check }) => check === id);
+	it('are still reported if their file was deleted', () => {
+		const { run } = openSample();
+		const found = findingsIn([], run).find(({ check }) => check === id);
 		assert.ok(found);
 		assert.equal(found.location, undefined);
 	});
