@@ -148,7 +148,7 @@ describe('The editor with a kubeadm file', () => {
 	it('offers a diagnosis if a connection belongs to the cluster of the file', async () => {
 		const lensesOf = async (endpoint: string) => {
 			const pod = ['apiVersion: v1', 'kind: Pod', 'spec:', '  containers:', '  - command:', '    - etcd'];
-			const content = [...pod, '    - --name=x', `    - --listen-client-urls=${endpoint}`, ''].join('\n');
+			const content = [...pod, '    - --name=m0', `    - --listen-client-urls=${endpoint}`, ''].join('\n');
 			const manifest = await workspace.openTextDocument({ language: 'yaml', content });
 			return commands.executeCommand<CodeLens[]>('vscode.executeCodeLensProvider', manifest.uri, 10);
 		};
