@@ -47,5 +47,8 @@ export function etcdOfferOf(facts: Partial<Facts>, { route, etcd, etcdUrls = [] 
 	if (route === 'metrics' || (route === 'exec' && etcd)) {
 		return { text, action: 'allow', urls };
 	}
-	return { text, action: etcd ? undefined : 'certificates', urls };
+	if (etcd) {
+		return { text, action: undefined, urls };
+	}
+	return { text: `${text} ${t('Some checks also need a client certificate.')}`, action: 'certificates', urls };
 }

@@ -37,7 +37,7 @@ export function missingRoute(wanted: EtcdRoute): string {
 
 export function routeInWords(route: EtcdRoute): string {
 	return {
-		api: t('through the API server'),
+		api: t('only what the API server reports'),
 		metrics: t('metrics through port-forwards'),
 		exec: t('read-only etcdctl commands in its pods'),
 		direct: t('port-forwards with a client certificate'),
@@ -65,7 +65,7 @@ export function notesOn({ used, steps }: EtcdAccess): string[] {
 	const denied = steps.filter(({ outcome }) => outcome === 'denied');
 	const noted = steps.filter(({ outcome, reason }) => outcome === 'used' && reason !== '');
 	return [
-		...(used === undefined || used === 'api' ? [] : [t('Access to etcd: {0}.', routeInWords(used))]),
+		...(used === undefined ? [] : [t('Access to etcd: {0}.', routeInWords(used))]),
 		...noted.map(({ reason }) => reason),
 		...denied.map(({ route, reason }) => t('Access to etcd was denied: {0}. {1}', routeInWords(route), reason)),
 	];

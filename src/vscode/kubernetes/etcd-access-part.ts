@@ -41,7 +41,7 @@ export function etcdAccessPart(
 	}
 	return (
 		offer &&
-		html`<section class="card info">
+		html`<section class="card info" aria-label="${t('Access to etcd')}">
 			<p>${offer.text} ${urls.map(url => html`<code>${url}</code> `)}</p>
 			${actions(links)}
 		</section>`
