@@ -130,7 +130,7 @@ const fields: Readonly<Record<TextField, Field>> = {
 	paths: {
 		text: ({ connection }) => ({
 			prompt: t(
-				'Workspace files or folders that configure this cluster, separated by commas. Leave empty to search all YAML files.',
+				'Workspace files or folders that configure this cluster, separated by commas. Leave empty to use the files that match it.',
 			),
 			placeholder: 'clusters/prod, etcd.yaml',
 			value: connection.paths?.join(', ') ?? '',
