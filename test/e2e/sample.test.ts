@@ -119,9 +119,9 @@ describe('A window of a new user', () => {
 		await type('nonsense://');
 		await asks('is not a valid endpoint');
 		await type(`etcdctl --endpoints=${cluster?.endpoints.join(',')} endpoint status`);
-		await asks(/^User|User \(/);
+		await asks('User name in etcd');
 		await type('root');
-		await asks('Password');
+		await asks('Password. It is');
 		await type(password);
 		await rowOf(window, '127.0.0.1').waitFor();
 		await waitForDiagnosis();
