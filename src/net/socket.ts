@@ -153,7 +153,7 @@ export function silenceOfTls(error: unknown, access: Access): ProbeError {
 		return new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'));
 	}
 	if (/socket disconnected before secure/.test(text)) {
-		return new ProbeError(
+		return new ClosedHandshakeError(
 			'tls',
 			t(
 				'The server closed the connection during the TLS handshake. Either it is a load balancer without a working server behind it, or it serves plain HTTP on this port.',
@@ -211,3 +211,6 @@ function once(socket: Duplex, event: string): Promise<void> {
 		);
 	});
 }
+
+/** The server closed the connection before it showed a certificate. */
+export class ClosedHandshakeError extends ProbeError {}
