@@ -8,6 +8,7 @@ import { clusterApiObjectOf } from '../support/cluster-api-objects.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { KubeStage, type Staged } from '../support/kube-stage.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
+import { freePort } from '../support/ports.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
@@ -40,7 +41,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 			healthy,
 			cluster.kubeconfig({ name: 'viewer', user: 'viewer' }),
 			cluster.kubeconfig({ name: 'denied', user: 'nobody' }),
-			cluster.kubeconfig({ name: 'dead', server: 'https://127.0.0.1:1' }),
+			cluster.kubeconfig({ name: 'dead', server: `https://127.0.0.1:${await freePort()}` }),
 			cluster.kubeconfig({ name: 'signed-out', token: 'wrong' }),
 		];
 		const workspace = join(dir, 'work');
