@@ -7,6 +7,7 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
+import { until } from '../support/operations.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
@@ -75,8 +76,14 @@ describe('A window with locked and unlocked connections', function () {
 	async function fragment(etcd: Cluster): Promise<void> {
 		await etcd.fill({ bytes: 12 * MiB, keys: 1, valueBytes: 256 * 1024 });
 		await etcd.etcdctl(['compact', '--physical', await etcd.revision()]);
-		// etcd counts the free pages at the next commit.
-		await etcd.fill({ bytes: 1024, keys: 1, valueBytes: 256 });
+		// Each member counts its free pages at a commit after its own compaction.
+		const isCounted = async () => {
+			await etcd.etcdctl(['put', 'commit', 'now']);
+			const status = await etcd.etcdctl(['endpoint', 'status', '--cluster'], { json: true });
+			const all = JSON.parse(status) as { Status: { dbSize: number; dbSizeInUse: number } }[];
+			return all.every(({ Status }) => Status.dbSize > 12 * MiB && Status.dbSizeInUse < 2 * MiB);
+		};
+		await until(isCounted, 'the free pages');
 	}
 
 	after(async () => {
@@ -93,12 +100,6 @@ describe('A window with locked and unlocked connections', function () {
 			.filter(name => name.endsWith('.json'))
 			.map(name => (JSON.parse(readFileSync(join(state, 'catalogue', name), 'utf8')) as { cluster: string }).cluster);
 
-	async function until(what: string, holds: () => boolean): Promise<void> {
-		for (const deadline = Date.now() + 60_000; !holds(); await new Promise(resolve => setTimeout(resolve, 100))) {
-			assert.ok(Date.now() < deadline, `Timed out waiting for ${what}; catalogue: ${catalogued().join(', ')}`);
-		}
-	}
-
 	async function choose(command: string, connection: string): Promise<void> {
 		await window.runCommand(command);
 		const rows = window.page.locator('.quick-input-list .monaco-list-row');
@@ -107,7 +108,7 @@ describe('A window with locked and unlocked connections', function () {
 
 	it('saves scheduled snapshots without approval, and reports a missing connection once', async () => {
 		await openView(window);
-		await until('the scheduled snapshot', () => catalogued().includes('nightly'));
+		await until(async () => catalogued().includes('nightly'), 'the scheduled snapshot');
 		assert.equal(namesIn(join('snapshots', 'nightly', 'scheduled')).length, 1);
 		await notification(window, 'Could not save the scheduled snapshot of gone');
 		await window.runCommand('Notifications: Clear All Notifications');
@@ -144,6 +145,7 @@ describe('A window with locked and unlocked connections', function () {
 		await planDefragmentation('locked');
 		const unlock = await buttonOfPlan(window, 'Unlock for Operations');
 		await window.screenshot('plan-unlock');
+		await assertAccessible(window);
 		await unlock.dblclick({ delay: 150 });
 		await buttonOfPlan(window, 'Run Plan');
 		assert.equal(own().find(({ name }) => name === 'locked')?.access, 'operations');
@@ -222,6 +224,5 @@ describe('A window with locked and unlocked connections', function () {
 		await pressInPlan(window, 'Run Plan');
 		await planOf(window, /Defragment cp-1: completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
 		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
-		await assertAccessible(window);
 	});
 });
