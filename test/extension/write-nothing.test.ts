@@ -31,8 +31,6 @@ describe('With a locked connection,', function () {
 		restorePages = watchPlans((links, isReview) => ([questions, isAsking] = [links, isReview]));
 		recorders = await Promise.all(scene.healthy.map(recordRpcs));
 		saveConnection({});
-		const { members } = await diagnose(name);
-		memberId = members[0]?.id ?? '';
 		restore = answerQuestions(count => choose(count));
 	});
 	after(async () => {
@@ -104,16 +102,14 @@ describe('With a locked connection,', function () {
 			.map(({ path }) => path);
 
 	it('a tool for assistants works without a connection', async () => {
-		// A visible cluster page asks for the status every 10 s.
-		const others = () => sent().filter(({ path }) => path !== calls.status.path);
-		const before = others();
 		const options = { input: { check: 'etcd/alarm-nospace' }, toolInvocationToken: undefined };
 		const { content } = await lm.invokeTool('quorum_explain_check', options);
 		assert.match(JSON.stringify(content), /NOSPACE/);
-		assert.deepEqual(others(), before);
+		assert.deepEqual(sent(), []);
 	});
 
 	it('every command sends only read-only calls', async () => {
+		memberId = (await diagnose(name)).members[0]?.id ?? '';
 		// Another test validates the manifest.
 		const manifest = extensions.getExtension(extensionId)?.packageJSON as {
 			readonly contributes: {
