@@ -3,6 +3,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { chooseConnection } from '../choose.ts';
+import { waitForDiagnosis } from '../connection/wait-for-diagnosis.ts';
 
 /** Removes a user connection with its secrets and all that is known about its cluster. */
 export default async function removeConnection(app: App, cluster?: unknown): Promise<void> {
@@ -16,6 +17,7 @@ export default async function removeConnection(app: App, cluster?: unknown): Pro
 	const remove = t('Remove');
 	const question = t('Remove connection {0} and its password?', saved.connection.name);
 	if ((await window.showWarningMessage(question, { modal: true }, remove)) === remove) {
+		await waitForDiagnosis(app, saved.key);
 		await app.connections.remove(saved);
 		app.openKeys.close(saved.key);
 		app.clusters.forget(saved.key);

@@ -10,6 +10,7 @@ import { askChoice, isLeft, type Choice } from './steps.ts';
 import { away, back, takeFurtherSteps, type Left } from './take-steps.ts';
 import { testAndTell } from './test-connection.ts';
 import { confirmPlainPassword, findBadFile, findSchemes } from './try-draft.ts';
+import { waitForDiagnosis } from './wait-for-diagnosis.ts';
 
 type Row = TextField | 'name' | 'security' | 'discover' | 'test' | 'done';
 
@@ -92,6 +93,7 @@ async function askField(
 
 /** A connection that points elsewhere is locked again, and loses its password and all that is known about its cluster. */
 async function save(app: App, shown: SavedConnection, draft: Draft): Promise<SavedConnection> {
+	await waitForDiagnosis(app, shown.key);
 	if (JSON.stringify(await app.connections.find(shown.key)) !== JSON.stringify(shown)) {
 		// Saving would undo that change, for example a lock.
 		throw new ExpectedError(t('{0} was changed elsewhere in the meantime. Edit it again.', shown.connection.name));

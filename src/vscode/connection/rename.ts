@@ -4,6 +4,7 @@ import type { App } from '../app.ts';
 import { nameProblem } from './draft.ts';
 import type { SavedConnection } from './saved-connection.ts';
 import { askText, isLeft } from './steps.ts';
+import { waitForDiagnosis } from './wait-for-diagnosis.ts';
 
 /** Renames a user connection with all that belongs to it. Undefined if the user cancels. */
 export async function askNewName(app: App, before: SavedConnection): Promise<SavedConnection | undefined> {
@@ -18,9 +19,13 @@ export async function askNewName(app: App, before: SavedConnection): Promise<Sav
 		{ title: t('Rename {0}', before.connection.name), step: 1, totalSteps: 1 },
 		{ prompt: t('Name of this connection'), value: before.connection.name, problem: findProblem },
 	);
+	if (isLeft(name)) {
+		return undefined;
+	}
+	await waitForDiagnosis(app, before.key);
 	// It can have been locked or removed while the box was open.
 	const current = await app.connections.find(before.key);
-	if (isLeft(name) || !current || name === current.connection.name) {
+	if (!current || name === current.connection.name) {
 		return undefined;
 	}
 	const saved = await app.connections.save(
