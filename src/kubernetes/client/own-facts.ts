@@ -12,6 +12,7 @@ import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { certificateOf, parsePem } from '../../net/certificates.ts';
 import { ProbeError } from '../../net/silence.ts';
+import { ClosedHandshakeError } from '../../net/socket.ts';
 import { parseMetrics } from '../../etcd/client/metrics-text.ts';
 import { ApiError, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';
 import { apiCalls, type ApiCall, type ApiPage } from './calls.ts';
@@ -41,9 +42,12 @@ export function silentHealth(reason: string, etcdUrls: readonly string[]): ApiSe
 	return { livez: none, readyz: none, silence: { reason, etcdUrls } };
 }
 
-/** A server that shows a wrong certificate, or rejects ours, does respond. */
+/** A server that shows a wrong certificate, or rejects ours, does respond. A load balancer without servers does not. */
 export function isNoResponse(error: unknown): error is ProbeError {
-	return error instanceof ProbeError && ['dns', 'tcp', 'deadline', 'protocol'].includes(error.silence.stage);
+	return (
+		error instanceof ClosedHandshakeError ||
+		(error instanceof ProbeError && ['dns', 'tcp', 'deadline', 'protocol'].includes(error.silence.stage))
+	);
 }
 
 export function reasonOf({ server }: ApiReader, { message }: ProbeError): string {
