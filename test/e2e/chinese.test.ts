@@ -34,7 +34,7 @@ describe('A window in Simplified Chinese', () => {
 		await openView(window);
 		const { page } = window;
 		await page.locator('.pane-header', { hasText: '集群' }).waitFor();
-		await page.locator('.welcome-view-content', { hasText: '尚未保存任何 etcd 连接' }).waitFor();
+		await page.locator('.welcome-view-content', { hasText: '未找到集群' }).waitFor();
 		await window.screenshot('chinese-welcome');
 	});
 
@@ -58,7 +58,7 @@ describe('A window in Simplified Chinese', () => {
 	});
 
 	it('explains a finding in Chinese', async () => {
-		await webviewOf(window).locator('a[href*="quorum.showCheck"]').first().dispatchEvent('click');
+		await webviewOf(window).locator('a[href*="quorum.showCheck"]').filter({ visible: true }).first().click();
 		await window.page.locator('.tab.active', { hasText: 'checks.zh-cn.md' }).waitFor();
 		await webviewOf(window).getByText('处理方法').first().waitFor({ state: 'attached' });
 		await window.screenshot('chinese-explain');

@@ -187,7 +187,7 @@ describe('A window with etcd and kubeadm files', function () {
 		await accept('heartbeat-interval');
 		await page.locator('.view-line', { hasText: 'heartbeat-interval, value: "100"' }).waitFor();
 		await page.keyboard.type('500');
-		await page.locator('.view-line', { hasText: 'default election timeout (1000 ms) is 2 × heartbeat' }).waitFor();
+		await page.locator('.view-line', { hasText: 'election timeout 1000 ms = 2 × heartbeat' }).waitFor();
 		await page.locator('.squiggly-error').first().waitFor();
 		await window.screenshot('skeleton');
 	});

@@ -69,9 +69,9 @@ function wordsOf(process: Component, { flag }: Setting, text: string): string | 
 		case 'election-timeout':
 			return ratioWords(text, settingOf(process, 'heartbeat-interval')?.text ?? '100');
 		case 'heartbeat-interval': {
-			// If both are set, the hint is at the election timeout.
+			// If both are set, the hint is at the election timeout. VS Code cuts a hint after 43 characters.
 			const ratio = settingOf(process, 'election-timeout') ? undefined : ratioWords('1000', text);
-			return ratio && t('default election timeout (1000 ms) is {0}', ratio);
+			return ratio && t('election timeout 1000 ms = {0}', ratio);
 		}
 		case 'initial-cluster':
 			return listsAllMembers(process)

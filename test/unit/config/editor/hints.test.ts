@@ -37,7 +37,7 @@ describe('Inlay hints', () => {
 			'- --election-timeout=5000 «10 × heartbeat»',
 		]);
 		assert.deepEqual(shown(etcdPod('--heartbeat-interval=300')), [
-			'- --heartbeat-interval=300 «default election timeout (1000 ms) is 3.3 × heartbeat»',
+			'- --heartbeat-interval=300 «election timeout 1000 ms = 3.3 × heartbeat»',
 		]);
 		assert.deepEqual(shown(etcdPod('--election-timeout=499')), ['- --election-timeout=499 «4.9 × heartbeat»']);
 		assert.deepEqual(shown(etcdPod('--election-timeout=none')), []);
