@@ -40,7 +40,7 @@ export class ContextNode implements ClusterRow {
 		const link = this.#link();
 		const label = shortNameOf(context.name);
 		const words = [
-			...('reason' in link ? [] : healthInWords(state, Date.now())),
+			...('reason' in link && !state.health.isLive ? [] : healthInWords(state, Date.now())),
 			link.kind === 'connecting' && state.isConnecting ? '' : contextStateInWords(link),
 			...(this.#app.kubernetes.isFavorite(this.key) ? [t('favorite')] : []),
 			...(isCurrent ? [t('current')] : []),

@@ -1,5 +1,6 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import { summarizeMembers } from '../../model/members.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -61,10 +62,10 @@ async function membersOf(app: App, context: string, kubeconfig: string | undefin
 		return [noteNode(id, `${contextStateInWords(state)}${why}`, 'error')];
 	}
 	const { etcdRows } = await import('../../app/browse/etcd-rows.ts');
-	const { health, members: last } = app.clusters.stateOf(entry.key);
-	// These rows are not redrawn, so an old leader is not named.
-	const members = health.isLive ? last : [];
-	const rows = await etcdRows(opened, members, AbortSignal.timeout(30_000));
+	const signal = AbortSignal.timeout(30_000);
+	// Asks now: the leader of an earlier state can be gone.
+	const members = summarizeMembers(await app.kubernetes.poll(entry, signal));
+	const rows = await etcdRows(opened, members, signal);
 	return [
 		new ActionNode(`${id}/diagnose`, t('Diagnose Cluster'), 'play', 'quorum.diagnoseCluster', [entry.key]),
 		...rows.map(row => new RowNode(entry.key, 'etcd', row, false)),
