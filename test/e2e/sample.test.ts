@@ -29,6 +29,7 @@ describe('A window of a new user', () => {
 		mkdirSync(workspace);
 		cpSync(join(root, 'media', 'sample', 'recording.json'), join(workspace, 'prod.recording.json'));
 		writeFileSync(join(dir, '.bashrc'), 'echo "found $(quorum --version)"\n');
+		writeFileSync(join(dir, '.profile'), 'PATH=$PATH:$HOME/bin\n');
 		cluster = await startCluster({ size: 1 });
 		for (const args of [
 			['user', 'add', `root:${password}`],
@@ -63,10 +64,18 @@ describe('A window of a new user', () => {
 		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
+	it('prefers a `quorum` that the user has installed', async () => {
+		mkdirSync(join(dir, 'bin'));
+		writeFileSync(join(dir, 'bin', 'quorum'), '#!/bin/sh\necho "the installed one"\n', { mode: 0o755 });
+		await window.runCommand('Terminal: Create New Terminal');
+		await window.page.locator('.terminal .xterm-rows', { hasText: 'found the installed one' }).waitFor();
+		await window.runCommand('Terminal: Kill All Terminals');
+	});
+
 	it('shows a welcome text', async () => {
 		await openView(window);
 		const { page } = window;
-		await page.locator('.welcome-view-content', { hasText: /add (a|an etcd) connection/i }).waitFor();
+		await page.locator('.welcome-view-content', { hasText: 'No clusters found' }).waitFor();
 		await page.locator('.sidebar .monaco-button', { hasText: 'Add Connection' }).waitFor();
 		await window.screenshot('welcome');
 	});
@@ -87,6 +96,10 @@ describe('A window of a new user', () => {
 		// It takes the focus when it is loaded, which closes the command palette.
 		await webviewOf(window).locator('.diagram').waitFor();
 		await window.runCommand('View: Close All Editors');
+		const row = rowOf(window, 'prod.recording.json');
+		await pointInMenu(window, row, 'Close Report');
+		await page.keyboard.press('Enter');
+		await row.waitFor({ state: 'detached' });
 	});
 
 	it('shows a sample report from the last step of the walkthrough', async () => {
