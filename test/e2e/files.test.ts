@@ -102,6 +102,7 @@ describe('A window with the files of two clusters', function () {
 		await page().getByText('Files of this cluster').waitFor();
 	}
 
+	/** The filter applies after a delay, so rows of the former one can still be there. */
 	async function showOnlyMarkers(filter: string): Promise<void> {
 		await window.runCommand('Problems: Focus on Problems View');
 		await window.page.getByPlaceholder(/^Filter \(e\.g\. text/).fill(filter);
@@ -128,10 +129,14 @@ describe('A window with the files of two clusters', function () {
 		assert.doesNotMatch(text, /a-staging|does not match the running etcd|kubeadm\.yaml:\d/);
 		await showOnlyMarkers('production:');
 		await markers('prod-cp-1.yaml').waitFor();
-		assert.equal(await markers(/a-staging\.yaml|kubeadm\.yaml/).count(), 0);
+		await markers(/a-staging\.yaml|kubeadm\.yaml/)
+			.first()
+			.waitFor({ state: 'detached' });
 		await showOnlyMarkers('staging:');
 		await markers('a-staging.yaml').waitFor();
-		assert.equal(await markers(/prod-cp|kubeadm\.yaml/).count(), 0);
+		await markers(/prod-cp|kubeadm\.yaml/)
+			.first()
+			.waitFor({ state: 'detached' });
 	});
 
 	it('asks once about a file without evidence, and lets the user change the answer', async () => {
@@ -171,16 +176,13 @@ describe('A window with the files of two clusters', function () {
 	});
 
 	it('marks a member while it is stopped', async () => {
+		const marker = markers(/production: cp-3.*etcd\/member-unreachable/s).first();
 		await showOnlyMarkers('member-unreachable');
 		await production?.member(2).kill();
-		await markers(/production: cp-3/)
-			.first()
-			.waitFor();
+		await marker.waitFor();
 		await window.screenshot('files-member-stopped');
 		await production?.member(2).restart();
-		await markers(/production: cp-3/)
-			.first()
-			.waitFor({ state: 'detached' });
+		await marker.waitFor({ state: 'detached' });
 	});
 
 	it('leads from a finding without a file to its line in the Node', async () => {
