@@ -119,9 +119,17 @@ function stepList(plan: Plan, { stage, steps }: PlanView): Html {
 			${!isDone && (stage === 'review' || state) ? commandOf(step) : undefined}
 		</li>`;
 	});
-	return html`<ol>
-		${items}
-	</ol>`;
+	// A recovery has dozens of steps; its parts are the overview.
+	const starts = plan.steps.flatMap(({ part }, index) =>
+		index === 0 || part !== plan.steps[index - 1]?.part ? index : [],
+	);
+	return html`${starts.map((start, index) => {
+		const part = plan.steps[start]?.part;
+		return html`${part && html`<p><strong>${part}</strong></p>`}
+			<ol start="${start + 1}">
+				${items.slice(start, starts[index + 1])}
+			</ol>`;
+	})}`;
 }
 
 function instructionsOf({ action }: Step): Html[] {

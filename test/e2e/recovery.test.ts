@@ -93,7 +93,7 @@ describe('A window with a cluster that has lost quorum', function () {
 		await choose('hosts.json');
 		await choose('revision');
 		await buttonOfPlan(window, 'Run Plan');
-		assert.match(await planOf(window).innerText(), /Save [^]*Lost: later/);
+		assert.match(await planOf(window).innerText(), /Save a snapshot of the present state[^]*Lost: later/);
 		await pressInPlan(window, 'Cancel');
 		await planOf(window).waitFor({ state: 'detached' });
 	});

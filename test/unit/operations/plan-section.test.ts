@@ -15,6 +15,12 @@ describe('The section of a plan', () => {
 		assert.match(markupOf({}), /A note.*etcdctl compact 1.*etcdctl compact 3.*A loss.*Run it\?.*command:run/s);
 	});
 
+	it('names each part once, above its steps', () => {
+		const steps = [stepOf(1, { part: 'Stop' }), stepOf(2, { part: 'Stop' }), stepOf(3, { part: 'Start' })];
+		const names = markupOf({ plan: planOf(steps) }).match(/Stop|Start|Step \d|start="\d"/g);
+		assert.deepEqual(names, ['Stop', 'start="1"', 'Step 1', 'Step 2', 'Start', 'start="3"', 'Step 3']);
+	});
+
 	it('has the status first while it runs, and the command of the current step', () => {
 		const steps = new Map([
 			['s1', { state: 'done', detail: 'Compacted.' }],
