@@ -33,7 +33,9 @@ try {
 		);
 	for (const [index, { name }] of connections.entries()) {
 		const seconds = await secondsOf(async () => {
-			await rowOf(window, new RegExp(`^${name}`)).locator('.monaco-tl-twistie').click();
+			await rowOf(window, new RegExp(`^${name}`))
+				.locator('.monaco-tl-twistie')
+				.click();
 			await untilShown('leader', index + 1);
 		});
 		console.log(`expanding the ${name} cluster: ${seconds.toFixed(2)} s, ${(seconds / etcdctl).toFixed(1)} × etcdctl`);

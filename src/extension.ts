@@ -3,7 +3,8 @@ import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
 import type { App } from './vscode/app.ts';
 import { registerClusterPages } from './vscode/cluster-page.ts';
-import { Clusters } from './vscode/clusters/clusters.ts';
+import { ClusterModels } from './vscode/clusters/cluster-models.ts';
+import type { Clusters } from './vscode/clusters/clusters.ts';
 import { Connections } from './vscode/connection/connections.ts';
 import { DataDirectories } from './vscode/data-directories.ts';
 import { registerDocuments } from './vscode/documents/index.ts';
@@ -44,13 +45,14 @@ export function activate(context: ExtensionContext): Api {
 		onDidChange: onConnectionSettingsChanged,
 	});
 	const documents = new VirtualDocuments(session);
+	const clusters: ClusterModels = new ClusterModels(() => app);
 	const app: App = {
 		extensionUri: context.extensionUri,
 		version: String(context.extension.packageJSON.version),
 		globalState: context.globalState,
 		workspaceState: context.workspaceState,
 		storageUri: context.storageUri ?? context.globalStorageUri,
-		clusters: new Clusters(() => app),
+		clusters,
 		connections,
 		session,
 		findingsView: new FindingsView(),
@@ -66,7 +68,7 @@ export function activate(context: ExtensionContext): Api {
 	context.subscriptions.push(
 		log,
 		connections,
-		app.clusters.start(),
+		clusters.start(),
 		app.openKeys,
 		documents,
 		registerCommands(app),

@@ -6,7 +6,7 @@ import type { Html } from '../report/page/html.ts';
 import type { PageAction, PageLinks } from '../report/page/links.ts';
 import { liveBodyOf } from '../report/page/page.ts';
 import type { App } from './app.ts';
-import { commandLink, pageCommands as commands } from './cluster-page.ts';
+import { commandLink, pageCommands as commands } from './command-link.ts';
 import type { Cluster, ClusterState } from './clusters/cluster.ts';
 import { actionsOf } from './finding-actions.ts';
 import { placeLinkOf } from './finding-place.ts';

@@ -3,32 +3,11 @@ import { t } from '../base/localize.ts';
 import type { Html } from '../report/page/html.ts';
 import type { App } from './app.ts';
 import type { Cluster } from './clusters/cluster.ts';
+import { pageCommands } from './command-link.ts';
 import type { Ending } from './emitter.ts';
 import type { SessionRun } from './session.ts';
 
 const viewType = 'quorum.cluster';
-
-/** Commands that links of the page may run. */
-export const pageCommands = {
-	diagnose: 'quorum.diagnoseEtcd',
-	connect: 'quorum.connectCluster',
-	maintain: 'quorum.operateCluster',
-	compare: 'quorum.compareReports',
-	export: 'quorum.exportReport',
-	fix: 'quorum.fixFinding',
-	answerPlan: 'quorum.answerPlan',
-	recover: 'quorum.recoverCluster',
-	change: 'quorum.changeFiles',
-	chooseFiles: 'quorum.chooseClusterFiles',
-	allowAccess: 'quorum.allowEtcdAccess',
-	revokeAccess: 'quorum.revokeEtcdAccess',
-	chooseCertificates: 'quorum.chooseEtcdCertificates',
-	addConnection: 'quorum.addConnection',
-	ignore: 'quorum.ignoreFinding',
-	copy: 'quorum.copyFinding',
-	show: 'quorum.showFinding',
-	check: 'quorum.showCheck',
-} as const;
 
 /** Open pages by cluster key, one per cluster. */
 const pages = new Map<string, ClusterPage>();
@@ -88,8 +67,6 @@ export function setPagePart(key: string, name: string, part: Html | undefined): 
 	}
 	pages.get(key)?.update();
 }
-
-export { commandLink } from './command-link.ts';
 
 function titleOf(name: string): string {
 	return t('{0} (etcd)', name);

@@ -1,3 +1,25 @@
+/** Commands that links of the cluster page may run. */
+export const pageCommands = {
+	diagnose: 'quorum.diagnoseEtcd',
+	connect: 'quorum.connectCluster',
+	maintain: 'quorum.operateCluster',
+	compare: 'quorum.compareReports',
+	export: 'quorum.exportReport',
+	fix: 'quorum.fixFinding',
+	answerPlan: 'quorum.answerPlan',
+	recover: 'quorum.recoverCluster',
+	change: 'quorum.changeFiles',
+	chooseFiles: 'quorum.chooseClusterFiles',
+	allowAccess: 'quorum.allowEtcdAccess',
+	revokeAccess: 'quorum.revokeEtcdAccess',
+	chooseCertificates: 'quorum.chooseEtcdCertificates',
+	addConnection: 'quorum.addConnection',
+	ignore: 'quorum.ignoreFinding',
+	copy: 'quorum.copyFinding',
+	show: 'quorum.showFinding',
+	check: 'quorum.showCheck',
+} as const;
+
 export function commandLink(command: string, ...args: readonly unknown[]): string {
 	return `command:${command}?${encodeURIComponent(JSON.stringify(args))}`;
 }

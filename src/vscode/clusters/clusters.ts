@@ -1,15 +1,8 @@
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import type { App } from '../app.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
-import { Emitter, type Ending } from '../emitter.ts';
+import type { Ending, Listen } from '../emitter.ts';
 import type { SessionRun } from '../session.ts';
-import { targetOf, type Cluster, type ClusterState } from './cluster.ts';
-import { ClusterModel } from './cluster-model.ts';
-import { clusterStateOf, nothingKnown } from './cluster-state.ts';
-
-/** Keys of the clusters that this workspace has stored something of, so that thousands of contexts need no file access. */
-const storedKey = 'storedClusters';
+import type { Cluster, ClusterState } from './cluster.ts';
 
 export interface Renamed {
 	readonly from: Pick<Cluster, 'key' | 'name'>;
@@ -17,206 +10,34 @@ export interface Renamed {
 }
 
 /** All clusters of a window, each with one model that tree, page, status bar and markers render. */
-export class Clusters {
-	readonly #appOf: () => App;
-	readonly #models = new Map<string, ClusterModel>();
-	#unknown: ClusterState | undefined;
-	readonly #changed = new Emitter<string | undefined>();
+export interface Clusters {
 	/** Fires with the key of a cluster that looks different now, or without one if the list has changed. */
-	readonly onDidChange = this.#changed.event;
-	readonly #renamed = new Emitter<Renamed>();
-	readonly onDidRename = this.#renamed.event;
-	readonly #forgot = new Emitter<string>();
+	readonly onDidChange: Listen<string | undefined>;
+	readonly onDidRename: Listen<Renamed>;
 	/** Fires when a cluster is removed, or its key leads elsewhere. */
-	readonly onDidForget = this.#forgot.event;
-
-	constructor(appOf: () => App) {
-		this.#appOf = appOf;
-	}
-
-	start(): Ending {
-		const { session, connections, kubernetes, backups, log } = this.#appOf();
-		const onList = () => {
-			this.#changed.fire(undefined);
-			if (this.#models.size > 0) {
-				this.all().catch(error => log.failure(error));
-			}
-		};
-		const listening = [
-			session.onDidChange(() => this.#followSession()),
-			connections.onDidChange(onList),
-			backups.onDidChange(onList),
-			kubernetes.onDidChange(key => key === undefined && onList()),
-		];
-		return { dispose: () => [...listening, ...this.#models.values()].forEach(each => each.dispose()) };
-	}
-
+	readonly onDidForget: Listen<string>;
 	/** Connections, contexts, backups and reports. Connects to nothing; what an earlier window stored is loaded afterward. */
-	async all(): Promise<Cluster[]> {
-		const clusters = await this.#list();
-		const stored = new Set(this.#storedKeys());
-		for (const cluster of clusters.filter(({ key }) => this.#models.has(key) || stored.has(key))) {
-			void this.#modelOf(cluster.key).bind(cluster);
-		}
-		const keys = new Set(clusters.map(({ key }) => key));
-		for (const [, model] of [...this.#models].filter(([key]) => !keys.has(key))) {
-			model.unbind();
-		}
-		return clusters;
-	}
-
+	all(): Promise<Cluster[]>;
 	/** Resolves when what an earlier window stored of the cluster is loaded. */
-	async find(key: string): Promise<Cluster | undefined> {
-		const cluster = (await this.#list()).find(each => each.key === key);
-		if (cluster) {
-			await this.#modelOf(key).bind(cluster);
-		}
-		return cluster;
-	}
-
-	stateOf(key: string): ClusterState {
-		return this.#models.get(key)?.state ?? (this.#unknown ??= clusterStateOf(nothingKnown));
-	}
-
+	find(key: string): Promise<Cluster | undefined>;
+	stateOf(key: string): ClusterState;
 	/** The runs with their live state, of all clusters that have one. */
-	runs(): SessionRun[] {
-		return [...this.#models.values()].flatMap(({ state }) => state.run ?? []);
-	}
-
+	runs(): SessionRun[];
 	/** The states of all clusters of which something is known. */
-	states(): ClusterState[] {
-		return [...this.#models.values()].map(({ state }) => state).filter(state => state.shown ?? state.isDiagnosing);
-	}
-
+	states(): ClusterState[];
 	/** Connects, and polls until the result is disposed. */
-	follow(key: string): Ending {
-		if (!this.stateOf(key).isConnected) {
-			this.#modelOf(key).connect();
-		}
-		return this.watch(key);
-	}
-
+	follow(key: string): Ending;
 	/** Like `follow`, but polls only after the user has connected or diagnosed in this window. */
-	watch(key: string): Ending {
-		const dispose = this.#modelOf(key).addView();
-		this.find(key).catch(error => this.#appOf().log.failure(error));
-		return { dispose };
-	}
-
+	watch(key: string): Ending;
 	/** With a key, connects to that cluster. Without one, asks those again that are connected. Only visible ones are asked. */
-	refresh(key?: string): void {
-		const models =
-			key === undefined ? [...this.#models.values()].filter(({ state }) => state.isConnected) : [this.#modelOf(key)];
-		models.forEach(model => model.connect());
-	}
-
-	disconnect(key: string): void {
-		this.#models.get(key)?.disconnect();
-	}
-
+	refresh(key?: string): void;
+	disconnect(key: string): void;
 	/** Places the findings of the live state again, after a file or the user's choice of files has changed. */
-	async placePollAgain(key: string, place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
-		await this.#models.get(key)?.placePollAgain(place);
-	}
-
+	placePollAgain(key: string, place: (run: SessionRun) => Promise<SessionRun>): Promise<void>;
 	/** The connection as it is used: with absolute paths and the last known members. */
-	async connectionOf(saved: SavedConnection): Promise<Connection> {
-		const model = this.#modelOf(saved.key);
-		await model.bind(clusterOf(saved));
-		const connection = resolvePaths(saved);
-		const { known } = model;
-		const urls = known?.members.map(({ endpoint }) => endpoint) ?? [];
-		return known ? { ...connection, lastKnown: { clusterId: known.clusterId, urls } } : connection;
-	}
-
+	connectionOf(saved: SavedConnection): Promise<Connection>;
 	/** Call it after the connection was saved under its new name. */
-	async rename(oldKey: string, key: string, name: string): Promise<void> {
-		const { session, connections } = this.#appOf();
-		const saved = await connections.find(key);
-		const model = this.#models.get(oldKey);
-		const from = { key: oldKey, name: model?.cluster?.name ?? oldKey.replace(/^user:/, '') };
-		if (model && saved && oldKey !== key) {
-			this.#models.get(key)?.dispose();
-			this.#models.delete(oldKey);
-			this.#models.set(key, model);
-			const moved = model.rename(clusterOf(saved));
-			session.move(oldKey, { key, name });
-			await moved;
-		}
-		this.#renamed.fire({ from, to: { key, name } });
-		this.#changed.fire(undefined);
-	}
-
+	rename(oldKey: string, key: string, name: string): Promise<void>;
 	/** Drops all that is known of a cluster, also on disk. */
-	forget(key: string): void {
-		this.#modelOf(key).forget();
-	}
-
-	async #list(): Promise<Cluster[]> {
-		const { connections, kubernetes, backups, session } = this.#appOf();
-		const [saved, { entries }] = await Promise.all([connections.all(), kubernetes.contexts()]);
-		const reports = session.all().filter(({ source }) => source.kind === 'recording' || source.kind === 'import');
-		return [
-			...saved.map(clusterOf),
-			...entries.map((entry): Cluster => ({
-				key: entry.key,
-				name: entry.context.name,
-				access: { kind: 'context', entry },
-			})),
-			...backups
-				.all()
-				.map((backup): Cluster => ({ key: backup.key, name: backup.name, access: { kind: 'backup', backup } })),
-			...reports.map(({ source }): Cluster => ({
-				key: source.key,
-				name: source.name,
-				access: { kind: 'report', source },
-			})),
-		];
-	}
-
-	#followSession(): void {
-		const { session, log } = this.#appOf();
-		const keys = new Set([...this.#models.keys(), ...session.keys()]);
-		for (const key of keys) {
-			const model = this.#modelOf(key);
-			const had = model.state.diagnosis;
-			model.followSession();
-			const kind = (had ?? model.state.diagnosis)?.source.kind;
-			if (!had !== !model.state.diagnosis && (kind === 'recording' || kind === 'import')) {
-				this.#changed.fire(undefined);
-			}
-			if (!model.cluster && session.isRunning(key)) {
-				this.find(key).catch(error => log.failure(error));
-			}
-		}
-	}
-
-	#modelOf(key: string): ClusterModel {
-		const model =
-			this.#models.get(key) ??
-			new ClusterModel(this.#appOf(), key, {
-				onChange: changed => this.#onChange(changed),
-				onForget: forgotten => this.#forgot.fire(forgotten),
-			});
-		this.#models.set(key, model);
-		return model;
-	}
-
-	#onChange(key: string): void {
-		const { state, cluster } = this.#modelOf(key);
-		const stored = this.#storedKeys();
-		if (state.shown && cluster && targetOf(cluster) !== undefined && !stored.includes(key)) {
-			void this.#appOf().workspaceState.update(storedKey, [...stored, key]);
-		}
-		this.#changed.fire(key);
-	}
-
-	#storedKeys(): readonly unknown[] {
-		const keys = this.#appOf().workspaceState.get(storedKey);
-		return Array.isArray(keys) ? keys : [];
-	}
-}
-
-function clusterOf(saved: SavedConnection): Cluster {
-	return { key: saved.key, name: saved.connection.name, access: { kind: 'connection', saved } };
+	forget(key: string): void;
 }

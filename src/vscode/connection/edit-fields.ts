@@ -137,7 +137,11 @@ function rowsOf({ connection, security, secrets, hasUser }: Draft): Choice<Row>[
 		...rows,
 		row('paths', t('Workspace files'), connection.paths?.join(', ')),
 		row('discover', t('Members to query'), members),
-		{ value: 'test', label: `$(plug) ${t('Test Connection')}` },
-		{ value: 'done', label: `$(check) ${t('Done')}` },
+		{ value: 'test', label: withIcon('plug', t('Test Connection')) },
+		{ value: 'done', label: withIcon('check', t('Done')) },
 	];
+}
+
+function withIcon(icon: string, label: string): string {
+	return `$(${icon}) ${label}`;
 }

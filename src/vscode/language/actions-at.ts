@@ -5,7 +5,7 @@ import type { App } from '../app.ts';
 import { actionsOf, type FindingAction } from '../finding-actions.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
 import { liveMessageOf } from '../live-diagnostics.ts';
-import { commandLink } from '../cluster-page.ts';
+import { commandLink } from '../command-link.ts';
 
 /** The actions of the cluster page for the findings at a line, and those that fit every problem of a file. */
 export function actionsAt(app: App, document: TextDocument, diagnostics: readonly Diagnostic[]): CodeAction[] {
