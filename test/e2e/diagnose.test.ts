@@ -45,7 +45,7 @@ describe('A window with a faulty cluster', () => {
 		await openView(window);
 		await widenSideBar(window, 430);
 		await rowOf(window, 'demo').waitFor();
-		assert.match(await rowOf(window, 'demo').innerText(), /not diagnosed yet/);
+		assert.match(await rowOf(window, 'demo').innerText(), /not connected/);
 		await window.screenshot('clusters-before');
 	});
 
