@@ -107,7 +107,7 @@ function prompt({ sentences: [first, ...others], command, buttons, focusId }: Pl
 	</div>`;
 }
 
-function stepList(plan: Plan, { stage, steps }: PlanView): Html {
+function stepList(plan: Plan, { stage, steps, command }: PlanView): Html {
 	const items = plan.steps.map(step => {
 		const { state, detail } = steps.get(step.id) ?? {};
 		const isDone = state === 'done' || state === 'was-done';
@@ -116,7 +116,7 @@ function stepList(plan: Plan, { stage, steps }: PlanView): Html {
 			<span>${step.title}</span> ${outcome && html`<span class="outcome">${outcome}</span>`}
 			${detail ? html`<p class="dim">${detail}</p>` : undefined}
 			${stage === 'review' && !isDone ? instructionsOf(step) : undefined}
-			${!isDone && (stage === 'review' || state) ? commandOf(step) : undefined}
+			${!isDone && (stage === 'review' || (state && !command)) ? commandOf(step) : undefined}
 		</li>`;
 	});
 	// A recovery has dozens of steps; its parts are the overview.

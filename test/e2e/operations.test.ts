@@ -123,6 +123,14 @@ describe('A window with locked and unlocked connections', function () {
 		);
 	const started = (kind: string) => namesIn('plans').filter(name => name.endsWith(`${kind}.jsonl`)).length;
 
+	/** The card of an improvement is closed if a busy machine adds a cause, such as a slow disk. */
+	async function defragmentButton(index: number) {
+		const button = webviewOf(window).locator('main a', { hasText: 'Defragment…' }).nth(index);
+		await button.waitFor({ state: 'attached', timeout: 60_000 });
+		await button.evaluate(link => link.closest('details')?.setAttribute('open', ''));
+		return button;
+	}
+
 	async function planDefragmentation(connection: string): Promise<void> {
 		await choose('Quorum: Run Maintenance', connection);
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment all members' }).click();
@@ -179,16 +187,16 @@ describe('A window with locked and unlocked connections', function () {
 	it('goes from the finding of a workspace connection to its end: copy, typed name, figure, new diagnosis', async () => {
 		await fragment(cluster ?? assert.fail());
 		await choose('Quorum: Diagnose etcd', 'team');
-		const buttons = webviewOf(window).locator('main').getByRole('link', { name: 'Defragment…' });
-		await buttons.nth(2).waitFor({ timeout: 60_000 });
-		await buttons.last().dblclick();
+		const defragment = await defragmentButton(2);
+		await defragment.dblclick();
 		await buttonOfPlan(window, 'Copy Connection and Unlock');
 		await window.screenshot('plan-copy');
 		assert.ok(own().every(({ name }) => name !== 'team'));
 		await pressInPlan(window, 'Copy Connection and Unlock');
 		// The connection "nightly" marks the same members as production.
 		await pressInPlan(window, 'Run Plan…');
-		const input = window.page.locator('.quick-input-widget', { hasText: 'Type the cluster name' }).locator('.input');
+		await window.page.locator('.quick-input-widget', { hasText: 'Type the cluster name' }).waitFor();
+		const input = window.page.locator('.quick-input-widget input:visible');
 		await input.fill('nightly');
 		await input.press('Enter');
 		await window.page.getByText('Type team to confirm').first().waitFor();
@@ -198,7 +206,7 @@ describe('A window with locked and unlocked connections', function () {
 		await window.page.getByText('Type team to confirm').first().waitFor({ state: 'hidden' });
 		await input.press('Enter');
 		await planOf(window, /completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
-		await buttons.nth(2).waitFor({ state: 'detached', timeout: 60_000 });
+		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
 		await window.screenshot('plan-completed');
 		assert.equal(started('defragment'), 2);
 		assert.equal(own().find(({ name }) => name === 'team')?.access, 'operations');
@@ -209,8 +217,8 @@ describe('A window with locked and unlocked connections', function () {
 		await fragment(etcd);
 		await choose('Quorum: Diagnose etcd', 'staging');
 		await window.page.locator('.tab.active', { hasText: 'staging' }).waitFor({ timeout: 60_000 });
-		const defragment = webviewOf(window).locator('main').getByRole('link', { name: 'Defragment…' });
-		await defragment.click({ timeout: 60_000 });
+		const defragment = await defragmentButton(0);
+		await defragment.click();
 		await buttonOfPlan(window, 'Add Connection…');
 		await window.screenshot('plan-context');
 		await pressInPlan(window, 'Choose etcd Certificates…');
