@@ -75,6 +75,6 @@ export function isOfCluster(data: ClusterIdentity, takenAt: number, seen: SeenCl
 
 /** Stands for an endpoint in recordings, which are shared and must not list the addresses of other clusters. FNV-1a. */
 export function endpointTag(url: string): number {
-	const bytes = new TextEncoder().encode(url.toLowerCase().replace(/\/+$/, ''));
+	const bytes = new TextEncoder().encode(url.toLowerCase().replace(/(?<!\/)\/+$/, ''));
 	return bytes.reduce((hash, byte) => Math.imul(hash ^ byte, 0x01000193) >>> 0, 0x811c9dc5);
 }
