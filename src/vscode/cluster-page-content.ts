@@ -35,6 +35,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 			health: { ...health, sentence },
 			isOld,
 			isDiagnosed: diagnosis !== undefined,
+			hasChanged: hasChanged(state),
 			status: statusOf(state),
 			notes: notesOf(state, cluster),
 			parts: accessPart ? [...parts, accessPart] : parts,
@@ -48,7 +49,12 @@ function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterStat
 	return [live, isDiagnosing ? t('diagnosing…') : diagnosed].filter(part => part !== '').join(' · ');
 }
 
-function notesOf({ shown, diagnosis, problem }: ClusterState, cluster: Cluster | undefined): string[] {
+function hasChanged({ shown, diagnosis }: ClusterState): boolean {
+	return diagnosis !== undefined && shown?.report.takenAt !== diagnosis.report.takenAt;
+}
+
+function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {
+	const { shown, problem } = state;
 	const notes: string[] = [];
 	if (!cluster) {
 		notes.push(t('This cluster is no longer in the list.'));
@@ -56,7 +62,7 @@ function notesOf({ shown, diagnosis, problem }: ClusterState, cluster: Cluster |
 	if (shown && problem !== undefined) {
 		notes.push(problem);
 	}
-	if (diagnosis && shown && shown.report.takenAt > diagnosis.report.takenAt) {
+	if (hasChanged(state)) {
 		notes.push(t('The cluster has changed since the diagnosis.'));
 	}
 	return notes;

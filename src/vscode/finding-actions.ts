@@ -1,6 +1,7 @@
 import type { ExplainedCause, ProblemGroup } from '../engine/explain.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import { isUnconfirmed } from '../report/unconfirmed-cause.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from './operations/finding-plans.ts';
 import type { SessionRun } from './session.ts';
 
@@ -32,6 +33,7 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 	const located = isCause ? undefined : about.location;
 	const isLost =
 		isCause &&
+		!isUnconfirmed(about) &&
 		recoverable.has(about.cause) &&
 		(about.impact === 'outage' || findings.some(({ check }) => check === 'etcd/quorum-lost'));
 	return [

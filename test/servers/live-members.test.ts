@@ -9,6 +9,7 @@ import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
 import { explain } from '../../src/engine/explain.ts';
 import type { Connection } from '../../src/etcd/analysis/connection.ts';
 import { healthOf } from '../../src/report/health.ts';
+import { isUnconfirmed } from '../../src/report/unconfirmed-cause.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
 const { signal } = new AbortController();
@@ -75,10 +76,7 @@ describe('The live state of a cluster', () => {
 		const lost = withPoll(healthy, await pollUntil(poller, 'no quorum, 1/3 respond'));
 		assert.equal(healthOf(lost).level, 'error');
 		assert.ok(checksOf(lost).isSupersetOf(checksOf(healthy)));
-		assert.deepEqual(
-			new Set(explain(lost).causes.flatMap(({ steps }) => steps.map(({ kind }) => kind))),
-			new Set(['manual']),
-		);
+		assert.deepEqual(explain(lost).causes.map(isUnconfirmed), [true]);
 
 		const outage = await diagnose({ ...connection, endpoints: cluster.endpoints });
 		const still = withPoll(outage, await pollUntil(poller, 'no quorum, 1/3 respond'));

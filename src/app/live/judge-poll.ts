@@ -1,7 +1,7 @@
-import { t } from '../../base/localize.ts';
 import type { CheckSettings } from '../../engine/check.ts';
 import type { Collected } from '../../engine/collect.ts';
 import type { FoundCause } from '../../model/cause.ts';
+import { confirmCause } from '../../report/unconfirmed-cause.ts';
 import { judgeAsked, type Run } from '../diagnose.ts';
 import { liveChecks } from './with-poll.ts';
 
@@ -25,11 +25,11 @@ export async function judgePoll(polled: Collected, about: PollAbout, signal: Abo
 		takenAt,
 		signal,
 	);
-	const action = t('Diagnose this cluster to confirm the cause and to get the steps that fix it.');
+	const action = confirmCause();
 	const causes = (report.causes ?? []).map((cause): FoundCause => ({
 		...cause,
 		action,
-		steps: [{ kind: 'manual', text: action }],
+		steps: [{ kind: 'run', text: action }],
 	}));
 	return { collected, report: { ...report, causes } };
 }

@@ -28,6 +28,8 @@ export interface LiveView {
 	readonly isOld: boolean;
 	/** False if the run has only the findings of the live state. */
 	readonly isDiagnosed: boolean;
+	/** Whether the cluster has changed since the diagnosis, whose measurements are then left out. */
+	readonly hasChanged: boolean;
 	/** How current the page is. */
 	readonly status: string;
 	readonly notes: readonly string[];
@@ -68,7 +70,7 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
 		${headerOf(live.health, about, notes, links)}
 		<div>${live.parts.map(part => html`<div>${part}</div>`)}</div>
-		${run ? mainOf(run, links, live.isDiagnosed) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
+		${run ? mainOf(run, links, live) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
 	</div>`;
 }
 
@@ -78,7 +80,7 @@ function nameOf({ report }: ReportedRun): string {
 
 function bodyOf(run: ReportedRun, links: PageLinks): Html {
 	const { report } = run;
-	return html`${headerOf(healthOf(report), [nameOf(run), summaryOf(report)], report.notes, links)}${mainOf(run, links, true)}`;
+	return html`${headerOf(healthOf(report), [nameOf(run), summaryOf(report)], report.notes, links)}${mainOf(run, links, { isDiagnosed: true, hasChanged: false })}`;
 }
 
 const signs: Readonly<Record<HealthLevel, string>> = { healthy: '✓', warning: '!', error: '✕', unknown: '?' };
@@ -100,7 +102,8 @@ function headerOf(
 	</header>`;
 }
 
-function mainOf(run: ReportedRun, links: PageLinks, isDiagnosed: boolean): Html {
+function mainOf(run: ReportedRun, links: PageLinks, known: Pick<LiveView, 'isDiagnosed' | 'hasChanged'>): Html {
+	const { isDiagnosed, hasChanged } = known;
 	const { report, facts } = run;
 	const explained = explain(report);
 	const isCalm = explained.causes.length + explained.risks.length === 0;
@@ -112,11 +115,11 @@ function mainOf(run: ReportedRun, links: PageLinks, isDiagnosed: boolean): Html 
 		<div>${findings}</div>
 		<aside>
 			<div id="members">${membersPart(run)}</div>
-			${isDiagnosed ? historySection(keptRunOf(report, facts), run.earlier, links) : undefined}
+			${isDiagnosed && !hasChanged ? html`${latencySection(facts)}${historySection(keptRunOf(report, facts), run.earlier, links)}` : undefined}
 		</aside>
 	</main>`;
 }
 
 function membersPart({ report, facts, controlPlane }: ReportedRun): Html {
-	return html`${controlPlane && controlPlaneSection(controlPlane)}${report.members.length === 0 ? undefined : membersSection(report, facts)}${latencySection(facts)}`;
+	return html`${controlPlane && controlPlaneSection(controlPlane)}${report.members.length === 0 ? undefined : membersSection(report, facts)}`;
 }
