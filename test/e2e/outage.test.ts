@@ -87,7 +87,7 @@ describe('A window on a cluster that loses quorum', () => {
 	it('diagnoses through the last known members while the saved endpoint is dead', async () => {
 		await webviewOf(window).getByRole('link', { name: 'Diagnose Again' }).click();
 		await webviewOf(window).getByRole('link', { name: 'Compare with Previous' }).waitFor();
-		await webviewOf(window).getByText('1 of 3 voters respond, 2 are required.').first().waitFor();
+		await webviewOf(window).locator('.card', { hasText: 'Start m0 and m1 again' }).waitFor();
 		await window.screenshot('outage-diagnosed');
 	});
 

@@ -5,11 +5,18 @@ import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
 import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
-import { appearanceOf, clusterStateOf, mergedFacts, nothingKnown, type Knowledge } from './cluster-state.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
+import { nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
 
 /** State that was not seen again for this long is old. */
 const liveMs = 10_000;
+
+/** Too large for the activation, so it is loaded with the first model. */
+let derivation: typeof import('./cluster-state.ts') | undefined;
+
+async function loadDerivation(): Promise<typeof import('./cluster-state.ts')> {
+	return (derivation ??= await import('./cluster-state.ts'));
+}
 
 export interface ModelListener {
 	onChange(key: string): void;
@@ -23,8 +30,8 @@ export class ClusterModel {
 	#key: string;
 	#cluster: Cluster | undefined;
 	#knowledge = nothingKnown;
-	#state = clusterStateOf(nothingKnown);
-	#appearance = appearanceOf(this.#state);
+	#state = unseenState(nothingKnown);
+	#appearance = '';
 	#isListed = false;
 	#views = 0;
 	#polling: AbortController | undefined;
@@ -32,12 +39,15 @@ export class ClusterModel {
 	#restored: Promise<void> | undefined;
 	#restoredAt: number | undefined;
 	/** Reads and writes of the store, in order. */
-	#storing: Promise<void> = Promise.resolve();
+	#storing: Promise<void>;
 
 	constructor(app: App, key: string, listener: ModelListener) {
 		this.#app = app;
 		this.#key = key;
 		this.#listener = listener;
+		this.#storing = loadDerivation()
+			.then(() => this.#publish({}))
+			.catch(error => app.log.bug(error));
 	}
 
 	get state(): ClusterState {
@@ -192,6 +202,7 @@ export class ClusterModel {
 
 	/** Keeps the result of `place` unless a later poll has other findings. */
 	async placePollAgain(place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
+		const { mergedFacts } = await loadDerivation();
 		const { poll, diagnosis } = this.#knowledge;
 		if (poll) {
 			const facts = mergedFacts(diagnosis?.collected.facts ?? {}, poll.collected.facts);
@@ -205,7 +216,7 @@ export class ClusterModel {
 
 	/** The diagnosis knows more of the cluster than a poll, which helps to find its files. */
 	async #place(cluster: Cluster, run: Run): Promise<SessionRun> {
-		const { placeRun } = await import('./place-run.ts');
+		const [{ placeRun }, { mergedFacts }] = await Promise.all([import('./place-run.ts'), loadDerivation()]);
 		const facts = mergedFacts(this.#knowledge.diagnosis?.collected.facts ?? {}, run.collected.facts);
 		const placed = await placeRun(this.#app, cluster, { ...run, collected: { ...run.collected, facts } });
 		return { ...placed, collected: run.collected };
@@ -272,9 +283,9 @@ export class ClusterModel {
 
 	#publish(change: Partial<Knowledge>, isForced = false): void {
 		this.#knowledge = { ...this.#knowledge, ...change };
-		const state = clusterStateOf(this.#knowledge);
-		const appearance = appearanceOf(state);
-		if (isForced || appearance !== this.#appearance) {
+		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
+		const appearance = derivation?.appearanceOf(state) ?? '';
+		if (isForced || !derivation || appearance !== this.#appearance) {
 			this.#state = state;
 			this.#appearance = appearance;
 			this.#listener.onChange(this.#key);

@@ -1,13 +1,12 @@
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { App } from '../app.ts';
-import { resolvePaths } from '../connection/local-paths.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter, type Ending } from '../emitter.ts';
-import type { SessionRun } from '../session.ts';
+import type { SessionRun, Source } from '../session.ts';
 import { targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { Clusters, Renamed } from './clusters.ts';
 import { ClusterModel } from './cluster-model.ts';
-import { clusterStateOf, nothingKnown } from './cluster-state.ts';
+import { nothingKnown, unseenState } from './knowledge.ts';
 
 /** Keys of the clusters that this workspace has stored something of, so that thousands of contexts need no file access. */
 const storedKey = 'storedClusters';
@@ -16,6 +15,7 @@ const storedKey = 'storedClusters';
 export class ClusterModels implements Clusters {
 	readonly #appOf: () => App;
 	readonly #models = new Map<string, ClusterModel>();
+	#listedReports = '[]';
 	#unknown: ClusterState | undefined;
 	readonly #changed = new Emitter<string | undefined>();
 	readonly onDidChange = this.#changed.event;
@@ -67,7 +67,7 @@ export class ClusterModels implements Clusters {
 	}
 
 	stateOf(key: string): ClusterState {
-		return this.#models.get(key)?.state ?? (this.#unknown ??= clusterStateOf(nothingKnown));
+		return this.#models.get(key)?.state ?? (this.#unknown ??= unseenState(nothingKnown));
 	}
 
 	runs(): SessionRun[] {
@@ -108,7 +108,7 @@ export class ClusterModels implements Clusters {
 	async connectionOf(saved: SavedConnection): Promise<Connection> {
 		const model = this.#modelOf(saved.key);
 		await model.bind(clusterOf(saved));
-		const connection = resolvePaths(saved);
+		const connection = (await import('../connection/local-paths.ts')).resolvePaths(saved);
 		const { known } = model;
 		const urls = known?.members.map(({ endpoint }) => endpoint) ?? [];
 		return known ? { ...connection, lastKnown: { clusterId: known.clusterId, urls } } : connection;
@@ -136,9 +136,8 @@ export class ClusterModels implements Clusters {
 	}
 
 	async #list(): Promise<Cluster[]> {
-		const { connections, kubernetes, backups, session } = this.#appOf();
+		const { connections, kubernetes, backups } = this.#appOf();
 		const [saved, { entries }] = await Promise.all([connections.all(), kubernetes.contexts()]);
-		const reports = session.all().filter(({ source }) => source.kind === 'recording' || source.kind === 'import');
 		return [
 			...saved.map(clusterOf),
 			...entries.map((entry): Cluster => ({
@@ -149,7 +148,7 @@ export class ClusterModels implements Clusters {
 			...backups
 				.all()
 				.map((backup): Cluster => ({ key: backup.key, name: backup.name, access: { kind: 'backup', backup } })),
-			...reports.map(({ source }): Cluster => ({
+			...this.#reports().map((source): Cluster => ({
 				key: source.key,
 				name: source.name,
 				access: { kind: 'report', source },
@@ -157,20 +156,27 @@ export class ClusterModels implements Clusters {
 		];
 	}
 
+	#reports(): Source[] {
+		const sources = this.#appOf()
+			.session.all()
+			.map(({ source }) => source);
+		return sources.filter(({ kind }) => kind === 'recording' || kind === 'import');
+	}
+
 	#followSession(): void {
 		const { session, log } = this.#appOf();
 		const keys = new Set([...this.#models.keys(), ...session.keys()]);
 		for (const key of keys) {
 			const model = this.#modelOf(key);
-			const had = model.state.diagnosis;
 			model.followSession();
-			const kind = (had ?? model.state.diagnosis)?.source.kind;
-			if (!had !== !model.state.diagnosis && (kind === 'recording' || kind === 'import')) {
-				this.#changed.fire(undefined);
-			}
 			if (!model.cluster && session.isRunning(key)) {
 				this.find(key).catch(error => log.failure(error));
 			}
+		}
+		const reports = JSON.stringify(this.#reports().map(({ key }) => key));
+		if (reports !== this.#listedReports) {
+			this.#listedReports = reports;
+			this.#changed.fire(undefined);
 		}
 	}
 

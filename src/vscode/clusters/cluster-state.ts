@@ -1,6 +1,5 @@
 import { withPoll } from '../../app/live/with-poll.ts';
 import { formatBytes } from '../../base/bytes.ts';
-import { t } from '../../base/localize.ts';
 import { findingsOf, type Report } from '../../engine/diagnose.ts';
 import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -10,44 +9,25 @@ import { healthOf } from '../../report/health.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterHealth, ClusterState } from './cluster.ts';
 import type { KnownMembers } from './cluster-store.ts';
-
-/** All that is known of a cluster. */
-export interface Knowledge extends Pick<
-	ClusterState,
-	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
-> {
-	/** The latest poll; its time is that of the first poll with the same findings. */
-	readonly poll: SessionRun | undefined;
-	readonly polledAt: number;
-	readonly known: KnownMembers | undefined;
-	readonly isLive: boolean;
-}
-
-export const nothingKnown: Knowledge = {
-	diagnosis: undefined,
-	poll: undefined,
-	polledAt: 0,
-	known: undefined,
-	isLive: false,
-	isDiagnosing: false,
-	isConnected: false,
-	isConnecting: false,
-	problem: undefined,
-};
+import { unseenState, type Knowledge } from './knowledge.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
 	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem } = knowledge;
 	const poll = polledAt >= (knowledge.diagnosis?.report.takenAt ?? 0) ? knowledge.poll : undefined;
 	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll) ? undefined : knowledge.diagnosis;
 	const merged = diagnosis && poll ? mergedRun(diagnosis, poll, polledAt) : (diagnosis ?? poll);
-	const shown = merged && withKnownNames(merged, known);
+	if (!merged) {
+		return unseenState(knowledge);
+	}
+	const shown = withKnownNames(merged, known);
+	const { report, collected } = shown;
 	return {
-		health: clusterHealthOf(shown?.report, poll ? polledAt : shown?.report.takenAt, knowledge),
-		id: [shown?.report.cluster.id, poll?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
-		members: shown?.report.members ?? [],
-		facts: shown?.collected.facts ?? {},
+		health: clusterHealthOf(report, poll?.report, poll ? polledAt : report.takenAt, knowledge),
+		id: [report.cluster.id, poll?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
+		members: report.members,
+		facts: collected.facts,
 		diagnosis,
-		run: shown && (diagnosis || findingsOf(shown.report).length > 0) ? shown : undefined,
+		run: diagnosis || findingsOf(report).length > 0 ? shown : undefined,
 		shown,
 		isDiagnosing,
 		isConnected,
@@ -68,15 +48,14 @@ export function appearanceOf({ health, members, shown, facts, ...state }: Cluste
 	]);
 }
 
-function clusterHealthOf(report: Report | undefined, at: number | undefined, knowledge: Knowledge): ClusterHealth {
-	const { isLive, problem } = knowledge;
-	if (!report) {
-		const short = problem === undefined ? '' : t('cannot connect');
-		const sentence = problem ?? t('The state of the cluster is not known.');
-		return { level: 'unknown', short, sentence, at, isLive: false };
-	}
+function clusterHealthOf(report: Report, poll: Report | undefined, at: number, knowledge: Knowledge): ClusterHealth {
+	const { isLive, diagnosis } = knowledge;
 	const health = healthOf(report);
-	return { ...health, level: health.level === 'healthy' && !isLive ? 'unknown' : health.level, at, isLive };
+	// A diagnosis during an outage could check little. That says nothing against the cluster after the outage.
+	const hasChanged = report.takenAt !== diagnosis?.report.takenAt;
+	const level =
+		poll && hasChanged && health.level === 'unknown' && !report.crashed ? healthOf(poll).level : health.level;
+	return { ...health, level: level === 'healthy' && !isLive ? 'unknown' : level, at, isLive };
 }
 
 /** An address can lead to another cluster later, as through a tunnel. */

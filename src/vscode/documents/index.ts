@@ -1,6 +1,5 @@
 import type { App } from '../app.ts';
 import type { SessionRun } from '../session.ts';
-import { statusDocumentOf } from './status-document.ts';
 
 /** Registers the providers of generated documents. Report formats are loaded on first use. */
 export function registerDocuments(app: App): void {
@@ -27,7 +26,7 @@ export function registerDocuments(app: App): void {
 	documents.register('status', async key => {
 		await app.clusters.find(key);
 		const run = app.clusters.stateOf(key).shown;
-		return run && statusDocumentOf(run).text;
+		return run && (await import('./status-document.ts')).statusDocumentOf(run).text;
 	});
 }
 

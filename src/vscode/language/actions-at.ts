@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { actionsOf, type FindingAction } from '../finding-actions.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
-import { liveMessageOf } from '../live-diagnostics.ts';
+import { liveMessageOf } from '../live-markers.ts';
 import { commandLink } from '../command-link.ts';
 
 /** The actions of the cluster page for the findings at a line, and those that fit every problem of a file. */

@@ -7,8 +7,6 @@ import { registerMemberDocuments } from '../members/member-documents.ts';
 import { asOf } from '../time.ts';
 import { countsInWords } from '../words-of.ts';
 import { ClusterTree } from './cluster-tree.ts';
-import { dataDirectoryNode } from './data-directory-node.ts';
-import { FindingGroupNode } from './finding-group-node.ts';
 import { foundIn, topGroups, urgentFindings } from './finding-groups.ts';
 import { SectionWatches } from './section-watches.ts';
 import { Tree } from './tree-node.ts';
@@ -42,7 +40,8 @@ function registerClusters(app: App): Disposable {
 }
 
 function registerDataDirectories({ dataDirectories }: App): Disposable {
-	const tree = new Tree(() => dataDirectories.paths.map(dataDirectoryNode), [dataDirectories.onDidChange]);
+	const roots = async () => dataDirectories.paths.map((await import('./data-directory-node.ts')).dataDirectoryNode);
+	const tree = new Tree(roots, [dataDirectories.onDidChange]);
 	return window.createTreeView('quorum.dataDirectory', { treeDataProvider: tree, showCollapseAll: true });
 }
 
@@ -53,10 +52,10 @@ function registerFindings(app: App): Disposable {
 		const { isLive, at } = clusters.stateOf(key).health;
 		return isLive || at === undefined ? '' : asOf(at);
 	};
-	const tree = new Tree(
-		() => roots().map(group => new FindingGroupNode(group, findingsView.grouping, ageOf(group.id))),
-		[clusters.onDidChange, findingsView.onDidChange],
-	);
+	const tree = new Tree(async () => {
+		const { FindingGroupNode } = await import('./finding-group-node.ts');
+		return roots().map(group => new FindingGroupNode(group, findingsView.grouping, ageOf(group.id)));
+	}, [clusters.onDidChange, findingsView.onDidChange]);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
 	const update = () => {
 		const found = foundIn(clusters.runs()).map(({ finding }) => finding);

@@ -3,16 +3,14 @@ import { judgeRun } from '../../../src/app/diagnose.ts';
 import { judgePoll } from '../../../src/app/live/judge-poll.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
+import { explain } from '../../../src/engine/explain.ts';
 import { checks } from '../../../src/etcd/checks/index.ts';
 import type { Facts } from '../../../src/model/facts.ts';
 import { identify } from '../../../src/model/members.ts';
-import {
-	appearanceOf,
-	clusterStateOf,
-	nothingKnown,
-	type Knowledge,
-} from '../../../src/vscode/clusters/cluster-state.ts';
+import { appearanceOf, clusterStateOf } from '../../../src/vscode/clusters/cluster-state.ts';
+import { nothingKnown, type Knowledge } from '../../../src/vscode/clusters/knowledge.ts';
 import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-words.ts';
+import { actionsOf } from '../../../src/vscode/finding-actions.ts';
 import type { SessionRun } from '../../../src/vscode/session.ts';
 import { clusterId, each, endpoints, except, factsOf, ids, now, silent, statusOf } from '../../support/facts.ts';
 
@@ -85,6 +83,28 @@ describe('The state of a cluster', () => {
 		assert.ok(found.includes('etcd/quota-near-limit'));
 		assert.ok(!found.includes('etcd/member-unreachable'));
 		assert.equal(health.level, 'warning');
+	});
+
+	it('is healthy again after an outage during which it was diagnosed', async () => {
+		const diagnosis = diagnosisOf({ ...down(0, 1), metrics: [0, 1, 2].map(index => silent(index)) });
+		const { run } = stateOf({ diagnosis, poll: await pollOf() });
+		const unknown = { kind: 'unknown', missing: [], reason: '' } as const;
+		const verdicts = diagnosis.report.verdicts.map(each =>
+			each.verdict.kind === 'failed' ? each : { ...each, verdict: unknown },
+		);
+		const blind = { ...diagnosis, report: { ...diagnosis.report, verdicts } };
+		assert.deepEqual(findingsOf(run.report), []);
+		assert.equal(stateOf({ diagnosis: blind, poll: await pollOf() }).health.level, 'healthy');
+	});
+
+	it('offers no recovery for a cause that only a poll has found', async () => {
+		const commandsOf = ({ run }) => actionsOf(run, explain(run.report).causes[0]).map(({ command }) => command);
+		assert.ok(
+			commandsOf(stateOf({ diagnosis: diagnosisOf({ ...down(0, 1), metrics: [], peerConnections: [] }) })).includes(
+				'quorum.recoverCluster',
+			),
+		);
+		assert.ok(!commandsOf(stateOf({ poll: await pollOf(down(0, 1)) })).includes('quorum.recoverCluster'));
 	});
 
 	it('does not show the diagnosis of another cluster at the same address', async () => {
