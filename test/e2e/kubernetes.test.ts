@@ -28,7 +28,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		kubelet = await startKubelet(cluster.pki);
 		const member = cluster.etcd.member(0);
 		const port = Number(new URL(member.clientUrl).port);
-		kubelet.pods.set('etcd-cp-1', { ports: { [port]: port }, log: 'elected leader at term 7\n' });
+		const metrics = { 2381: Number(new URL(member.metricsUrl ?? '').port) };
+		kubelet.pods.set('etcd-cp-1', { ports: { ...metrics, [port]: port }, log: 'elected leader at term 7\n' });
+		kubelet.pods.set('etcd-cp-2', { ports: metrics }).set('etcd-cp-3', { ports: metrics });
 		const flags = [`--advertise-client-urls=${member.clientUrl}`];
 		await cluster.createAll([
 			...controlPlaneOf('cp-1', { kubeletPort: kubelet.port, etcdFlags: flags }),
@@ -116,19 +118,19 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('shows new members without a refresh', async function () {
 		this.timeout(120_000);
-		await rowOf(window, /cp-2.*pod ready/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^cp-2responds/).waitFor({ timeout: 60_000 });
 		await cluster?.createAll(controlPlaneOf('cp-3', { kubeletPort: kubelet?.port ?? 0 }));
-		await rowOf(window, /cp-3.*pod ready/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^cp-3responds/).waitFor({ timeout: 60_000 });
 	});
 
 	it('opens the log and the manifest of an etcd pod, or says how to get the log', async function () {
 		this.timeout(120_000);
 		const line = (text: RegExp) => window.page.locator('.editor-instance .view-line', { hasText: text }).first();
-		await choose(rowOf(window, /^cp-1pod ready/), 'Show Logs');
+		await choose(rowOf(window, /^cp-1responds/), 'Show Logs');
 		await line(/elected\sleader\sat\sterm\s7/).waitFor();
-		await choose(rowOf(window, /^cp-1pod ready/), 'Open Manifest');
+		await choose(rowOf(window, /^cp-1responds/), 'Open Manifest');
 		await window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ }).waitFor();
-		await choose(rowOf(window, /^cp-2pod ready/), 'Show Logs');
+		await choose(rowOf(window, /^cp-2responds/), 'Show Logs');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' }).waitFor();
 		await window.screenshot('member-without-log');
 		await window.page.keyboard.press('Escape');
@@ -265,7 +267,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await fold(/^Nodes/, 'open');
 		await rowOf(window, /^cp-1ready/).waitFor();
 		await cluster?.stop();
-		await rowOf(window, /^healthy/)
+		await rowOf(window, /^healthy.*API server does not respond/)
 			.locator('.codicon-error, .codicon-debug-disconnect')
 			.waitFor();
 		await window.page.locator('.sidebar .codicon-pass').first().waitFor({ state: 'detached' });
