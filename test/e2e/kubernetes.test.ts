@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { errors, type Locator } from 'playwright-core';
+import { run } from '../../scripts/setup/exec.mjs';
 import { root } from '../../scripts/setup/paths.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { clusterApiObjectOf } from '../support/cluster-api-objects.ts';
@@ -55,7 +56,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 					...{ 'git.enabled': false, 'window.title': '${rootName}' },
 					...{ 'quorum.route': 'direct', 'quorum.metricsWindow': '0' },
 				},
-				extensionsDir: installTestExplorer(dir),
+				otherVsix: await packageTestExplorer(dir),
 				env: {
 					...{ XDG_CONFIG_HOME: join(dir, 'config'), KUBECONFIG: files.join(delimiter) },
 					...{ STANDIN_CONTEXT: 'healthy', STANDIN_KUBECONFIG: healthy },
@@ -287,12 +288,14 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	});
 });
 
-/** Creates an extensions folder with a test double of the Kubernetes extension. */
-function installTestExplorer(dir: string): string {
-	const name = 'ms-kubernetes-tools.vscode-kubernetes-tools-0.0.1';
-	const folder = join(dir, 'extensions');
-	cpSync(join(root, 'test', 'fixtures', 'kubernetes-explorer'), join(folder, name), { recursive: true });
-	return folder;
+/** Creates the VSIX of a test double of the Kubernetes extension. */
+async function packageTestExplorer(dir: string): Promise<string> {
+	const [vsce, vsix] = [join(root, 'node_modules', '@vscode', 'vsce', 'vsce'), join(dir, 'explorer.vsix')];
+	const flags = ['--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', vsix];
+	await run(process.execPath, [vsce, 'package', ...flags], {
+		cwd: join(root, 'test', 'fixtures', 'kubernetes-explorer'),
+	});
+	return vsix;
 }
 
 /** Makes the cluster a management cluster of Cluster API that manages itself, with its etcd CA in a secret. */
