@@ -15,13 +15,13 @@ const disabledMs = 600;
  * click must not answer the next question.
  */
 export class PlanButtons {
-	readonly #onEnabled: () => void;
+	readonly #onChange: () => void;
 	#buttons: readonly Button[] = [];
 	#tokens: readonly string[] = [];
 	#timer: ReturnType<typeof setTimeout> | undefined;
 
-	constructor(onEnabled: () => void) {
-		this.#onEnabled = onEnabled;
+	constructor(onChange: () => void) {
+		this.#onChange = onChange;
 	}
 
 	offer(buttons: readonly Button[]): void {
@@ -31,7 +31,7 @@ export class PlanButtons {
 		if (buttons.length > 0) {
 			this.#timer = setTimeout(() => {
 				this.#tokens = buttons.map(() => crypto.randomUUID());
-				this.#onEnabled();
+				this.#onChange();
 			}, disabledMs);
 		}
 	}
@@ -48,6 +48,7 @@ export class PlanButtons {
 		const button = this.#buttons[this.#tokens.findIndex(each => each === token)];
 		if (button && !button.isRepeatable) {
 			this.offer([]);
+			this.#onChange();
 		}
 		button?.press();
 		return button !== undefined;

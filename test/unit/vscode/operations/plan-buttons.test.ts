@@ -29,6 +29,13 @@ describe('The buttons of a plan', () => {
 		assert.deepEqual(pressed, ['open', 'run']);
 	});
 
+	it('leave the page when they are used', () => {
+		const counts: number[] = [];
+		buttons = new PlanButtons(() => counts.push(tokens().length));
+		buttons.press(offered(button('run'))[0]);
+		assert.deepEqual(counts, [1, 0]);
+	});
+
 	it('ignore guessed arguments, and the link of an earlier question', () => {
 		const [earlier] = offered(button('run'));
 		offered(button('run'));
