@@ -61,14 +61,14 @@ describe('A window of a new user', () => {
 	it('has `quorum` in the first terminal, although nothing else has activated the extension', async () => {
 		await window.runCommand('Terminal: Create New Terminal');
 		await window.page.locator('.terminal .xterm-rows', { hasText: /found \d+\.\d+/ }).waitFor();
-		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
 	it('prefers a `quorum` that the user has installed', async () => {
 		mkdirSync(join(dir, 'bin'));
 		writeFileSync(join(dir, 'bin', 'quorum'), '#!/bin/sh\necho "the installed one"\n', { mode: 0o755 });
-		await window.runCommand('Terminal: Create New Terminal');
-		await window.page.locator('.terminal .xterm-rows', { hasText: 'found the installed one' }).waitFor();
+		await window.page.locator('.terminal .xterm-screen').click();
+		await window.page.keyboard.type('hash -r; quorum\n');
+		await window.page.locator('.terminal .xterm-rows', { hasText: 'the installed one' }).waitFor();
 		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
