@@ -11,7 +11,7 @@ body { margin: 0 auto; max-width: 1320px; padding: 16px 20px; background: var(--
 h1 { font-size: 1.45em; font-weight: 500; line-height: 1.3; margin: 0; overflow-wrap: anywhere; }
 h2, caption, legend { font-size: .95em; font-weight: 600; margin: 0; padding: 0 0 6px; text-align: start; } h2:not(:first-child) { margin-top: 20px; }
 h3 { display: inline; font-size: 1.02em; margin: 0; overflow-wrap: anywhere; } .dim { color: var(--dim); } p { margin: 4px 0; overflow-wrap: anywhere; }
-a { color: var(--link); } code, .check, pre { font-family: var(--vscode-editor-font-family, ui-monospace, monospace); font-size: .9em; } code { color: inherit; background: none; white-space: nowrap; } .action code { background: var(--code); } code.long, .place, .check { white-space: normal; overflow-wrap: anywhere; }
+a { color: var(--link); } p.dim a { text-decoration: underline; } code, .check, pre { font-family: var(--vscode-editor-font-family, ui-monospace, monospace); font-size: .9em; } code { color: inherit; background: none; white-space: nowrap; } .action code { background: var(--code); } code.long, .place, .check { white-space: normal; overflow-wrap: anywhere; }
 a:focus-visible, summary:focus-visible { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 1px; }
 summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; padding-inline-start: 20px; } dt { overflow-wrap: anywhere; } dd { color: var(--dim); margin: 0 0 6px 20px; overflow-wrap: anywhere; }
 .note { border-inline-start: 3px solid var(--warning); padding-inline-start: 8px; } footer { margin-top: 24px; color: var(--dim); }

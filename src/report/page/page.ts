@@ -69,7 +69,7 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 	const notes = [...live.notes, ...(run?.report.notes ?? [])];
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
 		${headerOf(live.health, about, notes, links)}
-		<div>${live.parts.map(part => html`<div>${part}</div>`)}</div>
+		<section aria-label="${t('Plans and access')}">${live.parts.map(part => html`<div>${part}</div>`)}</section>
 		${run ? mainOf(run, links, live) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
 	</div>`;
 }
