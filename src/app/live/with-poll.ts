@@ -4,7 +4,7 @@ import type { FoundCause } from '../../model/cause.ts';
 import { findingKey, type Finding, type Verdict } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 
-/** How long the headline repeats what only a diagnosis observes, such as writes. */
+/** How long the headline repeats what only a diagnosis observes, such as writes and ready nodes. */
 const diagnosedStateMs = 30_000;
 
 /** The checks that the few facts of a poll decide: who responds, leader, quorum and alarms. */
@@ -45,24 +45,24 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 	const gone = except(findingsOf(diagnosis).map(findingKey), standing);
 	const hasEnded = ({ explains }: FoundCause) => explains.some(key => gone.has(key));
 	const causes = (diagnosis.causes ?? []).filter(cause => !hasEnded(cause));
-	const symptoms = except(explainedBy((diagnosis.causes ?? []).filter(hasEnded)), explainedBy(causes));
+	// An alarm can be disarmed while the data is still corrupt or the quota still used up.
+	const alarms = new Set(findingsOf(diagnosis).filter(isAlarm).map(findingKey));
+	const over = (diagnosis.causes ?? []).filter(
+		cause => hasEnded(cause) && !cause.explains.some(key => alarms.has(key)),
+	);
+	const symptoms = except(explainedBy(over), explainedBy(causes));
 	const verdicts = current.map(each => (isDecided(polled.get(each.check)) ? each : without(each, symptoms)));
 	const isSame = verdicts.every(({ verdict }, index) => verdict === diagnosis.verdicts[index]?.verdict);
 	const { state: _, kubernetes: __, ...lasting } = diagnosis;
+	const isRecent = polledAt - diagnosis.takenAt < diagnosedStateMs;
+	const kubernetes = isRecent && isApiSame(diagnosis, poll) ? diagnosis.kubernetes : poll.kubernetes;
 	if (isSame && isSameAttendance) {
-		const isRecent = polledAt - diagnosis.takenAt < diagnosedStateMs;
 		// A poll through an API server can lack the members. Those of the diagnosis then hold only while their health does.
 		const holds = isRecent || (poll.members.length === 0 && isDecided(polled.get('etcd/health-failing')));
 		const state = holds ? diagnosis.state : poll.state;
 		const members = holds && poll.members.length === 0 ? diagnosis.members : currentMembers(diagnosis, poll);
-		return {
-			...lasting,
-			members,
-			...(state && { state }),
-			...(diagnosis.kubernetes && { kubernetes: diagnosis.kubernetes }),
-		};
+		return { ...lasting, members, ...(state && { state }), ...(kubernetes && { kubernetes }) };
 	}
-	const kubernetes = isApiSame(diagnosis, poll) ? diagnosis.kubernetes : poll.kubernetes;
 	return {
 		...lasting,
 		takenAt: Math.max(poll.takenAt, diagnosis.takenAt),
@@ -74,6 +74,10 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 		...(poll.state && { state: poll.state }),
 		...(kubernetes && { kubernetes }),
 	};
+}
+
+function isAlarm({ check }: Finding): boolean {
+	return check.startsWith('etcd/alarm-');
 }
 
 function isApiSame(diagnosis: Report, poll: Report): boolean {

@@ -85,6 +85,17 @@ describe('The state of a cluster', () => {
 		assert.equal(health.level, 'warning');
 	});
 
+	it('is not healthy after an alarm was only disarmed', async () => {
+		const full = { quotaBytes: 100_000_000, dbSizeBytes: 99_000_000, dbSizeInUseBytes: 98_000_000 };
+		const alarms = each(() => [{ memberId: ids[0], alarm: 'NOSPACE' }]);
+		const errors = [`memberID:${BigInt(`0x${ids[0]}`)} alarm:NOSPACE `];
+		const diagnosis = diagnosisOf({ statuses: each(index => statusOf(index, { ...full, errors })), alarms });
+		assert.equal(stateOf({ diagnosis }).health.short, 'writes fail');
+		const { run, health } = stateOf({ diagnosis, poll: await pollOf() });
+		const found = new Set(findingsOf(run.report).map(({ check }) => check));
+		assert.deepEqual([health.level, found], ['warning', new Set(['etcd/quota-near-limit'])]);
+	});
+
 	it('is healthy again after an outage during which it was diagnosed', async () => {
 		const diagnosis = diagnosisOf({ ...down(0, 1), metrics: [0, 1, 2].map(index => silent(index)) });
 		const { run } = stateOf({ diagnosis, poll: await pollOf() });
