@@ -102,6 +102,10 @@ for (const host of ['extension host', 'web worker host'] as const) {
 
 		it('fixes all errors at once', async () => {
 			const { page } = window;
+			// VS Code cancels Fix All when any extension registers a provider of actions, as this built-in one does at its start.
+			await window.runCommand('Developer: Show Running Extensions');
+			await page.locator('.monaco-list-row', { hasText: /Extension Authoring.*Activation: \d+/ }).waitFor();
+			await page.locator('.tab', { hasText: name }).click();
 			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
 			await window.runCommand('Fix All');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
