@@ -50,16 +50,17 @@ describe('The extension before the first diagnosis', () => {
 		}
 	});
 
-	it('is tested with a recorder that detects the connections of a diagnosis', async () => {
-		await diagnose('team');
-		const own = outside.contacts.filter(contact => contact.startsWith('TCPWRAP') && contact.includes('/dist/'));
-		assert.ok(own.length >= scene.endpoints.length, outside.contacts.join('\n'));
-	});
-
 	it('opens no socket for the sample report', async () => {
 		await commands.executeCommand('quorum.openSample');
 		assert.deepEqual(outside.contacts, []);
 		await commands.executeCommand('quorum.removeReport', 'recording:sample');
+	});
+
+	// Last, because the diagnosed cluster is then polled.
+	it('is tested with a recorder that detects the connections of a diagnosis', async () => {
+		await diagnose('team');
+		const own = outside.contacts.filter(contact => contact.startsWith('TCPWRAP') && contact.includes('/dist/'));
+		assert.ok(own.length >= scene.endpoints.length, outside.contacts.join('\n'));
 	});
 });
 
