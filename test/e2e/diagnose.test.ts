@@ -6,7 +6,16 @@ import { writeDemoWorkspace } from '../../scripts/demo/workspace.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import type { Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { assertAccessible, notification, openView, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
+import {
+	assertAccessible,
+	notification,
+	openView,
+	rowOf,
+	startWindow,
+	webviewOf,
+	widenSideBar,
+	withoutTimedChecks,
+} from './workbench.ts';
 
 /** Hides what is not relevant in a screenshot. */
 const plain = {
@@ -30,7 +39,13 @@ describe('A window with a faulty cluster', () => {
 		writeDemoWorkspace(workspace, cluster);
 		window = await startWindow({
 			workspace,
-			settings: { 'quorum.metricsWindow': '1s', 'files.autoSave': 'afterDelay', 'files.autoSaveDelay': 1, ...plain },
+			settings: {
+				'quorum.metricsWindow': '1s',
+				'files.autoSave': 'afterDelay',
+				'files.autoSaveDelay': 1,
+				...plain,
+				...withoutTimedChecks,
+			},
 			env: { XDG_CONFIG_HOME: join(dir, 'config') },
 		});
 	});

@@ -5,7 +5,7 @@ import { setTimeout } from 'node:timers/promises';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { assertAccessible, openView, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { assertAccessible, openView, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 describe('A window on a cluster that loses quorum', () => {
 	let dir: string;
@@ -23,7 +23,7 @@ describe('A window on a cluster that loses quorum', () => {
 		writeFileSync(join(dir, 'config', 'quorum', 'connections.json'), JSON.stringify(connections));
 		window = await startWindow({
 			workspace,
-			settings: { 'quorum.metricsWindow': '1s' },
+			settings: { 'quorum.metricsWindow': '1s', ...withoutTimedChecks },
 			env: { XDG_CONFIG_HOME: join(dir, 'config') },
 		});
 	});

@@ -18,6 +18,23 @@ export async function startWindow(
 	}
 }
 
+const timedChecks = [
+	'heartbeats-late',
+	'leader-changes',
+	'one-slow-disk',
+	'slow-apply',
+	'slow-backend-commit',
+	'slow-peer-round-trip',
+	'slow-read',
+	'slow-requests',
+	'slow-wal-fsync',
+];
+
+/** Settings that turn off the checks which a busy machine can fail. */
+export const withoutTimedChecks = {
+	'quorum.severity': Object.fromEntries(timedChecks.map(name => [`etcd/${name}`, 'off'])),
+};
+
 /** Opens the view container of the extension from the activity bar. */
 export async function openView({ page }: BrowserWindow): Promise<void> {
 	await page.locator('.activitybar .action-item', { has: page.locator('[aria-label^="Quorum"]') }).click();
