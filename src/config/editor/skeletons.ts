@@ -67,7 +67,7 @@ function skeletons(targets: Targets, ownApi: string | undefined): Completion[] {
 	];
 	return [
 		skeleton('kubeadm ClusterConfiguration', t('Cluster with stacked etcd'), cluster),
-		skeleton('kubeadm ClusterConfiguration (external etcd)', t('Cluster with external etcd'), [
+		skeleton('ClusterConfiguration of kubeadm with external etcd', t('Cluster with external etcd'), [
 			...cluster,
 			...external,
 		]),
