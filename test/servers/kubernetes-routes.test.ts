@@ -302,7 +302,7 @@ describe('quorum diagnose --route', function () {
 			const withoutOption = await diagnose(argsFor('admin'));
 			assert.match(
 				verdictOf(withoutOption.report, 'etcd/client-auth-off').reason ?? '',
-				/requires an etcd client certificate/,
+				/Requires an etcd client certificate/,
 			);
 			const withoutWorkload = await quorum([
 				'diagnose',
