@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
@@ -80,7 +80,11 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			file = join(workspace, name);
 			writeFileSync(file, broken);
 			members.forEach((text, index) => writeFileSync(join(workspace, `cp-${index + 1}.service`), text));
-			server = await startVsCodeServer({ workspace, settings: { 'git.enabled': false } });
+			server = await startVsCodeServer({
+				workspace,
+				serverDataDir: join(dir, 'server'),
+				settings: { 'git.enabled': false },
+			});
 			const extension = host === 'extension host' ? root : webExtension(dir);
 			window = await openWindow(server.url({ extensionDevelopmentPath: extension }), { width: 1280, height: 800 });
 		});
@@ -103,9 +107,10 @@ for (const host of ['extension host', 'web worker host'] as const) {
 		it('fixes all errors at once', async () => {
 			const { page } = window;
 			// VS Code cancels Fix All when any extension registers a provider of actions, as this built-in one does at its start.
-			await window.runCommand('Developer: Show Running Extensions');
-			await page.locator('.monaco-list-row', { hasText: /Extension Authoring.*Activation: \d+/ }).waitFor();
-			await page.locator('.tab', { hasText: name }).click();
+			const logs = () => globSync(join(dir, 'server', 'data', 'logs', '*', 'exthost*', 'remoteexthost.log'));
+			while (!logs().some(log => readFileSync(log, 'utf8').includes('ActivateExtension vscode.extension-editing'))) {
+				await page.waitForTimeout(100);
+			}
 			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
 			await window.runCommand('Fix All');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
