@@ -106,7 +106,7 @@ describe('A window with a faulty cluster', () => {
 		await window.runCommand('View: Toggle Panel Visibility');
 		await assertAccessible(window);
 		await window.screenshot('page');
-		await page.locator('a.place', { hasText: 'etcd-cp-3.yaml' }).last().click();
+		await page.locator('a.place', { hasText: 'etcd-cp-3.yaml' }).first().click();
 		await window.page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().waitFor();
 	});
 

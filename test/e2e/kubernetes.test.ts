@@ -193,7 +193,12 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('diagnoses the cluster, and lists what it could not check', async function () {
 		this.timeout(120_000);
-		await rowOf(window, 'Diagnose Cluster').click();
+		// VS Code drops a click on a row that it is redrawing, as after the filter of events has changed.
+		const started = rowOf(window, /^healthy.*diagnosing|^Checks/);
+		while (!(await started.isVisible())) {
+			await rowOf(window, 'Diagnose Cluster').click();
+			await started.waitFor({ timeout: 10_000 }).catch(error => assert.ok(error instanceof errors.TimeoutError));
+		}
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
 		// Only etcd reports its leader, so the client certificate was used.
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });

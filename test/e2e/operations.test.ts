@@ -171,13 +171,16 @@ describe('A window with locked and unlocked connections', function () {
 	it('shows which step failed and why, and resumes there', async () => {
 		await planDefragmentation('open');
 		await buttonOfPlan(window, 'Run Plan');
-		await cluster?.member(2).kill();
+		// With another leader, the order of the plan would no longer be safe.
+		const isFollower = (await cluster?.member(2).get('/metrics'))?.body.includes('\netcd_server_is_leader 0');
+		const follower = cluster?.member(isFollower ? 2 : 1);
+		await follower?.kill();
 		await pressInPlan(window, 'Run Plan');
 		await buttonOfPlan(window, 'Resume…');
 		assert.match(await planOf(window).innerText(), /Step 1 of 4 failed: Defragment m\d\s+.*precondition[^]*resume/);
 		await window.screenshot('plan-failed');
-		await cluster?.member(2).restart();
-		await cluster?.member(2).ready();
+		await follower?.restart();
+		await follower?.ready();
 		await pressInPlan(window, 'Resume…');
 		await pressInPlan(window, 'Run Plan');
 		await planOf(window, 'Defragment 3 members: completed').waitFor({ timeout: 60_000 });
