@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
 import type { Facts } from '../../../../src/model/facts.ts';
-import { clusterStateOf, nothingKnown } from '../../../../src/vscode/clusters/cluster-state.ts';
+import { clusterStateOf } from '../../../../src/vscode/clusters/cluster-state.ts';
+import { nothingKnown } from '../../../../src/vscode/clusters/knowledge.ts';
 import { hostOfMember } from '../../../../src/vscode/members/host-commands.ts';
 import { memberDetails } from '../../../../src/vscode/members/member-details.ts';
 import { memberLook } from '../../../../src/vscode/members/member-look.ts';
