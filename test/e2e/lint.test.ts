@@ -112,6 +112,8 @@ for (const host of ['extension host', 'web worker host'] as const) {
 				await page.waitForTimeout(100);
 			}
 			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
+			// While the extension host is busy, no answer arrives in time. The lightbulb shows that it responds.
+			await page.locator('.editor-instance [class*="light"][class*="bulb"]:visible').first().waitFor();
 			await window.runCommand('Fix All');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
 			await window.runCommand('File: Save');
