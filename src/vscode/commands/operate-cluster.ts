@@ -10,7 +10,8 @@ export default async function operateCluster(app: App, cluster?: unknown): Promi
 	const target = await choosePlanTarget(app, cluster);
 	const { clusterOperations } = await import('../operations/cluster-operations.ts');
 	const placeHolder = target && t('Select an operation for {0}. You can review the plan before it runs.', target.name);
-	const chosen = placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder }));
+	const chosen =
+		placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder, ignoreFocusOut: true }));
 	return target && chosen ? perform(app, target.key, chosen) : undefined;
 }
 

@@ -19,7 +19,7 @@ export default async function operateMember(app: App, node?: unknown): Promise<P
 	const placeHolder = wanted
 		? t('Select an operation for {0}. You can review the plan before it runs.', member ? memberLabel(member) : wanted)
 		: t('Select an operation, then a member');
-	const chosen = await window.showQuickPick(memberOperations(''), { placeHolder });
+	const chosen = await window.showQuickPick(memberOperations(''), { placeHolder, ignoreFocusOut: true });
 	if (!chosen) {
 		return undefined;
 	}
@@ -37,5 +37,5 @@ export default async function operateMember(app: App, node?: unknown): Promise<P
 
 async function pickMember({ members }: ClusterState): Promise<string | undefined> {
 	const items = members.map(member => ({ label: nameWithId(member), detail: member.endpoint ?? '', id: member.id }));
-	return (await window.showQuickPick(items, { placeHolder: t('Select a member') }))?.id;
+	return (await window.showQuickPick(items, { placeHolder: t('Select a member'), ignoreFocusOut: true }))?.id;
 }
