@@ -113,6 +113,12 @@ export function clusterIdOf(facts: Pick<Facts, 'statuses'>): string {
 	return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? '';
 }
 
+/** Undefined if no member responded, or if the members disagree. */
+export function soleClusterIdOf(statuses: Facts['statuses']): string | undefined {
+	const [id, other] = new Set(answersOf(statuses).map(({ answer }) => answer.clusterId));
+	return other === undefined ? id : undefined;
+}
+
 /**
  * Adds the member's ID and name to every reply, also for endpoints without a response: from the status of the same
  * endpoint, or by the client URLs in the member lists.

@@ -4,10 +4,11 @@ import type { Secrets } from '../app/connect.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';
+import { clusterOf, sourceOf } from './clusters/cluster.ts';
 import type { SavedConnection } from './connection/saved-connection.ts';
 import { maxFiles } from './manifest-files.ts';
 import { openManifests } from './manifests.ts';
-import type { SessionRun, Source } from './session.ts';
+import type { SessionRun } from './session.ts';
 import { readRunSettings } from './settings.ts';
 import { signalOf, unlessCancelled } from './unless-cancelled.ts';
 
@@ -24,10 +25,6 @@ export function runDiagnosis(
 			(progress, token) => diagnose(app, saved, secrets, deep, progress, token),
 		),
 	);
-}
-
-export function connectionSource({ key, connection }: SavedConnection): Source {
-	return { key, name: connection.name, kind: 'connection', skipVerify: connection.skipVerify ?? false };
 }
 
 async function diagnose(
@@ -52,7 +49,7 @@ async function diagnose(
 		app.log.info(`${connection.name}: cancelled`);
 		return undefined;
 	}
-	return manifests.place(manifests.isCutOff ? withNote(run) : run, connectionSource(saved));
+	return manifests.place(manifests.isCutOff ? withNote(run) : run, sourceOf(clusterOf(saved)));
 }
 
 function withNote(run: Run): Run {

@@ -8,9 +8,11 @@ import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
 import { explain } from '../../src/engine/explain.ts';
 import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import { answersOf } from '../../src/model/reply.ts';
 import { healthOf } from '../../src/report/health.ts';
 import { isUnconfirmed } from '../../src/report/unconfirmed-cause.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 
 const { signal } = new AbortController();
 const timeoutMs = 2000;
@@ -98,5 +100,57 @@ describe('The live state of a cluster', () => {
 			}
 		}, /space exceeded/);
 		assert.ok(checksOf(withPoll(healthy, await pollUntil(poller, 'writes fail'))).has('etcd/alarm-nospace'));
+	});
+});
+
+describe('The live state when another cluster takes over an address', () => {
+	let cluster: Cluster;
+	let other: Cluster;
+	let proxy: TcpProxy | undefined;
+	let poller: MemberPoller;
+	let id: string;
+
+	const portOf = (url: string) => Number(new URL(url).port);
+	const takeOver = async (index: number) => {
+		await cluster.member(index).kill();
+		proxy = await startTcpProxy({ port: portOf(other.member(0).clientUrl) }, portOf(cluster.member(index).clientUrl));
+	};
+
+	before(async () => {
+		other = await startCluster({ size: 1, names: ['other'], token: 'other' });
+	});
+
+	beforeEach(async () => {
+		cluster = await startCluster({ size: 3 });
+		poller = new MemberPoller({ name: 'prod', endpoints: cluster.endpoints.slice(0, 1), discover: true }, {});
+		id = (await pollUntil(poller, '3/3 healthy')).cluster.id;
+	});
+
+	afterEach(async () => {
+		poller?.close();
+		await proxy?.close();
+		await cluster?.close();
+	});
+
+	after(() => other?.close());
+
+	it('ignores it at a discovered URL, and finds the members there when they return', async () => {
+		await Promise.all([cluster.member(0).kill(), cluster.member(1).kill(), takeOver(2)]);
+		for (let count = 0; count < 2; count++) {
+			const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
+			assert.deepEqual(answersOf(facts.statuses ?? []), []);
+		}
+		await proxy?.close();
+		await Promise.all([cluster.member(1).restart(), cluster.member(2).restart()]);
+		assert.equal((await pollUntil(poller, '2/3 healthy')).cluster.id, id);
+	});
+
+	it('follows the given URL, like a diagnosis', async () => {
+		await takeOver(0);
+		const { members } = await pollUntil(poller, '1/1 healthy');
+		assert.deepEqual(
+			members.map(({ name }) => name),
+			['other'],
+		);
 	});
 });

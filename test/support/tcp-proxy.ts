@@ -11,9 +11,12 @@ export interface TcpProxy {
 }
 
 /** A loopback proxy to `target` with an optional delay. */
-export async function startTcpProxy(target: { host?: string; port: number; delayMs?: number }): Promise<TcpProxy> {
+export async function startTcpProxy(
+	target: { host?: string; port: number; delayMs?: number },
+	listenPort?: number,
+): Promise<TcpProxy> {
 	const sockets = new Set<Socket>();
-	const port = await freePort();
+	const port = listenPort ?? (await freePort());
 
 	/** Each chunk waits for the previous one, so the order is kept if the delay changes. */
 	function pass(from: Socket, to: Socket): void {

@@ -3,6 +3,7 @@ import { askAll, waitAtMost } from '../../etcd/client/ask.ts';
 import { healthOf } from '../../etcd/client/front.ts';
 import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
+import { withoutExtras } from '../../etcd/client/questions.ts';
 import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
 import { reaches } from '../../kubernetes/analysis/etcd-route-facts.ts';
 import { controlPlanePods, staticComponents } from '../../kubernetes/analysis/pods.ts';
@@ -93,8 +94,7 @@ async function askMembers(
 	const clients = pods.map(pod => memberClientOf(client, pod, access, budget));
 	const endpoints = pods.map(({ clientUrl }) => ({ url: clientUrl, source: 'discovered' as const }));
 	const { signal } = budget;
-	const nothingMore = { windowMs: 0, deep: false, hashLimitBytes: undefined, metricsUrlsOf: () => [] };
-	const probes = etcdProbes({ endpoints, clients, access, budget, runSignal: signal, ...nothingMore });
+	const probes = etcdProbes({ endpoints, clients, access, budget, runSignal: signal, ...withoutExtras });
 	const [statuses, memberLists, linearizableReads] = await closing(clients, () =>
 		Promise.all([probes.statuses(signal), probes.memberLists(signal), probes.linearizableReads(signal)]),
 	);

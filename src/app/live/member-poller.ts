@@ -4,8 +4,9 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import { endpointsIn } from '../../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
+import { withoutExtras } from '../../etcd/client/questions.ts';
 import type { Endpoint, FactName, Facts } from '../../model/facts.ts';
-import { clusterIdOf, identify } from '../../model/members.ts';
+import { identify, soleClusterIdOf } from '../../model/members.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
 import { accessOf, endpointsOf, givenUrls, type Secrets } from '../connect.ts';
@@ -29,9 +30,11 @@ export class MemberPoller {
 	readonly #budget: { -readonly [Name in keyof Budget]: Budget[Name] } = { timeoutMs: 0, signal: AbortSignal.abort() };
 	#access: Access | undefined;
 	#endpoints: readonly Endpoint[] | undefined;
+	#lastKnown: Connection['lastKnown'];
 
 	constructor(connection: Connection, secrets: Secrets) {
 		this.#connection = connection;
+		this.#lastKnown = connection.lastKnown;
 		this.#secrets = secrets;
 	}
 
@@ -39,24 +42,42 @@ export class MemberPoller {
 	async poll(host: PollHost): Promise<Collected> {
 		const access = (this.#access ??= await accessOf(this.#connection, this.#secrets));
 		this.#startBudget(host);
-		if (!this.#endpoints) {
-			this.#endpoints = await endpointsOf(this.#connection, this.#budget, url => this.#clientOf(url, access));
-		}
+		let endpoints = (this.#endpoints ??= await this.#discover(access));
 		const kept = new Set(this.#clients.keys());
-		let collected = await this.#ask(this.#endpoints, access, host);
+		let collected = await this.#ask(endpoints, access, host);
 		const failed = this.#dropFailed(collected.facts);
-		if (failed.some(url => kept.has(url)) && !this.#budget.signal.aborted) {
-			// A kept connection or its token can have expired although the member is healthy.
-			collected = await this.#ask(this.#endpoints, access, host);
+		// A kept connection or its token can have expired although the member is healthy.
+		let isOutdated = failed.some(url => kept.has(url)) && !this.#budget.signal.aborted;
+		if (this.#hasOtherCluster(collected.facts)) {
+			// Discovery decides, as in a diagnosis: only a given URL can lead to another cluster.
+			this.#startBudget(host);
+			const found = await this.#discover(access);
+			isOutdated ||= urlsOf(found).join() !== urlsOf(endpoints).join();
+			endpoints = found;
+			this.#startBudget(host);
+		}
+		if (isOutdated) {
+			collected = await this.#ask(endpoints, access, host);
 			this.#dropFailed(collected.facts);
 		}
 		await this.#followMembership(collected.facts);
+		this.#drop([...this.#clients.keys()].filter(url => !urlsOf(endpoints).includes(url)));
 		return collected;
 	}
 
 	close(): void {
-		this.#clients.forEach(client => client.close());
-		this.#clients.clear();
+		this.#drop([...this.#clients.keys()]);
+	}
+
+	#discover(access: Access): Promise<Endpoint[]> {
+		const lastKnown = this.#lastKnown;
+		const connection = lastKnown ? { ...this.#connection, lastKnown } : this.#connection;
+		return endpointsOf(connection, this.#budget, url => this.#clientOf(url, access));
+	}
+
+	#hasOtherCluster({ statuses = [] }: Partial<Facts>): boolean {
+		const ids = answersOf(statuses).map(({ answer }) => answer.clusterId);
+		return ids.some(id => id !== (this.#lastKnown?.clusterId ?? ids[0]));
 	}
 
 	#startBudget({ timeoutMs, signal }: PollHost): void {
@@ -71,13 +92,11 @@ export class MemberPoller {
 			access,
 			budget: this.#budget,
 			runSignal: host.signal,
-			windowMs: 0,
-			deep: false,
-			hashLimitBytes: undefined,
-			metricsUrlsOf: () => [],
+			...withoutExtras,
 		});
 		const onAnswer = (_: FactName, facts: Partial<Facts>) => {
-			if (facts.statuses && facts.statusesLater && facts.memberLists && !facts.linearizableReads) {
+			const hasMembers = facts.statuses && facts.statusesLater && facts.memberLists;
+			if (hasMembers && !facts.linearizableReads && !this.#hasOtherCluster(facts)) {
 				host.onMembers?.({ facts: identify(facts), gaps: {} });
 			}
 		};
@@ -94,29 +113,38 @@ export class MemberPoller {
 	#dropFailed({ statuses = [], memberLists = [], linearizableReads = [] }: Partial<Facts>): string[] {
 		const rejected = silencesOf(linearizableReads).filter(({ silence }) => silence.stage === 'authentication');
 		const failed = [...silencesOf(statuses), ...silencesOf(memberLists), ...rejected].map(({ endpoint }) => endpoint);
-		for (const url of failed) {
+		this.#drop(failed);
+		return failed;
+	}
+
+	#drop(urls: readonly string[]): void {
+		for (const url of urls) {
 			this.#clients.get(url)?.close();
 			this.#clients.delete(url);
 		}
-		return failed;
 	}
 
 	/** The next poll asks added members, and no longer removed ones. A member without a leader can have an old list. */
 	async #followMembership({ statuses = [], memberLists = [] }: Partial<Facts>): Promise<void> {
-		const id = clusterIdOf({ statuses });
-		if (id === '') {
+		const answers = answersOf(statuses);
+		if (answers.length === 0) {
 			// Certificate files and DNS records can have changed.
 			this.#access = undefined;
 			this.#endpoints = this.#connection.discoverySrv ? undefined : this.#endpoints;
 			return;
 		}
-		const own = answersOf(statuses).filter(({ answer }) => answer.clusterId === id);
-		const source = own.find(({ answer }) => answer.leaderId === answer.memberId) ?? own[0];
+		const clusterId = soleClusterIdOf(statuses);
+		const source = answers.find(({ answer }) => answer.leaderId === answer.memberId) ?? answers[0];
 		const list = answersOf(memberLists).find(({ endpoint }) => endpoint === source?.endpoint);
-		if (list && this.#connection.discover) {
+		if (list && clusterId !== undefined && this.#connection.discover) {
 			const { discoverySrv } = this.#connection;
 			const given = discoverySrv ? [] : await givenUrls(this.#connection, this.#budget);
 			this.#endpoints = endpointsIn(list.answer, given);
+			this.#lastKnown = { clusterId, urls: urlsOf(this.#endpoints) };
 		}
 	}
+}
+
+function urlsOf(endpoints: readonly Endpoint[]): string[] {
+	return endpoints.map(({ url }) => url);
 }

@@ -17,3 +17,11 @@ export interface EtcdQuestions {
 	/** Further URLs where a member may serve its metrics, from its manifest. */
 	readonly metricsUrlsOf: (endpoint: string) => readonly string[];
 }
+
+/** For a poll: no metrics window and no hashes. */
+export const withoutExtras: Pick<EtcdQuestions, 'windowMs' | 'deep' | 'hashLimitBytes' | 'metricsUrlsOf'> = {
+	windowMs: 0,
+	deep: false,
+	hashLimitBytes: undefined,
+	metricsUrlsOf: () => [],
+};

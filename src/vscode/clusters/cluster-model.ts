@@ -1,12 +1,12 @@
 import type { Run } from '../../app/diagnose.ts';
-import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
 import { findingKey } from '../../model/finding.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
 import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
-import { nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
+import { knownMembersIn, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
 
 /** State that was not seen again for this long is old. */
 const liveMs = 10_000;
@@ -92,7 +92,7 @@ export class ClusterModel {
 			diagnosis !== undefined && ![before?.report.takenAt, this.#restoredAt].includes(diagnosis.report.takenAt);
 		this.#knowledge = { ...this.#knowledge, diagnosis, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
-			this.#markSeen(diagnosis.report);
+			this.#markSeen(diagnosis);
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -193,7 +193,7 @@ export class ClusterModel {
 		if (signal.aborted) {
 			return;
 		}
-		this.#markSeen(run.report);
+		this.#markSeen(run);
 		this.#publish({ poll, polledAt: Date.now(), isConnecting: false, problem: undefined });
 		if (!isSame) {
 			this.#storeRun('poll', poll);
@@ -222,13 +222,10 @@ export class ClusterModel {
 		return { ...placed, collected: run.collected };
 	}
 
-	#markSeen({ cluster: { id: clusterId }, members: all }: Report): void {
+	#markSeen(run: Run): void {
 		clearTimeout(this.#aging);
 		this.#aging = setTimeout(() => this.#publish({ isLive: false }), liveMs);
-		const members = all
-			.filter(({ id, endpoint }) => id && endpoint)
-			.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
-		const known = clusterId === '' ? this.#knowledge.known : { clusterId, members };
+		const known = knownMembersIn(run) ?? this.#knowledge.known;
 		if (known && JSON.stringify(known) !== JSON.stringify(this.#knowledge.known) && keepsRuns()) {
 			void this.#withStore(store => store.writeMembers(known));
 		}

@@ -3,7 +3,7 @@ import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter, type Ending } from '../emitter.ts';
 import type { SessionRun, Source } from '../session.ts';
-import { targetOf, type Cluster, type ClusterState } from './cluster.ts';
+import { clusterOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { Clusters, Renamed } from './clusters.ts';
 import { ClusterModel } from './cluster-model.ts';
 import { nothingKnown, unseenState } from './knowledge.ts';
@@ -204,8 +204,4 @@ export class ClusterModels implements Clusters {
 		const keys = this.#appOf().workspaceState.get(storedKey);
 		return Array.isArray(keys) ? keys : [];
 	}
-}
-
-function clusterOf(saved: SavedConnection): Cluster {
-	return { key: saved.key, name: saved.connection.name, access: { kind: 'connection', saved } };
 }

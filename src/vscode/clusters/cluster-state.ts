@@ -1,6 +1,6 @@
 import { withPoll } from '../../app/live/with-poll.ts';
 import { formatBytes } from '../../base/bytes.ts';
-import { findingsOf, type Report } from '../../engine/diagnose.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
 import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findingKey } from '../../model/finding.ts';

@@ -49,6 +49,10 @@ export interface ClusterState {
 	readonly problem: string | undefined;
 }
 
+export function clusterOf(saved: SavedConnection): Cluster {
+	return { key: saved.key, name: saved.connection.name, access: { kind: 'connection', saved } };
+}
+
 export function sourceOf({ key, name, access }: Cluster): Source {
 	switch (access.kind) {
 		case 'connection':

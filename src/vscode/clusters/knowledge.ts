@@ -1,4 +1,6 @@
+import type { Run } from '../../app/diagnose.ts';
 import { t } from '../../base/localize.ts';
+import { soleClusterIdOf } from '../../model/members.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterState } from './cluster.ts';
 import type { KnownMembers } from './cluster-store.ts';
@@ -44,4 +46,13 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 		isConnecting,
 		problem,
 	};
+}
+
+/** Undefined unless the members that responded agree on their cluster. */
+export function knownMembersIn({ report, collected }: Run): KnownMembers | undefined {
+	const clusterId = soleClusterIdOf(collected.facts.statuses ?? []);
+	const members = report.members
+		.filter(({ id, endpoint }) => id && endpoint)
+		.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
+	return clusterId === undefined ? undefined : { clusterId, members };
 }

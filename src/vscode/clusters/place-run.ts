@@ -1,5 +1,5 @@
 import type { Run } from '../../app/diagnose.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { openManifests, parseManifests, type FileSources } from '../manifests.ts';
 import type { SessionRun } from '../session.ts';
 import { sourceOf, type Cluster } from './cluster.ts';

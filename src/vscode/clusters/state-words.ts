@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import { countsInWords } from '../words-of.ts';
 import type { ClusterState } from './cluster.ts';
