@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { copyFileSync, cpSync, globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { copyFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
@@ -106,15 +106,7 @@ for (const host of ['extension host', 'web worker host'] as const) {
 
 		it('fixes all errors at once', async () => {
 			const { page } = window;
-			// VS Code cancels Fix All when any extension registers a provider of actions, as this built-in one does at its start.
-			const logs = () => globSync(join(dir, 'server', 'data', 'logs', '*', 'exthost*', 'remoteexthost.log'));
-			while (!logs().some(log => readFileSync(log, 'utf8').includes('ActivateExtension vscode.extension-editing'))) {
-				await page.waitForTimeout(100);
-			}
-			await page.locator('.editor-instance .view-line').getByText('podsubnet').click();
-			// While the extension host is busy, no answer arrives in time. The lightbulb shows that it responds.
-			await page.locator('.editor-instance [class*="light"][class*="bulb"]:visible').first().waitFor();
-			await window.runCommand('Fix All');
+			await window.runCommand('Quorum: Fix All Problems in File');
 			await page.locator('.squiggly-error, .squiggly-warning').first().waitFor({ state: 'detached', timeout: 60_000 });
 			await window.runCommand('File: Save');
 			const deadline = Date.now() + 30_000;

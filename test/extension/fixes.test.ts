@@ -94,8 +94,28 @@ describe('Fixes in the editor', () => {
 		assert.equal(await fixAll(document), false);
 	});
 
+	it('are all offered at the lightbulb if there are several', async () => {
+		const several = `${subnet('podSubnt')}\n  dnsDomian: cluster.local\n`;
+		const document = await open('bulb/a.yaml', several);
+		await typoIn(document);
+		const actions = await commands.executeCommand<CodeAction[]>(
+			'vscode.executeCodeActionProvider',
+			document.uri,
+			new Range(4, 3, 4, 3),
+			'quickfix',
+		);
+		const { command } = actions.find(({ title }) => title === 'Fix all auto-fixable problems') ?? {};
+		assert.ok(command);
+		await commands.executeCommand(command.command, ...(command.arguments ?? []));
+		assert.equal(document.getText(), `${subnet('podSubnet')}\n  dnsDomain: cluster.local\n`);
+		await document.save();
+	});
+
 	it('are all applied when the file is saved', async () => {
 		const settings = workspace.getConfiguration('editor');
+		const files = workspace.getConfiguration('files');
+		// Auto Save, the default in a browser, runs no code actions.
+		await files.update('autoSave', 'off', true);
 		await settings.update('codeActionsOnSave', { 'source.fixAll.quorum': 'explicit' }, true);
 		try {
 			const document = await open('save/a.yaml', head);
@@ -105,6 +125,7 @@ describe('Fixes in the editor', () => {
 			assert.equal(Buffer.from(await workspace.fs.readFile(document.uri)).toString(), subnet('podSubnet'));
 		} finally {
 			await settings.update('codeActionsOnSave', undefined, true);
+			await files.update('autoSave', undefined, true);
 		}
 	});
 

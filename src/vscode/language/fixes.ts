@@ -2,6 +2,7 @@ import {
 	CodeAction,
 	CodeActionKind,
 	CodeActionTriggerKind,
+	window,
 	workspace,
 	type CancellationToken,
 	type CodeActionContext,
@@ -48,19 +49,16 @@ export class Fixes implements CodeActionProvider {
 		if (!context.only?.contains(Fixes.fixAll)) {
 			return this.#findActionsAt(document, range, context, token);
 		}
-		const action = new CodeAction(t('Fix all auto-fixable problems'), Fixes.fixAll);
 		const isOnSave = context.triggerKind === CodeActionTriggerKind.Automatic;
-		action.command = {
-			title: action.title,
-			command: Fixes.fixAllCommand,
-			arguments: [document.uri.toString(), isOnSave],
-		};
-		return isOurs(document) ? [action] : [];
+		return isOurs(document) ? [fixAllAction(document, Fixes.fixAll, isOnSave)] : [];
 	}
 
-	/** Does not use the findings: a file can be saved before its last change was checked. */
+	/** Without a URI, fixes the active editor. Does not use the findings: a file can be saved before its last change was checked. */
 	async applyAll(uri: unknown, isOnSave: boolean): Promise<void> {
-		const document = workspace.textDocuments.find(each => each.uri.toString() === uri);
+		const document =
+			uri === undefined
+				? window.activeTextEditor?.document
+				: workspace.textDocuments.find(each => each.uri.toString() === uri);
 		if (document) {
 			const { fixAllIn } = await import('./fix-all.ts');
 			await fixAllIn(document, { understood: this.#understood, together: this.#together, isOnSave });
@@ -93,11 +91,20 @@ export class Fixes implements CodeActionProvider {
 			return [];
 		}
 		const actions = quickFixesOf(document, file, others, here);
+		if (actions.some(({ edit }) => edit) && this.#findings.of(document).filter(({ fix }) => fix).length > 1) {
+			actions.push(fixAllAction(document, CodeActionKind.QuickFix, false));
+		}
 		if (isOld) {
 			actions.push(...migrationsOf(document, file, others, Fixes.migrate));
 		}
 		return disabledIfUnsafe(document, actions);
 	}
+}
+
+function fixAllAction({ uri }: TextDocument, kind: CodeActionKind, isOnSave: boolean): CodeAction {
+	const action = new CodeAction(t('Fix all auto-fixable problems'), kind);
+	action.command = { title: action.title, command: Fixes.fixAllCommand, arguments: [uri.toString(), isOnSave] };
+	return action;
 }
 
 function isOfOldKubeadm(document: TextDocument): boolean {

@@ -36,22 +36,31 @@ function named(text: string, pattern: RegExp): string[] {
 	return [...new Set([...text.matchAll(pattern)].map(([, name]) => name ?? ''))].sort();
 }
 
+/** The language features register their own command, also in a browser. */
+const inTable = declared.filter(id => id !== 'quorum.applyAllFixes');
+
 describe('The manifest', () => {
 	it('declares exactly the commands of the code', () => {
 		const table = readFileSync('src/vscode/commands/index.ts', 'utf8');
-		assert.deepEqual([...declared].sort(), named(table, /'(quorum\.\w+)':/g));
+		assert.deepEqual(inTable.toSorted(), named(table, /'(quorum\.\w+)':/g));
 		assert.ok(contributes.commands.every(({ category }) => category === 'Quorum'));
 	});
 
 	it('shows at most 20 commands in the palette, with those that VS Code adds for the views', () => {
 		const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
-		assert.ok(declared.length - hidden.length + views.length <= 20, `${declared.length - hidden.length} commands`);
+		const conditions = contributes.menus['commandPalette']?.map(({ when }) => when) ?? [];
+		// Commands with opposite conditions are never shown together.
+		const opposites = conditions.filter(
+			when => when?.includes(' != ') && conditions.includes(when.replace('!=', '==')),
+		);
+		const shown = declared.length - hidden.length - opposites.length;
+		assert.ok(shown + views.length <= 20, `${shown} commands`);
 	});
 
 	it('has one command in each file of the folder', () => {
 		const files = globSync('src/vscode/commands/*.ts').map(path => path.replace(/^.*[/\\]/, ''));
 		const ids = files.filter(file => file !== 'index.ts').map(file => camel(file.replace(/\.ts$/, '')));
-		assert.deepEqual(ids.map(id => `quorum.${id}`).sort(), [...declared].sort());
+		assert.deepEqual(ids.map(id => `quorum.${id}`).sort(), inTable.toSorted());
 	});
 
 	it('refers only to existing commands in menus, texts, and the code', () => {
