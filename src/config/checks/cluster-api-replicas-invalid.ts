@@ -38,13 +38,9 @@ function* judge(site: Site, severity: 'warning' | 'error'): Generator<Problem> {
 	const count = integerAt(site);
 	if (count !== undefined && count > 0 && count % 2 === 0) {
 		const survives = count / 2 - 1;
-		yield problemAt(
-			site,
-			t('{0} members tolerate the same number of failures as {2} members: {1}.', count, survives, count - 1),
-			{
-				severity,
-				fix: setFix(t('Use "{0}"', count + 1), site, count + 1),
-			},
-		);
+		yield problemAt(site, t('With {0} members, {1} can fail: no more than with {2}.', count, survives, count - 1), {
+			severity,
+			fix: setFix(t('Use "{0}"', count + 1), site, count + 1),
+		});
 	}
 }

@@ -30,8 +30,5 @@ export default configCheck({
 
 function evenAt(site: Site, count: number) {
 	const tolerated = count / 2 - 1;
-	return problemAt(
-		site,
-		t('{0} members tolerate the same number of failures as {2} members: {1}.', count, tolerated, count - 1),
-	);
+	return problemAt(site, t('With {0} members, {1} can fail: no more than with {2}.', count, tolerated, count - 1));
 }

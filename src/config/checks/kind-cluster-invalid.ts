@@ -32,7 +32,7 @@ export default configCheck({
 		const last = planes.at(-1);
 		if (last && planes.length % 2 === 0) {
 			const message = t(
-				'{0} members tolerate the same number of failures as {2} members: {1}.',
+				'With {0} members, {1} can fail: no more than with {2}.',
 				planes.length,
 				planes.length / 2 - 1,
 				planes.length - 1,
