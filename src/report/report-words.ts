@@ -1,6 +1,6 @@
 import { formatBytes } from '../base/bytes.ts';
 import type { Severity } from '../model/finding.ts';
-import { isNothingKnown, type Report } from '../engine/diagnose.ts';
+import { isNothingKnown, type Report } from '../engine/report.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { t } from '../base/localize.ts';
 

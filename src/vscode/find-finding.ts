@@ -1,6 +1,6 @@
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { findingsOf } from '../engine/diagnose.ts';
+import { findingsOf } from '../engine/report.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import type { App } from './app.ts';
 import type { WorkspaceFile } from './manifest-files.ts';

@@ -2,7 +2,7 @@ import { Diagnostic, DiagnosticRelatedInformation, type Range, type Uri } from '
 import { t } from '../base/localize.ts';
 import { stepText } from '../engine/action-text.ts';
 import { causeOfFinding } from '../engine/cause-of-finding.ts';
-import { findingsOf } from '../engine/diagnose.ts';
+import { findingsOf } from '../engine/report.ts';
 import type { Finding } from '../model/finding.ts';
 import { checkLink } from './check-page.ts';
 import { statusDocumentOf } from './documents/status-document.ts';

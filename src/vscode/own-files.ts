@@ -1,7 +1,7 @@
 import { sortFiles, type SortedFile, type Said } from '../config/belonging/sort-files.ts';
 import { placeFindings } from '../config/lint/place.ts';
 import { specsOf, type ManifestSet } from '../config/parse/index.ts';
-import { findingsOf, type Report } from '../engine/diagnose.ts';
+import { findingsOf, type Report } from '../engine/report.ts';
 import type { SessionRun } from './session.ts';
 
 /** A file that configures a cluster, or describes an object that has a finding. */

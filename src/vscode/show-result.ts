@@ -1,6 +1,6 @@
 import { window } from 'vscode';
 import { t } from '../base/localize.ts';
-import { isAnyReachable } from '../engine/diagnose.ts';
+import { isAnyReachable } from '../engine/report.ts';
 import type { App } from './app.ts';
 import { showReportOf } from './documents/show.ts';
 import type { SessionRun } from './session.ts';

@@ -1,5 +1,5 @@
 import type { Severity } from '../model/finding.ts';
-import { findingsOf, isAnyReachable, isMostlyUnknown, type Report } from '../engine/diagnose.ts';
+import { findingsOf, isAnyReachable, isMostlyUnknown, type Report } from '../engine/report.ts';
 import { t } from '../base/localize.ts';
 
 /** `2 errors, 1 warning`; omits zero counts. */

@@ -1,7 +1,7 @@
 import { Range, Uri, window, workspace } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { explain } from '../../engine/explain.ts';
 import { findingKey } from '../../model/finding.ts';
 import type { App } from '../app.ts';

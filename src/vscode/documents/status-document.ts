@@ -1,5 +1,5 @@
 import { memoize } from '../../base/memoize.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findingKey, type Finding, type Subject } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';

@@ -8,7 +8,7 @@ import {
 	type SectionName,
 	type Surroundings,
 } from '../../app/browse/rows.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Facts } from '../../model/facts.ts';

@@ -1,5 +1,5 @@
 import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { actionsOf, type FindingAction } from '../finding-actions.ts';

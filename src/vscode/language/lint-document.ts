@@ -4,7 +4,7 @@ import { idsOfSeveral } from '../../config/lint/lint-together.ts';
 import { lintParsed } from '../../config/lint/lint.ts';
 import { placeAnew } from '../../config/lint/place.ts';
 import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import type { Finding } from '../../model/finding.ts';
 import { lintOptions } from './finding-diagnostics.ts';
 

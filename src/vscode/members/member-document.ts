@@ -1,5 +1,5 @@
 import { CodeLens, Range, type Uri } from 'vscode';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { memberLabel } from '../../report/member-label.ts';
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';

@@ -1,4 +1,4 @@
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';

@@ -1,5 +1,5 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { membersOf } from '../members/member-pods.ts';

@@ -1,5 +1,5 @@
 import { commands, Disposable, window, workspace } from 'vscode';
-import { isAnyReachable } from '../../engine/diagnose.ts';
+import { isAnyReachable } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { setContext } from '../context-keys.ts';
