@@ -24,6 +24,7 @@ const symptoms = new Set([
 	'kubernetes/api-server-not-ready',
 	'kubernetes/control-plane-pod-crashing',
 	'kubernetes/control-plane-pod-missing',
+	'kubernetes/control-plane-pod-not-ready',
 	'kubernetes/pod-not-ready',
 	'kubernetes/static-pod-file-differs',
 ]);

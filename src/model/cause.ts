@@ -59,4 +59,6 @@ export interface KubernetesState {
 	/** Missing if the nodes could not be listed. */
 	readonly nodes?: number;
 	readonly readyNodes?: number;
+	/** Missing unless an etcd pod has dropped out. */
+	readonly etcdPods?: { readonly all: number; readonly ready: number };
 }

@@ -20,7 +20,9 @@ export function headlineOf({ state, kubernetes, causes, crashed }: Known): strin
 		if (!kubernetes.isReady && first?.impact === 'outage') {
 			return t('The API server responds, but is not ready because {0}.', first.because);
 		}
-		return first ? t('{0}, but {1}.', works, first.because) : t('{0}.', works);
+		const { etcdPods } = kubernetes;
+		const but = first?.because ?? (etcdPods && t('{0} of {1} etcd pods are ready', etcdPods.ready, etcdPods.all));
+		return but === undefined ? t('{0}.', works) : t('{0}, but {1}.', works, but);
 	}
 	if (!first) {
 		return state && stateSentence(state);

@@ -53,7 +53,8 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 		return state.writes === 'fail' ? t('writes fail') : t('{0}/{1} healthy', state.healthy, state.members);
 	}
 	if (kubernetes) {
-		return t('API server ready');
+		const { etcdPods } = kubernetes;
+		return etcdPods ? t('{0}/{1} etcd pods ready', etcdPods.ready, etcdPods.all) : t('API server ready');
 	}
 	if (members.length > 0) {
 		return responding === 0 ? t('no member responds') : t('{0}/{1} respond', responding, members.length);

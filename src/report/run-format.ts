@@ -37,6 +37,7 @@ const kubernetes = objectOf<KubernetesState>()({
 	isReady: flag,
 	nodes: v.exactOptional(number),
 	readyNodes: v.exactOptional(number),
+	etcdPods: v.exactOptional(v.object({ all: number, ready: number })),
 });
 
 const cause = objectOf<FoundCause>()({

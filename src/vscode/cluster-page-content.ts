@@ -24,10 +24,12 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
 	const accessPart = entry && shown && etcdAccessPart(app.globalState, entry, state.facts, commandLink);
 	const isOld = !health.isLive;
+	// A poll reads no nodes.
+	const areNodesOld = hasChanged(state);
 	const sentence =
 		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
 	return liveBodyOf(
-		shown && { ...shown, facts: state.facts, controlPlane: controlPlaneOf(state.facts), checks: [] },
+		shown && { ...shown, facts: state.facts, controlPlane: controlPlaneOf(state.facts, areNodesOld), checks: [] },
 		links,
 		{
 			key,

@@ -154,6 +154,21 @@ describe('A window of a new user', () => {
 		assert.ok(filesWith(dir, '"127.0.0.1"').length > 0, 'the search finds other text');
 	});
 
+	it('drops the password if the connection points elsewhere', async () => {
+		const { page } = window;
+		const field = (text: RegExp) => page.locator('.quick-input-list .monaco-list-row', { hasText: text });
+		await pointInMenu(window, rowOf(window, /^127\.0\.0\.1/), 'Edit Connection');
+		await page.keyboard.press('Enter');
+		await field(/^Password.*••••/).waitFor();
+		await field(/^Endpoints/).click();
+		await page.locator('.quick-input-widget', { hasText: 'Client URLs' }).waitFor();
+		const elsewhere = cluster?.endpoints[0]?.replace('127.0.0.1', 'localhost') ?? '';
+		await page.locator('.quick-input-widget input:visible').first().fill(elsewhere);
+		await page.keyboard.press('Enter');
+		await field(/^Password.*none/).waitFor();
+		await field(/Done/).click();
+	});
+
 	it('removes the connection and its report after confirmation', async () => {
 		const { page } = window;
 		// Findings also contain the address.

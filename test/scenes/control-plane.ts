@@ -5,6 +5,7 @@ import apiServiceUnavailable from '../../src/kubernetes/checks/api-service-unava
 import controlPlaneNodeCount from '../../src/kubernetes/checks/control-plane-node-count.ts';
 import controlPlanePodCrashing from '../../src/kubernetes/checks/control-plane-pod-crashing.ts';
 import controlPlanePodMissing from '../../src/kubernetes/checks/control-plane-pod-missing.ts';
+import controlPlanePodNotReady from '../../src/kubernetes/checks/control-plane-pod-not-ready.ts';
 import controlPlanePodsDiffer from '../../src/kubernetes/checks/control-plane-pods-differ.ts';
 import conversionWebhookBroken from '../../src/kubernetes/checks/conversion-webhook-broken.ts';
 import deprecatedApiRequested from '../../src/kubernetes/checks/deprecated-api-requested.ts';
@@ -245,6 +246,32 @@ export const controlPlaneScenes: readonly Scene[] = [
 			name: 'it runs again after a crash',
 			given: { pods: [staticPodOf('kube-scheduler', 'cp-1', { running: restarted({}, 4) })] },
 			findings: [{ severity: 'warning', message: /restarted 4 times/, anchor: 'kube-scheduler' }],
+		},
+	),
+	scene(
+		controlPlanePodNotReady,
+		[
+			{ pods },
+			...[crashing(), { ready: false, started: false }, { state: { waiting: { reason: 'ContainerCreating' } } }].map(
+				running => ({ pods: [staticPodOf('etcd', 'cp-1', { states: { Ready: 'False' }, running })] }),
+			),
+		],
+		{
+			name: 'its node is lost',
+			given: { pods: [staticPodOf('etcd', 'cp-1', { states: { Ready: 'False' } })] },
+			findings: [{ severity: 'error', message: /etcd-cp-1 is not ready\.$/, anchor: 'etcd' }],
+		},
+		{
+			name: 'its image is missing',
+			given: {
+				pods: [
+					staticPodOf('kube-scheduler', 'cp-1', {
+						states: { Ready: 'False' },
+						running: { started: false, state: { waiting: { reason: 'ImagePullBackOff' } } },
+					}),
+				],
+			},
+			findings: [{ severity: 'warning', message: /ImagePullBackOff/, anchor: 'kube-scheduler' }],
 		},
 	),
 	scene(

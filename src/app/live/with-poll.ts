@@ -27,6 +27,7 @@ export const liveChecks: readonly string[] = [
 	'kubernetes/api-server-loses-etcd',
 	'kubernetes/api-server-not-ready',
 	'kubernetes/control-plane-pod-crashing',
+	'kubernetes/control-plane-pod-not-ready',
 ];
 
 /**
@@ -81,7 +82,8 @@ function isAlarm({ check }: Finding): boolean {
 }
 
 function isApiSame(diagnosis: Report, poll: Report): boolean {
-	return diagnosis.kubernetes?.isReady === poll.kubernetes?.isReady;
+	const [before, now] = [diagnosis.kubernetes, poll.kubernetes];
+	return before?.isReady === now?.isReady && before?.etcdPods?.ready === now?.etcdPods?.ready;
 }
 
 /** Who responds and in which role. */

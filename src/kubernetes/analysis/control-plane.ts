@@ -11,8 +11,8 @@ import { runsEtcd } from './nodes.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, staticComponents } from './pods.ts';
 import { hasLostEtcd } from './state.ts';
 
-/** `undefined` if no API server was asked. */
-export function controlPlaneOf(facts: Partial<Facts>): ControlPlane | undefined {
+/** `undefined` if no API server was asked. `areNodesOld`: the pods were read later than the nodes. */
+export function controlPlaneOf(facts: Partial<Facts>, areNodesOld = false): ControlPlane | undefined {
 	const { apiServerHealth: health, etcdAccess, pods: { objects: pods = [] } = {} } = facts;
 	if (!health && !etcdAccess) {
 		return undefined;
@@ -24,7 +24,7 @@ export function controlPlaneOf(facts: Partial<Facts>): ControlPlane | undefined 
 		storage: storageStateOf(facts),
 		storageNote: hasPods ? undefined : storageNoteOf(facts, storageUrls),
 		storageUrls,
-		nodes: nodesOf(facts),
+		nodes: nodesOf(facts, areNodesOld),
 	};
 }
 
@@ -42,7 +42,7 @@ function storageNoteOf(
 	return hidden ?? (pods ? t('No etcd pods found.') : t('The pods could not be listed.'));
 }
 
-function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
+function nodesOf(facts: Partial<Facts>, areNodesOld: boolean): ControlPlaneNode[] {
 	const [nodes, pods] = [facts.nodes?.objects ?? [], facts.pods?.objects ?? []];
 	const placed = staticComponents.flatMap(component => {
 		const own = component === 'etcd' ? pods.filter(isEtcd) : controlPlanePods(pods, component);
@@ -64,7 +64,11 @@ function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
 				const state = asked?.level === 'healthy' && listed.level === 'error' ? listed : (asked ?? listed);
 				return { component, member: etcd, ...state };
 			});
-		return { name, state: node && (isStale(facts) ? notKnown() : nodeState(node)), components };
+		const state = node && nodeState(node);
+		// The pods of a lost node are marked as not ready, so a ready pod confirms its node.
+		const isConfirmed = placed.some(each => each.node === name && podState(each.pod).level === 'healthy');
+		const isOutdated = isStale(facts) || (areNodesOld && state?.level === 'healthy' && !isConfirmed);
+		return { name, state: state && (isOutdated ? notKnown() : state), components };
 	});
 }
 

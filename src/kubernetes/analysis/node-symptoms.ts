@@ -11,6 +11,7 @@ export const nodeSymptoms = [
 	'kubernetes/api-server-not-ready',
 	'kubernetes/control-plane-pod-crashing',
 	'kubernetes/control-plane-pod-missing',
+	'kubernetes/control-plane-pod-not-ready',
 	'kubernetes/container-restarts-often',
 	'kubernetes/container-waiting',
 	'kubernetes/etcd-pod-restarted',

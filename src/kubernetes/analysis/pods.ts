@@ -1,5 +1,5 @@
 import { memoize } from '../../base/memoize.ts';
-import { itemsOf, numberOf, textOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { conditionOf, itemsOf, numberOf, textOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
 import { programOf } from '../../base/shell-words.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
@@ -62,6 +62,16 @@ const statusLists = ['initContainerStatuses', 'containerStatuses', 'ephemeralCon
 export const containerStatusesOf = memoize((pod: KubeObject): readonly ContainerStatus[] =>
 	statusLists.flatMap(list => itemsOf(pod, 'status', list)).map(containerStatusOf),
 );
+
+/** Whether a pod is not ready, other than during its first start. */
+export function hasDroppedOut(pod: KubeObject): boolean {
+	const isStarting = ({ restarts, waiting, ended, json }: ContainerStatus): boolean =>
+		restarts === 0 &&
+		!ended &&
+		(waiting ? ['ContainerCreating', 'PodInitializing'].includes(waiting.reason) : fieldOf(json, 'started') === false);
+	const ready = conditionOf(pod, 'Ready');
+	return ready !== undefined && ready.status !== 'True' && !containerStatusesOf(pod).some(isStarting);
+}
 
 function containerStatusOf(json: Json): ContainerStatus {
 	const waiting = textOf(json, 'state', 'waiting', 'reason');

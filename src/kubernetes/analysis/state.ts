@@ -1,14 +1,19 @@
 import type { KubernetesState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, type ApiServerHealth } from '../../model/kubernetes.ts';
+import { controlPlanePods, hasDroppedOut } from './pods.ts';
 
 /** Availability of the API servers and nodes; undefined if no API server was queried. */
-export function kubernetesStateOf({ apiServerHealth, nodes }: Partial<Facts>): KubernetesState | undefined {
+export function kubernetesStateOf({ apiServerHealth, nodes, pods }: Partial<Facts>): KubernetesState | undefined {
 	const ready = nodes?.objects.filter(node => conditionOf(node, 'Ready')?.status === 'True');
+	// Without etcd, no kubelet can report the state of a pod.
+	const etcd = pods && apiServerHealth?.readyz.ok && !pods.cached ? controlPlanePods(pods.objects, 'etcd') : [];
+	const readyEtcd = etcd.filter(pod => conditionOf(pod, 'Ready')?.status === 'True');
 	return (
 		apiServerHealth && {
 			isReady: apiServerHealth.readyz.ok,
 			...(nodes && ready && nodes.objects.length > 0 && { nodes: nodes.objects.length, readyNodes: ready.length }),
+			...(etcd.some(hasDroppedOut) && { etcdPods: { all: etcd.length, ready: readyEtcd.length } }),
 		}
 	);
 }

@@ -21,6 +21,7 @@ export { default as containerWaiting } from './container-waiting.ts';
 export { default as controlPlaneNodeCount } from './control-plane-node-count.ts';
 export { default as controlPlanePodCrashing } from './control-plane-pod-crashing.ts';
 export { default as controlPlanePodMissing } from './control-plane-pod-missing.ts';
+export { default as controlPlanePodNotReady } from './control-plane-pod-not-ready.ts';
 export { default as controlPlanePodsDiffer } from './control-plane-pods-differ.ts';
 export { default as controlPlaneSkew } from './control-plane-skew.ts';
 export { default as controlPlaneUntainted } from './control-plane-untainted.ts';

@@ -158,6 +158,10 @@ function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { 
 		await walkPlan(app, await PlanPart.open(app, part.key, plan.title), { ...current, isResumed: true });
 	};
 	const buttons = [part.button(t('Resume…'), resume, { isMain: true })];
+	if (outcome === 'failed' && plan.kind === 'defragment' && walk.retry) {
+		// Its order is for one leader, so it cannot be resumed under another.
+		buttons.push({ ...walk.retry, label: t('Create New Plan'), isMain: false });
+	}
 	if (diagnose !== undefined) {
 		const again = () => commands.executeCommand(diagnose, part.key);
 		buttons.push(part.button(t('Find the Cause'), again, { isRepeatable: true }));

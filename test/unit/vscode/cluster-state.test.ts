@@ -13,6 +13,8 @@ import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-word
 import { actionsOf } from '../../../src/vscode/finding-actions.ts';
 import type { SessionRun } from '../../../src/vscode/session.ts';
 import { clusterId, each, endpoints, except, factsOf, ids, now, silent, statusOf } from '../../support/facts.ts';
+import { listingOf } from '../../support/kubernetes-facts.ts';
+import { staticPodOf } from '../../support/kubernetes-objects.ts';
 
 const source = { key: 'prod', name: 'prod', kind: 'connection', skipVerify: false } as const;
 const placed = { source, files: new Map(), titles: new Map() };
@@ -132,6 +134,26 @@ describe('The state of a cluster', () => {
 		const { id, members, health } = stateOf({ poll: await pollOf(down(0, 1, 2)), known });
 		assert.deepEqual([id, members.map(({ name }) => name)], [clusterId, ['cp-0', 'cp-1', 'cp-2']]);
 		assert.deepEqual([health.level, health.short], ['error', 'no member responds']);
+	});
+
+	it('is not green for a context without access to etcd if an etcd pod is not ready', async () => {
+		const pollWith = async (Ready: string): Promise<SessionRun> => {
+			const ok = { ok: true, checks: [] };
+			const pods = ['True', 'True', Ready].map((Ready, index) =>
+				staticPodOf('etcd', `cp-${index}`, { states: { Ready } }),
+			);
+			const facts = { apiServerHealth: { livez: ok, readyz: ok }, pods: listingOf(...pods) };
+			const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
+			const run = await judgePoll({ facts, gaps: {} }, about, new AbortController().signal);
+			return { ...run, ...placed, judged: run.report };
+		};
+		const [healthy, lost] = await Promise.all([pollWith('True'), pollWith('False')]);
+		const { health } = stateOf({ diagnosis: healthy, poll: lost });
+		assert.deepEqual(
+			[health.level, health.short, health.sentence],
+			['warning', '2/3 etcd pods ready', 'The API server works, but 2 of 3 etcd pods are ready.'],
+		);
+		assert.equal(stateOf({ diagnosis: lost, poll: healthy }).health.short, 'API server ready');
 	});
 
 	it('looks the same after a poll without news', async () => {
