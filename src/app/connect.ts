@@ -54,7 +54,7 @@ export async function endpointsOf(
 	const urls = await givenUrls(connection, budget);
 	const { lastKnown } = connection;
 	return connection.discover
-		? discoverByMemberList(urls.map(clientOf), lastKnown && { ...lastKnown, clientOf })
+		? discoverByMemberList(urls, clientOf, budget, lastKnown)
 		: urls.map(url => ({ url, source: connection.discoverySrv ? 'discovered' : 'given' }));
 }
 

@@ -166,7 +166,7 @@ function* judging(all: Collected, connection: Judged, options: Judging, takenAt:
 			? []
 			: [
 					t(
-						'Not queried: {0} of {1} members, because no given endpoint leads to them. `--discover` connects to all members.',
+						'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
 						state.notQueried,
 						state.members,
 					),

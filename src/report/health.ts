@@ -50,7 +50,13 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 		return isSilent ? t('API server does not respond') : t('API server not ready');
 	}
 	if (state?.reads === 'work') {
-		return state.writes === 'fail' ? t('writes fail') : t('{0}/{1} healthy', state.healthy, state.members);
+		const { writes, healthy, notQueried } = state;
+		if (writes === 'fail') {
+			return t('writes fail');
+		}
+		return notQueried === undefined
+			? t('{0}/{1} healthy', healthy, state.members)
+			: t('{0} healthy, {1} not queried', healthy, notQueried);
 	}
 	if (kubernetes) {
 		const { etcdPods } = kubernetes;

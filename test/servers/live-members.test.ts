@@ -12,6 +12,7 @@ import { answersOf } from '../../src/model/reply.ts';
 import { healthOf } from '../../src/report/health.ts';
 import { isUnconfirmed } from '../../src/report/unconfirmed-cause.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { freePort } from '../support/ports.ts';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 
 const { signal } = new AbortController();
@@ -153,4 +154,45 @@ describe('The live state when another cluster takes over an address', () => {
 			['other'],
 		);
 	});
+});
+
+describe('A given URL that no member advertises', () => {
+	async function seen(unusable: readonly number[], look: (report: Report, given: string) => void): Promise<void> {
+		const flags = await Promise.all(
+			unusable.map(async index => [index, [`--advertise-client-urls=http://127.0.0.1:${await freePort()}`]]),
+		);
+		const cluster = await startCluster({ size: 3, memberFlags: Object.fromEntries(flags) });
+		const tunnel = await startTcpProxy({ port: Number(new URL(cluster.member(0).clientUrl).port) });
+		const given = `http://127.0.0.1:${tunnel.port}`;
+		const connection = { name: 'prod', endpoints: [given], discover: true };
+		const poller = new MemberPoller(connection, {});
+		try {
+			const diagnosis = await diagnose(connection);
+			look(diagnosis, given);
+			for (let count = 0; count < 3; count++) {
+				look(await pollUntil(poller, healthOf(diagnosis).short), given);
+			}
+		} finally {
+			poller.close();
+			await tunnel.close();
+			await cluster.close();
+		}
+	}
+
+	it('is the only one that is asked if no advertised URL works', () =>
+		seen([0, 1, 2], report => {
+			assert.equal(healthOf(report).short, '1 healthy, 2 not queried');
+			assert.ok(!checksOf(report).has('etcd/member-unreachable'));
+		}));
+
+	it('stands for its member if only that one has an unusable URL', () =>
+		seen([0], (report, given) => {
+			assert.deepEqual([healthOf(report).short, report.members[0]?.endpoint], ['3/3 healthy', given]);
+		}));
+
+	it('gives way to an advertised URL that works', () =>
+		seen([], (report, given) => {
+			assert.equal(healthOf(report).short, '3/3 healthy');
+			assert.ok(report.members.every(({ endpoint }) => endpoint !== given));
+		}));
 });

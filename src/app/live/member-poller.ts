@@ -1,7 +1,7 @@
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { collect, type Collected } from '../../engine/collect.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import { endpointsIn } from '../../etcd/client/discover.ts';
+import { endpointsIn, isAdvertised } from '../../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import { withoutExtras } from '../../etcd/client/questions.ts';
@@ -31,6 +31,7 @@ export class MemberPoller {
 	#access: Access | undefined;
 	#endpoints: readonly Endpoint[] | undefined;
 	#lastKnown: Connection['lastKnown'];
+	#listed = '';
 
 	constructor(connection: Connection, secrets: Secrets) {
 		this.#connection = connection;
@@ -136,12 +137,19 @@ export class MemberPoller {
 		const clusterId = soleClusterIdOf(statuses);
 		const source = answers.find(({ answer }) => answer.leaderId === answer.memberId) ?? answers[0];
 		const list = answersOf(memberLists).find(({ endpoint }) => endpoint === source?.endpoint);
-		if (list && clusterId !== undefined && this.#connection.discover) {
-			const { discoverySrv } = this.#connection;
-			const given = discoverySrv ? [] : await givenUrls(this.#connection, this.#budget);
-			this.#endpoints = endpointsIn(list.answer, given);
-			this.#lastKnown = { clusterId, urls: urlsOf(this.#endpoints) };
+		if (!list || clusterId === undefined || !this.#connection.discover) {
+			return;
 		}
+		const given = this.#connection.discoverySrv ? [] : await givenUrls(this.#connection, this.#budget);
+		const listed = endpointsIn(list.answer, given);
+		if (answers.every(({ endpoint }) => isAdvertised(endpoint, list.answer))) {
+			this.#endpoints = listed;
+		} else if (urlsOf(listed).join() !== this.#listed) {
+			// Only discovery finds out whether the advertised URLs work from here.
+			this.#endpoints = undefined;
+		}
+		this.#listed = urlsOf(listed).join();
+		this.#lastKnown = { clusterId, urls: urlsOf(this.#endpoints ?? []) };
 	}
 }
 

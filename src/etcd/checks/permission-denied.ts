@@ -36,6 +36,7 @@ export default check({
 		if (reason === undefined && isBarred) {
 			yield {
 				message: t('This user cannot read any keys. The diagnosis does not need them and is complete.'),
+				remedy: t('To browse keys, use a user with a role that can read them.'),
 				severity: 'info',
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['auth-token', 'client-cert-auth']),

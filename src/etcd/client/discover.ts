@@ -54,38 +54,84 @@ const headStartMs = 500;
 export interface Fallback {
 	readonly clusterId: string;
 	readonly urls: readonly string[];
-	clientOf(url: string): MemberClient;
 }
+
+type ClientOf = (url: string) => MemberClient;
 
 /**
  * The endpoints in the member list of the first endpoint that responds. Members keep the URL that the user specified.
  * If none responds, those that were asked are returned, so the report shows the reason.
  */
-export async function discoverByMemberList(clients: readonly MemberClient[], fallback?: Fallback): Promise<Endpoint[]> {
-	const given = clients.map(client => client.endpoint);
-	const lists = clients.map(client => client.call(calls.memberList));
+export async function discoverByMemberList(
+	given: readonly string[],
+	clientOf: ClientOf,
+	{ timeoutMs }: Pick<Budget, 'timeoutMs'>,
+	fallback?: Fallback,
+): Promise<Endpoint[]> {
+	const since = performance.now();
+	const ask = async (url: string) => ({ url, list: await clientOf(url).call(calls.memberList) });
+	const lists = given.map(ask);
 	const former = new Set(fallback?.urls.filter(url => !given.some(each => sameUrl(each, url))));
-	const askFormer = async (url: string, { clusterId, clientOf }: Fallback): Promise<MemberList> => {
-		const list = await clientOf(url).call(calls.memberList);
-		if (list.clusterId !== clusterId) {
+	const askFormer = async (url: string, { clusterId }: Fallback) => {
+		const answer = await ask(url);
+		if (answer.list.clusterId !== clusterId) {
 			former.delete(url);
 			throw new ExpectedError(t('{0} now belongs to another cluster.', url));
 		}
-		return list;
+		return answer;
 	};
-	const askAllFormer = async (known: Fallback): Promise<MemberList> => {
-		const first = Promise.any(lists).catch(() => undefined);
-		const list = await Promise.race([first, setTimeout(headStartMs, undefined, { ref: false })]);
-		return list ?? Promise.any([...former].map(url => askFormer(url, known)));
+	const askAllFormer = async (known: Fallback) => {
+		const first = Promise.any(lists).catch(noneResponds);
+		const answer = await Promise.race([first, setTimeout(headStartMs, undefined, { ref: false })]);
+		return answer ?? Promise.any([...former].map(url => askFormer(url, known)));
 	};
-	try {
-		return endpointsIn(await Promise.any(fallback ? [...lists, askAllFormer(fallback)] : lists), given);
-	} catch (error) {
-		if (error instanceof AggregateError) {
-			return [...given, ...former].map(url => ({ url, source: former.has(url) ? 'discovered' : 'given' }));
-		}
-		throw error;
+	const first = await Promise.any(fallback ? [...lists, askAllFormer(fallback)] : lists).catch(noneResponds);
+	if (!first) {
+		return [...given, ...former].map(url => ({ url, source: former.has(url) ? 'discovered' : 'given' }));
 	}
+	if (isAdvertised(first.url, first.list)) {
+		return endpointsIn(first.list, given);
+	}
+	const patienceMs = Math.min(timeoutMs / 3, Math.max(headStartMs, 3 * (performance.now() - since)));
+	return endpointsBehind(first.url, first.list, { given, clientOf, patienceMs });
+}
+
+function noneResponds(error: unknown): undefined {
+	if (error instanceof AggregateError) {
+		return undefined;
+	}
+	throw error;
+}
+
+export function isAdvertised(url: string, { members }: MemberList): boolean {
+	return members.some(({ clientUrls }) => clientUrls.some(own => sameUrl(own, url)));
+}
+
+/**
+ * The endpoints if `alias` responds, but is not in the member list. If its member does not respond at its advertised URL, that
+ * URL does not work from here, as behind a tunnel. If no advertised URL works, silence there proves nothing.
+ */
+async function endpointsBehind(
+	alias: string,
+	list: MemberList,
+	{ given, clientOf, patienceMs }: { given: readonly string[]; clientOf: ClientOf; patienceMs: number },
+): Promise<Endpoint[]> {
+	const listed = endpointsIn(list, given);
+	const inTime = <T>(answer: Promise<T>) =>
+		Promise.race([Promise.any([answer]).catch(noneResponds), setTimeout(patienceMs, undefined, { ref: false })]);
+	const responds = async ({ url }: Endpoint) =>
+		(await inTime(clientOf(url).call(calls.memberList)))?.clusterId === list.clusterId;
+	const status = await inTime(clientOf(alias).call(calls.status));
+	const member = list.members.find(({ id }) => id === status?.memberId);
+	const own = listed.find(({ url }) => member?.clientUrls.some(each => sameUrl(each, url)));
+	const others = listed.filter(each => each !== own);
+	const answers = Promise.all(others.map(responds));
+	if (!own || (await responds(own))) {
+		return listed;
+	}
+	return (await answers).includes(true)
+		? listed.map(each => (each === own ? { url: alias, source: 'given' } : each))
+		: given.map(url => ({ url, source: 'given' }));
 }
 
 /** A member that was never started has no client URL yet; checks find it in the member list. */

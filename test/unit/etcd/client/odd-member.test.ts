@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { accessOf } from '../../../../src/app/connect.ts';
+import { accessOf, clientsOf } from '../../../../src/app/connect.ts';
 import { LiveKeys } from '../../../../src/app/keys/live-keys.ts';
 import { calls } from '../../../../src/etcd/client/calls.ts';
 import { discoverByMemberList } from '../../../../src/etcd/client/discover.ts';
@@ -80,16 +80,16 @@ describe('An etcd member that misbehaves', () => {
 		const askPlain = async (entered: string) => {
 			const connection = { name: 'odd', endpoints: [entered], caFile: ca.cert, user: 'root' };
 			const access = await accessOf(connection, { password: 'secret' });
-			const clients = [entered, plain.url].map(url => new MemberClient(url, access, budget()));
+			const { clientOf, close } = clientsOf(access, budget());
 			try {
-				const endpoints = await discoverByMemberList(clients.slice(0, 1));
+				const endpoints = await discoverByMemberList([entered], clientOf, budget());
 				assert.deepEqual(
 					endpoints.map(({ url }) => url),
 					[secure.url, plain.url],
 				);
-				return await clients[1]?.call(calls.status);
+				return await clientOf(plain.url).call(calls.status);
 			} finally {
-				clients.forEach(client => client.close());
+				close();
 			}
 		};
 		try {
