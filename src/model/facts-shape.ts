@@ -63,7 +63,13 @@ const node = schemaOf<F.ConfigNode>()(
 /** Shapes of all facts, to validate recordings. */
 export const factShapes = {
 	now: moment,
-	endpoints: v.array(objectOf<F.Endpoint>()({ url: text, source: v.picklist(['given', 'discovered']) })),
+	endpoints: v.array(
+		objectOf<F.Endpoint>()({
+			url: text,
+			source: v.picklist(['given', 'discovered']),
+			memberName: v.exactOptional(text),
+		}),
+	),
 	memberLists: replies(objectOf<F.MemberList>()({ clusterId: text, members: v.array(member) })),
 	statuses: replies(status),
 	statusesLater: replies(status),

@@ -104,6 +104,8 @@ export type Stage = 'dns' | 'tcp' | 'tls' | 'protocol' | 'authentication' | 'per
 export interface Endpoint {
 	readonly url: string;
 	readonly source: 'given' | 'discovered';
+	/** The member that was here when the cluster last responded. */
+	readonly memberName?: string;
 }
 
 export interface MemberList {

@@ -124,7 +124,10 @@ export function soleClusterIdOf(statuses: Facts['statuses']): string | undefined
  * endpoint, or by the client URLs in the member lists.
  */
 export function identify(facts: Partial<Facts>): Partial<Facts> {
-	const who = identifier({ statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] });
+	const who = identifier(
+		{ statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] },
+		facts.endpoints ?? [],
+	);
 	const metrics = facts.metrics && { metrics: facts.metrics.map(withOwnId) };
 	const entries = Object.entries({ ...facts, ...metrics }).map(([name, value]) => [
 		name,
@@ -150,7 +153,7 @@ function isReplies(value: unknown): value is From[] {
 	return Array.isArray(value) && value.every(item => 'endpoint' in item);
 }
 
-function identifier(facts: Identifying): (from: From) => From {
+function identifier(facts: Identifying, endpoints: Facts['endpoints']): (from: From) => From {
 	const members = knownMembers(facts);
 	const idByEndpoint = new Map(answersOf(facts.statuses).map(reply => [reply.endpoint, reply.answer.memberId]));
 	return from => {
@@ -159,7 +162,8 @@ function identifier(facts: Identifying): (from: From) => From {
 			byStatus ? m.id === byStatus : m.clientUrls.some(url => sameUrl(url, from.endpoint)),
 		);
 		const memberId = byStatus ?? member?.id;
-		const memberName = from.memberName ?? member?.name;
+		const formerName = byStatus ? undefined : endpoints.find(({ url }) => url === from.endpoint)?.memberName;
+		const memberName = from.memberName ?? member?.name ?? formerName;
 		return { ...from, ...(memberId !== undefined && { memberId }), ...(memberName !== undefined && { memberName }) };
 	};
 }

@@ -52,7 +52,9 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 	if (state?.reads === 'work') {
 		const { writes, healthy, notQueried } = state;
 		if (writes === 'fail') {
-			return t('writes fail');
+			return responding < members.length
+				? t('writes fail, {0}/{1} respond', responding, members.length)
+				: t('writes fail');
 		}
 		return notQueried === undefined
 			? t('{0}/{1} healthy', healthy, state.members)

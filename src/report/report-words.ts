@@ -37,10 +37,10 @@ export function roleWord(member: MemberSummary): string {
 	if (!member.reachable) {
 		return t('no response');
 	}
-	if (member.isLeaderless && member.role === 'follower') {
+	if (member.isLeaderless && member.role !== 'learner') {
 		return t('no leader');
 	}
-	return { leader: t('leader'), follower: t('follower'), learner: t('learner'), unknown: t('unknown') }[member.role];
+	return { leader: t('leader'), follower: t('follower'), learner: t('learner'), unknown: t('responds') }[member.role];
 }
 
 export function sizeOf({ dbSizeBytes, quotaBytes }: MemberSummary): string {

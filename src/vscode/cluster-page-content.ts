@@ -64,6 +64,11 @@ function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {
 	if (shown && problem !== undefined) {
 		notes.push(problem);
 	}
+	if (state.formerId !== undefined) {
+		notes.push(
+			t('Another cluster now responds at this address. Its ID is {0}; before, it was {1}.', state.id, state.formerId),
+		);
+	}
 	if (hasChanged(state)) {
 		notes.push(t('The cluster has changed since the diagnosis.'));
 	}

@@ -1,6 +1,7 @@
 import type { ExplainedCause, ProblemGroup } from '../engine/explain.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import { mainChangeOf } from '../report/cause-change.ts';
 import { isUnconfirmed } from '../report/unconfirmed-cause.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from './operations/finding-plans.ts';
 import type { SessionRun } from './session.ts';
@@ -29,7 +30,7 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 	const findings = isCause ? about.findings : [about];
 	const [first] = findings;
 	const { repair, args = [] } = (isCause ? repairOfCause(source, about) : repairOfFinding(run, about)) ?? {};
-	const changed = findings.find(({ change }) => change);
+	const changed = isCause ? mainChangeOf(about) : about;
 	const located = isCause ? undefined : about.location;
 	const isLost =
 		isCause &&

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { assertAccessible, startWindow, webviewOf } from './workbench.ts';
+import { assertAccessible, openView, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 describe('A window with nothing but a kubeconfig', function () {
 	this.timeout(120_000);
@@ -14,6 +14,7 @@ describe('A window with nothing but a kubeconfig', function () {
 	let server: KubeApiServer;
 	let kubelet: KubeletDouble;
 	let window: BrowserWindow;
+	let devFile: string;
 
 	before(async function () {
 		this.timeout(240_000);
@@ -34,7 +35,12 @@ describe('A window with nothing but a kubeconfig', function () {
 			ports: Object.fromEntries(ports.map(port => [port, port])),
 			commands: { etcdctl: binaries.etcdctl },
 		});
-		const files = [server.kubeconfig({ name: 'prod' }), server.kubeconfig({ name: 'other' })];
+		devFile = server.kubeconfig({ name: 'dev', user: 'nobody' });
+		const files = [
+			server.kubeconfig({ name: 'prod' }),
+			devFile,
+			server.kubeconfig({ name: 'expired', token: 'wrong' }),
+		];
 		const workspace = join(dir, 'work');
 		mkdirSync(workspace);
 		window = await startWindow(
@@ -110,6 +116,36 @@ describe('A window with nothing but a kubeconfig', function () {
 			.getByText(/diagnosed at/)
 			.waitFor({ timeout: 60_000 });
 		assert.equal(kubelet.ran.length, ran);
+	});
+
+	const diagnose = async (name: string) => {
+		await window.runCommand('Quorum: Diagnose etcd');
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click();
+		await window.page.locator('.tab.active', { hasText: `${name} (etcd)` }).waitFor({ timeout: 60_000 });
+	};
+
+	it('has a page with the reason for a wrong token', async () => {
+		await diagnose('expired');
+		await webviewOf(window)
+			.locator('h1', { hasText: /API server.*credentials/ })
+			.waitFor();
+		await window.screenshot('kubeconfig-token');
+	});
+
+	it('diagnoses for a user without permissions, and hides the result when the context is deleted', async () => {
+		await diagnose('dev');
+		await webviewOf(window).getByText('Checks that could not run').waitFor();
+		await openView(window);
+		await window.screenshot('kubeconfig-denied');
+		const shown = window.page
+			.locator('.pane', { hasText: /^Findings/ })
+			.locator('.monaco-list-row[aria-level="1"]', { hasText: /^prod/ });
+		// Findings are below their cluster only if there are several.
+		await shown.waitFor();
+		writeFileSync(devFile, readFileSync(devFile, 'utf8').replace(/\bdev\b/g, 'renamed'));
+		await rowOf(window, /^renamed/).waitFor();
+		await shown.waitFor({ state: 'detached' });
+		await window.page.locator('.tab', { hasText: 'prod (etcd)' }).click();
 	});
 
 	it('names the outage of the API server, and offers the address of etcd', async () => {

@@ -2,12 +2,16 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
-import { limitsOf } from '../../src/app/kubernetes/diagnose.ts';
+import { diagnoseOpen, limitsOf } from '../../src/app/kubernetes/diagnose.ts';
 import { pollCluster, type PollOptions } from '../../src/app/kubernetes/poll-cluster.ts';
+import { judgePoll } from '../../src/app/live/judge-poll.ts';
 import { reviewEtcdAccess } from '../../src/app/kubernetes/review-etcd-access.ts';
 import { controlPlaneOf as controlPlaneIn } from '../../src/kubernetes/analysis/control-plane.ts';
 import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-cluster.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
+import { findingsOf } from '../../src/engine/diagnose.ts';
+import { clusterStateOf } from '../../src/vscode/clusters/cluster-state.ts';
+import { nothingKnown } from '../../src/vscode/clusters/knowledge.ts';
 import { diagnose, quorum, verdictOf, type JsonReport } from '../support/command-line.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
@@ -113,6 +117,47 @@ describe('quorum diagnose --route', function () {
 			assert.deepEqual(await states({ route: 'exec' }), ['responds', 'responds', 'responds']);
 			assert.deepEqual((await states({ route: 'direct', etcd }))?.sort(), ['leader', 'responds', 'responds']);
 			assert.equal(kubelet.ran.length, ran);
+		}));
+
+	it('shows a member that stops or returns after a diagnosis with etcdctl', () =>
+		withLive('admin', async opened => {
+			const settings = defaultSettings;
+			const shown = run => ({ ...run, judged: run.report, files: new Map() });
+			const options = { route: 'exec', timeoutMs: 5000, windowMs: 0, deep: false, settings, only: [] } as const;
+			const host = { signal, progress: () => undefined, bug: assert.ifError };
+			const diagnoseNow = async () => shown(await diagnoseOpen(opened, [], options, host));
+			const stateAfter = async diagnosis => {
+				const facts = await pollCluster(opened, options, signal);
+				const about = { name: '', skipVerify: false, secrets: [], settings, takenAt: Date.now() };
+				const poll = shown(await judgePoll({ facts, gaps: {} }, about, signal));
+				const state = clusterStateOf({ ...nothingKnown, diagnosis, poll, polledAt: Date.now(), isLive: true });
+				const checks = findingsOf(state.shown.report).map(({ check }) => check);
+				return {
+					short: state.health.short,
+					down: state.members.filter(({ reachable }) => !reachable).map(({ name }) => name),
+					isFound: checks.includes('etcd/member-unreachable'),
+					drawn: controlPlaneIn(state.facts)?.nodes.map(({ components }) => components[0]?.level),
+				};
+			};
+			const all = { short: '3/3 healthy', down: [], isFound: false, drawn: ['healthy', 'healthy', 'healthy'] };
+			const healthy = await diagnoseNow();
+			assert.deepEqual(await stateAfter(healthy), all);
+
+			// The API server can use the first member, and an election would fail the other pages for a moment.
+			const index = healthy.report.members.findLastIndex(({ role }) => role === 'follower');
+			const member = server.etcd.member(index);
+			const lost = { short: '2/3 healthy', down: [member.name], isFound: true, drawn: all.drawn.with(index, 'error') };
+			await member.kill();
+			let outage;
+			try {
+				assert.deepEqual(await stateAfter(healthy), lost);
+				outage = await diagnoseNow();
+				assert.deepEqual(await stateAfter(outage), lost);
+			} finally {
+				await member.restart();
+				await member.ready();
+			}
+			assert.deepEqual(await stateAfter(outage), all);
 		}));
 
 	it('finds the deepest access that the permissions allow', async () => {

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { diagnoseCluster } from '../../src/app/diagnose.ts';
 import { judgePoll } from '../../src/app/live/judge-poll.ts';
@@ -8,6 +10,7 @@ import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
 import { explain } from '../../src/engine/explain.ts';
 import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Finding } from '../../src/model/finding.ts';
 import { answersOf } from '../../src/model/reply.ts';
 import { healthOf } from '../../src/report/health.ts';
 import { isUnconfirmed } from '../../src/report/unconfirmed-cause.ts';
@@ -92,6 +95,22 @@ describe('The live state of a cluster', () => {
 			[],
 		);
 		assert.deepEqual(explain(back).causes, []);
+	});
+
+	it('drops the findings about a member that was removed', async () => {
+		await cluster.etcdctl(['member', 'add', 'new', '--learner', `--peer-urls=http://127.0.0.1:${await freePort()}`]);
+		const before = await diagnose(connection);
+		const added = before.members.find(({ role }) => role === 'learner');
+		const isAbout = ({ subject }: Finding) => subject.kind === 'member' && subject.id === added?.id;
+		await cluster.etcdctl(['member', 'remove', added?.id ?? '']);
+		const [learner] = findingsOf(before).filter(isAbout);
+		assert.ok(learner);
+		// Like each finding that a poll does not decide.
+		const verdict = { kind: 'failed', findings: [{ ...learner, check: 'etcd/other' }] } as const;
+		const diagnosis = { ...before, verdicts: [...before.verdicts, { check: 'etcd/other', verdict }] };
+		let poll = await pollUntil(poller, '3/3 healthy');
+		for (let count = 0; poll.members.length > 3 && count < 20; count++) poll = await pollUntil(poller, '3/3 healthy');
+		assert.deepEqual(findingsOf(withPoll(diagnosis, poll)).filter(isAbout), []);
 	});
 
 	it('shows a new alarm', async () => {
@@ -195,4 +214,44 @@ describe('A given URL that no member advertises', () => {
 			assert.equal(healthOf(report).short, '3/3 healthy');
 			assert.ok(report.members.every(({ endpoint }) => endpoint !== given));
 		}));
+});
+
+describe('A cluster in which no member responds', () => {
+	let cluster: Cluster;
+	let connection: Connection;
+
+	before(async () => {
+		cluster = await startCluster({ size: 3 });
+		const endpoints = [cluster.member(0).clientUrl.replace('127.0.0.1', 'localhost')];
+		const { id } = (await diagnose({ name: 'prod', endpoints })).cluster;
+		const lastKnown = { clusterId: id, urls: cluster.endpoints, names: ['m0', 'm1', 'm2'] };
+		connection = { name: 'prod', endpoints, discover: true, lastKnown };
+		await Promise.all(cluster.members.map(member => member.kill()));
+	});
+
+	after(() => cluster?.close());
+
+	const refusedIn = (report: Report) =>
+		findingsOf(report).flatMap(({ check, message, subject }) =>
+			check === 'etcd/member-unreachable' && message.includes('ECONNREFUSED') ? [subject.name] : [],
+		);
+
+	it('has its last known members with their names, and none for a second address', async () => {
+		assert.deepEqual(refusedIn(await diagnose(connection)), ['m0', 'm1', 'm2']);
+	});
+
+	it('tells closed ports from a member that hangs, also after a diagnosis', async () => {
+		const before = await diagnose(connection);
+		const port = Number(new URL(cluster.member(1).clientUrl).port);
+		const hanging = createServer(socket => socket.on('error', () => socket.destroy()).resume());
+		await once(hanging.listen(port, '127.0.0.1'), 'listening');
+		const poller = new MemberPoller(connection, {});
+		try {
+			assert.deepEqual(refusedIn(await diagnose(connection)), ['m0', 'm2']);
+			assert.deepEqual(refusedIn(withPoll(before, await pollUntil(poller, 'no member responds'))), ['m0', 'm2']);
+		} finally {
+			poller.close();
+			hanging.close();
+		}
+	});
 });

@@ -239,7 +239,8 @@ export class LiveCluster implements ShownCluster {
 		if (this.#cluster && this.#silence !== undefined) {
 			return judgeOutage(this.#cluster, silentHealth(this.#silence, options.etcdUrls ?? []), options, host);
 		}
-		const cluster = this.opened();
+		// For a user who cannot list anything, the report has the health of the API server and the missing role.
+		const cluster = this.#state.kind === 'denied' ? this.#cluster : this.opened();
 		// The kubeconfig of a workload cluster is not on this machine.
 		const kubernetes = 'file' in this.#source ? this.#source : undefined;
 		const access = { ...options.access, kubernetes, etcd: options.etcd };

@@ -5,8 +5,8 @@ import { endpointsIn, isAdvertised } from '../../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import { withoutExtras } from '../../etcd/client/questions.ts';
-import type { Endpoint, FactName, Facts } from '../../model/facts.ts';
-import { identify, soleClusterIdOf } from '../../model/members.ts';
+import type { Endpoint, FactName, Facts, MemberList } from '../../model/facts.ts';
+import { identify, sameUrl, soleClusterIdOf } from '../../model/members.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
 import { accessOf, endpointsOf, givenUrls, type Secrets } from '../connect.ts';
@@ -131,7 +131,9 @@ export class MemberPoller {
 		if (answers.length === 0) {
 			// Certificate files and DNS records can have changed.
 			this.#access = undefined;
-			this.#endpoints = this.#connection.discoverySrv ? undefined : this.#endpoints;
+			// A given URL that is not asked can respond again first.
+			const isComplete = !this.#connection.discoverySrv && this.#endpoints?.some(({ source }) => source === 'given');
+			this.#endpoints = isComplete ? this.#endpoints : undefined;
 			return;
 		}
 		const clusterId = soleClusterIdOf(statuses);
@@ -143,14 +145,19 @@ export class MemberPoller {
 		const given = this.#connection.discoverySrv ? [] : await givenUrls(this.#connection, this.#budget);
 		const listed = endpointsIn(list.answer, given);
 		if (answers.every(({ endpoint }) => isAdvertised(endpoint, list.answer))) {
-			this.#endpoints = listed;
+			this.#endpoints = listed.map(each => ({ ...each, memberName: nameAt(each.url, list.answer) }));
 		} else if (urlsOf(listed).join() !== this.#listed) {
 			// Only discovery finds out whether the advertised URLs work from here.
 			this.#endpoints = undefined;
 		}
 		this.#listed = urlsOf(listed).join();
-		this.#lastKnown = { clusterId, urls: urlsOf(this.#endpoints ?? []) };
+		const urls = urlsOf(this.#endpoints ?? []);
+		this.#lastKnown = { clusterId, urls, names: urls.map(url => nameAt(url, list.answer)) };
 	}
+}
+
+function nameAt(url: string, { members }: MemberList): string {
+	return members.find(({ clientUrls }) => clientUrls.some(own => sameUrl(own, url)))?.name ?? '';
 }
 
 function urlsOf(endpoints: readonly Endpoint[]): string[] {

@@ -38,9 +38,10 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 	const isEtcdSame = poll.members.length === 0 || attendanceOf(diagnosis) === attendanceOf(poll);
 	const isSameAttendance = isEtcdSame && isApiSame(diagnosis, poll);
 	const polled = new Map(poll.verdicts.map(({ check, verdict }) => [check, verdict]));
-	const current = diagnosis.verdicts.map(({ check, verdict }) => ({
-		check,
-		verdict: currentVerdict(verdict, polled.get(check), isSameAttendance),
+	const outdated = outdatedIn(diagnosis, poll);
+	const current = diagnosis.verdicts.map(each => ({
+		check: each.check,
+		verdict: currentVerdict(without(each, outdated).verdict, polled.get(each.check), isSameAttendance),
 	}));
 	const standing = new Set(findingsOf({ verdicts: current }).map(findingKey));
 	const gone = except(findingsOf(diagnosis).map(findingKey), standing);
@@ -75,6 +76,29 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 		...(poll.state && { state: poll.state }),
 		...(kubernetes && { kubernetes }),
 	};
+}
+
+/** Findings about a member that was removed, that responds again, or whose process was started or has ended. */
+function outdatedIn(diagnosis: Report, poll: Report): Set<string> {
+	const hasList = poll.members.some(({ reachable }) => reachable) && poll.members.every(({ id }) => id !== '');
+	const hasChanged = (id: string | undefined): boolean => {
+		const [before, now] = [diagnosis, poll].map(({ members }) =>
+			members.find(each => each.id !== '' && each.id === id),
+		);
+		return before !== undefined && (now ? now.reachable && before.asked && !before.reachable : hasList);
+	};
+	const refusedIn = (report: Report, endpoint: string) =>
+		findingsOf(report).some(
+			({ subject, message }) =>
+				subject.kind === 'member' && subject.endpoint === endpoint && message.includes('ECONNREFUSED'),
+		);
+	const isOutdated = ({ check, subject }: Finding): boolean =>
+		subject.kind === 'member' &&
+		(hasChanged(subject.id) ||
+			(check === 'etcd/member-unreachable' &&
+				poll.members.length > 0 &&
+				refusedIn(diagnosis, subject.endpoint) !== refusedIn(poll, subject.endpoint)));
+	return new Set(findingsOf(diagnosis).filter(isOutdated).map(findingKey));
 }
 
 function isAlarm({ check }: Finding): boolean {

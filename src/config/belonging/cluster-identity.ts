@@ -7,7 +7,7 @@ import { addressesIn, isAmong, isLoopback, type Address } from './address.ts';
 export interface ClusterIdentity {
 	/** With their advertised client and peer URLs. */
 	readonly members: readonly { readonly name: string; readonly addresses: readonly Address[] }[];
-	/** Whether `members` is etcd's own list. Otherwise, it is from pods, and a stopped member can be missing. */
+	/** Whether `members` is etcd's own list. Otherwise, it is from pods or from an earlier list, and a stopped member can be missing. */
 	readonly isListed: boolean;
 	/** The endpoints of the connection, without the local ends of tunnels. */
 	readonly endpoints: readonly Address[];
@@ -34,7 +34,12 @@ export function identityOf(facts: Partial<Facts>): ClusterIdentity {
 		name: flagOf(pod, 'name') ?? '',
 		addresses: addressesIn(flagOf(pod, 'advertise-client-urls'), flagOf(pod, 'initial-advertise-peer-urls')),
 	}));
-	const members = listed.length > 0 ? listed : ofPods.filter(({ addresses }) => addresses.length > 0);
+	// A given URL alone can be a tunnel.
+	const lastKnown = (facts.endpoints?.some(({ source }) => source === 'discovered') ? facts.endpoints : []).flatMap(
+		({ url, memberName }) => (memberName ? [{ name: memberName, addresses: addressesIn(url) }] : []),
+	);
+	const members =
+		listed.length > 0 ? listed : [...ofPods, ...lastKnown].filter(({ addresses }) => addresses.length > 0);
 	const advertised = members.flatMap(({ addresses }) => addresses);
 	const given = addressesIn(
 		...(facts.endpoints ?? []).filter(({ source }) => source === 'given').map(({ url }) => url),

@@ -17,7 +17,12 @@ export interface Connection {
 	/** Connects by port-forwards through this API server. Never read from a file: a kubeconfig can start programs. */
 	readonly through?: { readonly file?: string; readonly context?: string };
 	/** With `discover`, these client URLs are asked if no endpoint responds. Never read from a file of connections. */
-	readonly lastKnown?: { readonly clusterId: string; readonly urls: readonly string[] };
+	readonly lastKnown?: {
+		readonly clusterId: string;
+		readonly urls: readonly string[];
+		/** In the order of `urls`. */
+		readonly names?: readonly string[];
+	};
 	/** Files or folders of the workspace that describe the cluster, relative to a workspace folder. */
 	readonly paths?: readonly string[];
 	/** `operations` allows plans to be executed. Default: read-only. */

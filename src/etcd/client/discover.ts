@@ -54,6 +54,7 @@ const headStartMs = 500;
 export interface Fallback {
 	readonly clusterId: string;
 	readonly urls: readonly string[];
+	readonly names?: readonly string[];
 }
 
 type ClientOf = (url: string) => MemberClient;
@@ -87,13 +88,24 @@ export async function discoverByMemberList(
 	};
 	const first = await Promise.any(fallback ? [...lists, askAllFormer(fallback)] : lists).catch(noneResponds);
 	if (!first) {
-		return [...given, ...former].map(url => ({ url, source: former.has(url) ? 'discovered' : 'given' }));
+		return silentEndpoints(given, [...former], fallback);
 	}
 	if (isAdvertised(first.url, first.list)) {
 		return endpointsIn(first.list, given);
 	}
 	const patienceMs = Math.min(timeoutMs / 3, Math.max(headStartMs, 3 * (performance.now() - since)));
 	return endpointsBehind(first.url, first.list, { given, clientOf, patienceMs });
+}
+
+/** If all last known members remain, another given URL is a second address of one of them, not one more member. */
+function silentEndpoints(given: readonly string[], former: readonly string[], fallback?: Fallback): Endpoint[] {
+	const { urls = [], names = [] } = fallback ?? {};
+	const ofMembers = given.filter(each => urls.some(url => sameUrl(url, each)));
+	const isComplete = urls.length > 0 && ofMembers.length + former.length === urls.length;
+	return [...(isComplete ? ofMembers : given), ...former].map(url => {
+		const memberName = names[urls.findIndex(each => sameUrl(each, url))];
+		return { url, source: former.includes(url) ? 'discovered' : 'given', ...(memberName && { memberName }) };
+	});
 }
 
 function noneResponds(error: unknown): undefined {

@@ -33,6 +33,8 @@ export class MemberClient {
 	readonly #budget: Budget;
 	readonly #closed = new AbortController();
 	#isConnected = false;
+	/** Why an earlier request got no connection. */
+	#refusal: ProbeError | undefined;
 	#front: Promise<Page> | undefined;
 	#token: Promise<string | undefined> | undefined;
 
@@ -189,6 +191,9 @@ export class MemberClient {
 
 	/** With a tunnel, it is not known whether the tunnel or the member does not respond. */
 	#deadline(): ProbeError {
+		if (this.#refusal && !this.#isConnected) {
+			return this.#refusal;
+		}
 		const silence = deadlineSilence(this.#budget.timeoutMs, this.#isConnected);
 		return this.#access.dial ? new ProbeError('etcd', silence.message, 'omitted') : silence;
 	}
@@ -197,6 +202,9 @@ export class MemberClient {
 		try {
 			return await orAborted(work, signal);
 		} catch (error) {
+			if (!signal.aborted && error instanceof ProbeError && ['dns', 'tcp'].includes(error.silence.stage)) {
+				this.#refusal = error;
+			}
 			throw signal.aborted ? this.#deadline() : error;
 		}
 	}

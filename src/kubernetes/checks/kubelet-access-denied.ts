@@ -32,7 +32,7 @@ export default check({
 		if (!clusterRoleBindings.objects.some(grantsKubelets)) {
 			yield {
 				message: t(
-					'ClusterRoleBinding {0} is missing. kubectl logs, exec and port-forward fail for all users.',
+					'ClusterRoleBinding {0} is missing. Unless another binding grants the same, kubectl logs, exec and port-forward fail for all users.',
 					wanted,
 				),
 				subject: { kind: 'cluster' },

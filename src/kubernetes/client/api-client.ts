@@ -175,7 +175,9 @@ export class ApiClient extends ApiReader {
 			}
 			again.resume();
 		}
-		throw new SignInError(t('The API server rejected the credentials (HTTP 401).'));
+		throw new SignInError(
+			t('The API server rejected the credentials (HTTP 401). Sign in again, or renew them in the kubeconfig.'),
+		);
 	}
 
 	/** Opens a WebSocket connection; returns the stream and the data received after the handshake. */

@@ -87,7 +87,12 @@ async function runEtcdctl(client: ApiClient, pod: EtcdPod, command: EtcdctlComma
 	const { stdout, stderr, exitCode } = await runInPod(client, call, `${pod.namespace}/${pod.name}`, budget.signal);
 	const found = stdout.trim() === '' ? undefined : readEtcdctl(Json.parse(stdout), pod.clientUrl);
 	if (found === undefined) {
-		throw new ProbeError('etcd', plain(lastLine(stderr) || t('etcdctl exited with code {0}.', exitCode), 400));
+		// A member that runs returns its status even without quorum.
+		const isSilent = command === 'status' && stderr.includes('context deadline exceeded');
+		throw new ProbeError(
+			isSilent ? 'deadline' : 'etcd',
+			plain(lastLine(stderr) || t('etcdctl exited with code {0}.', exitCode), 400),
+		);
 	}
 	return found;
 }

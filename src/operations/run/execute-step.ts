@@ -91,16 +91,16 @@ async function demandPrecheck(precheck: Condition | undefined, asker: Asker): Pr
 			t(
 				'This step was not run because its precondition is not met: {0} {1}',
 				seen.reported,
-				inParentheses(precheck),
+				requirementOf(precheck),
 			).trim(),
 		);
 	}
 }
 
 /** A condition on a host says itself what is missing. */
-function inParentheses(condition: Condition): string {
+function requirementOf(condition: Condition): string {
 	const parts = condition.kind === 'all' ? condition.conditions : [condition];
-	return parts.every(({ kind }) => kind === 'ssh') ? '' : `(${conditionInWords(condition)})`;
+	return parts.every(({ kind }) => kind === 'ssh') ? '' : t('Required: {0}.', conditionInWords(condition));
 }
 
 async function act(step: Step, asker: Asker, host: Pick<PlanHost, 'byHand'>): Promise<string | undefined> {

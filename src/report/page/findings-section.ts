@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { Explained, ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import type { Finding, ShownChange } from '../../model/finding.ts';
+import { mainChangeOf } from '../cause-change.ts';
 import { canWait, urgencyOf } from '../headline.ts';
 import { nothingFound, severityWord } from '../report-words.ts';
 import { html, prose, type Html } from './html.ts';
@@ -26,13 +27,15 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 
 function causeCard(each: ExplainedCause, number: number, explained: Explained, links: PageLinks): Html {
 	const { title, evidence, steps, findings, alternatives, verify } = each;
+	const changed = mainChangeOf(each);
 	return html`<article class="card ${canWait(each, explained) ? 'warning' : 'error'}">
 		${heading(`${number}. ${title}`, urgencyOf(each, explained), place(each, links))}
 		${evidence.map(sentence => html`<p>${sentence}</p>`)}
 		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps)}</div>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
 		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
-		${diff(findings.find(({ change }) => change)?.change)} ${actions(links.actionsOf?.(each))}
+		${changed && html`<p>${t('Proposed change for "{0}":', changed.title)}</p>`} ${diff(changed?.change)}
+		${actions(links.actionsOf?.(each))}
 		<details>
 			<summary>${t('Why? Findings that follow from this cause: {0}', findings.length)}</summary>
 			<ul>
@@ -40,7 +43,7 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 					finding =>
 						html`<li>
 							${severityWord(finding.severity)}: ${finding.message} ${place(finding, links)}
-							${checkName(finding.check, links)}
+							${checkName(finding.check, links)} ${finding.check === changed?.check ? undefined : diff(finding.change)}
 						</li>`,
 				)}
 			</ul>

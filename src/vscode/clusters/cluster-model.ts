@@ -32,7 +32,7 @@ export class ClusterModel {
 	#knowledge = nothingKnown;
 	#state = unseenState(nothingKnown);
 	#appearance = '';
-	#isListed = false;
+	#isGone = false;
 	#views = 0;
 	#polling: AbortController | undefined;
 	#aging: NodeJS.Timeout | undefined;
@@ -54,6 +54,11 @@ export class ClusterModel {
 		return this.#state;
 	}
 
+	/** Whether the cluster has left the list. Its findings are then not shown. */
+	get isGone(): boolean {
+		return this.#isGone;
+	}
+
 	get known(): KnownMembers | undefined {
 		return this.#knowledge.known;
 	}
@@ -69,7 +74,7 @@ export class ClusterModel {
 			this.forget();
 		}
 		this.#cluster = cluster;
-		this.#isListed = true;
+		this.#setGone(false);
 		if (before && settingsOf(before) !== settingsOf(cluster)) {
 			this.#stopPolling();
 		}
@@ -80,8 +85,15 @@ export class ClusterModel {
 
 	/** The cluster is no longer listed, as after a change of the kubeconfig. What is known stays. */
 	unbind(): void {
-		this.#isListed = false;
+		this.#setGone(this.#cluster !== undefined);
 		this.#updatePolling();
+	}
+
+	#setGone(isGone: boolean): void {
+		if (isGone !== this.#isGone) {
+			this.#isGone = isGone;
+			this.#publish({ isLive: false }, true);
+		}
 	}
 
 	/** Takes the latest diagnosis from the session. */
@@ -93,6 +105,7 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, diagnosis, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
 			this.#markSeen(diagnosis);
+			this.#knowledge = { ...this.#knowledge, formerId: undefined };
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -129,7 +142,7 @@ export class ClusterModel {
 		this.#stopPolling();
 		const moved = this.#withStore(async store => store.moveTo(await openStore(this.#app, cluster)));
 		this.#key = cluster.key;
-		this.#isListed = true;
+		this.#isGone = false;
 		this.#cluster = cluster;
 		this.#knowledge = {
 			...this.#knowledge,
@@ -158,7 +171,7 @@ export class ClusterModel {
 	}
 
 	#updatePolling(): void {
-		const cluster = this.#isListed ? this.#cluster : undefined;
+		const cluster = this.#isGone ? undefined : this.#cluster;
 		const { isConnected, isLive } = this.#knowledge;
 		if (!isConnected || this.#views === 0 || !cluster || targetOf(cluster) === undefined) {
 			this.#stopPolling();
@@ -229,7 +242,9 @@ export class ClusterModel {
 		if (known && JSON.stringify(known) !== JSON.stringify(this.#knowledge.known) && keepsRuns()) {
 			void this.#withStore(store => store.writeMembers(known));
 		}
-		this.#knowledge = { ...this.#knowledge, isLive: true, known };
+		const id = this.#knowledge.known?.clusterId;
+		const formerId = id === known?.clusterId ? this.#knowledge.formerId : id;
+		this.#knowledge = { ...this.#knowledge, isLive: true, known, formerId };
 	}
 
 	#storeRun(kind: RunKind, run: SessionRun): void {

@@ -71,11 +71,12 @@ export class ClusterModels implements Clusters {
 	}
 
 	runs(): SessionRun[] {
-		return [...this.#models.values()].flatMap(({ state }) => state.run ?? []);
+		return this.states().flatMap(({ run }) => run ?? []);
 	}
 
 	states(): ClusterState[] {
-		return [...this.#models.values()].map(({ state }) => state).filter(state => state.shown ?? state.isDiagnosing);
+		const listed = [...this.#models.values()].filter(({ isGone }) => !isGone);
+		return listed.map(({ state }) => state).filter(state => state.shown ?? state.isDiagnosing);
 	}
 
 	follow(key: string): Ending {
@@ -111,7 +112,8 @@ export class ClusterModels implements Clusters {
 		const connection = (await import('../connection/local-paths.ts')).resolvePaths(saved);
 		const { known } = model;
 		const urls = known?.members.map(({ endpoint }) => endpoint) ?? [];
-		return known ? { ...connection, lastKnown: { clusterId: known.clusterId, urls } } : connection;
+		const names = known?.members.map(({ name }) => name) ?? [];
+		return known ? { ...connection, lastKnown: { clusterId: known.clusterId, urls, names } } : connection;
 	}
 
 	async rename(oldKey: string, key: string, name: string): Promise<void> {

@@ -1,3 +1,4 @@
+import { byHealth } from '../../app/live/by-health.ts';
 import { withPoll } from '../../app/live/with-poll.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
@@ -12,7 +13,7 @@ import type { KnownMembers } from './cluster-store.ts';
 import { unseenState, type Knowledge } from './knowledge.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
-	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem } = knowledge;
+	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem, formerId } = knowledge;
 	const poll = polledAt >= (knowledge.diagnosis?.report.takenAt ?? 0) ? knowledge.poll : undefined;
 	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll) ? undefined : knowledge.diagnosis;
 	const merged = diagnosis && poll ? mergedRun(diagnosis, poll, polledAt) : (diagnosis ?? poll);
@@ -24,6 +25,7 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 	return {
 		health: clusterHealthOf(report, poll?.report, poll ? polledAt : report.takenAt, knowledge),
 		id: [report.cluster.id, poll?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
+		formerId,
 		members: report.members,
 		facts: collected.facts,
 		diagnosis,
@@ -44,7 +46,7 @@ export function appearanceOf({ health, members, shown, facts, ...state }: Cluste
 		members.map(({ dbSizeBytes, dbSizeInUseBytes, ...member }) => [member, sizes(dbSizeBytes, dbSizeInUseBytes)]),
 		shown && findingsOf(shown.report).map(finding => [findingKey(finding), finding.location]),
 		controlPlanePods(facts.pods?.objects ?? []).map(({ metadata, status }) => [metadata.name, status]),
-		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem],
+		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem, state.formerId],
 	]);
 }
 
@@ -55,7 +57,8 @@ function clusterHealthOf(report: Report, poll: Report | undefined, at: number, k
 	const hasChanged = report.takenAt !== diagnosis?.report.takenAt;
 	const level =
 		poll && hasChanged && health.level === 'unknown' && !report.crashed ? healthOf(poll).level : health.level;
-	return { ...health, level: level === 'healthy' && !isLive ? 'unknown' : level, at, isLive };
+	const isDoubtful = !isLive || knowledge.formerId !== undefined;
+	return { ...health, level: level === 'healthy' && isDoubtful ? 'unknown' : level, at, isLive };
 }
 
 /** An address can lead to another cluster later, as through a tunnel. */
@@ -65,14 +68,19 @@ function isOfOtherCluster(diagnosis: SessionRun | undefined, poll: SessionRun | 
 }
 
 function mergedRun(diagnosis: SessionRun, poll: SessionRun, polledAt: number): SessionRun {
-	const report = withPoll(diagnosis.report, poll.report, polledAt);
+	const merge = (before: Report, now: Report) =>
+		withPoll(before, byHealth(now, poll.collected.facts, before), polledAt);
+	const report = merge(diagnosis.report, poll.report);
 	const { statuses: _, health: __, linearizableReads: ___, ...lasting } = diagnosis.collected.facts;
-	const areMembersOld = report.members.length === 0 && diagnosis.report.members.length > 0;
+	const areMembersOld =
+		report.members !== diagnosis.report.members &&
+		diagnosis.report.members.length > 0 &&
+		!poll.collected.facts.statuses;
 	const facts = mergedFacts(areMembersOld ? lasting : diagnosis.collected.facts, poll.collected.facts);
 	return {
 		...diagnosis,
 		report,
-		judged: withPoll(diagnosis.judged, poll.judged, polledAt),
+		judged: merge(diagnosis.judged, poll.judged),
 		collected: { ...diagnosis.collected, facts },
 		files: new Map([...diagnosis.files, ...poll.files]),
 	};

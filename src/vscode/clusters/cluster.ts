@@ -32,6 +32,8 @@ export interface ClusterState {
 	readonly health: ClusterHealth;
 	/** The ID of the etcd cluster; empty until a member has responded. */
 	readonly id: string;
+	/** Set from when a poll finds another cluster at the address until the next diagnosis. */
+	readonly formerId?: string | undefined;
 	readonly members: readonly MemberSummary[];
 	readonly facts: Partial<Facts>;
 	/** The last diagnosis as it was made. */

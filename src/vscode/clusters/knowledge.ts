@@ -8,7 +8,7 @@ import type { KnownMembers } from './cluster-store.ts';
 /** All that is known of a cluster. */
 export interface Knowledge extends Pick<
 	ClusterState,
-	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
+	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem' | 'formerId'
 > {
 	/** The latest poll; its time is that of the first poll with the same findings. */
 	readonly poll: SessionRun | undefined;
@@ -27,6 +27,7 @@ export const nothingKnown: Knowledge = {
 	isConnected: false,
 	isConnecting: false,
 	problem: undefined,
+	formerId: undefined,
 };
 
 /** The state of a cluster that has neither a diagnosis nor a poll. */

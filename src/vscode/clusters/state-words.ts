@@ -5,9 +5,10 @@ import { countsInWords } from '../words-of.ts';
 import type { ClusterState } from './cluster.ts';
 
 /** "3/3 healthy, 2 warnings", with the age of old state. Info findings are not counted. */
-export function stateInWords({ health, run }: ClusterState, asOf: (ms: number) => string): string {
+export function stateInWords({ health, run, formerId }: ClusterState, asOf: (ms: number) => string): string {
 	const findings = run && health.level !== 'error' ? findingsOf(run.report) : [];
 	const parts = [
+		formerId === undefined ? '' : t('another cluster than before'),
 		health.short,
 		countsInWords(findings.filter(({ severity }) => severity !== 'info')),
 		run?.report.crashed ? t('incomplete because of a bug') : '',
@@ -21,10 +22,13 @@ const worstFirst: readonly HealthLevel[] = ['error', 'warning', 'unknown', 'heal
 /** What needs attention first: live state before old state, files such as the sample last, then the worst. */
 export function byUrgency(one: ClusterState, other: ClusterState): number {
 	const isFile = ({ shown }: ClusterState) => shown?.source.kind === 'recording' || shown?.source.kind === 'import';
+	const errors = ({ run }: ClusterState) =>
+		(run ? findingsOf(run.report) : []).filter(({ severity }) => severity === 'error').length;
 	return (
 		Number(isFile(one)) - Number(isFile(other)) ||
 		Number(other.health.isLive) - Number(one.health.isLive) ||
 		worstFirst.indexOf(one.health.level) - worstFirst.indexOf(other.health.level) ||
+		errors(other) - errors(one) ||
 		(other.health.at ?? 0) - (one.health.at ?? 0)
 	);
 }

@@ -10,9 +10,8 @@ import type { App } from '../app.ts';
 import { clusterKeyOf } from '../choose.ts';
 import { editorHost } from '../diagnose.ts';
 import { chooseContext } from './choose-context.ts';
-import { contextStateInWords } from './context-node.ts';
 import { openManifests } from '../manifests.ts';
-import { readRunSettings } from '../settings.ts';
+import { opensPage, readRunSettings } from '../settings.ts';
 import { unlessCancelled } from '../unless-cancelled.ts';
 import { showResult } from '../show-result.ts';
 
@@ -35,8 +34,13 @@ export function diagnoseEntry(app: App, entry: ContextEntry, overrides: Override
 		const diagnosed = await live.diagnose(manifests, { ...options, ...etcd.options(), ...overrides }, host);
 		if (!diagnosed && !host.signal.aborted) {
 			const { state } = live;
-			const why = 'reason' in state ? `: ${state.reason}` : '';
-			throw new ExpectedError(t('Could not diagnose {0}: {1}', name, `${contextStateInWords(state)}${why}`));
+			if (opensPage()) {
+				// A notification cuts the reason off, and has no way to try again.
+				app.clusters.refresh(entry.key);
+				await (await import('../cluster-page.ts')).showClusterPage(app, entry.key, true);
+			}
+			const why = 'reason' in state ? state.reason : t('This cluster is not connected.');
+			throw new ExpectedError(t('Could not diagnose {0}: {1}', name, why));
 		}
 		await etcd.keepUrls(diagnosed?.collected.facts ?? {});
 		return diagnosed;

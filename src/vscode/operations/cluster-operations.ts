@@ -41,7 +41,7 @@ export async function defragment(state: ClusterState, members: readonly string[]
 export async function planCompaction(state: ClusterState): Promise<Plan | undefined> {
 	const { compactPlan, newestRevision } = await import('../../operations/maintenance/compact.ts');
 	const newest = newestRevision(state);
-	const text = await window.showInputBox({
+	const text = await askText({
 		title: t('Compact'),
 		prompt: t('Revision to compact to. The latest revision is {0}.', newest),
 		value: String(newest),
@@ -50,12 +50,17 @@ export async function planCompaction(state: ClusterState): Promise<Plan | undefi
 	return text === undefined ? undefined : compactPlan(state, Number(text));
 }
 
+/** The page of the plan opens at the same time, and can take the focus. */
+async function askText(options: InputBoxOptions): Promise<string | undefined> {
+	return window.showInputBox({ ...options, ignoreFocusOut: true });
+}
+
 /** Asks for a new quota only if the data fills the current one. Shows where workspace files set it. */
 export async function resolveNospace(state: ClusterState, findFiles: FindFiles): Promise<Plan | undefined> {
 	const { mustCompact, nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlaces } = await import('../../operations/run/maintenance.ts');
 	const text = mustCompact(state)
-		? await window.showInputBox({
+		? await askText({
 				title: t('Free space'),
 				prompt: t('New space quota, such as 8GiB. Leave empty to keep the current quota.'),
 				validateInput: typed =>
@@ -83,13 +88,13 @@ export async function disarm(state: ClusterState): Promise<Plan | undefined> {
 
 async function pick<T extends string>(texts: readonly T[]): Promise<T | undefined> {
 	const items = texts.map(label => ({ label }));
-	return (await window.showQuickPick(items))?.label;
+	return (await window.showQuickPick(items, { ignoreFocusOut: true }))?.label;
 }
 
 async function addMember(state: ClusterState): Promise<Plan | undefined> {
 	const { addMemberPlan } = await import('../../operations/maintenance/members.ts');
 	const title = t('Add a member');
-	const name = await window.showInputBox({
+	const name = await askText({
 		title,
 		prompt: t('Name of the new member. Must match the --name flag of its etcd.'),
 	});
@@ -99,7 +104,7 @@ async function addMember(state: ClusterState): Promise<Plan | undefined> {
 
 export function askPeerUrl(title: string, value: string): Promise<string | undefined> {
 	const prompt = t('Peer URL, such as https://10.0.0.1:2380');
-	return Promise.resolve(window.showInputBox({ title, prompt, value }));
+	return askText({ title, prompt, value });
 }
 
 export async function moveLeader(state: ClusterState, member?: string): Promise<Plan> {

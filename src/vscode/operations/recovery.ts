@@ -86,7 +86,7 @@ async function chooseHosts(name: string, known: readonly KnownHosts[]): Promise<
 	const other = { label: t('Other file…'), path: undefined };
 	const items = [...found.map(uri => ({ label: workspace.asRelativePath(uri), path: uri.fsPath })), ...own, other];
 	const placeHolder = t('Select the hosts. Quorum connects with ssh and first only reads.');
-	const chosen = await window.showQuickPick(items, { placeHolder });
+	const chosen = await window.showQuickPick(items, { placeHolder, ignoreFocusOut: true });
 	const { hostsAt, readHosts } = await import('../../operations/run/recover/recover.ts');
 	const addresses = own.find(each => each === chosen)?.addresses;
 	if (addresses) {

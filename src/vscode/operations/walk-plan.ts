@@ -158,7 +158,7 @@ function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { 
 		await walkPlan(app, await PlanPart.open(app, part.key, plan.title), { ...current, isResumed: true });
 	};
 	const buttons = [part.button(t('Resume…'), resume, { isMain: true })];
-	if (outcome === 'failed' && plan.kind === 'defragment' && walk.retry) {
+	if (outcome === 'failed' && plan.id.endsWith('defragment') && walk.retry) {
 		// Its order is for one leader, so it cannot be resumed under another.
 		buttons.push({ ...walk.retry, label: t('Create New Plan'), isMain: false });
 	}

@@ -126,6 +126,14 @@ describe('The state of a cluster', () => {
 		assert.deepEqual([id, diagnosis], ['abc', undefined]);
 	});
 
+	it('is not green if another cluster has taken over the address', async () => {
+		const state = stateOf({ poll: await pollOf(), formerId: 'abc' });
+		assert.deepEqual(
+			[state.health.level, stateInWords(state, String)],
+			['unknown', 'another cluster than before, 3/3 healthy'],
+		);
+	});
+
 	it('keeps the names of the members if none responds', async () => {
 		const known = {
 			clusterId,

@@ -74,7 +74,10 @@ describe('Whether a file belongs to a cluster', () => {
 	const apiServer = (...flags: string[]) => component('kube-apiserver', ...flags);
 	const local = '--etcd-servers=https://127.0.0.1:2379';
 	const peers = '--initial-cluster=cp-1=https://10.0.0.1:2380,cp-2=https://10.0.0.2:2380';
+	const lastKnown: Known = { endpoints: [{ url: 'https://10.0.0.1:2379', source: 'discovered', memberName: 'cp-1' }] };
 	const cases: [string, string, Known, string][] = [
+		['a last known member', member('cp-1', '10.0.0.1'), lastKnown, 'yes'],
+		['none of the last known members', member('cp-1', '10.9.0.1'), lastKnown, 'no'],
 		['the URLs of a member', member('cp-1', '10.0.0.1'), production, 'yes'],
 		['the same name at another address', member('cp-1', '10.9.0.1'), production, 'no'],
 		['a second etcd on the same host', member('cp-1', '10.0.0.1', 2479), production, 'no'],
