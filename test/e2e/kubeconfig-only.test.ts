@@ -4,6 +4,7 @@ import { delimiter, join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
+import { freePort } from '../support/ports.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { assertAccessible, openView, rowOf, startWindow, webviewOf } from './workbench.ts';
@@ -15,6 +16,7 @@ describe('A window with nothing but a kubeconfig', function () {
 	let kubelet: KubeletDouble;
 	let window: BrowserWindow;
 	let devFile: string;
+	let expiredFile: string;
 
 	before(async function () {
 		this.timeout(240_000);
@@ -35,12 +37,9 @@ describe('A window with nothing but a kubeconfig', function () {
 			ports: Object.fromEntries(ports.map(port => [port, port])),
 			commands: { etcdctl: binaries.etcdctl },
 		});
+		expiredFile = server.kubeconfig({ name: 'expired', token: 'wrong' });
 		devFile = server.kubeconfig({ name: 'dev', user: 'nobody' });
-		const files = [
-			server.kubeconfig({ name: 'prod' }),
-			devFile,
-			server.kubeconfig({ name: 'expired', token: 'wrong' }),
-		];
+		const files = [server.kubeconfig({ name: 'prod' }), devFile, expiredFile];
 		const workspace = join(dir, 'work');
 		mkdirSync(workspace);
 		window = await startWindow(
@@ -130,6 +129,19 @@ describe('A window with nothing but a kubeconfig', function () {
 			.locator('h1', { hasText: /API server.*credentials/ })
 			.waitFor();
 		await window.screenshot('kubeconfig-token');
+	});
+
+	it('follows the kubeconfig if the context gets other credentials or another server', async () => {
+		const rewrite = (from: string, to: string) =>
+			writeFileSync(expiredFile, readFileSync(expiredFile, 'utf8').replace(from, to));
+		rewrite('wrong', 'admin-token');
+		await diagnose('expired');
+		await drawn(/etcd\s*pod ready/).waitFor({ timeout: 60_000 });
+		rewrite(server.url, `https://127.0.0.1:${await freePort()}`);
+		await webviewOf(window).getByText('Not diagnosed yet').waitFor();
+		await diagnose('expired');
+		await webviewOf(window).locator('h1', { hasText: 'The API server does not respond.' }).waitFor();
+		writeFileSync(expiredFile, '');
 	});
 
 	it('diagnoses for a user without permissions, and hides the result when the context is deleted', async () => {

@@ -108,6 +108,8 @@ export class LiveCluster implements ShownCluster {
 	#silence: string | undefined;
 	/** A failure that a poll has reported, and that the next one tries again. */
 	#passing: ClusterState | undefined;
+	/** Whether the credentials were rejected in the last poll. Their files can have changed since. */
+	#isRejected = false;
 
 	constructor(key: string, source: LiveSource, host: LiveHost) {
 		this.key = key;
@@ -147,6 +149,7 @@ export class LiveCluster implements ShownCluster {
 		this.#cluster?.close();
 		this.#cluster = undefined;
 		this.#silence = undefined;
+		this.#isRejected = false;
 		this.#history = undefined;
 		this.forgetAsked();
 		this.#become({ kind: 'closed' });
@@ -233,7 +236,7 @@ export class LiveCluster implements ShownCluster {
 		options: KubernetesOptions,
 		host: Host,
 	): Promise<KubernetesRun | undefined> {
-		if (!this.opened()) {
+		if (!this.opened() || this.#isRejected) {
 			await (this.#state.kind === 'connecting' ? this.#connecting : this.connect());
 		}
 		if (this.#cluster && this.#silence !== undefined) {
@@ -270,7 +273,11 @@ export class LiveCluster implements ShownCluster {
 			const now = Date.now();
 			return silence === undefined ? { now } : { now, apiServerHealth: silentHealth(silence, options.etcdUrls ?? []) };
 		}
-		const facts = await pollCluster(cluster, options, signal);
+		const facts = await pollCluster(cluster, options, signal).catch((error: unknown) => {
+			this.#isRejected = error instanceof SignInError;
+			throw error;
+		});
+		this.#isRejected = false;
 		if (cluster !== this.#cluster) {
 			// Closing the connection has ended the requests.
 			return { now: Date.now() };

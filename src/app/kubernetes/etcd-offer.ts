@@ -33,7 +33,7 @@ export function etcdOfferOf(facts: Partial<Facts>, { route, etcd, etcdUrls = [] 
 	const hasPods = etcdPodsIn(pods).length > 0 || ['kubeadm', 'rke2', 'openshift'].includes(distribution ?? '');
 	if (!hasPods) {
 		const text = t(
-			'No etcd pods are visible. A direct connection needs a network path to its members, and usually a client certificate.',
+			'No etcd pods are visible. A direct connection needs a network path to the members of etcd, and usually a client certificate.',
 		);
 		return { text, action: 'connect', urls };
 	}

@@ -11,6 +11,8 @@ export interface ContextEntry {
 	readonly context: KubeContext;
 	/** URL in the kubeconfig. */
 	readonly server: string;
+	/** Changes with the address, the CA or the credentials in the kubeconfig. */
+	readonly digest?: string;
 	readonly isCurrent: boolean;
 	/** Set for a workload cluster of Cluster API; `file` is that of its management cluster. */
 	readonly workload?: { readonly manager: ContextEntry; readonly cluster: WorkloadName };
@@ -67,6 +69,7 @@ function entriesOf(config: FoundKubeconfig, decides: boolean): ContextEntry[] {
 		file: config.file,
 		context,
 		server: config.servers.get(context.cluster) ?? '',
+		digest: [`clusters/${context.cluster}`, `users/${context.user}`].map(item => config.digests.get(item)).join(),
 		isCurrent: decides && config.currentContext === context.name,
 	}));
 }

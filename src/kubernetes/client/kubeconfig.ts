@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { isObject } from '../../base/shapes.ts';
@@ -13,6 +14,8 @@ export interface Kubeconfig {
 	readonly contexts: readonly KubeContext[];
 	readonly servers: ReadonlyMap<string, string>;
 	readonly users: ReadonlySet<string>;
+	/** Hashes of the items, by `clusters/NAME` and `users/NAME`. */
+	readonly digests: ReadonlyMap<string, string>;
 }
 
 export interface KubeContext {
@@ -76,7 +79,35 @@ function namesOf(file: string, config: Readonly<Record<string, unknown>>): Kubec
 			listOf(config, 'clusters').map(item => [textOf(item['name']), textOf(inner(item, 'cluster')['server'])]),
 		),
 		users: new Set(listOf(config, 'users').map(item => textOf(item['name']))),
+		digests: new Map(
+			(['clusters', 'users'] as const).flatMap(section =>
+				listOf(config, section).map(item => [`${section}/${textOf(item['name'])}`, digestOf(item)] as const),
+			),
+		),
 	};
+}
+
+/** The deepest value that matters is that of a variable of a credential plugin. */
+const maxDepth = 5;
+
+function digestOf(item: unknown): string {
+	const hash = createHash('sha256');
+	// Aliases can repeat a value many times, or contain themselves.
+	const seen = new Set<object>();
+	const add = (value: unknown, depth: number): void => {
+		if (typeof value !== 'object' || value === null) {
+			hash.update(`${String(value)}\n`);
+		} else if (depth < maxDepth && !seen.has(value)) {
+			seen.add(value);
+			// kubectl sorts the keys when it writes the file.
+			for (const [key, inner] of Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) {
+				hash.update(`${key}:`);
+				add(inner, depth + 1);
+			}
+		}
+	};
+	add(item, 0);
+	return hash.digest('hex');
 }
 
 function contextOf(name: string, { cluster, user, namespace }: Readonly<Record<string, unknown>>): KubeContext {

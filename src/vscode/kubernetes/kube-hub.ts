@@ -22,6 +22,8 @@ export class KubeHub {
 	/** Opened workload clusters, for the lifetime of the window. */
 	readonly #workloads = new Map<string, ContextEntry>();
 	readonly #clusters = new Map<string, LiveCluster>();
+	/** The entries from which `#clusters` were created. */
+	readonly #entries = new Map<string, ContextEntry>();
 	readonly #watchers = new Map<string, Disposable>();
 	readonly #eventFilters = new Map<string, string>();
 	#contextFilter = '';
@@ -39,6 +41,7 @@ export class KubeHub {
 		const { listContexts } = await import('../../kubernetes/client/contexts.ts');
 		const list = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
 		this.#watch(list.paths);
+		this.#closeOutdated(list.entries);
 		const { readFavorites } = await import('./favorites.ts');
 		const { keys, problem } = readFavorites(this.#memento);
 		this.#favorites = keys;
@@ -104,7 +107,8 @@ export class KubeHub {
 	}
 
 	/** Created on first use; does not connect. */
-	async cluster({ key, file, context, workload }: ContextEntry): Promise<LiveCluster> {
+	async cluster(entry: ContextEntry): Promise<LiveCluster> {
+		const { key, file, context, workload } = entry;
 		const known = this.#clusters.get(key);
 		if (known) {
 			return known;
@@ -127,6 +131,7 @@ export class KubeHub {
 			},
 		);
 		this.#clusters.set(key, made);
+		this.#entries.set(key, entry);
 		return made;
 	}
 
@@ -169,6 +174,23 @@ export class KubeHub {
 	dispose(): void {
 		this.#clusters.forEach(cluster => cluster.close());
 		this.#watchers.forEach(watcher => watcher.dispose());
+	}
+
+	/** An open connection keeps its server and credentials, so it would show another cluster under the name of the context. */
+	#closeOutdated(listed: readonly ContextEntry[]): void {
+		for (const before of [...this.#entries.values()].filter(({ workload }) => !workload)) {
+			const now = listed.find(({ key }) => key === before.key);
+			if (!now || now.digest === before.digest) {
+				continue;
+			}
+			this.#entries.set(now.key, now);
+			this.#clusters.get(now.key)?.close();
+			if (now.server !== before.server) {
+				[...this.#workloads.values()]
+					.filter(({ workload }) => workload?.manager.key === now.key)
+					.forEach(each => this.disconnect(each));
+			}
+		}
 	}
 
 	/** Also watches files that do not exist yet. */

@@ -1,4 +1,4 @@
-import { window, type QuickPickItem } from 'vscode';
+import { window, type InputBoxOptions, type QuickPickItem } from 'vscode';
 import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
