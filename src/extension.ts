@@ -1,4 +1,4 @@
-import { l10n, workspace, type ExtensionContext } from 'vscode';
+import { l10n, workspace, type Disposable, type ExtensionContext } from 'vscode';
 import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
 import type { App } from './vscode/app.ts';
@@ -27,6 +27,7 @@ import { registerStatusBar } from './vscode/status-bar.ts';
 import { addToTerminalPath } from './vscode/terminal-path.ts';
 import { registerViews } from './vscode/tree/views.ts';
 import { registerUriHandler } from './vscode/uri-handler.ts';
+import { watchFile } from './vscode/watch-file.ts';
 
 /** API for other extensions: the reports of this window. */
 export interface Api {
@@ -40,7 +41,14 @@ export function activate(context: ExtensionContext): Api {
 	setTrust(() => workspace.isTrusted);
 	const session = new Session();
 	const log = new Log();
-	const connections = new Connections(() => import('./app/connections.ts'), context.secrets, {
+	let watching: Disposable | undefined;
+	const openFile = async () => {
+		const file = await import('./app/connections.ts');
+		// Other windows change it, too.
+		watching ??= watchFile(file.userConnectionsFile(), () => connections.refresh());
+		return file;
+	};
+	const connections: Connections = new Connections(openFile, context.secrets, {
 		read: readConnections,
 		onDidChange: onConnectionSettingsChanged,
 	});
@@ -68,6 +76,7 @@ export function activate(context: ExtensionContext): Api {
 	context.subscriptions.push(
 		log,
 		connections,
+		{ dispose: () => watching?.dispose() },
 		clusters.start(),
 		app.openKeys,
 		documents,

@@ -8,6 +8,8 @@ import type { Connection } from '../etcd/analysis/connection.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 
+export { userConnectionsFile };
+
 /** The user's connections, shared by the editor and the command line. */
 export function userConnections(): Promise<Connection[]> {
 	return loadConnections(userConnectionsFile());

@@ -171,4 +171,11 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await window.screenshot('clusters-no-quorum');
 		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);
 	});
+
+	it('drops a connection that another window has removed, with its findings', async () => {
+		const left = [{ name: 'staging', endpoints: staging.endpoints }];
+		writeFileSync(join(dir, 'config', 'quorum', 'connections.json'), JSON.stringify(left));
+		await rowOf(window, /^prod/).waitFor({ state: 'detached' });
+		await window.page.locator('.statusbar', { hasText: 'staging:' }).waitFor();
+	});
 });

@@ -21,7 +21,7 @@ describe('A window with nothing but a kubeconfig', function () {
 	before(async function () {
 		this.timeout(240_000);
 		dir = makeTempDir('e2e-kubeconfig');
-		server = await startKubeApiServer({ etcd: { names: ['cp-1'], tls: true, metricsUrls: true } });
+		server = await startKubeApiServer({ etcd: { names: ['cp-1'], tls: true, metricsUrls: true }, users: ['nobody'] });
 		kubelet = await startKubelet(server.pki);
 		const { clientUrl, metricsUrl = '', binaries } = server.etcd.member(0);
 		const { pki } = server.etcd;

@@ -13,6 +13,7 @@ import { freePort } from '../support/ports.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
+import { planOf, pressInPlan } from './plan.ts';
 import { notification, openView, pointInMenu, rowOf, startWindow } from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
@@ -254,6 +255,14 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await dialog.getByRole('button', { name: 'Create Certificate and Diagnose' }).click();
 		await rowOf(window, /^Checks/).waitFor({ timeout: 90_000 });
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
+	});
+
+	it('refuses a plan for a workload cluster, whose file leads to the management cluster', async function () {
+		this.timeout(120_000);
+		await choose(rowOf(window, /cp-1.*leader/s), 'Run Member Maintenance');
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment' }).click();
+		await planOf(window, 'Add the kubeconfig of this workload cluster').waitFor({ timeout: 60_000 });
+		await pressInPlan(window, 'Cancel');
 	});
 
 	it('adds etcd members to the Kubernetes extension through its API', async function () {

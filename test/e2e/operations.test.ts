@@ -178,6 +178,7 @@ describe('A window with locked and unlocked connections', function () {
 		await pressInPlan(window, 'Run Plan');
 		await buttonOfPlan(window, 'Resume…');
 		assert.match(await planOf(window).innerText(), /Step 1 of 4 failed: Defragment m\d\s+.*precondition[^]*resume/);
+		await buttonOfPlan(window, 'Create New Plan');
 		await window.screenshot('plan-failed');
 		await follower?.restart();
 		await follower?.ready();

@@ -1,4 +1,4 @@
-import { Disposable, RelativePattern, Uri, workspace, type Memento } from 'vscode';
+import { Uri, workspace, type Disposable, type Memento } from 'vscode';
 import type { ContextEntry, ContextList } from '../../kubernetes/client/contexts.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import type { LiveCluster } from '../../app/browse/live-cluster.ts';
@@ -6,6 +6,7 @@ import { t } from '../../base/localize.ts';
 import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
+import { watchFile } from '../watch-file.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { EtcdMemory } from './etcd-memory.ts';
 
@@ -193,16 +194,11 @@ export class KubeHub {
 		}
 	}
 
-	/** Also watches files that do not exist yet. */
 	#watch(paths: readonly string[]): void {
 		for (const path of paths.filter(each => !this.#watchers.has(each))) {
-			const uri = Uri.file(path);
-			const name = uri.path.slice(uri.path.lastIndexOf('/') + 1);
-			const watcher = workspace.createFileSystemWatcher(new RelativePattern(Uri.joinPath(uri, '..'), name));
-			const tell = () => this.refresh();
 			this.#watchers.set(
 				path,
-				Disposable.from(watcher, watcher.onDidChange(tell), watcher.onDidCreate(tell), watcher.onDidDelete(tell)),
+				watchFile(path, () => this.refresh()),
 			);
 		}
 	}

@@ -52,7 +52,11 @@ export class Completions implements CompletionItemProvider {
 
 /** An empty file in another language, or one with only the start of "kubeadm". Notes can start with "etcd" or "cluster". */
 function isNew(document: TextDocument): boolean {
-	return document.lineCount < 5 && /^(?:kubea\w*)?$/i.test(document.getText().trim());
+	return (
+		!document.languageId.startsWith('json') &&
+		document.lineCount < 5 &&
+		/^(?:kubea\w*)?$/i.test(document.getText().trim())
+	);
 }
 
 function itemOf(completion: Completion, range: Range, index: number): CompletionItem {

@@ -1,6 +1,4 @@
 import { commands } from 'vscode';
-import { ExpectedError } from '../../base/errors.ts';
-import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/analysis/connection.ts';
 import { standingOf } from '../../operations/journal.ts';
@@ -10,6 +8,7 @@ import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../op
 import { journalOf } from '../../operations/run/plans.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
+import { assertFresh } from './plan-age.ts';
 import type { Button } from './plan-buttons.ts';
 import { planHost, runbookButton } from './plan-host.ts';
 import { PlanPart } from './plan-part.ts';
@@ -27,9 +26,6 @@ export interface Walk {
 	/** Creates the plan again from the present state of the cluster. */
 	readonly retry?: Button | undefined;
 }
-
-/** A plan names the leader, revisions and possible losses of the moment at which it was created. Quorum default. */
-const freshMs = 30 * 60_000;
 
 /** Takes a plan from unlocking to its result in one section of the page. Undefined if it ends with an error. */
 export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<PlanEnd | undefined> {
@@ -93,10 +89,8 @@ async function withConnection(app: App, walk: Walk, saved: SavedConnection): Pro
 async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: boolean): Promise<PlanEnd> {
 	const { plan, runner, saved, isResumed } = walk;
 	const demandCurrent = async () => {
-		if (!isResumed && Date.now() - plan.createdAt > freshMs) {
-			throw new ExpectedError(
-				t('The plan is older than {0}. No changes were made. Create it again.', formatDuration(freshMs)),
-			);
+		if (!isResumed) {
+			assertFresh(plan, Date.now());
 		}
 		if (saved) {
 			await demandUnchanged(app, saved);
