@@ -158,11 +158,11 @@ function identifier(facts: Identifying, endpoints: Facts['endpoints']): (from: F
 	const idByEndpoint = new Map(answersOf(facts.statuses).map(reply => [reply.endpoint, reply.answer.memberId]));
 	return from => {
 		const byStatus = from.memberId ?? idByEndpoint.get(from.endpoint);
-		const member = members.find(m =>
-			byStatus ? m.id === byStatus : m.clientUrls.some(url => sameUrl(url, from.endpoint)),
-		);
-		const memberId = byStatus ?? member?.id;
 		const formerName = byStatus ? undefined : endpoints.find(({ url }) => url === from.endpoint)?.memberName;
+		const member =
+			members.find(m => (byStatus ? m.id === byStatus : m.clientUrls.some(url => sameUrl(url, from.endpoint)))) ??
+			members.find(({ name }) => name === formerName);
+		const memberId = byStatus ?? member?.id;
 		const memberName = from.memberName ?? member?.name ?? formerName;
 		return { ...from, ...(memberId !== undefined && { memberId }), ...(memberName !== undefined && { memberName }) };
 	};

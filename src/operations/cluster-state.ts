@@ -95,15 +95,17 @@ export function demandQuorum(state: ClusterState): void {
 	const all = voters(state);
 	const alive = liveVoters(state);
 	if (alive.length < quorumOf(all.length) || !leaderOf(state)) {
-		throw new ExpectedError(
-			t(
-				'This operation requires quorum. {0} of {1} voters respond, {2} are required, and {3}.',
-				alive.length,
-				all.length,
-				quorumOf(all.length),
-				leaderOf(state) ? t('one of them is the leader') : t('none of them is the leader'),
-			),
+		const refusal = t(
+			'This operation requires quorum. {0} of {1} voters respond, {2} are required, and {3}.',
+			alive.length,
+			all.length,
+			quorumOf(all.length),
+			leaderOf(state) ? t('one of them is the leader') : t('none of them is the leader'),
 		);
+		const hint = t(
+			'A leader is known, so the others may run but be out of reach. Behind a tunnel, give a URL for each member.',
+		);
+		throw new ExpectedError(alive.some(({ status }) => status.leaderId !== '0') ? `${refusal} ${hint}` : refusal);
 	}
 }
 

@@ -4,7 +4,9 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow } from './workbench.ts';
+import { startTcpProxy } from '../support/tcp-proxy.ts';
+import { planOf, pressInPlan } from './plan.ts';
+import { openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 describe('The Clusters view with two connections and thousands of contexts', function () {
 	this.timeout(120_000);
@@ -170,6 +172,30 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await rowOf(window, /^prod\d+ errors/).waitFor();
 		await window.screenshot('clusters-no-quorum');
 		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);
+	});
+
+	it('names another cluster at the address, and runs no plan on it', async () => {
+		const other = await startCluster({ size: 1, token: 'other' });
+		await staging.member(0).kill();
+		const portOf = ({ endpoints }: Cluster) => Number(new URL(endpoints[0] ?? '').port);
+		const tunnel = await startTcpProxy({ port: portOf(other) }, portOf(staging));
+		try {
+			await choose(/^staging/, 'Run Maintenance');
+			await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment all members' }).click();
+			await webviewOf(window).getByText('Its ID is').waitFor();
+			// The plan can be ready before the first poll.
+			const unlock = planOf(window).getByRole('link', { name: /Unlock for Operations|Try Again/ });
+			if ((await unlock.innerText()).includes('Unlock')) {
+				await pressInPlan(window, 'Unlock for Operations');
+				await pressInPlan(window, 'Run Plan');
+			}
+			await planOf(window, 'No changes were made').waitFor();
+			await rowOf(window, /^staging.*another cluster than before/).waitFor();
+			await window.screenshot('clusters-other');
+		} finally {
+			await tunnel.close();
+			await other.close();
+		}
 	});
 
 	it('drops a connection that another window has removed, with its findings', async () => {

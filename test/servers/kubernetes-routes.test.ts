@@ -151,6 +151,7 @@ describe('quorum diagnose --route', function () {
 			let outage;
 			try {
 				assert.deepEqual(await stateAfter(healthy), lost);
+				assert.equal((await stateAfter(undefined)).short, lost.short);
 				outage = await diagnoseNow();
 				assert.deepEqual(await stateAfter(outage), lost);
 			} finally {

@@ -21,10 +21,10 @@ import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 const { signal } = new AbortController();
 const timeoutMs = 2000;
 
-async function diagnose(connection: Connection) {
+async function diagnose(connection: Connection, secrets = {}) {
 	const options = { timeoutMs, windowMs: 0, deep: false, settings: defaultSettings, only: [] };
 	const host = { signal, progress: () => undefined, bug: assert.ifError };
-	return (await diagnoseCluster(connection, {}, [], options, host)).report;
+	return (await diagnoseCluster(connection, secrets, [], options, host)).report;
 }
 
 async function pollUntil(poller: MemberPoller, short: string): Promise<Report> {
@@ -209,6 +209,26 @@ describe('A given URL that no member advertises', () => {
 			assert.deepEqual([healthOf(report).short, report.members[0]?.endpoint], ['3/3 healthy', given]);
 		}));
 
+	it('keeps the name of its member while it does not respond', async () => {
+		const flags = await Promise.all(
+			[0, 1, 2].map(async () => [`--advertise-client-urls=http://127.0.0.1:${await freePort()}`]),
+		);
+		const cluster = await startCluster({ size: 3, memberFlags: { ...flags } });
+		const poller = new MemberPoller({ name: 'prod', endpoints: cluster.endpoints, discover: true }, {});
+		try {
+			await pollUntil(poller, '3/3 healthy');
+			await cluster.member(1).kill();
+			const { members } = await pollUntil(poller, '2/3 healthy');
+			assert.deepEqual(
+				members.map(({ name, reachable }) => `${name} ${reachable}`),
+				['m0 true', 'm1 false', 'm2 true'],
+			);
+		} finally {
+			poller.close();
+			await cluster.close();
+		}
+	});
+
 	it('gives way to an advertised URL that works', () =>
 		seen([], (report, given) => {
 			assert.equal(healthOf(report).short, '3/3 healthy');
@@ -254,4 +274,31 @@ describe('A cluster in which no member responds', () => {
 			hanging.close();
 		}
 	});
+});
+
+describe('A cluster with passwords that has lost its quorum', () => {
+	for (const version of ['3.5', '3.6'] as const) {
+		it(`has a survivor that is not called unreachable: etcd ${version} @integration`, async () => {
+			const cluster = await startCluster({ size: 3, version });
+			const connection = { name: 'prod', endpoints: cluster.endpoints, user: 'root', discover: true };
+			const poller = new MemberPoller(connection, { password: 'secret' });
+			try {
+				for (const words of ['user add root:secret', 'user grant-role root root', 'auth enable']) {
+					await cluster.etcdctl(words.split(' '));
+				}
+				await Promise.all([cluster.member(1).kill(), cluster.member(2).kill()]);
+				const lost = findingsOf(await diagnose(connection, { password: 'secret' }));
+				assert.deepEqual(
+					lost.filter(({ check }) => check === 'etcd/member-unreachable').map(({ subject }) => subject.endpoint),
+					cluster.endpoints.slice(1),
+				);
+				await poller.poll({ timeoutMs, signal, bug: assert.ifError });
+				await Promise.all([cluster.member(1).restart(), cluster.member(2).restart()]);
+				await pollUntil(poller, '3/3 healthy');
+			} finally {
+				poller.close();
+				await cluster.close();
+			}
+		});
+	}
 });

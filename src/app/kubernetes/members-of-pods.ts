@@ -26,7 +26,8 @@ export async function membersOfPods(choice: ClusterChoice): Promise<{ readonly u
 	return {
 		urls: pods.map(({ clientUrl }) => clientUrl),
 		dial: (host, port, signal) => {
-			const pod = pods.find(({ clientUrl }) => new URL(clientUrl).hostname === host);
+			const onHost = pods.filter(({ clientUrl }) => new URL(clientUrl).hostname === host);
+			const pod = onHost.find(({ clientUrl }) => Number(new URL(clientUrl).port) === port) ?? onHost[0];
 			if (pod === undefined) {
 				throw new ProbeError('tcp', t('No etcd pod has the address {0}.', host));
 			}

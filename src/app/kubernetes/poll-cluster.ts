@@ -111,7 +111,9 @@ async function askHealth(
 	const asked = reaches(route, 'metrics') ? pods.filter(({ metricsPort }) => metricsPort !== undefined) : [];
 	const clients = asked.map(pod => metricsClientOf(client, pod, budget));
 	const replies = await closing(clients, () => askAll(clients, healthOf));
-	return replies.every(isOmitted) ? {} : { health: replies.map((reply, index) => ofPod(reply, asked[index])) };
+	// A timeout can come from a member that hangs, so it counts against what the diagnosis saw.
+	const isUnavailable = replies.length === 0 || (replies.every(isOmitted) && !budget.signal.aborted);
+	return isUnavailable ? {} : { health: replies.map((reply, index) => ofPod(reply, asked[index])) };
 }
 
 function closing<T>(clients: readonly MemberClient[], ask: () => Promise<T>): Promise<T> {

@@ -3,9 +3,10 @@ import type { Collected } from '../../engine/collect.ts';
 import { diagnose, type CheckVerdict } from '../../engine/diagnose.ts';
 import memberUnreachable from '../../etcd/checks/member-unreachable.ts';
 import type { FoundCause } from '../../model/cause.ts';
-import { silencesOf } from '../../model/reply.ts';
+import { isOmitted, silencesOf } from '../../model/reply.ts';
 import { confirmCause } from '../../report/unconfirmed-cause.ts';
 import { judgeAsked, type Run } from '../diagnose.ts';
+import { stateByHealth } from './by-health.ts';
 import { liveChecks } from './with-poll.ts';
 
 export interface PollAbout {
@@ -36,7 +37,11 @@ export async function judgePoll(polled: Collected, about: PollAbout, signal: Abo
 	}));
 	const unreachable = judgeHealthPages(collected, about);
 	const verdicts = report.verdicts.map(each => (each.check === unreachable?.check ? unreachable : each));
-	return { collected, report: { ...report, verdicts, causes } };
+	const { health = [] } = collected.facts;
+	const byPages = stateByHealth(health, health.length, health.filter(isOmitted).length);
+	// Otherwise, the API server says more than the health pages do.
+	const isTelling = unreachable !== undefined && (unreachable.verdict.kind === 'failed' || byPages.writes === 'fail');
+	return { collected, report: { ...report, verdicts, causes, ...(isTelling && { state: byPages }) } };
 }
 
 /** Without a client certificate, a poll has no status. A member without a health page is not reachable, too. */

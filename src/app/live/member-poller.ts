@@ -1,12 +1,12 @@
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { collect, type Collected } from '../../engine/collect.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import { endpointsIn, isAdvertised } from '../../etcd/client/discover.ts';
+import { endpointsIn, isAdvertised, withLastNames } from '../../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import { withoutExtras } from '../../etcd/client/questions.ts';
-import type { Endpoint, FactName, Facts, MemberList } from '../../model/facts.ts';
-import { identify, sameUrl, soleClusterIdOf } from '../../model/members.ts';
+import type { Endpoint, FactName, Facts } from '../../model/facts.ts';
+import { identify, soleClusterIdOf } from '../../model/members.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
 import { accessOf, endpointsOf, givenUrls, type Secrets } from '../connect.ts';
@@ -88,7 +88,7 @@ export class MemberPoller {
 
 	#ask(endpoints: readonly Endpoint[], access: Access, host: PollHost): Promise<Collected> {
 		const probes = etcdProbes({
-			endpoints,
+			endpoints: withLastNames(endpoints, this.#lastKnown),
 			clients: endpoints.map(({ url }) => this.#clientOf(url, access)),
 			access,
 			budget: this.#budget,
@@ -144,20 +144,16 @@ export class MemberPoller {
 		}
 		const given = this.#connection.discoverySrv ? [] : await givenUrls(this.#connection, this.#budget);
 		const listed = endpointsIn(list.answer, given);
-		if (answers.every(({ endpoint }) => isAdvertised(endpoint, list.answer))) {
-			this.#endpoints = listed.map(each => ({ ...each, memberName: nameAt(each.url, list.answer) }));
-		} else if (urlsOf(listed).join() !== this.#listed) {
+		const isDirect = answers.every(({ endpoint }) => isAdvertised(endpoint, list.answer));
+		if (isDirect || urlsOf(listed).join() !== this.#listed) {
 			// Only discovery finds out whether the advertised URLs work from here.
-			this.#endpoints = undefined;
+			this.#endpoints = isDirect ? listed : undefined;
 		}
 		this.#listed = urlsOf(listed).join();
-		const urls = urlsOf(this.#endpoints ?? []);
-		this.#lastKnown = { clusterId, urls, names: urls.map(url => nameAt(url, list.answer)) };
+		const urls = isDirect ? urlsOf(listed) : statuses.map(({ endpoint }) => endpoint);
+		const names = urls.map(url => statuses.find(({ endpoint }) => endpoint === url)?.memberName ?? '');
+		this.#lastKnown = { clusterId, urls, names };
 	}
-}
-
-function nameAt(url: string, { members }: MemberList): string {
-	return members.find(({ clientUrls }) => clientUrls.some(own => sameUrl(own, url)))?.name ?? '';
 }
 
 function urlsOf(endpoints: readonly Endpoint[]): string[] {

@@ -121,6 +121,10 @@ function currentVerdict(before: Verdict, now: Verdict | undefined, isSameAttenda
 	if (now === undefined || !isDecided(now)) {
 		return now && before.kind === 'passed' && !isSameAttendance ? now : before;
 	}
+	if (before.kind === 'notApplicable' && isSameAttendance) {
+		// The diagnosis had the facts to report it with another check.
+		return before;
+	}
 	if (before.kind !== 'failed' || now.kind !== 'failed') {
 		return before.kind === 'failed' || now.kind === 'failed' ? now : before;
 	}

@@ -51,6 +51,10 @@ function failingPages({ health, livez, readyz }: Health): { readonly name: strin
 
 /** Whether other checks report every reason: an alarm, a missing leader, or a read that also failed for us. */
 function isReportedElsewhere(reason: string, from: From, facts: ReadFacts): boolean {
+	if (facts.statuses.length === 0) {
+		// Those checks need the status.
+		return false;
+	}
 	const own = answersOf(facts.statuses).find(({ endpoint }) => endpoint === from.endpoint);
 	const reads = own === undefined || !hasLeader(own.answer, facts) || hasReadFailed(from, facts);
 	if (reason === '') {

@@ -88,23 +88,30 @@ export async function discoverByMemberList(
 	};
 	const first = await Promise.any(fallback ? [...lists, askAllFormer(fallback)] : lists).catch(noneResponds);
 	if (!first) {
-		return silentEndpoints(given, [...former], fallback);
+		return withLastNames(silentEndpoints(given, [...former], fallback?.urls ?? []), fallback);
 	}
 	if (isAdvertised(first.url, first.list)) {
 		return endpointsIn(first.list, given);
 	}
 	const patienceMs = Math.min(timeoutMs / 3, Math.max(headStartMs, 3 * (performance.now() - since)));
-	return endpointsBehind(first.url, first.list, { given, clientOf, patienceMs });
+	return withLastNames(await endpointsBehind(first.url, first.list, { given, clientOf, patienceMs }), fallback);
 }
 
 /** If all last known members remain, another given URL is a second address of one of them, not one more member. */
-function silentEndpoints(given: readonly string[], former: readonly string[], fallback?: Fallback): Endpoint[] {
-	const { urls = [], names = [] } = fallback ?? {};
-	const ofMembers = given.filter(each => urls.some(url => sameUrl(url, each)));
-	const isComplete = urls.length > 0 && ofMembers.length + former.length === urls.length;
-	return [...(isComplete ? ofMembers : given), ...former].map(url => {
-		const memberName = names[urls.findIndex(each => sameUrl(each, url))];
-		return { url, source: former.includes(url) ? 'discovered' : 'given', ...(memberName && { memberName }) };
+function silentEndpoints(given: readonly string[], former: readonly string[], known: readonly string[]): Endpoint[] {
+	const ofMembers = given.filter(each => known.some(url => sameUrl(url, each)));
+	const isComplete = former.length > 0 && ofMembers.length + former.length === known.length;
+	return [...(isComplete ? ofMembers : given), ...former].map(url => ({
+		url,
+		source: former.includes(url) ? 'discovered' : 'given',
+	}));
+}
+
+/** For an endpoint that does not respond, and that no member list has. */
+export function withLastNames(endpoints: readonly Endpoint[], fallback: Fallback | undefined): Endpoint[] {
+	return endpoints.map(each => {
+		const memberName = fallback?.names?.[fallback.urls.findIndex(url => sameUrl(url, each.url))];
+		return memberName ? { ...each, memberName } : each;
 	});
 }
 

@@ -1,10 +1,11 @@
 import { messageOf } from '../../base/errors.ts';
 import { isHttp } from '../../base/hosts.ts';
-import type { Handshake } from '../../model/facts.ts';
+import type { Handshake, Stage } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { orAborted } from '../../base/or-aborted.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
+import { waitAtMost } from './ask.ts';
 import { calls, type Call } from './calls.ts';
 import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
@@ -36,6 +37,9 @@ export class MemberClient {
 	/** Why an earlier request got no connection. */
 	#refusal: ProbeError | undefined;
 	#front: Promise<Page> | undefined;
+	#signInAt = 0;
+	/** Whether the member has responded, but only to say that it needs the token. */
+	#awaitsSignIn = false;
 	#token: Promise<string | undefined> | undefined;
 
 	constructor(endpoint: string, given: Access, budget: Budget) {
@@ -74,7 +78,34 @@ export class MemberClient {
 
 	/** Throws `ProbeError`. With user and password, requests a token first, once. */
 	async call<T>(call: Call<T>): Promise<T> {
-		return this.#send(call, await this.token());
+		const token = this.token();
+		if (this.#access.user === undefined || (call !== calls.status && call !== calls.memberList)) {
+			return this.#send(call, await token);
+		}
+		const { timeoutMs, signal } = this.#budget;
+		const settled = await waitAtMost(
+			Promise.allSettled([token]),
+			Math.max(0, this.#signInAt + timeoutMs / 3 - performance.now()),
+			signal,
+		);
+		const [early] = settled ?? [];
+		const isStuck = !early || (early.status === 'rejected' && stageOf(early.reason) === 'etcd');
+		return isStuck ? this.#callUnsigned(call, token) : this.#send(call, await token);
+	}
+
+	/** Signing in needs quorum. A member without it still runs, and older versions tell anyone their status. */
+	async #callUnsigned<T>(call: Call<T>, token: Promise<string | undefined>): Promise<T> {
+		try {
+			return await this.#send(call);
+		} catch (error) {
+			if (!['authentication', 'permission'].includes(stageOf(error) ?? '')) {
+				throw error;
+			}
+		}
+		this.#awaitsSignIn = true;
+		const late = await token;
+		this.#awaitsSignIn = false;
+		return this.#send(call, late);
 	}
 
 	/**
@@ -107,7 +138,12 @@ export class MemberClient {
 				),
 			);
 		}
-		this.#token ??= this.#fetchToken(user, password);
+		this.#signInAt = this.#token ? this.#signInAt : performance.now();
+		this.#token ??= this.#fetchToken(user, password).catch((error: unknown) => {
+			// Only rejected credentials are not tried again.
+			this.#token = stageOf(error) === 'authentication' ? this.#token : undefined;
+			throw error;
+		});
 		return this.#token;
 	}
 
@@ -191,6 +227,9 @@ export class MemberClient {
 
 	/** With a tunnel, it is not known whether the tunnel or the member does not respond. */
 	#deadline(): ProbeError {
+		if (this.#awaitsSignIn) {
+			return new ProbeError('etcd', t('The member runs, but signing in did not complete. That needs quorum.'));
+		}
 		if (this.#refusal && !this.#isConnected) {
 			return this.#refusal;
 		}
@@ -208,6 +247,10 @@ export class MemberClient {
 			throw signal.aborted ? this.#deadline() : error;
 		}
 	}
+}
+
+function stageOf(error: unknown): Stage | undefined {
+	return error instanceof ProbeError ? error.silence.stage : undefined;
 }
 
 /** An invalid message is an error of this server, not a bug. */

@@ -11,7 +11,7 @@ export default check({
 	id: 'kubernetes/kubeadm-file-differs',
 	title: 'kubeadm file differs from the kubeadm-config ConfigMap',
 	remedy:
-		'Update the file to match the cluster. If the file is correct, upload it with `kubeadm init phase upload-config kubeadm --config FILE`.',
+		'Decide which value is correct: kubeadm uses the ConfigMap at the next join or upgrade. If it is that of the file, upload the file with `kubeadm init phase upload-config kubeadm --config FILE`. Otherwise, update the file.',
 	severity: 'info',
 	needs: ['kubeadmConfig', 'manifests'],
 	*run({ kubeadmConfig: { config }, manifests }) {

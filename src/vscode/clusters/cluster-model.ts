@@ -6,7 +6,7 @@ import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
 import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
-import { knownMembersIn, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
+import { knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
 
 /** State that was not seen again for this long is old. */
 const liveMs = 10_000;
@@ -104,8 +104,7 @@ export class ClusterModel {
 			diagnosis !== undefined && ![before?.report.takenAt, this.#restoredAt].includes(diagnosis.report.takenAt);
 		this.#knowledge = { ...this.#knowledge, diagnosis, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
-			this.#markSeen(diagnosis);
-			this.#knowledge = { ...this.#knowledge, formerId: undefined };
+			this.#markSeen('diagnosis', diagnosis);
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -206,7 +205,7 @@ export class ClusterModel {
 		if (signal.aborted) {
 			return;
 		}
-		this.#markSeen(run);
+		this.#markSeen('poll', run);
 		this.#publish({ poll, polledAt: Date.now(), isConnecting: false, problem: undefined });
 		if (!isSame) {
 			this.#storeRun('poll', poll);
@@ -235,16 +234,14 @@ export class ClusterModel {
 		return { ...placed, collected: run.collected };
 	}
 
-	#markSeen(run: Run): void {
+	#markSeen(kind: RunKind, run: Run): void {
 		clearTimeout(this.#aging);
 		this.#aging = setTimeout(() => this.#publish({ isLive: false }), liveMs);
-		const known = knownMembersIn(run) ?? this.#knowledge.known;
+		const known = knownAfter(run, kind, this.#knowledge.known);
 		if (known && JSON.stringify(known) !== JSON.stringify(this.#knowledge.known) && keepsRuns()) {
 			void this.#withStore(store => store.writeMembers(known));
 		}
-		const id = this.#knowledge.known?.clusterId;
-		const formerId = id === known?.clusterId ? this.#knowledge.formerId : id;
-		this.#knowledge = { ...this.#knowledge, isLive: true, known, formerId };
+		this.#knowledge = { ...this.#knowledge, isLive: true, known };
 	}
 
 	#storeRun(kind: RunKind, run: SessionRun): void {
@@ -296,6 +293,9 @@ export class ClusterModel {
 	#publish(change: Partial<Knowledge>, isForced = false): void {
 		this.#knowledge = { ...this.#knowledge, ...change };
 		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
+		if (state.diagnosis && state.members !== state.diagnosis.report.members) {
+			this.#knowledge = { ...this.#knowledge, contradicted: state.diagnosis.report.takenAt };
+		}
 		const appearance = derivation?.appearanceOf(state) ?? '';
 		if (isForced || !derivation || appearance !== this.#appearance) {
 			this.#state = state;

@@ -13,10 +13,10 @@ import type { KnownMembers } from './cluster-store.ts';
 import { unseenState, type Knowledge } from './knowledge.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
-	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem, formerId } = knowledge;
+	const { polledAt, known, isDiagnosing, isConnected, isConnecting, problem } = knowledge;
 	const poll = polledAt >= (knowledge.diagnosis?.report.takenAt ?? 0) ? knowledge.poll : undefined;
 	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll) ? undefined : knowledge.diagnosis;
-	const merged = diagnosis && poll ? mergedRun(diagnosis, poll, polledAt) : (diagnosis ?? poll);
+	const merged = diagnosis && poll ? mergedRun(diagnosis, poll, knowledge) : (diagnosis ?? poll);
 	if (!merged) {
 		return unseenState(knowledge);
 	}
@@ -25,7 +25,7 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 	return {
 		health: clusterHealthOf(report, poll?.report, poll ? polledAt : report.takenAt, knowledge),
 		id: [report.cluster.id, poll?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
-		formerId,
+		formerId: known?.formerId,
 		members: report.members,
 		facts: collected.facts,
 		diagnosis,
@@ -57,7 +57,7 @@ function clusterHealthOf(report: Report, poll: Report | undefined, at: number, k
 	const hasChanged = report.takenAt !== diagnosis?.report.takenAt;
 	const level =
 		poll && hasChanged && health.level === 'unknown' && !report.crashed ? healthOf(poll).level : health.level;
-	const isDoubtful = !isLive || knowledge.formerId !== undefined;
+	const isDoubtful = !isLive || knowledge.known?.formerId !== undefined;
 	return { ...health, level: level === 'healthy' && isDoubtful ? 'unknown' : level, at, isLive };
 }
 
@@ -67,9 +67,10 @@ function isOfOtherCluster(diagnosis: SessionRun | undefined, poll: SessionRun | 
 	return Boolean(before && now && before !== now);
 }
 
-function mergedRun(diagnosis: SessionRun, poll: SessionRun, polledAt: number): SessionRun {
+function mergedRun(diagnosis: SessionRun, poll: SessionRun, { polledAt, contradicted }: Knowledge): SessionRun {
+	const wasContradicted = contradicted === diagnosis.report.takenAt;
 	const merge = (before: Report, now: Report) =>
-		withPoll(before, byHealth(now, poll.collected.facts, before), polledAt);
+		withPoll(before, byHealth(now, poll.collected.facts, before, wasContradicted), polledAt);
 	const report = merge(diagnosis.report, poll.report);
 	const { statuses: _, health: __, linearizableReads: ___, ...lasting } = diagnosis.collected.facts;
 	const areMembersOld =

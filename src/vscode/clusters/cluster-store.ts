@@ -12,7 +12,12 @@ import { text } from '../../base/schema.ts';
 import { demandReadable, parseStored, withVersion, type StoredFormat } from '../../base/stored-format.ts';
 import { parseRecording, type Recording } from '../../report/recording.ts';
 
-const schema = v.object({ clusterId: text, members: v.array(v.object({ id: text, name: text, endpoint: text })) });
+const schema = v.object({
+	clusterId: text,
+	/** Set from when a poll finds this cluster in place of another until the next diagnosis. */
+	formerId: v.optional(text),
+	members: v.array(v.object({ id: text, name: text, endpoint: text })),
+});
 
 /** The members that a cluster had when it last responded. */
 export type KnownMembers = v.InferOutput<typeof schema>;

@@ -3,18 +3,20 @@ import { t } from '../../base/localize.ts';
 import { soleClusterIdOf } from '../../model/members.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterState } from './cluster.ts';
-import type { KnownMembers } from './cluster-store.ts';
+import type { KnownMembers, RunKind } from './cluster-store.ts';
 
 /** All that is known of a cluster. */
 export interface Knowledge extends Pick<
 	ClusterState,
-	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem' | 'formerId'
+	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
 > {
 	/** The latest poll; its time is that of the first poll with the same findings. */
 	readonly poll: SessionRun | undefined;
 	readonly polledAt: number;
 	readonly known: KnownMembers | undefined;
 	readonly isLive: boolean;
+	/** The time of a diagnosis whose members a poll has replaced. */
+	readonly contradicted?: number;
 }
 
 export const nothingKnown: Knowledge = {
@@ -27,7 +29,6 @@ export const nothingKnown: Knowledge = {
 	isConnected: false,
 	isConnecting: false,
 	problem: undefined,
-	formerId: undefined,
 };
 
 /** The state of a cluster that has neither a diagnosis nor a poll. */
@@ -37,6 +38,7 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 	return {
 		health: { level: 'unknown', short, sentence, at: undefined, isLive: false },
 		id: known?.clusterId ?? '',
+		formerId: known?.formerId,
 		members: [],
 		facts: {},
 		diagnosis: undefined,
@@ -49,11 +51,19 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 	};
 }
 
-/** Undefined unless the members that responded agree on their cluster. */
-export function knownMembersIn({ report, collected }: Run): KnownMembers | undefined {
+/** Changes only if the members that responded agree on their cluster. A URL that was not asked may not work from here. */
+export function knownAfter(
+	{ report, collected }: Run,
+	kind: RunKind,
+	before: KnownMembers | undefined,
+): KnownMembers | undefined {
 	const clusterId = soleClusterIdOf(collected.facts.statuses ?? []);
 	const members = report.members
-		.filter(({ id, endpoint }) => id && endpoint)
+		.filter(({ id, endpoint, asked }) => id && endpoint && asked)
 		.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
-	return clusterId === undefined ? undefined : { clusterId, members };
+	if (clusterId === undefined) {
+		return before;
+	}
+	const formerId = before?.formerId ?? before?.clusterId;
+	return { clusterId, members, formerId: kind === 'poll' && formerId !== clusterId ? formerId : undefined };
 }

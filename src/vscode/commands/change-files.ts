@@ -43,7 +43,7 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	// The preview shows no label unless the user groups it by type.
 	void window.showWarningMessage(
 		t(
-			'In the preview, choose one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
+			'In the preview, select the box of one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
 		),
 	);
 	await workspace.applyEdit(edit);
@@ -56,6 +56,10 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 				'Changed: {0}. Wait until a member is healthy again before you apply the file of the next one.',
 				changed.join(', '),
 			),
+		);
+	} else {
+		void window.showInformationMessage(
+			t('No file was changed. In the preview, select the box of a file before Apply.'),
 		);
 	}
 	return changed;

@@ -1,4 +1,5 @@
 import { commands } from 'vscode';
+import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/analysis/connection.ts';
 import { standingOf } from '../../operations/journal.ts';
@@ -35,6 +36,7 @@ export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<P
 		if (given.isResumed) {
 			await showDoneSteps(part, given.plan);
 		}
+		assertSameCluster(app, part.key, given);
 		const isLocked = changesCluster(given.plan) && !isUnlocked(given.runner.connection);
 		const walk = isLocked ? await askToUnlock(app, part, given) : given;
 		const end = walk ? await execute(app, part, walk, !isLocked) : ({ outcome: 'refused' } as const);
@@ -43,6 +45,17 @@ export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<P
 	} catch (error) {
 		part.fail(error, given.retry);
 		return undefined;
+	}
+}
+
+/** The user unlocked another cluster, as before a tunnel was moved. The runner itself checks the cluster of a resumed plan. */
+function assertSameCluster(app: App, key: string, { plan, isResumed }: Walk): void {
+	if (app.clusters.stateOf(key).formerId !== undefined && changesCluster(plan) && !isResumed) {
+		throw new ExpectedError(
+			t(
+				'Another cluster now responds at this address. No changes were made. If it is the one that you mean, diagnose it first.',
+			),
+		);
 	}
 }
 
@@ -92,6 +105,7 @@ async function execute(app: App, part: PlanPart, walk: Walk, isFirstQuestion: bo
 		if (!isResumed) {
 			assertFresh(plan, Date.now());
 		}
+		assertSameCluster(app, part.key, walk);
 		if (saved) {
 			await demandUnchanged(app, saved);
 		}

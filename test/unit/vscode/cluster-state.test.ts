@@ -8,7 +8,7 @@ import { checks } from '../../../src/etcd/checks/index.ts';
 import type { Facts } from '../../../src/model/facts.ts';
 import { identify } from '../../../src/model/members.ts';
 import { appearanceOf, clusterStateOf } from '../../../src/vscode/clusters/cluster-state.ts';
-import { nothingKnown, type Knowledge } from '../../../src/vscode/clusters/knowledge.ts';
+import { knownAfter, nothingKnown, type Knowledge } from '../../../src/vscode/clusters/knowledge.ts';
 import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-words.ts';
 import { actionsOf } from '../../../src/vscode/finding-actions.ts';
 import type { SessionRun } from '../../../src/vscode/session.ts';
@@ -127,10 +127,24 @@ describe('The state of a cluster', () => {
 	});
 
 	it('is not green if another cluster has taken over the address', async () => {
-		const state = stateOf({ poll: await pollOf(), formerId: 'abc' });
+		const poll = await pollOf();
+		const known = knownAfter(poll, 'poll', { clusterId: 'abc', members: [] });
+		assert.equal(knownAfter(poll, 'poll', known).formerId, 'abc');
+		assert.equal(knownAfter(poll, 'diagnosis', known).formerId, undefined);
+		const state = stateOf({ poll, known });
 		assert.deepEqual(
 			[state.health.level, stateInWords(state, String)],
 			['unknown', 'another cluster than before, 3/3 healthy'],
+		);
+	});
+
+	it('remembers no member that was not queried', async () => {
+		const { statuses, linearizableReads } = factsOf();
+		const poll = await pollOf({ statuses: statuses.slice(0, 1), linearizableReads: linearizableReads.slice(0, 1) });
+		assert.equal(poll.report.members.length, 3);
+		assert.deepEqual(
+			knownAfter(poll, 'poll', undefined).members.map(({ id }) => id),
+			ids.slice(0, 1),
 		);
 	});
 
@@ -162,6 +176,43 @@ describe('The state of a cluster', () => {
 			['warning', '2/3 etcd pods ready', 'The API server works, but 2 of 3 etcd pods are ready.'],
 		);
 		assert.equal(stateOf({ diagnosis: lost, poll: healthy }).health.short, 'API server ready');
+	});
+
+	describe('with health pages only', () => {
+		async function pollWith(page): Promise<SessionRun> {
+			const health = endpoints.map(endpoint => ({ endpoint, ...page }));
+			const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
+			const run = await judgePoll(
+				{ facts: { health, apiServerHealth: factsOf().apiServerHealth }, gaps: {} },
+				about,
+				new AbortController().signal,
+			);
+			return { ...run, ...placed, judged: run.report };
+		}
+		const hasLeader = ({ members }) => members.some(({ role }) => role === 'leader');
+
+		it('does not name the old leader again after an outage', async () => {
+			const known = {
+				diagnosis: diagnosisOf(),
+				poll: await pollWith({ answer: { health: { ok: true, reason: '' } } }),
+			};
+			assert.ok(hasLeader(stateOf(known)));
+			const after = stateOf({ ...known, contradicted: now });
+			assert.deepEqual([hasLeader(after), after.health.short], [false, '3/3 healthy']);
+		});
+
+		it('does not call members healthy whose pages did not arrive in time', async () => {
+			const poll = await pollWith({ silence: { stage: 'etcd', message: '', cause: 'omitted' } });
+			const state = stateOf({ diagnosis: diagnosisOf(), poll, polledAt: now + 1000 });
+			assert.deepEqual([hasLeader(state), state.health.level], [false, 'unknown']);
+		});
+
+		it('names a new alarm', async () => {
+			const poll = await pollWith({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
+			const { health, shown } = stateOf({ diagnosis: diagnosisOf(), poll });
+			assert.equal(health.short, 'writes fail');
+			assert.match(findingsOf(shown.report)[0].message, /NOSPACE/);
+		});
 	});
 
 	it('looks the same after a poll without news', async () => {
