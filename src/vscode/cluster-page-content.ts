@@ -92,6 +92,9 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 	if (access.kind === 'connection') {
 		actions.push(action(t('Run Maintenance…'), commands.maintain));
 	}
+	if (state.diagnosis?.report.refused) {
+		actions.push(action(t('Copy Missing RBAC Role'), commands.copyRole));
+	}
 	if (app.session.previous(key)) {
 		actions.push(action(t('Compare with Previous'), commands.compare));
 	}

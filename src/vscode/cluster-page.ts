@@ -33,7 +33,10 @@ export function registerClusterPages(app: App): Disposable {
 			parts.delete(from.key);
 			pages.get(from.key)?.moveTo(to.key);
 		}),
-		app.clusters.onDidForget(key => parts.delete(key)),
+		app.clusters.onDidForget(key => {
+			parts.delete(key);
+			pages.get(key)?.update();
+		}),
 	);
 }
 

@@ -4,6 +4,7 @@ export const pageCommands = {
 	connect: 'quorum.connectCluster',
 	maintain: 'quorum.operateCluster',
 	compare: 'quorum.compareReports',
+	copyRole: 'quorum.copyRole',
 	export: 'quorum.exportReport',
 	fix: 'quorum.fixFinding',
 	answerPlan: 'quorum.answerPlan',

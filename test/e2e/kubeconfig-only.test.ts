@@ -147,6 +147,7 @@ describe('A window with nothing but a kubeconfig', function () {
 	it('diagnoses for a user without permissions, and hides the result when the context is deleted', async () => {
 		await diagnose('dev');
 		await webviewOf(window).getByText('Checks that could not run').waitFor();
+		await link('Copy Missing RBAC Role').waitFor();
 		await openView(window);
 		await window.screenshot('kubeconfig-denied');
 		const shown = window.page

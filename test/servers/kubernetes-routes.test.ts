@@ -119,7 +119,7 @@ describe('quorum diagnose --route', function () {
 			assert.equal(kubelet.ran.length, ran);
 		}));
 
-	it('shows a member that stops or returns after a diagnosis with etcdctl', () =>
+	it('shows a member that hangs, stops or returns after a diagnosis with etcdctl', () =>
 		withLive('admin', async opened => {
 			const settings = defaultSettings;
 			const shown = run => ({ ...run, judged: run.report, files: new Map() });
@@ -147,6 +147,15 @@ describe('quorum diagnose --route', function () {
 			const index = healthy.report.members.findLastIndex(({ role }) => role === 'follower');
 			const member = server.etcd.member(index);
 			const lost = { short: '2/3 healthy', down: [member.name], isFound: true, drawn: all.drawn.with(index, 'error') };
+			member.pause();
+			try {
+				// Requests of the API server to the frozen member can delay a whole poll.
+				let hanging = await stateAfter(healthy);
+				for (let count = 0; hanging.short !== lost.short && count < 8; count++) hanging = await stateAfter(healthy);
+				assert.deepEqual(hanging, lost);
+			} finally {
+				member.resume();
+			}
 			await member.kill();
 			let outage;
 			try {

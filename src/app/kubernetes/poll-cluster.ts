@@ -12,10 +12,11 @@ import { memberClientOf, metricsClientOf, ofPod } from '../../kubernetes/client/
 import { SignInError } from '../../kubernetes/client/exec-plugin.ts';
 import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { healthOfApiServer } from '../../kubernetes/client/own-facts.ts';
-import type { Facts } from '../../model/facts.ts';
+import type { Facts, Reply } from '../../model/facts.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { identify } from '../../model/members.ts';
-import { isOmitted } from '../../model/reply.ts';
+import { identify, quorumOf } from '../../model/members.ts';
+import { answersOf, isAnswered, isOmitted } from '../../model/reply.ts';
+import { deadlineSilence } from '../../net/silence.ts';
 import { accessOf } from '../connect.ts';
 import { orUnknown, type KubernetesOptions } from './diagnose.ts';
 
@@ -98,7 +99,9 @@ async function askMembers(
 	const [statuses, memberLists, linearizableReads] = await closing(clients, () =>
 		Promise.all([probes.statuses(signal), probes.memberLists(signal), probes.linearizableReads(signal)]),
 	);
-	return statuses.every(isOmitted) ? undefined : { endpoints, statuses, memberLists, linearizableReads };
+	return statuses.every(isOmitted)
+		? undefined
+		: { endpoints, statuses: withHanging(statuses), memberLists, linearizableReads };
 }
 
 /** The health pages on the metrics port need no certificate. */
@@ -113,7 +116,19 @@ async function askHealth(
 	const replies = await closing(clients, () => askAll(clients, healthOf));
 	// A timeout can come from a member that hangs, so it counts against what the diagnosis saw.
 	const isUnavailable = replies.length === 0 || (replies.every(isOmitted) && !budget.signal.aborted);
-	return isUnavailable ? {} : { health: replies.map((reply, index) => ofPod(reply, asked[index])) };
+	return isUnavailable ? {} : { health: withHanging(replies).map((reply, index) => ofPod(reply, asked[index])) };
+}
+
+/**
+ * A timeout behind a port-forward proves nothing alone. If the port-forward was open and most members responded through
+ * theirs, this member hangs.
+ */
+function withHanging<T>(replies: readonly Reply<T>[]): Reply<T>[] {
+	const { silence } = deadlineSilence(pollMs, true);
+	const doOthersWork = answersOf(replies).length >= quorumOf(replies.length);
+	return replies.map(reply =>
+		doOthersWork && !isAnswered(reply) && reply.silence.message === silence.message ? { ...reply, silence } : reply,
+	);
 }
 
 function closing<T>(clients: readonly MemberClient[], ask: () => Promise<T>): Promise<T> {

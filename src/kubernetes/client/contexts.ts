@@ -13,6 +13,8 @@ export interface ContextEntry {
 	readonly server: string;
 	/** Changes with the address, the CA or the credentials in the kubeconfig. */
 	readonly digest?: string;
+	/** A hash of the CA. It tells clusters apart that have one address, as through a tunnel. */
+	readonly authority?: string | undefined;
 	readonly isCurrent: boolean;
 	/** Set for a workload cluster of Cluster API; `file` is that of its management cluster. */
 	readonly workload?: { readonly manager: ContextEntry; readonly cluster: WorkloadName };
@@ -70,6 +72,7 @@ function entriesOf(config: FoundKubeconfig, decides: boolean): ContextEntry[] {
 		context,
 		server: config.servers.get(context.cluster) ?? '',
 		digest: [`clusters/${context.cluster}`, `users/${context.user}`].map(item => config.digests.get(item)).join(),
+		authority: config.digests.get(`authority/${context.cluster}`),
 		isCurrent: decides && config.currentContext === context.name,
 	}));
 }

@@ -14,7 +14,7 @@ export interface Kubeconfig {
 	readonly contexts: readonly KubeContext[];
 	readonly servers: ReadonlyMap<string, string>;
 	readonly users: ReadonlySet<string>;
-	/** Hashes of the items, by `clusters/NAME` and `users/NAME`. */
+	/** Hashes of the items, by `clusters/NAME` and `users/NAME`, and of the CA of a cluster, by `authority/NAME`. */
 	readonly digests: ReadonlyMap<string, string>;
 }
 
@@ -79,11 +79,15 @@ function namesOf(file: string, config: Readonly<Record<string, unknown>>): Kubec
 			listOf(config, 'clusters').map(item => [textOf(item['name']), textOf(inner(item, 'cluster')['server'])]),
 		),
 		users: new Set(listOf(config, 'users').map(item => textOf(item['name']))),
-		digests: new Map(
-			(['clusters', 'users'] as const).flatMap(section =>
+		digests: new Map([
+			...(['clusters', 'users'] as const).flatMap(section =>
 				listOf(config, section).map(item => [`${section}/${textOf(item['name'])}`, digestOf(item)] as const),
 			),
-		),
+			...listOf(config, 'clusters').map(item => {
+				const { 'certificate-authority-data': data, 'certificate-authority': path } = inner(item, 'cluster');
+				return [`authority/${textOf(item['name'])}`, digestOf(textOf(data) || textOf(path))] as const;
+			}),
+		]),
 	};
 }
 

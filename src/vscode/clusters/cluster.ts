@@ -72,7 +72,7 @@ export function targetOf({ access }: Cluster): string | undefined {
 		case 'connection':
 			return JSON.stringify([access.saved.connection.endpoints.toSorted(), access.saved.connection.discoverySrv]);
 		case 'context':
-			return JSON.stringify([access.entry.server]);
+			return JSON.stringify([access.entry.server, access.entry.authority]);
 		default:
 			return undefined;
 	}

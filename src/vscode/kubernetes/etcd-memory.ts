@@ -12,6 +12,7 @@ import { etcdFilesOf, readKubernetesSettings } from '../settings.ts';
 
 const stored = v.object({
 	server: v.string(),
+	authority: v.optional(v.string()),
 	allowed: v.optional(v.picklist(etcdRoutes)),
 	urls: v.optional(v.array(v.string())),
 });
@@ -65,11 +66,12 @@ export class EtcdMemory {
 		return `quorum.etcdOf.${this.#entry.key}`;
 	}
 
-	/** A context that now names another server is another cluster, for which nothing was allowed. */
+	/** A context that now names another server or CA is another cluster, for which nothing was allowed. */
 	#read(): Stored {
-		const { server, workload } = this.#entry;
-		const own = { server: workload?.manager.server ?? server };
+		const { server, authority } = this.#entry.workload?.manager ?? this.#entry;
 		const parsed = v.safeParse(stored, this.#memento.get(this.#name));
-		return parsed.success && parsed.output.server === own.server ? parsed.output : own;
+		return parsed.success && parsed.output.server === server && parsed.output.authority === authority
+			? parsed.output
+			: { server, authority };
 	}
 }

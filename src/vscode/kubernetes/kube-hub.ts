@@ -186,7 +186,7 @@ export class KubeHub {
 			}
 			this.#entries.set(now.key, now);
 			this.#clusters.get(now.key)?.close();
-			if (now.server !== before.server) {
+			if (now.server !== before.server || now.authority !== before.authority) {
 				[...this.#workloads.values()]
 					.filter(({ workload }) => workload?.manager.key === now.key)
 					.forEach(each => this.disconnect(each));
