@@ -180,7 +180,8 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		const portOf = ({ endpoints }: Cluster) => Number(new URL(endpoints[0] ?? '').port);
 		const tunnel = await startTcpProxy({ port: portOf(other) }, portOf(staging));
 		try {
-			await choose(/^staging/, 'Run Maintenance');
+			await window.runCommand('Quorum: Run Maintenance');
+			await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'staging' }).click();
 			await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment all members' }).click();
 			await webviewOf(window).getByText('Its ID is').waitFor();
 			// The plan can be ready before the first poll.

@@ -27,7 +27,11 @@ describe('quorum diagnose --route', function () {
 
 	before(async () => {
 		const users = ['reader', 'keyless', 'forwarder'];
-		server = await startKubeApiServer({ etcd: { size: 3, names, tls: true, metricsUrls: true }, users });
+		server = await startKubeApiServer({
+			etcd: { size: 3, names, tls: true, metricsUrls: true },
+			users,
+			isStacked: true,
+		});
 		kubelet = await startKubelet(server.pki);
 		const { pki, members } = server.etcd;
 		assert.ok(pki);
@@ -143,13 +147,13 @@ describe('quorum diagnose --route', function () {
 			const healthy = await diagnoseNow();
 			assert.deepEqual(await stateAfter(healthy), all);
 
-			// The API server can use the first member, and an election would fail the other pages for a moment.
+			// The API server uses the first member, and an election would fail the other pages for a moment.
 			const index = healthy.report.members.findLastIndex(({ role }) => role === 'follower');
 			const member = server.etcd.member(index);
 			const lost = { short: '2/3 healthy', down: [member.name], isFound: true, drawn: all.drawn.with(index, 'error') };
 			member.pause();
 			try {
-				// Requests of the API server to the frozen member can delay a whole poll.
+				// On a busy machine, the other members can miss a poll, too.
 				let hanging = await stateAfter(healthy);
 				for (let count = 0; hanging.short !== lost.short && count < 8; count++) hanging = await stateAfter(healthy);
 				assert.deepEqual(hanging, lost);

@@ -14,6 +14,8 @@ import { makeTempDir, removeTempDir } from './temp-dir.ts';
 export interface KubeOptions {
 	readonly etcd?: ClusterOptions;
 	readonly flags?: readonly string[];
+	/** Uses only the first member, as the API server of a kubeadm node does. */
+	readonly isStacked?: boolean;
 	/** Additional users in the token file; their permissions come from roles. */
 	readonly users?: readonly string[];
 	/** Pods need their ServiceAccount, which takes a controller manager. */
@@ -160,7 +162,7 @@ async function flagsOf(dir: string, pki: Pki, port: number, etcd: Cluster, optio
 	const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 	writeFileSync(accounts, privateKey.export({ type: 'pkcs1', format: 'pem' }), { mode: 0o600 });
 	return [
-		`--etcd-servers=${etcd.endpoints.join(',')}`,
+		`--etcd-servers=${etcd.endpoints.slice(0, options.isStacked ? 1 : undefined).join(',')}`,
 		...(etcd.tls
 			? [`--etcd-cafile=${etcd.tls.ca}`, `--etcd-certfile=${etcd.tls.cert}`, `--etcd-keyfile=${etcd.tls.key}`]
 			: []),

@@ -1,43 +1,70 @@
 import type { Report } from '../../engine/diagnose.ts';
 import type { Vote } from '../../model/action.ts';
 import type { ClusterState } from '../../model/cause.ts';
-import type { Facts, Health, Reply } from '../../model/facts.ts';
+import type { Facts, From, Health, Reply } from '../../model/facts.ts';
 import { sameUrl, type MemberSummary } from '../../model/members.ts';
-import { answersOf, isAnswered, isOmitted } from '../../model/reply.ts';
+import { answersOf, isAnswered, isOmitted, silencesOf } from '../../model/reply.ts';
+
+/** What a diagnosis saw. */
+export interface Diagnosed {
+	readonly report: Report;
+	readonly facts: Partial<Facts>;
+	/** Whether a poll has seen since then that its leader was lost. */
+	readonly hasLostLeader: boolean;
+}
 
 /**
- * A poll without a client certificate has only the health pages of the members. If they contradict the members of the
- * diagnosis, returns the poll with the members and the state that they show, without roles. Otherwise, returns it as it is.
+ * A poll without a client certificate has only the health pages of the members. If they contradict the diagnosis, returns
+ * the poll with the members and the state that they show. Otherwise, the poll says nothing about the members.
  */
-export function byHealth(
-	poll: Report,
-	{ health = [] }: Partial<Facts>,
-	diagnosis: Report,
-	wasContradicted: boolean,
-): Report {
+export function byHealth(poll: Report, { health = [] }: Partial<Facts>, diagnosed: Diagnosed): Report {
+	const { report: diagnosis, facts } = diagnosed;
 	if (poll.members.length > 0 || health.length === 0 || diagnosis.members.length === 0) {
 		return poll;
 	}
-	const members = diagnosis.members.map(member =>
-		summaryOf(
-			member,
-			health.find(({ endpoint, memberName }) => sameUrl(endpoint, member.endpoint) || memberName === member.name),
-		),
+	// The page has its own port: it does not show that a member serves clients again if it worked all along.
+	const failsClients = (member: MemberSummary) =>
+		silencesOf(facts.statuses ?? []).some(reply => isOf(reply, member) && reply.silence.stage === 'tls') ||
+		(member.asked && !member.reachable && answersOf(facts.health ?? []).some(reply => isOf(reply, member)));
+	const failing = diagnosis.members.filter(failsClients);
+	const seen = diagnosis.members.map(member =>
+		failing.includes(member)
+			? member
+			: summaryOf(
+					member,
+					health.find(reply => isOf(reply, member)),
+				),
+	);
+	const leader = seen.find(({ role }) => role === 'leader');
+	const hasLeader = !diagnosed.hasLostLeader && leader?.reachable === true && !leader.isLeaderless;
+	const members = seen.map((each): MemberSummary =>
+		hasLeader || each.role === 'learner' ? each : { ...each, role: 'unknown' },
 	);
 	const voters = members.filter(({ role }) => role !== 'learner');
-	const state = stateByHealth(health, voters.length, voters.filter(({ asked }) => !asked).length);
-	// After an outage, another member can be the leader.
+	const pages = health.filter(reply => voters.some(member => member.reachable && isOf(reply, member)));
+	const state = stateByHealth(pages, voters.length, voters.filter(({ asked }) => !asked).length);
 	const isSame =
-		!wasContradicted &&
+		!diagnosed.hasLostLeader &&
 		members.every(({ reachable }, index) => reachable === diagnosis.members[index]?.reachable) &&
 		state.healthy === diagnosis.state?.healthy &&
 		(state.writes === 'fail') === (diagnosis.state.writes === 'fail');
-	const votes = (diagnosis.votes ?? []).map((vote): Vote => {
-		const member = members.find(({ id }) => id === vote.id);
-		const isDown = !member?.reachable || member.isLeaderless;
-		return { ...vote, state: !member?.asked ? 'unknown' : isDown ? 'down' : 'votes' };
-	});
-	return isSame ? poll : { ...poll, members, state, votes };
+	const verdicts = poll.verdicts.filter(
+		({ check, verdict }) => check !== 'etcd/member-unreachable' || verdict.kind === 'failed' || failing.length === 0,
+	);
+	const votes = (diagnosis.votes ?? []).map(vote => voteOf(vote, members));
+	return isSame ? { ...poll, verdicts } : { ...poll, verdicts, members, state, votes };
+}
+
+function isOf({ endpoint, memberName }: From, member: MemberSummary): boolean {
+	return sameUrl(endpoint, member.endpoint) || memberName === member.name;
+}
+
+function voteOf(vote: Vote, members: readonly MemberSummary[]): Vote {
+	const member = members.find(({ id }) => id === vote.id);
+	if (!member?.asked) {
+		return { ...vote, state: 'unknown' };
+	}
+	return { ...vote, state: member.reachable && !member.isLeaderless ? 'votes' : 'down' };
 }
 
 export function stateByHealth(health: Facts['health'], members: number, notQueried: number): ClusterState {
@@ -60,7 +87,7 @@ function summaryOf({ id, name, endpoint, role }: MemberSummary, reply: Reply<Hea
 		id,
 		name,
 		endpoint,
-		role: role === 'learner' ? role : 'unknown',
+		role: page || role === 'learner' ? role : 'unknown',
 		asked: reply !== undefined && !isOmitted(reply),
 		reachable: page !== undefined,
 		...(/no leader/i.test(page?.health?.reason ?? '') && { isLeaderless: true }),

@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.ts';
 import { isHttp } from '../../base/hosts.ts';
 import type { Handshake, Stage } from '../../model/facts.ts';
@@ -5,7 +6,6 @@ import { t } from '../../base/localize.ts';
 import { orAborted } from '../../base/or-aborted.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
-import { waitAtMost } from './ask.ts';
 import { calls, type Call } from './calls.ts';
 import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
@@ -82,12 +82,11 @@ export class MemberClient {
 		if (this.#access.user === undefined || (call !== calls.status && call !== calls.memberList)) {
 			return this.#send(call, await token);
 		}
-		const { timeoutMs, signal } = this.#budget;
-		const settled = await waitAtMost(
+		const patienceMs = Math.max(0, this.#signInAt + this.#budget.timeoutMs / 3 - performance.now());
+		const settled = await Promise.race([
 			Promise.allSettled([token]),
-			Math.max(0, this.#signInAt + timeoutMs / 3 - performance.now()),
-			signal,
-		);
+			setTimeout(patienceMs, undefined, { ref: false }),
+		]);
 		const [early] = settled ?? [];
 		const isStuck = !early || (early.status === 'rejected' && stageOf(early.reason) === 'etcd');
 		return isStuck ? this.#callUnsigned(call, token) : this.#send(call, await token);

@@ -293,8 +293,8 @@ export class ClusterModel {
 	#publish(change: Partial<Knowledge>, isForced = false): void {
 		this.#knowledge = { ...this.#knowledge, ...change };
 		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
-		if (state.diagnosis && state.members !== state.diagnosis.report.members) {
-			this.#knowledge = { ...this.#knowledge, contradicted: state.diagnosis.report.takenAt };
+		if (state.diagnosis && hasLeader(state.diagnosis.report) && !hasLeader(state)) {
+			this.#knowledge = { ...this.#knowledge, leaderLostOf: state.diagnosis.report.takenAt };
 		}
 		const appearance = derivation?.appearanceOf(state) ?? '';
 		if (isForced || !derivation || appearance !== this.#appearance) {
@@ -308,6 +308,10 @@ export class ClusterModel {
 async function openStore({ storageUri }: App, cluster: Cluster): Promise<ClusterStore> {
 	const { ClusterStore } = await import('./cluster-store.ts');
 	return new ClusterStore(storageUri.fsPath, cluster.key, targetOf(cluster) ?? '');
+}
+
+function hasLeader({ members }: Pick<Report, 'members'>): boolean {
+	return members.some(({ role }) => role === 'leader');
 }
 
 function keepsRuns(): boolean {

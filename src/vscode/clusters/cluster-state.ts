@@ -67,10 +67,10 @@ function isOfOtherCluster(diagnosis: SessionRun | undefined, poll: SessionRun | 
 	return Boolean(before && now && before !== now);
 }
 
-function mergedRun(diagnosis: SessionRun, poll: SessionRun, { polledAt, contradicted }: Knowledge): SessionRun {
-	const wasContradicted = contradicted === diagnosis.report.takenAt;
+function mergedRun(diagnosis: SessionRun, poll: SessionRun, { polledAt, leaderLostOf }: Knowledge): SessionRun {
+	const diagnosed = { facts: diagnosis.collected.facts, hasLostLeader: leaderLostOf === diagnosis.report.takenAt };
 	const merge = (before: Report, now: Report) =>
-		withPoll(before, byHealth(now, poll.collected.facts, before, wasContradicted), polledAt);
+		withPoll(before, byHealth(now, poll.collected.facts, { ...diagnosed, report: before }), polledAt);
 	const report = merge(diagnosis.report, poll.report);
 	const { statuses: _, health: __, linearizableReads: ___, ...lasting } = diagnosis.collected.facts;
 	const areMembersOld =

@@ -15,8 +15,8 @@ export interface Knowledge extends Pick<
 	readonly polledAt: number;
 	readonly known: KnownMembers | undefined;
 	readonly isLive: boolean;
-	/** The time of a diagnosis whose members a poll has replaced. */
-	readonly contradicted?: number;
+	/** The time of a diagnosis whose leader a poll has not seen. */
+	readonly leaderLostOf?: number;
 }
 
 export const nothingKnown: Knowledge = {

@@ -197,7 +197,7 @@ describe('The state of a cluster', () => {
 				poll: await pollWith({ answer: { health: { ok: true, reason: '' } } }),
 			};
 			assert.ok(hasLeader(stateOf(known)));
-			const after = stateOf({ ...known, contradicted: now });
+			const after = stateOf({ ...known, leaderLostOf: now });
 			assert.deepEqual([hasLeader(after), after.health.short], [false, '3/3 healthy']);
 		});
 
@@ -205,6 +205,16 @@ describe('The state of a cluster', () => {
 			const poll = await pollWith({ silence: { stage: 'etcd', message: '', cause: 'omitted' } });
 			const state = stateOf({ diagnosis: diagnosisOf(), poll, polledAt: now + 1000 });
 			assert.deepEqual([hasLeader(state), state.health.level], [false, 'unknown']);
+		});
+
+		it('keeps the finding of a member whose health page worked while its client port did not', async () => {
+			const poll = await pollWith({ answer: { health: { ok: true, reason: '' } } });
+			const { health, shown } = stateOf({
+				diagnosis: diagnosisOf({ ...down(2), health: poll.collected.facts.health }),
+				poll,
+			});
+			assert.equal(health.short, '2/3 healthy');
+			assert.ok(findingsOf(shown.report).some(({ check }) => check === 'etcd/member-unreachable'));
 		});
 
 		it('names a new alarm', async () => {
