@@ -134,12 +134,13 @@ export const dataStories: readonly Story[] = [
 				incident: 'a corrupt leader raises the alarm for the sound members',
 				async happens(cluster, which) {
 					const leader = await leaderOf(cluster);
-					const sound = BigInt(`0x${await idOf(cluster, leader)}`).toString();
 					const id = await idOf(cluster, await corrupt(cluster, which));
 					await cluster.etcdctl(['move-leader', id], { endpoint: leader.clientUrl });
-					await until('a sound member is blamed', async () =>
-						(await cluster.etcdctl(['alarm', 'list'])).includes(sound),
-					);
+					// etcd blames only the first peer that differs, which can be either of the two.
+					await until('a sound member is blamed', async () => {
+						const blamed = (await cluster.etcdctl(['alarm', 'list'])).matchAll(/memberID:(\d+)/g);
+						return [...blamed].some(([, each]) => ![0n, BigInt(`0x${id}`)].includes(BigInt(each)));
+					});
 				},
 				cause: 'etcd/data-corrupt',
 				says: /fail because m\d has other data than the majority/,
