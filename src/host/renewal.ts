@@ -1,13 +1,13 @@
 import { t } from '../base/localize.ts';
 import { manual, onHost, type Call, type Step } from '../model/action.ts';
-import type { HostCertificate, HostName, HostState } from '../model/host.ts';
+import type { HostCertificate } from '../model/host.ts';
+import type { Machine } from './analysis/machine.ts';
 import * as scripts from './renewal-scripts.ts';
 
-type KnownHost = HostName & { readonly state: HostState };
-type Expired = (host: KnownHost) => readonly HostCertificate[];
+type Expired = (host: Machine) => readonly HostCertificate[];
 
 /** The action for expired certificates. Pass all hosts: one with the key of the CA signs for the kubelet of a worker. */
-export function renewalSteps(hosts: readonly KnownHost[], expired: Expired): Step[] {
+export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[] {
 	const affected = hosts.filter(host => expired(host).length > 0);
 	const authorities = affected.flatMap(host => expired(host).filter(({ isAuthority }) => isAuthority));
 	if (authorities[0]) {
@@ -53,8 +53,8 @@ export function renewalSteps(hosts: readonly KnownHost[], expired: Expired): Ste
 	return [plan, ...steps];
 }
 
-function byHand(planes: readonly KnownHost[], kubelets: readonly KnownHost[], signer: KnownHost | undefined): Step[] {
-	const run = (host: KnownHost, text: string, ...calls: readonly Call[]): Step => ({
+function byHand(planes: readonly Machine[], kubelets: readonly Machine[], signer: Machine | undefined): Step[] {
+	const run = (host: Machine, text: string, ...calls: readonly Call[]): Step => ({
 		kind: 'run',
 		text,
 		host: placeOf(host),
@@ -103,7 +103,7 @@ function placeOf({ name, destination }: HostName): string | undefined {
 	return destination === undefined ? undefined : name;
 }
 
-function hasAuthorityKey({ state }: KnownHost): boolean {
+function hasAuthorityKey({ state }: Machine): boolean {
 	return state.certificates.some(({ path, pair }) => path === '/etc/kubernetes/pki/ca.crt' && pair === 'matches');
 }
 

@@ -1,5 +1,6 @@
-import { isHttp } from '../../base/hosts.ts';
+import { isHttp, isLoopback } from '../../base/hosts.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import { componentIn } from '../../host/analysis/machine.ts';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 
 /** How a host reaches etcd, according to its files. */
@@ -15,7 +16,7 @@ export interface EtcdOfHost {
 
 /** Undefined if the host neither runs etcd nor has an API server that uses one. */
 export function etcdOfHost(state: HostState): EtcdOfHost | undefined {
-	const [etcd, apiServer] = [componentOf(state, 'etcd'), componentOf(state, 'kube-apiserver')];
+	const [etcd, apiServer] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
 	const rancherCa = state.certificates.find(({ path }) => path.endsWith('/server/tls/etcd/server-ca.crt'))?.path;
 	// K3s also has these certificates if it stores its data in SQLite.
 	const isEmbedded = rancherCa !== undefined && (state.etcdData?.exists === true || etcd !== undefined);
@@ -77,14 +78,6 @@ export function hasComponentDown({ components, unread }: HostState): boolean {
 			(process === undefined ? seesProcesses : process.isStopped) ||
 			['failing', 'refused', 'timeout'].includes(health?.outcome ?? ''),
 	);
-}
-
-export function componentOf({ components }: HostState, name: string): HostComponent | undefined {
-	return components.find(({ component }) => component === name);
-}
-
-export function isLoopback(url: string): boolean {
-	return /^(localhost|127\..*|\[::1\])$/.test(URL.parse(url)?.hostname ?? '');
 }
 
 function isAccepted({ certificate, signedBy }: HostCertificate, caFile: string | undefined, state: HostState): boolean {

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { isHttp } from '../../base/hosts.ts';
+import { hostOf, isHttp, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { askAll, waitAtMost } from '../../etcd/client/ask.ts';
 import { calls } from '../../etcd/client/calls.ts';
@@ -7,13 +7,14 @@ import { discoverByMemberList } from '../../etcd/client/discover.ts';
 import { ownCertificatesOf } from '../../etcd/client/front.ts';
 import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes, handshakeOf } from '../../etcd/client/probes.ts';
+import { componentIn } from '../../host/analysis/machine.ts';
 import type { Endpoint, Probes, Reply, TimedRead } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { asStranger, secureContextOf, type Access, type Dial } from '../../net/access.ts';
 import { accessOf, clientsOf } from '../connect.ts';
 import { hashLimitOf, type DiagnoseOptions } from '../diagnose.ts';
-import { componentOf, etcdOfHost, isLoopback, type EtcdOfHost } from './cluster-of-host.ts';
+import { etcdOfHost, type EtcdOfHost } from './cluster-of-host.ts';
 import { readCertificates, type OpenNode } from './open-node.ts';
 
 /** The probes of one part of a cluster. */
@@ -96,12 +97,8 @@ export async function openEtcd(
 /** A node whose own etcd works has a working network and valid certificates. */
 function rankOf({ etcd, state }: Client): number {
 	return (
-		4 * Number(etcd.isUsable) + 2 * Number(state.isRoot) + Number(componentOf(state, 'etcd')?.health?.outcome === 'ok')
+		4 * Number(etcd.isUsable) + 2 * Number(state.isRoot) + Number(componentIn(state, 'etcd')?.health?.outcome === 'ok')
 	);
-}
-
-function hostOf(url: string): string {
-	return URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? '';
 }
 
 async function loadAccess(
@@ -163,7 +160,7 @@ function metricsUrlsOfHost({ state }: Client): string[] {
 		// K3s and RKE2 serve only gRPC on the client port.
 		return ['http://127.0.0.1:2381'];
 	}
-	const { flags = {} } = componentOf(state, 'etcd') ?? {};
+	const { flags = {} } = componentIn(state, 'etcd') ?? {};
 	const urls = [flags['listen-metrics-urls'], flags['listen-client-http-urls']].flatMap(list => list?.split(',') ?? []);
 	return urls.map(url => url.trim()).filter(isHttp);
 }

@@ -1,8 +1,9 @@
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import { componentIn } from '../../host/analysis/machine.ts';
 import { certificatesOf, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
 import type { HostReply } from '../../model/host.ts';
 import { sameUrl } from '../../model/members.ts';
-import { adminOfHost, componentOf, etcdOfHost } from './cluster-of-host.ts';
+import { adminOfHost, etcdOfHost } from './cluster-of-host.ts';
 
 /** A host that can run commands for etcd. */
 export interface CommandHost {
@@ -33,7 +34,7 @@ export function placeOfCommands(hosts: readonly HostReply[]): CommandPlace | und
 		if (etcd === undefined) {
 			return [];
 		}
-		const { supervisor, process, flags = {} } = componentOf(state, 'etcd') ?? {};
+		const { supervisor, process, flags = {} } = componentIn(state, 'etcd') ?? {};
 		const node = state.nodeName ?? state.hostname;
 		const certificates = certificatesOf(flags);
 		const pod: EtcdPod = {

@@ -1,3 +1,4 @@
+import { hostOf as hostOfUrl } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { manual, onHost, type ManualStep, type StepMember } from '../../model/action.ts';
 import type { HostReply } from '../../model/host.ts';
@@ -16,7 +17,7 @@ export function diagnoseHosts(text: string, hosts: readonly string[] = []): Manu
 
 /** The step that shows why a member is down. If its host was read already, only the log remains. */
 export function findReason(member: StepMember, hosts: readonly HostReply[] = []): ManualStep {
-	const address = URL.parse(member.endpoint)?.hostname.replace(/^\[|\]$/g, '') ?? '';
+	const address = hostOfUrl(member.endpoint);
 	const isRemote = hostOf(member) === URL.parse(member.endpoint)?.hostname;
 	const isRead = hosts.some(host => 'state' in host && (!isRemote || host.state.addresses.includes(address)));
 	if (isRead) {

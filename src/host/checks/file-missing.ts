@@ -3,6 +3,7 @@ import type { HostComponent, NamedPath } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { placeIn, placeOfFlag } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
+import { folderOf } from '../paths.ts';
 
 /** A component does not start without the files that its flags name. A container sees only the folders that its manifest mounts. */
 export default hostCheck({
@@ -47,10 +48,6 @@ interface Use {
 	readonly path: string;
 	readonly because: string;
 	readonly isUnmounted: boolean;
-}
-
-function folderOf(path: string): string {
-	return path.replace(/\/[^/]*$/, '');
 }
 
 function problemOf(one: HostComponent, named: NamedPath): Use | undefined {

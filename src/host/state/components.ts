@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { hostOf } from '../../base/hosts.ts';
 import { programOf } from '../../base/shell-words.ts';
 import { flagValues } from '../../config/parse/command-line.ts';
 import type { HostComponent, HostLog, HostProcess, NamedPath, UnitState } from '../../model/host.ts';
@@ -198,7 +199,7 @@ function belongsHere(facts: HostFacts, { component, process, log }: HostComponen
 function hasExternalEtcd(facts: HostFacts, pods: readonly HostComponent[]): boolean {
 	const servers = pods.find(({ component }) => component === 'kube-apiserver')?.flags['etcd-servers']?.split(',');
 	const own = ['localhost', '127.0.0.1', '::1', ...addressesOf(facts)];
-	return servers?.every(url => !own.includes(URL.parse(url)?.hostname.replace(/[[\]]/g, '') ?? '::1')) ?? false;
+	return servers?.every(url => !own.includes(hostOf(url) || '::1')) ?? false;
 }
 
 /** Whether the cluster of a kubeadm node cannot be using this etcd, which only serves its own host, as that of a package does. */

@@ -1,3 +1,4 @@
+import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell-command.ts';
 import { manualCause } from '../../engine/cause.ts';
@@ -20,7 +21,7 @@ export default manualCause({
 				action: [
 					diagnoseHosts(
 						t('Find the first part of the control plane that fails. Do not restore a snapshot yet.'),
-						silence.etcdUrls.flatMap(url => URL.parse(url)?.hostname.replace(/^\[|\]$/g, '') ?? []),
+						silence.etcdUrls.map(hostOf),
 					),
 					manual(t('Check the network path from this machine to the API server, such as a VPN or a load balancer.')),
 					manual(
