@@ -24,6 +24,7 @@ interface Service extends Invocation {
 	/** A variable, specifier or file that the command depends on is not known. */
 	readonly isIncomplete: boolean;
 	readonly hasOwnPaths: boolean;
+	readonly environmentFiles: readonly string[];
 }
 
 /** Units with a script count only under the default name, or if the user named them. */
@@ -83,8 +84,10 @@ export function serviceOf(facts: HostFacts, unit: string, text: string): Service
 	const specifiers = specifiersOf(unit, facts.get('hostname')?.trim() ?? '');
 	const resolve = (value: string) => value.replace(/%(.)/g, (_, letter: string) => known(specifiers[letter]));
 	const variables = variablesIn(valuesOf('Environment').flatMap(wordsOf).map(resolve));
+	const environmentFiles: string[] = [];
 	for (const value of valuesOf('EnvironmentFile')) {
 		const path = resolve(value.replace(/^-/, ''));
+		environmentFiles.push(path);
 		const file = facts.ask('environment', path);
 		Object.assign(
 			variables,
@@ -103,7 +106,7 @@ export function serviceOf(facts: HostFacts, unit: string, text: string): Service
 	const args = words.slice(marks.includes('@') ? 1 : 0).flatMap(word => (marks.includes(':') ? [word] : expand(word)));
 	const directory = resolve(valuesOf('WorkingDirectory').at(-1)?.replace(/^-/, '') ?? '/');
 	const hasOwnPaths = ['RootDirectory', 'RootImage', 'BindPaths'].some(name => valuesOf(name).length > 0);
-	return { line, program, args, variables, directory, isIncomplete, hasOwnPaths };
+	return { line, program, args, variables, directory, isIncomplete, hasOwnPaths, environmentFiles };
 }
 
 function specifiersOf(unit: string, hostname: string): Readonly<Record<string, string>> {

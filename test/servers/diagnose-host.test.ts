@@ -62,14 +62,24 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 		await cluster.etcdctl(['endpoint', 'health']);
 	});
 
-	it('names the flag at which etcd exits, also from a recording', async () => {
-		await onHost(`echo DAEMON_ARGS=--bogus >>/etc/default/etcd; systemctl restart etcd3
+	it('names the line of the environment file at which etcd exits', async () => {
+		const line = await onHost(`cp /etc/default/etcd /root/etcd; echo ETCD_SNAPSHOT_COUNT=many >>/etc/default/etcd
+			systemctl restart etcd3; until systemctl -q is-failed etcd3; do sleep 0.1; done; wc -l </etc/default/etcd`);
+		const { stdout } = await quorum(['diagnose', ...ssh('cp-1')], env);
+		await onHost('cp /root/etcd /etc/default/etcd');
+		assert.match(stdout, /^.*SNAPSHOT_COUNT/);
+		assert.match(stdout, new RegExp(`cp-1:/etc/default/etcd:${line.trim()}\\b`));
+	});
+
+	it('names the flag at which etcd exits, also from a recording without the logins in its file', async () => {
+		await onHost(`printf 'ETCDCTL_USER=root:hunter2\\nDAEMON_ARGS=--bogus\\n' >>/etc/default/etcd; systemctl restart etcd3
 			until journalctl -u etcd3 | grep -q bogus && systemctl -q is-failed etcd3; do sleep 0.1; done`);
 		const file = join(cluster.hosts.dir, 'collected.json');
 		await quorum(['collect', file, ...ssh('cp-1')], env);
 		const { code, stdout } = await quorum(['diagnose', '--replay', file], env);
 		assert.equal(code, 1);
 		assert.match(stdout, /^.*bogus/);
+		assert.doesNotMatch(readFileSync(file, 'utf8'), /hunter2/);
 	});
 
 	it("reads the certificates of kubeadm's folder without --manifests", async () => {

@@ -22,6 +22,9 @@ const runtimeSockets: Readonly<Record<string, string>> = {
 	'cri-dockerd': '/run/cri-dockerd.sock',
 };
 
+/** Beside the settings of etcd, its file can have the logins of other programs. */
+const otherVariable = /^[# \t]*(?:export[ \t]+)?(?!ETCD_|DAEMON_ARGS)\w+=.*/gm;
+
 /** The components of a host, and their configuration. */
 export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | undefined): NodeSetup {
 	const files = new Map<string, HostFile>();
@@ -161,6 +164,15 @@ export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | u
 	if (etcdUnit) {
 		components.push(etcdUnit);
 		dataDir = etcdUnit.flags['data-dir'] ?? etcdUnit.process?.flags['data-dir'];
+		const unit = etcdUnit.unit?.name ?? '';
+		const service = serviceOf(facts, unit, facts.get('service', unit) ?? '');
+		for (const path of service?.environmentFiles ?? []) {
+			keep(path, 'etcd-config', facts.get('environment', path)?.replace(otherVariable, ''));
+		}
+		const configFile = service && setupOf(facts, service).configFile;
+		if (configFile) {
+			read(configFile, 'etcd-config');
+		}
 	}
 	for (const { unit } of components) {
 		// `systemctl cat` puts the path before each file, and an empty line between them.
