@@ -137,7 +137,7 @@ function credentialMeaning(chain: ErrorChain, name: string): Meaning | undefined
 				because:
 					names === undefined
 						? t('the certificate of {0} has no SAN for this address', server)
-						: t('a certificate is valid for {0}, but not for {1}', names, wanted ?? ''),
+						: t('the certificate of {0} is valid for {1}, but not for {2}', server, names, wanted ?? ''),
 				remedy:
 					target === 'kubelet'
 						? t(
@@ -154,12 +154,7 @@ function credentialMeaning(chain: ErrorChain, name: string): Meaning | undefined
 			return {
 				layer: 'setup',
 				because: t('{0} does not trust the CA of {1}', name, server),
-				remedy:
-					target === 'api-server'
-						? t(
-								'The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, such as /etc/kubernetes/admin.conf, and check KUBECONFIG and NO_PROXY.',
-							)
-						: say('certificateAuthority'),
+				remedy: target === 'api-server' ? kubeconfigRemedy(name) : say('certificateAuthority'),
 			};
 		case 'client-rejected':
 			return {
@@ -256,6 +251,17 @@ function connectionMeaning(chain: ErrorChain, name: string): Meaning | undefined
 		because: t('{0} cannot reach {1}: {2}', name, server, isRefused ? 'connection refused' : words),
 		remedy: [...network, serverRemedy(target)].join(' '),
 	};
+}
+
+/** A component must not get the rights of an administrator. */
+function kubeconfigRemedy(name: string): string {
+	return /^kube(?:let|-)/.test(name)
+		? t(
+				'Compare the CA in its kubeconfig with /etc/kubernetes/pki/ca.crt, here and on another node, and restore the one that differs. Do not create a new CA. Also check NO_PROXY.',
+			)
+		: t(
+				'The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, such as /etc/kubernetes/admin.conf, and check KUBECONFIG and NO_PROXY.',
+			);
 }
 
 function serverRemedy(target: Target | undefined): string {

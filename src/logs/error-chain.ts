@@ -28,7 +28,7 @@ const failures = [
 	['read-only', /read-only file system/],
 	['io-error', /input\/output error|structure needs cleaning/],
 	['too-many-files', /too many open files/],
-	['no-route', /no route to host|network is unreachable|host is down/],
+	['no-route', /no route to host|network is unreachable|host is down|(?<=connect: )invalid argument/],
 	['refused', /connection refused|actively refused it|The connection to the server \S+ was refused/],
 	['permission', /permission denied|operation not permitted/],
 	['not-found', /no such file or directory|is a directory|not a directory/],

@@ -58,7 +58,8 @@ const host: readonly NodeFault[] = [
 		name: 'inodes',
 		title: 'a log partition without free inodes',
 		because: /inodes/,
-		make: `own_disk /var/log size=100m,nr_inodes=400; touch /var/log/kubelet.log; mkdir /var/log/sessions
+		make: `own_disk /var/log size=100m,nr_inodes=400; rm -rf /var/log/{pods,containers}/*
+			touch /var/log/kubelet.log; mkdir /var/log/sessions
 			touch /var/log/sessions/{1..400} 2>/dev/null || true`,
 		until: "kubelet_logged 'no space left' && sleep 3",
 		byHand: 'rm -r /var/log/sessions',
@@ -94,6 +95,16 @@ const host: readonly NodeFault[] = [
 		until: "kubelet_logged 'lookup kubernetes.default' && k get --raw /readyz",
 		byHand: "echo '10.77.0.1 kubernetes.default' >>/etc/hosts",
 		cleanUp: 'from_backup admin.conf kubelet.conf /etc/hosts /etc/resolv.conf; systemctl stop kubelet',
+	},
+	// Reports of a VPN or a firewall that cuts one node off after its boot.
+	{
+		name: 'no-route',
+		title: 'missing routes to the other members',
+		because: /cannot connect to its peers.*no route/,
+		make: 'for n in 11 12; do ip route add unreachable 10.77.0.$n; done',
+		until: "logged etcd 'prober detected.*no route'",
+		byHand: 'for n in 11 12; do ip route del unreachable 10.77.0.$n; done',
+		undo: 'for n in 11 12; do ip route del unreachable 10.77.0.$n || true; done',
 	},
 ];
 
@@ -143,6 +154,18 @@ const runtime: readonly NodeFault[] = [
 		because: /containerd.*(not respond|hangs|stopped|suspended)/,
 		make: 'pkill -STOP -x containerd',
 		until: 'sleep 10',
+	},
+	// Reports after the toolkit for graphics cards was removed.
+	{
+		name: 'runtime-program',
+		title: 'a missing program of the runtime',
+		because: /nvidia-container-runtime: no such file/,
+		at: [containerdConfig, 'BinaryName'],
+		make: `runc='[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc'
+			printf '%s\\n' "$runc]" 'runtime_type = "io.containerd.runc.v2"' "$runc.options]" \\
+				'BinaryName = "/usr/bin/nvidia-container-runtime"' >>$CONTAINERD; restart_containerd`,
+		until: `[ "$(grep -c 'Error syncing pod.*nvidia.*/etcd-cp3' /var/log/kubelet.log)" -ge 3 ]`,
+		byHand: 'from_backup $CONTAINERD; restart_containerd',
 	},
 ];
 
@@ -210,6 +233,24 @@ const kubelet: readonly NodeFault[] = [
 		make: "sed -i 's|/etc/kubernetes/manifests|/etc/kubernetes/manifest|' $KUBELET",
 		until: "kubelet_logged 'Unable to read config path' && sleep 5",
 		byHand: editLine('manifest', 'manifests'),
+	},
+	// Reports of machines whose host name was changed by cloud-init.
+	{
+		name: 'node-name',
+		title: 'another name of the node',
+		because: /named master-3.*certificate is for cp3/,
+		make: `echo 'KUBELET_KUBEADM_ARGS="--hostname-override=master-3"' >/var/lib/kubelet/kubeadm-flags.env`,
+		until: `kubelet_logged 'node="master-3"'`,
+		byHand: 'from_backup /var/lib/kubelet/kubeadm-flags.env',
+	},
+	// Reports of a kubelet.conf that was left from an earlier cluster.
+	{
+		name: 'kubelet-authority',
+		title: 'a wrong CA in the kubeconfig of the kubelet',
+		because: /kubelet does not trust the CA/,
+		make: 'sed -i "s|authority-data: .*|authority-data: $(base64 -w0 pki/front-proxy-ca.crt)|" kubelet.conf',
+		until: "k get --raw /readyz && kubelet_logged 'unknown authority'",
+		byHand: 'from_backup kubelet.conf',
 	},
 ];
 
@@ -314,6 +355,36 @@ const pods: readonly NodeFault[] = [
 		until: "logged kube-apiserver 'no such file'",
 		byHand: 'from_backup pki/sa.key',
 	},
+	// Questions about a pod that does not appear after its requests were edited.
+	{
+		name: 'cpu-request',
+		title: 'a request of 250 processors',
+		because: /does not admit.*cpu/,
+		at: [apiServer, 'requests:'],
+		make: "sed -i 's/cpu: 250m/cpu: 250/' $API",
+		// By then, the kubelet has logged a thousand other lines.
+		until: "kubelet_logged 'admission denied' && sleep 45",
+		byHand: "sed -i 's/cpu: 250$/&m/' $API",
+	},
+	{
+		name: 'command',
+		title: 'a misspelled command',
+		because: /kube-apiservre.*not found/,
+		at: [apiServer, 'kube-apiservre'],
+		make: "sed -i 's/^    - kube-apiserver$/    - kube-apiservre/' $API",
+		until: "kubelet_logged 'CrashLoopBackOff.*container=kube-apiserver'",
+		byHand: editLine('servre', 'server'),
+	},
+	// Reports after a node was hardened according to a benchmark.
+	{
+		name: 'bind-address',
+		title: 'an API server that listens only on loopback',
+		because: /listens on 127\.0\.0\.1:6443/,
+		at: [apiServer, 'bind-address=127'],
+		make: "sed -i '/--bind-address/d' $API; add_flag kube-apiserver --bind-address=127.0.0.1",
+		until: 'curl -fk https://127.0.0.1:6443/readyz && sleep 10',
+		byHand: deleteLine,
+	},
 ];
 
 const keepMember = 'rm -rf /root/member; cp -a /var/lib/etcd/member /root/';
@@ -329,6 +400,26 @@ const controlPlane: readonly NodeFault[] = [
 		make: "sed -i 's|127.0.0.1:2379|127.0.0.1:2397|' $API",
 		until: "logged kube-apiserver '2397.*connection refused' && curl -f http://127.0.0.1:2381/readyz",
 		byHand: editLine('2397', '2379'),
+	},
+	{
+		name: 'etcd-listen',
+		title: 'an etcd that no longer listens on loopback',
+		because: /127\.0\.0\.1:2379, where nothing listens/,
+		at: [apiServer, 'etcd-servers'],
+		make: "sed -i '/--listen-client-urls/s|https://127.0.0.1:2379,||' manifests/etcd.yaml",
+		until: "logged kube-apiserver '2379.*connection refused' && curl -f http://127.0.0.1:2381/readyz",
+		byHand: editLine('127.0.0.1', '10.77.0.13'),
+		cleanUp: 'off; from_backup $API manifests/etcd.yaml',
+	},
+	// Reports of a certificate that was issued again without the configuration of the cluster.
+	{
+		name: 'certificate-names',
+		title: 'a certificate of the API server without the address of the node',
+		because: /valid for 10\.96\.0\.1.*not for 10\.77\.0\.13/,
+		make: `openssl req -new -key pki/apiserver.key -subj /CN=kube-apiserver -addext subjectAltName=IP:10.96.0.1 |
+			openssl x509 -req -CA pki/ca.crt -CAkey pki/ca.key -copy_extensions copyall -days 300 -out pki/apiserver.crt`,
+		until: "curl -fk https://127.0.0.1:6443/readyz && kubelet_logged 'certificate is valid for'",
+		byHand: "from_backup pki/apiserver.crt; within 70 'k get --raw /readyz'",
 	},
 	// Reports after upgrades to 1.25, which removed this plugin.
 	{

@@ -36,7 +36,12 @@ export function joinCauses(
 	const follows = ({ explains }: FoundCause): boolean =>
 		explains.some(key => folded.has(key)) && explains.every(key => folded.has(key) || isOfCluster(byKey.get(key)));
 	// These only say to look at the node.
-	const isVague = ({ cause }: FoundCause): boolean => own.length > 0 && cause === 'kubernetes/api-server-silent';
+	const seen = new Set(own.flatMap(({ explains }) => explains));
+	const isVague = ({ cause, explains }: FoundCause): boolean =>
+		cause === 'kubernetes/api-server-silent'
+			? own.length > 0
+			: cause === 'kubernetes/control-plane-down' &&
+				explains.some(key => seen.has(key) && !isOfCluster(byKey.get(key)));
 	const rest = (report.causes ?? []).filter(each => !follows(each) && !isVague(each));
 	// A member that runs without quorum, and the API server above it, show the fault of the cluster.
 	const symptoms = own.filter(({ isFallback }) => isFallback);
@@ -69,7 +74,9 @@ function causeOf(
 	const [first] = alike;
 	const { id, title, because, layer, location, isSymptom = false } = first;
 	const findings = findingsOf(report);
-	const steps = writeSteps(first.needsReplacement ? replacement(first, report, facts) : first.steps, writer);
+	const { needsReplacement, beforeReplacement = [] } = first;
+	const action = needsReplacement ? [...beforeReplacement, ...replacement(first, report, facts)] : first.steps;
+	const steps = writeSteps(action, writer);
 	const explains = alike.flatMap(each => [...each.findings, ...findings.filter(one => followsFrom(one, each, facts))]);
 	const effect = effectOf(alike);
 	return {

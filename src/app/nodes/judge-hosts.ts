@@ -8,8 +8,9 @@ import { crashNotesOf, findingsOf, type CheckVerdict, type Report } from '../../
 import { namesOf } from '../../etcd/analysis/names.ts';
 import { brokenOn, conditionOf } from '../../host/analysis/condition.ts';
 import { rootAdvice } from '../../host/analysis/fault.ts';
-import { machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { explainHost, faultsOf } from '../../host/causes/explain-host.ts';
+import type { HostExplanation } from '../../host/causes/explanation.ts';
 import { locateOn } from '../../host/causes/locate.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
@@ -30,7 +31,7 @@ interface Judging {
 
 /** Adds the errors in the files of the hosts, the lines of findings in these files, and the causes on the hosts. */
 export function withHosts(run: Run, options: Judging): Run {
-	const { facts } = run.collected;
+	const { facts, gaps } = run.collected;
 	if (!facts.hosts) {
 		return run;
 	}
@@ -57,7 +58,9 @@ export function withHosts(run: Run, options: Judging): Run {
 			verdict: verdict.kind === 'failed' ? { ...verdict, findings: verdict.findings.map(located) } : verdict,
 		})),
 	];
-	const explanations = machines.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint));
+	const explanations = machines
+		.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint))
+		.filter(each => !followsOtherHost(each, machines));
 	const joined = joinCauses(explanations, { ...placed, verdicts }, facts, commandWriter(facts, options.access));
 	const isStarting = explanations.length === 0 && machines.some(({ state }) => brokenOn(state).length > 0);
 	const causes = joined.filter(
@@ -69,7 +72,7 @@ export function withHosts(run: Run, options: Judging): Run {
 		...placed.notes,
 	];
 	const crashed = [...linted.flatMap(each => each.crashed ?? []), ...(placed.crashed ?? [])];
-	const hostSummary = summaryOf(machines, placed);
+	const hostSummary = summaryOf(machines, placed, gaps.apiServerHealth);
 	const report = { ...placed, verdicts, causes, notes };
 	return {
 		...run,
@@ -97,6 +100,15 @@ function lintErrors(files: readonly ParsedFile[], settings: CheckSettings, now: 
 	return { ...report, verdicts: errors.map(({ fix: _fix, ...finding }) => failed(finding.check, [finding])) };
 }
 
+/** The loss of a member makes the API servers of other nodes fail their check for a moment. */
+function followsOtherHost({ machine, isSymptom, components }: HostExplanation, all: readonly Machine[]): boolean {
+	const hasLostEtcd = ({ state }: Machine): boolean => brokenOn(state).some(({ component }) => component === 'etcd');
+	const isOnlyUnready = components.every(
+		({ component, process, health }) => component === 'kube-apiserver' && process && health?.detail.includes('[-]etcd'),
+	);
+	return isSymptom === true && isOnlyUnready && all.some(other => other !== machine && hasLostEtcd(other));
+}
+
 /** While a node starts, the cluster sees only that it is missing. Members elsewhere that are down remain a cause. */
 function followsFromStart(found: FoundCause, report: Report, all: readonly Machine[]): boolean {
 	const starting = all.filter(({ state }) => brokenOn(state).length > 0).map(({ name }) => name);
@@ -122,7 +134,11 @@ function isOver(found: FoundCause, report: Report, all: readonly Machine[]): boo
 }
 
 /** Undefined if the cluster responded and all components work: then its state says more. */
-function summaryOf(machines: readonly Machine[], { state, kubernetes }: Report): string | undefined {
+function summaryOf(
+	machines: readonly Machine[],
+	{ state, kubernetes }: Report,
+	apiGap: string | undefined,
+): string | undefined {
 	const listOf = (isMeant: (condition: string) => boolean): string[] =>
 		machines.flatMap(({ name, state: own }) => {
 			const meant = own.components.filter(one => isMeant(conditionOf(one, own)));
@@ -134,6 +150,10 @@ function summaryOf(machines: readonly Machine[], { state, kubernetes }: Report):
 	const starting = listOf(condition => condition === 'starting');
 	if (starting.length > 0) {
 		return t('Not ready yet after a recent start: {0}. Diagnose again in two minutes.', starting.join('; '));
+	}
+	const hasApiServer = machines.some(each => componentIn(each.state, 'kube-apiserver', 'k3s', 'rke2'));
+	if (hasApiServer && state?.reads === 'work' && kubernetes === undefined && apiGap !== undefined) {
+		return t('etcd responds, but the API server could not be queried: {0}', apiGap);
 	}
 	if ((state !== undefined && state.reads !== 'unknown') || kubernetes !== undefined) {
 		return undefined;

@@ -16,14 +16,16 @@ export function diagnoseHosts(text: string, hosts: readonly string[] = []): Manu
 }
 
 /** The step that shows why a member is down. If its host was read already, only the log remains. */
-export function findReason(member: StepMember, hosts: readonly HostReply[] = []): ManualStep {
+export function findReason(member: StepMember, hosts: readonly HostReply[] = [], isStopped = true): ManualStep {
 	const address = hostOfUrl(member.endpoint);
 	const isRemote = hostOf(member) === URL.parse(member.endpoint)?.hostname;
 	const isRead = hosts.some(host => 'state' in host && (!isRemote || host.state.addresses.includes(address)));
+	const text = isStopped
+		? t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', member.name)
+		: t('Find out whether {0} runs. If it does, fix the network or the firewall, and skip the start.', member.name);
 	if (isRead) {
-		return readLog(member, t('The end of the log shows why {0} stopped.', member.name));
+		return readLog(member, isStopped ? t('The end of the log shows why {0} stopped.', member.name) : text);
 	}
-	const text = t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', member.name);
 	return isRemote
 		? { ...diagnoseHosts(text, [address]), members: [member] }
 		: manual(text, { members: [member], host: hostOf(member), calls: [onHost('quorum', 'diagnose', '--local')] });

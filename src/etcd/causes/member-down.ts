@@ -112,7 +112,7 @@ function actionOf(down: readonly Silent[], isLost: boolean, hosts: Facts['hosts'
 			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 		);
 		steps.push(
-			findReason(stopped[0], hosts),
+			findReason(stopped[0], hosts, isStopped(down.filter(({ silence }) => silence.stage !== 'deadline'))),
 			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
 				warning: isLost ? warning : undefined,
 			}),

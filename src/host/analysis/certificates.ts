@@ -70,11 +70,12 @@ export function shortName({ path }: HostCertificate): string {
 	return path.replace(/^.*\/(?:pki|tls|kubernetes)\//, '');
 }
 
-/** Checks of the cluster that fail with a certificate of a node. */
+/** Checks that fail with a certificate of a node. */
 export const certificateSymptoms: readonly string[] = [
 	'etcd/certificate-expires',
 	'etcd/certificate-issuers-differ',
 	'etcd/tls-refused',
+	'host/api-access-fails',
 	'kubernetes/api-server-certificate-expires',
 	'kubernetes/api-server-certificate-mismatch',
 	'kubernetes/api-server-not-ready',

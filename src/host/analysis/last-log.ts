@@ -40,3 +40,22 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	const previous = isRepeated && state.now - process.startedAt < 60_000 ? explain(log.previous) : nothing;
 	return previous.ending === 'error' ? previous : latest;
 }
+
+/** A program tries a connection again at least every 10 s. Quorum default. */
+const presentMs = 30_000;
+
+/** The lines that show what a running program does now. Its last error can be the last line for days. */
+export function presentLines({ log }: HostComponent, { now }: HostState): string[] {
+	const times = (log?.lines ?? []).map(timeOf);
+	const last = times.findLast(time => !Number.isNaN(time)) ?? 0;
+	// The date of the file gives the year and the time zone, which klog leaves out.
+	const since = now - presentMs - (log?.writtenAt === undefined ? 0 : log.writtenAt - last);
+	const first = times.findIndex(time => time >= since);
+	return log && first >= 0 ? log.lines.slice(first) : [];
+}
+
+function timeOf(line: string): number {
+	const [, month, day, time] = /^[IWEF](\d\d)(\d\d) (\S+)/.exec(line) ?? [];
+	const stamp = time === undefined ? /^\d{4}-\S+/.exec(line)?.[0] : `2000-${month}-${day}T${time}Z`;
+	return Date.parse(stamp ?? '');
+}

@@ -72,3 +72,8 @@ export function placeOfFlag(component: HostComponent, state: HostState, flag: st
 	const variable = `ETCD_${flag.toUpperCase().replaceAll('-', '_')}=`;
 	return placeIn(component, state, `--${flag}=`, `--${flag}`, variable, `${flag}:`);
 }
+
+/** The volume or the setting that names the data directory of etcd. */
+export function placeOfData(etcd: HostComponent, state: HostState): Place | undefined {
+	return placeIn(etcd, state, `path: ${state.etcdData?.path}`) ?? placeOfFlag(etcd, state, 'data-dir');
+}

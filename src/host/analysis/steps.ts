@@ -50,3 +50,10 @@ export function readLog({ log, unit }: HostComponent, machine: Machine, text: st
 		? byHand(machine, text, ['journalctl', `--unit=${unit.name}`, '--lines=50', '--no-pager'])
 		: byHand(machine, text);
 }
+
+export function findFormerData(machine: Machine): Step {
+	const text = t(
+		'Look for the former data, and delete nothing. If its disk is not mounted or its path has changed, correct that, and skip the next steps.',
+	);
+	return byHand(machine, text, ['find', '/', '-path', '/proc', '-prune', '-o', '-path', '*/member/snap/db', '-ls']);
+}

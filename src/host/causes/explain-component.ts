@@ -7,9 +7,20 @@ import { hostFileName, type HostComponent } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
 import { conditionOf, needsOf, withDependents } from '../analysis/condition.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
-import { agentOf, filesOf, isRead, placeIn, placeOfFlag, runtimes, type Machine } from '../analysis/machine.ts';
-import { byHand, enabling, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
+import {
+	agentOf,
+	componentIn,
+	filesOf,
+	isRead,
+	placeIn,
+	placeOfData,
+	placeOfFlag,
+	runtimes,
+	type Machine,
+} from '../analysis/machine.ts';
+import { byHand, enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
+import { reasonOfKubelet } from './explain-pod-start.ts';
 import type { HostExplanation } from './explanation.ts';
 import { locateOn } from './locate.ts';
 
@@ -24,14 +35,16 @@ export function explainComponent(
 	const { state } = machine;
 	const log = explainLastRun(one, state);
 	const isStarting = conditionOf(one, state) === 'starting';
-	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, machine);
+	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, state);
 	// A running program also logs errors that it overcomes.
 	const isDecisive = !isStarting || !one.process || log.ending !== undefined || logged?.layer === 'setup';
 	const known = isDecisive ? logged : undefined;
 	const reason =
 		suspended(one, machine) ??
 		refusedFile(one, machine, lint, known, isStarting) ??
+		(known?.id === 'etcd-data-lost' ? emptyFolder(known, one, machine) : undefined) ??
 		(known && fromLog(known, one, machine)) ??
+		listensElsewhere(one, machine) ??
 		(isStarting && !hasFailed(one, machine, log) ? undefined : unexplained(one, machine, log));
 	return (
 		reason && {
@@ -62,18 +75,6 @@ function layerOf({ component }: HostComponent): Layer {
 	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
 }
 
-/** A pod that was not started has no log of its own. */
-function reasonOfKubelet(one: HostComponent, { state }: Machine): LogReason | undefined {
-	const agent = agentOf(state);
-	if (one.supervisor !== 'static-pod' || one.process || !agent?.log) {
-		return undefined;
-	}
-	const names = [`/${one.component}-${state.nodeName ?? state.hostname}`, ...one.manifests];
-	const lines = agent.log.lines.filter(line => names.some(name => line.includes(name)));
-	const { reasons } = explainLastRun({ ...agent, log: { ...agent.log, lines } }, state);
-	return reasons.find(({ isSymptom, target }) => !isSymptom && target !== 'api-server');
-}
-
 function suspended({ component, process }: HostComponent, machine: Machine): Reason | undefined {
 	return process?.isStopped
 		? {
@@ -83,6 +84,31 @@ function suspended({ component, process }: HostComponent, machine: Machine): Rea
 				steps: [run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)])],
 			}
 		: undefined;
+}
+
+/** The time in which a component opens all its ports. Quorum default. */
+const openingMs = 10_000;
+
+function listensElsewhere(one: HostComponent, machine: Machine): Reason | undefined {
+	const { component, process, health, flags } = one;
+	const { state } = machine;
+	const own = state.listeners.filter(({ pid }) => pid !== undefined && pid === process?.pid);
+	const probed = URL.parse(health?.url ?? '');
+	const isOpen = process !== undefined && state.now - process.startedAt > openingMs && own.length > 0;
+	if (one.supervisor !== 'static-pod' || !isOpen || health?.outcome !== 'refused' || !probed) {
+		return undefined;
+	}
+	const addresses = own.map(({ address, port }) => `${address}:${port}`).join(', ');
+	const isPortOpen = own.some(({ port }) => String(port) === probed.port);
+	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
+	return {
+		id: 'host/listens-elsewhere',
+		title: t('Component listens at another address than its probes use'),
+		layer: 'setup',
+		because: t('{0} listens on {1}, but its manifest expects it at {2}', component, addresses, probed.host),
+		location: locateOn(machine, flag ? placeOfFlag(one, state, flag) : placeIn(one, state, 'livenessProbe')),
+		steps: [byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.'))],
+	};
 }
 
 /** The kubelet does not even start these. */
@@ -135,7 +161,12 @@ function refusedFile(
 function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
 	const { flag, path, address, needsReplacement } = reason;
 	const named = [path, address].filter(text => text !== undefined);
-	const place = (flag && placeOfFlag(one, machine.state, flag)) || placeIn(one, machine.state, ...named);
+	const { state } = machine;
+	// A pod also fails at a setting of the runtime.
+	const runtime = one.supervisor === 'static-pod' ? componentIn(state, ...runtimes) : undefined;
+	const place =
+		(flag && placeOfFlag(one, state, flag)) ||
+		(placeIn(one, state, ...named) ?? (runtime && placeIn(runtime, state, ...named)));
 	const steps = reason.steps.map((step): Step => ({ ...step, host: step.host ?? machine.name }));
 	return {
 		id: 'host/component-fails',
@@ -147,6 +178,19 @@ function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reaso
 		needsReplacement,
 		steps: needsReplacement || reason.isSymptom ? steps : [...steps, ...startAgain(one, machine)],
 	};
+}
+
+/** The data can still be on the host. */
+function emptyFolder(reason: LogReason, one: HostComponent, machine: Machine): Reason | undefined {
+	const { path } = machine.state.etcdData ?? {};
+	return path === undefined
+		? undefined
+		: {
+				...fromLog(reason, one, machine),
+				because: t('etcd started with an empty data directory {0}', path),
+				location: locateOn(machine, placeOfData(one, machine.state)),
+				beforeReplacement: [findFormerData(machine)],
+			};
 }
 
 /** Says only what was seen. */

@@ -27,4 +27,6 @@ export interface HostExplanation {
 	readonly isSymptom?: boolean | undefined;
 	/** The member of etcd on this host must be replaced. */
 	readonly needsReplacement?: boolean | undefined;
+	/** What can make that unnecessary. */
+	readonly beforeReplacement?: readonly Step[] | undefined;
 }

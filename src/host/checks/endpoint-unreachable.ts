@@ -1,6 +1,6 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import type { HostKubeconfig } from '../../model/host.ts';
+import type { HostKubeconfig, HostState, Listener } from '../../model/host.ts';
 import { adminKubeconfig, kubeconfigOf } from '../analysis/certificates.ts';
 import { conditionOf, isOwnAddress } from '../analysis/condition.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
@@ -46,20 +46,10 @@ function* wrongEtcdPort(machine: Machine): Generator<Fault> {
 	const { name, state } = machine;
 	const [etcd, server] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
 	const [urls, served] = [server?.flags['etcd-servers'], etcd?.flags['listen-client-urls']];
-	if (
-		!server ||
-		urls === undefined ||
-		served === undefined ||
-		etcd?.health?.outcome !== 'ok' ||
-		!isRead(state, 'ports')
-	) {
+	if (!server || urls === undefined || served === undefined || etcd?.health?.outcome !== 'ok') {
 		return;
 	}
-	const isClosed = (url: string): boolean => {
-		const port = Number(URL.parse(url)?.port);
-		return port > 0 && isOwnAddress(hostOf(url), state) && state.listeners.every(each => each.port !== port);
-	};
-	if (urls.split(',').every(isClosed)) {
+	if (urls.split(',').every(url => isClosedHere(url, state))) {
 		yield {
 			message: t('The API server on {0} uses {1}, but etcd listens on {2}.', name, urls, served),
 			because: t('--etcd-servers is {0}, where nothing listens', urls),
@@ -68,6 +58,21 @@ function* wrongEtcdPort(machine: Machine): Generator<Fault> {
 			steps: [byHand(machine, t('Set --etcd-servers to one of these URLs: {0}.', served))],
 		};
 	}
+}
+
+/** Whether the URL is one of this host, and no program listens there. */
+function isClosedHere(url: string, state: HostState): boolean {
+	const [host, port] = [hostOf(url), Number(URL.parse(url)?.port)];
+	// A name can stand for any address of the host.
+	const isName = !/^[\d.]+$|:/.test(host);
+	const accepts = ({ address }: Listener): boolean =>
+		isName || ['*', '0.0.0.0', '::', host].includes(address.replace(/^::ffff:/, ''));
+	return (
+		port > 0 &&
+		isRead(state, 'ports') &&
+		isOwnAddress(host, state) &&
+		!state.listeners.some(each => each.port === port && accepts(each))
+	);
 }
 
 function faultOf(
@@ -96,6 +101,19 @@ function faultOf(
 	const isOpen = withServer.every(works) && isOwnWell && state.distribution === 'kubeadm';
 	if (!isOpen || (outcome !== 'refused' && outcome !== 'timeout' && outcome !== 'error')) {
 		return undefined;
+	}
+	const port = componentIn(state, 'kube-apiserver')?.flags['secure-port'];
+	if (first && port !== undefined && isClosedHere(server, state)) {
+		const text = t(
+			'The API server of this node uses port {0}. Correct the server in {1}, or start the load balancer that belongs there.',
+			port,
+			first.path,
+		);
+		return {
+			message: t('{0} cannot connect to {1}: {2}', name, server, detail || outcome),
+			because: t('the server in {0} is {1}, where nothing listens', first.path, server),
+			steps: [byHand(machine, text)],
+		};
 	}
 	const step =
 		withServer.length > 0

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import { hostCheck } from '../analysis/fault.ts';
+import { explainLastRun } from '../analysis/last-log.ts';
 import { componentIn, placeIn, runtimes } from '../analysis/machine.ts';
 import { byHand, readLog } from '../analysis/steps.ts';
 
@@ -25,13 +26,15 @@ export default hostCheck({
 		if (service && runtime.cri === 'missing') {
 			const place = placeIn(service, state, 'disabled_plugins');
 			const isDisabled = state.files.some(({ text }) => /^ *disabled_plugins *= *\[[^\]]{0,500}cri["']/m.test(text));
+			const logged = explainLastRun(service, state).reasons.find(({ id }) => id === 'runtime-cri-not-loaded');
+			const quoted = logged?.because.match(/"[^"]+"|`[^`]+`/g)?.map(word => word.replaceAll('`', '')) ?? [];
 			yield {
 				message: t('{0} on {1} runs, but does not serve the CRI.', service.component, name),
 				because: isDisabled
 					? t('the CRI is disabled in the configuration of {0}', service.component)
-					: t('the CRI plugin of {0} did not load', service.component),
+					: (logged?.because ?? t('the CRI plugin of {0} did not load', service.component)),
 				evidence: runtime.detail ? [plain(runtime.detail, 300)] : [],
-				place: isDisabled ? place : undefined,
+				place: isDisabled ? place : placeIn(service, state, ...quoted),
 				breaks: [service],
 				steps: [
 					isDisabled

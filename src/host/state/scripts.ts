@@ -30,7 +30,10 @@ named {
 }
 { print }`;
 
-/** Answers one question. Arguments: the seconds that a client may wait, the kind of question, and its subject. Read-only. */
+/**
+ * Answers one question. Arguments: the seconds that a client may wait, the kind of question, and its subject. Read-only.
+ * A kubelet without an API server repeats some lines ten times a second, so only the last ten of each kind are kept.
+ */
 export const stateAnswerScript = String.raw`
 ${putFunction}
 limit=$1; kind=$2; p=$3; q="$2 $3"
@@ -62,6 +65,7 @@ public() { openssl pkey -pubout -passin pass:; }
 compare() { if [ -z "$1" ] || ! has openssl; then echo unknown; elif [ "$1" = "$2" ]; then echo matches; else echo differs; fi; }
 field() { sed -n "s/^[ -]*\"*$1\"*: *[\"']*\([^\"', ]*\).*/\1/p" "$p" | tr -d '\r' | head -n 1; }
 ending() { tail -n "$1" | tail -c 262144 | clean ''; }
+thinned() { awk '{ all[NR] = $0; gsub(/[0-9a-f]+/, ""); key[NR] = $0; left[$0]++ } END { for (n = 1; n <= NR; n++) if (left[key[n]]-- <= 10) print all[n] }'; }
 silent() { [ -d /run/systemd/system ] && ! systemctl show -p Version >/dev/null; }
 unitfiles() {
 	for d in /etc /usr/local/lib /usr/lib /lib; do
@@ -140,15 +144,15 @@ podlog)
 	tail -n 300 "$f" | ending 300 | put "lines $f"
 	tail -n 300 "$d/$((n - 1)).log" | ending 300 | put "previous $f" ;;
 journal)
-	out=$(journalctl -q -u "$p" -n 500 -o short-iso-precise --no-pager); f="journalctl -u $p"
+	out=$(journalctl -q -u "$p" -n 6000 -o short-iso-precise --no-pager); f="journalctl -u $p"
 	if [ -z "$out" ]; then
 		f=/var/log/$p.log
 		readable "$f" || exit 0
-		out=$(tail -n 500 "$f")
+		out=$(tail -n 6000 "$f")
 		stat -L -c %Y "$f" | put "modified $f"
 	fi
 	say "$q" "$f"
-	printf '%s\n' "$out" | ending 500 | put "lines $f" ;;
+	printf '%s\n' "$out" | thinned | ending 500 | put "lines $f" ;;
 data)
 	if hidden "$p/member/wal/x"; then denied "$p"; fi
 	{

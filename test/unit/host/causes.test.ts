@@ -33,7 +33,10 @@ const [minute, day, GiB] = [60_000, 86_400_000, 2 ** 30];
 const pods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 let recordings: Record<string, string>;
 
-async function replay(change: (state: State, facts: Facts) => void, name = 'healthy'): Promise<Result> {
+async function replay(
+	change: (state: State, facts: Facts, gaps: Record<string, string>) => void,
+	name = 'healthy',
+): Promise<Result> {
 	const recording = JSON.parse(recordings[name] ?? '');
 	const { state } = recording.facts.hosts[0];
 	// The node of the lab was started a minute before.
@@ -42,7 +45,7 @@ async function replay(change: (state: State, facts: Facts) => void, name = 'heal
 		(state as State).files.forEach(file => (file.modifiedAt -= day));
 		state.bootedAt -= day;
 	}
-	change(state, recording.facts);
+	change(state, recording.facts, recording.gaps);
 	const folder = makeTempDir('causes');
 	writeFileSync(join(folder, 'recording.json'), JSON.stringify(recording));
 	const { stdout, stderr } = await runInProcess(['diagnose', '--replay', 'recording.json', '--format', 'json'], folder);
@@ -586,6 +589,69 @@ describe('What the cluster and a log say about a host', () => {
 	it('names a file system without inodes while all components still run', async () => {
 		const { summary } = await replay(state => (found(disk(state, '/var/lib/kubelet').inodes).available = 0));
 		assert.equal(summary, 'cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes.');
+	});
+
+	describe('whose etcd has formed a cluster', () => {
+		function foundCluster(state: State, verb: string): void {
+			const etcd = part(state, 'etcd');
+			etcd.flags = { ...etcd.flags, 'initial-cluster': 'cp3=https://10.77.0.13:2380', 'initial-cluster-state': 'new' };
+			found(etcd.log).lines = [`{"level":"info","msg":"${verb} local member"}`];
+			found(etcd.process).startedAt = state.now - 10 * minute;
+			certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - day;
+		}
+
+		it('names the empty data directory of an older node, and changes nothing', async () => {
+			const { summary, action } = await replay(state => foundCluster(state, 'starting'));
+			assert.match(summary, /missing on cp3 because etcd started with an empty data directory \/var\/lib\/etcd\./);
+			assert.doesNotMatch(action, /systemctl|kubeadm|\brm\b/);
+		});
+
+		it('accepts restored data', async () => assertQuiet(await replay(state => foundCluster(state, 'restarting'))));
+
+		for (const [when, change] of Object.entries({
+			'before the cluster has issued a certificate': (state: State) =>
+				state.kubeconfigs.forEach(each => (each.clientCertificate = each.path)),
+			'with a certificate from this cluster': (state: State) =>
+				(certificate(state, 'kubelet-client-current.pem').modifiedAt = state.now - minute),
+		})) {
+			it(`accepts a new node ${when}`, async () => {
+				assertQuiet(await replay(state => [foundCluster(state, 'starting'), change(state)]));
+			});
+		}
+	});
+
+	it('looks for the data of a member with an empty folder before it is replaced', async () => {
+		const { summary, action } = await replay((state, facts) => {
+			end(state, 'etcd', 'kube-apiserver');
+			silence(facts, 'cp3');
+			const lines = ['panic: tocommit(3437) is out of range [lastIndex(0)]. Was the raft log corrupted?'];
+			Object.assign(found(part(state, 'etcd').log), { lines, writtenAt: state.now });
+		});
+		assert.match(summary, /because etcd started with an empty data directory \/var\/lib\/etcd\./);
+		assert.match(action, /^[^\n]*Look for the former data[^]*quorum member replace/);
+	});
+
+	describe('whose kubelet has logged that it is not accepted', () => {
+		const logAt = (state: State, ago: number): void => {
+			const line = `${new Date(state.now - ago).toISOString()} cp3 kubelet[7]: E1226 10:00:00.000000 7 reflector.go:227] "Failed to watch" err="Get \\"https://10.77.0.13:6443/api/v1/nodes\\": x509: certificate signed by unknown authority"`;
+			part(state, 'kubelet').log = { source: 'journalctl', lines: [line], previous: [] };
+		};
+
+		it('names the error while it goes on, and does not give it the rights of an administrator', async () => {
+			const { summary, action } = await replay(state => logAt(state, 5000));
+			assert.match(summary, /^The kubelet on cp3 cannot do its work because .* does not trust the CA/);
+			assert.doesNotMatch(action, /admin\.conf/);
+		});
+
+		it('accepts an old one, also as the last line', async () => assertQuiet(await replay(state => logAt(state, day))));
+	});
+
+	it('does not call a node healthy whose API server could not be queried', async () => {
+		const { summary } = await replay((_state, facts, gaps) => {
+			['apiServerHealth', 'nodes', 'pods'].forEach(name => Reflect.deleteProperty(facts, name));
+			gaps['apiServerHealth'] = 'Access is denied.';
+		});
+		assert.equal(summary, 'etcd responds, but the API server could not be queried: Access is denied.');
 	});
 
 	it('names a fault of the host before leader changes of unknown cause', async () => {
