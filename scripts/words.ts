@@ -137,7 +137,7 @@ function isOfCheck(node: ts.Expression): boolean {
 	return ts.isPropertyAccessExpression(node) && wordsOfCheck.has(node.name.text);
 }
 
-const wordsOfCheck = new Set(['title', 'remedy', 'description', 'source', 'because']);
+const wordsOfCheck = new Set(['title', 'remedy', 'description', 'source', 'because', 'findingRemedy']);
 
 /** A table of `sentences`: every value is one. */
 function visitTable(table: ts.ObjectLiteralExpression, found: Found): void {

@@ -7,7 +7,7 @@ import type { Finding } from '../model/finding.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { logChecks } from './checks/index.ts';
 import { failureMessage, groupInWords } from './log-check.ts';
-import { logLineOf } from './log-lines.ts';
+import { ruleNamed } from './rules/lookup.ts';
 import { currentGroups, groupsWith, reasonsOf, textsOf } from './log-reasons.ts';
 import { rankReasons, type ReasonInLog } from './rank-reasons.ts';
 import { nameOf, ownLayerOf } from './reason.ts';
@@ -61,7 +61,7 @@ function explainedBy({ log, reason, rule, messages, isFatal }: ReasonInLog, find
 }
 
 function isAboutPeers({ line }: LogGroup): boolean {
-	return ['peer-lost', 'joining-failed'].includes(logLineOf(line)?.topic ?? '');
+	return ['peer-lost', 'joining-failed'].includes(ruleNamed(line)?.topic ?? '');
 }
 
 /** The name of the member with this peer address, if the log contains it. */
@@ -148,7 +148,7 @@ const peersLost = manualCause({
 		for (const log of logs) {
 			const own = findingsIn(log, findings);
 			const [lost, leaderless] = ['log/peer-lost', 'log/no-leader'].map(id => own.find(({ check }) => check === id));
-			const isCurrent = currentGroups(log).some(({ line }) => logLineOf(line)?.topic === 'no-leader');
+			const isCurrent = currentGroups(log).some(({ line }) => ruleNamed(line)?.topic === 'no-leader');
 			if (lost && leaderless && isCurrent) {
 				yield {
 					because: t('this member has lost its peers and has no leader'),

@@ -7,9 +7,10 @@ import { plain } from '../base/plain.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
 import type { LogReason } from './reason.ts';
 import { recoveredAt } from './recovery.ts';
-import { logLineOf, type LogLineRow, type LogTopic } from './log-lines.ts';
+import { ruleNamed, type CountingRule } from './rules/lookup.ts';
+import type { LogTopic } from './rules/topics.ts';
 
-export interface LogRule {
+interface TopicCheck {
 	readonly id: `log/${LogTopic}`;
 	readonly title: string;
 	readonly remedy: string;
@@ -18,7 +19,7 @@ export interface LogRule {
 }
 
 /** Creates a check that reports the lines of its topic with their count and period. */
-export function logCheck({ remedyFor, ...rule }: LogRule): Check {
+export function logCheck({ remedyFor, ...rule }: TopicCheck): Check {
 	return check({
 		...rule,
 		needs: ['logs'],
@@ -26,9 +27,10 @@ export function logCheck({ remedyFor, ...rule }: LogRule): Check {
 		*run({ logs }) {
 			for (const log of yield* readable(logs)) {
 				for (const group of log.groups) {
-					const row = logLineOf(group.line);
+					const row = ruleNamed(group.line);
 					if (row && `log/${row.topic}` === rule.id && isReported(log, row, group, rule.severity)) {
-						const remedy = remedyFor?.(log) ?? remedyOfReason(log, group) ?? (row.remedy && t(row.remedy));
+						const remedy =
+							remedyFor?.(log) ?? remedyOfReason(log, group) ?? (row.findingRemedy && t(row.findingRemedy));
 						const severity = severityOf(row, group, rule.severity);
 						const message = groupInWords(log, group);
 						const subject = { kind: 'file', document: log.document } as const;
@@ -52,7 +54,7 @@ export function logCheck({ remedyFor, ...rule }: LogRule): Check {
 
 function isReported(
 	log: LogDigest,
-	{ often = 0, isOverWhenReady, severity }: LogLineRow,
+	{ often = 0, isOverWhenReady, severity }: CountingRule,
 	{ count, isBeforeStart }: LogGroup,
 	usual: Severity,
 ): boolean {
@@ -69,7 +71,7 @@ function remedyOfReason(log: LogDigest, group: LogGroup): string | undefined {
 
 /** Whether the check of its topic, or that for other errors, reports the group as a fault. */
 export function isReportedElsewhere(log: LogDigest, group: LogGroup): boolean {
-	const row = logLineOf(group.line);
+	const row = ruleNamed(group.line);
 	return row ? row.topic !== 'normal' && isReported(log, row, group, 'warning') : group.isFatal === true;
 }
 
@@ -78,7 +80,7 @@ export function failureMessage({ document }: LogDigest, { line }: LogReason): st
 }
 
 /** A line that ends a process is an error, unless a later process started successfully. */
-function severityOf({ severity, topic }: LogLineRow, group: LogGroup, usual: Severity): Severity {
+function severityOf({ severity, topic }: CountingRule, group: LogGroup, usual: Severity): Severity {
 	const isEnd = group.isFatal || topic === 'start-refused';
 	return isEnd && group.isBeforeStart ? 'info' : group.isFatal ? 'error' : (severity ?? usual);
 }

@@ -2,7 +2,7 @@ import { logChecks } from './checks/index.ts';
 import { severities, type Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { parseLogLine } from './log-line.ts';
-import { idOfLogLine, recognizeLogLine, type LogLineRow } from './log-lines.ts';
+import { nameOfRule, recognizeLogLine, type CountingRule } from './rules/lookup.ts';
 
 /** One kind of problem in a log, with its meaning and remedy. */
 export interface LogMark {
@@ -27,20 +27,20 @@ export function logMarks(text: string): LogMark[] {
 		const check = row && checksById.get(`log/${row.topic}`);
 		return row && check ? [{ row, check, severity: row.severity ?? check.severity, line: at }] : [];
 	});
-	const byRow = Map.groupBy(seen, ({ row }) => idOfLogLine(row));
-	const frequent = seen.filter(({ row }) => (byRow.get(idOfLogLine(row))?.length ?? 0) >= (row.often ?? 0));
+	const byRow = Map.groupBy(seen, ({ row }) => nameOfRule(row));
+	const frequent = seen.filter(({ row }) => (byRow.get(nameOfRule(row))?.length ?? 0) >= (row.often ?? 0));
 	return [...Map.groupBy(frequent, ({ check }) => check)].map(([check, alike]) => {
 		const { row, line, severity } = alike.reduce((worst, each) =>
 			severities.indexOf(each.severity) < severities.indexOf(worst.severity) ? each : worst,
 		);
 		const times = alike.length === 1 ? t('once in this log') : t('{0} times in this log', alike.length);
 		const others = alike.map(each => each.line).filter(each => each !== line);
-		const message = `${t(check.title)} (${times}).\n${t(row.remedy ?? check.remedy)}`;
+		const message = `${t(check.title)} (${times}).\n${t(row.findingRemedy ?? check.remedy)}`;
 		return { line, repeats: others.slice(-maxRepeats), check: check.id, severity, message };
 	});
 }
 
-function rowOf(text: string): LogLineRow | undefined {
+function rowOf(text: string): CountingRule | undefined {
 	const line = parseLogLine(text);
 	const error = line?.fields['error'];
 	return line && recognizeLogLine(line.msg, typeof error === 'string' ? error : undefined);

@@ -6,7 +6,7 @@ import { MiB } from '../base/bytes.ts';
 import { joinWrapped, unquotedLines, type CopiedLine } from './copied-text.ts';
 import { matchRule } from './reason.ts';
 import { LogTally } from './log-tally.ts';
-import { idOfLogLine, logPhaseOf, recognizeLogLine } from './log-lines.ts';
+import { nameOfRule, phaseOf, recognizeLogLine } from './rules/lookup.ts';
 
 /** Nobody copies more by hand, so a longer text is neither quoted nor wrapped. */
 const longestCopy = MiB;
@@ -75,8 +75,8 @@ export function digestCopied(lines: readonly CopiedLine[], document: string, tot
 export function newLogTally(): LogTally {
 	return new LogTally((msg, error) => {
 		const row = recognizeLogLine(msg, error);
-		const phase = row && logPhaseOf(row);
+		const phase = row && phaseOf(row);
 		const fields = row?.fields ?? (row?.inError ? ['error'] : undefined);
-		return row && { id: idOfLogLine(row), ...(fields && { fields }), ...(phase && { phase }) };
+		return row && { id: nameOfRule(row), ...(fields && { fields }), ...(phase && { phase }) };
 	});
 }

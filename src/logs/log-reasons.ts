@@ -1,7 +1,7 @@
 import type { LogDigest, LogGroup, LogMessage } from '../model/log-facts.ts';
 import { findReasons, recentMs, type FoundReason } from './find-reasons.ts';
-import { logLineOf } from './log-lines.ts';
 import { recoveredAt } from './recovery.ts';
+import { hasError } from './rules/lookup.ts';
 
 /** Up to this many lines are a paste, not a whole log. */
 const excerptLines = 200;
@@ -44,14 +44,9 @@ function messagesOfGroups(log: LogDigest): LogMessage[] {
 
 /** The groups that count these messages. */
 export function groupsWith(log: LogDigest, messages: readonly LogMessage[]): LogGroup[] {
-	return allGroups(log).filter(({ line, text = line }) => {
-		const known = logLineOf(line)?.msg;
-		return messages.some(message =>
-			known instanceof RegExp && logLineOf(line)?.inError
-				? known.test(message.text)
-				: message.text.startsWith(text.slice(0, comparedLength)),
-		);
-	});
+	return allGroups(log).filter(({ line, text = line }) =>
+		messages.some(message => hasError(message.text, line) ?? message.text.startsWith(text.slice(0, comparedLength))),
+	);
 }
 
 /** The groups that describe the state at the end of the log. */

@@ -5,7 +5,7 @@ import type { Layer } from '../model/layer.ts';
 import { chainMeaning, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { explainPull } from './pull-reasons.ts';
-import { logRules } from './rules/index.ts';
+import { isExplaining, lookUp, type ExplainingRule } from './rules/lookup.ts';
 import type { LogRule, Target } from './rules/rule.ts';
 
 /** Why a program fails, according to its log. */
@@ -33,7 +33,7 @@ export interface LogReason {
 /** A reason with the rule that gave it, if any. */
 export interface Match {
 	readonly reason: LogReason;
-	readonly rule?: LogRule | undefined;
+	readonly rule?: ExplainingRule | undefined;
 }
 
 /** Who wrote a message. */
@@ -69,37 +69,52 @@ export function matchMessage(message: string, writer: Writer, lines: readonly st
 	return known && known.rule?.kind !== 'vague' ? known : (matchError(message, writer) ?? known);
 }
 
-/** The first rule that knows the message. */
+/** The first rule that explains the message. Vague ones are last. */
 export function matchRule(message: string, writer: Writer, lines: readonly string[] = [message]): Match | undefined {
-	const text = message.slice(0, longestMessage);
-	for (const rule of logRules) {
-		const found = appliesTo(rule, writer) ? rule.pattern.exec(text) : null;
-		const other = found && rule.withLine ? firstMatch(rule.withLine, lines) : [];
-		if (found && other) {
-			const isOwn = isWrittenBy(rule, writer.program);
-			const program = isOwn ? writer.program : (rule.components?.[0] ?? writer.program);
-			const name = nameOf(isOwn ? writer : { program });
-			// A group of an alternative that did not match is undefined.
-			const groups = [...found.slice(1), ...other.slice(1)].filter(Boolean).map(value => plain(value, longestValue));
-			const values = [name, ...groups, '', ''];
-			const meaning = {
-				because: t(rule.because, ...values).trim(),
-				remedy: t(rule.remedy, ...values),
-				layer: rule.layer === 'workloads' && controlPlanePod.test(text) ? 'setup' : rule.layer,
-				isSymptom: rule.kind !== undefined,
-			};
-			const reason: LogReason = {
-				...reasonOf(rule.id, meaning, message, program),
-				target: rule.target,
-				needsReplacement: rule.needsReplacement,
-				flag: found.groups?.['flag']?.replace(/^-+/, ''),
-				path: found.groups?.['path'] ?? pathIn(text),
-			};
-			const below = rule.layer === 'host' ? undefined : hostReasonIn(found, { program, name });
-			return { reason: below ? { ...below, line: message } : reason, rule };
+	const isWanted = (each: LogRule): each is ExplainingRule => isExplaining(each) && appliesTo(each, writer);
+	let vague: Match | undefined;
+	for (const { rule, found } of lookUp(message.slice(0, longestMessage), isWanted)) {
+		const other = rule.withLine ? firstMatch(rule.withLine, lines) : [];
+		const match = other && { reason: reasonOfRule(rule, found, other, message, writer), rule };
+		if (match && rule.kind !== 'vague') {
+			return match;
 		}
+		vague ??= match;
 	}
-	return undefined;
+	return vague;
+}
+
+/** `other` is the match of `withLine`. */
+function reasonOfRule(
+	rule: ExplainingRule,
+	found: RegExpExecArray,
+	other: readonly string[],
+	message: string,
+	writer: Writer,
+): LogReason {
+	const isOwn = isWrittenBy(rule, writer.program);
+	const program = isOwn ? writer.program : (rule.components?.[0] ?? writer.program);
+	const name = nameOf(isOwn ? writer : { program });
+	const below = rule.layer === 'host' ? undefined : hostReasonIn(found, { program, name });
+	if (below) {
+		return { ...below, line: message };
+	}
+	// A group of an alternative that did not match is undefined.
+	const groups = [...found.slice(1), ...other.slice(1)].filter(Boolean).map(value => plain(value, longestValue));
+	const values = [name, ...groups, '', ''];
+	const meaning = {
+		because: t(rule.because, ...values).trim(),
+		remedy: t(rule.remedy, ...values),
+		layer: rule.layer === 'workloads' && controlPlanePod.test(found.input) ? 'setup' : rule.layer,
+		isSymptom: rule.kind !== undefined,
+	};
+	return {
+		...reasonOf(rule.id, meaning, message, program),
+		target: rule.target,
+		needsReplacement: rule.needsReplacement,
+		flag: found.groups?.['flag']?.replace(/^-+/, ''),
+		path: found.groups?.['path'] ?? pathIn(found.input),
+	};
 }
 
 /** If the error that a rule quotes is a fault of the host, the setting that the rule blames is not the cause. */

@@ -1,5 +1,6 @@
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
-import { logLineOf, type LogTopic } from './log-lines.ts';
+import { ruleNamed } from './rules/lookup.ts';
+import type { LogTopic } from './rules/topics.ts';
 
 const leaderKnown = ['… elected leader … at term …', '… became leader at term …'];
 const peerActive = ['peer became active', 'peer … became active (3.4)'];
@@ -16,10 +17,10 @@ const endings: Partial<Record<LogTopic, readonly string[]>> = {
 
 /** When the log shows that the fault of these lines was over; undefined if it does not. */
 export function recoveredAt({ groups }: LogDigest, group: LogGroup): number | undefined {
-	const topic = logLineOf(group.line)?.topic;
+	const topic = ruleNamed(group.line)?.topic;
 	const ids = (topic && endings[topic]) ?? [];
 	const lastOf = (lines: readonly LogGroup[]): number => Math.max(...lines.map(({ last }) => last ?? Number.NaN));
 	const end = lastOf(groups.filter(({ line }) => ids.includes(line)));
-	const faults = groups.filter(({ line }) => logLineOf(line)?.topic === topic && !ids.includes(line));
+	const faults = groups.filter(({ line }) => ruleNamed(line)?.topic === topic && !ids.includes(line));
 	return !group.isFatal && !ids.includes(group.line) && end > lastOf(faults) ? end : undefined;
 }

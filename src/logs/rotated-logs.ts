@@ -1,9 +1,9 @@
 import type { LogDigest } from '../model/log-facts.ts';
-import { logLineOf } from './log-lines.ts';
+import { ruleNamed } from './rules/lookup.ts';
 
 /** Marks the lines of a file as outdated if a later file of the same log contains a successful start. */
 export function acrossRotations(logs: readonly LogDigest[]): LogDigest[] {
-	const started = logs.filter(({ groups }) => groups.some(({ line }) => logLineOf(line)?.phase === 'ready'));
+	const started = logs.filter(({ groups }) => groups.some(({ line }) => ruleNamed(line)?.phase === 'ready'));
 	return logs.map(log =>
 		started.some(
 			later =>

@@ -15,7 +15,7 @@ import { readSnap } from '../../src/storage/format/snap-file.ts';
 import { valueKindOf } from '../../src/storage/format/value-kind.ts';
 import { walItems } from '../../src/storage/format/wal-log.ts';
 import { WalSummary } from '../../src/storage/format/wal-summary.ts';
-import { idOfLogLine, recognizeLogLine } from '../../src/logs/log-lines.ts';
+import { nameOfRule, recognizeLogLine } from '../../src/logs/rules/lookup.ts';
 import { diskFixture } from '../support/disk-fixture.ts';
 import { damageDatabase, damageLog } from './damage-bytes.ts';
 import { Random } from './random.ts';
@@ -113,7 +113,7 @@ const readers: Readonly<Record<'database' | 'log' | 'snap' | 'text', (reader: Re
 	text(reader) {
 		const tally = new LogTally((msg, fields) => {
 			const row = recognizeLogLine(msg, fields);
-			return row && { id: idOfLogLine(row), ...(row.fields && { fields: row.fields }) };
+			return row && { id: nameOfRule(row), ...(row.fields && { fields: row.fields }) };
 		});
 		const text = new TextDecoder().decode(reader.read(0, reader.size));
 		text.split('\n').forEach(line => tally.add(line));

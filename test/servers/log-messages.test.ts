@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
-import { idOfLogLine, logLines, type LogLineRow } from '../../src/logs/log-lines.ts';
+import { allRules, isCounting, nameOfRule, type CountingRule } from '../../src/logs/rules/lookup.ts';
 import { etcdBinaries } from '../support/etcd-binaries.ts';
 
 /** Topics of Kubernetes, K3s and the kernel. */
@@ -35,14 +35,14 @@ const otherRows = new Set([
 ]);
 
 /** The whole text of a row, or the runs of words in its pattern. */
-function literalsOf({ msg }: LogLineRow): readonly string[] {
-	if (typeof msg === 'string') {
-		return [msg];
+function literalsOf({ pattern }: CountingRule): readonly string[] {
+	if (typeof pattern === 'string') {
+		return [pattern];
 	}
-	// A negative lookbehind has words that the line must not contain.
+	// A negative lookbehind has words that the line must not contain, and the name of a group is not in the line.
 	return (
-		msg.source
-			.replace(/\(\?<![^)]*\)/g, '|')
+		pattern.source
+			.replace(/\(\?<(?:![^)]*\)|\w+>)/g, '|')
 			.replace(/\\[a-z]|\[[^\]]*\]|.\?/gi, '|')
 			.match(/[a-z][a-z_ ]{4,}[a-z]/gi) ?? []
 	);
@@ -50,8 +50,9 @@ function literalsOf({ msg }: LogLineRow): readonly string[] {
 
 describe('The table of log lines', () => {
 	it('has only texts that are in the program of some etcd version', async () => {
-		let missing = logLines
-			.filter(row => !otherTopics.has(row.topic) && !otherRows.has(idOfLogLine(row)))
+		let missing = allRules
+			.filter(isCounting)
+			.filter(row => !otherTopics.has(row.topic) && !otherRows.has(nameOfRule(row)))
 			.flatMap(literalsOf);
 		assert.ok(missing.length > 250);
 		for (const version of etcdVersions) {

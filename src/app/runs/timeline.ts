@@ -12,7 +12,7 @@ import type { TimelineEntry } from '../../report/page/timeline-page.ts';
 import { subjectName } from '../../report/subject.ts';
 import { logChecks } from '../../logs/checks/index.ts';
 import { parseLogLine, type LogLevel } from '../../logs/log-line.ts';
-import { idOfLogLine, recognizeLogLine, type LogLineRow } from '../../logs/log-lines.ts';
+import { nameOfRule, recognizeLogLine, type CountingRule } from '../../logs/rules/lookup.ts';
 
 /** Findings, restarts, log lines and events of a recorded run. */
 export function timelineOf(facts: Partial<Facts>, report: Report): TimelineEntry[] {
@@ -77,7 +77,7 @@ function logEntries(source: string, lines: readonly string[]): TimelineEntry[] {
 		if (line?.time === undefined || severity === undefined) {
 			continue;
 		}
-		const key = row ? idOfLogLine(row) : line.msg;
+		const key = row ? nameOfRule(row) : line.msg;
 		const index = latest.get(key) ?? -1;
 		const before = entries[index];
 		if (before && line.time - (before.until ?? before.at) < pauseMs) {
@@ -95,7 +95,7 @@ function logEntries(source: string, lines: readonly string[]): TimelineEntry[] {
 	return entries;
 }
 
-function severityOf(level: LogLevel, row: LogLineRow | undefined): Severity | undefined {
+function severityOf(level: LogLevel, row: CountingRule | undefined): Severity | undefined {
 	if (row?.topic === 'normal') {
 		return row.phase ? 'info' : undefined;
 	}

@@ -1,10 +1,30 @@
+import { often } from './counting.ts';
 import { remedies } from './remedies.ts';
-import { rulesOf, type LogRule } from './rule.ts';
+import { rulesOf, type Explanation, type LogRule } from './rule.ts';
+
+const webhookFails: Explanation = {
+	id: 'webhook-fails',
+	components: ['kube-apiserver', 'kubectl', 'kubeadm', 'kube-controller-manager', 'capi'],
+	layer: 'admission',
+	target: 'webhook',
+	isRetried: true,
+	because: 'the admission webhook {1} fails, and requests that need it are rejected',
+	remedy: 'Check the pods, the Service and the certificate of the webhook.',
+};
 
 /** Source: messages of the API server, controller manager and scheduler 1.19 to 1.37. */
 export const controlPlaneRules: readonly LogRule[] = rulesOf(
 	['kube-apiserver'],
 	[
+		{
+			pattern:
+				/(?:Get|Post|Put|Patch) "https:\/\/[^"]+\/apis?\/[^"]*": .*(?:connection refused|no route to host|i\/o timeout|x509:)/,
+			topic: 'api-server-unreachable',
+			name: 'API server is not reachable',
+			inError: true,
+			often,
+			isOverWhenReady: true,
+		},
 		{
 			id: 'api-server-admission-plugin',
 			pattern: /plugin "(\w+)" is unknown/,
@@ -33,9 +53,14 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			remedy: remedies.correctFile,
 		},
 		{
+			pattern: / to transform key "([^"]+)/,
+			topic: 'decryption-failing',
+			name: 'unable to transform key …',
+			inError: true,
+			fields: ['error'],
+			isOverWhenReady: true,
 			id: 'api-server-cannot-decrypt',
 			components: ['kube-apiserver', 'kubectl'],
-			pattern: / to transform key "([^"]+)"/,
 			layer: 'api-server',
 			because: 'the API server cannot decrypt {1}',
 			remedy:
@@ -93,15 +118,15 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			remedy: 'Check the latency of etcd, the CPU limit of the API server, and admission webhooks that do not respond.',
 		},
 		{
-			id: 'webhook-fails',
-			components: ['kube-apiserver', 'kubectl', 'kubeadm', 'kube-controller-manager', 'capi'],
-			pattern:
-				/^Failed calling webhook, failing closed ([^\s:]+)|^(?!Failed calling webhook, failing open).{0,600}?failed calling (?:admission )?webhook "([^"]+)"/,
-			layer: 'admission',
-			target: 'webhook',
-			isRetried: true,
-			because: 'the admission webhook {1} fails, and requests that need it are rejected',
-			remedy: 'Check the pods, the Service and the certificate of the webhook.',
+			pattern: /^Failed calling webhook, failing closed ([^\s:]+)/,
+			topic: 'webhook-failing',
+			name: 'Failed calling webhook, failing closed …',
+			often,
+			...webhookFails,
+		},
+		{
+			pattern: /^(?!Failed calling webhook, failing open).{0,600}?failed calling (?:admission )?webhook "([^"]+)"/,
+			...webhookFails,
 		},
 		{
 			id: 'aggregated-api-down',
@@ -134,5 +159,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			remedy:
 				'Set --cluster-cidr to a range that contains spec.podCIDR of every node and has room for new ones. Compare it with --node-cidr-mask-size.',
 		},
+		{ pattern: /^Version: v\d/, topic: 'normal', name: 'Version: v…', phase: 'start' },
+		{ pattern: /^Serving securely on /, topic: 'normal', name: 'Serving securely on …', phase: 'ready' },
 	],
 );

@@ -1,155 +1,109 @@
+import { about, ofDowngrade, often } from './counting.ts';
 import { remedies } from './remedies.ts';
-import type { LogRule } from './rule.ts';
+import type { Explanation, LogRule } from './rule.ts';
 
-/** What etcd replies to any client, and output of etcdctl and etcdutl 3.4 to 3.7. */
+/** An error from `rpctypes`, as logged by a client. */
+function answer(text: string): LogRule {
+	return {
+		pattern: new RegExp(`etcdserver: (${text.replace(/[[\]().]/g, '\\$&')})`),
+		name: `etcdserver: ${text}`,
+		inError: true,
+	};
+}
+
+const quotaExceeded: Explanation = {
+	id: 'etcd-quota-exceeded',
+	endedBy: /^alarm disarmed/,
+	layer: 'etcd',
+	target: 'etcd',
+	because: 'the database of etcd has exceeded its space quota',
+	remedy:
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
+};
+
+const corruptAlarm: Explanation = {
+	id: 'etcd-corrupt-alarm',
+	endedBy: /^alarm disarmed/,
+	layer: 'etcd',
+	target: 'etcd',
+	because: 'etcd has found that the data of its members differs',
+	remedy:
+		'Keep all data directories. Run `quorum diagnose` with the endpoints of all members: it shows which one differs.',
+};
+
+const credentials: Explanation = {
+	id: 'etcd-credentials',
+	components: ['etcdctl'],
+	target: 'etcd',
+	because: 'etcd does not accept the credentials of {0}: {1}',
+	remedy:
+		'Authentication is enabled. Give --user, or a client certificate whose common name is a user with the required role.',
+};
+
+const learnerWaiting: Explanation = {
+	id: 'etcd-learner-waiting',
+	components: ['kubeadm', 'etcdctl', 'capi'],
+	isRetried: true,
+	layer: 'etcd',
+	target: 'etcd-peer',
+	because: 'a new etcd member is still a learner',
+	remedy:
+		'Find the learner with `etcdctl member list`, and read its log. It must run, and port 2380 must be open in both directions. If its node no longer exists, run `quorum member remove NAME`.',
+};
+
+const changeRefused: Explanation = {
+	id: 'etcd-change-refused',
+	components: ['etcdctl', 'kubeadm', 'capi'],
+	layer: 'etcd',
+	target: 'etcd',
+	because: 'etcd refuses to change its members while one of them is down',
+	remedy:
+		'Run `quorum diagnose` to find that member, and repair it. If its node no longer exists, run `quorum member remove NAME` first.',
+};
+
+const requestsFail: Explanation = {
+	id: 'etcd-requests-fail',
+	components: [
+		'kubectl',
+		'kube-apiserver',
+		'kubeadm',
+		'etcdctl',
+		'kubelet',
+		'kube-controller-manager',
+		'kube-scheduler',
+		'capi',
+	],
+	kind: 'symptom',
+	isRetried: true,
+	layer: 'etcd',
+	target: 'etcd',
+	because: 'etcd is too slow or has no leader ({1})',
+	remedy:
+		'Run `quorum diagnose` on a control plane node. It checks the quorum, the disk latency and the network between the members.',
+};
+
+const storageUnavailable: Explanation = {
+	id: 'etcd-storage-unavailable',
+	components: ['kube-apiserver'],
+	kind: 'vague',
+	layer: 'etcd',
+	target: 'etcd',
+	because: '{0} gets no response from etcd',
+	remedy: remedies.diagnoseNode,
+};
+
+/** What any client logs about etcd. Source: `api/v3rpc/rpctypes/error.go` of etcd 3.4 to 3.7, gRPC and the API server. */
 export const etcdClientRules: readonly LogRule[] = [
-	{
-		id: 'etcd-quota-exceeded',
-		pattern: /database space exceeded|\balarm:NOSPACE\b/,
-		endedBy: /^alarm disarmed/,
-		layer: 'etcd',
-		target: 'etcd',
-		because: 'the database of etcd has exceeded its space quota',
-		remedy:
-			'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
-	},
-	{
-		id: 'etcd-corrupt-alarm',
-		pattern: /etcdserver: corrupt cluster|\balarm:CORRUPT\b/,
-		endedBy: /^alarm disarmed/,
-		layer: 'etcd',
-		target: 'etcd',
-		because: 'etcd has found that the data of its members differs',
-		remedy:
-			'Keep all data directories. Run `quorum diagnose` with the endpoints of all members: it shows which one differs.',
-	},
-	{
-		id: 'etcdctl-without-tls',
-		components: ['etcdctl'],
-		needsComponent: true,
-		pattern:
-			/connection error: (?:connection closed|.{0,80}error reading server preface: (?:EOF|read tcp|connection reset))|balancer error: write tcp \S+ write: (?:broken pipe|connection reset)|transport is closing|malformed HTTP response "\\x15/,
-		layer: 'setup',
-		target: 'etcd',
-		because: 'etcd closed the connection of {0}, which usually means that TLS options are missing',
-		remedy:
-			'Use an https:// endpoint with --cacert, --cert and --key. With kubeadm, these are ca.crt, healthcheck-client.crt and healthcheck-client.key in /etc/kubernetes/pki/etcd. This output does not show that etcd is unhealthy.',
-	},
-	{
-		id: 'etcdctl-v2-api',
-		components: ['etcdctl'],
-		pattern:
-			/No help topic for '(?:snapshot|endpoint|put|alarm|defrag)'|client: etcd cluster is unavailable or misconfigured(?!.{0,200}has no leader)/,
-		because: '{0} uses the v2 API, and did not get a valid response',
-		remedy:
-			'Set ETCDCTL_API=3, or use etcdctl 3.4 or later. For TLS, use an https:// endpoint with --cacert, --cert and --key.',
-	},
-	{
-		id: 'etcdctl-command-moved',
-		components: ['etcdctl'],
-		needsComponent: true,
-		pattern: /unknown flag: --(?:data-dir|skip-hash-check|initial-cluster)\b/,
-		because: '{0} 3.6 and later cannot work on files',
-		remedy: 'Use etcdutl with the same arguments.',
-	},
-	{
-		id: 'etcdctl-restore-target-used',
-		components: ['etcdctl'],
-		pattern: /data-dir "(?<path>[^"]+)" (?:not empty or could not be read|exists)/,
-		target: 'file',
-		because: 'the folder {1} for the restored data already contains files',
-		remedy:
-			'Restore into a new folder, and keep the old one until the cluster works. `quorum recover assess --hosts hosts.json` shows whether a restore is needed.',
-	},
-	{
-		id: 'etcdctl-snapshot-incomplete',
-		components: ['etcdctl'],
-		pattern:
-			/snapshot missing hash but --skip-hash-check=false|expected sha256 \[|snapshot file integrity check failed/,
-		target: 'file',
-		because: 'the snapshot has no valid checksum: it is incomplete, damaged, or a copy of a database file',
-		remedy: 'Check it with `quorum inspect FILE`. Use --skip-hash-check only for an intact copy of member/snap/db.',
-	},
-	{
-		id: 'etcdctl-snapshot-endpoints',
-		components: ['etcdctl'],
-		pattern: /snapshot must be requested to one selected node/,
-		because: 'a snapshot was requested from several endpoints',
-		remedy: 'Give only one endpoint. Also check ETCDCTL_ENDPOINTS.',
-	},
-	{
-		id: 'etcd-credentials',
-		components: ['etcdctl'],
-		pattern: /etcdserver: (user name is empty|authentication failed|permission denied|invalid auth token)/,
-		target: 'etcd',
-		because: 'etcd does not accept the credentials of {0}: {1}',
-		remedy:
-			'Authentication is enabled. Give --user, or a client certificate whose common name is a user with the required role.',
-	},
-	{
-		id: 'etcd-learner-waiting',
-		components: ['kubeadm', 'etcdctl', 'capi'],
-		pattern: /can only promote a learner member which is in sync|etcdserver: too many learner members/,
-		isRetried: true,
-		layer: 'etcd',
-		target: 'etcd-peer',
-		because: 'a new etcd member is still a learner',
-		remedy:
-			'Find the learner with `etcdctl member list`, and read its log. It must run, and port 2380 must be open in both directions. If its node no longer exists, run `quorum member remove NAME`.',
-	},
-	{
-		id: 'etcd-change-refused',
-		components: ['etcdctl', 'kubeadm', 'capi'],
-		pattern: /etcdserver: (?:unhealthy cluster|re-configuration failed due to not enough started members)/,
-		layer: 'etcd',
-		target: 'etcd',
-		because: 'etcd refuses to change its members while one of them is down',
-		remedy:
-			'Run `quorum diagnose` to find that member, and repair it. If its node no longer exists, run `quorum member remove NAME` first.',
-	},
-	{
-		id: 'etcd-peer-url-taken',
-		components: ['etcdctl', 'kubeadm'],
-		pattern: /etcdserver: Peer URLs already exists/,
-		layer: 'etcd',
-		target: 'etcd',
-		because: 'etcd already has a member with this peer URL',
-		remedy: 'Check `etcdctl member list`. If that member has lost its data, run `quorum member replace NAME`.',
-	},
-	{
-		id: 'etcd-requests-fail',
-		components: [
-			'kubectl',
-			'kube-apiserver',
-			'kubeadm',
-			'etcdctl',
-			'kubelet',
-			'kube-controller-manager',
-			'kube-scheduler',
-			'capi',
-		],
-		pattern:
-			/(?:etcdserver: |etcd member \S{1,200} has (?=no leader))(request timed out|no leader|leader changed|too many requests)/,
-		kind: 'symptom',
-		isRetried: true,
-		layer: 'etcd',
-		target: 'etcd',
-		because: 'etcd is too slow or has no leader ({1})',
-		remedy:
-			'Run `quorum diagnose` on a control plane node. It checks the quorum, the disk latency and the network between the members.',
-	},
-	{
-		id: 'etcdctl-no-response',
-		components: ['etcdctl'],
-		needsComponent: true,
-		pattern: /^(?:Error: +)?context deadline exceeded$|is unhealthy: failed to (?:commit proposal|connect)/,
-		kind: 'vague',
-		layer: 'etcd',
-		target: 'etcd',
-		because: '{0} got no response from etcd',
-		remedy:
-			'Check the endpoint and the TLS options --cacert, --cert and --key: etcdctl reports mistakes in them as a timeout. `quorum diagnose` with the same options distinguishes them from a lost quorum.',
-	},
+	...about('requests-failing', [
+		{ ...answer('request is too large') },
+		{ ...answer('too many operations in txn request') },
+		{ ...answer('duplicate key given in txn request') },
+		{ ...answer('mvcc: required revision has been compacted'), severity: 'info' },
+		{ ...answer('mvcc: required revision is a future revision') },
+		{ ...answer('too large lease TTL') },
+		{ ...answer('requested lease not found'), severity: 'info' },
+		{ ...answer('lease already exists'), severity: 'info' },
+	]),
 	{
 		id: 'etcd-connection-given-up',
 		components: ['kube-apiserver'],
@@ -161,15 +115,113 @@ export const etcdClientRules: readonly LogRule[] = [
 		because: '{0} gets no response from etcd',
 		remedy: remedies.diagnoseNode,
 	},
+	...about('etcd-unreachable', [
+		{
+			pattern:
+				/createTransport failed to connect to \{.*:(?:2379|2382)\b.*(?:connection refused|timeout|no route|tls:|x509:)/,
+			name: 'failed to connect to {Addr: "…:2379"}',
+			often,
+			phase: 'transient',
+		},
+		{
+			pattern: /error creating storage factory|Unable to create storage backend/,
+			name: 'error creating storage factory',
+			inError: true,
+			fields: ['error'],
+			...storageUnavailable,
+		},
+		{
+			pattern: /^Failed to test (?:etcd|data store) connection/,
+			name: 'Failed to test etcd connection',
+			phase: 'transient',
+		},
+	]),
+	{ pattern: /Error creating leases: |\[-\]etcd(?:-readiness)? failed/, ...storageUnavailable },
+	...about('space-exhausted', [
+		{
+			pattern: /database space exceeded/,
+			name: 'etcdserver: mvcc: database space exceeded',
+			inError: true,
+			...quotaExceeded,
+		},
+		{ pattern: /\balarm:NOSPACE\b/, name: 'alarm:NOSPACE', ...quotaExceeded },
+	]),
+	...about('data-corrupt', [
+		{ ...answer('corrupt cluster'), ...corruptAlarm },
+		{ pattern: /\balarm:CORRUPT\b/, name: 'alarm:CORRUPT', ...corruptAlarm },
+	]),
+	...about('authentication-failing', [
+		{ ...answer('invalid auth token'), ...credentials },
+		{ ...answer('revision of auth store is old') },
+		{ ...answer('permission denied'), ...credentials },
+		{
+			pattern: /etcdserver: (authentication failed)/,
+			name: 'etcdserver: authentication failed, invalid user ID or password',
+			inError: true,
+			...credentials,
+		},
+		{ ...answer('authentication is not enabled') },
+		{ ...answer('root user does not exist') },
+		{ ...answer('user name not found') },
+	]),
+	{ pattern: /etcdserver: (user name is empty)/, ...credentials },
+	...about('learner-not-ready', [
+		{ ...answer('can only promote a learner member'), variants: [{ pattern: /which is in sync/, ...learnerWaiting }] },
+		{
+			...answer('too many learner members in cluster'),
+			...learnerWaiting,
+			variants: [
+				{
+					id: 'k3s-learner-waiting',
+					pattern: /ETCD join failed: /,
+					components: ['k3s'],
+					layer: 'etcd',
+					because: '{0} cannot join while another server is still a learner',
+					remedy: 'Start servers one after the other. Remove a learner that no longer exists.',
+				},
+			],
+		},
+		{ ...answer('rpc not supported for learner'), severity: 'info' },
+	]),
+	...about('reconfiguration-refused', [
+		{ ...answer('re-configuration failed due to not enough started members'), ...changeRefused },
+		{ ...answer('member ID already exist') },
+		{
+			...answer('Peer URLs already exists'),
+			id: 'etcd-peer-url-taken',
+			components: ['etcdctl', 'kubeadm'],
+			layer: 'etcd',
+			target: 'etcd',
+			because: 'etcd already has a member with this peer URL',
+			remedy: 'Check `etcdctl member list`. If that member has lost its data, run `quorum member replace NAME`.',
+		},
+		{ ...answer('given member URLs are invalid') },
+		{ ...answer('member not found') },
+		{ ...answer('bad leader transferee') },
+		{ ...answer('not leader'), severity: 'info' },
+		{ ...answer('not capable'), severity: 'info' },
+	]),
+	{ ...answer('too many requests'), topic: 'overloaded', ...requestsFail },
+	...about('no-leader', [
+		{ ...answer('no leader'), ...requestsFail },
+		{ ...answer('leader changed'), severity: 'warning', ...requestsFail },
+		{ ...answer('server stopped'), severity: 'warning' },
+		{ ...answer('request timed out'), ...requestsFail },
+		{ ...answer('unhealthy cluster'), ...changeRefused },
+	]),
+	{ pattern: /etcd member \S{1,200} has (no leader)/, ...requestsFail },
+	{ ...answer('cluster ID mismatch'), topic: 'clusters-mixed' },
+	...about('version-refused', [
+		{ ...answer('cluster version not found during downgrade'), ...ofDowngrade },
+		{ ...answer('cluster has a downgrade job in progress'), ...ofDowngrade },
+		{ ...answer('no inflight downgrade job'), ...ofDowngrade, severity: 'info' },
+		{ ...answer('wrong downgrade target version format'), ...ofDowngrade },
+		{ ...answer('invalid downgrade target version'), ...ofDowngrade },
+	]),
 	{
-		id: 'etcd-storage-unavailable',
-		components: ['kube-apiserver'],
-		pattern:
-			/error creating storage factory|Unable to create storage backend|Error creating leases: |\[-\]etcd(?:-readiness)? failed/,
-		kind: 'vague',
-		layer: 'etcd',
-		target: 'etcd',
-		because: '{0} gets no response from etcd',
-		remedy: remedies.diagnoseNode,
+		pattern: /too_many_pings|ENHANCE_YOUR_CALM/,
+		topic: 'clients-impatient',
+		name: 'ENHANCE_YOUR_CALM too_many_pings',
+		inError: true,
 	},
 ];

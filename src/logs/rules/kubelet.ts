@@ -1,5 +1,8 @@
+import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
+
+const untilRestart = { inError: true, fields: ['error'], isOverWhenReady: true } as const;
 
 /** Source: messages of the kubelet 1.13 to 1.37. */
 export const kubeletRules: readonly LogRule[] = rulesOf(
@@ -118,13 +121,22 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			remedy: remedies.correctFile,
 		},
 		{
-			id: 'kubelet-manifest-refused',
-			pattern: /(?:Could not|Can't) process manifest file.{0,200}?(invalid pod: .*)/,
-			layer: 'setup',
-			target: 'file',
-			outlastsStart: true,
-			because: '{0} does not accept a manifest: {1}',
-			remedy: remedies.correctFile,
+			pattern: /(?:Could not|Can't) process manifest file/,
+			topic: 'manifest-invalid',
+			name: 'Could not process manifest file',
+			fields: ['error'],
+			isLeading: true,
+			variants: [
+				{
+					id: 'kubelet-manifest-refused',
+					pattern: /(invalid pod: .*)/,
+					layer: 'setup',
+					target: 'file',
+					outlastsStart: true,
+					because: '{0} does not accept a manifest: {1}',
+					remedy: remedies.correctFile,
+				},
+			],
 		},
 		{
 			id: 'kubelet-node-ip',
@@ -159,8 +171,11 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 				'Check `df -h` and `df -i` for /var/lib/kubelet and the folder of the container runtime, and free space. Do not delete files in the data directory of etcd.',
 		},
 		{
-			id: 'kubelet-pleg',
 			pattern: /PLEG is not healthy: pleg was last seen/,
+			topic: 'runtime-unhealthy',
+			name: 'PLEG is not healthy',
+			...untilRestart,
+			id: 'kubelet-pleg',
 			layer: 'runtime',
 			target: 'runtime',
 			kind: 'symptom',
@@ -168,26 +183,41 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			remedy: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
 		},
 		{
-			id: 'kubelet-etcd-restarts',
-			pattern: /CrashLoopBackOff.{0,120}container=(etcd) /,
-			layer: 'etcd',
-			target: 'etcd',
-			kind: 'symptom',
-			isRetried: true,
-			because: 'the container {1} exits again and again',
-			remedy:
-				'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+			pattern: /container runtime is down/,
+			topic: 'runtime-unhealthy',
+			name: 'container runtime is down',
+			...untilRestart,
 		},
 		{
-			id: 'kubelet-control-plane-restarts',
-			pattern: /CrashLoopBackOff.{0,120}container=(kube-apiserver) /,
-			layer: 'api-server',
-			target: 'api-server',
-			kind: 'symptom',
-			isRetried: true,
-			because: 'the container {1} exits again and again',
-			remedy:
-				'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+			pattern: /CrashLoopBackOff.*container=(?:etcd|kube-(?:apiserver|controller-manager|scheduler)) /,
+			topic: 'container-restarting',
+			name: 'CrashLoopBackOff of a control plane container',
+			inError: true,
+			fields: ['error'],
+			variants: [
+				{
+					id: 'kubelet-etcd-restarts',
+					pattern: /container=(etcd) /,
+					layer: 'etcd',
+					target: 'etcd',
+					kind: 'symptom',
+					isRetried: true,
+					because: 'the container {1} exits again and again',
+					remedy:
+						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+				},
+				{
+					id: 'kubelet-control-plane-restarts',
+					pattern: /container=(kube-apiserver) /,
+					layer: 'api-server',
+					target: 'api-server',
+					kind: 'symptom',
+					isRetried: true,
+					because: 'the container {1} exits again and again',
+					remedy:
+						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+				},
+			],
 		},
 		{
 			id: 'kubelet-anonymous',
@@ -208,6 +238,15 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'api-server',
 			because: '{0} has not registered the node {1} with the API server',
 			remedy: remedies.diagnoseNode,
+		},
+		{ pattern: 'Failed to run kubelet', topic: 'start-refused', ...withError },
+		{ pattern: 'Kubelet version', topic: 'normal', phase: 'start' },
+		{ pattern: 'Started kubelet', topic: 'normal', phase: 'ready' },
+		{
+			pattern: /^(?:Successfully registered node|successfully acquired lease)/,
+			topic: 'normal',
+			name: 'Successfully registered node',
+			phase: 'ready',
 		},
 	],
 );

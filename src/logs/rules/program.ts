@@ -1,20 +1,73 @@
+import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
-import type { LogRule } from './rule.ts';
+import type { Counting, Explanation, LogRule } from './rule.ts';
+
+const flagRefused: Counting = {
+	topic: 'start-refused',
+	name: 'unknown flag',
+	inError: true,
+	fields: ['error'],
+	findingRemedy: remedies.arguments,
+};
+const oomKill: Counting = { topic: 'out-of-memory', name: 'killed by the OOM killer' };
+
+const valueRefused: Explanation = {
+	id: 'invalid-flag-value',
+	because: '{0} does not accept the value {1} of {2}',
+	remedy: remedies.wrongArgument,
+};
+
+const outOfMemory: Explanation = {
+	id: 'out-of-memory',
+	layer: 'host',
+	because: '{0} was killed because memory ran out',
+	remedy: 'Give the host more memory, or raise the memory limit of the unit. Then check which process uses it.',
+};
 
 /** What any program, systemd or the kernel can report. Source: Go's `flag` and `crypto/tls`, pflag, systemd and Linux. */
 export const programRules: readonly LogRule[] = [
 	{
-		id: 'unknown-flag',
-		pattern: /unknown (?:shorthand )?flag: (?:'.' in )?(?<flag>-[\w-]+)/,
-		because: '{0} has no flag {1}',
-		remedy: remedies.wrongArgument,
+		...flagRefused,
+		pattern: /unknown (?:shorthand )?flag/,
+		isLeading: true,
+		variants: [
+			{
+				id: 'etcdctl-command-moved',
+				pattern: /flag: --(?:data-dir|skip-hash-check|initial-cluster)\b/,
+				components: ['etcdctl'],
+				needsComponent: true,
+				because: '{0} 3.6 and later cannot work on files',
+				remedy: 'Use etcdutl with the same arguments.',
+			},
+			{
+				id: 'unknown-flag',
+				pattern: /flag: (?:'.' in )?(?<flag>-[\w-]+)/,
+				because: '{0} has no flag {1}',
+				remedy: remedies.wrongArgument,
+			},
+		],
 	},
 	{
-		id: 'undefined-flag',
-		pattern: /flag provided but not defined: (?<flag>-.*)/,
-		because: '{0} has no flag {1}',
-		remedy: remedies.wrongArgument,
+		...flagRefused,
+		pattern: /flag provided but not defined/,
+		variants: [
+			{
+				id: 'etcd-unknown-flag',
+				pattern: /defined: -+(?<flag>[\w-]+)/,
+				components: ['etcd'],
+				needsComponent: true,
+				because: '{0} does not start: etcd has no flag "{1}"',
+				remedy: 'Correct or remove the flag in the configuration of {0}.',
+			},
+			{
+				id: 'undefined-flag',
+				pattern: /defined: (?<flag>-.*)/,
+				because: '{0} has no flag {1}',
+				remedy: remedies.wrongArgument,
+			},
+		],
 	},
+	{ ...flagRefused, pattern: /^flag needs an argument|required flags?\b|^error verifying flags/ },
 	{
 		id: 'unknown-feature-gate',
 		pattern: /unrecognized feature[ -]gate(?: key)?: (\w+)/,
@@ -28,11 +81,12 @@ export const programRules: readonly LogRule[] = [
 		remedy: remedies.wrongArgument,
 	},
 	{
-		id: 'invalid-flag-value',
-		pattern: /invalid (?:argument|(?:boolean )?value) (".{0,300}") for (?:"(?:-\w, )?|flag )?(?<flag>--?[\w-]+)/,
-		because: '{0} does not accept the value {1} of {2}',
-		remedy: remedies.wrongArgument,
+		...flagRefused,
+		pattern: /invalid argument (".{0,300}") for (?:"(?:-\w, )?|flag )?(?<flag>--?[\w-]+)/,
+		isLeading: true,
+		...valueRefused,
 	},
+	{ pattern: /invalid (?:boolean )?value (".{0,300}") for (?:"(?:-\w, )?|flag )?(?<flag>--?[\w-]+)/, ...valueRefused },
 	{
 		id: 'stray-argument',
 		pattern: /does not take any arguments, got (\[.{0,200}\])|('[^']{1,200}') is not a valid flag/,
@@ -57,19 +111,20 @@ export const programRules: readonly LogRule[] = [
 		remedy:
 			'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
 	},
+	{ ...oomKill, pattern: /killed by the OOM killer/i, ...outOfMemory },
+	{ ...oomKill, pattern: /out of memory: Killed/i, isLeading: true, ...outOfMemory },
+	{ ...oomKill, pattern: /^oom-kill:.*task=/i },
+	{ pattern: /runtime: out of memory|Reason: +OOMKilled/, ...outOfMemory },
 	{
-		id: 'out-of-memory',
-		pattern: /killed by the OOM killer|[Oo]ut of memory: Killed|runtime: out of memory|Reason: +OOMKilled/,
-		layer: 'host',
-		because: '{0} was killed because memory ran out',
-		remedy: 'Give the host more memory, or raise the memory limit of the unit. Then check which process uses it.',
-	},
-	{
+		pattern: /status=203\/EXEC|Failed (?:at step EXEC|to locate executable)/,
+		topic: 'start-refused',
+		name: 'status=203/EXEC',
+		findingRemedy: remedies.executable,
 		id: 'not-executable',
-		pattern: /status=203\/EXEC|at step EXEC|locate executable/,
 		because: 'systemd cannot execute the program of {0}',
 		remedy: remedies.executable,
 	},
+	{ pattern: 'command failed', topic: 'start-refused', ...withError },
 	{
 		id: 'unit-fails',
 		pattern: /Active: (?:failed|activating \(auto-restart\))/,

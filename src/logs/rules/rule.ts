@@ -1,19 +1,55 @@
+import type { Severity } from '../../model/finding.ts';
 import type { Layer } from '../../model/layer.ts';
+import type { KnownLine } from '../log-tally.ts';
+import type { LogTopic } from './topics.ts';
 
 /** What an operation was aimed at. */
 export type Target = 'etcd' | 'etcd-peer' | 'api-server' | 'kubelet' | 'runtime' | 'registry' | 'webhook' | 'file';
 
-/** What a message means. Each rule has an example in `test/fixtures/log-rules`. */
-export interface LogRule {
+/** A known message and what it means: the check that counts it, why its program fails, or both. */
+export interface LogRule extends Partial<Counting>, Partial<Explanation> {
+	/**
+	 * A text is counted if it is the whole message, and also explains a message that quotes it. Groups named `flag` and
+	 * `path` are also reported as such.
+	 */
+	readonly pattern: string | RegExp;
+	/** Special cases of the message, which are tried first. They have its `pattern` and `components`, unless they name others. */
+	readonly variants?: readonly Partial<LogRule>[];
+}
+
+/** How a check reports the message. It is counted in any log, because K3s and RKE2 log the messages of all components. */
+export interface Counting {
+	readonly topic: LogTopic;
+	/** Identifies the message in reports and stored runs. Required unless `pattern` is a text. Wordings of one message share it. */
+	readonly name?: string;
+	/** Overrides the severity of the check. */
+	readonly severity?: Severity;
+	/** One of `remedies`, which overrides that of the check. */
+	readonly findingRemedy?: string;
+	/** Minimum number of occurrences to report. */
+	readonly often?: number;
+	/** Fields that identify the subject. */
+	readonly fields?: readonly string[];
+	/** It is also counted in the field `error`, where clients log the server's response. */
+	readonly inError?: true;
+	/** It is counted only at the beginning of a message or error, not where another one quotes it. */
+	readonly isLeading?: true;
+	/** The text is too general: the topic depends on the error in the line, if it is known. */
+	readonly isVague?: true;
+	/** Later lines of a successful start make it obsolete. */
+	readonly isOverWhenReady?: true;
+	readonly phase?: KnownLine['phase'];
+}
+
+/** Why a program fails. Several messages can share one. Each has an example in `test/fixtures/log-rules`. */
+export interface Explanation {
 	readonly id: string;
 	/** The programs that write or quote the message; missing for all. The first one is assumed if the text names none. */
-	readonly components?: readonly string[];
+	readonly components?: readonly string[] | undefined;
 	/** Other programs use the same words, so the rule applies only if the program is known. */
 	readonly needsComponent?: true;
 	/** The words are common, so the rule applies only to the error that ended the program. */
 	readonly needsEnd?: true;
-	/** Groups named `flag` and `path` are also reported as such. */
-	readonly pattern: RegExp;
 	/** Another line that the text must contain. Its groups follow those of `pattern`. */
 	readonly withLine?: RegExp;
 	/** A later line that shows that the fault is over. */

@@ -1,7 +1,17 @@
 import { remedies } from './remedies.ts';
-import { rulesOf, type LogRule } from './rule.ts';
+import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 
 const clients = ['kubelet', 'kubeadm', 'crictl'];
+
+/** containerd keeps its state in bbolt, as etcd does, and crashes with the same words. */
+export const runtimeDatabasePanic: Explanation = {
+	id: 'runtime-database-panic',
+	components: ['containerd'],
+	needsComponent: true,
+	layer: 'runtime',
+	because: 'the stored state of containerd is damaged',
+	remedy: remedies.runtimeState,
+};
 
 /** Source: messages of containerd 1.4 to 2.1, runc, and the clients of the CRI. */
 export const runtimeRules: readonly LogRule[] = rulesOf(
@@ -40,16 +50,6 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			id: 'runtime-state-damaged',
 			pattern:
 				/failed to recover state: |failed to create prepare snapshot dir.{0,300}no such file|io\.containerd\.metadata\.v1\.bolt.{0,200}invalid database/,
-			layer: 'runtime',
-			because: 'the stored state of containerd is damaged',
-			remedy: remedies.runtimeState,
-		},
-		{
-			id: 'runtime-database-panic',
-			components: ['containerd'],
-			needsComponent: true,
-			pattern:
-				/invalid (?:freelist page|page type)|freepages: failed to get all reachable pages|\bpage \d+ already freed|assertion failed: Page expected/,
 			layer: 'runtime',
 			because: 'the stored state of containerd is damaged',
 			remedy: remedies.runtimeState,

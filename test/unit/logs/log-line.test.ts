@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { parseLogLine } from '../../../src/logs/log-line.ts';
-import { recognizeLogLine } from '../../../src/logs/log-lines.ts';
+import { recognizeLogLine } from '../../../src/logs/rules/lookup.ts';
 
 const json =
 	'{"level":"warn","ts":"2026-08-20T12:00:00.500000Z","caller":"wal/wal.go:846","msg":"slow fdatasync","took":"1.2s"}';

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { logChecks } from '../../../src/logs/checks/index.ts';
-import { idOfLogLine, logLines, recognizeLogLine } from '../../../src/logs/log-lines.ts';
+import { matchRule } from '../../../src/logs/reason.ts';
+import { allRules, isCounting, nameOfRule, recognizeLogLine } from '../../../src/logs/rules/lookup.ts';
+
+const logLines = allRules.filter(isCounting);
 
 /** Original log messages of etcd 3.4 to 3.7 that match a pattern in the table. */
 const logged: readonly (readonly [topic: string, msg: string])[] = [
@@ -44,12 +47,51 @@ describe('the table of log lines', () => {
 		assert.deepEqual([...topics].sort(), ids.sort());
 	});
 
-	it('has no duplicates', () => {
-		const ids = logLines.map(idOfLogLine);
-		assert.deepEqual(
-			ids.filter((id, at) => ids.indexOf(id) !== at),
-			[],
-		);
+	it('counts the wordings of one message alike, under a name', () => {
+		for (const [name, rules] of Map.groupBy(logLines, nameOfRule)) {
+			const ways = rules.map(({ topic, severity, often, fields, inError, findingRemedy, pattern }) =>
+				JSON.stringify([topic, severity, often, fields, inError, findingRemedy, typeof pattern]),
+			);
+			assert.equal(new Set(ways).size, 1, name);
+			assert.doesNotMatch(name, /^\/.*\/i?$/);
+		}
+	});
+
+	it('has each pattern once', () => {
+		const patterns = logLines.map(({ pattern }) => String(pattern));
+		assert.equal(new Set(patterns).size, patterns.length);
+	});
+
+	it('counts and explains a message with the same rule', () => {
+		for (const [program, msg, topic, id] of [
+			['etcd', 'failed to repair WAL', 'wal-damaged', 'etcd-data-damaged'],
+			['etcd', 'member 8e9e05c5 has already been bootstrapped', 'start-refused', 'etcd-data-lost'],
+			['kubectl', 'etcdserver: request timed out', 'no-leader', 'etcd-requests-fail'],
+			['kubelet', 'PLEG is not healthy: pleg was last seen active 3m ago', 'runtime-unhealthy', 'kubelet-pleg'],
+			['k3s', 'Node password rejected', 'api-server-unreachable', 'k3s-node-password'],
+		] as const) {
+			const rule = recognizeLogLine(msg);
+			assert.deepEqual([rule?.topic, rule?.id], [topic, id]);
+			assert.equal(matchRule(msg, { program })?.rule, rule);
+		}
+	});
+
+	it('explains a message that another one quotes, but does not count it', () => {
+		for (const [msg, id] of [
+			['stopping: failed to repair WAL', 'etcd-data-damaged'],
+			['hook failed: unknown flag: --nope', 'unknown-flag'],
+		] as const) {
+			assert.deepEqual([recognizeLogLine(msg), matchRule(msg, {})?.reason.id], [undefined, id]);
+		}
+	});
+
+	it('applies a variant only to its message, and for its program', () => {
+		const idOf = (msg: string, program: string) => matchRule(msg, { program })?.reason.id;
+		assert.equal(idOf('failed to open database: checksum error', 'etcd'), 'etcd-data-damaged');
+		assert.equal(idOf('failed to open database: timeout', 'etcd'), undefined);
+		assert.equal(idOf('download: checksum error', 'etcd'), undefined);
+		assert.equal(idOf('page 7 already freed', 'etcd'), 'etcd-data-damaged');
+		assert.equal(idOf('page 7 already freed', 'containerd'), 'runtime-database-panic');
 	});
 
 	for (const [topic, msg] of logged) {

@@ -6,7 +6,7 @@ import { digestLines } from '../../../src/logs/log-of.ts';
 import { reasonsOf } from '../../../src/logs/log-reasons.ts';
 import { pullRules } from '../../../src/logs/pull-reasons.ts';
 import { matchMessage } from '../../../src/logs/reason.ts';
-import { logRules } from '../../../src/logs/rules/index.ts';
+import { allRules, isExplaining } from '../../../src/logs/rules/lookup.ts';
 
 const folder = join(import.meta.dirname, '../../fixtures/log-rules');
 const examples = readdirSync(folder)
@@ -22,8 +22,17 @@ const examples = readdirSync(folder)
 	});
 
 describe('The rules for logs', () => {
-	it('have unique IDs, and an example each', () => {
-		assert.deepEqual(logRules.map(({ id }) => id).sort(), [...new Set(examples.map(({ id }) => id))].sort());
+	it('have an example for each ID', () => {
+		const idsOf = (all: readonly { readonly id: string }[]) => [...new Set(all.map(({ id }) => id))].sort();
+		assert.deepEqual(idsOf(allRules.filter(isExplaining)), idsOf(examples));
+	});
+
+	it('have one whole explanation for each ID', () => {
+		for (const [id, rules] of Map.groupBy(allRules, rule => rule.id)) {
+			const meanings = new Set(rules.flatMap(({ because, remedy }) => [because, remedy]));
+			assert.equal(meanings.size, id === undefined ? 1 : 2, id);
+			assert.equal(meanings.has(undefined), id === undefined, id);
+		}
 	});
 
 	for (const { id, program, lines } of examples) {

@@ -1,0 +1,137 @@
+import { about, often } from './counting.ts';
+import { remedies } from './remedies.ts';
+import { rulesOf, type LogRule } from './rule.ts';
+
+/** TLS and authentication. */
+export const etcdSecurityRules: readonly LogRule[] = rulesOf(
+	['etcd'],
+	[
+		{
+			pattern: 'rejected connection',
+			topic: 'tls-refused',
+			often,
+			fields: ['remote-addr', 'error'],
+			isVague: true,
+			variants: [
+				...about('tls-refused', [
+					{
+						pattern: 'rejected connection on client endpoint',
+						often,
+						fields: ['remote-addr', 'error'],
+						isVague: true,
+						variants: [
+							{
+								id: 'etcd-client-expired',
+								pattern: /certificate has expired/,
+								layer: 'setup',
+								because: '{0} rejects clients with an expired certificate',
+								remedy:
+									'Renew the client certificates, such as apiserver-etcd-client.crt of kubeadm: `kubeadm certs renew all`.',
+							},
+						],
+					},
+					{
+						pattern: 'rejected connection on peer endpoint',
+						often,
+						fields: ['remote-addr', 'error'],
+						isVague: true,
+						variants: [
+							{
+								id: 'etcd-peer-certificate-rejected',
+								pattern: /remote error: tls: (?:bad|expired|unknown) certificate/,
+								layer: 'setup',
+								target: 'etcd-peer',
+								because: 'the other members reject the peer certificate of {0}',
+								remedy:
+									'Compare its CA and dates with those of the other members: `openssl x509 -noout -issuer -dates -in FILE`. Then issue a new one. etcd loads it without a restart.',
+							},
+						],
+					},
+					{ pattern: /^rejected connection from /, name: 'rejected connection from … (3.4)', often, isVague: true },
+				]),
+				{
+					id: 'etcd-peer-address-not-in-certificate',
+					pattern: /tls: "([^"]+)" does not match any of DNSNames/,
+					layer: 'setup',
+					target: 'etcd-peer',
+					because: 'a peer connects from {1}, which is not in its peer certificate',
+					remedy: remedies.certificateNames,
+				},
+				{
+					id: 'etcd-certificate-usage',
+					pattern: /incompatible key usage/,
+					layer: 'setup',
+					because: '{0} rejects a certificate that is not valid for client authentication',
+					remedy:
+						'Issue the certificate with the extended key usage clientAuth. The server and peer certificates of etcd need both serverAuth and clientAuth.',
+				},
+				{
+					id: 'etcd-client-other-ca',
+					pattern: /certificate signed by unknown authority/,
+					layer: 'setup',
+					isRetried: true,
+					because: '{0} rejects a certificate that is from another CA',
+					remedy:
+						'Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
+				},
+				{
+					id: 'etcd-own-certificate-rejected',
+					pattern: /remote error: tls: (?:bad|unknown) certificate/,
+					layer: 'setup',
+					isRetried: true,
+					because: 'a client or peer does not accept the certificate of {0}',
+					remedy:
+						'Read the log of the client at the address in the line: it names the reason. Check the dates, the CA and the SANs of the certificate with `openssl x509 -noout -text -in FILE`.',
+				},
+				{
+					id: 'etcd-client-without-tls',
+					pattern: /first record does not look like a TLS handshake/,
+					layer: 'etcd',
+					kind: 'symptom',
+					isRetried: true,
+					because: 'a client or peer connects to {0} without TLS',
+					remedy:
+						'Give the program at the address in the line an https:// URL. For a peer, check the peer URLs in `etcdctl member list`.',
+				},
+				{
+					id: 'etcd-client-without-certificate',
+					pattern: /client didn't provide a certificate/,
+					layer: 'etcd',
+					kind: 'symptom',
+					isRetried: true,
+					because: 'a client or peer connects to {0} without a certificate',
+					remedy: 'Give the program at the address in the line a client certificate from the CA of etcd.',
+				},
+			],
+		},
+		{
+			id: 'etcd-tls-files-missing',
+			pattern: /KeyFile and CertFile (?:are not presented|must both be present)/,
+			components: ['etcd', 'etcdctl'],
+			because: '{0} is to use TLS, but was not given both a certificate and its key',
+			remedy:
+				'For https:// URLs, etcd needs --cert-file and --key-file, or --peer-cert-file and --peer-key-file. etcdctl needs --cert and --key.',
+		},
+		...about('exposed', [
+			{ pattern: 'serving client traffic insecurely; this is strongly discouraged!', fields: ['address'] },
+			{
+				pattern: /^serving (?:insecure client requests|client traffic insecurely).*discouraged/,
+				name: 'serving … insecurely (3.4)',
+			},
+			{
+				pattern: /^(?:scheme is (?:http|HTTP)|The scheme of \S+ url \S+ is HTTP)[^;]*while .*ignor/i,
+				name: 'scheme is http or unix while …; ignoring …',
+				fields: ['client-url', 'peer-url'],
+			},
+			{ pattern: 'automatically generate certificates', severity: 'info' },
+			{ pattern: 'rejecting HTTP request to prevent DNS rebinding attacks', fields: ['host'] },
+			{
+				pattern: /^(?:check file permission: )?directory ".*" exist, but the permission is /,
+				name: 'directory … exist, but the permission is …',
+				inError: true,
+				findingRemedy: remedies.dataDirectoryMode,
+			},
+		]),
+		{ pattern: 'invalid authentication was requested', topic: 'authentication-failing', fields: ['user-name'] },
+	],
+);

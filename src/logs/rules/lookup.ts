@@ -1,0 +1,95 @@
+import type { KnownLine } from '../log-tally.ts';
+import { logRules } from './index.ts';
+import type { Counting, Explanation, LogRule } from './rule.ts';
+import { transientTopics } from './topics.ts';
+
+export type CountingRule = LogRule & Counting;
+export type ExplainingRule = LogRule & Explanation;
+
+interface Entry {
+	readonly rule: LogRule;
+	readonly pattern: RegExp;
+	/** The patterns of the rules of which it is a variant. */
+	readonly within: readonly RegExp[];
+}
+
+function entriesOf(rule: LogRule, within: readonly RegExp[] = []): Entry[] {
+	const { pattern: own, components, variants = [] } = rule;
+	const pattern = typeof own === 'string' ? new RegExp(own.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&'), 'i') : own;
+	return [
+		...variants.flatMap(variant => entriesOf({ pattern: own, components, ...variant }, [...within, pattern])),
+		{ rule, pattern, within },
+	];
+}
+
+const entries = logRules.flatMap(rule => entriesOf(rule));
+
+/** With the variants. */
+export const allRules: readonly LogRule[] = entries.map(({ rule }) => rule);
+
+const byName = Map.groupBy(allRules.filter(isCounting), nameOfRule);
+
+/** Counting reads this many characters. */
+const longestMessage = 2000;
+
+/** The wanted rules whose pattern is in the text, in the order of the table. */
+export function* lookUp<Rule extends LogRule>(
+	text: string,
+	isWanted: (rule: LogRule) => rule is Rule,
+): Generator<{ readonly rule: Rule; readonly found: RegExpExecArray }> {
+	for (const { rule, pattern, within } of entries) {
+		if (isWanted(rule)) {
+			const found = within.every(each => each.test(text)) ? pattern.exec(text) : null;
+			if (found) {
+				yield { rule, found };
+			}
+		}
+	}
+}
+
+export function isCounting(rule: LogRule): rule is CountingRule {
+	return rule.topic !== undefined;
+}
+
+export function isExplaining(rule: LogRule): rule is ExplainingRule {
+	return rule.because !== undefined;
+}
+
+/** The rule that counts a line, by its message or by the error in it. */
+export function recognizeLogLine(msg: string, loggedError?: string): CountingRule | undefined {
+	const text = msg.slice(0, longestMessage);
+	const exact = ruleNamed(text);
+	const own = exact?.pattern === text ? exact : countedIn(text, false);
+	// In etcd 3.4, the error is a part of the message.
+	const error = loggedError?.slice(0, longestMessage) ?? (own?.isVague ? text : undefined);
+	return error === undefined || (own && !own.isVague) ? own : (countedIn(error, true) ?? own);
+}
+
+function countedIn(text: string, isError: boolean): CountingRule | undefined {
+	const isWanted = (each: LogRule): each is CountingRule =>
+		isCounting(each) && typeof each.pattern !== 'string' && (!isError || each.inError === true);
+	for (const { rule, found } of lookUp(text, isWanted)) {
+		if (!rule.isLeading || found.index === 0) {
+			return rule;
+		}
+	}
+	return undefined;
+}
+
+export function nameOfRule({ pattern, name }: CountingRule): string {
+	return name ?? String(pattern);
+}
+
+export function ruleNamed(name: string): CountingRule | undefined {
+	return byName.get(name)?.[0];
+}
+
+/** Whether the text contains the error with this name; undefined if no error has it. */
+export function hasError(text: string, name: string): boolean | undefined {
+	const rules = byName.get(name);
+	return rules?.[0]?.inError && rules.some(({ pattern }) => typeof pattern !== 'string' && pattern.test(text));
+}
+
+export function phaseOf({ phase, topic }: CountingRule): KnownLine['phase'] {
+	return phase ?? (transientTopics.has(topic) ? 'transient' : undefined);
+}
