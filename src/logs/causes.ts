@@ -7,10 +7,11 @@ import type { Finding } from '../model/finding.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { logChecks } from './checks/index.ts';
 import { failureMessage, groupInWords } from './log-check.ts';
-import { ruleNamed } from './rules/lookup.ts';
+import { nameOfLog } from './log-name.ts';
 import { currentGroups, groupsWith, reasonsOf, textsOf } from './log-reasons.ts';
 import { rankReasons, type ReasonInLog } from './rank-reasons.ts';
 import { nameOf, ownLayerOf } from './reason.ts';
+import { ruleNamed } from './rules/lookup.ts';
 
 /** Topics that appear when members cannot reach each other, or one is down. */
 const symptoms = [
@@ -86,7 +87,7 @@ const memberExits = manualCause({
 		);
 		for (const { cause, effects } of rankReasons(others)) {
 			const { because, line, steps, layer } = cause.reason;
-			const source = logs.length > 1 ? `${cause.log.document}: ` : '';
+			const source = logs.length > 1 ? `${nameOfLog(cause.log.document)}: ` : '';
 			yield {
 				because,
 				evidence: [`${source}${plain(line, maxEvidence)}`],
@@ -117,7 +118,7 @@ const peersUnreachable = manualCause({
 						peers.length === 1
 							? t('{0} is not reachable: {1}', namesOf(peers), reason)
 							: t('{0} are not reachable: {1}', namesOf(peers), reason),
-					evidence: [t('{0} logs this about its peers.', log.document.replace(/^.*[/\\]/, ''))],
+					evidence: [t('{0} logs this about its peers.', nameOfLog(log.document).replace(/^.*[/\\]/, ''))],
 					action: [
 						manual(
 							t('Check whether etcd runs on these hosts, then the network path and the firewall to their peer ports.'),

@@ -4,6 +4,7 @@ import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import type { Outcome, Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { plain } from '../base/plain.ts';
+import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
 import type { LogReason } from './reason.ts';
 import { recoveredAt } from './recovery.ts';
@@ -76,7 +77,7 @@ export function isReportedElsewhere(log: LogDigest, group: LogGroup): boolean {
 }
 
 export function failureMessage({ document }: LogDigest, { line }: LogReason): string {
-	return t('{0}: “{1}”', document, plain(line, 600));
+	return t('{0}: “{1}”', nameOfLog(document), plain(line, 600));
 }
 
 /** A line that ends a process is an error, unless a later process started successfully. */
@@ -89,11 +90,14 @@ function severityOf({ severity, topic }: CountingRule, group: LogGroup, usual: S
 export function* readable(logs: readonly LogDigest[]): Generator<Outcome, LogDigest[]> {
 	for (const log of logs) {
 		if (log.lines === 0) {
-			yield { unknown: t('{0} is empty.', log.document), missing: ['logs'] };
+			yield { unknown: t('{0} is empty.', nameOfLog(log.document)), missing: ['logs'] };
 		} else if (log.foreign >= log.lines) {
-			yield { unknown: t('{0} contains no log lines of etcd or Kubernetes.', log.document), missing: ['logs'] };
+			yield {
+				unknown: t('{0} contains no log lines of etcd or Kubernetes.', nameOfLog(log.document)),
+				missing: ['logs'],
+			};
 		} else if (log.unread !== undefined) {
-			yield { unknown: t('{0} was only partly read: {1}', log.document, log.unread), missing: ['logs'] };
+			yield { unknown: t('{0} was only partly read: {1}', nameOfLog(log.document), log.unread), missing: ['logs'] };
 		}
 	}
 	return logs.filter(({ lines, foreign }) => foreign < lines);
@@ -108,7 +112,12 @@ export function groupInWords({ document }: LogDigest, group: LogGroup): string {
 	const about = [...Map.groupBy(details, ({ field }) => field)].map(
 		([field, each]) => `${field}: ${each.map(({ value, count: number }) => `${value} (${number})`).join(', ')}`,
 	);
-	return t('{0}: “{1}” {2}.', document, count === 1 ? text : line, [times, ...period, ...longest, ...about].join('; '));
+	return t(
+		'{0}: “{1}” {2}.',
+		nameOfLog(document),
+		count === 1 ? text : line,
+		[times, ...period, ...longest, ...about].join('; '),
+	);
 }
 
 function periodOf(first: number, last: number): string {

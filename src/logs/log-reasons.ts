@@ -1,6 +1,8 @@
 import type { LogDigest, LogGroup, LogMessage } from '../model/log-facts.ts';
 import { findReasons, recentMs, type FoundReason } from './find-reasons.ts';
+import { kubectlRowIn } from './kubectl-rows.ts';
 import { recoveredAt } from './recovery.ts';
+import { rowReasons } from './row-reasons.ts';
 import { hasError } from './rules/lookup.ts';
 
 /** Up to this many lines are a paste, not a whole log. */
@@ -27,11 +29,14 @@ function search(log: LogDigest): FoundReason[] {
 	const isPaste = lines <= excerptLines;
 	const hasStarted = tail.some(({ phase }) => phase === 'ready');
 	const reasons = findReasons(tail, { program, isMixed: isPaste, isExcerpt: isPaste && !hasStarted });
-	return reasons.filter(({ messages, isFatal }) => {
+	const current = reasons.filter(({ messages, isFatal }) => {
 		const groups = groupsWith(log, messages);
 		const hasRecovered = groups.length > 0 && groups.every(group => recoveredAt(log, group) !== undefined);
 		return isFatal || !(hasRecovered || ending === 'success');
 	});
+	// A table shows what fails, but not why. Any other line says more.
+	const hasOther = current.some(({ messages }) => messages.some(({ text }) => !kubectlRowIn(text)));
+	return hasOther ? current : rowReasons(tail);
 }
 
 /** For a digest that an earlier release stored. */

@@ -6,6 +6,7 @@ import { t } from '../base/localize.ts';
 import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { standardInput } from './log-name.ts';
 
 /** Longer lines are truncated: they come from damaged files or contain whole requests. */
 const longestLine = 1024 * 1024;
@@ -13,8 +14,6 @@ const pieceBytes = 32 * 1024;
 const bytesOfMagic = 16;
 const gzipMagic = [0x1f, 0x8b];
 const zstdMagic = [0x28, 0xb5, 0x2f, 0xfd];
-
-export const standardInput = '-';
 
 /** Whether a path can be a log by its content: text, optionally compressed. */
 export function hasLogContent(path: string): boolean {

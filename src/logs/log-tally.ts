@@ -33,7 +33,8 @@ export const persistentCount = 10;
 const noOrigin = { name: '', order: 0 };
 
 /** A text with at most this many lines is kept whole; of a longer one, the last lines. */
-const [shortText, lastLines] = [1000, 200];
+export const shortText = 1000;
+const lastLines = 200;
 const mostRemembered = 1000;
 /** An info line of klog with a constant message, or a long constant beginning. */
 const klogInfo = /^[^"]{0,200}?\bI\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] ("[^"\\]{1,200}"|"[^"\\]{40,200}\\)/;

@@ -2,6 +2,7 @@ import { t } from '../base/localize.ts';
 import { plain } from '../base/plain.ts';
 import { findingsOf, type CheckVerdict, type Report } from '../engine/report.ts';
 import type { LogDigest } from '../model/log-facts.ts';
+import { nameOfLog } from './log-name.ts';
 
 /** All other checks of logs are about etcd. */
 const ofAnyProgram =
@@ -43,22 +44,23 @@ function isOfEtcd({ program, tail = [] }: LogDigest): boolean {
 
 function notesOn(log: LogDigest): string[] {
 	const errors = (log.lastErrors ?? []).map(({ lineNumber, text }) =>
-		t('{0}, error on line {1}: {2}', log.document, lineNumber, plain(text, longestError)),
+		t('{0}, error on line {1}: {2}', nameOfLog(log.document), lineNumber, plain(text, longestError)),
 	);
 	return [endingOf(log), ...errors];
 }
 
 function endingOf({ document, program, ending, foreign, lines }: LogDigest): string {
+	const name = nameOfLog(document);
 	if (foreign >= lines) {
-		return t('{0} is not an etcd file and contains no log lines of etcd or Kubernetes.', document);
+		return t('{0} is not an etcd file and contains no log lines of etcd or Kubernetes.', name);
 	}
 	if (ending === 'error') {
-		return t('{0}: {1} ended with an error.', document, program ?? t('the component'));
+		return t('{0}: {1} ended with an error.', name, program ?? t('the component'));
 	}
 	if (ending === 'signal') {
-		return t('{0}: {1} was stopped by a signal.', document, program ?? t('the component'));
+		return t('{0}: {1} was stopped by a signal.', name, program ?? t('the component'));
 	}
 	return program === undefined
-		? t('{0}: it is not known which program wrote this.', document)
-		: t('{0} does not show whether {1} runs or how it ended.', document, program);
+		? t('{0}: it is not known which program wrote this.', name)
+		: t('{0} does not show whether {1} runs or how it ended.', name, program);
 }

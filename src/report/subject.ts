@@ -1,5 +1,6 @@
 import type { Subject } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import { nameOfLog } from '../logs/log-name.ts';
 
 /** Identifies a subject across runs, so that they can be compared. */
 export function subjectKey(subject: Subject): string {
@@ -30,7 +31,7 @@ export function subjectName(subject: Subject): string {
 		case 'member':
 			return subject.name || subject.endpoint;
 		case 'file':
-			return subject.document;
+			return nameOfLog(subject.document);
 		case 'object':
 			return subject.name;
 	}

@@ -2,6 +2,7 @@ import { check } from '../../engine/check.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { t } from '../../base/localize.ts';
 import { readable } from '../log-check.ts';
+import { nameOfLog } from '../log-name.ts';
 
 /**
  * Since 3.5.9, each member logs a hash of its data with every compaction. Different hashes at the same revision show
@@ -31,7 +32,7 @@ export default check({
 					yield {
 						message: t(
 							'{0} and {1} have different hashes at revision {2}.',
-							...[other.log.document, log.document, revision],
+							...[nameOfLog(other.log.document), nameOfLog(log.document), revision],
 						),
 						subject: { kind: 'file', document: log.document },
 					};

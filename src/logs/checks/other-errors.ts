@@ -1,6 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { t } from '../../base/localize.ts';
 import { groupInWords, readable } from '../log-check.ts';
+import { nameOfLog } from '../log-name.ts';
 
 const mostGroups = 10;
 
@@ -29,7 +30,7 @@ export default check({
 			}
 			if (log.otherErrors.length > mostGroups) {
 				yield {
-					message: t('{0}: {1} more types of errors.', log.document, log.otherErrors.length - mostGroups),
+					message: t('{0}: {1} more types of errors.', nameOfLog(log.document), log.otherErrors.length - mostGroups),
 					subject,
 				};
 			}

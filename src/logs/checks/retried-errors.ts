@@ -4,11 +4,11 @@ import { persistentCount } from '../log-tally.ts';
 
 const mostGroups = 5;
 
-/** Components of Kubernetes try again after most errors, so they keep running while nothing works. */
+/** Components of Kubernetes log temporary and lasting errors alike, and can keep running while nothing works. */
 export default check({
 	id: 'log/retried-errors',
-	title: 'Component retries after errors',
-	remedy: 'The component tries again. If the error continues, check the object, file or address that it names.',
+	title: 'Component logs errors',
+	remedy: 'Check whether the error continues. If it does, check the object, file or address that it names.',
 	severity: 'warning',
 	needs: ['logs'],
 	*run({ logs }) {

@@ -177,14 +177,5 @@ export const kubectlRules: readonly LogRule[] = rulesOf(
 			because: 'a container exits again and again, and this output does not show why',
 			remedy: 'Inspect the output of `kubectl logs POD --previous`.',
 		},
-		{
-			id: 'node-not-ready',
-			pattern: /(?:^| )([a-z\d][\w.-]*) {2,}NotReady\b/,
-			layer: 'kubelet',
-			kind: 'vague',
-			because: 'the node {1} is not ready, and this output does not show why',
-			remedy:
-				'Read the conditions in `kubectl describe nodes`. In a new cluster, install a pod network add-on (CNI) first.',
-		},
 	],
 );

@@ -17,6 +17,7 @@ import { toFindingsText } from '../../report/text.ts';
 import { t } from '../../base/localize.ts';
 import { cardText, jsonLine } from './inspect-text.ts';
 import { diskOf } from './disk-of.ts';
+import { nameOfLog } from '../../logs/log-name.ts';
 import { digestLines, readLog } from '../../logs/log-of.ts';
 import { withLogVerdict } from '../../logs/log-verdict.ts';
 import { storedHash } from './stored-database.ts';
@@ -96,11 +97,11 @@ const logColumns = () => ({
 });
 
 /** For a log, the cause comes first. For etcd's own files, their content. */
-export function judgedText({ rows, disks, report }: JudgedFiles, details = false): string {
+export function judgedText({ rows, disks, logs, report }: JudgedFiles, details = false): string {
 	const ofDisks = disks.map((disk, index) =>
 		cardText(summary.columns(), rows.length > 1 ? { path: disk.document, ...rows[index] } : (rows[index] ?? {})),
 	);
-	const ofLogs = rows.slice(disks.length).map(row => cardText(logColumns(), row));
+	const ofLogs = logs.map(log => cardText(logColumns(), { ...logRow(log), log: nameOfLog(log.document) }));
 	const comparison = disks.length > 1 ? [comparisonText(compareDisks(disks))] : [];
 	return [...ofDisks, ...comparison, toFindingsText(report, { details }), ...ofLogs].join('\n');
 }

@@ -5,6 +5,8 @@ import { explainText, mayBeExplained } from '../../../src/app/explain-text.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../../src/engine/report.ts';
 import { digestLines } from '../../../src/logs/log-of.ts';
+import { subjectName } from '../../../src/report/subject.ts';
+import { toFindingsText } from '../../../src/report/text.ts';
 import { now } from '../../support/facts.ts';
 import { runInProcess, type Printed } from '../../support/run-in-process.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
@@ -22,6 +24,72 @@ function inspected(files: Readonly<Record<string, string>>, ...args: readonly st
 	Object.entries(files).forEach(([name, text]) => writeFileSync(join(folder, 'logs', name), text));
 	return runInProcess(['inspect', 'logs', ...args], folder);
 }
+
+describe('standard input', () => {
+	it('has a name in sentences, and is "-" as a path', () => {
+		for (const text of [`${starts}\n${odd}`, klog('F', 'unknown flag: --nope'), 'milk']) {
+			const report = explainText(text, '-', { settings: defaultSettings, targets: {}, now });
+			const printed = toFindingsText(report, { details: true });
+			assert.match(printed, /Standard input/);
+			assert.doesNotMatch(printed, /(?:^|[\s(])-[\s:,)]/);
+			for (const { subject } of findingsOf(report)) {
+				assert.deepEqual([subject, subjectName(subject)], [{ kind: 'file', document: '-' }, 'Standard input']);
+			}
+		}
+	});
+});
+
+describe('a table of kubectl', () => {
+	const nodes = ['NAME   STATUS     ROLES           AGE   VERSION', 'cp-1   Ready      control-plane   9d    v1.34.3'];
+	const pods = [
+		'NAMESPACE     NAME        READY   STATUS             RESTARTS      AGE',
+		'kube-system   etcd-cp-1   1/1     Running            7 (2d ago)    9d',
+		'shop          backup-1    0/1     Completed          0             3h',
+	];
+	const causesOf = (...lines: readonly string[]): string[] =>
+		(explained(...lines).causes ?? []).map(cause => JSON.stringify(cause));
+
+	it('has no problems if all rows are healthy', async () => {
+		for (const lines of [nodes, pods, ['$ kubectl get nodes', ...nodes, '', '$ kubectl get pods -A', ...pods]]) {
+			const { code, stdout } = await inspected({ 'a.log': `${lines.join('\n')}\n` });
+			assert.match(stdout, /^No problems found\./);
+			assert.equal(code, 0);
+		}
+	});
+
+	it('does not make other output healthy', () => {
+		assert.ok(
+			explained(...nodes, '$ kubectl apply -f a.yaml', 'error: odd').verdicts.some(
+				({ verdict }) => verdict.kind === 'failed',
+			),
+		);
+		assert.equal(explained(...nodes, 'milk').isUnexplained, true);
+		assert.equal(explained(nodes[0] ?? '').isUnexplained, true);
+	});
+
+	it('names each row that is not, and the next command', () => {
+		const [ofNodes = '', ofPods = '', ...more] = causesOf(
+			...nodes,
+			'w-1    NotReady   <none>          9d    v1.34.3',
+			'w-2    NotReady   <none>          9d    v1.34.3',
+			...pods,
+			'shop          web-1       0/1     CrashLoopBackOff   6 (1m ago)    9m',
+			'shop          web-2       1/2     Running            0             9m',
+			'shop          web-3       1/1     Running            41 (9s ago)   3h',
+		);
+		assert.match(ofNodes, /2 nodes are not ready.*: w-1, w-2".*`kubectl describe node w-1`/);
+		assert.match(ofPods, /3 pods.*shop\/web-1 \(0\/1 CrashLoopBackOff\), shop\/web-2 .*web-3 .*41 \(9s ago\)/);
+		assert.match(ofPods, /`kubectl logs web-1 --namespace shop --previous`/);
+		assert.deepEqual(more, []);
+	});
+
+	it('is read without its header, and by the last row of an object', () => {
+		const [pending, running] = ['web-1   0/1   Pending   0   9m', 'web-1   1/1   Running   0   10m'];
+		assert.match(causesOf(pending).join(), /the pod web-1 \(0\/1 Pending\).*`kubectl describe pod web-1`/);
+		const recovered = explained(pending, running);
+		assert.deepEqual([findingsOf(recovered), recovered.isUnexplained], [[], undefined]);
+	});
+});
 
 describe('the verdict on a text', () => {
 	it('is healthy if a known program runs, also beside an empty log', async () => {

@@ -116,6 +116,14 @@ describe('log checks', () => {
 		assert.deepEqual(severities(...errors(12), started, ...errors(2)), []);
 	});
 
+	it('do not claim a retry that the text does not show', () => {
+		const log = digestOf('kubelet.log', 'E0112 08:00:00.000001    9 kubelet.go:1] "Odd thing" err="never seen"');
+		const [finding] = findingsOf(judge(log));
+		assert.equal(finding?.check, 'log/retried-errors');
+		const title = logChecks.find(({ id }) => id === finding.check)?.title;
+		assert.doesNotMatch(`${title} ${finding.message} ${finding.remedy}`, /retr|again/i);
+	});
+
 	it('report unknown errors', () => {
 		const verdict = verdictOf('log/other-errors', digestOf('x', line('never seen', { error: 'why' }, 'error')));
 		assert.match(verdict?.kind === 'failed' ? (verdict.findings[0]?.message ?? '') : '', /never seen.*error: why/);
