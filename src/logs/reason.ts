@@ -5,7 +5,7 @@ import type { Layer } from '../model/layer.ts';
 import { chainMeaning, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { explainPull } from './pull-reasons.ts';
-import { isExplaining, lookUp, type ExplainingRule } from './rules/lookup.ts';
+import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
 import type { LogRule, Target } from './rules/rule.ts';
 
 /** Why a program fails, according to its log. */
@@ -71,9 +71,11 @@ export function matchMessage(message: string, writer: Writer, lines: readonly st
 
 /** The first rule that explains the message. Vague ones are last. */
 export function matchRule(message: string, writer: Writer, lines: readonly string[] = [message]): Match | undefined {
-	const isWanted = (each: LogRule): each is ExplainingRule => isExplaining(each) && appliesTo(each, writer);
 	let vague: Match | undefined;
-	for (const { rule, found } of lookUp(message.slice(0, longestMessage), isWanted)) {
+	for (const { rule, found } of explanationsOf(message.slice(0, longestMessage))) {
+		if (!appliesTo(rule, writer)) {
+			continue;
+		}
 		const other = rule.withLine ? firstMatch(rule.withLine, lines) : [];
 		const match = other && { reason: reasonOfRule(rule, found, other, message, writer), rule };
 		if (match && rule.kind !== 'vague') {

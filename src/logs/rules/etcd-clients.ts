@@ -95,12 +95,12 @@ const storageUnavailable: Explanation = {
 /** What any client logs about etcd. Source: `api/v3rpc/rpctypes/error.go` of etcd 3.4 to 3.7, gRPC and the API server. */
 export const etcdClientRules: readonly LogRule[] = [
 	...about('requests-failing', [
-		{ ...answer('request is too large') },
-		{ ...answer('too many operations in txn request') },
-		{ ...answer('duplicate key given in txn request') },
+		answer('request is too large'),
+		answer('too many operations in txn request'),
+		answer('duplicate key given in txn request'),
 		{ ...answer('mvcc: required revision has been compacted'), severity: 'info' },
-		{ ...answer('mvcc: required revision is a future revision') },
-		{ ...answer('too large lease TTL') },
+		answer('mvcc: required revision is a future revision'),
+		answer('too large lease TTL'),
 		{ ...answer('requested lease not found'), severity: 'info' },
 		{ ...answer('lease already exists'), severity: 'info' },
 	]),
@@ -152,7 +152,7 @@ export const etcdClientRules: readonly LogRule[] = [
 	]),
 	...about('authentication-failing', [
 		{ ...answer('invalid auth token'), ...credentials },
-		{ ...answer('revision of auth store is old') },
+		answer('revision of auth store is old'),
 		{ ...answer('permission denied'), ...credentials },
 		{
 			pattern: /etcdserver: (authentication failed)/,
@@ -160,9 +160,9 @@ export const etcdClientRules: readonly LogRule[] = [
 			inError: true,
 			...credentials,
 		},
-		{ ...answer('authentication is not enabled') },
-		{ ...answer('root user does not exist') },
-		{ ...answer('user name not found') },
+		answer('authentication is not enabled'),
+		answer('root user does not exist'),
+		answer('user name not found'),
 	]),
 	{ pattern: /etcdserver: (user name is empty)/, ...credentials },
 	...about('learner-not-ready', [
@@ -185,7 +185,7 @@ export const etcdClientRules: readonly LogRule[] = [
 	]),
 	...about('reconfiguration-refused', [
 		{ ...answer('re-configuration failed due to not enough started members'), ...changeRefused },
-		{ ...answer('member ID already exist') },
+		answer('member ID already exist'),
 		{
 			...answer('Peer URLs already exists'),
 			id: 'etcd-peer-url-taken',
@@ -195,9 +195,9 @@ export const etcdClientRules: readonly LogRule[] = [
 			because: 'etcd already has a member with this peer URL',
 			remedy: 'Check `etcdctl member list`. If that member has lost its data, run `quorum member replace NAME`.',
 		},
-		{ ...answer('given member URLs are invalid') },
-		{ ...answer('member not found') },
-		{ ...answer('bad leader transferee') },
+		answer('given member URLs are invalid'),
+		answer('member not found'),
+		answer('bad leader transferee'),
 		{ ...answer('not leader'), severity: 'info' },
 		{ ...answer('not capable'), severity: 'info' },
 	]),

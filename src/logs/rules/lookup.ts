@@ -6,8 +6,13 @@ import { transientTopics } from './topics.ts';
 export type CountingRule = LogRule & Counting;
 export type ExplainingRule = LogRule & Explanation;
 
-interface Entry {
-	readonly rule: LogRule;
+interface Found<Rule> {
+	readonly rule: Rule;
+	readonly found: RegExpExecArray;
+}
+
+interface Entry<Rule = LogRule> {
+	readonly rule: Rule;
 	readonly pattern: RegExp;
 	/** The patterns of the rules of which it is a variant. */
 	readonly within: readonly RegExp[];
@@ -29,22 +34,29 @@ export const allRules: readonly LogRule[] = entries.map(({ rule }) => rule);
 
 const byName = Map.groupBy(allRules.filter(isCounting), nameOfRule);
 
+// Selected once, because a long log asks for many of its lines. A text is counted by `byName`.
+const explaining = entries.filter((entry): entry is Entry<ExplainingRule> => isExplaining(entry.rule));
+const counting = entries.filter(
+	(entry): entry is Entry<CountingRule> => isCounting(entry.rule) && typeof entry.rule.pattern !== 'string',
+);
+const countingErrors = counting.filter(({ rule }) => rule.inError);
+
 /** Counting reads this many characters. */
 const longestMessage = 2000;
 
-/** The wanted rules whose pattern is in the text, in the order of the table. */
-export function* lookUp<Rule extends LogRule>(
-	text: string,
-	isWanted: (rule: LogRule) => rule is Rule,
-): Generator<{ readonly rule: Rule; readonly found: RegExpExecArray }> {
-	for (const { rule, pattern, within } of entries) {
-		if (isWanted(rule)) {
-			const found = within.every(each => each.test(text)) ? pattern.exec(text) : null;
-			if (found) {
-				yield { rule, found };
-			}
+/** The rules whose pattern is in the text, in the order of the table. */
+function* lookUp<Rule>(text: string, among: readonly Entry<Rule>[]): Generator<Found<Rule>> {
+	for (const { rule, pattern, within } of among) {
+		const found = pattern.exec(text);
+		if (found && within.every(each => each.test(text))) {
+			yield { rule, found };
 		}
 	}
+}
+
+/** The rules that can explain a message, whichever program wrote it. */
+export function explanationsOf(text: string): Iterable<Found<ExplainingRule>> {
+	return lookUp(text, explaining);
 }
 
 export function isCounting(rule: LogRule): rule is CountingRule {
@@ -59,16 +71,14 @@ export function isExplaining(rule: LogRule): rule is ExplainingRule {
 export function recognizeLogLine(msg: string, loggedError?: string): CountingRule | undefined {
 	const text = msg.slice(0, longestMessage);
 	const exact = ruleNamed(text);
-	const own = exact?.pattern === text ? exact : countedIn(text, false);
+	const own = exact?.pattern === text ? exact : countedIn(text, counting);
 	// In etcd 3.4, the error is a part of the message.
 	const error = loggedError?.slice(0, longestMessage) ?? (own?.isVague ? text : undefined);
-	return error === undefined || (own && !own.isVague) ? own : (countedIn(error, true) ?? own);
+	return error === undefined || (own && !own.isVague) ? own : (countedIn(error, countingErrors) ?? own);
 }
 
-function countedIn(text: string, isError: boolean): CountingRule | undefined {
-	const isWanted = (each: LogRule): each is CountingRule =>
-		isCounting(each) && typeof each.pattern !== 'string' && (!isError || each.inError === true);
-	for (const { rule, found } of lookUp(text, isWanted)) {
+function countedIn(text: string, among: readonly Entry<CountingRule>[]): CountingRule | undefined {
+	for (const { rule, found } of lookUp(text, among)) {
 		if (!rule.isLeading || found.index === 0) {
 			return rule;
 		}
