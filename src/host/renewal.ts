@@ -99,7 +99,7 @@ function script(text: string, ...args: readonly string[]): Call {
 	return args.length === 0 ? onHost('sh', '-c', text) : onHost('sh', '-c', text, 'sh', ...args);
 }
 
-function placeOf({ name, destination }: HostName): string | undefined {
+function placeOf({ name, destination }: Machine): string | undefined {
 	return destination === undefined ? undefined : name;
 }
 
