@@ -157,4 +157,20 @@ describe('A window during an outage', () => {
 		await headline(/^No known cause/).waitFor();
 		await window.screenshot('explain-unknown');
 	});
+
+	it('offers "This machine" in a window on the node, and opens its own file', async function () {
+		this.timeout(120_000);
+		await window.close();
+		window = await startWindow({ workspace: join(dir, 'infra'), launcher: cluster.hosts.host('cp-1').launcher() });
+		await openView(window);
+		await rowOf(window, 'This machine').click();
+		await headline(/data-dirr/).waitFor({ timeout: 60_000 });
+		await window.screenshot('nodes-this-machine');
+		await webviewOf(window)
+			.getByRole('link', { name: /etcd\.service:\d+/ })
+			.first()
+			.click();
+		await window.page.locator('.tab.active', { hasText: /^etcd\.service/ }).waitFor();
+		await window.page.locator('.statusbar-item', { hasText: `Ln ${brokenLine},` }).waitFor();
+	});
 });

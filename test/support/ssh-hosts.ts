@@ -64,6 +64,12 @@ export class TestHost {
 		}
 	}
 
+	/** Runs the command that follows on this host, as a child of the test. */
+	launcher(): string[] {
+		const namespaces = `/proc/${this.#first?.pid}/ns`;
+		return ['nsenter', `--mount=${namespaces}/mnt`, `--pid=${namespaces}/pid_for_children`];
+	}
+
 	etcdLog(): string {
 		return readFileSync(join(this.folder, 'etcd.log'), 'utf8');
 	}

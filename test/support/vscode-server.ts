@@ -27,6 +27,8 @@ export interface VsCodeServerOptions {
 	settings?: Readonly<Record<string, unknown>>;
 	/** Environment variables of the extension host. */
 	env?: Readonly<Record<string, string>>;
+	/** A command that runs the server, such as that of a test host. */
+	launcher?: readonly string[];
 }
 
 export interface WindowPayload {
@@ -110,7 +112,8 @@ export async function startVsCodeServer(options: VsCodeServerOptions): Promise<V
 	const quiet = ['--accept-server-license-terms', '--telemetry-level', 'off', '--disable-update-check', ...trust];
 	// A release build only reads the payload in the URL with the smoke test driver.
 	const driver = options.vsix === undefined ? ['--enable-smoke-test-driver'] : [];
-	const child = start(node24, [serverMain, ...flags, ...quiet, ...dirs, ...driver], {
+	const [program = node24, ...args] = [...(options.launcher ?? []), node24];
+	const child = start(program, [...args, serverMain, ...flags, ...quiet, ...dirs, ...driver], {
 		stdio: ['ignore', 'pipe', 'pipe'],
 		env,
 	});
