@@ -66,7 +66,10 @@ export async function parseManifests(files: readonly WorkspaceFile[]): Promise<M
 		async place(run, source) {
 			const { allChecks } = await import('../app/checks-for.ts');
 			const { hostChecks } = await import('../host/checks/index.ts');
-			const titles = new Map([...allChecks, ...hostChecks].map(({ id, title }) => [id, title]));
+			const { findingsOf } = await import('../engine/report.ts');
+			// The files of hosts also have findings of lint.
+			const found = findingsOf(run.report).map(({ check, title }) => ({ id: check, title }));
+			const titles = new Map([...found, ...allChecks, ...hostChecks].map(({ id, title }) => [id, title]));
 			return placedIn({ ...run, judged: run.report, source, files: new Map(), titles }, set, files);
 		},
 	};

@@ -62,6 +62,18 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 		await cluster.etcdctl(['endpoint', 'health']);
 	});
 
+	it('prints the commands that start a unit after its file was corrected', async () => {
+		const unit = '/etc/systemd/system/etcd3.service';
+		await onHost(`sed -i 's/.DAEMON_ARGS/--data-dirr=x &/' ${unit}; systemctl daemon-reload; systemctl restart etcd3
+			until systemctl -q is-failed etcd3; do sleep 0.1; done`);
+		const { report } = await diagnose(ssh('cp-1'), [], env);
+		await onHost(`sed -i 's/--data-dirr=x //' ${unit}`);
+		for (const command of stepsOf(report).flatMap(({ commands }) => commands ?? [])) {
+			await onHost(command);
+		}
+		await cluster.etcdctl(['endpoint', 'health']);
+	});
+
 	it('names the line of the environment file at which etcd exits', async () => {
 		const line = await onHost(`cp /etc/default/etcd /root/etcd; echo ETCD_SNAPSHOT_COUNT=many >>/etc/default/etcd
 			systemctl restart etcd3; until systemctl -q is-failed etcd3; do sleep 0.1; done; wc -l </etc/default/etcd`);

@@ -2,10 +2,11 @@ import { t } from '../../base/localize.ts';
 import { paramsOf, type CheckSettings } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
+import { hostFileName } from '../../model/host.ts';
 import { brokenOn, needsOf, withDependents } from '../analysis/condition.ts';
 import type { Fault, HostCheck } from '../analysis/fault.ts';
 import type { Machine } from '../analysis/machine.ts';
-import { byHand, startAgain } from '../analysis/steps.ts';
+import { byHand, run, startAgain } from '../analysis/steps.ts';
 import { hostChecks } from '../checks/index.ts';
 import { explainComponent } from './explain-component.ts';
 import type { HostExplanation } from './explanation.ts';
@@ -49,7 +50,18 @@ export function explainHost(
 	const broken = brokenOn(state);
 	const explained = new Set(found.flatMap(({ components }) => components));
 	const roots = broken.filter(one => !explained.has(one) && needsOf(one, state).every(need => !broken.includes(need)));
-	return [...found, ...roots.flatMap(root => explainComponent(root, machine, lint) ?? [])].map(guardData);
+	return [...found, ...roots.flatMap(root => explainComponent(root, machine, lint) ?? [])]
+		.map(reloadUnit)
+		.map(guardData);
+}
+
+/** systemd does not notice an edit of a unit. */
+function reloadUnit(explanation: HostExplanation): HostExplanation {
+	const { machine, location, steps } = explanation;
+	const file = machine.state.files.find(({ path }) => hostFileName(machine, path) === location?.file);
+	const at = steps.findIndex(step => hasWord(step, 'start') || hasWord(step, 'restart'));
+	const reload = run(machine, t('Make systemd read the changed unit.'), ['systemctl', 'daemon-reload']);
+	return file?.use === 'unit' && at >= 0 ? { ...explanation, steps: steps.toSpliced(at, 0, reload) } : explanation;
 }
 
 /** No action starts a member without its data, also not by way of the kubelet or the runtime. */
