@@ -4,7 +4,7 @@ import type { Target } from './rules/rule.ts';
 const failures = [
 	[
 		'proxy',
-		/proxyconnect tcp(?:: [^"]{1,200})?|Proxy Authentication Required|connect to the server: (?:Forbidden|Service Unavailable|Bad Gateway)/,
+		/proxyconnect tcp(?::(?: (?!\w+=)[^\s"]+){1,20})?|Proxy Authentication Required|connect to the server: (?:Forbidden|Service Unavailable|Bad Gateway)/,
 	],
 	['not-yet-valid', /not yet valid: current time \S+ is before/],
 	[

@@ -234,6 +234,16 @@ const kubelet: readonly NodeFault[] = [
 		until: "kubelet_logged 'Unable to read config path' && sleep 5",
 		byHand: editLine('manifest', 'manifests'),
 	},
+	// Reports of logs that were moved to a disk that is not mounted after the boot.
+	{
+		name: 'log-link',
+		title: 'a broken link to the logs of pods',
+		because: /\/var\/log\/pods/,
+		make: 'rm -r /var/log/pods; ln -s /mnt/data/pods /var/log/pods',
+		until: `[ "$(grep -c 'Failed to initialize internal modules' /var/log/kubelet.log)" -ge 3 ]`,
+		byHand: 'rm /var/log/pods',
+		undo: '[ ! -L /var/log/pods ] || rm /var/log/pods',
+	},
 	// Reports of machines whose host name was changed by cloud-init.
 	{
 		name: 'node-name',
@@ -420,6 +430,25 @@ const controlPlane: readonly NodeFault[] = [
 			openssl x509 -req -CA pki/ca.crt -CAkey pki/ca.key -copy_extensions copyall -days 300 -out pki/apiserver.crt`,
 		until: "curl -fk https://127.0.0.1:6443/readyz && kubelet_logged 'certificate is valid for'",
 		byHand: "from_backup pki/apiserver.crt; within 70 'k get --raw /readyz'",
+	},
+	{
+		name: 'no-rbac',
+		title: 'an API server without RBAC',
+		because: /authorization-mode.*without RBAC/,
+		at: [apiServer, 'authorization-mode'],
+		make: "sed -i 's/authorization-mode=.*/authorization-mode=Node/' $API",
+		until: 'logged kube-scheduler forbidden && sleep 40',
+		byHand: editLine('$', ',RBAC'),
+	},
+	// Reports of an etcd that hangs at its start while a backup tool still runs.
+	{
+		name: 'database-locked',
+		title: 'a database that another process has locked',
+		because: /another process/,
+		make: 'setsid flock /var/lib/etcd/member/snap/db sleep 600 >/dev/null 2>&1 & echo $! >/root/lock.pid',
+		until: 'logged etcd flocked && sleep 28',
+		byHand: 'kill -- -$(cat /root/lock.pid)',
+		undo: 'kill -- -$(cat /root/lock.pid) || true',
 	},
 	// Reports after upgrades to 1.25, which removed this plugin.
 	{

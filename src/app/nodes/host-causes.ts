@@ -40,7 +40,7 @@ export function joinCauses(
 	const isVague = ({ cause, explains }: FoundCause): boolean =>
 		cause === 'kubernetes/api-server-silent'
 			? own.length > 0
-			: cause === 'kubernetes/control-plane-down' &&
+			: /^kubernetes\/(?:control-plane-down|kubelet-stopped)$/.test(cause) &&
 				explains.some(key => seen.has(key) && !isOfCluster(byKey.get(key)));
 	const rest = (report.causes ?? []).filter(each => !follows(each) && !isVague(each));
 	// A member that runs without quorum, and the API server above it, show the fault of the cluster.

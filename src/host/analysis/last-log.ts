@@ -41,6 +41,27 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	return previous.ending === 'error' ? previous : latest;
 }
 
+const shortRunMs = 10_000;
+
+/** The kubelet can exit after an ordinary error, without a word. That it has ended more than one run shows that it is the reason. */
+export function finalError({ component, process, log }: HostComponent, { now }: HostState): string | undefined {
+	const lines = process && now - process.startedAt > shortRunMs ? [] : (log?.lines ?? []);
+	const errorAt = (index: number): string | undefined =>
+		explainLog(lines.slice(index, index + 1), component, component).lastError;
+	const isLastOfRun = (line: string, index: number): boolean =>
+		![undefined, String(process?.pid), pidOf(lines[index + 1] ?? '')].includes(pidOf(line));
+	const [before, last] = lines
+		.flatMap((line, index) => (isLastOfRun(line, index) ? [index] : []))
+		.slice(-2)
+		.map(errorAt);
+	return before === last ? last : undefined;
+}
+
+/** In a line of klog. */
+function pidOf(line: string): string | undefined {
+	return /\b[IWEF]\d{4} \S+ +(\d+) /.exec(line)?.[1];
+}
+
 /** A program tries a connection again at least every 10 s. Quorum default. */
 const presentMs = 30_000;
 

@@ -6,10 +6,9 @@ import type { Finding } from '../../model/finding.ts';
 import { hostFileName, type HostComponent } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
 import { conditionOf, needsOf, withDependents } from '../analysis/condition.ts';
-import { explainLastRun } from '../analysis/last-log.ts';
+import { explainLastRun, finalError, presentLines } from '../analysis/last-log.ts';
 import {
 	agentOf,
-	componentIn,
 	filesOf,
 	isRead,
 	placeIn,
@@ -21,10 +20,9 @@ import {
 import { byHand, enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
-import type { HostExplanation } from './explanation.ts';
+import { listensElsewhere, suspended } from './explain-process.ts';
+import type { HostExplanation, Reason } from './explanation.ts';
 import { locateOn } from './locate.ts';
-
-type Reason = Pick<HostExplanation, 'id' | 'title' | 'because' | 'steps'> & Partial<HostExplanation>;
 
 /** Explains a component that does not work although all that it needs works. Undefined if it only starts. */
 export function explainComponent(
@@ -37,7 +35,8 @@ export function explainComponent(
 	const isStarting = conditionOf(one, state) === 'starting';
 	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, state);
 	// A running program also logs errors that it overcomes.
-	const isDecisive = !isStarting || !one.process || log.ending !== undefined || logged?.layer === 'setup';
+	const isStuck = !one.process || log.ending !== undefined || presentLines(one, state).length === 0;
+	const isDecisive = !isStarting || isStuck || logged?.layer === 'setup';
 	const known = isDecisive ? logged : undefined;
 	const reason =
 		suspended(one, machine) ??
@@ -64,7 +63,8 @@ const settledMs = 45_000;
 /** Whether a run ended for another reason than that what it needs was not there yet. */
 function hasFailed(one: HostComponent, { state }: Machine, { ending, reasons }: LogExplanation): boolean {
 	const starts = needsOf(one, state).map(({ process }) => process?.startedAt ?? state.now);
-	return ending === 'error' && (reasons.length === 0 || state.now - Math.max(...starts, 0) > settledMs);
+	const isError = ending === 'error' || (ending === undefined && finalError(one, state) !== undefined);
+	return isError && (reasons.length === 0 || state.now - Math.max(...starts, 0) > settledMs);
 }
 
 function layerOf({ component }: HostComponent): Layer {
@@ -73,42 +73,6 @@ function layerOf({ component }: HostComponent): Layer {
 		return 'runtime';
 	}
 	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
-}
-
-function suspended({ component, process }: HostComponent, machine: Machine): Reason | undefined {
-	return process?.isStopped
-		? {
-				id: 'host/process-suspended',
-				title: t('Process is suspended'),
-				because: t('{0} is suspended by a signal', component),
-				steps: [run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)])],
-			}
-		: undefined;
-}
-
-/** The time in which a component opens all its ports. Quorum default. */
-const openingMs = 10_000;
-
-function listensElsewhere(one: HostComponent, machine: Machine): Reason | undefined {
-	const { component, process, health, flags } = one;
-	const { state } = machine;
-	const own = state.listeners.filter(({ pid }) => pid !== undefined && pid === process?.pid);
-	const probed = URL.parse(health?.url ?? '');
-	const isOpen = process !== undefined && state.now - process.startedAt > openingMs && own.length > 0;
-	if (one.supervisor !== 'static-pod' || !isOpen || health?.outcome !== 'refused' || !probed) {
-		return undefined;
-	}
-	const addresses = own.map(({ address, port }) => `${address}:${port}`).join(', ');
-	const isPortOpen = own.some(({ port }) => String(port) === probed.port);
-	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
-	return {
-		id: 'host/listens-elsewhere',
-		title: t('Component listens at another address than its probes use'),
-		layer: 'setup',
-		because: t('{0} listens on {1}, but its manifest expects it at {2}', component, addresses, probed.host),
-		location: locateOn(machine, flag ? placeOfFlag(one, state, flag) : placeIn(one, state, 'livenessProbe')),
-		steps: [byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.'))],
-	};
 }
 
 /** The kubelet does not even start these. */
@@ -162,11 +126,10 @@ function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reaso
 	const { flag, path, address, needsReplacement } = reason;
 	const named = [path, address].filter(text => text !== undefined);
 	const { state } = machine;
-	// A pod also fails at a setting of the runtime.
-	const runtime = one.supervisor === 'static-pod' ? componentIn(state, ...runtimes) : undefined;
-	const place =
-		(flag && placeOfFlag(one, state, flag)) ||
-		(placeIn(one, state, ...named) ?? (runtime && placeIn(runtime, state, ...named)));
+	// A pod also fails at a setting of the runtime or the kubelet.
+	const services = needsOf(one, state).filter(({ supervisor }) => supervisor === 'service');
+	const places = [one, ...services].flatMap(each => placeIn(each, state, ...named) ?? []);
+	const place = (flag && placeOfFlag(one, state, flag)) || places[0];
 	const steps = reason.steps.map((step): Step => ({ ...step, host: step.host ?? machine.name }));
 	return {
 		id: 'host/component-fails',
@@ -212,12 +175,13 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 		return { ...fromLog(symptom, one, machine), layer: layerOf(one), isSymptom: true };
 	}
 	const unknown = { id: 'host/component-fails', title: t('Component fails for an unknown reason'), isSymptom: true };
-	if (log.ending === 'error' && log.lastError !== undefined) {
+	const error = log.ending === 'error' ? log.lastError : finalError(one, machine.state);
+	if (error !== undefined) {
 		return {
 			...unknown,
 			title: t('Component exits with an error'),
 			isSymptom: false,
-			because: t('{0} exits with this error: {1}', component, plain(log.lastError, 250).replace(/\.$/, '')),
+			because: t('{0} exits with this error: {1}', component, plain(error, 250).replace(/\.$/, '')),
 			steps: [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)],
 		};
 	}

@@ -30,3 +30,6 @@ export interface HostExplanation {
 	/** What can make that unnecessary. */
 	readonly beforeReplacement?: readonly Step[] | undefined;
 }
+
+/** The part of an explanation that depends on the kind of fault. */
+export type Reason = Pick<HostExplanation, 'id' | 'title' | 'because' | 'steps'> & Partial<HostExplanation>;

@@ -1,11 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import { explainLog, type LogReason } from '../../logs/explain.ts';
+import type { HostComponent, HostState } from '../../model/host.ts';
 import { certificateSymptoms, kubeconfigOf } from '../analysis/certificates.ts';
 import { conditionOf } from '../analysis/condition.ts';
-import { hostCheck } from '../analysis/fault.ts';
+import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { presentLines } from '../analysis/last-log.ts';
-import { startAgain } from '../analysis/steps.ts';
+import { componentIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
+import { byHand, startAgain } from '../analysis/steps.ts';
 
 const clients = ['kubelet', 'kube-controller-manager', 'kube-scheduler'];
 
@@ -22,14 +24,15 @@ export default hostCheck({
 		const refused = state.components
 			.filter(one => clients.includes(one.component) && conditionOf(one, state) === 'works')
 			.flatMap(one => {
-				const reason = explainLog(presentLines(one, state), one.component, one.component).reasons.find(isOfAccess);
+				const { reasons } = explainLog(presentLines(one, state), one.component, one.component);
+				const reason = reasons.find(each => isOfAccess(each) || isDenied(each, one, state));
 				return reason ? [{ one, reason }] : [];
 			});
 		for (const [first, ...others] of Map.groupBy(refused, ({ reason }) => reason.id).values()) {
 			if (first) {
 				const { one, reason } = first;
 				const path = kubeconfigOf(one, state)?.path;
-				yield {
+				const fault: Fault = {
 					message: t('{0}: {1}.', name, reason.because),
 					because: reason.because,
 					evidence: [...(path === undefined ? [] : [t('Its kubeconfig is {0}.', path)]), plain(reason.line, 300)],
@@ -37,6 +40,7 @@ export default hostCheck({
 					explains: certificateSymptoms,
 					steps: [...reason.steps.map(step => ({ ...step, host: name })), ...startAgain(one, machine)],
 				};
+				yield isDenied(reason, one, state) ? { ...fault, ...withoutRbac(machine) } : fault;
 			}
 		}
 	},
@@ -45,4 +49,25 @@ export default hostCheck({
 /** A server that does not respond is a fault of that server or of the way to it. */
 function isOfAccess({ target, layer, isSymptom }: LogReason): boolean {
 	return target === 'api-server' && ['setup', 'kubelet'].includes(layer) && !isSymptom;
+}
+
+/** Quorum default: an API server denies requests until it has read the roles, and its clients log that for a while. */
+const rolesMs = 40_000;
+
+/** A healthy kubelet, and the service accounts of controllers, are also denied some requests. */
+function isDenied({ id, line }: LogReason, { component }: HostComponent, state: HostState): boolean {
+	const startedAt = componentIn(state, 'kube-apiserver')?.process?.startedAt ?? 0;
+	return id === 'api-server/forbidden' && line.includes(`"system:${component}"`) && state.now - startedAt > rolesMs;
+}
+
+function withoutRbac(machine: Machine): Partial<Fault> {
+	const server = componentIn(machine.state, 'kube-apiserver');
+	const modes = server?.flags['authorization-mode'];
+	return server && modes !== undefined && !modes.includes('RBAC')
+		? {
+				because: t('--authorization-mode of the API server is {0}, without RBAC', modes),
+				place: placeOfFlag(server, machine.state, 'authorization-mode'),
+				steps: [byHand(machine, t('Add RBAC to this flag.'))],
+			}
+		: {};
 }

@@ -24,7 +24,7 @@ const dataLocked: Explanation = {
 	layer: 'etcd',
 	because: 'another process has locked the data directory of {0}',
 	remedy:
-		'Find the other process with `pgrep -a etcd`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.',
+		'Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.',
 };
 
 const pagesDamaged = { ...dataDamaged, variants: [runtimeDatabasePanic] };

@@ -43,7 +43,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 								target: 'etcd-peer',
 								because: 'the other members reject the peer certificate of {0}',
 								remedy:
-									'Compare its CA and dates with those of the other members: `openssl x509 -noout -issuer -dates -in FILE`. Then issue a new one. etcd loads it without a restart.',
+									'Check its CA, its dates, and that it names the address of this member: `openssl x509 -noout -text -in FILE`. Then issue a new one. etcd loads it without a restart.',
 							},
 						],
 					},

@@ -107,9 +107,9 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			id: 'kubelet-checkpoint',
 			pattern: /could not restore state from checkpoint.{0,600}?checkpoint file "(?<path>[^"]+)"/s,
 			target: 'file',
-			because: 'the checkpoint {1} does not match the configuration of {0}',
+			because: 'the checkpoint {1} is damaged, or does not match the configuration of {0}',
 			remedy:
-				'Restore the previous policy of the CPU or memory manager. To keep the new one, drain the node, move the checkpoint file aside, and restart kubelet.',
+				'If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, move the checkpoint file aside, and restart kubelet.',
 		},
 		{
 			id: 'kubelet-manifest-invalid',
