@@ -28,3 +28,10 @@ export function canonicalHost(host: string): string {
 	const bare = host.replace(/^\[|\]$/g, '').toLowerCase();
 	return bare.includes(':') ? hostOf(`http://[${bare}]`) || bare : bare;
 }
+
+/** Go clients, including etcd's, use only subject alternative names and ignore the common name. A `*` matches one label. */
+export function isNamed(host: string, names: readonly string[]): boolean {
+	return names
+		.map(canonicalHost)
+		.some(name => name === host || (name.startsWith('*.') && name.slice(1) === host.replace(/^[^.]+/, '')));
+}

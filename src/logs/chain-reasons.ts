@@ -99,7 +99,9 @@ function hostMeaning({ failure, words, address, path, target }: ErrorChain, name
 						because: t('{0} cannot read {1}: {2}', name, path, words),
 						remedy:
 							failure === 'permission'
-								? t('Check the owner, the permissions and the SELinux label of the file and its folders.')
+								? t(
+										'Compare the user of the program, such as runAsUser of a pod, with the owner of the file and its folders. Also check the SELinux label. Keep private keys unreadable for others.',
+									)
 								: t('Check that the file exists, and that it is mounted if the component runs in a pod.'),
 					};
 		default:

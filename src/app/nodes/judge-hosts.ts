@@ -60,7 +60,7 @@ export function withHosts(run: Run, options: Judging): Run {
 	];
 	const explanations = machines
 		.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint))
-		.filter(each => !followsOtherHost(each, machines));
+		.filter((each, _, all) => !followsOtherHost(each, all, machines));
 	const joined = joinCauses(explanations, { ...placed, verdicts }, facts, commandWriter(facts, options.access));
 	const isStarting = explanations.length === 0 && machines.some(({ state }) => brokenOn(state).length > 0);
 	const causes = joined.filter(
@@ -100,13 +100,19 @@ function lintErrors(files: readonly ParsedFile[], settings: CheckSettings, now: 
 	return { ...report, verdicts: errors.map(({ fix: _fix, ...finding }) => failed(finding.check, [finding])) };
 }
 
-/** The loss of a member makes the API servers of other nodes fail their check for a moment. */
-function followsOtherHost({ machine, isSymptom, components }: HostExplanation, all: readonly Machine[]): boolean {
+/** A fault of one node, such as the loss of its member, can make the API servers of the others fail their check for a moment. */
+function followsOtherHost(
+	{ machine, isSymptom, components }: HostExplanation,
+	explanations: readonly HostExplanation[],
+	all: readonly Machine[],
+): boolean {
 	const hasLostEtcd = ({ state }: Machine): boolean => brokenOn(state).some(({ component }) => component === 'etcd');
 	const isOnlyUnready = components.every(
 		({ component, process, health }) => component === 'kube-apiserver' && process && health?.detail.includes('[-]etcd'),
 	);
-	return isSymptom === true && isOnlyUnready && all.some(other => other !== machine && hasLostEtcd(other));
+	const isElsewhere = (other: Machine): boolean =>
+		other !== machine && (hasLostEtcd(other) || explanations.some(each => each.machine === other && !each.isSymptom));
+	return isSymptom === true && isOnlyUnready && all.some(isElsewhere);
 }
 
 /** While a node starts, the cluster sees only that it is missing. Members elsewhere that are down remain a cause. */

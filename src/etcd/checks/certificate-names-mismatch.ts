@@ -1,7 +1,7 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import type { Certificate, Facts, Handshake } from '../../model/facts.ts';
-import { canonicalHost, hostOf } from '../../base/hosts.ts';
+import type { Facts, Handshake } from '../../model/facts.ts';
+import { hostOf, isNamed } from '../../base/hosts.ts';
 import { knownMembers } from '../../model/members.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -22,7 +22,7 @@ export default check({
 		}
 		for (const reply of yield* answered(certificates, 'certificates')) {
 			const [leaf] = reply.answer.chain;
-			const missing = leaf ? advertisedHosts(reply, memberLists).filter(host => !isNamed(host, leaf)) : [];
+			const missing = leaf ? advertisedHosts(reply, memberLists).filter(host => !isNamed(host, leaf.names)) : [];
 			if (reply.answer.nameMismatch !== undefined) {
 				yield { ...found(reply), message: t('{0}: {1}', labelOf(reply), reply.answer.nameMismatch) };
 			} else if (missing.length > 0) {
@@ -47,11 +47,4 @@ function found(reply: Answered<Handshake>) {
 function advertisedHosts({ memberId }: Answered<Handshake>, memberLists: Facts['memberLists']): string[] {
 	const urls = knownMembers({ memberLists }).find(({ id }) => id === memberId)?.clientUrls ?? [];
 	return [...new Set(urls.filter(url => url.startsWith('https:')).map(hostOf))];
-}
-
-/** Go clients, including etcd's, use only subject alternative names and ignore the common name. A `*` matches one label. */
-function isNamed(host: string, { names }: Certificate): boolean {
-	return names
-		.map(canonicalHost)
-		.some(name => name === host || (name.startsWith('*.') && name.slice(1) === host.replace(/^[^.]+/, '')));
 }

@@ -124,13 +124,19 @@ function refusedFile(
 
 function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
 	const { flag, path, address, needsReplacement } = reason;
-	const named = [path, address].filter(text => text !== undefined);
+	const user = reason.id.endsWith('/permission') ? 'runAsUser' : undefined;
+	const named = [user, path, address].filter(text => text !== undefined);
 	const { state } = machine;
 	// A pod also fails at a setting of the runtime or the kubelet.
 	const services = needsOf(one, state).filter(({ supervisor }) => supervisor === 'service');
 	const places = [one, ...services].flatMap(each => placeIn(each, state, ...named) ?? []);
 	const place = (flag && placeOfFlag(one, state, flag)) || places[0];
-	const steps = reason.steps.map((step): Step => ({ ...step, host: step.host ?? machine.name }));
+	const steps = reason.steps.map((step): Step => {
+		const text = withoutDiagnosis(step.text);
+		return text
+			? { ...step, text, host: step.host ?? machine.name }
+			: readLog(one, machine, t('Fix what the error says.'));
+	});
 	return {
 		id: 'host/component-fails',
 		title: t('Log of a component shows why it fails'),
@@ -141,6 +147,15 @@ function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reaso
 		needsReplacement,
 		steps: needsReplacement || reason.isSymptom ? steps : [...steps, ...startAgain(one, machine)],
 	};
+}
+
+/** The advice for a pasted line can end with the command that is running now. */
+function withoutDiagnosis(text: string): string {
+	const sentences = text.split(/(?<=\. |。)/);
+	return sentences
+		.filter(sentence => !sentence.includes('`quorum diagnose`'))
+		.join('')
+		.trim();
 }
 
 /** The data can still be on the host. */

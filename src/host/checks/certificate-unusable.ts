@@ -1,3 +1,4 @@
+import { hostOf, isNamed } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import type { Step } from '../../model/action.ts';
 import type { HostCertificate, HostComponent, HostState } from '../../model/host.ts';
@@ -44,6 +45,21 @@ export default hostCheck({
 			} else if (!one.certificate && one.pair !== 'unknown' && one.path.endsWith('.crt')) {
 				yield faultOf(one, t('{0} contains no certificate', shortName(one)), replace(one, undefined, machine));
 			}
+		}
+		const etcd = componentIn(state, 'etcd');
+		const peer = certificateAt(state, pathOf(etcd, 'peer-cert-file'));
+		const [url = ''] = etcd?.flags['initial-advertise-peer-urls']?.split(',') ?? [];
+		if (peer?.certificate && url.startsWith('https:') && !isNamed(hostOf(url), peer.certificate.names)) {
+			const because = t('{0} is not valid for {1}, the address of this member', shortName(peer), hostOf(url));
+			const text = t('Issue {0} again with this address, from the CA of the cluster.', peer.path);
+			yield faultOf(peer, because, [byHand(machine, text)]);
+		}
+		const kubelet = componentIn(state, 'kubelet');
+		const serving = certificateAt(state, '/var/lib/kubelet/pki/kubelet.crt');
+		if (kubelet && serving && !serving.certificate && usersOf(serving, state).length === 0) {
+			const text = t('Move it and kubelet.key aside. The kubelet signs a new one for itself.');
+			const fault = faultOf(serving, t('{0} contains no certificate', serving.path), [byHand(machine, text)]);
+			yield { ...fault, breaks: [kubelet] };
 		}
 		for (const { one, authority, verifier } of isRead(state, 'certificates') ? trustsOf(state) : []) {
 			if (one?.certificate && authority?.certificate && !isSignedBy(one, authority, state)) {

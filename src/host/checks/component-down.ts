@@ -26,7 +26,13 @@ export function conditionInWords(one: HostComponent, { name, state }: Machine): 
 		return t('{0} on {1} is not running.', component, name);
 	}
 	if (health && isUnhealthy(health)) {
-		return t('{0} on {1} runs, but {2} fails: {3}', component, name, health.url, health.detail || health.outcome);
+		return t(
+			'{0} on {1} runs, but {2} fails: {3}',
+			component,
+			name,
+			health.url,
+			health.detail.replaceAll('\n', ', ') || health.outcome,
+		);
 	}
 	return conditionOf(one, state) === 'starting'
 		? t('{0} on {1} is not ready yet.', component, name)

@@ -26,10 +26,12 @@ export default hostCheck({
 			const others = [...new Set(alike.map(each => each.path))].slice(1);
 			const text = isUnmounted
 				? t('Add a hostPath volume and a volume mount for {0} to the manifest.', path)
-				: t(
-						'Restore {0} from a backup, or correct the path. Do not create a new CA or service account key: the other nodes need the old one.',
-						path,
-					);
+				: named.type === 'Directory' && !/etcd|\/pki\b/.test(path)
+					? t('Correct the path, or mount the disk of {0}. If the folder is new, create it.', path)
+					: t(
+							'Restore {0} from a backup, or correct the path. Do not create a new CA or service account key: the other nodes need the old one.',
+							path,
+						);
 			yield {
 				message: t('{0} on {1}: {2}.', one.component, name, because),
 				because,

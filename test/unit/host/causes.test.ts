@@ -654,6 +654,48 @@ describe('What the cluster and a log say about a host', () => {
 		assert.equal(summary, 'etcd responds, but the API server could not be queried: Access is denied.');
 	});
 
+	it('names the address that the peer certificate of a member lacks', async () => {
+		const { summary } = await replay(state => {
+			found(certificate(state, 'etcd/peer.crt').certificate).names = ['cp1', '10.77.0.11'];
+			found(part(state, 'etcd').health).outcome = 'timeout';
+		});
+		assert.match(summary, /because etcd\/peer\.crt is not valid for 10\.77\.0\.13/);
+	});
+
+	it('names an empty serving certificate of the kubelet', async () => {
+		const { summary, action } = await replay(state => {
+			crashLoop(state, 'kubelet');
+			delete certificate(state, 'kubelet.crt').certificate;
+		});
+		assert.match(summary, /because \/var\/lib\/kubelet\/pki\/kubelet\.crt contains no certificate/);
+		assert.match(action, /kubelet\.key aside/);
+	});
+
+	it('does not advise the diagnosis that is running', async () => {
+		const { summary, action } = await replay(state =>
+			crashLoop(
+				state,
+				'kubelet',
+				'E1226 10:00:00.000000 7 run.go:72] "command failed" err="missing content for serving cert \\"x\\""',
+			),
+		);
+		assert.match(summary, /is empty or damaged/);
+		assert.doesNotMatch(action, /quorum diagnose/);
+	});
+
+	it('blames no other node whose API server is unready for a moment', async () => {
+		const { causes } = await replay((state, facts) => {
+			const other = structuredClone(state);
+			Object.assign(found(part(other, 'kube-apiserver').health), { outcome: 'failing', detail: '[-]etcd failed' });
+			facts.hosts.push({ name: 'cp2', destination: 'cp2', state: other });
+			stop(state, 'kubelet');
+		});
+		assert.deepEqual(
+			causes.map(({ cause }) => cause),
+			['host/service-stopped'],
+		);
+	});
+
 	it('names a fault of the host before leader changes of unknown cause', async () => {
 		const { causes, summary } = await replay(() => undefined, 'file-missing-among-elections');
 		assert.match(summary, /because \/etc\/kubernetes\/pki\/sa\.key does not exist/);
