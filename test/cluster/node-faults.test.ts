@@ -13,6 +13,13 @@ async function assertNoCause(): Promise<void> {
 	}
 }
 
+/** An error in the log of a running component counts for 30 s. */
+async function assertRepaired(): Promise<void> {
+	const { causes } = await reportFrom('node');
+	if (causes.some(({ cause }) => cause === 'host/api-access-fails')) await sleep(30_000);
+	await assertNoCause();
+}
+
 async function assertHealthy(name: string): Promise<void> {
 	const [{ recording }] = await Promise.all([recordOnNode(), assertNoCause()]);
 	await saveNodeRecording(name, undefined, recording);
@@ -68,7 +75,7 @@ describe('The diagnosis of a kubeadm node, on it and over ssh', function () {
 				await followAction(fault, await reportFrom('node'));
 				await Promise.all(nodesOf(fault).map(untilNodeWorks));
 				isRepaired = true;
-				await assertNoCause();
+				await assertRepaired();
 				await saveNodeRecording(fault.name, fault, recording);
 			} finally {
 				await removeFault(fault, isRepaired);

@@ -66,11 +66,11 @@ function pidOf(line: string): string | undefined {
 const presentMs = 30_000;
 
 /** The lines that show what a running program does now. Its last error can be the last line for days. */
-export function presentLines({ log }: HostComponent, { now }: HostState): string[] {
+export function presentLines({ log }: HostComponent, { now }: HostState, after = 0): string[] {
 	const times = (log?.lines ?? []).map(timeOf);
 	const last = times.findLast(time => !Number.isNaN(time)) ?? 0;
 	// The date of the file gives the year and the time zone, which klog leaves out.
-	const since = now - presentMs - (log?.writtenAt === undefined ? 0 : log.writtenAt - last);
+	const since = Math.max(now - presentMs, after) - (log?.writtenAt === undefined ? 0 : log.writtenAt - last);
 	const first = times.findIndex(time => time >= since);
 	return log && first >= 0 ? log.lines.slice(first) : [];
 }

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import { explainLog, type LogReason } from '../../logs/explain.ts';
-import type { HostComponent, HostState } from '../../model/host.ts';
+import type { HostComponent } from '../../model/host.ts';
 import { certificateSymptoms, kubeconfigOf } from '../analysis/certificates.ts';
 import { conditionOf } from '../analysis/condition.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
@@ -21,11 +21,12 @@ export default hostCheck({
 	reads: ['logs'],
 	*faults(machine) {
 		const { name, state } = machine;
+		const serverStart = componentIn(state, 'kube-apiserver')?.process?.startedAt ?? 0;
 		const refused = state.components
 			.filter(one => clients.includes(one.component) && conditionOf(one, state) === 'works')
 			.flatMap(one => {
-				const { reasons } = explainLog(presentLines(one, state), one.component, one.component);
-				const reason = reasons.find(each => isOfAccess(each) || isDenied(each, one, state));
+				const { reasons } = explainLog(presentLines(one, state, serverStart), one.component, one.component);
+				const reason = reasons.find(each => isOfAccess(each) || isDenied(each, one, state.now - serverStart));
 				return reason ? [{ one, reason }] : [];
 			});
 		for (const [first, ...others] of Map.groupBy(refused, ({ reason }) => reason.id).values()) {
@@ -40,7 +41,7 @@ export default hostCheck({
 					explains: certificateSymptoms,
 					steps: [...reason.steps.map(step => ({ ...step, host: name })), ...startAgain(one, machine)],
 				};
-				yield isDenied(reason, one, state) ? { ...fault, ...withoutRbac(machine) } : fault;
+				yield isDenied(reason, one, state.now - serverStart) ? { ...fault, ...withoutRbac(machine) } : fault;
 			}
 		}
 	},
@@ -55,9 +56,8 @@ function isOfAccess({ target, layer, isSymptom }: LogReason): boolean {
 const rolesMs = 40_000;
 
 /** A healthy kubelet, and the service accounts of controllers, are also denied some requests. */
-function isDenied({ id, line }: LogReason, { component }: HostComponent, state: HostState): boolean {
-	const startedAt = componentIn(state, 'kube-apiserver')?.process?.startedAt ?? 0;
-	return id === 'api-server/forbidden' && line.includes(`"system:${component}"`) && state.now - startedAt > rolesMs;
+function isDenied({ id, line }: LogReason, { component }: HostComponent, serverAgeMs: number): boolean {
+	return id === 'api-server/forbidden' && line.includes(`"system:${component}"`) && serverAgeMs > rolesMs;
 }
 
 function withoutRbac(machine: Machine): Partial<Fault> {

@@ -643,6 +643,14 @@ describe('What the cluster and a log say about a host', () => {
 			assert.doesNotMatch(action, /admin\.conf/);
 		});
 
+		it('accepts one from before the start of the API server', async () => {
+			const result = await replay(state => {
+				logAt(state, 15_000);
+				found(part(state, 'kube-apiserver').process).startedAt = state.now - 10_000;
+			});
+			assertQuiet(result);
+		});
+
 		it('accepts an old one, also as the last line', async () => assertQuiet(await replay(state => logAt(state, day))));
 	});
 
