@@ -6,11 +6,10 @@ import type { CheckSettings } from '../../engine/check.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { crashNotesOf, findingsOf, type CheckVerdict, type Report } from '../../engine/report.ts';
 import { namesOf } from '../../etcd/analysis/names.ts';
-import { brokenOn, conditionOf } from '../../host/analysis/condition.ts';
+import { conditionOf } from '../../host/analysis/condition.ts';
 import { rootAdvice } from '../../host/analysis/fault.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { explainHost, faultsOf } from '../../host/causes/explain-host.ts';
-import type { HostExplanation } from '../../host/causes/explanation.ts';
 import { locateOn } from '../../host/causes/locate.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
@@ -58,11 +57,9 @@ export function withHosts(run: Run, options: Judging): Run {
 			verdict: verdict.kind === 'failed' ? { ...verdict, findings: verdict.findings.map(located) } : verdict,
 		})),
 	];
-	const explanations = machines
-		.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint))
-		.filter((each, _, all) => !followsOtherHost(each, all, machines));
+	const explanations = machines.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint));
 	const joined = joinCauses(explanations, { ...placed, verdicts }, facts, commandWriter(facts, options.access));
-	const isStarting = explanations.length === 0 && machines.some(({ state }) => brokenOn(state).length > 0);
+	const isStarting = explanations.length === 0 && machines.some(hasStarting);
 	const causes = joined.filter(
 		cause => !(isStarting && followsFromStart(cause, placed, machines)) && !isOver(cause, placed, machines),
 	);
@@ -100,24 +97,13 @@ function lintErrors(files: readonly ParsedFile[], settings: CheckSettings, now: 
 	return { ...report, verdicts: errors.map(({ fix: _fix, ...finding }) => failed(finding.check, [finding])) };
 }
 
-/** A fault of one node, such as the loss of its member, can make the API servers of the others fail their check for a moment. */
-function followsOtherHost(
-	{ machine, isSymptom, components }: HostExplanation,
-	explanations: readonly HostExplanation[],
-	all: readonly Machine[],
-): boolean {
-	const hasLostEtcd = ({ state }: Machine): boolean => brokenOn(state).some(({ component }) => component === 'etcd');
-	const isOnlyUnready = components.every(
-		({ component, process, health }) => component === 'kube-apiserver' && process && health?.detail.includes('[-]etcd'),
-	);
-	const isElsewhere = (other: Machine): boolean =>
-		other !== machine && (hasLostEtcd(other) || explanations.some(each => each.machine === other && !each.isSymptom));
-	return isSymptom === true && isOnlyUnready && all.some(isElsewhere);
+function hasStarting({ state }: Machine): boolean {
+	return state.components.some(one => conditionOf(one, state) === 'starting');
 }
 
 /** While a node starts, the cluster sees only that it is missing. Members elsewhere that are down remain a cause. */
 function followsFromStart(found: FoundCause, report: Report, all: readonly Machine[]): boolean {
-	const starting = all.filter(({ state }) => brokenOn(state).length > 0).map(({ name }) => name);
+	const starting = all.filter(hasStarting).map(({ name }) => name);
 	const others = report.members.filter(({ name, reachable, asked }) => asked && !reachable && !starting.includes(name));
 	const isOfNode = /^kubernetes\/(?:kubelet-stopped|control-plane-down)$/.test(found.cause);
 	return isOfNode ? starting.some(name => isAbout(found, report, name)) : found.isFallback && others.length === 0;
@@ -156,6 +142,10 @@ function summaryOf(
 	const starting = listOf(condition => condition === 'starting');
 	if (starting.length > 0) {
 		return t('Not ready yet after a recent start: {0}. Diagnose again in two minutes.', starting.join('; '));
+	}
+	const failing = listOf(condition => condition === 'failing');
+	if (failing.length > 0) {
+		return t('A health check failed for an unknown reason: {0}. Diagnose again.', failing.join('; '));
 	}
 	const hasApiServer = machines.some(each => componentIn(each.state, 'kube-apiserver', 'k3s', 'rke2'));
 	if (hasApiServer && state?.reads === 'work' && kubernetes === undefined && apiGap !== undefined) {

@@ -24,7 +24,7 @@ import { listensElsewhere, suspended } from './explain-process.ts';
 import type { HostExplanation, Reason } from './explanation.ts';
 import { locateOn } from './locate.ts';
 
-/** Explains a component that does not work although all that it needs works. Undefined if it only starts. */
+/** Explains a component that does not work although all that it needs works. Undefined if it only starts, or fails for a moment. */
 export function explainComponent(
 	one: HostComponent,
 	machine: Machine,
@@ -44,7 +44,7 @@ export function explainComponent(
 		(known?.id === 'etcd-data-lost' ? emptyFolder(known, one, machine) : undefined) ??
 		(known && fromLog(known, one, machine)) ??
 		listensElsewhere(one, machine) ??
-		(isStarting && !hasFailed(one, machine, log) ? undefined : unexplained(one, machine, log));
+		((isStarting && !hasFailed(one, machine, log)) || isHiccup(one, log) ? undefined : unexplained(one, machine, log));
 	return (
 		reason && {
 			machine,
@@ -65,6 +65,13 @@ function hasFailed(one: HostComponent, { state }: Machine, { ending, reasons }: 
 	const starts = needsOf(one, state).map(({ process }) => process?.startedAt ?? state.now);
 	const isError = ending === 'error' || (ending === undefined && finalError(one, state) !== undefined);
 	return isError && (reasons.length === 0 || state.now - Math.max(...starts, 0) > settledMs);
+}
+
+/** An election or a slow read fails this check once. With a lasting fault, the API server logs the errors of its etcd client. */
+function isHiccup({ process, health }: HostComponent, { reasons }: LogExplanation): boolean {
+	const isOnlyEtcd =
+		health?.outcome === 'failing' && health.detail.split('\n').every(line => line.startsWith('[-]etcd'));
+	return process !== undefined && isOnlyEtcd && reasons.length === 0;
 }
 
 function layerOf({ component }: HostComponent): Layer {

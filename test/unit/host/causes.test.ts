@@ -691,6 +691,14 @@ describe('What the cluster and a log say about a host', () => {
 		assert.doesNotMatch(action, /quorum diagnose/);
 	});
 
+	it('calls an API server that fails one check of etcd neither down nor healthy', async () => {
+		const { causes, summary } = await replay(state => {
+			Object.assign(found(part(state, 'kube-apiserver').health), { outcome: 'failing', detail: '[-]etcd failed' });
+		});
+		assert.deepEqual(causes, []);
+		assert.match(summary, /^A health check failed for an unknown reason: kube-apiserver on cp3/);
+	});
+
 	it('blames no other node whose API server is unready for a moment', async () => {
 		const { causes } = await replay((state, facts) => {
 			const other = structuredClone(state);
