@@ -64,13 +64,17 @@ export function findReasons(messages: readonly LogMessage[], reading: Reading): 
 	return withoutRepeats(found.sort(byLikelihood));
 }
 
+export function isNoise(text: string): boolean {
+	return noise.test(text);
+}
+
 function matchOne(
 	{ text, level }: LogMessage,
 	writer: Writer,
 	texts: readonly string[],
 	isExcerpt: boolean,
 ): Match | undefined {
-	if (level === 'info' || (level !== 'fatal' && noise.test(text))) {
+	if (level === 'info' || (level !== 'fatal' && isNoise(text))) {
 		return matchRule(text, writer, texts);
 	}
 	const match = matchMessage(text, writer, texts);

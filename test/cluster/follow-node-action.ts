@@ -16,7 +16,7 @@ export async function followAction(fault: NodeFault, { causes: [cause] }: NodeRe
 	let byHand = fault.byHand;
 	for (const step of cause.steps) {
 		// The action for a fault of all nodes says to do the same on each.
-		const places = step.host === undefined ? nodesOf(fault) : [step.host];
+		const places = step.host === undefined || step.host === fault.nodeName ? nodesOf(fault) : [step.host];
 		await Promise.all(places.map(place => runCommands(step, place)));
 		if (step.kind === 'manual' && byHand !== undefined) {
 			const { file = '', line = '' } = cause.location ?? {};

@@ -21,6 +21,8 @@ export interface NodeFault {
 	readonly isOnAllNodes?: true;
 	/** The address of cp3 during the fault, if it is another one. */
 	readonly address?: string;
+	/** The same for its name. */
+	readonly nodeName?: string;
 }
 
 const apiServer = '/etc/kubernetes/manifests/kube-apiserver.yaml';
@@ -250,6 +252,7 @@ const kubelet: readonly NodeFault[] = [
 		title: 'another name of the node',
 		because: /named master-3.*certificate is for cp3/,
 		make: `echo 'KUBELET_KUBEADM_ARGS="--hostname-override=master-3"' >/var/lib/kubelet/kubeadm-flags.env`,
+		nodeName: 'master-3',
 		until: `kubelet_logged 'node="master-3"'`,
 		byHand: 'from_backup /var/lib/kubelet/kubeadm-flags.env',
 	},

@@ -1,4 +1,5 @@
 import { explainLog, type LogExplanation, type LogReason } from '../../logs/explain.ts';
+import { isNoise } from '../../logs/find-reasons.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { agentOf, filesOf } from './machine.ts';
 
@@ -42,19 +43,19 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 }
 
 const shortRunMs = 10_000;
+/** Other threads can still log after the error. */
+const linesAtExit = 8;
 
 /** The kubelet can exit after an ordinary error, without a word. That it has ended more than one run shows that it is the reason. */
 export function finalError({ component, process, log }: HostComponent, { now }: HostState): string | undefined {
 	const lines = process && now - process.startedAt > shortRunMs ? [] : (log?.lines ?? []);
-	const errorAt = (index: number): string | undefined =>
-		explainLog(lines.slice(index, index + 1), component, component).lastError;
-	const isLastOfRun = (line: string, index: number): boolean =>
-		![undefined, String(process?.pid), pidOf(lines[index + 1] ?? '')].includes(pidOf(line));
-	const [before, last] = lines
-		.flatMap((line, index) => (isLastOfRun(line, index) ? [index] : []))
-		.slice(-2)
-		.map(errorAt);
-	return before === last ? last : undefined;
+	const runs = Map.groupBy(lines, pidOf);
+	[undefined, String(process?.pid)].forEach(pid => runs.delete(pid));
+	const errors = [...runs.values()].slice(-3).flatMap(run => {
+		const texts = run.slice(-linesAtExit).map(line => explainLog([line], component, component).lastError);
+		return texts.findLast(text => text !== undefined && !isNoise(text)) ?? [];
+	});
+	return errors.findLast((error, index) => errors.indexOf(error) < index);
 }
 
 /** In a line of klog. */

@@ -679,6 +679,18 @@ describe('What the cluster and a log say about a host', () => {
 		assert.match(action, /kubelet\.key aside/);
 	});
 
+	it('names the error with which each run ends, also if other lines follow it', async () => {
+		const run = (pid: number): string[] => [
+			`E1226 10:00:00.000000 ${pid} kubelet.go:1893] "Failed to start a part" err="something new"`,
+			`E1226 10:00:00.000001 ${pid} server.go:1281] "Failed to set rlimit on max file handles"`,
+			`I1226 10:00:00.000002 ${pid} server.go:180] "Starting to listen"`,
+		];
+		const twice = await replay(state => crashLoop(state, 'kubelet', ...run(7), ...run(8)));
+		assert.match(twice.summary, /exits with this error: Failed to start a part: something new/);
+		const once = await replay(state => crashLoop(state, 'kubelet', ...run(7)));
+		assert.doesNotMatch(once.summary, /exits with/);
+	});
+
 	it('does not advise the diagnosis that is running', async () => {
 		const { summary, action } = await replay(state =>
 			crashLoop(
