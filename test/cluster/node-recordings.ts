@@ -12,6 +12,7 @@ const archive = join(import.meta.dirname, '..', 'recordings', 'lab', 'nodes.json
 /** Facts of the cluster that are large and say nothing about a node. */
 const dropped = /metrics|^kubeEvents$|roles$|roleBindings$|^serviceAccounts$/i;
 const logLines = 80;
+const loggedOnce = /Pod admission denied/;
 
 /** The text of each recording, by the name of its fault. */
 export const readNodeRecordings = (): Record<string, string> =>
@@ -31,7 +32,9 @@ export function assertNamesCause(fault: NodeFault, text: string): void {
 /** Keeps the end of each log, and the facts about nodes and members. */
 export function shrink(recording: string): string {
 	const parsed = JSON.parse(recording, (key, value) =>
-		['lines', 'previous'].includes(key) && Array.isArray(value) ? value.slice(-logLines) : value,
+		['lines', 'previous'].includes(key) && Array.isArray(value)
+			? value.filter((line, index) => index >= value.length - logLines || loggedOnce.test(line))
+			: value,
 	);
 	parsed.facts = Object.fromEntries(Object.entries(parsed.facts).filter(([name]) => !dropped.test(name)));
 	return JSON.stringify(parsed);

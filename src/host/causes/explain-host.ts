@@ -50,9 +50,16 @@ export function explainHost(
 	const broken = brokenOn(state);
 	const explained = new Set(found.flatMap(({ components }) => components));
 	const roots = broken.filter(one => !explained.has(one) && needsOf(one, state).every(need => !broken.includes(need)));
-	return [...found, ...roots.flatMap(root => explainComponent(root, machine, lint) ?? [])]
-		.map(reloadUnit)
-		.map(guardData);
+	const ofRoots = roots.flatMap(root => explainComponent(root, machine, lint) ?? []);
+	ofRoots.flatMap(({ components }) => components).forEach(one => explained.add(one));
+	// A component has its own fault also while what it needs still starts.
+	const waiting = broken.filter(one => !explained.has(one) && !roots.includes(one));
+	const [own] = waiting.flatMap(one => explainComponent(one, machine, lint) ?? []).filter(isOfOwnSetup);
+	return [...found, ...ofRoots, ...(own ? [own] : [])].map(reloadUnit).map(guardData);
+}
+
+function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {
+	return layer === 'setup' && !isSymptom;
 }
 
 /** systemd does not notice an edit of a unit. */

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand, run } from '../analysis/steps.ts';
+import { byHand, run, startAgain } from '../analysis/steps.ts';
 import type { Reason } from './explanation.ts';
 import { locateOn } from './locate.ts';
 
@@ -41,6 +41,9 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 		layer: 'setup',
 		because: t('{0} listens on {1}, but its manifest expects it at {2}', component, addresses, probed.host),
 		location: locateOn(machine, flag ? placeOfFlag(one, state, flag) : placeIn(one, state, 'livenessProbe')),
-		steps: [byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.'))],
+		steps: [
+			byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.')),
+			...startAgain(one, machine),
+		],
 	};
 }

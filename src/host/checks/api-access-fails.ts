@@ -67,7 +67,7 @@ function withoutRbac(machine: Machine): Partial<Fault> {
 		? {
 				because: t('--authorization-mode of the API server is {0}, without RBAC', modes),
 				place: placeOfFlag(server, machine.state, 'authorization-mode'),
-				steps: [byHand(machine, t('Add RBAC to this flag.'))],
+				steps: [byHand(machine, t('Add RBAC to this flag.')), ...startAgain(server, machine)],
 			}
 		: {};
 }

@@ -691,6 +691,16 @@ describe('What the cluster and a log say about a host', () => {
 		assert.doesNotMatch(once.summary, /exits with/);
 	});
 
+	it('names an error in the manifest of the API server while etcd still starts', async () => {
+		const { summary } = await replay(state => {
+			found(part(state, 'kubelet').process).startedAt = state.now - 10_000;
+			found(part(state, 'etcd').health).outcome = 'failing';
+			end(state, 'kube-apiserver');
+			file(state, 'kube-apiserver.yaml').text += '\t- x\n';
+		});
+		assert.match(summary, /kube-apiserver\.yaml is not valid YAML/);
+	});
+
 	it('does not advise the diagnosis that is running', async () => {
 		const { summary, action } = await replay(state =>
 			crashLoop(
