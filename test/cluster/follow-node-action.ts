@@ -11,8 +11,8 @@ import type { NodeReport } from './node-reports.ts';
 const changesKernel = /\b(swapoff|swapon|sysctl|modprobe|timedatectl set|chronyc makestep|hwclock|date -s|reboot|fsck)/;
 
 /** Does what the first cause of a report on cp3 says: commands as printed, and the recipe's work for a manual step. */
-export async function followAction(fault: NodeFault, { causes: [cause] }: NodeReport): Promise<void> {
-	assert.ok(cause?.steps.length, 'The report has no action.');
+export async function followAction(fault: NodeFault, { summary, causes: [cause] }: NodeReport): Promise<void> {
+	assert.ok(cause?.steps.length, `The report has no action: ${summary}`);
 	let byHand = fault.byHand;
 	for (const step of cause.steps) {
 		// The action for a fault of all nodes says to do the same on each.

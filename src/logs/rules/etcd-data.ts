@@ -27,6 +27,13 @@ const dataLocked: Explanation = {
 		'Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.',
 };
 
+const databaseAwaited: Explanation = {
+	id: 'etcd-database-awaited',
+	layer: 'etcd',
+	because: '{0} waits for its database: another process has locked it, or it loads very slowly',
+	remedy: dataLocked.remedy,
+};
+
 const pagesDamaged = { ...dataDamaged, variants: [runtimeDatabasePanic] };
 const unreadable: LogRule = {
 	pattern: /invalid database|checksum error|file size too small|version mismatch/i,
@@ -121,7 +128,11 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			{ pattern: 'unexpected panic during defrag' },
 			{ pattern: 'failed to rename tmp database', ...withError },
 			{ pattern: 'failed to open database', fields: ['path', 'error'], variants: [unreadable] },
-			{ pattern: 'db file is flocked by another process, or taking too long', fields: ['path'], ...dataLocked },
+			{
+				pattern: 'db file is flocked by another process, or taking too long',
+				fields: ['path'],
+				...databaseAwaited,
+			},
 			{ pattern: 'failed to defragment', ...withError },
 			{
 				pattern: /file already locked|TryLockFile failed/,
