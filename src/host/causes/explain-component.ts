@@ -159,10 +159,8 @@ function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reaso
 /** The advice for a pasted line can end with the command that is running now. */
 function withoutDiagnosis(text: string): string {
 	const sentences = text.split(/(?<=\. |。)/);
-	return sentences
-		.filter(sentence => !sentence.includes('`quorum diagnose`'))
-		.join('')
-		.trim();
+	const at = sentences.findIndex(sentence => sentence.includes('`quorum diagnose`'));
+	return at < 0 ? text : sentences.slice(0, at).join('').trim();
 }
 
 /** The data can still be on the host. */
