@@ -144,6 +144,15 @@ export const kubectlRules: readonly LogRule[] = rulesOf(
 			remedy: 'Create it in the namespace of the pod, or correct the name.',
 		},
 		{
+			id: 'container-command-fails',
+			pattern:
+				/container process(?: caused)?:? "?(?:error during container init: )?exec: \\*"(?<path>[^"\\]+)\\*": ([\w $./-]+(?:: no such file or directory)?)/,
+			components: ['kubelet', 'kubectl', 'containerd'],
+			layer: 'workloads',
+			because: 'a container cannot run {1}: {2}',
+			remedy: 'Correct the command or the volume in the manifest of the pod.',
+		},
+		{
 			id: 'container-cannot-start',
 			pattern:
 				/(?:unable to start|starting) container process(?: caused)?:? "?((?:error during container init: )?(?:exec: |error mounting ).*)/,
