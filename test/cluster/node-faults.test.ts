@@ -71,12 +71,11 @@ describe('The diagnosis of a kubeadm node, on it and over ssh', function () {
 			let isRepaired = false;
 			try {
 				await makeFault(fault);
-				const recording = await assertDiagnosed(fault);
+				await saveNodeRecording(fault.name, fault, await assertDiagnosed(fault));
 				await followAction(fault, await reportFrom('node'));
 				await Promise.all(nodesOf(fault).map(untilNodeWorks));
 				isRepaired = true;
 				await assertRepaired();
-				await saveNodeRecording(fault.name, fault, recording);
 			} finally {
 				await removeFault(fault, isRepaired);
 			}

@@ -34,6 +34,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	if (!isPortOpen && flags['listen-metrics-urls']?.includes(`:${probed.port}`)) {
 		return undefined;
 	}
+	const end = t('Then end the old process. A kubelet that has never reached an API server does not stop it.');
 	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
 	return {
 		id: 'host/listens-elsewhere',
@@ -44,6 +45,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 		steps: [
 			byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.')),
 			...startAgain(one, machine),
+			...(component === 'kube-apiserver' ? [byHand(machine, end, ['kill', String(process.pid)])] : []),
 		],
 	};
 }
