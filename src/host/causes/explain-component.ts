@@ -181,7 +181,9 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	const { component, unit, process } = one;
 	const [symptom] = log.reasons;
 	const hasDependents = withDependents([one], machine.state).length > 1;
-	const isStopped = unit?.active === 'inactive' && (unit.result === 'success' || log.ending !== 'error');
+	const error = log.ending === 'error' ? log.lastError : finalError(one, machine.state);
+	const hasError = log.ending === 'error' || error !== undefined;
+	const isStopped = unit?.active === 'inactive' && (unit.result === 'success' || !hasError);
 	if (!process && isStopped) {
 		return {
 			id: 'host/service-stopped',
@@ -195,7 +197,6 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 		return { ...fromLog(symptom, one, machine), layer: layerOf(one), isSymptom: true };
 	}
 	const unknown = { id: 'host/component-fails', title: t('Component fails for an unknown reason'), isSymptom: true };
-	const error = log.ending === 'error' ? log.lastError : finalError(one, machine.state);
 	if (error !== undefined) {
 		return {
 			...unknown,
