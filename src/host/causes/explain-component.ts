@@ -34,8 +34,10 @@ export function explainComponent(
 	const log = explainLastRun(one, state);
 	const isStarting = conditionOf(one, state) === 'starting';
 	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, state);
+	// The probes of a diagnosis make etcd log this.
+	const isSilent = presentLines(one, state).every(line => line.includes('rejected connection'));
 	// A running program also logs errors that it overcomes.
-	const isStuck = !one.process || log.ending !== undefined || presentLines(one, state).length === 0;
+	const isStuck = !one.process || log.ending !== undefined || isSilent;
 	const isDecisive = !isStarting || isStuck || logged?.layer === 'setup';
 	const known = isDecisive ? logged : undefined;
 	const reason =
