@@ -36,11 +36,7 @@ export default hostCheck({
 				steps: [
 					findFormerData(machine),
 					diagnoseHosts(t('If the cluster has other control plane nodes, they can still have the data.')),
-					byHand(machine, t('Only if no copy is left, choose a snapshot for `quorum snapshot restore`.'), [
-						'quorum',
-						'snapshot',
-						'list',
-					]),
+					byHand(machine, t('Only if no copy is left, restore a snapshot.'), ['quorum', 'snapshot', 'list']),
 				],
 			};
 		}
