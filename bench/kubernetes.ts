@@ -9,8 +9,12 @@ import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { LongestTurn } from './longest-turn.ts';
 import { eventOf, events, nodeOf, nodes, podOf, pods } from './large-cluster.ts';
 
-/** Measures a large kubeconfig and a large cluster: `node bench/kubernetes.ts`. Build first. */
+/**
+ * Measures a large kubeconfig and a large cluster: `node bench/kubernetes.ts [CHECKOUT]`. Build first.
+ * With another built checkout, such as a release, both diagnose the same cluster in turns.
+ */
 const contexts = 5000;
+const [otherCheckout] = process.argv.slice(2);
 
 await benchKubeconfig();
 await benchLists();
@@ -58,8 +62,12 @@ async function benchLists(): Promise<void> {
 		// The API server reads the objects that were written directly to etcd when it starts.
 		await server.restart();
 		const file = server.kubeconfig();
-		for (const script of ['watch-large.ts', 'diagnose-large.ts']) {
-			await run([join(import.meta.dirname, script), file]);
+		await run([join(import.meta.dirname, 'watch-large.ts'), file]);
+		const here = import.meta.dirname;
+		const other = otherCheckout === undefined ? undefined : join(otherCheckout, 'bench');
+		for (const folder of other === undefined ? [here] : [other, here, here, other]) {
+			console.log(folder);
+			await run([join(folder, 'diagnose-large.ts'), file]);
 		}
 	} finally {
 		await server.close();
