@@ -7,7 +7,7 @@ import { findingKey } from '../model/finding.ts';
 import { quorumOf } from '../model/members.ts';
 
 /** Until the second sample, these have only sums since the start of a process. */
-const sampled: readonly FactName[] = ['metrics', 'apiServerMetrics', 'apiServerMetricsLater'];
+const sampled: readonly FactName[] = ['metrics', 'pauses', 'apiServerMetrics', 'apiServerMetricsLater'];
 
 /** An election gives these findings for a moment. */
 const ofElections: readonly string[] = ['etcd/no-leader', 'etcd/leader-disagreement', 'etcd/term-growing'];

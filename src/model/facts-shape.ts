@@ -90,6 +90,9 @@ export const factShapes = {
 			ownFailures: v.exactOptional(v.record(text, number)),
 		}),
 	),
+	pauses: replies(
+		objectOf<F.Pauses>()({ watchedMs: number, fastestMs: number, silencesMs: v.array(number), networkDelays: number }),
+	),
 	health: replies(objectOf<F.Health>()({ health: page, livez: page, readyz: page })),
 	versions: replies(objectOf<F.VersionAnswer>()({ server: text, cluster: text })),
 	certificates: replies(handshake),

@@ -27,6 +27,8 @@ export interface Facts extends KubernetesFacts {
 	readonly serializableReads: readonly Reply<TimedRead>[];
 	readonly linearizableReads: readonly Reply<TimedRead>[];
 	readonly metrics: readonly Reply<MetricsWindow>[];
+	/** How promptly each process responded during the window. */
+	readonly pauses: readonly Reply<Pauses>[];
 	readonly health: readonly Reply<Health>[];
 	readonly versions: readonly Reply<VersionAnswer>[];
 	/** Certificates from the TLS handshake. No entry for endpoints without TLS. */
@@ -188,6 +190,17 @@ export interface MetricsWindow {
 	readonly second?: readonly Sample[];
 	/** By gRPC method: the calls of Quorum itself that may have failed between the samples. */
 	readonly ownFailures?: Readonly<Record<string, number>>;
+}
+
+/** Responses to a repeated request that needs no disk and no peer. Time in which this machine paused does not count. */
+export interface Pauses {
+	readonly watchedMs: number;
+	/** The shortest wait for a response or its first byte: the network path from here is not slower. */
+	readonly fastestMs: number;
+	/** Waits in which the host accepted a second connection, and neither one got a response. */
+	readonly silencesMs: readonly number[];
+	/** Late responses for which the second connection was late too, or got its response first. */
+	readonly networkDelays: number;
 }
 
 /** The three health endpoints; one that this version does not have is missing. */

@@ -18,6 +18,7 @@ const aboutOneMember = [
 	'versions',
 	'clocks',
 	'jsonGateways',
+	'pauses',
 ] as const satisfies readonly FactName[];
 
 /** Marks the endpoints that are gRPC proxies, and replaces what they report about a member with the reason. */

@@ -59,6 +59,7 @@ export function factsOf(overrides: Partial<Facts> = {}): Facts {
 			answer: { status: 200 },
 		})),
 		advertisedUrls: [],
+		pauses: each(() => ({ watchedMs: 10_000, fastestMs: 1, silencesMs: [], networkDelays: 0 })),
 		jsonGateways: each(() => ({ status: 200, reason: '' })),
 		ownCertificates: [],
 		clocks: each(() => ({ offsetMs: 120, uncertaintyMs: 502 })),

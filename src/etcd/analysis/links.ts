@@ -1,9 +1,9 @@
-import { increasesOf, totalOf, watchOf } from './counters.ts';
+import { increasesOf, sampleValue, totalOf, watchOf } from './counters.ts';
 import { ofCluster } from './cluster.ts';
 import { isRaftStalled } from './stall.ts';
-import type { Facts } from '../../model/facts.ts';
+import type { Facts, Status } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
-import { answersOf } from '../../model/reply.ts';
+import { answersOf, type Answered } from '../../model/reply.ts';
 
 /** Two members, by ID, that both run and have no connection. */
 export type Link = readonly [string, string];
@@ -38,14 +38,46 @@ export function brokenLinks(facts: Pick<Facts, 'statuses'> & Partial<Facts>, fin
 				})
 				.map(({ answer }): Link => [memberId, answer.memberId]),
 		);
-	const links = [...reported, ...leaderless].filter(link => link.every(id => alive.has(id)));
+	// A peer that waits for its disk sends no votes either, but still the heartbeats of the connection.
+	const candidates = candidatesOf(facts);
+	const unheard = candidates
+		.filter(({ endpoint }) => receivedFrom(endpoint, undefined, metrics) === 0)
+		.flatMap(own =>
+			candidates.filter(other => other !== own).map((other): Link => [own.answer.memberId, other.answer.memberId]),
+		);
+	const links = [...reported, ...leaderless, ...unheard].filter(link => link.every(id => alive.has(id)));
 	return [...new Map(links.map(link => [[...link].sort().join(), link])).values()];
 }
 
-/** Bytes that the member received from that peer in the window; undefined without a second sample. */
-function receivedFrom(endpoint: string, peer: string, metrics: Facts['metrics']): number | undefined {
+/** Three times the default election timeout. */
+const severalElectionsSeconds = 3;
+
+/** The voters that respond, if none of them had a leader at either end of a window that is long enough for several elections. */
+export function candidatesOf({ statuses, metrics = [] }: Pick<Facts, 'statuses'> & Partial<Facts>): Answered<Status>[] {
+	const voters = answersOf(ofCluster(statuses, statuses)).filter(({ answer }) => !answer.isLearner);
+	const isCandidate = ({ endpoint }: Answered<Status>): boolean => {
+		const reply = answersOf(metrics).find(each => each.endpoint === endpoint);
+		const watch = reply && watchOf(reply);
+		return (
+			watch !== undefined &&
+			watch.seconds >= severalElectionsSeconds &&
+			sampleValue(watch.second, 'etcd_server_has_leader') === 0 &&
+			sampleValue(watch.first, 'etcd_server_has_leader') === 0
+		);
+	};
+	const byId = new Map(voters.map(voter => [voter.answer.memberId, voter]));
+	return voters.every(isCandidate) ? [...byId.values()] : [];
+}
+
+/** Whether the member received a message from the other one in the window. */
+export function hears(own: Answered<Status>, other: Answered<Status>, metrics: Facts['metrics']): boolean {
+	return (receivedFrom(own.endpoint, other.answer.memberId, metrics) ?? 0) > 0;
+}
+
+/** Bytes that the member received in the window from that peer, or from any; undefined without a second sample. */
+function receivedFrom(endpoint: string, peer: string | undefined, metrics: Facts['metrics']): number | undefined {
 	const reply = answersOf(metrics).find(each => each.endpoint === endpoint);
 	const watch = reply && watchOf(reply);
 	const received = watch && increasesOf(watch, 'etcd_network_peer_received_bytes_total');
-	return received && totalOf(received.filter(({ labels }) => labels['From'] === peer));
+	return received && totalOf(received.filter(({ labels }) => peer === undefined || labels['From'] === peer));
 }

@@ -1,14 +1,16 @@
 import { t } from '../../base/localize.ts';
 import type { Facts, From } from '../../model/facts.ts';
+import { knownMembers } from '../../model/members.ts';
 import { isAnswered, silencesOf, type Silent } from '../../model/reply.ts';
 import { nameOf } from './names.ts';
 
-type Peers = Partial<Pick<Facts, 'peerConnections' | 'statuses'>>;
+type Peers = Partial<Pick<Facts, 'peerConnections' | 'statuses' | 'memberLists'>>;
 
 /** Without a known peer URL, peers most likely use TLS if clients do. */
-export function usesPeerTls({ peerConnections = [], statuses = [] }: Peers): boolean {
+export function usesPeerTls({ peerConnections = [], statuses = [], memberLists = [] }: Peers): boolean {
+	const listed = knownMembers({ memberLists }).flatMap(({ peerUrls }) => peerUrls);
 	const known: readonly From[] = peerConnections.length > 0 ? peerConnections : statuses;
-	return known.some(({ endpoint }) => endpoint.startsWith('https:'));
+	return (listed.length > 0 ? listed : known.map(({ endpoint }) => endpoint)).some(url => url.startsWith('https:'));
 }
 
 /** What the connections from this machine to the peer URLs of these members have shown. */

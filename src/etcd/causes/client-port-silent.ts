@@ -1,4 +1,4 @@
-import { increasesOf, totalOf, watchOf } from '../analysis/counters.ts';
+import { increasesOf, newestOf, sampleValue, samplesOf, totalOf, watchOf } from '../analysis/counters.ts';
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { usesPeerTls } from '../analysis/peer-reach.ts';
@@ -10,6 +10,7 @@ import { answersOf, silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
+import { giveCpu } from './slowness-steps.ts';
 
 /** The process runs, but clients cannot use it. It still votes if its peers receive data from it. */
 export default manualCause({
@@ -26,7 +27,17 @@ export default manualCause({
 			const hasEnded = [reply, ...silencesOf(peerConnections).filter(({ memberId }) => memberId === reply.memberId)];
 			const isVoting = hasSentTo(reply.memberId, metrics) && (hasEnded.length === 1 || !hasEnded.every(isPortClosed));
 			const peer = answersOf(peerConnections).find(({ memberId }) => memberId === reply.memberId);
-			if (isVoting || peer?.answer.status !== undefined) {
+			const isPeerPortSilent = peer?.answer.status === undefined && reply.silence.stage === 'deadline';
+			if (isVoting && isPeerPortSilent && isSlowForPeers(reply.memberId, metrics)) {
+				yield {
+					because: t('the etcd process on {0} is short of CPU or is paused, or its network is overloaded', name),
+					evidence: [`${name}: ${reply.silence.message}`, t('Its peers receive data from it, but late.')],
+					action: giveCpu([reply], { statuses }),
+					impact: 'workloads',
+					anchor: etcdFlagAnchor(['name'], reply),
+					explains: findingsAbout(findings, [reply]),
+				};
+			} else if (isVoting || peer?.answer.status !== undefined) {
 				const isClosed = isPortClosed(reply);
 				yield {
 					because: isVoting
@@ -70,4 +81,26 @@ function hasSentTo(id: string | undefined, metrics: Facts['metrics']): boolean {
 		return watch ? increasesOf(watch, 'etcd_network_peer_received_bytes_total') : [];
 	});
 	return totalOf(received.filter(({ labels }) => labels['From'] === id)) > 0;
+}
+
+/** The default of `etcd/slow-peer-round-trip`. */
+const slowRoundTripSeconds = 0.15;
+
+/** A member with a blocked port or without file descriptors still serves the connections that its peers have. */
+function isSlowForPeers(id: string | undefined, metrics: Facts['metrics']): boolean {
+	return answersOf(metrics).some(reply => {
+		const samples = newestOf(reply);
+		const [sum = 0, count = 0] = ['sum', 'count'].map(end =>
+			totalOf(
+				samplesOf(samples, `etcd_network_peer_round_trip_time_seconds_${end}`).filter(
+					({ labels }) => labels['To'] === id,
+				),
+			),
+		);
+		// Followers send their leader about the same.
+		const watch = sampleValue(samples, 'etcd_server_is_leader') === 1 ? watchOf(reply) : undefined;
+		const received = watch ? increasesOf(watch, 'etcd_network_peer_received_bytes_total') : [];
+		const own = totalOf(received.filter(({ labels }) => labels['From'] === id));
+		return sum > slowRoundTripSeconds * count || received.some(({ value }) => value > 4 * own);
+	});
 }

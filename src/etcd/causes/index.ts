@@ -15,14 +15,17 @@ import copiedData from './copied-data.ts';
 import dataCorrupt from './data-corrupt.ts';
 import databaseBlocked from './database-blocked.ts';
 import defragmentation from './defragmentation.ts';
+import electionsTooSlow from './elections-too-slow.ts';
 import forcedNewCluster from './forced-new-cluster.ts';
 import gatewayClosed from './gateway-closed.ts';
 import leaderUnstable from './leader-unstable.ts';
 import memberDown from './member-down.ts';
 import memberNeverStarted from './member-never-started.ts';
+import memberPauses from './member-pauses.ts';
 import memberRestarted from './member-restarted.ts';
 import { memberStarved, slowNetwork } from './member-slow.ts';
 import membersLeftFromRestore from './members-left-from-restore.ts';
+import networkLossy from './network-lossy.ts';
 import notAMember from './not-a-member.ts';
 import ownCluster from './own-cluster.ts';
 import peerAddressChanged from './peer-address-changed.ts';
@@ -42,6 +45,7 @@ export const causes: readonly Cause[] = [
 	spaceUsedUp,
 	apiServerEndpoints,
 	defragmentation,
+	memberPauses,
 	databaseBlocked,
 	certificateExpired,
 	ownCluster,
@@ -66,7 +70,9 @@ export const causes: readonly Cause[] = [
 	gatewayClosed,
 	behindProxy,
 	slowDisk,
+	electionsTooSlow,
 	alarmActive,
+	networkLossy,
 	memberDown,
 	memberStarved,
 	slowNetwork,

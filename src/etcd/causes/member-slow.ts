@@ -2,16 +2,17 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { increaseOf, watchOf } from '../analysis/counters.ts';
 import { backendCommit, timeSpentOn, walFsync } from '../analysis/latency.ts';
 import { findingsOfMember, nameOf, namesOf } from '../analysis/names.ts';
+import { hasPaused } from '../analysis/pauses.ts';
 import { isRaftStalled } from '../analysis/stall.ts';
 import { delaySymptoms, followingFrom, leads, outageSymptoms } from '../analysis/symptoms.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { manual } from '../../model/action.ts';
 import type { Impact } from '../../model/cause.ts';
 import type { Facts, From, Reply } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { answersOf, isAnswered } from '../../model/reply.ts';
+import { checkNetwork, giveCpu } from './slowness-steps.ts';
 
 type Known = Pick<Facts, 'statuses' | 'metrics' | 'serializableReads' | 'linearizableReads'>;
 
@@ -42,14 +43,7 @@ export const memberStarved = manualCause({
 			yield {
 				because: t('the etcd process on {0} is short of CPU or is paused', names),
 				evidence: messagesOf(starved, findings),
-				action: [
-					manual(
-						t(
-							'Check the CPU limit of etcd, and the load, steal time and swapping of the host of {0} (`vmstat 1`). Give etcd more CPU, or stop what competes with it.',
-							names,
-						),
-					),
-				],
+				action: giveCpu(starved, facts),
 				impact: impactOf(starved, facts, findings),
 				anchor: etcdFlagAnchor(['name'], first),
 				explains: followingFrom(findings, starved, facts),
@@ -63,11 +57,13 @@ export const slowNetwork = manualCause({
 	id: 'etcd/slow-network',
 	title: 'Network between members is slow or loses packets',
 	needs,
+	uses: ['pauses'],
 	explains,
 	isFallback: true,
 	*find(facts, findings) {
 		const members = answersOf(facts.statuses);
-		const isSound = (member: From) => hasFastDisk(member, facts) && !isStarved(member, facts, findings);
+		const isSound = (member: From) =>
+			hasFastDisk(member, facts) && !hasPaused(member, facts) && !isStarved(member, facts, findings);
 		const leader = members.find(member => leads(member, facts));
 		if (!leader || members.length < 2 || !isSound(leader)) {
 			return;
@@ -89,14 +85,7 @@ export const slowNetwork = manualCause({
 				? t('the network between {0} is so slow that a read takes {1}', ends, formatDuration(tookMs))
 				: t('the network between {0} is so slow that reads time out', ends),
 			evidence: [...messagesOf(waiting, findings), t('The disks and the serializable reads of {0} are fast.', ends)],
-			action: [
-				manual(
-					t(
-						'Check latency, packet loss and bandwidth between the hosts of {0} (`ping`, `ss -ti`). If the network is sound, check their CPU usage. Do not restart members.',
-						ends,
-					),
-				),
-			],
+			action: [checkNetwork([...waiting, leader])],
 			impact: impactOf(waiting, facts, findings),
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls'], first),
 			explains: followingFrom(findings, waiting, facts),
@@ -189,8 +178,13 @@ function isOnlyReadStuck(member: From, { metrics }: Known, findings: readonly Fi
 	);
 }
 
-function impactOf(members: readonly From[], facts: Known, findings: readonly Finding[]): Impact {
+export function impactOf(
+	members: readonly From[],
+	facts: Pick<Facts, 'linearizableReads'>,
+	findings: readonly Finding[],
+): Impact {
 	const isUrgent = (member: From) =>
-		has(member, findings, 'etcd/read-fails') || (readMs(facts.linearizableReads, member) ?? 0) >= urgentMs;
+		has(member, findings, 'etcd/read-fails', 'etcd/member-unreachable') ||
+		(readMs(facts.linearizableReads, member) ?? 0) >= urgentMs;
 	return members.some(isUrgent) ? 'workloads' : 'load';
 }

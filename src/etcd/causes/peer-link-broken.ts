@@ -28,7 +28,7 @@ export default manualCause({
 			return;
 		}
 		const ends = [...new Set(links.flat())];
-		const names = (ids: readonly string[]) => namesOf(ids.map(id => nameById.get(id) ?? id));
+		const names = (ids: readonly string[]) => namesOf(ids.map(id => nameById.get(id) ?? id).sort());
 		// If no other member can connect to a member, that member is the isolated one.
 		const alone =
 			alive.length > 2 && currentMembers(facts).every(({ id }) => alive.includes(id))

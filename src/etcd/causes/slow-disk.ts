@@ -12,8 +12,8 @@ import type { Facts, MetricsWindow } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { answersOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
-import { manual, type Step, type StepMember } from '../../model/action.ts';
-import { etcdctl, quorum, respondingVoters } from './steps.ts';
+import { manual, type Step } from '../../model/action.ts';
+import { moveLeaderFrom, onHostOf } from './slowness-steps.ts';
 
 const signs = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
 const whileSlow = [...signs, ...delaySymptoms, 'etcd/slow-snapshot', 'etcd/slow-compaction'];
@@ -60,7 +60,7 @@ export default cause({
 			yield {
 				because: becauseOf(first, group, isLeader),
 				evidence: [...group.map(({ sign }) => sign.message), ...requestsByResource(facts.apiServerMetrics)],
-				action: [...(canMove ? moveLeader(respondingVoters(facts)) : []), repair(first, group, facts)],
+				action: [...(canMove ? moveLeaderFrom(replies, facts) : []), repair(first, group, facts)],
 				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
 				anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
 				explains: followingFrom(possible, isSevere ? replies : mild.map(({ reply }) => reply), facts),
@@ -124,24 +124,12 @@ function repair({ grade }: Disk, group: readonly Disk[], { statuses }: Known): S
 	const members = group.map(({ reply }) => stepMember(reply));
 	if (grade === 'hangs') {
 		const text = t(
-			'Check the volume of the data directory for I/O errors and a lost connection to its storage (`dmesg`, `iostat -x 1`). etcd continues when the disk responds; a restart does not help.',
+			'Check the volume of the data directory for I/O errors and a lost connection to its storage. etcd continues when the disk responds; a restart does not help.',
 		);
-		return manual(text, { members, effect: 'restores' });
+		const replies = group.map(({ reply }) => reply);
+		return { ...onHostOf(replies, text, ['dmesg', '--level=err,warn', '--ctime']), members, effect: 'restores' };
 	}
 	const text = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.');
 	const isSilent = statuses.some(each => isDown(each) && members.some(({ endpoint }) => endpoint === each.endpoint));
 	return isSilent && grade !== 'slow' ? manual(text, { members, effect: 'restores' }) : manual(text);
-}
-
-/** The leader is the last of `voters`. */
-function moveLeader(voters: readonly StepMember[]): Step[] {
-	const [target] = voters;
-	if (!target || voters.length === 1) {
-		return [];
-	}
-	const text = t('Make {0} the leader.', target.name);
-	const byHand: Step = { kind: 'run', text, calls: [etcdctl(voters.at(-1), 'move-leader', target.id)] };
-	return [
-		{ kind: 'plan', text, needsAllVoters: true, calls: [quorum(voters, 'move-leader', target.id)], byHand: [byHand] },
-	];
 }

@@ -1,6 +1,7 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { increasesOf, totalOf, watched, windowWords, type Watch } from '../analysis/counters.ts';
+import { usesPeerTls } from '../analysis/peer-reach.ts';
 import { livePeersOf } from '../analysis/peers.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -9,7 +10,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'etcd/peer-failures',
 	title: 'Peer messages between members are failing',
-	remedy: 'Check the network, the firewall and the certificates between the peer ports of the two hosts.',
+	remedy: 'Check the network and the firewall between the peer ports of the two hosts.',
 	// Source: alert etcdMembersDown of etcd's mixin. One failure is normal when a connection is opened again.
 	severity: 'warning',
 	needs: ['metrics'],
@@ -37,6 +38,11 @@ export default check({
 							received,
 							windowWords(watch.seconds * 1000),
 						),
+						...(usesPeerTls(facts) && {
+							remedy: t(
+								'Check the network, the firewall and the certificates between the peer ports of the two hosts.',
+							),
+						}),
 						subject: subjectOf(watch.reply),
 						peerId: id,
 						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], watch.reply),

@@ -2,6 +2,7 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { hasPeer, increasesOf, listsPeers, totalOf, watchOf } from '../analysis/counters.ts';
 import type { MetricsWindow } from '../../model/facts.ts';
+import { usesPeerTls } from '../analysis/peer-reach.ts';
 import { livePeersOf } from '../analysis/peers.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -12,7 +13,7 @@ const active = 'etcd_network_active_peers';
 export default check({
 	id: 'etcd/peer-inactive',
 	title: 'Member has no connection to a peer',
-	remedy: 'Check the firewall, DNS names and certificates between the peer ports of the two hosts, in both directions.',
+	remedy: 'Check the firewall and DNS names between the peer ports of the two hosts, in both directions.',
 	// Source: etcd's metrics.go of the package rafthttp.
 	severity: 'warning',
 	needs: ['metrics'],
@@ -31,6 +32,11 @@ export default check({
 						message: isInactive(reply, id)
 							? t('{0} has no connection to {1}.', labelOf(reply), name)
 							: t('{0} lost its connection to {1} during the diagnosis.', labelOf(reply), name),
+						...(usesPeerTls(facts) && {
+							remedy: t(
+								'Check the firewall, DNS names and certificates between the peer ports of the two hosts, in both directions.',
+							),
+						}),
 						subject: subjectOf(reply),
 						peerId: id,
 						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),

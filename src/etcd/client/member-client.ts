@@ -69,6 +69,11 @@ export class MemberClient {
 		return this.#front;
 	}
 
+	/** False through a tunnel, and for a URL that cannot be used. */
+	get isDirect(): boolean {
+		return this.#access.dial === undefined;
+	}
+
 	get handshake(): Handshake | undefined {
 		return this.#pages.handshake;
 	}

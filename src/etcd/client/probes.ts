@@ -20,6 +20,7 @@ import {
 import type { MemberClient, Budget } from './member-client.ts';
 import { likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
 import { sampleAll } from './metrics.ts';
+import { watchPauses } from './pauses.ts';
 import { ProbeError } from '../../net/silence.ts';
 import type { EtcdQuestions } from './questions.ts';
 
@@ -74,6 +75,7 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 		linearizableReads: reads,
 		metrics: (_signal, onInterim) =>
 			afterReads().then(() => sampleAll(clients, questions, onInterim, metricsEndpointOf)),
+		pauses: (_signal, onInterim) => afterReads().then(() => watchPauses(questions, overHttp, onInterim)),
 		health: later(() => askAll(clients, overHttp(healthOf))),
 		versions: later(() => askAll(clients, overHttp(versionAt))),
 		jsonGateways: later(() => askAll(clients, overHttp(askGateway))),

@@ -228,7 +228,7 @@ describe('causes', () => {
 			statuses: except(statuses, 2, leaderless),
 			linearizableReads: except(reads, 2, silent(2, 'etcd', 'etcdserver: request timed out')),
 		};
-		assert.match(headline({ ...facts, metrics: metrics([1]) }), /because m2 and m0 cannot connect to each other\.$/);
+		assert.match(headline({ ...facts, metrics: metrics([1]) }), /because m0 and m2 cannot connect to each other\.$/);
 		assert.match(headline({ ...facts, metrics: metrics([]) }), /because m2 is cut off from all other members\.$/);
 	});
 

@@ -4,9 +4,13 @@ import { brotliDecompressSync } from 'node:zlib';
 import { replay } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
+import { findingsOf } from '../../../../src/engine/report.ts';
 import { canWait, headlineOf } from '../../../../src/report/headline.ts';
 
-/** Recordings of real clusters with the faults of test/servers/fault-matrix/harms.ts. m0 was the leader. */
+/**
+ * Recordings of real clusters with the faults of test/servers/fault-matrix/harms.ts. m0 was the leader. For members named
+ * rack-N, the kernel dropped packets in their network namespaces.
+ */
 const file = new URL('../../../fixtures/etcd-grades/recordings.json.br', import.meta.url);
 
 const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', says: RegExp])[] = [
@@ -27,9 +31,25 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['follower-network-60s', 'now', /the network between m1 and m0 is so slow that reads time out/],
 	['all-network-600ms', 'now', /the network between m0, m1 and m2 is so slow/],
 	['follower-paused-800ms', 'waits', /the etcd process on m1 is short of CPU or is paused/],
-	['follower-paused-3s', 'now', /the client port of m1 does not respond, although the member runs/],
+	['follower-paused-3s', 'now', /the etcd process on m1 is short of CPU or is paused, or its network/],
 	['leader-paused-800ms', 'now', /the etcd process on m0 is short of CPU or is paused/],
 	['leader-paused-3s', 'now', /the etcd process on m0 is short of CPU or is paused/],
+	['single-watched-300ms', 'waits', /the etcd process on m0 is short of CPU or is paused, for up to 388 ms/],
+	['single-watched-1500ms', 'now', /the etcd process on m0 is short of CPU or is paused, for up to 1.65 s/],
+	['single-auth-watched-1500ms', 'now', /^Reads and writes fail because the etcd process on m0 is short of CPU/],
+	['single-watched-8s', 'now', /the etcd process on \S+ is short of CPU or is paused/],
+	['follower-watched-3s', 'now', /the etcd process on m1 is short of CPU or is paused, for up to/],
+	['leader-watched-500ms', 'waits', /the etcd process on m0 is short of CPU or is paused, for up to/],
+	['two-watched-2s', 'now', /^Reads and writes fail because the etcd processes on m1 and m2 are short of CPU/],
+	['two-disks-2s', 'now', /^Reads and writes fail because the disks of m1 and m2 take 2 s for each write/],
+	['two-disks-hang', 'now', /^Reads and writes fail because the disks of m1 and m2 have finished no write/],
+	['all-network-900ms', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
+	['all-auth-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
+	['all-3.4-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
+	['all-network-60s', 'now', /fail because m0, m1 and m2 cannot connect to each other/],
+	['loss-follower-30', 'waits', /the network of rack-0 loses packets or is congested/],
+	['narrow-follower', 'now', /the network of rack-1 loses packets or is congested/],
+	['loss-peers-50', 'now', /fail because the network between rack-.* or loses too many packets/],
 ];
 
 describe('The grade of a fault', () => {
@@ -44,6 +64,23 @@ describe('The grade of a fault', () => {
 			assert.equal(explained.causes.every(each => canWait(each, explained)) ? 'waits' : 'now', urgency);
 		});
 	}
+
+	for (const name of ['healthy-busy-machine', 'loss-client-30']) {
+		it(`is none if only the machine of the diagnosis or its network is slow (${name})`, () => {
+			const { causes, risks } = explain(reportOf(name));
+			assert.deepEqual([...causes, ...risks.filter(({ check }) => /pauses|packets/.test(check))], []);
+		});
+	}
+
+	it('leads to advice on certificates only if the peers use TLS', () => {
+		const advises = (name: string, check: string) =>
+			findingsOf(reportOf(name))
+				.find(finding => finding.check === check)
+				?.remedy.includes('certificate');
+		assert.equal(advises('all-auth-network-3s', 'etcd/no-leader'), true);
+		assert.equal(advises('all-3.4-network-3s', 'etcd/no-leader'), false);
+		assert.equal(advises('all-3.4-network-3s', 'etcd/peer-inactive'), false);
+	});
 
 	it('takes the vote of a member whose disk hangs, so that no action interrupts another one', () => {
 		const { votes = [] } = reportOf('follower-auth-disk-hangs');
