@@ -92,7 +92,11 @@ export const suites = {
 	fuzz: { size: 'integration', args: mocha('test/fuzz/**/*.test.ts'), beside: 'extension' },
 	// Builds again, so nothing runs in parallel with it.
 	package: { size: 'integration', args: mocha('test/package/**/*.test.ts'), needs: window },
-	cluster: { size: 'lab', args: mocha('test/cluster/**/*.test.ts'), needs: { ...oneEtcd, cluster: true } },
+	cluster: {
+		size: 'lab',
+		args: mocha('test/cluster/**/*.test.ts'),
+		needs: { ...oneEtcd, cluster: true, strace: true },
+	},
 	'cluster-api': {
 		size: 'lab',
 		args: [join('test', 'cluster-api', 'in-own-network.ts'), ...mocha('test/cluster-api/**/*.test.ts')],

@@ -82,7 +82,7 @@ export class Operator {
 		member.launch([...member.extraFlags, ...flags]);
 	}
 
-	/** Replaces only the files that the step names. Of its commands, only a comparison does not depend on the host. */
+	/** Replaces only the files that the step names. Of its commands, it runs those that only read and need no systemd. */
 	async #doByHand(step: ActionStep, members: readonly Member[]): Promise<void> {
 		for (const member of members) {
 			member.removeFlags(step.removeFlags ?? []);
@@ -94,6 +94,9 @@ export class Operator {
 		for (const command of (step.commands ?? []).filter(each => each.startsWith('quorum inspect'))) {
 			// 1 means that it has findings.
 			await this.#shell(command, step, [0, 1]);
+		}
+		for (const command of (step.commands ?? []).filter(each => /^(vmstat|ss|dmesg) /.test(each))) {
+			await this.#shell(command, step, [0]);
 		}
 		if (!this.#isDoneByHand) {
 			this.#isDoneByHand = true;

@@ -8,6 +8,8 @@ export interface Setup {
 	readonly version?: EtcdVersion;
 	readonly size?: number;
 	readonly hasAuthentication?: boolean;
+	/** Without TLS. */
+	readonly isPlain?: boolean;
 	/** No client writes. */
 	readonly isIdle?: boolean;
 }
@@ -18,14 +20,14 @@ export type Placed = readonly [harm: Harm, member: number];
 /** Longer than an election. */
 const effectMs = 4000;
 
-/** Starts a cluster with TLS, applies the faults, and calls `look` with the arguments of a diagnosis. */
+/** Starts a cluster, applies the faults, and calls `look` with the arguments of a diagnosis. */
 export async function withHarms<T>(
-	{ version = '3.6', size = 3, hasAuthentication = false, isIdle = false }: Setup,
+	{ version = '3.6', size = 3, hasAuthentication = false, isPlain = false, isIdle = false }: Setup,
 	harms: readonly Placed[],
-	look: (args: readonly string[]) => Promise<T>,
+	look: (args: readonly string[], cluster: Cluster) => Promise<T>,
 ): Promise<T> {
 	const peerDelayMs = Object.fromEntries(Array.from({ length: size }, (_, index) => [index, 0]));
-	const cluster = await startCluster({ version, size, tls: true, quotaBytes, peerDelayMs });
+	const cluster = await startCluster({ version, size, tls: !isPlain, quotaBytes, peerDelayMs });
 	const undos: Undo[] = [];
 	const apply = async (isEarly: boolean) => {
 		for (const [harm, index] of harms.filter(([each]) => (each.isEarly ?? false) === isEarly)) {
@@ -39,9 +41,10 @@ export async function withHarms<T>(
 		if (!isIdle) undos.push(write(cluster));
 		await apply(false);
 		await settle(effectMs);
-		const { ca = '', cert = '', key = '' } = cluster.tls ?? {};
-		const args = ['--endpoints', cluster.endpoints.join(), '--cacert', ca, '--cert', cert, '--key', key];
-		return await look(hasAuthentication ? [...args, '--user', 'root:rootpw'] : args);
+		const { tls } = cluster;
+		const access = tls ? ['--cacert', tls.ca, '--cert', tls.cert, '--key', tls.key] : [];
+		const args = ['--endpoints', cluster.endpoints.join(), ...access];
+		return await look(hasAuthentication ? [...args, '--user', 'root:rootpw'] : args, cluster);
 	} finally {
 		const closed = cluster.close();
 		await Promise.all(undos.map(async undo => undo()));

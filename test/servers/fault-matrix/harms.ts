@@ -23,8 +23,8 @@ export const killed: Harm = { name: 'killed', apply: (_, member) => member.kill(
 
 export const frozen: Harm = { name: 'frozen', apply: async (_, member) => member.pause() };
 
-/** The process runs for 20 ms after each pause, as under a tight CPU limit or on a host that swaps. */
-export function starved(pauseMs: number): Harm {
+/** The process runs for `runMs` after each pause, as under a tight CPU limit or on a host that swaps. */
+export function starved(pauseMs: number, runMs = 20): Harm {
 	return {
 		name: `paused for ${pauseMs} ms at a time`,
 		async apply(_, member) {
@@ -35,7 +35,7 @@ export function starved(pauseMs: number): Harm {
 			};
 			const resume = () => {
 				member.resume();
-				timers[0] = setTimeout(pause, 20);
+				timers[0] = setTimeout(pause, runMs);
 			};
 			pause();
 			return () => {
@@ -74,9 +74,11 @@ export function slowPeer(delayMs: number): Harm {
 export const peerPortClosed: Harm = { name: 'peer port closed', apply: async (_, member) => member.peerProxy?.close() };
 
 async function restartWith(member: Member, flags: readonly string[]): Promise<void> {
+	const starts = () => member.log().split('now serving peer/client').length;
 	await member.kill();
+	const before = starts();
 	member.launch(flags);
-	await until(`${member.name} listens`, async () => member.log().split('now serving peer/client').length > 2);
+	await until(`${member.name} listens`, async () => starts() > before);
 }
 
 export function serverCertificate(daysLeft: number): Harm {
@@ -84,7 +86,7 @@ export function serverCertificate(daysLeft: number): Harm {
 		name: `server certificate has ${daysLeft} days left`,
 		isEarly: true,
 		async apply(cluster, member) {
-			const { cert, key } = await pkiOf(cluster).issue(`server-${member.name}`, {
+			const { cert, key } = await pkiOf(cluster).issue(`server-${member.name}-${daysLeft}`, {
 				notBefore: new Date(Date.now() - 365 * dayMs),
 				notAfter: new Date(Date.now() + daysLeft * dayMs),
 			});
@@ -106,7 +108,24 @@ export function filled(share: number): Harm {
 	return {
 		name: `database at ${share * 100} % of its quota`,
 		isEarly: true,
-		apply: (cluster, member) => fillUp(cluster, { bytes: share * quotaBytes, member: cluster.members.indexOf(member) }),
+		async apply(cluster, member) {
+			const options = { prefix: `filled/${share}`, member: cluster.members.indexOf(member) };
+			// In steps, because the size counts only after a commit, and pages that a commit frees add to it.
+			for (let step = 0; ; step++) {
+				await settle(250);
+				const page = (await member.get('/metrics'))?.body ?? '';
+				const size = Number(/^etcd_mvcc_db_total_size_in_bytes (\S+)/m.exec(page)?.[1]);
+				const missing = share * quotaBytes - size;
+				if (missing <= 0) return;
+				if (Number.isNaN(missing)) continue;
+				await fillUp(cluster, {
+					...options,
+					prefix: `${options.prefix}/${step}`,
+					bytes: share > 1 ? missing : missing / 2,
+				});
+				if (share > 1) return;
+			}
+		},
 	};
 }
 

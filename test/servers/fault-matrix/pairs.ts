@@ -9,13 +9,17 @@ type Named = readonly [harm: harms.Harm, says: string];
 const named: readonly Named[] = [
 	[harms.killed, 'NAME( and m\\d)? (is|are) not running'],
 	[harms.frozen, 'NAME( and m\\d)? (does|do) not respond'],
+	[harms.starved(1500, 300), 'the etcd process on NAME is short of CPU or is paused'],
 	[harms.slowDisk(2000), 'the disk of NAME takes 2'],
 	[harms.serverCertificate(-1), 'the server certificate of NAME expired'],
 	[harms.foreignPeerCertificate, 'NAME has a peer certificate of another CA'],
 	[harms.filled(0.8), 'space quota of 16 MiB'],
 ];
 
-export type Pair = readonly [Named, Named];
+/** A fault and the index of its member. m0 is the leader. */
+type Placed = readonly [...Named, member: number];
+
+export type Pair = readonly [Placed, Placed];
 
 /** Two members that do not respond are one cause. */
 function areIndependent(pair: readonly Named[]): boolean {
@@ -28,20 +32,27 @@ export function pairsFor(seed: number): Pair[] {
 	let state = seed;
 	const next = () => (state = (state * 48_271) % 2_147_483_647);
 	return named
-		.flatMap((first, index) => named.slice(index + 1).map((second): Pair => [first, second]))
+		.flatMap((first, index) => named.slice(index + 1).map(second => [first, second] as const))
 		.filter(areIndependent)
-		.map(([first, second]) => ({ rank: next(), pair: (next() % 2 ? [first, second] : [second, first]) as Pair }))
+		.map(([first, second]) => {
+			const member = next() % 3;
+			const pair: Pair = [
+				[...first, member],
+				[...second, (member + 1 + (next() % 2)) % 3],
+			];
+			return { rank: next(), pair };
+		})
 		.sort((a, b) => a.rank - b.rank)
 		.map(({ pair }) => pair);
 }
 
-export function titleOf([[first], [second]]: Pair): string {
-	return `m1: ${first.name}; m2: ${second.name}`;
+export function titleOf(pair: Pair): string {
+	return pair.map(([{ name }, , member]) => `${member === 0 ? 'leader' : `m${member}`}: ${name}`).join('; ');
 }
 
 export async function assertBothNamed(pair: Pair): Promise<void> {
-	const placed = pair.map(([harm], index) => [harm, index + 1] as const);
+	const placed = pair.map(([harm, , member]) => [harm, member] as const);
 	const { report } = await withHarms({}, placed, args => diagnose([...args, '--window', '5s']));
 	const reasons = report.causes.map(each => ('because' in each ? String(each.because) : '')).join('\n');
-	pair.forEach(([, says], index) => assert.match(reasons, new RegExp(says.replace('NAME', `m${index + 1}`))));
+	pair.forEach(([, says, member]) => assert.match(reasons, new RegExp(says.replace('NAME', `m${member}`))));
 }

@@ -4,6 +4,7 @@ import { logCauses } from '../../../src/logs/causes.ts';
 import { clusterApiFaults } from '../../cluster-api/faults.ts';
 import { objectIncidents } from '../../cluster/objects/recordings.ts';
 import { stories } from '../../servers/fault-matrix/incidents.ts';
+import { stallStories } from '../../servers/fault-matrix/stall-incidents.ts';
 
 /** The IDs of the causes whose actions a test follows with real programs; one entry for each table of incidents. */
 const proved: readonly (string | undefined)[] = [
@@ -11,6 +12,8 @@ const proved: readonly (string | undefined)[] = [
 	...clusterApiFaults.map(({ cause }) => cause),
 	// test/servers/fault-matrix
 	...stories.flatMap(({ incidents }) => incidents.flatMap(each => [each.cause, ...(each.causesAfter ?? [])])),
+	// test/cluster/etcd-stalls.test.ts
+	...stallStories.flatMap(({ incidents }) => incidents.map(({ cause }) => cause)),
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { diagnose, idsOf, quorum, type JsonReport } from '../../support/command-line.ts';
+import type { Cluster } from '../../support/etcd-cluster.ts';
+import { Operator } from './follow-action.ts';
+import { acknowledgeKeys, assertKeysAndWrites, type Happened, type Incident, type Story } from './scene.ts';
+
+/** Defines a test for each incident in each variant: it checks the report, follows the actions and sees the cure. */
+export function tellStories(stories: readonly Story[]): void {
+	for (const { variants, start, incidents } of stories) {
+		for (const [index, [version, follower]] of variants.entries()) {
+			describe(`etcd ${version}, follower ${follower + 1}`, () => {
+				let cluster: Cluster | undefined;
+
+				after(() => cluster?.close());
+				afterEach(async function () {
+					// After a failure, the state of the cluster is not known. A test that will be retried has no state.
+					if (this.currentTest?.state !== 'passed') {
+						await cluster?.close();
+						cluster = undefined;
+					}
+				});
+				for (const incident of incidents) {
+					it(incident.incident, async () => {
+						cluster ??= await start(version);
+						await acknowledgeKeys(cluster);
+						const happened = (await incident.happens(cluster, follower)) ?? {};
+						try {
+							const report = await assertReport(incident, cluster, happened);
+							await assertCure(report, cluster, happened, index === 0);
+						} finally {
+							await happened.end?.();
+						}
+					});
+				}
+			});
+		}
+	}
+}
+
+function argumentsFor({ endpoints, tls }: Cluster, happened: Happened): string[] {
+	const access = tls ? ['--cacert', tls.ca, '--cert', tls.cert, '--key', tls.key] : [];
+	return ['--endpoints', (happened.endpoints ?? endpoints).join(','), ...access];
+}
+
+async function assertReport(incident: Incident, cluster: Cluster, happened: Happened): Promise<JsonReport> {
+	const { cause, causesAfter = [], says, folds, advises = [] } = incident;
+	const args = [...argumentsFor(cluster, happened), '--window', '2s', ...(happened.args ?? [])];
+	// At the same time, because some incidents end by themselves.
+	const [{ report, code }, { stdout }] = await Promise.all([
+		diagnose(args, undefined, happened.env),
+		quorum(['diagnose', ...args], happened.env),
+	]);
+	const shown = `${stdout}\n${JSON.stringify(report.causes)}`;
+	assert.match(report.summary ?? '', says, shown);
+	assert.deepEqual(
+		report.causes.slice(0, 1 + causesAfter.length).map(each => each.cause),
+		cause === undefined ? [] : [cause, ...causesAfter],
+		shown,
+	);
+	const folded = new Set(report.causes[0]?.explains.map(({ check }) => check));
+	const unexplained = idsOf(report).filter(id => folds.includes(id) && !folded.has(id));
+	assert.deepEqual(unexplained, [], shown);
+	assert.ok(folds.length === 0 || folds.some(id => folded.has(id)), shown);
+	advises.forEach(advice => assert.match(stdout.replace(/\s+/g, ' '), advice));
+	// The first line and commands are not wrapped.
+	const lines = stdout.trimEnd().split('\n').slice(1);
+	const prose = lines.filter(line => !/^ +((quorum|etcdctl|env|mv) |`--initial-cluster=)/.test(line));
+	assert.ok(
+		prose.every(line => line.length <= 100 && !line.includes('…  [')),
+		shown,
+	);
+	assert.doesNotMatch(shown, /secret-of-/);
+	assert.ok(cause !== undefined || code === 0, shown);
+	return report;
+}
+
+async function assertCure(report: JsonReport, cluster: Cluster, happened: Happened, usesPlans: boolean): Promise<void> {
+	const operator = new Operator(cluster, happened, usesPlans);
+	const args = [...argumentsFor(cluster, happened), ...(happened.args ?? []), '--window', '500ms'];
+	await operator.follow(report.causes.flatMap(({ steps }) => steps));
+	if (happened.diagnosesAgain) {
+		await Promise.all(cluster.members.map(member => member.ready()));
+		await operator.follow((await diagnose(args)).report.causes[0]?.steps ?? []);
+	}
+	await assertKeysAndWrites(cluster, happened.rootFlags ?? []);
+	await happened.isCured?.();
+	const deadline = Date.now() + 30_000;
+	let left = report.causes;
+	while (left.length > 0) {
+		assert.ok(Date.now() < deadline, `The action did not cure: ${JSON.stringify(left)}`);
+		const { causes } = (await diagnose(args, undefined, happened.env)).report;
+		left = causes.filter(({ cause }) => cause !== 'etcd/member-restarted');
+	}
+}
