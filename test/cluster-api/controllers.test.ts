@@ -92,9 +92,11 @@ describe('Cluster API with its real controllers', function () {
 			await lab.shell(fault.before[1]);
 		}
 		const FILE = join(folder, 'missing.yaml');
-		writeFileSync(FILE, fault.FILE ?? '');
 		for (const command of [...reading, ...(steps[chosen]?.commands ?? [])]) {
 			await lab.shell(command, '', { FILE, NAME: fault.NAME });
+		}
+		if (fault.byHand) {
+			await lab.shell(fault.byHand);
 		}
 	}
 
@@ -102,9 +104,13 @@ describe('Cluster API with its real controllers', function () {
 		it(`${fault.name}: names the cause within two minutes, and its action repairs the Cluster`, async () => {
 			const manifest = join(folder, 'cluster.yaml');
 			writeFileSync(manifest, fault.manifest);
+			writeFileSync(join(folder, 'missing.yaml'), fault.FILE ?? '');
 			await apply(fault.manifest);
 			if (fault.breaks) {
 				await settle();
+				if (fault.backup) {
+					writeFileSync(join(folder, 'missing.yaml'), await lab.shell(fault.backup));
+				}
 				await lab.shell(fault.breaks);
 			} else {
 				const isReported = `kubectl get cluster ${fault.name} -o json | grep -qE 'not exist|not found|WaitingForStartupTimeout'`;
@@ -124,7 +130,7 @@ describe('Cluster API with its real controllers', function () {
 			console.log(`      after ${seconds} s: ${named.summary}`);
 			assert.ok(seconds <= 120);
 			saveRecordings({ [fault.name]: recorded() });
-			const { stdout } = await quorum(['capi', 'describe', fault.name, '--kubeconfig', lab.kubeconfig]);
+			const { stdout } = await quorum(['capi', 'describe', `default/${fault.name}`, '--kubeconfig', lab.kubeconfig]);
 			assert.match(stdout.split('\n')[0] ?? '', fault.firstLine);
 
 			await follow(fault, named);

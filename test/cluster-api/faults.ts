@@ -1,4 +1,4 @@
-import { classCluster, healthCheck, machineTemplate, plainCluster } from './manifests.ts';
+import { classCluster, freezePolicy, healthCheck, machineTemplate, plainCluster, startupCheck } from './manifests.ts';
 
 /** A fault of Cluster API. Its name is also that of its Cluster. */
 export interface ClusterApiFault {
@@ -16,6 +16,10 @@ export interface ClusterApiFault {
 	readonly before?: readonly [words: RegExp, commands: string];
 	readonly NAME?: string;
 	readonly FILE?: string;
+	/** A command that prints FILE before the Cluster is broken. */
+	readonly backup?: string;
+	/** What the user does by hand in a step without commands. */
+	readonly byHand?: string;
 	readonly endsDeleted?: true;
 }
 
@@ -23,7 +27,10 @@ const patch = (object: string, spec: unknown) =>
 	`kubectl patch ${object} --type merge -p '${JSON.stringify({ spec })}'`;
 const patchWorkers = (name: string, spec: unknown) => patch(`md ${name}-md`, { template: { spec } });
 const controller = (name: string) => `-n ${name}-system deployment/${name}-controller-manager`;
-const badFlag = [{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value: '--unknown' }];
+const addFlag = (name: string, value: string) =>
+	`kubectl patch ${controller(name)} --type json -p '${JSON.stringify([{ op: 'add', path: '/spec/template/spec/containers/0/args/-', value }])}'`;
+const addFinalizer = (object: string) =>
+	`kubectl patch ${object} --type json -p '[{"op":"add","path":"/metadata/finalizers/-","value":"ipam.example.com/release"}]'`;
 
 export const clusterApiFaults: readonly ClusterApiFault[] = [
 	{
@@ -62,7 +69,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		breaks: patchWorkers('rollout', { infrastructureRef: { name: 'never' } }),
 		cause: 'cluster-api/object-not-ready',
 		firstLine:
-			/^The rollout of Cluster default\/rollout waits .* DevMachine rollout-md-\S+ is not ready: VMProvisioned: WaitingForStartupTimeout/,
+			/^This can be normal: The rollout of Cluster default\/rollout waits .* DevMachine rollout-md-\S+ is not ready: VMProvisioned: WaitingForStartupTimeout/,
 		line: 'name: rollout',
 		step: /If the template is wrong/,
 		NAME: 'rollout',
@@ -108,7 +115,7 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 	{
 		name: 'core-down',
 		manifest: plainCluster('core-down'),
-		breaks: `kubectl patch ${controller('capi')} --type json -p '${JSON.stringify(badFlag)}'`,
+		breaks: addFlag('capi', '--unknown'),
 		cause: 'cluster-api/controller-stopped',
 		firstLine: /capi-system\/capi-controller-manager,? has no ready pod/,
 		step: /undo the change/,
@@ -120,6 +127,53 @@ export const clusterApiFaults: readonly ClusterApiFault[] = [
 		cause: 'cluster-api/controller-stopped',
 		firstLine: /capi-kubeadm-bootstrap-controller-manager,? (?:is scaled to 0 replicas|has no ready pod)/,
 		step: /start it/,
+	},
+	{
+		name: 'unwatched',
+		manifest: plainCluster('unwatched'),
+		breaks: `${addFlag('capi-kubeadm-bootstrap', '--namespace=other')}; kubectl rollout status ${controller('capi-kubeadm-bootstrap')}; sleep 5; kubectl scale md unwatched-md --replicas 2`,
+		cause: 'cluster-api/object-not-ready',
+		firstLine:
+			/^Cluster \S+ waits for a worker because no controller has written a status for KubeadmConfig unwatched-md-/,
+		step: /undo the change/,
+	},
+	{
+		name: 'lost-ca',
+		manifest: plainCluster('lost-ca'),
+		backup: `kubectl get secret lost-ca-ca -o yaml | sed -e '/^  resourceVersion:/d' -e '/^  uid:/d'`,
+		breaks: 'kubectl delete secret lost-ca-ca; kubectl scale md lost-ca-md --replicas 2',
+		cause: 'cluster-api/object-missing',
+		firstLine: /needs the certificates in Secret "lost-ca-ca", which does not exist/,
+		step: /Restore the Secret/,
+	},
+	{
+		name: 'denied',
+		manifest: plainCluster('denied') + freezePolicy(),
+		breaks: 'kubectl label namespace default frozen=true; sleep 2; kubectl scale md denied-md --replicas 2',
+		cause: 'cluster-api/object-not-ready',
+		firstLine:
+			/cannot create Machines because MachineSet denied-md-.* ValidatingAdmissionPolicy 'freeze' .* no new machines/,
+		step: /Fix what they report/,
+		byHand: 'kubectl label namespace default frozen-',
+	},
+	{
+		name: 'finalizer',
+		manifest: plainCluster('finalizer'),
+		breaks: `${addFinalizer('$(kubectl get devmachine -l pool=finalizer -o name)')}; kubectl delete cluster finalizer --wait=false`,
+		cause: 'cluster-api/deletion-waits',
+		firstLine:
+			/^Cluster \S+ is still being deleted because DevMachine finalizer-md-\S+ waits for its finalizers: ipam\.example\.com\/release/,
+		step: /remove the finalizers/,
+		endsDeleted: true,
+	},
+	{
+		name: 'replaced',
+		manifest: machineTemplate('slow', '70s') + plainCluster('replaced'),
+		breaks: `kubectl apply -f - <<END\n${startupCheck('replaced', 30)}END\n${patchWorkers('replaced', { infrastructureRef: { name: 'slow' } })}`,
+		cause: 'cluster-api/machines-replaced',
+		firstLine:
+			/Machines of MachineDeployment replaced-md in a row got no node within the nodeStartupTimeout of MachineHealthCheck replaced \(30 s\)/,
+		step: /raise the timeout/,
 	},
 	{
 		name: 'no-secret',

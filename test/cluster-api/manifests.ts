@@ -86,6 +86,41 @@ export function classCluster(
 	});
 }
 
+export function startupCheck(name: string, nodeStartupTimeoutSeconds: number): string {
+	const selector = { matchLabels: { pool: name } };
+	return objectOf('', 'MachineHealthCheck', name, {
+		clusterName: name,
+		selector,
+		checks: { nodeStartupTimeoutSeconds },
+	});
+}
+
+/** A policy that denies new DevMachines while the namespace has the label `frozen`. */
+export function freezePolicy(): string {
+	const head = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'freeze' } };
+	const rule = {
+		apiGroups: [`infrastructure.${api}`],
+		apiVersions: ['*'],
+		operations: ['CREATE'],
+		resources: ['devmachines'],
+	};
+	const policy = {
+		matchConstraints: { resourceRules: [rule] },
+		validations: [{ expression: 'false', message: 'no new machines' }],
+	};
+	const matchResources = { namespaceSelector: { matchLabels: { frozen: 'true' } } };
+	return [
+		{ ...head, kind: 'ValidatingAdmissionPolicy', spec: policy },
+		{
+			...head,
+			kind: 'ValidatingAdmissionPolicyBinding',
+			spec: { policyName: 'freeze', validationActions: ['Deny'], matchResources },
+		},
+	]
+		.map(each => `---\n${stringify(each)}`)
+		.join('');
+}
+
 export function healthCheck(name: string): string {
 	return objectOf('', 'MachineHealthCheck', name, {
 		clusterName: name,

@@ -30,13 +30,14 @@ const clusterApiFacts = [
 	'clusterApiReferences',
 ] as const satisfies readonly FactName[];
 
-/** Also those that show a stopped controller or a missing Secret, which the user of one namespace may not list. */
+/** Also those that show a stopped controller, a missing Secret or replaced Machines, which the user of one namespace may not list. */
 export const treeFacts: readonly FactName[] = [
 	'now',
 	...clusterApiFacts,
 	'customResourceDefinitions',
 	'deployments',
 	'secrets',
+	'kubeEvents',
 ];
 
 /** Throws with the reason if a required list is missing. */
@@ -83,7 +84,9 @@ async function describeIn(
 		throw new ExpectedError(t('Cluster API is not installed in {0}.', manager.context.name));
 	}
 	const meant = facts.clusters.objects.filter(
-		({ metadata }) => metadata.name === name && (namespace === undefined || metadata.namespace === namespace),
+		({ metadata }) =>
+			[metadata.name, `${metadata.namespace}/${metadata.name}`].includes(name) &&
+			(namespace === undefined || metadata.namespace === namespace),
 	);
 	if (meant.length === 0) {
 		const known = facts.clusters.objects.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);

@@ -16,6 +16,7 @@ export const fleetUses = [
 	'customResourceDefinitions',
 	'deployments',
 	'kubeadmConfigs',
+	'kubeEvents',
 	'machineHealthChecks',
 	'machinePools',
 	'machineSets',

@@ -15,10 +15,10 @@ export function hasLasted({ lastTransitionTime }: Condition, now: number): boole
 	return isOlder(now, lastTransitionTime, 45_000);
 }
 
-/** Those of the newer contract, if the object has any. */
+/** Those of the newer contract, if the object has any. A MachinePool has only `Paused` there. */
 export function currentConditionsOf(object: KubeObject): Condition[] {
 	const newer = newConditionsOf(object);
-	return newer.length > 0 ? newer : oldConditionsOf(object);
+	return newer.some(({ type }) => type !== 'Paused') ? newer : [...newer, ...oldConditionsOf(object)];
 }
 
 /** The latest of some times of the API server, which all are in UTC. */

@@ -1,6 +1,6 @@
 import { severities, type Severity } from '../../model/finding.ts';
 import { referenceOf, type KubeObject } from '../../model/kubernetes.ts';
-import { defaultPatience, sentenceOf, severityOf } from './blockers/blocker.ts';
+import { defaultPatience, effectAt, sentenceOf, severityOf } from './blockers/blocker.ts';
 import { needsControllers, walk } from './blockers/walk.ts';
 import type { FleetFacts } from './fleet.ts';
 import { staleNote } from './providers.ts';
@@ -19,7 +19,8 @@ export function causesOf(cluster: KubeObject, facts: FleetFacts): RowCause[] {
 	const own = blockers.filter(each => stopped.length === 0 || !needsControllers(each));
 	for (const severity of severities) {
 		for (const blocker of own.filter(each => severityOf(each, facts.now, defaultPatience) === severity)) {
-			causes.push({ message: sentenceOf(blocker), tone: tones[severity], object: referenceOf(blocker.object) });
+			const message = sentenceOf({ ...blocker, effect: effectAt(blocker, severity) });
+			causes.push({ message, tone: tones[severity], object: referenceOf(blocker.object) });
 		}
 	}
 	return causes;

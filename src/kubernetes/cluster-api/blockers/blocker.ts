@@ -4,7 +4,7 @@ import type { Anchor, Severity } from '../../../model/finding.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { ageOf } from '../../analysis/time.ts';
 
-export type BlockerKind = 'missing' | 'pause' | 'version' | 'unhealthy' | 'deletion' | 'not-ready';
+export type BlockerKind = 'missing' | 'pause' | 'version' | 'unhealthy' | 'replacement' | 'deletion' | 'not-ready';
 
 /** The deepest reason why a Cluster, or a part of it, does not reach its desired state. */
 export interface Blocker {
@@ -26,6 +26,8 @@ export interface Blocker {
 	readonly since: string | undefined;
 	/** Nothing reports an error: a sound step that is slow looks the same. */
 	readonly isWait?: boolean | undefined;
+	/** For a wait: it is for something that a sound change does not wait for, such as a foreign finalizer. */
+	readonly isUnusual?: boolean | undefined;
 	/** For a wait: how long this step took for other Machines of the Cluster. */
 	readonly usualMs?: number | undefined;
 }
@@ -50,6 +52,11 @@ export function severityOf(blocker: Blocker, now: number, patience: Patience): S
 
 export function sentenceOf({ effect, because }: Blocker): string {
 	return t('{0} because {1}.', effect, because);
+}
+
+/** A real machine needs minutes to start or to drain, so such a wait must not read like a fault. */
+export function effectAt({ effect, isUnusual }: Blocker, severity: Severity | undefined): string {
+	return severity === 'info' && !isUnusual ? t('This can be normal: {0}', effect) : effect;
 }
 
 /** `Cluster fleet/prod` */

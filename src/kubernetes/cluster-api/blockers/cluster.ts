@@ -7,8 +7,10 @@ import { classOf, named, objectsOf, poolsOf, type Family, type Pool } from '../f
 import { clusterApiCondition, clusterApiReference, type ClusterApiReference } from '../objects.ts';
 import { currentConditionsOf, isInitializing, lastChangeOf, latestOf } from '../progress.ts';
 import { inWords, shortName, type Blocker } from './blocker.ts';
-import { errorIn, isError } from './reported.ts';
-import { anchorIn, fixByHand, inspect, referenceTo } from './steps.ts';
+import { repeatedErrorOf } from './events.ts';
+import { pauseOf } from './pause.ts';
+import { detailed, errorIn, isError, isUnprocessed } from './reported.ts';
+import { anchorIn, fixByHand, inspect, referenceTo, wakeSteps } from './steps.ts';
 
 /** A blocker that quotes one condition of `source`. */
 function reported(family: Family, source: ClusterApiReference, condition: Condition): Blocker {
@@ -63,13 +65,18 @@ export function infrastructureOf(family: Family): Blocker | undefined {
 	if (mirror === undefined || reference === undefined) {
 		return undefined;
 	}
-	const error = infrastructure && errorIn(infrastructure);
+	const covers = objectsOf(poolsOf(family));
+	const idle = infrastructure && (pauseOf(cluster, infrastructure, [cluster]) ?? unprocessedOf(family, infrastructure));
+	if (idle) {
+		return { ...idle, covers };
+	}
+	const error = infrastructure && (errorIn(infrastructure) ?? repeatedErrorOf(family.facts, infrastructure));
 	const blocker = reported(family, reference, error ?? mirror);
 	return {
 		...blocker,
 		because: t('{0} {1} is not ready: {2}', reference.kind, reference.name, reasonWords(error ?? mirror)),
 		anchor: anchorIn(family, infrastructure ?? cluster, ['spec']),
-		covers: objectsOf(poolsOf(family)),
+		covers,
 		since: blocker.isWait && infrastructure ? lastChangeOf([infrastructure]) : mirror.lastTransitionTime,
 	};
 }
@@ -114,13 +121,16 @@ export function ownerOf(family: Family, pool: Pool): Blocker | undefined {
 	const blocker = reported(family, referenceTo(first.object), first.condition);
 	// A failed preflight check waits for the control plane.
 	const isWait = blocker.isWait || first.condition.message.includes('preflight');
+	const { type, lastTransitionTime } = first.condition;
+	const isRefused = type === 'MachinesCreated' && !isWait;
 	return {
 		...blocker,
+		effect: isRefused ? t('{0} cannot create Machines', inWords(cluster)) : blocker.effect,
 		object: owner,
 		anchor: anchorIn(family, owner, ['metadata', 'name']),
 		covers: [owner, ...sets],
 		isWait,
-		since: lastChangeOf(objectsOf(controlPlane ? [pool, controlPlane] : [pool])),
+		since: isRefused ? lastTransitionTime : lastChangeOf(objectsOf(controlPlane ? [pool, controlPlane] : [pool])),
 	};
 }
 
@@ -131,12 +141,12 @@ function openIn(object: KubeObject): Condition[] {
 	const conditions = currentConditionsOf(object);
 	const having = (types: readonly string[], status: string) =>
 		types.flatMap(type => conditions.filter(each => each.type === type && each.status === status));
-	return [...having(scaling, 'True'), ...having(working, 'False')];
+	return [...having(scaling, 'True'), ...having(working, 'False')].map(each => detailed(object, each));
 }
 
 /** An object without any condition was never processed by its controller. */
 export function unprocessedOf(family: Family, object: KubeObject): Blocker | undefined {
-	if (object['status'] !== undefined) {
+	if (!isUnprocessed(object)) {
 		return undefined;
 	}
 	return {
@@ -145,8 +155,9 @@ export function unprocessedOf(family: Family, object: KubeObject): Blocker | und
 		effect: t('{0} is not reconciled', inWords(family.cluster)),
 		because: t('no controller has written a status for {0}', shortName(object)),
 		evidence: [],
-		action: [inspect(family, referenceTo(object)), fixByHand()],
+		action: [inspect(family, referenceTo(object)), ...wakeSteps(family, referenceTo(object))],
 		covers: [object],
+		isUnusual: true,
 		isOutage: true,
 		isWait: true,
 		since: object.metadata.creationTimestamp,

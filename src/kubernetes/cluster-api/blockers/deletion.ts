@@ -1,5 +1,6 @@
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
+import { groupOf } from '../../../model/anchor.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { fieldAnchor } from '../../analysis/problem.ts';
 import { failing, reasonWords } from '../checks.ts';
@@ -7,12 +8,20 @@ import { resolve, type Family } from '../fleet.ts';
 import { clusterApiCondition, clusterApiReference, nodeNameOfMachine } from '../objects.ts';
 import { lastChangeOf } from '../progress.ts';
 import { inWords, shortName, type Blocker } from './blocker.ts';
+import { repeatedErrorOf } from './events.ts';
+import { pauseOf } from './pause.ts';
 import { errorIn, isError } from './reported.ts';
 import { fixByHand, inspect, onObject, referenceTo } from './steps.ts';
 
 const hookKey = /^pre-(?:drain|terminate)\.delete\.hook\.machine\.cluster\.x-k8s\.io/;
 /** With this hook, the control plane removes the etcd member of a Machine. */
 const etcdHook = 'pre-terminate.delete.hook.machine.cluster.x-k8s.io/kcp-cleanup';
+
+const partPaths: readonly (readonly string[])[] = [
+	['infrastructureRef'],
+	['bootstrap', 'configRef'],
+	['template', 'spec', 'infrastructureRef'],
+];
 
 /** Why an object that is being deleted still exists. */
 export function deletionOf(family: Family, object: KubeObject, covers: readonly KubeObject[]): Blocker {
@@ -30,10 +39,18 @@ export function deletionOf(family: Family, object: KubeObject, covers: readonly 
 			key !== etcdHook &&
 			stageName.includes(key.startsWith('pre-drain') ? 'PreDrain' : 'PreTerminate'),
 	);
-	const part = resolve(facts, clusterApiReference(object, 'spec', 'infrastructureRef'));
-	const leaving = part?.metadata.deletionTimestamp === undefined ? undefined : part;
-	const error = leaving && errorIn(leaving);
+	const leaving = partPaths
+		.map(path => resolve(facts, clusterApiReference(object, 'spec', ...path)))
+		.find(part => part?.metadata.deletionTimestamp !== undefined);
+	const pause = leaving && pauseOf(cluster, leaving, [leaving]);
+	if (pause) {
+		return { ...pause, covers: [...covers, object] };
+	}
+	const holder = leaving ?? object;
+	const isProvided = groupOf(holder.apiVersion).startsWith('infrastructure.') || leaving !== undefined;
+	const error = isProvided ? (errorIn(holder) ?? repeatedErrorOf(facts, holder)) : undefined;
 	const isWait = !error && !(stage && !stageName.includes('Drain') && isError(stage));
+	const foreign = foreignFinalizersOf(holder);
 	const common = {
 		kind: 'deletion',
 		object,
@@ -50,19 +67,47 @@ export function deletionOf(family: Family, object: KubeObject, covers: readonly 
 	if (hooks[0] !== undefined) {
 		const because = t('{0} waits for the deletion hook {1}', shortName(object), hooks.join(', '));
 		const anchor = fieldAnchor(object, 'metadata', 'annotations', hooks[0]);
-		return { ...common, because, anchor, action: hookSteps(object, hooks) };
+		return { ...common, because, anchor, action: hookSteps(object, hooks), isUnusual: true };
+	}
+	if (foreign.length > 0) {
+		const because = t('{0} waits for its finalizers: {1}', shortName(holder), foreign.join(', '));
+		return { ...common, because, action: finalizerSteps(holder, foreign), isWait: true, isUnusual: true };
 	}
 	const reason = error ?? stage;
 	const finalizers = (object.metadata.finalizers ?? []).join(', ');
 	return {
 		...common,
 		because: reason
-			? t('{0} reports {1}', shortName(error ? leaving : object), reasonWords(reason))
+			? t('{0} reports {1}', shortName(error ? holder : object), reasonWords(reason))
 			: t('{0} waits for its finalizers: {1}', shortName(object), finalizers),
 		action: stageName.includes('Draining')
 			? [inspect(family, referenceTo(object)), drainStep(object)]
-			: [inspect(family, referenceTo(leaving ?? object)), fixByHand()],
+			: [inspect(family, referenceTo(holder)), fixByHand()],
 	};
+}
+
+/** The finalizers of other controllers, once Cluster API, the provider and the garbage collector have removed theirs. */
+function foreignFinalizersOf({ apiVersion, metadata: { finalizers = [] } }: KubeObject): readonly string[] {
+	const domain = groupOf(apiVersion).split('.').slice(-2).join('.');
+	const isOwn = (name: string) => name.includes('x-k8s.io') || name.includes(domain) || !name.includes('.');
+	return finalizers.some(isOwn) ? [] : finalizers;
+}
+
+function finalizerSteps(object: KubeObject, finalizers: readonly string[]): Step[] {
+	const path = '/metadata/finalizers';
+	const patch = JSON.stringify([
+		{ op: 'test', path, value: finalizers },
+		{ op: 'remove', path },
+	]);
+	return [
+		manual(t('The name of a finalizer shows its controller. Make that controller finish its work.'), {
+			calls: [onObject('describe', object)],
+		}),
+		manual(t('Only if that controller is gone and its work is done or not needed, remove the finalizers.'), {
+			calls: [onObject('patch', object, '--type=json', '--patch', patch)],
+			warning: t('What that controller would release, such as an address or a virtual machine, stays behind.'),
+		}),
+	];
 }
 
 function hookSteps(machine: KubeObject, hooks: readonly string[]): Step[] {

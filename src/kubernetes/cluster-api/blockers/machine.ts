@@ -4,6 +4,7 @@ import { failing } from '../checks.ts';
 import { named, resolve, type Family, type FleetFacts } from '../fleet.ts';
 import { clusterApiCondition, clusterApiReference, nodeNameOfMachine, type ClusterApiReference } from '../objects.ts';
 import { isSettling, lastChangeOf } from '../progress.ts';
+import { repeatedErrorOf } from './events.ts';
 import { errorIn, isError, terminalErrorIn } from './reported.ts';
 import { referenceTo } from './steps.ts';
 
@@ -34,9 +35,7 @@ const nodeConditions = [
 
 /** The first step of a Machine that is not done: bootstrap data, infrastructure, node, components. */
 export function stageOf({ facts }: Family, machine: KubeObject): Stage | undefined {
-	const provided =
-		partStage(facts, machine, 'bootstrap', ['bootstrap', 'configRef'], 'BootstrapConfigReady', 'BootstrapReady') ??
-		partStage(facts, machine, 'infrastructure', ['infrastructureRef'], 'InfrastructureReady');
+	const provided = providedStage(facts, machine);
 	if (provided) {
 		return provided;
 	}
@@ -53,6 +52,21 @@ export function stageOf({ facts }: Family, machine: KubeObject): Stage | undefin
 		!failure && !isBroken && (isJoining || condition.status === 'Unknown' || condition.type === 'NodeHealthy');
 	const since = isWait && isJoining ? lastChangeOf([machine]) : condition.lastTransitionTime;
 	return { role: 'node', machine, reference: referenceTo(machine), condition, isWait, since, parts: [] };
+}
+
+/** A MachinePool has one bootstrap configuration and one infrastructure object, like a Machine. */
+export function providedStage(facts: FleetFacts, machine: KubeObject): Stage | undefined {
+	const at = machine.kind === 'MachinePool' ? ['template', 'spec'] : [];
+	return (
+		partStage(
+			facts,
+			machine,
+			'bootstrap',
+			[...at, 'bootstrap', 'configRef'],
+			'BootstrapConfigReady',
+			'BootstrapReady',
+		) ?? partStage(facts, machine, 'infrastructure', [...at, 'infrastructureRef'], 'InfrastructureReady')
+	);
 }
 
 function isOpen({ status }: Condition): boolean {
@@ -75,7 +89,7 @@ function partStage(
 	const part = resolve(facts, reference);
 	const parts = part ? [...hostsOf(facts.byoHosts, part), part] : [];
 	for (const each of parts) {
-		const error = errorIn(each);
+		const error = errorIn(each) ?? repeatedErrorOf(facts, each);
 		if (error) {
 			const since = error.lastTransitionTime || mirror.lastTransitionTime;
 			return { role, machine, reference: referenceTo(each), condition: error, isWait: false, since, parts };

@@ -7,7 +7,10 @@ import { reasonWords } from '../checks.ts';
 import { isFromTopology, templatePathOf, type Family, type Pool } from '../fleet.ts';
 import { clusterApiCondition, clusterApiReference, nodeNameOfMachine } from '../objects.ts';
 import { inWords, shortName, type Blocker } from './blocker.ts';
+import { unprocessedOf } from './cluster.ts';
 import { missingSecretOf, usualStartOf, type Stage } from './machine.ts';
+import { pauseOf } from './pause.ts';
+import { lostAuthorityOf } from './secrets.ts';
 import { anchorIn, fixByHand, inspect, onObject, setField } from './steps.ts';
 
 /** One blocker for the Machines of a pool that are held up in the same way. It describes the one that waits longest. */
@@ -50,9 +53,18 @@ function blockerOf(family: Family, pool: Pool, stage: Stage, others: readonly St
 		since,
 		usualMs: role === 'infrastructure' ? usualStartOf(family.machines) : undefined,
 	};
+	const part = stage.parts.at(-1);
+	const pause = part && pauseOf(family.cluster, part, [machine]);
+	if (pause) {
+		return { ...pause, covers: blocker.covers };
+	}
+	const unprocessed = part && isWait ? unprocessedOf(family, part) : undefined;
+	if (unprocessed) {
+		return { ...blocker, because: unprocessed.because, action: unprocessed.action, isUnusual: true };
+	}
 	const secret = missingSecretOf(family.facts, stage);
 	if (secret === undefined) {
-		return blocker;
+		return { ...blocker, ...lostAuthorityOf(family, stage) };
 	}
 	const apply = kubectl(`--namespace=${reference.namespace ?? ''}`, 'apply', '-f', { variable: 'FILE' });
 	return {
@@ -90,7 +102,7 @@ function effectOf({ cluster, controlPlane }: Family, pool: Pool, { machine }: St
 	return pool === controlPlane ? t('{0} waits for a control plane Machine', name) : t('{0} waits for a worker', name);
 }
 
-function stepsFor({ owner }: Pool, { role, machine }: Stage): Step[] {
+function stepsFor({ owner }: Pool, { role, machine, condition }: Stage): Step[] {
 	if (role === 'node') {
 		const text =
 			nodeNameOfMachine(machine) === undefined
@@ -99,7 +111,7 @@ function stepsFor({ owner }: Pool, { role, machine }: Stage): Step[] {
 		return [manual(text)];
 	}
 	const steps = [fixByHand()];
-	const path = templatePathOf(owner, role);
+	const path = condition.type === 'CertificatesAvailable' ? undefined : templatePathOf(owner, role);
 	// A Machine with a provider ID has disks, even if a restore has lost its status.
 	const isEmpty = textOf(machine, 'spec', 'providerID') === undefined && nodeNameOfMachine(machine) === undefined;
 	if (path && isEmpty && !isFromTopology(owner) && owner.kind !== 'MachinePool') {

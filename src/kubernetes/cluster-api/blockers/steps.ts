@@ -45,6 +45,33 @@ export function inspect({ facts }: Family, reference: ClusterApiReference): Step
 	return { kind: 'run', text, calls };
 }
 
+/** For a controller whose pod is ready, but which does nothing. */
+export function wakeSteps({ facts }: Family, reference: ClusterApiReference): Step[] {
+	const controller = controllerFor(facts, reference);
+	if (controller === undefined) {
+		return [manual(t('Check that the provider for {0} is installed and runs.', reference.kind))];
+	}
+	return [
+		manual(
+			t(
+				'Check that --namespace and --watch-filter of the controller include this object, and that its log has no errors about permissions or leader election.',
+			),
+			{ calls: [onObject('get', controller, '--output=jsonpath={.spec.template.spec.containers[*].args}')] },
+		),
+		manual(t('Fix that. If it began with a change of the Deployment, undo the change.'), {
+			calls: [
+				kubectl(
+					`--namespace=${controller.metadata.namespace ?? ''}`,
+					'rollout',
+					'undo',
+					`deployment/${controller.metadata.name}`,
+				),
+			],
+			warning: t('Do not undo an upgrade of Cluster API in this way: its definitions are already newer.'),
+		}),
+	];
+}
+
 export function fixByHand(): Step {
 	return manual(t('Fix what they report. The controllers then continue by themselves.'));
 }

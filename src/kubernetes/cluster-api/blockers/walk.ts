@@ -8,10 +8,11 @@ import { controllerFor, isStopped } from '../providers.ts';
 import type { Blocker } from './blocker.ts';
 import { connectionOf, infrastructureOf, ownerOf, topologyOf, unprocessedOf } from './cluster.ts';
 import { deletionOf } from './deletion.ts';
-import { stageOf } from './machine.ts';
+import { providedStage, stageOf } from './machine.ts';
 import { machineBlockers } from './machines.ts';
 import { missingPart, missingTemplates } from './missing.ts';
 import { pauseOf } from './pause.ts';
+import { replacementOf } from './replacement.ts';
 import { suspensionOf } from './unhealthy.ts';
 import { versionOf } from './version.ts';
 
@@ -88,15 +89,15 @@ function poolBlockers(family: Family, pool: Pool, explained: ReadonlySet<KubeObj
 	const machines = pool.machines.filter(each => !explained.has(each));
 	blockers.push(...machines.flatMap(each => pauseOf(cluster, each, [each]) ?? []));
 	const active = machines.filter(each => !isPaused(each));
-	blockers.push(...deletionsOf(family, active, [owner, ...pool.sets]));
 	const staying = active.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
-	blockers.push(
-		...machineBlockers(
-			family,
-			pool,
-			staying.flatMap(each => stageOf(family, each) ?? []),
-		),
-	);
+	const stages = staying.flatMap(each => stageOf(family, each) ?? []);
+	const own = owner.kind === 'MachinePool' ? providedStage(family.facts, owner) : undefined;
+	if (own && (!own.isWait || stages.length === 0)) {
+		stages.push(own);
+	}
+	const replacement = explained.has(owner) ? undefined : replacementOf(family, pool, stages);
+	blockers.push(...deletionsOf(family, active, [owner, ...pool.sets]));
+	blockers.push(...(replacement ? [replacement] : machineBlockers(family, pool, stages)));
 	if (blockers.length > 0 || explained.has(owner)) {
 		return blockers;
 	}
@@ -126,7 +127,9 @@ function teardownOf(family: Family, all: readonly KubeObject[]): Blocker[] {
 	if (deepest.length > 0) {
 		return deepest.map(each => ({ ...each, covers: all }));
 	}
-	const own = deletionOf(family, cluster, all);
+	const parts = [...poolsOf(family).flatMap(({ owner, sets }) => [...sets, owner]), family.infrastructure];
+	const leaving = parts.find(each => each !== cluster && each?.metadata.deletionTimestamp !== undefined);
+	const own = deletionOf(family, leaving ?? cluster, all);
 	return [own.isWait ? { ...own, since: lastChangeOf(all) } : own];
 }
 

@@ -1,10 +1,11 @@
 import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
 import { cause, type Cause } from '../../../engine/cause.ts';
+import { manual } from '../../../model/action.ts';
 import type { Explanation } from '../../../model/cause.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { ageOf } from '../../analysis/time.ts';
-import { sentenceOf, type Blocker, type BlockerKind } from '../blockers/blocker.ts';
+import { effectAt, sentenceOf, type Blocker, type BlockerKind } from '../blockers/blocker.ts';
 import { needsControllers, walkAll, type Walked } from '../blockers/walk.ts';
 import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { staleNote } from '../providers.ts';
@@ -54,7 +55,7 @@ function explanationOf(
 	{ family, stopped }: Walked,
 	findings: readonly Finding[],
 ): Explanation & { readonly explains: readonly Finding[] } {
-	const { kind, effect, because, action, anchor } = blocker;
+	const { kind, because, anchor } = blocker;
 	const all = [blocker, ...others];
 	const symptoms = findingsAbout(findings, [family.cluster, ...all.flatMap(({ covers }) => covers)]).filter(
 		({ check }) => check !== blockedCheck && (check !== 'cluster-api/paused' || kind === 'pause'),
@@ -66,6 +67,11 @@ function explanationOf(
 	}
 	const explains = [...all.flatMap(each => findingOf(each, findings) ?? []), ...symptoms];
 	const impact = explains.some(({ severity }) => severity === 'error') ? 'workloads' : 'load';
+	const effect = effectAt(blocker, impact === 'load' ? findingOf(blocker, findings)?.severity : 'error');
+	const action = [...blocker.action];
+	if (effect !== blocker.effect) {
+		action.unshift(manual(t('Wait as long as this step usually takes with your provider. Go on only after that.')));
+	}
 	return { effect, because, evidence, action, impact, layer: 'workloads', explains, ...(anchor && { anchor }) };
 }
 
@@ -78,6 +84,11 @@ export const blockerCauses: readonly Cause[] = [
 		title: 'Worker version does not fit the control plane',
 	}),
 	causeOf({ kind: 'unhealthy', id: 'cluster-api/too-many-unhealthy', title: 'Too many Machines are unhealthy' }),
+	causeOf({
+		kind: 'replacement',
+		id: 'cluster-api/machines-replaced',
+		title: 'New Machines are replaced again and again',
+	}),
 	causeOf({ kind: 'deletion', id: 'cluster-api/deletion-waits', title: 'Deletion of a Cluster or Machine waits' }),
 	causeOf({ kind: 'not-ready', id: 'cluster-api/object-not-ready', title: 'Object of a Cluster is not ready' }),
 ];

@@ -25,7 +25,7 @@ export default check({
 	uses: ['machines'],
 	params: {
 		minutes: {
-			default: 10,
+			default: 15,
 			unit: 'minutes',
 			description: 'Maximum duration',
 			source: 'Quorum default: a Cluster is not available for some minutes while it is created or upgraded',
