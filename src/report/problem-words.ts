@@ -24,6 +24,9 @@ function fileNameIn(path: string): string {
 
 /** The title of a problem with its subjects. */
 export function titleOf({ title, findings }: ProblemGroup): string {
+	if (findings.every(({ subject }) => subject.kind === 'cluster')) {
+		return findings.length === 1 ? title : t('{0} ({1})', title, findings.length);
+	}
 	return t('{0} ({1}): {2}', title, findings.length, namesOf(findings.map(({ subject }) => subjectName(subject))));
 }
 

@@ -49,6 +49,11 @@ describe('The first line of a report', () => {
 		assert.equal(firstLine(textOf([findingOf('web'), ...ofNodes])), 'node-1 fails. (1 more of this kind)');
 	});
 
+	it('has only the title of a long message about the whole cluster', () => {
+		const long = findingOf('web', { subject: { kind: 'cluster' }, message: 'It fails. '.repeat(30) });
+		assert.equal(firstLine(textOf([long])), 'Pod is not ready.');
+	});
+
 	it('adds a warning to the state, but no possible improvement', () => {
 		const state = 'Reads and writes work, 3 of 3 members are healthy, the cluster tolerates 1 failure.';
 		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning' })])), `${state} Warning: web fails.`);
