@@ -42,7 +42,7 @@ export function sampleAll(
 }
 
 /** Two samples, `windowMs` apart. The second request has the same timeout as the first. */
-export async function sampleTwice(
+async function sampleTwice(
 	client: MemberClient,
 	questions: EtcdQuestions,
 	onFirst?: (soFar: MetricsWindow) => void,

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import { askAll } from '../../etcd/client/ask.ts';
 import { healthOf } from '../../etcd/client/front.ts';
 import type { MemberClient } from '../../etcd/client/member-client.ts';
-import { sampleTwice } from '../../etcd/client/metrics.ts';
+import { sampleAll } from '../../etcd/client/metrics.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import type { EtcdQuestions } from '../../etcd/client/questions.ts';
 import type { From, Probes, Reply } from '../../model/facts.ts';
@@ -76,7 +76,8 @@ export async function probeStatefulSet(all: readonly SetPod[], settings: SetSett
 		const named = <T>(replies: readonly Reply<T>[]) => replies.map((reply, index) => ofPod(reply, pods[index]));
 		probes = {
 			...probes,
-			metrics: async () => named(await askAll(clients, each => sampleTwice(each, { ...questions, clients }))),
+			metrics: async (_signal, onInterim) =>
+				named(await sampleAll(clients, { ...questions, clients }, soFar => onInterim?.(named(soFar)))),
 			health: async () => named(await askAll(clients, healthOf)),
 		};
 	}
