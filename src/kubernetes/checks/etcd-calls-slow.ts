@@ -29,6 +29,7 @@ export default check({
 	*run({ apiServerMetrics, apiServerMetricsLater }, { warnMs, errorMs }) {
 		yield* metricsThere(apiServerMetrics);
 		const isOver = isFastAgain(apiServerMetrics, apiServerMetricsLater, warnMs);
+		const isMilder = isFastAgain(apiServerMetrics, apiServerMetricsLater, errorMs);
 		// The start of a sound cluster is enough for a p99 above the lower limit.
 		for (const { operation, p99Ms } of slowCallsIn(apiServerMetrics, isOver ? errorMs : warnMs)) {
 			const limit = formatDuration(p99Ms);
@@ -40,7 +41,7 @@ export default check({
 							limit,
 						)
 					: t('p99 latency of "{0}" requests to etcd is above {1} (since the API server started).', operation, limit),
-				severity: isOver ? 'info' : p99Ms >= errorMs ? 'error' : 'warning',
+				severity: isOver ? 'info' : p99Ms >= errorMs && !isMilder ? 'error' : 'warning',
 				subject: { kind: 'cluster' },
 			};
 		}
