@@ -36,6 +36,7 @@ const listing = objectOf<K.Listing>()({
 	served: flag,
 	objects: v.array(kubeObject),
 	cached: v.exactOptional(v.literal(true)),
+	failure: v.exactOptional(text),
 });
 
 const health = objectOf<K.VerboseHealth>()({
@@ -89,6 +90,7 @@ export const kubernetesShapes = {
 	cacheSample: v.array(
 		objectOf<K.KubernetesFacts['cacheSample'][number]>()({ name: text, cached: number, stored: number }),
 	),
+	storageReads: v.array(objectOf<K.StorageRead>()({ resource: text, error: v.exactOptional(text) })),
 	apiServerClock: objectOf<K.KubernetesFacts['apiServerClock']>()({ offsetMs: number, uncertaintyMs: number }),
 	kubernetesCertificates: objectOf<K.KubernetesCertificates>()({
 		server: text,

@@ -45,6 +45,14 @@ export interface Listing {
 	readonly objects: readonly KubeObject[];
 	/** Read from the watch cache of the API server because etcd did not respond; can be stale. */
 	readonly cached?: true;
+	/** For `cached`: the error that the API server returned for the list from etcd. */
+	readonly failure?: string;
+}
+
+/** A list of a resource that failed, or that worked although the API server has counted decoding errors. */
+export interface StorageRead {
+	readonly resource: string;
+	readonly error?: string;
 }
 
 export type Listings = { readonly [K in ResourceName]: Listing };
@@ -60,6 +68,7 @@ export interface KubernetesFacts extends Listings {
 	readonly apiServerClock: { readonly offsetMs: number; readonly uncertaintyMs: number };
 	/** Resource versions of some Leases in the watch cache, and afterwards in etcd. */
 	readonly cacheSample: readonly { readonly name: string; readonly cached: number; readonly stored: number }[];
+	readonly storageReads: readonly StorageRead[];
 	/** Visible without permissions: in the TLS handshake and in the kubeconfig. */
 	readonly kubernetesCertificates: KubernetesCertificates;
 	/** Certificates in secrets, never keys: of type `kubernetes.io/tls`, and those that Cluster API creates. */
@@ -85,6 +94,7 @@ export const kubernetesFacts: readonly KubernetesFact[] = [
 	'apiServerVersion',
 	'apiServerClock',
 	'cacheSample',
+	'storageReads',
 	'kubernetesCertificates',
 	'secretCertificates',
 	'kubeadmConfig',

@@ -68,6 +68,8 @@ function identityLeases(...seconds: readonly number[]): KubeObject[] {
 	return seconds.map((each, index) => leaseOf('kube-system', `apiserver-${index}`, each, {}, { labels }));
 }
 
+const decodeErrors = [metric('apiserver_storage_decode_errors_total', 2, { group: '', resource: 'secrets' })];
+
 /** Of 1000 calls, 100 take longer than `slow`. Of `more` calls afterwards, `fast` take less than 5 ms. */
 function latencyOf(slow: number, more = 0, fast = 0): Sample[] {
 	const bounds = [0.005, 0.025, 0.1, 0.25, 1, 2.5, Infinity];
@@ -511,6 +513,16 @@ export const controlPlaneScenes: readonly Scene[] = [
 			findings: [{ severity: 'error', message: /1 s \(since/ }],
 		},
 		{
+			name: 'old requests took over 1 s, and recent ones less',
+			given: {
+				apiServerMetrics: latencyOf(1),
+				apiServerMetricsLater: latencyOf(1, 50).map(each =>
+					each.labels['le'] === '1' ? { ...each, value: each.value + 50 } : each,
+				),
+			},
+			findings: [{ severity: 'warning', message: /1 s \(since/ }],
+		},
+		{
 			name: 'only old requests were slow',
 			given: { apiServerMetrics: latencyOf(1), apiServerMetricsLater: latencyOf(1, 50, 50) },
 			findings: [{ severity: 'info', message: /recent requests are not slow/ }],
@@ -585,19 +597,46 @@ export const controlPlaneScenes: readonly Scene[] = [
 			},
 		],
 	}),
-	scene(objectsUndecodable, [{ apiServerMetrics: someMetrics }], {
-		name: 'Secrets cannot be decoded',
-		given: {
-			apiServerMetrics: [metric('apiserver_storage_decode_errors_total', 2, { group: '', resource: 'secrets' })],
-		},
-		findings: [
-			{
-				severity: 'error',
-				message: /2 times.*objects of.*secrets/,
-				anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
-			},
+	scene(
+		objectsUndecodable,
+		[
+			{ apiServerMetrics: someMetrics },
+			{ apiServerMetrics: decodeErrors, storageReads: [{ resource: 'secrets' }] },
+			...['etcdserver: request timed out', 'conversion webhook for shop.example/v1, Kind=Order failed: EOF'].map(
+				text => ({
+					apiServerMetrics: someMetrics,
+					storageReads: [{ resource: 'orders.shop.example', error: `The API server returned HTTP 500: ${text}` }],
+				}),
+			),
 		],
-	}),
+		{
+			name: 'Secrets cannot be decoded',
+			given: { apiServerMetrics: decodeErrors },
+			findings: [
+				{
+					severity: 'error',
+					message: /2 times.*objects of.*secrets/,
+					anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
+				},
+			],
+		},
+		{
+			name: 'Secrets cannot be decrypted',
+			given: {
+				apiServerMetrics: someMetrics,
+				storageReads: [
+					{ resource: 'secrets', error: 'unable to transform key "/registry/secrets/a/b": no matching prefix found' },
+				],
+			},
+			findings: [
+				{
+					severity: 'error',
+					message: /list of secrets fail.*no matching prefix/,
+					anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
+				},
+			],
+		},
+	),
 	scene(deprecatedApiRequested, [{ apiServerMetrics: someMetrics }], {
 		name: 'a client uses a beta API',
 		given: {

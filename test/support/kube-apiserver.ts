@@ -106,6 +106,18 @@ export class KubeApiServer {
 		await this.start();
 	}
 
+	/** For a server that will respond, but not become ready. */
+	async restartUnready(): Promise<void> {
+		await this.stop();
+		this.#process.launch();
+		await this.#process.ready(() =>
+			this.request('GET', '/version').then(
+				() => true,
+				() => false,
+			),
+		);
+	}
+
 	async close(): Promise<void> {
 		this.#process.resume();
 		await this.stop();

@@ -17,6 +17,7 @@ import kubeletStopped from './kubelet-stopped.ts';
 import noNodeFits from './no-node-fits.ts';
 import nodeUnfit from './node-unfit.ts';
 import objectMissing from './object-missing.ts';
+import objectsUnreadable from './objects-unreadable.ts';
 import podNetworkDown from './pod-network-down.ts';
 import podsRejected from './pods-rejected.ts';
 import storageFails from './storage-fails.ts';
@@ -28,6 +29,7 @@ export const clusterCauses: readonly Cause[] = [
 	accessExpired,
 	apiServerSilent,
 	etcdRestored,
+	objectsUnreadable,
 	providerLimit,
 	etcdPodFails,
 	kubeletStopped,

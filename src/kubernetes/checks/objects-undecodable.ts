@@ -1,7 +1,7 @@
 import { metricsThere } from '../analysis/api-server-metrics.ts';
 import { check } from '../../engine/check.ts';
-import { samplesOf } from '../../etcd/analysis/counters.ts';
 import { flagAnchor } from '../analysis/problem.ts';
+import { decodeFailuresIn, unreadableIn } from '../analysis/unreadable-objects.ts';
 import { t } from '../../base/localize.ts';
 
 /** A single object that cannot be decoded makes every list request of its kind fail. */
@@ -11,21 +11,21 @@ export default check({
 	remedy:
 		'Restore the encryption keys that the objects were written with. Delete an object only if it is damaged or its key is lost, and run `quorum snapshot save` first.',
 	severity: 'error',
-	needs: ['apiServerMetrics'],
-	*run({ apiServerMetrics }) {
+	needs: [],
+	helps: ['apiServerMetrics', 'storageReads'],
+	*run({ apiServerMetrics, storageReads }) {
 		yield* metricsThere(apiServerMetrics);
-		for (const { labels, value } of samplesOf(apiServerMetrics, 'apiserver_storage_decode_errors_total')) {
-			if (value > 0) {
-				const { group = '', resource = '?' } = labels;
-				yield {
-					message: t(
-						'The API server failed {0} times to decode stored objects of type {1}.',
-						value,
-						group === '' ? resource : `${resource}.${group}`,
-					),
-					subject: { kind: 'cluster' },
-					anchor: flagAnchor('kube-apiserver', 'encryption-provider-config', 'etcd-servers'),
-				};
+		const where = {
+			subject: { kind: 'cluster' },
+			anchor: flagAnchor('kube-apiserver', 'encryption-provider-config', 'etcd-servers'),
+		} as const;
+		for (const { resource, error } of unreadableIn(storageReads, apiServerMetrics)) {
+			yield { message: t('A stored object makes the list of {0} fail. {1}', resource, error), ...where };
+		}
+		for (const [resource, count] of decodeFailuresIn(apiServerMetrics)) {
+			if (!storageReads.some(read => read.resource === resource)) {
+				const message = t('The API server failed {0} times to decode stored objects of type {1}.', count, resource);
+				yield { message, ...where };
 			}
 		}
 	},

@@ -479,7 +479,9 @@ export function errorOf({ status, text }: Pick<ApiAnswer, 'status' | 'text'>): A
 	} catch {
 		// Not JSON, such as the error page of a proxy.
 	}
-	const message = typeof body['message'] === 'string' ? body['message'] : text.trim();
+	const whole = typeof body['message'] === 'string' ? body['message'] : text.trim();
+	// A decoder ends its error with the stored value, which can be a Secret.
+	const message = whole.replace(/(?<=Object '\w{1,20}' is missing) in '.*|, error found in #.*/s, '');
 	return new ApiError(
 		status,
 		t('The API server returned HTTP {0}: {1}', status, wholeMessage(withoutSecretsIn(message))),

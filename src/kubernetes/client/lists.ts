@@ -105,7 +105,8 @@ export class Lists {
 			const objects = await this.#collect(resource, version, { ...query, resourceVersion: '0' }, signal).catch(() => {
 				throw error;
 			});
-			return { served: true, objects, cached: true };
+			const listing = { served: true, objects, cached: true } as const;
+			return error instanceof ApiError ? { ...listing, failure: error.message } : listing;
 		}
 	}
 

@@ -25,6 +25,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { configDocumentsOf, parseFiles, specsOf } from '../../config/parse/index.ts';
 import { cacheSampleOf } from './cache-sample.ts';
+import { failedLists, listAgain } from './storage-reads.ts';
 
 export function listProbes(lists: Lists): ListProbes {
 	const entries = resourceNames.map(name => [name, onceForRun(signal => lists.all(kubernetesResources[name], signal))]);
@@ -81,6 +82,10 @@ export function kubernetesProbes(
 			return { gitVersion, major, minor };
 		},
 		cacheSample: signal => cacheSampleOf(client, signal),
+		storageReads: async signal => {
+			const again = async () => listAgain(client, discovery, (await metrics(signal).catch(orNone)) ?? [], signal);
+			return (await Promise.all([failedLists(listed, signal), again()])).flat();
+		},
 		apiServerClock: async signal => {
 			const { answer } = await version(signal);
 			return clockOf({ ...answer, body: answer.text });

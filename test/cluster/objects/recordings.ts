@@ -8,9 +8,14 @@ import { explain, type Explained } from '../../../src/engine/explain.ts';
 import { canWait, headlineOf } from '../../../src/report/headline.ts';
 import { admissionIncidents } from './admission-incidents.ts';
 import type { ObjectIncident } from './incident.ts';
+import { storageIncidents } from './storage-incidents.ts';
 import { workloadIncidents } from './workload-incidents.ts';
 
-export const objectIncidents: readonly ObjectIncident[] = [...admissionIncidents, ...workloadIncidents];
+export const objectIncidents: readonly ObjectIncident[] = [
+	...admissionIncidents,
+	...workloadIncidents,
+	...storageIncidents,
+];
 
 /** One file, because the recordings are similar. */
 const archive = join(import.meta.dirname, '..', '..', 'recordings', 'lab', 'objects.json.br');
