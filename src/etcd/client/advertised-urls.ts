@@ -1,7 +1,7 @@
 import type { Facts, MemberAt, Reply } from '../../model/facts.ts';
 import { isHttp, isLoopback, isUnspecified } from '../../base/hosts.ts';
 import { knownMembers, sameUrl } from '../../model/members.ts';
-import { answersOf } from '../../model/reply.ts';
+import { answersOf, isAnswered } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
 import { reply } from './ask.ts';
 import { calls } from './calls.ts';
@@ -15,6 +15,23 @@ const mostUrls = 4;
  * a tunnel, and for the loopback address of another host, the result would say nothing about the member.
  */
 export async function tryAdvertisedUrls(
+	early: Pick<Facts, 'statuses' | 'memberLists'>,
+	allStatuses: Promise<Facts['statuses']>,
+	access: Access,
+	budget: Budget,
+): Promise<Reply<MemberAt>[]> {
+	const known = new Set(answersOf(early.statuses).map(({ answer }) => answer.memberId));
+	const tryLate = async (): Promise<Reply<MemberAt>[]> => {
+		const statuses = answersOf(await allStatuses).filter(({ answer }) => !known.has(answer.memberId));
+		const tried = await tryUrlsOf({ ...early, statuses }, access, budget);
+		// Little time can be left for a member that responded late, so a timeout proves nothing.
+		const unproved = tried.filter(each => !isAnswered(each) && each.silence.stage === 'deadline');
+		return tried.filter(({ memberId }) => unproved.every(each => each.memberId !== memberId));
+	};
+	return (await Promise.all([tryUrlsOf(early, access, budget), tryLate()])).flat();
+}
+
+async function tryUrlsOf(
 	facts: Pick<Facts, 'statuses' | 'memberLists'>,
 	access: Access,
 	budget: Budget,

@@ -81,7 +81,7 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 		jsonGateways: later(() => askAll(clients, overHttp(askGateway))),
 		advertisedUrls: later(async () => {
 			const [known, memberLists] = await Promise.all([early(), gather(lists(), graceMs, budget.signal)]);
-			return tryAdvertisedUrls({ statuses: known, memberLists }, access, budget);
+			return tryAdvertisedUrls({ statuses: known, memberLists }, Promise.all(statuses()), access, budget);
 		}),
 		peerConnections: later(async () => peerConnections(await peersOf(lists(), questions), access, budget)),
 		certificates: later(() => askAll(clients.filter(isSecure), handshakeOf)),
