@@ -105,7 +105,9 @@ export class PageReader {
 		if (code === 'ECONNRESET' && this.#base.protocol === 'http:') {
 			return new ProbeError(
 				'protocol',
-				t('The server closed the connection without a response. It probably requires TLS: use an https:// endpoint.'),
+				t(
+					'The server closed the connection without a response. It requires TLS (https://), or it is a proxy that reaches no member.',
+				),
 			);
 		}
 		if (code === 'HPE_INVALID_CONSTANT') {

@@ -31,6 +31,7 @@ import ownCluster from './own-cluster.ts';
 import peerAddressChanged from './peer-address-changed.ts';
 import peerCertificate from './peer-certificate.ts';
 import peerLinkBroken from './peer-link-broken.ts';
+import proxyBroken from './proxy-broken.ts';
 import requestsFail from './requests-fail.ts';
 import peerNames from './peer-names.ts';
 import slowDisk from './slow-disk.ts';
@@ -69,6 +70,7 @@ export const causes: readonly Cause[] = [
 	advertisedNameUncertified,
 	gatewayClosed,
 	behindProxy,
+	proxyBroken,
 	slowDisk,
 	electionsTooSlow,
 	alarmActive,

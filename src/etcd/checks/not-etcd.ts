@@ -18,7 +18,11 @@ export default check({
 				yield {
 					message: t('The service at {0} is not etcd: {1}', labelOf(silent), silent.silence.message),
 					subject: subjectOf(silent),
-					...(silent.silence.message.includes('https://') && { remedy: t('Use https:// in the endpoint.') }),
+					...(silent.silence.message.includes('https://') && {
+						remedy: t(
+							'Use https:// in the endpoint. If it is a proxy or load balancer, check its backends, and diagnose with the client URLs of the members.',
+						),
+					}),
 					anchor: etcdFlagAnchor(['listen-client-urls', 'advertise-client-urls'], silent),
 				};
 			} else if (isDown(silent) || silent.silence.stage === 'tls') {

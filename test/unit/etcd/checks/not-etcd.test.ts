@@ -36,7 +36,10 @@ describe('etcd/not-etcd', () => {
 
 	it('names the scheme if the server requires TLS', () => {
 		const statuses = each(i => statusOf(i)).with(1, silent(1, 'protocol', 'It probably requires TLS: use https://'));
-		assert.equal(onlyFinding(check, factsOf({ statuses })).remedy, 'Use https:// in the endpoint.');
+		assert.match(
+			onlyFinding(check, factsOf({ statuses })).remedy,
+			/^Use https:\/\/ in the endpoint\. If it is a proxy/,
+		);
 	});
 
 	it('is unknown if a member is not reachable', () => {
