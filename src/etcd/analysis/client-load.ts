@@ -3,8 +3,19 @@ import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf, labelOf } from '../../model/reply.ts';
-import { increaseOf, increasesOf, newestOf, samplesOf, sampleValue, totalOf, watchOf, type Watch } from './counters.ts';
+import {
+	increaseOf,
+	increasesOf,
+	lacksLeader,
+	newestOf,
+	samplesOf,
+	sampleValue,
+	totalOf,
+	watchOf,
+	type Watch,
+} from './counters.ts';
 import { handledRequests, withCode, withMethod } from './failed-requests.ts';
+import { histogramsOf } from './histogram.ts';
 
 /** One kind of load that clients put on a member. */
 export interface Load {
@@ -60,6 +71,25 @@ function sentByKind(watch: Watch): { readonly events: number; readonly reads: nu
 	const eventBytes = increaseOf(watch, putBytes) / Math.max(1, increaseOf(watch, 'etcd_mvcc_put_total'));
 	const ofEvents = Math.min(all, increaseOf(watch, events) * eventBytes);
 	return { events: ofEvents, reads: Math.max(0, all - ofEvents - (sent(watch, 'Snapshot') * MiB) / 32) };
+}
+
+/**
+ * About how many leases that many renewals per second keep alive. Clients renew three times per TTL. The shortest leases
+ * get them first, or the session of one sound client would pass for thousands of leases that last a day.
+ */
+function leasesKeptBy(renewals: number, { second }: Watch): number {
+	let [kept, left] = [0, renewals];
+	for (const { bound, count } of histogramsOf(second, 'etcd_debugging_lease_ttl_total')[0]?.buckets ?? []) {
+		// A bucket starts at half of its bound.
+		const costOfEach = 3 / (bound / 2);
+		const affordable = left > 0 ? left / costOfEach : 0;
+		if (affordable < count - kept) {
+			return kept + affordable;
+		}
+		left -= (count - kept) * costOfEach;
+		kept = count;
+	}
+	return kept;
 }
 
 const measures: Readonly<Record<string, Measure>> = {
@@ -132,14 +162,26 @@ const measures: Readonly<Record<string, Measure>> = {
 			ended(watch, 'Authenticate').filter(({ labels }) => labels['grpc_code'] !== 'FailedPrecondition'),
 		);
 		const cores = rateOf(watch, 'process_cpu_seconds_total');
+		// With little CPU, few sign-ins finish, and the others wait. Those that wait for the disk are pending proposals.
+		const waiting = Math.min(...openCalls(watch, 'Authenticate')) - valueOf(watch, 'etcd_server_proposals_pending');
+		const isQueued = count >= 5 && waiting >= 3 && cores >= 0.05;
+		// Each one computes a bcrypt hash, which takes about 0.1 s at the default cost.
+		const level = Math.min(count / 10, count / watch.seconds / 3, cores / 0.2);
 		return {
-			// Each one computes a bcrypt hash, which takes about 0.1 s at the default cost.
-			level: Math.min(count / 10, count / watch.seconds / 3, cores / 0.2),
-			because: t(
-				'clients sign in {0} times per second, and etcd uses {1} CPU cores, as each Authenticate hashes a password',
-				Math.round(count / watch.seconds),
-				cores.toFixed(1),
-			),
+			level: isQueued ? Math.max(1, level) : level,
+			because:
+				isQueued && level < 1
+					? t(
+							'clients sign in faster than etcd can hash their passwords ({0} sign-ins in {1}, and {2} wait)',
+							count,
+							windowOf(watch),
+							waiting,
+						)
+					: t(
+							'clients sign in {0} times per second, and etcd uses {1} CPU cores, as each Authenticate hashes a password',
+							Math.round(count / watch.seconds),
+							cores.toFixed(1),
+						),
 			remedy: t('Make this client keep its connection and token instead of signing in for each request.'),
 		};
 	},
@@ -152,11 +194,13 @@ const measures: Readonly<Record<string, Measure>> = {
 			growth > 0
 				? increaseOf(watch, ttls) / Math.max(1, increaseOf(watch, ttlCount))
 				: valueOf(watch, ttls) / Math.max(1, valueOf(watch, ttlCount));
-		// Clients renew the leases that they use three times per TTL.
-		const inUse = all.reduce((sum, each) => sum + sent(each, 'LeaseKeepAlive') / each.seconds, 0) * ttl;
+		const renewals = all.reduce((sum, each) => sum + sent(each, 'LeaseKeepAlive') / each.seconds, 0);
 		const expected = Math.max(count, growth * ttl);
 		return {
-			level: inUse > count / 2 ? 0 : Math.min(expected / 10_000, pileLevel(count, growth, 10_000, 10)),
+			level:
+				leasesKeptBy(renewals, watch) > count / 6
+					? 0
+					: Math.min(expected / 10_000, pileLevel(count, growth, 10_000, 10)),
 			because: withGrowth(
 				t('clients hold {0} leases with a TTL of about {1} that they do not revoke', count, formatDuration(ttl * 1000)),
 				growth,
@@ -265,10 +309,6 @@ export function loadsOf(metrics: Facts['metrics']): Load[] {
 
 /** A member without a leader ends watches and refuses requests, so sound clients repeat them. */
 const retries = ['watchRestarts', 'requests', 'signIns'];
-
-function lacksLeader({ first, second }: Watch): boolean {
-	return [first, second].some(samples => sampleValue(samples, 'etcd_server_has_leader') === 0);
-}
 
 function byLevel(a: Load, b: Load): number {
 	return b.level - a.level;

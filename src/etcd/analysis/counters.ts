@@ -165,6 +165,11 @@ export function sinceStartWords(samples: readonly Sample[], now: number): string
 		: t('since the process started {0} ago', formatDuration(uptime));
 }
 
+/** Whether the member had no leader in one of the two samples. */
+export function lacksLeader({ first, second }: Watch): boolean {
+	return [first, second].some(samples => sampleValue(samples, 'etcd_server_has_leader') === 0);
+}
+
 /** Whether a member has a connection to a peer, by one sample of its metrics. */
 export function hasPeer(samples: readonly Sample[], id: string): boolean {
 	return samplesOf(samples, 'etcd_network_active_peers').some(

@@ -107,7 +107,9 @@ export function severityOf(failure: Failure, limits: FailureLimits): 'error' | '
 	const isSteady = count >= Math.max(20, 2 * watch.seconds);
 	// A client that retries slowly shows in the counter since the start.
 	const isLasting = before >= 20 && percent === 100 && !occasionalCodes.has(code);
-	const isEnough = monitoringMethods.has(method) ? count >= 5 : count >= 3 || isLasting;
+	// Nobody sends a wrong password on purpose, and other clients can sign in beside the one that does.
+	const isLockedOut = method === 'Authenticate' && code === 'InvalidArgument' && (count >= 3 || before >= 20);
+	const isEnough = isLockedOut || (monitoringMethods.has(method) ? count >= 5 : count >= 3 || isLasting);
 	const isFault = occasionalCodes.has(code)
 		? percent >= 50 || (isSteady && percent > limits.warnPercent)
 		: percent > limits.warnPercent || (isSteady && !isOfServer(failure));

@@ -3,8 +3,8 @@ import { t } from '../../base/localize.ts';
 import type { Word } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
-import { increaseOf, sampleValue } from './counters.ts';
-import { isLearner, type Failure } from './failed-requests.ts';
+import { increaseOf, increasesOf, sampleValue, totalOf } from './counters.ts';
+import { handledRequests, isLearner, withCode, withMethod, type Failure } from './failed-requests.ts';
 
 export interface Meaning {
 	/** Completes "Put requests fail because …". */
@@ -197,6 +197,11 @@ function explainInvalid({ watch, method, count, total }: Failure, facts: AuthFac
 				'Give the client a user and password. If it has them, restart it: its token can be older than a change of users or roles.',
 			),
 		});
+	}
+	// Reads have no such limits, so a client whose reads fail too has one fault, not two.
+	const invalidReads = totalOf(withMethod(withCode(increasesOf(watch, handledRequests), 'InvalidArgument'), 'Range'));
+	if (isAuthEnabled(facts) === true && invalidReads - (watch.reply.answer.ownFailures?.['Range'] ?? 0) >= 5) {
+		return eitherOf(possible);
 	}
 	if (method === 'Txn') {
 		possible.push({

@@ -17,7 +17,8 @@ export default manualCause({
 	explains: loadSymptoms,
 	isFallback: true,
 	*find(facts, findings) {
-		const symptoms = findings.filter(({ severity }) => severity !== 'info');
+		// A moderate load is no reason for a process to pause.
+		const symptoms = findings.filter(({ check, severity }) => severity !== 'info' && check !== 'etcd/heartbeats-late');
 		for (const load of loadsOf(facts.metrics).filter(({ kind, level }) => level >= heavy && working.includes(kind))) {
 			yield explainLoad([{ ...load, effect: undefined }], [], symptoms, facts);
 		}

@@ -31,10 +31,13 @@ const consequences: Readonly<Record<string, readonly string[]>> = {
 		'etcd/applied-behind-committed',
 		'etcd/requests-refused-by-overload',
 	],
+	signIns: ['etcd/heartbeats-late'],
 	streams: ['etcd/watchers-growing', 'etcd/slow-watchers'],
 	connections: ['etcd/file-descriptors-low'],
 	maintenance: ['etcd/open-read-transactions', 'etcd/defragmentation-running'],
 };
+
+const needsNoMemory = ['watchRestarts', 'signIns', 'locks'];
 
 export const loadSymptoms = [...new Set([...slowness, ...Object.values(consequences).flat()])];
 
@@ -49,7 +52,7 @@ export function explainLoad(
 	const replies = [load, ...others].map(({ watch }) => watch.reply);
 	const caused = [...slowness, ...(consequences[load.kind] ?? [])];
 	const following = findingsAbout(findings, replies).filter(({ check }) => caused.includes(check));
-	const memory = sampleValue(second, 'process_resident_memory_bytes');
+	const memory = needsNoMemory.includes(load.kind) ? undefined : sampleValue(second, 'process_resident_memory_bytes');
 	const isFailing = following.some(
 		({ check, severity }) => severity === 'error' && /requests-(failing|refused)/.test(check),
 	);

@@ -7,6 +7,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
+import { findClient } from './client-steps.ts';
 
 /** The number of watchers only grows: a client opens watches and never closes them. */
 export default manualCause({
@@ -38,13 +39,14 @@ export default manualCause({
 						found.message,
 						...(streams === undefined || memory === undefined
 							? []
-							: [t('They belong to {0} watch streams. The process uses {1} of memory.', streams, formatBytes(memory))]),
+							: [t('Watch streams: {0}. The process uses {1} of memory.', streams, formatBytes(memory))]),
 						...requestsByResource(apiServerMetrics),
 					],
 					action: [
+						findClient(reply),
 						manual(
 							t(
-								'Find the client with the most connections to this member (`ss -tnp` on its host; its address is not visible from etcd), and restart or upgrade that client.',
+								'Restart this client, and make it cancel the watches that it no longer needs. One connection can have all of them.',
 							),
 						),
 					],

@@ -1,6 +1,6 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
-import { increaseOf, toldTwice, sampleValue, watched, windowWords, type Watch } from '../analysis/counters.ts';
+import { increaseOf, lacksLeader, toldTwice, watched, windowWords, type Watch } from '../analysis/counters.ts';
 import { labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -49,6 +49,5 @@ export default check({
 
 /** Read indexes always fail without a leader, which other checks report. Our own reads wait then, too. */
 function isElecting(watch: Watch): boolean {
-	const leaderless = [watch.first, watch.second].some(samples => sampleValue(samples, 'etcd_server_has_leader') === 0);
-	return leaderless || increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0;
+	return lacksLeader(watch) || increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0;
 }

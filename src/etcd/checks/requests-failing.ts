@@ -1,5 +1,5 @@
 import { check } from '../../engine/check.ts';
-import { sampleValue, watchOf, type Watch } from '../analysis/counters.ts';
+import { lacksLeader, watchOf, type Watch } from '../analysis/counters.ts';
 import { isLearner, isOfServer } from '../analysis/failed-requests.ts';
 import { judgeFailures } from '../analysis/failure-findings.ts';
 import { answersOf, labelOf } from '../../model/reply.ts';
@@ -39,8 +39,5 @@ export default check({
 
 /** A learner must reject most requests, and so must a member without a leader. Other checks report both. */
 function isExcused(watch: Watch): boolean {
-	return (
-		isLearner(watch) ||
-		[watch.first, watch.second].some(samples => sampleValue(samples, 'etcd_server_has_leader') === 0)
-	);
+	return isLearner(watch) || lacksLeader(watch);
 }

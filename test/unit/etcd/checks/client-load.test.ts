@@ -30,6 +30,42 @@ describe('etcd/client-load', () => {
 		);
 	});
 
+	it('gives renewals to the shortest leases first', () => {
+		const page = (short: number, long: number, renewals: number) =>
+			pageOf(
+				{
+					etcd_debugging_lease_granted_total: short + long,
+					etcd_debugging_lease_ttl_total_count: short + long,
+					etcd_debugging_lease_ttl_total_sum: short * 10 + long * 3600,
+				},
+				[
+					labelled('etcd_debugging_lease_ttl_total_bucket', { le: '16' }, short),
+					labelled('etcd_debugging_lease_ttl_total_bucket', { le: '4096' }, short + long),
+					labelled('grpc_server_msg_sent_total', { grpc_method: 'LeaseKeepAlive' }, renewals),
+				],
+			);
+		const verdict = (short: number, long: number, renewals: number) =>
+			verdictOf(check, watchedFacts(page(short, long, 0), page(short, long, renewals))).kind;
+		// In 10 s, a lease of 10 s is renewed three times.
+		assert.equal(verdict(50, 20_000, 150), 'failed');
+		assert.equal(verdict(20_000, 50, 60_000), 'passed');
+		assert.equal(verdict(50, 20_000, 150 + 167), 'passed');
+	});
+
+	it('names sign-ins that wait for the CPU, but not those that wait for the disk', () => {
+		const page = (done: number, pending: number) =>
+			pageOf({ process_cpu_seconds_total: done / 10, etcd_server_proposals_pending: pending }, [
+				handled('OK', done, 'Authenticate'),
+				labelled('grpc_server_started_total', { grpc_method: 'Authenticate' }, done + 6),
+			]);
+		const [finding] = findingsIn(check, watchedFacts(page(0, 0), page(12, 0)));
+		assert.match(
+			finding?.message ?? '',
+			/faster than etcd can hash their passwords \(12 sign-ins in 10 s, and 6 wait\)/,
+		);
+		assert.equal(verdictOf(check, watchedFacts(page(0, 6), page(12, 6))).kind, 'passed');
+	});
+
 	it('passes for a busy member, and for a client that reads everything once', () => {
 		assert.equal(
 			verdictOf(check, after({ etcd_network_client_grpc_sent_bytes_total: 2e8 }, handled('OK', 50_000))).kind,

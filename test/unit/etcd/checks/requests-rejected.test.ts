@@ -32,6 +32,26 @@ describe('etcd/requests-rejected', () => {
 		assert.deepEqual(severities, [undefined, 'warning', 'error', 'error']);
 	});
 
+	it('names a client that retries a wrong password slowly, but not one typing error', () => {
+		const count = (before: number, failed: number) => {
+			const at = (all: number, fine: number) => page('Authenticate', 'InvalidArgument', all, fine);
+			return verdictOf(check, watchedFacts(at(before, 0), at(before + failed, 2))).kind;
+		};
+		assert.deepEqual([count(0, 1), count(0, 3), count(40, 1), count(40, 0)], ['passed', 'failed', 'failed', 'passed']);
+	});
+
+	it('gives transactions the reason of the reads that fail with them', () => {
+		const both = (count: number) =>
+			pageOf(
+				{},
+				['Range', 'Txn'].map(each => handled('InvalidArgument', count, each)),
+			);
+		const anonymousReads = [answering(1, { accepted: false, refusedBy: 'authentication' as const })];
+		const [ofReads, ofTransactions] = findingsIn(check, watchedFacts(both(0), both(30), { anonymousReads }));
+		assert.match(ofReads?.remedy ?? '', /^Give the client a user/);
+		assert.equal(ofTransactions?.remedy, ofReads?.remedy);
+	});
+
 	it('ignores what sound clients do', () => {
 		for (const each of [
 			facts('Range', 'OutOfRange', 8, 100),
