@@ -20,7 +20,7 @@ import {
 type Misuse = (application: Application, cluster: Cluster) => Promise<Happened & { correct?(): unknown }>;
 
 /** The application uses a follower in the first variant, and the leader in the second. It must work in the end. */
-const using =
+export const using =
 	(misuse: Misuse): Incident['happens'] =>
 	async (cluster, which) => {
 		const application = new Application((await (which === 0 ? followerOf(cluster, 0) : leaderOf(cluster))).clientUrl);
