@@ -22,6 +22,8 @@ const timedChecks = [
 	'heartbeats-late',
 	'leader-changes',
 	'one-slow-disk',
+	'packets-lost',
+	'process-pauses',
 	'slow-apply',
 	'slow-backend-commit',
 	'slow-peer-round-trip',

@@ -163,7 +163,9 @@ function waitsForPeers(member: From, facts: Known, findings: readonly Finding[])
 		(readMs(facts.serializableReads, member) ?? Infinity) <= slowMs &&
 		(has(member, findings, 'etcd/read-indexes-failing', 'etcd/slow-peer-round-trip') ||
 			isOnlyReadStuck(member, facts, findings)) &&
-		!has(member, findings, 'etcd/slow-apply', 'etcd/applied-behind-committed', 'etcd/peer-inactive')
+		!has(member, findings, 'etcd/slow-apply', 'etcd/applied-behind-committed', 'etcd/peer-inactive') &&
+		// A read also waits if its message is lost because a peer cannot connect.
+		!findings.some(({ check, peerId }) => check === 'etcd/peer-inactive' && peerId === member.memberId)
 	);
 }
 

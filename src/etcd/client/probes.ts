@@ -1,6 +1,7 @@
 import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAnswer } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { isIdentified } from '../../net/access.ts';
 import { askAll, gather, reply, sleep, waitAtMost } from './ask.ts';
 import { authStatuses } from './auth-status.ts';
@@ -113,7 +114,9 @@ async function peersOf(
 		known.push(settled);
 		return settled;
 	});
-	await waitAtMost(gather(noted, graceMs, budget.signal), budget.timeoutMs / 2, budget.signal);
+	// On a busy machine, half of the time limit can pass before this process has read a list.
+	const halfTime = AbortSignal.any([budget.signal, patientTimeout(budget.timeoutMs / 2)]);
+	await waitAtMost(gather(noted, graceMs, budget.signal), 2 * budget.timeoutMs, halfTime);
 	const peers = peersIn(known);
 	const waiting = clients.filter(({ endpoint }) => known.every(reply => reply.endpoint !== endpoint));
 	return peers.length > 0 ? peers : likelyPeers(waiting.map(({ endpoint }) => endpoint));

@@ -47,6 +47,7 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['all-auth-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-3.4-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-network-60s', 'now', /fail because m0, m1 and m2 cannot connect to each other/],
+	['peer-address-changed-busy', 'waits', /nothing listens at the peer URL that the member list has for m1/],
 	['loss-follower-30', 'waits', /the network of rack-0 loses packets or is congested/],
 	['narrow-follower', 'now', /the network of rack-1 loses packets or is congested/],
 	['loss-peers-50', 'now', /fail because the network between rack-.* or loses too many packets/],
