@@ -94,7 +94,7 @@ export class PauseWatch {
 		while (this.#lines.length <= mostConnections) {
 			const since = this.#now();
 			const limitMs = lateMs + Math.min(main.connectMs ?? 0, this.#fastestMs);
-			if ((await waitAtMost(settled, limitMs, this.#signal)) !== undefined || this.#signal.aborted) {
+			if (await this.#endsBy(settled, since + limitMs)) {
 				break;
 			}
 			await this.#compare(main, settled, since, limitMs);
@@ -103,6 +103,16 @@ export class PauseWatch {
 		this.#fastestMs = Math.min(tookMs, this.#fastestMs);
 		this.#hasResponded = true;
 		return this.#lines.length > before;
+	}
+
+	/** A plain timer would also expire while this process is paused, and further connections would slow it down more. */
+	async #endsBy(settled: Promise<unknown>, end: number): Promise<boolean> {
+		while (this.#now() < end) {
+			if ((await waitAtMost(settled, end - this.#now(), this.#signal)) !== undefined || this.#signal.aborted) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	async #compare(main: Line, settled: Promise<unknown>, since: number, limitMs: number): Promise<void> {
