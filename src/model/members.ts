@@ -130,7 +130,9 @@ export function identify(all: Partial<Facts>): Partial<Facts> {
 		{ statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] },
 		facts.endpoints ?? [],
 	);
-	const metrics = facts.metrics && { metrics: facts.metrics.map(withOwnId) };
+	const metrics = facts.metrics && {
+		metrics: facts.metrics.map(reply => withOwnId(reply, who({ endpoint: reply.endpoint }).memberId)),
+	};
 	const entries = Object.entries({ ...facts, ...metrics }).map(([name, value]) => [
 		name,
 		isReplies(value) ? value.map(who) : value,
@@ -140,7 +142,7 @@ export function identify(all: Partial<Facts>): Partial<Facts> {
 }
 
 /** Behind a load balancer, each sample of the metrics can be from another member. Such samples cannot be compared. */
-function withOwnId(reply: Facts['metrics'][number]): Facts['metrics'][number] {
+function withOwnId(reply: Facts['metrics'][number], statusId: string | undefined): Facts['metrics'][number] {
 	if (!isAnswered(reply)) {
 		return reply;
 	}
@@ -148,6 +150,10 @@ function withOwnId(reply: Facts['metrics'][number]): Facts['metrics'][number] {
 	const [memberId, laterId = memberId] = [single.first, second].map(
 		samples => samples.find(({ name }) => name === 'etcd_server_id')?.labels['server_id'],
 	);
+	if (laterId !== undefined && laterId !== statusId && memberId === statusId && memberId !== undefined) {
+		// Only the later sample shows that several members respond here.
+		return { ...reply, memberId: laterId, answer: { ...single, first: second } };
+	}
 	return memberId === undefined ? reply : { ...reply, memberId, ...(laterId !== memberId && { answer: single }) };
 }
 
