@@ -87,6 +87,7 @@ export const findingShape = objectOf<F.Finding>()({
 	change: v.exactOptional(objectOf<F.ShownChange>()({ removed: texts, added: texts, files: texts })),
 	notApplied: v.exactOptional(v.object({ files: texts, message: text, remedy: text })),
 	peerId: v.exactOptional(text),
+	pods: v.exactOptional(v.array(text)),
 	isHygiene: v.exactOptional(v.literal(true)),
 	firstSeenAt: v.exactOptional(moment),
 	previousSeverity: v.exactOptional(severity),

@@ -70,6 +70,8 @@ export interface Problem {
 	readonly proposal?: Proposal;
 	/** ID of the other member involved, such as the peer that is not connected. */
 	readonly peerId?: string;
+	/** Names of the pods concerned, if the subject is their workload. */
+	readonly pods?: readonly string[];
 	/** The check for files that reported this problem in an earlier release. Comments and settings for it still apply. */
 	readonly formerCheck?: string;
 }

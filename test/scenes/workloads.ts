@@ -11,6 +11,7 @@ import podNotReady from '../../src/kubernetes/checks/pod-not-ready.ts';
 import podStuckCreating from '../../src/kubernetes/checks/pod-stuck-creating.ts';
 import podStuckTerminating from '../../src/kubernetes/checks/pod-stuck-terminating.ts';
 import podUnschedulable from '../../src/kubernetes/checks/pod-unschedulable.ts';
+import podsNotCreated from '../../src/kubernetes/checks/pods-not-created.ts';
 import podsNotScheduled from '../../src/kubernetes/checks/pods-not-scheduled.ts';
 import podsRefused from '../../src/kubernetes/checks/pods-refused.ts';
 import configurationMissing from '../../src/kubernetes/checks/configuration-missing.ts';
@@ -94,6 +95,16 @@ function workloadOfKind(
 		},
 		{ generation: 1 },
 	);
+}
+
+function availableSince(minutes: number, replicas = 3): KubeObject {
+	const conditions = ['Progressing', 'Available'].map(type => ({
+		type,
+		status: 'True',
+		lastUpdateTime: ago(minutes),
+		lastTransitionTime: ago(minutes),
+	}));
+	return workloadOfKind('Deployment', { conditions }, { replicas });
 }
 
 const jobSpec = { template: { spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'app:1' }] } } };
@@ -255,6 +266,19 @@ export const workloadScenes: readonly Scene[] = [
 		},
 		findings: [{ severity: 'error', message: /ReplicaSet\/default\/web-1 cannot.*pods/ }],
 	}),
+	scene(
+		podsNotCreated,
+		[
+			{ deployments: [availableSince(10)], pods: [web] },
+			{ deployments: [availableSince(0)] },
+			{ deployments: [availableSince(10, 0)] },
+		],
+		{
+			name: 'the controller does not replace deleted pods',
+			given: { deployments: [availableSince(10)] },
+			findings: [{ severity: 'error', message: /Deployment\/default\/web has no pods/ }],
+		},
+	),
 	scene(jobFailed, [{ jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: {} })] }], {
 		name: 'the backoff limit is reached',
 		given: { jobs: [namespacedOf('batch/v1', 'Job', 'backup', { spec: jobSpec, status: failedJob() })] },

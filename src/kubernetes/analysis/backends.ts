@@ -1,7 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
-import { conditionOf, jsonEntriesOf, numberOf, type KubeObject } from '../../model/kubernetes.ts';
+import { explainLog } from '../../logs/explain.ts';
+import type { Facts } from '../../model/facts.ts';
+import { conditionOf, jsonEntriesOf, numberOf, type KubeObject, type PodLog } from '../../model/kubernetes.ts';
 import { podLabelsOf } from './dependency-graph.ts';
 import { endWords } from './endings.ts';
 import { keyOf, lookUp, type Lists } from './lookup.ts';
@@ -55,7 +57,7 @@ export interface PodFailure {
 }
 
 /** Why a pod is not ready. */
-export function podFailureOf(lists: Lists, pod: KubeObject): PodFailure {
+export function podFailureOf(lists: Lists & Partial<Pick<Facts, 'podLogs'>>, pod: KubeObject): PodFailure {
 	const name = nodeNameOf(pod);
 	if (name === undefined) {
 		return { words: t('is not scheduled'), detail: conditionOf(pod, 'PodScheduled')?.message };
@@ -67,8 +69,10 @@ export function podFailureOf(lists: Lists, pod: KubeObject): PodFailure {
 		return { words: t('is on the node {0}, which is not ready', name) };
 	}
 	if (crashed) {
+		const said = lastWordsOf(lists.podLogs ?? [], pod, crashed.name);
+		const crashes = said === undefined ? t('keeps crashing') : t('keeps crashing with "{0}"', said);
 		return {
-			words: crashed.ended?.reason === 'OOMKilled' ? t('runs out of memory') : t('keeps crashing'),
+			words: crashed.ended?.reason === 'OOMKilled' ? t('runs out of memory') : crashes,
 			detail: endWords(crashed.ended),
 			log: { container: crashed.name, isPrevious: true },
 		};
@@ -82,6 +86,18 @@ export function podFailureOf(lists: Lists, pod: KubeObject): PodFailure {
 	return node && !isReady(node) && !unready
 		? { words: t('is on the node {0}, which is not ready', name) }
 		: { words: t('is not ready'), log: unready && { container: unready.name, isPrevious: false } };
+}
+
+/** The last error in the log of a container. A last line that does not sound like one says nothing about the crash. */
+function lastWordsOf(logs: readonly PodLog[], { metadata }: KubeObject, container: string): string | undefined {
+	const { lines = [] } =
+		logs.find(
+			log => log.namespace === metadata.namespace && log.pod === metadata.name && log.container === container,
+		) ?? {};
+	const said =
+		explainLog(lines, container, container).lastError ??
+		lines.findLast(line => /^\S/.test(line) && /\b(?:error|fatal|panic|failed|cannot|invalid|unknown)\b/i.test(line));
+	return said === undefined ? undefined : wholeMessage(said.trim());
 }
 
 /** Quorum default: time for a pod to be scheduled, get its image and become ready. */

@@ -65,6 +65,7 @@ export const dependentChecks: readonly string[] = [
 		'pod-stuck-creating',
 		'pod-stuck-terminating',
 		'pod-unschedulable',
+		'pods-not-created',
 		'pods-not-scheduled',
 		'pods-refused',
 		'rollout-stuck',
@@ -144,7 +145,7 @@ const findingsByKey = memoize((findings: readonly Finding[], facts: Lists) => {
 	return Map.groupBy(keyed, ({ keys }) => keys[0]);
 });
 
-function keysOf({ check, subject, message, anchor }: Finding, facts: Lists): string[] {
+function keysOf({ check, subject, message, anchor, pods = [] }: Finding, facts: Lists): string[] {
 	if (check === 'kubernetes/event-storm') {
 		const events = stormsOf(facts).get(/^[^:：]*/.exec(message)?.[0] ?? '') ?? [];
 		return events
@@ -176,10 +177,9 @@ function keysOf({ check, subject, message, anchor }: Finding, facts: Lists): str
 	if (named.kind === 'Pod') {
 		return [keyOf(named)];
 	}
-	// `perWorkload` names the pods that a finding is about.
-	const [, names = ''] = message.split(`${keyOf(named)} (`, 2);
-	const pods = (names.split(')', 1)[0] ?? '').split(', ').map(name => keyOf({ ...named, kind: 'Pod', name }));
-	const known = pods.filter(pod => dependencyGraphOf(facts).pods.has(pod));
+	const known = pods
+		.map(name => keyOf({ ...named, kind: 'Pod', name }))
+		.filter(pod => dependencyGraphOf(facts).pods.has(pod));
 	return known.length > 0 ? known : [keyOf(topWorkload(facts, named))];
 }
 

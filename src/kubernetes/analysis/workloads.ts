@@ -1,6 +1,8 @@
 import { labelsOf } from './nodes.ts';
 import { controllerOf } from './owners.ts';
 import { controlPlanePods } from './pods.ts';
+import { subjectOfObject } from './problem.ts';
+import type { Problem } from '../../model/finding.ts';
 import { type KubeObject, objectLabel, type ObjectReference, referenceOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
@@ -33,6 +35,8 @@ export interface WorkloadSight {
 	readonly workload: ObjectReference;
 	/** `Deployment/shop/web (web-x, web-y)`. */
 	readonly label: string;
+	/** For the problem: the workload as its subject, and all pods concerned. */
+	readonly about: Pick<Problem, 'subject' | 'pods'>;
 	readonly key: string;
 	readonly detail: string;
 }
@@ -49,7 +53,7 @@ function sightOf({ pod, key, detail }: Sight, names: readonly string[]): Workloa
 	const workload = workloadOf(pod);
 	const few = names.length > 3 ? [...names.slice(0, 3), t('{0} more', names.length - 3)] : names;
 	const label = workload.kind === 'Pod' ? objectLabel(workload) : `${objectLabel(workload)} (${few.join(', ')})`;
-	return { workload, label, key, detail };
+	return { workload, label, about: { subject: subjectOfObject(workload), pods: names }, key, detail };
 }
 
 /** Excludes control plane pods, which have their own checks. */

@@ -14,7 +14,7 @@ export default cause({
 	id: 'kubernetes/api-service-down',
 	title: 'Server of an aggregated API does not work',
 	needs: ['apiServices', 'now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, 'podLogs'],
 	explains: dependentChecks,
 	*find(facts, findings) {
 		const down = facts.apiServices.objects.filter(api => conditionOf(api, 'Available')?.status === 'False');

@@ -14,6 +14,7 @@ import { isControlPlane } from '../analysis/nodes.ts';
 import { controlPlanePods, nodeNameOf } from '../analysis/pods.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { isPodReady, lacksPods } from '../analysis/recovery.ts';
+import { deploymentsWithoutPods } from '../analysis/silent-workloads.ts';
 import { schedulerOf, unseenPods } from '../analysis/stalls.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 
@@ -35,7 +36,7 @@ export default cause({
 			findings.filter(({ check, subject }) => check === lost && subject.kind === 'object' && subject.name === name);
 		const unseen = Map.groupBy(unseenPods(facts.pods?.objects ?? []), schedulerOf);
 		const stopped = [
-			{ name: 'kube-controller-manager', waiting: unobserved(facts) },
+			{ name: 'kube-controller-manager', waiting: [...unobserved(facts), ...deploymentsWithoutPods(facts, facts.now)] },
 			{ name: 'kube-scheduler', waiting: unseen.get('default-scheduler') ?? [] },
 			...[...unseen].flatMap(([name, waiting]) => (name === 'default-scheduler' ? [] : [{ name, waiting }])),
 		];

@@ -12,7 +12,7 @@ export default cause({
 	id: 'kubernetes/dns-down',
 	title: 'Cluster DNS does not work',
 	needs: ['deployments', 'daemonSets', 'pods', 'now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, 'podLogs'],
 	explains: dependentChecks,
 	*find(facts, findings) {
 		const servers = dnsServersOf(facts);

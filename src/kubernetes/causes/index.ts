@@ -3,8 +3,10 @@ import { clusterApiCauses } from '../cluster-api/causes/index.ts';
 import accessExpired from './access-expired.ts';
 import apiServerSilent from './api-server-silent.ts';
 import apiServiceDown from './api-service-down.ts';
+import applicationEtcdDown from './application-etcd-down.ts';
 import componentExits from './component-exits.ts';
 import controlPlaneDown from './control-plane-down.ts';
+import controllerIdle from './controller-idle.ts';
 import controllerStopped from './controller-stopped.ts';
 import conversionWebhookDown from './conversion-webhook-down.ts';
 import dnsDown from './dns-down.ts';
@@ -50,4 +52,6 @@ export const clusterCauses: readonly Cause[] = [
 	conversionWebhookDown,
 	apiServiceDown,
 	dnsDown,
+	controllerIdle,
+	applicationEtcdDown,
 ];

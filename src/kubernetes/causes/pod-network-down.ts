@@ -10,9 +10,9 @@ import { isStarting, startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { lookUp, type Lists } from '../analysis/lookup.ts';
 import { controllerOf } from '../analysis/owners.ts';
-import { isNetworkPlugin, networkFailureOf } from '../analysis/pod-network.ts';
+import { isNetworkPlugin, networkFailureOf, usesPodNetwork } from '../analysis/pod-network.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
-import { isPodReady } from '../analysis/recovery.ts';
+import { hasSandbox, isPodReady } from '../analysis/recovery.ts';
 import { stallsOf } from '../analysis/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 import { podsFaultOf } from './backend-fault.ts';
@@ -30,7 +30,7 @@ export default cause({
 	id: 'kubernetes/pod-network-down',
 	title: 'Pod network does not work',
 	needs: ['pods', 'nodes', 'now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, 'podLogs'],
 	explains: dependentChecks,
 	*find(facts, findings) {
 		for (const { idle, broken, ...fault } of [...agentFaults(facts), ...pluginFaults(facts), ...sandboxFaults(facts)]) {
@@ -124,7 +124,10 @@ function* sandboxFaults(facts: Known): Generator<NetworkFault> {
 				because: isFull
 					? t('there are no free pod IP addresses on {0}', namesOf(names))
 					: t('the network plugin fails on {0}', namesOf(names)),
-				evidence: [t('Pod {0}: {1}', first.pod.metadata.name, wholeMessage(first.message))],
+				evidence: [
+					t('Pod {0}: {1}', first.pod.metadata.name, wholeMessage(first.message)),
+					...(isFull ? [addressesInUse(facts, first.pod)] : []),
+				],
 				action: isFull
 					? [
 							manual(
@@ -141,4 +144,13 @@ function* sandboxFaults(facts: Known): Generator<NetworkFault> {
 			};
 		}
 	}
+}
+
+/** Tells a full range from addresses that were not released. */
+function addressesInUse({ pods }: Known, waiting: KubeObject): string {
+	const node = nodeNameOf(waiting) ?? '';
+	const holders = (pods?.objects ?? []).filter(
+		pod => nodeNameOf(pod) === node && usesPodNetwork(pod) && hasSandbox(pod),
+	);
+	return t('Pods on {0} that have an address: {1}.', node, holders.length);
 }

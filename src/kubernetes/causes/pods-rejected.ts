@@ -12,6 +12,8 @@ import { onObject, retryCreation, shortName } from './object-steps.ts';
 /** The rule that rejects a pod. Equal `because` means the same rule. */
 interface Rule {
 	readonly because: string;
+	/** For a rule of a namespace: replaces `because` if several namespaces have such a rule. */
+	readonly shared?: string;
 	readonly steps: readonly Step[];
 	readonly anchor?: Anchor | undefined;
 }
@@ -28,18 +30,19 @@ export default cause({
 			const rule = quotaRule(refusal) ?? policyRule(refusal);
 			return rule ? [{ ...refusal, rule }] : [];
 		});
-		for (const all of Map.groupBy(ruled, ({ rule }) => rule.because).values()) {
+		for (const all of Map.groupBy(ruled, ({ rule }) => rule.shared ?? rule.because).values()) {
 			const [first] = all;
 			const own = all.map(({ workload }) => workload);
 			const broken = own.map(workload => `Creation/${keyOf(workload)}`);
 			const { findings: explains, workloads, links } = dependentsOf(facts, findings, broken);
 			if (first) {
-				const { because, steps, anchor } = first.rule;
+				const rules = [...new Map(all.map(({ rule }) => [rule.because, rule])).values()];
+				const { because, shared = because, anchor } = first.rule;
 				yield {
 					effect: t('{0} cannot create pods', workloadsInWords(workloads)),
-					because,
+					because: rules.length > 1 ? shared : because,
 					evidence: [t('{0}: {1}', keyOf(first.workload), wholeMessage(first.message)), ...links],
-					action: [...steps, ...retryCreation(own, facts.now)],
+					action: [...stepsOf(rules), ...retryCreation(own, facts.now)],
 					// Jobs that wait for a quota are a queue.
 					impact: workloads.every(({ kind }) => kind.endsWith('Job')) && quotaRule(first) ? 'load' : 'workloads',
 					layer: 'admission',
@@ -50,6 +53,21 @@ export default cause({
 		}
 	},
 });
+
+/** Each step once, with the commands for all rules. */
+function stepsOf(rules: readonly Rule[]): Step[] {
+	const alike = Map.groupBy(
+		rules.flatMap(({ steps }) => steps),
+		({ text }) => text,
+	);
+	return [...alike.values()].flatMap(([first, ...others]): Step[] =>
+		first?.calls
+			? [{ ...first, calls: [...first.calls, ...others.flatMap(({ calls = [] }) => calls)] }]
+			: first
+				? [first]
+				: [],
+	);
+}
 
 /** Source: Kubernetes, the admission plugins ResourceQuota and LimitRanger. */
 function quotaRule({ workload: { namespace = '' }, message }: Refusal): Rule | undefined {
@@ -64,6 +82,7 @@ function quotaRule({ workload: { namespace = '' }, message }: Refusal): Rule | u
 			);
 			return {
 				because: t('the ResourceQuota {0} requires requests or limits that are not set', shortName(quota)),
+				shared: t('their ResourceQuotas require requests or limits that are not set'),
 				steps: [manual(text, { calls: [onObject('describe', quota)] })],
 				anchor,
 			};
@@ -87,6 +106,7 @@ function quotaRule({ workload: { namespace = '' }, message }: Refusal): Rule | u
 	}
 	return {
 		because: t('a LimitRange of namespace {0} does not allow their requests or limits', namespace),
+		shared: t('the LimitRanges of their namespaces do not allow their requests or limits'),
 		steps: [
 			manual(t('Change the requests and limits of the containers to fit it, or correct the LimitRange.'), {
 				calls: [kubectl(`--namespace=${namespace}`, 'describe', 'limitranges')],
@@ -107,6 +127,7 @@ function policyRule({ workload: { namespace = '' }, message }: Refusal): Rule | 
 		];
 		return {
 			because: t('namespace {0} enforces the Pod Security Standard "{1}"', namespace, level),
+			shared: t('their namespaces enforce the Pod Security Standard "{0}"', level),
 			steps: [
 				comply,
 				manual(t('Only if the pods need these privileges: lower the level of the namespace.'), {
@@ -121,6 +142,29 @@ function policyRule({ workload: { namespace = '' }, message }: Refusal): Rule | 
 	const [, policy] = /ValidatingAdmissionPolicy '([a-z0-9][\w.-]{0,252})'/.exec(message) ?? [];
 	if (policy !== undefined) {
 		const kind = 'ValidatingAdmissionPolicy';
+		const [, binding] =
+			/with binding '([a-z0-9][\w.-]{0,252})' denied request: failed to configure binding: no params found/.exec(
+				message,
+			) ?? [];
+		if (binding !== undefined) {
+			return {
+				because: t(
+					'the ValidatingAdmissionPolicy {0} denies them: the parameter object of its binding {1} does not exist',
+					policy,
+					binding,
+				),
+				steps: [
+					manual(t('Create the object that paramRef of the binding names, or correct paramRef.'), {
+						calls: [onObject('get', { kind: `${kind}Binding`, name: binding }, '--output=yaml')],
+					}),
+				],
+				anchor: fieldAnchorIn(
+					{ apiVersion: 'admissionregistration.k8s.io/v1', kindName: `${kind}Binding`, name: binding },
+					'spec',
+					'paramRef',
+				),
+			};
+		}
 		return {
 			because: t('the ValidatingAdmissionPolicy {0} denies them', policy),
 			steps: [{ ...comply, calls: [onObject('get', { kind, name: policy }, '--output=yaml')] }],

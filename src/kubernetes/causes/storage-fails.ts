@@ -34,7 +34,7 @@ export default cause({
 	id: 'kubernetes/storage-fails',
 	title: 'Pods do not get their volumes',
 	needs: ['persistentVolumeClaims', 'storageClasses', 'now'],
-	uses: dependencyFacts,
+	uses: [...dependencyFacts, 'podLogs'],
 	explains: [...dependentChecks, classMissing, noDefault],
 	*find(facts, findings) {
 		for (const all of Map.groupBy([...claimFaults(facts), ...mountFaults(facts)], ({ because }) => because).values()) {

@@ -24,7 +24,7 @@ export default cause({
 	id: 'kubernetes/webhook-down',
 	title: 'Admission webhook does not work',
 	needs: ['validatingWebhookConfigurations', 'mutatingWebhookConfigurations', 'now'],
-	uses: [...dependencyFacts, 'bundleCertificates'],
+	uses: [...dependencyFacts, 'podLogs', 'bundleCertificates'],
 	explains: [...dependentChecks, ...certificateChecks, ...leaseChecks],
 	*find(facts, findings) {
 		const failing = webhooksOf(facts).flatMap(each => {

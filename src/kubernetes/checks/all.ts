@@ -90,6 +90,7 @@ export { default as podRefusedDevices } from './pod-refused-devices.ts';
 export { default as podStuckCreating } from './pod-stuck-creating.ts';
 export { default as podStuckTerminating } from './pod-stuck-terminating.ts';
 export { default as podUnschedulable } from './pod-unschedulable.ts';
+export { default as podsNotCreated } from './pods-not-created.ts';
 export { default as podsNotScheduled } from './pods-not-scheduled.ts';
 export { default as podsRefused } from './pods-refused.ts';
 export { default as referenceMissing } from './reference-missing.ts';

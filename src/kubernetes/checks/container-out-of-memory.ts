@@ -1,6 +1,5 @@
 import { check } from '../../engine/check.ts';
 import { containerStatusesOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload, workloadPods } from '../analysis/workloads.ts';
 import { t } from '../../base/localize.ts';
@@ -31,10 +30,10 @@ export default check({
 				)
 				.map(({ name, restarts }) => ({ pod, key: name, detail: t('container {0} ({1} restarts)', name, restarts) })),
 		);
-		for (const { workload, label, detail } of perWorkload(sights)) {
+		for (const { about, label, detail } of perWorkload(sights)) {
 			yield {
 				message: t('{0}: {1} ran out of memory (OOMKilled).', label, detail),
-				subject: subjectOfObject(workload),
+				...about,
 			};
 		}
 	},

@@ -1,7 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { endWords } from '../analysis/endings.ts';
 import { containerStatusesOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload, workloadPods } from '../analysis/workloads.ts';
 import { t } from '../../base/localize.ts';
@@ -43,8 +42,8 @@ export default check({
 					detail: t('container {0} restarted {1} times; {2}.', each.name, each.restarts, endWords(each.ended)),
 				})),
 		);
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0}: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0}: {1}', label, detail), ...about };
 		}
 	},
 });

@@ -1,8 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { failedPullOf, podSpecPath } from '../analysis/failed-pulls.ts';
 import { containerStatusesOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
-import { waitingDetail } from '../analysis/waiting.ts';
+import { crashDetail, waitingDetail } from '../analysis/waiting.ts';
 import { perWorkload, type Sight, workloadOf, workloadPods } from '../analysis/workloads.ts';
 import { t } from '../../base/localize.ts';
 import { fieldAnchorIn } from '../../model/anchor.ts';
@@ -23,13 +22,14 @@ export default check({
 		const soleImages = new Set<string>();
 		for (const pod of workloadPods(pods.objects)) {
 			for (const container of containerStatusesOf(pod)) {
-				const detail = waitingDetail(container);
+				const detail = waitingDetail(container) ?? crashDetail(pod, container);
 				if (detail === undefined) {
 					continue;
 				}
 				// A failed pull alternates between ErrImagePull and ImagePullBackOff.
 				const pull = failedPullOf(pod, container);
-				const key = `${container.name}|${pull ? `${pull.image}|${pull.reason?.rule.id}` : container.waiting?.reason}`;
+				const reason = container.waiting?.reason ?? 'CrashLoopBackOff';
+				const key = `${container.name}|${pull ? `${pull.image}|${pull.reason?.rule.id}` : reason}`;
 				sights.push({ pod, key, detail });
 				const [first, second] = pull ? itemsOf(pod, 'spec', 'containers') : [];
 				if (textOf(first, 'name') === container.name && second === undefined) {
@@ -37,8 +37,8 @@ export default check({
 				}
 			}
 		}
-		for (const { workload, label, key, detail } of perWorkload(sights)) {
-			const problem: Problem = { message: t('{0}: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { workload, about, label, key, detail } of perWorkload(sights)) {
+			const problem: Problem = { message: t('{0}: {1}', label, detail), ...about };
 			const path = [...podSpecPath(workload.kind), 'containers', 0, 'image'];
 			yield soleImages.has(`${objectLabel(workload)}|${key}`)
 				? { ...problem, anchor: fieldAnchorIn({ ...workload, kindName: workload.kind }, ...path) }

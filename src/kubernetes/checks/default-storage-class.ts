@@ -14,7 +14,7 @@ export default check({
 	*run({ storageClasses, persistentVolumeClaims }) {
 		const defaults = storageClasses.objects.filter(({ metadata }) => metadata.annotations?.[annotation] === 'true');
 		const isNeeded = persistentVolumeClaims.objects.some(
-			claim => fieldOf(claim, 'spec', 'storageClassName') === undefined,
+			claim => fieldOf(claim, 'spec', 'storageClassName') === undefined && !fieldOf(claim, 'spec', 'volumeName'),
 		);
 		if (defaults.length > 1) {
 			yield {

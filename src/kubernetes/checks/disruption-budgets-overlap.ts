@@ -1,5 +1,5 @@
 import { check } from '../../engine/check.ts';
-import { called, problemWith, subjectOfObject } from '../analysis/problem.ts';
+import { called, problemWith } from '../analysis/problem.ts';
 import { podsSelected } from '../analysis/selectors.ts';
 import { perWorkload, type Sight } from '../analysis/workloads.ts';
 import { fieldOf } from '../../model/kubernetes.ts';
@@ -32,10 +32,10 @@ export default check({
 				const names = budgets.map(({ budget }) => budget.metadata.name).join(', ');
 				return { pod, key: names, detail: names };
 			});
-		for (const { workload, label, detail } of perWorkload(doubled)) {
+		for (const { about, label, detail } of perWorkload(doubled)) {
 			yield {
 				message: t('{0} is selected by several PodDisruptionBudgets ({1}) and cannot be evicted.', label, detail),
-				subject: subjectOfObject(workload),
+				...about,
 			};
 		}
 	},

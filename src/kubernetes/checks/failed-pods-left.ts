@@ -1,6 +1,5 @@
 import { check } from '../../engine/check.ts';
 import { phaseOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { perWorkload, type Sight } from '../analysis/workloads.ts';
 import { textOf } from '../../model/kubernetes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
@@ -24,8 +23,8 @@ export default check({
 				? [{ pod, key: reason, detail: `${reason}: ${wholeMessage(textOf(pod, 'status', 'message') ?? '')}` }]
 				: [];
 		});
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0} failed: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} failed: {1}', label, detail), ...about };
 		}
 	},
 });

@@ -1,6 +1,5 @@
 import { check } from '../../engine/check.ts';
 import { phaseOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { perWorkload, type Sight } from '../analysis/workloads.ts';
 import { textOf } from '../../model/kubernetes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
@@ -17,8 +16,8 @@ export default check({
 		const sights = pods.objects
 			.filter(pod => phaseOf(pod) === 'Failed' && textOf(pod, 'status', 'reason') === 'UnexpectedAdmissionError')
 			.map((pod): Sight => ({ pod, key: '', detail: wholeMessage(textOf(pod, 'status', 'message') ?? '') }));
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0} was rejected by its node: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} was rejected by its node: {1}', label, detail), ...about };
 		}
 	},
 });

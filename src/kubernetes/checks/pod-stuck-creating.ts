@@ -1,7 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { eventsOf } from '../events/events.ts';
 import { containerStatusesOf, nodeNameOf, phaseOf } from '../analysis/pods.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload, type Sight } from '../analysis/workloads.ts';
 import { fieldOf, textOf } from '../../model/kubernetes.ts';
@@ -58,8 +57,8 @@ export default check({
 					: t('no event shows the cause (events are kept for one hour).'),
 			};
 		});
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0} does not start: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} does not start: {1}', label, detail), ...about };
 		}
 	},
 });

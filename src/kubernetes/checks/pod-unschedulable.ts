@@ -1,7 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { recentEvents } from '../events/events.ts';
 import { templateOf } from '../events/template.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload, workloadOf, type Sight } from '../analysis/workloads.ts';
 import { conditionOf, objectLabel } from '../../model/kubernetes.ts';
@@ -56,8 +55,8 @@ export default check({
 					]
 				: [];
 		});
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0} cannot be scheduled: {1}', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} cannot be scheduled: {1}', label, detail), ...about };
 		}
 	},
 });

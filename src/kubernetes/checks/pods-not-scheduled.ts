@@ -1,6 +1,5 @@
 import { t } from '../../base/localize.ts';
 import { check } from '../../engine/check.ts';
-import { subjectOfObject } from '../analysis/problem.ts';
 import { schedulerOf, unseenPods } from '../analysis/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload } from '../analysis/workloads.ts';
@@ -24,8 +23,8 @@ export default check({
 		const sights = unseenPods(pods.objects)
 			.filter(({ metadata }) => isOlder(now, metadata.creationTimestamp, minutes * 60_000))
 			.map(pod => ({ pod, key: schedulerOf(pod), detail: schedulerOf(pod) }));
-		for (const { workload, label, detail } of perWorkload(sights)) {
-			yield { message: t('{0} is still waiting for {1}.', label, detail), subject: subjectOfObject(workload) };
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} is still waiting for {1}.', label, detail), ...about };
 		}
 	},
 });

@@ -22,8 +22,8 @@ export default check({
 				)
 				.map(({ name }) => ({ pod, key: '', detail: name })),
 		);
-		for (const { workload, label } of perWorkload(sights)) {
-			yield { message: t('{0} failed with "too many open files".', label), subject: subjectOfObject(workload) };
+		for (const { about, label } of perWorkload(sights)) {
+			yield { message: t('{0} failed with "too many open files".', label), ...about };
 		}
 		const event = eventsOf(kubeEvents.objects).find(
 			each => /too many open files/i.test(each.message) && !hasRecovered(each, { pods }),

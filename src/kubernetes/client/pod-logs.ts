@@ -4,7 +4,10 @@ import { lineCleaner } from '../../base/secrets.ts';
 import { conditionOf, itemsOf, textOf, type KubeObject, type PodLog } from '../../model/kubernetes.ts';
 import { PermissionError } from '../../model/permission.ts';
 import { etcdPodsIn } from '../analysis/etcd-pods.ts';
-import { componentOf, containerStatusesOf, controlPlanePods } from '../analysis/pods.ts';
+import { keyOf } from '../analysis/lookup.ts';
+import { componentOf, containerStatusesOf, controlPlanePods, type ContainerStatus } from '../analysis/pods.ts';
+import { isFinished } from '../analysis/recovery.ts';
+import { workloadOf, workloadPods } from '../analysis/workloads.ts';
 import { isOlder } from '../analysis/time.ts';
 import { isAuthorizationError } from '../causes/control-plane-down.ts';
 import { ApiError, type ApiClient } from './api-client.ts';
@@ -15,6 +18,8 @@ export interface LogClues {
 	readonly pods: readonly KubeObject[];
 	readonly nodes: readonly KubeObject[];
 	readonly leases: readonly KubeObject[];
+	/** Namespaces with the servers of webhooks and aggregated APIs. */
+	readonly extensions?: ReadonlySet<string>;
 	/** Client URLs of the members that do not respond. */
 	readonly silent: readonly string[];
 	/** Also those of healthy etcd pods. */
@@ -27,10 +32,12 @@ export interface Wanted extends Omit<PodLog, 'lines'> {
 
 /** More silent nodes have a common cause, and each can cost a connection for a whole timeout. Quorum default. */
 const maxSilentNodes = 10;
+/** More crashing add-ons have a common cause. Quorum default. */
+const maxAddOns = 10;
 /** As in the check `kubernetes/node-lease-stale`. */
 const staleLeaseMs = 40_000;
 
-/** The logs of control plane pods that are down, and one from each silent node, which shows whether its kubelet responds. */
+/** The logs of control plane pods and add-ons that are down, and one from each silent node, which shows whether its kubelet responds. */
 export async function readPodLogs(client: ApiClient, clues: LogClues, signal: AbortSignal): Promise<PodLog[]> {
 	return readLogs(client, wantedLogs(clues), signal);
 }
@@ -48,7 +55,7 @@ export async function readLogs(client: ApiClient, all: readonly Wanted[], signal
 	return logs;
 }
 
-function wantedLogs({ pods, nodes, leases, silent, withLogs }: LogClues): Wanted[] {
+function wantedLogs({ pods, nodes, leases, silent, withLogs, extensions }: LogClues): Wanted[] {
 	const silentNodes = silentNodesIn(nodes, leases).slice(0, maxSilentNodes);
 	const nodeOf = (pod: KubeObject): string => textOf(pod, 'spec', 'nodeName') ?? '';
 	const isDown = (pod: KubeObject): boolean => !containerStatusesOf(pod).every(({ ready }) => ready);
@@ -75,8 +82,32 @@ function wantedLogs({ pods, nodes, leases, silent, withLogs }: LogClues): Wanted
 	return [
 		...etcd.map(pod => wanted(pod, 'etcd', 500)),
 		...crashing.map(pod => wanted(pod, firstContainer(pod), 500, runs(pod))),
+		...crashingAddOns(pods, extensions)
+			.filter(({ pod }) => !silentNodes.includes(nodeOf(pod)) && !etcd.includes(pod))
+			.map(({ pod, name, json }) =>
+				wanted(pod, name, 200, textOf(json, 'state', 'running', 'startedAt') !== undefined),
+			),
 		...witnesses.map(pod => wanted(pod, firstContainer(pod), 1)),
 	];
+}
+
+/** One crashing container for each workload that the cluster itself depends on. */
+function crashingAddOns(
+	pods: readonly KubeObject[],
+	extensions?: ReadonlySet<string>,
+): (ContainerStatus & { readonly pod: KubeObject })[] {
+	const crashing = workloadPods(pods)
+		.filter(
+			({ metadata: { namespace = '' } }) =>
+				namespace === 'kube-system' || (namespace !== 'default' && extensions?.has(namespace)),
+		)
+		.filter(pod => !isFinished(pod) && pod.metadata.deletionTimestamp === undefined)
+		.flatMap(pod => {
+			const status = containerStatusesOf(pod).find(({ ready, ended }) => !ready && ended?.exitCode);
+			return status ? [{ ...status, pod }] : [];
+		});
+	const byWorkload = Map.groupBy(crashing, ({ pod }) => keyOf(workloadOf(pod)));
+	return [...byWorkload.values()].flatMap(own => own.slice(0, 1)).slice(0, maxAddOns);
 }
 
 function silentNodesIn(nodes: readonly KubeObject[], leases: readonly KubeObject[]): string[] {

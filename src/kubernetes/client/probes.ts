@@ -5,6 +5,8 @@ import {
 	type Listing,
 	type Listings,
 	fieldOf,
+	itemsOf,
+	textOf,
 	type KubeadmConfig,
 	type KubeObject,
 } from '../../model/kubernetes.ts';
@@ -97,15 +99,24 @@ export function kubernetesProbes(
 		},
 		podLogs: async signal => {
 			const optional = async (list: ListProbes['nodes']) => (await list(signal).catch(orNone))?.objects ?? [];
-			const [{ objects: pods }, nodes, leases, statuses] = await Promise.all([
+			const [{ objects: pods }, nodes, leases, apis, validating, mutating, statuses] = await Promise.all([
 				listed.pods(signal),
 				optional(listed.nodes),
 				optional(listed.leases),
+				optional(listed.apiServices),
+				optional(listed.validatingWebhookConfigurations),
+				optional(listed.mutatingWebhookConfigurations),
 				// Without etcd, a kubelet cannot report that its etcd stopped: it uses the API server on its node.
 				etcd.probes?.statuses(signal).catch(orNone),
 			]);
 			const silent = silencesOf(statuses ?? []).map(({ endpoint }) => endpoint);
-			return readPodLogs(client, { pods, nodes, leases, silent, withLogs }, signal);
+			const webhooks = [...validating, ...mutating].flatMap(each => itemsOf(each, 'webhooks'));
+			const servers = [
+				...apis.map(api => fieldOf(api, 'spec')),
+				...webhooks.map(each => fieldOf(each, 'clientConfig')),
+			];
+			const extensions = new Set(servers.flatMap(each => textOf(each, 'service', 'namespace') ?? []));
+			return readPodLogs(client, { pods, nodes, leases, silent, withLogs, extensions }, signal);
 		},
 		etcdAccess: signal => etcd.access(signal),
 	};
