@@ -7,8 +7,9 @@ import { locate, parseFiles } from '../../../../src/config/parse/index.ts';
 import { walkAll } from '../../../../src/kubernetes/cluster-api/blockers/walk.ts';
 import { clusterApiTree } from '../../../../src/kubernetes/cluster-api/tree.ts';
 import { clusterApiToText } from '../../../../src/kubernetes/report/cluster-api-text.ts';
+import { clusterApiFaults } from '../../../cluster-api/faults.ts';
 import { plainCluster } from '../../../cluster-api/manifests.ts';
-import { alarmsOf, readRecordings } from '../../../cluster-api/recordings.ts';
+import { alarmsOf, assertNamed, readRecordings } from '../../../cluster-api/recordings.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
 import { makeTempDir } from '../../../support/temp-dir.ts';
 
@@ -72,6 +73,14 @@ describe('Recordings of real Cluster API controllers', () => {
 			assert.match(rows.find(({ label }) => label.endsWith(`Cluster/${name}`))?.description ?? '', cause);
 		}
 	});
+
+	for (const name of ['lost-ca', 'denied', 'replaced', 'unwatched', 'finalizer']) {
+		it(`name the cause of ${name}`, async () => {
+			const fault = clusterApiFaults.find(each => each.name === name);
+			assert.ok(fault);
+			assertNamed(fault, await replay(name, fault.manifest));
+		});
+	}
 
 	it('say that a machine that only starts can be normal, and advise to wait first', async () => {
 		const { summary, causes } = await replay('no-vm');
