@@ -1,13 +1,16 @@
 import { t } from '../../base/localize.ts';
 import type { Pauses, Reply } from '../../model/facts.ts';
 import { ProbeError } from '../../net/silence.ts';
-import { askAll } from './ask.ts';
+import { askAll, sleep } from './ask.ts';
 import type { MemberClient } from './member-client.ts';
 import { PauseWatch } from './pause-watch.ts';
 import type { EtcdQuestions } from './questions.ts';
 
 /** etcd answers an unknown path without its disk, its database and its peers, and neither logs nor counts it. */
 const path = '/quorum-ping';
+
+/** The other probes open their connections first: they have a time limit, and show a load balancer by their order. */
+const laterMs = 200;
 
 type Ask = (client: MemberClient) => Promise<Pauses>;
 
@@ -25,6 +28,7 @@ export async function watchPauses(
 	const timer = setTimeout(() => end.abort(), windowMs);
 	budget.signal.addEventListener('abort', giveUp);
 	try {
+		await sleep(Math.min(laterMs, windowMs / 10), signal);
 		return await askAll(clients, client => {
 			const { endpoint } = client;
 			const note = (answer: Pauses): void => {
