@@ -145,8 +145,8 @@ function parseHelp(text: string, path: readonly string[]): Help {
 	const isGroup = commands.some(name => name !== 'phase') && !usage.includes('FILENAME');
 	const forms = alternativesOf(usage.replace(/\(<value> can.*\)|\.\.\. \w+_N=\w+_N| -- |--\S+ \{.*\}/g, ' ')).map(
 		form => ({
-			flags: [...required, ...(form.match(/(?<= )-\w\b/g) ?? [])],
-			leastArguments: (form.replace(/ -\w \w+|\.\.\./g, '').match(/\S+/g) ?? []).length - path.length - 1,
+			flags: [...required, ...(form.match(/(?<= )(?:-\w\b|--[\w-]+(?==))/g) ?? [])],
+			leastArguments: (form.replace(/ -\w \w+| --[\w-]+=\S+|\.\.\./g, '').match(/\S+/g) ?? []).length - path.length - 1,
 		}),
 	);
 	if (flags.has('--raw')) {
