@@ -88,12 +88,16 @@ export function podFailureOf(lists: Lists & Partial<Pick<Facts, 'podLogs'>>, pod
 		: { words: t('is not ready'), log: unready && { container: unready.name, isPrevious: false } };
 }
 
-/** The last error in the log of a container. A last line that does not sound like one says nothing about the crash. */
 function lastWordsOf(logs: readonly PodLog[], { metadata }: KubeObject, container: string): string | undefined {
 	const { lines = [] } =
 		logs.find(
 			log => log.namespace === metadata.namespace && log.pod === metadata.name && log.container === container,
 		) ?? {};
+	return lastErrorIn(lines, container);
+}
+
+/** The last error in the log of a container. A last line that does not sound like one says nothing about the crash. */
+export function lastErrorIn(lines: readonly string[], container: string): string | undefined {
 	const said =
 		explainLog(lines, container, container).lastError ??
 		lines.findLast(line => /^\S/.test(line) && /\b(?:error|fatal|panic|failed|cannot|invalid|unknown)\b/i.test(line));

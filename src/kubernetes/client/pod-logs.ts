@@ -3,6 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { lineCleaner } from '../../base/secrets.ts';
 import { conditionOf, itemsOf, textOf, type KubeObject, type PodLog } from '../../model/kubernetes.ts';
 import { PermissionError } from '../../model/permission.ts';
+import { lastErrorIn } from '../analysis/backends.ts';
 import { etcdPodsIn } from '../analysis/etcd-pods.ts';
 import { keyOf } from '../analysis/lookup.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, type ContainerStatus } from '../analysis/pods.ts';
@@ -28,6 +29,8 @@ export interface LogClues {
 
 export interface Wanted extends Omit<PodLog, 'lines'> {
 	readonly tailLines: number;
+	/** Keeps only the line with the last error: the format of this log is not known, nor that of its secrets. */
+	readonly isForeign?: true;
 }
 
 /** More silent nodes have a common cause, and each can cost a connection for a whole timeout. Quorum default. */
@@ -84,9 +87,10 @@ function wantedLogs({ pods, nodes, leases, silent, withLogs, extensions }: LogCl
 		...crashing.map(pod => wanted(pod, firstContainer(pod), 500, runs(pod))),
 		...crashingAddOns(pods, extensions)
 			.filter(({ pod }) => !silentNodes.includes(nodeOf(pod)) && !etcd.includes(pod))
-			.map(({ pod, name, json }) =>
-				wanted(pod, name, 200, textOf(json, 'state', 'running', 'startedAt') !== undefined),
-			),
+			.map(({ pod, name, json }): Wanted => ({
+				...wanted(pod, name, 200, textOf(json, 'state', 'running', 'startedAt') !== undefined),
+				isForeign: true,
+			})),
 		...witnesses.map(pod => wanted(pod, firstContainer(pod), 1)),
 	];
 }
@@ -124,7 +128,11 @@ function silentNodesIn(nodes: readonly KubeObject[], leases: readonly KubeObject
 }
 
 /** The end of a log; empty if the pod has none yet. */
-async function readLog(client: ApiClient, { tailLines, ...log }: Wanted, signal: AbortSignal): Promise<PodLog> {
+async function readLog(
+	client: ApiClient,
+	{ tailLines, isForeign, ...log }: Wanted,
+	signal: AbortSignal,
+): Promise<PodLog> {
 	const { namespace, pod, container, previous } = log;
 	try {
 		const { text } = await client.text(apiCalls.log(namespace, pod, container, tailLines, previous), signal);
@@ -133,7 +141,12 @@ async function readLog(client: ApiClient, { tailLines, ...log }: Wanted, signal:
 			.split('\n')
 			.filter(line => line !== '')
 			.map(line => wholeMessage(clean(line)));
-		return { ...log, lines };
+		if (!isForeign) {
+			return { ...log, lines };
+		}
+		const error = lastErrorIn(lines, container);
+		const line = lines.findLast(each => error !== undefined && lastErrorIn([each], container) === error) ?? error;
+		return { ...log, lines: line === undefined ? [] : [line] };
 	} catch (error) {
 		if (error instanceof ApiError && error.status === 403) {
 			throw new PermissionError({ verbs: ['get'], group: '', resource: 'pods/log', namespace, names: [pod] });

@@ -32,6 +32,17 @@ async function causesOf(nodes: KubeObject[], pods: KubeObject[], logs: Record<st
 }
 
 describe('Logs of pods in a diagnosis', () => {
+	it('keep only the last error of an add-on', async () => {
+		const text = async () => ({ text: 'connecting with sesame\nError: unknown flag: --strict\nUsage:\n  --help\n' });
+		const pods = [podOf('metrics-server', { namespace: 'kube-system', running: crashing() })];
+		const clues = { nodes: [], pods, leases: [], silent: [], withLogs: false };
+		const logs = await readPodLogs({ text } as unknown as ApiClient, clues, AbortSignal.timeout(5000));
+		assert.deepEqual(
+			logs.map(({ lines }) => lines),
+			[['Error: unknown flag: --strict']],
+		);
+	});
+
 	const silent = { states: { Ready: 'Unknown' } };
 	const refusal = errorOf({ status: 500, text: 'Authorization error (user=kube-apiserver-kubelet-client, verb=get)' });
 
