@@ -35,26 +35,37 @@ export async function listAgain(
 	signal: AbortSignal,
 ): Promise<StorageRead[]> {
 	const reads = [...decodeFailuresIn(metrics).keys()].map(async (resource): Promise<StorageRead[]> => {
-		const [plural = '', ...group] = resource.split('.');
-		const names: KubernetesResource = {
-			group: group.join('.'),
-			versions: ['v1'],
-			plural,
-			namespaced: false,
-			metadataOnly: true,
-		};
 		try {
-			const version = await discovery.versionOf(names, signal);
-			if (version !== undefined) {
-				const pages = rawPages(client, names, version, {}, signal);
-				while (!(await pages.next()).done);
-			}
+			await readNames(client, discovery, resource, signal);
 			return [{ resource }];
 		} catch (error) {
 			return failureOf(resource, error);
 		}
 	});
 	return (await Promise.all(reads)).flat();
+}
+
+/** Reads nothing if the resource is gone. Not every version of a group has each of its resources. */
+async function readNames(
+	client: ApiReader,
+	discovery: Discovery,
+	resource: string,
+	signal: AbortSignal,
+): Promise<void> {
+	const [plural = '', ...labels] = resource.split('.');
+	const group = labels.join('.');
+	for (const version of group === '' ? ['v1'] : ((await discovery.groups(signal)).get(group) ?? [])) {
+		const names: KubernetesResource = { group, versions: [version], plural, namespaced: false, metadataOnly: true };
+		const pages = rawPages(client, names, version, {}, signal);
+		try {
+			while (!(await pages.next()).done);
+			return;
+		} catch (error) {
+			if (!(error instanceof ApiError && error.status === 404)) {
+				throw error;
+			}
+		}
+	}
 }
 
 /** A denied or unanswered request says nothing about stored objects. A watch cache that cannot fill answers with 429. */
