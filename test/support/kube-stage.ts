@@ -38,6 +38,23 @@ export class KubeStage {
 		}
 	}
 
+	/** Creates objects of kinds that Quorum has no list for, such as those of a provider, with their CRDs. */
+	async putOthers(objects: readonly KubeObject[]): Promise<void> {
+		for (const [kind, all] of Map.groupBy(objects, each => each.kind)) {
+			const [group = '', version = ''] = all[0]?.apiVersion.split('/') ?? [];
+			const plural = `${kind.toLowerCase()}s`;
+			await this.#server.create(definitionOf({ group, versions: [version], plural, namespaced: true }, kind));
+			await this.#until(`/apis/${group}/${version}/${plural}?limit=1`, 200);
+			for (const each of all) {
+				await this.#server.request(
+					'POST',
+					`/apis/${group}/${version}/namespaces/${each.metadata.namespace}/${plural}`,
+					each,
+				);
+			}
+		}
+	}
+
 	async put(staged: Staged): Promise<void> {
 		for (const [name, objects] of staged) {
 			for (const object of objects) {
