@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { clusterApiFaults } from '../cluster-api/faults.ts';
@@ -9,11 +10,11 @@ import { KubeStage, type Staged } from '../support/kube-stage.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { openView, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
 
-const fault = clusterApiFaults.find(({ name }) => name === 'no-template')!;
+const fault = clusterApiFaults.find(({ name }) => name === 'no-template') ?? assert.fail();
 
 /** No controller runs here: the objects are those that the real ones wrote in the lab. */
 async function createRecordedObjects(stage: KubeStage): Promise<void> {
-	const { facts } = JSON.parse(readRecordings()[fault.name]!);
+	const { facts } = JSON.parse(readRecordings()[fault.name] ?? '');
 	const names = ['clusters', 'kubeadmControlPlanes', 'machineDeployments', 'machineSets'] as const;
 	const staged: Staged = names.map(name => [name, facts[name].objects]);
 	await stage.define(staged);

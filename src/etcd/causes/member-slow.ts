@@ -154,7 +154,8 @@ function missesTimers({ endpoint }: From, { metrics }: Known): boolean {
 function waitsForPeers(member: From, facts: Known, findings: readonly Finding[]): boolean {
 	const status = replyOf(facts.statuses, member);
 	const read = replyOf(facts.linearizableReads, member);
-	const isSlow = read && (isAnswered(read) ? read.answer.tookMs > slowMs : read.silence.stage === 'deadline');
+	const limitMs = Math.min(slowMs, (readMs(facts.serializableReads, member) ?? Infinity) + slowMs / 2);
+	const isSlow = read && (isAnswered(read) ? read.answer.tookMs > limitMs : read.silence.stage === 'deadline');
 	return (
 		isSlow === true &&
 		status !== undefined &&

@@ -31,6 +31,11 @@ export function decodeFailuresIn(metrics: readonly Sample[]): Map<string, number
 	);
 }
 
+/** The error of a call to the conversion webhook of this resource. */
+export function failedConversionOf(reads: readonly StorageRead[], name: string): string | undefined {
+	return reads.find(({ resource, error }) => resource === name && error?.includes('conversion webhook for'))?.error;
+}
+
 /** The resources whose lists fail now because of a stored object, and not because of etcd or a conversion webhook. */
 export function unreadableIn(reads: readonly StorageRead[], metrics: readonly Sample[]): Unreadable[] {
 	const counted = decodeFailuresIn(metrics);

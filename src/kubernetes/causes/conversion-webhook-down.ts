@@ -1,26 +1,33 @@
 import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
 import { namesOf } from '../../etcd/analysis/names.ts';
+import type { Call } from '../../model/action.ts';
 import { fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../analysis/dependents.ts';
 import { keyOf } from '../analysis/lookup.ts';
 import { fieldAnchor } from '../analysis/problem.ts';
+import { failedConversionOf } from '../analysis/unreadable-objects.ts';
 import { serviceOf } from '../analysis/webhooks.ts';
-import { serviceFaultOf } from './backend-fault.ts';
+import { callFaultOf, serviceFaultOf } from './backend-fault.ts';
+import { onObject } from './object-steps.ts';
 
 /** No step turns the conversion off: objects would then be stored with the fields of another version. */
 export default cause({
 	id: 'kubernetes/conversion-webhook-down',
 	title: 'Conversion webhook does not work',
 	needs: ['customResourceDefinitions', 'services', 'endpointSlices', 'now'],
-	uses: [...dependencyFacts, 'podLogs'],
+	uses: [...dependencyFacts, 'podLogs', 'storageReads'],
 	explains: dependentChecks,
 	*find(facts, findings) {
-		const converted = facts.customResourceDefinitions.objects.filter(each => serviceOf(configOf(each)));
-		for (const all of Map.groupBy(converted, each => JSON.stringify(serviceOf(configOf(each)))).values()) {
+		const converted = facts.customResourceDefinitions.objects.filter(configOf);
+		const servers = Map.groupBy(converted, each => JSON.stringify(serviceOf(configOf(each)) ?? each.metadata.name));
+		for (const all of servers.values()) {
 			const [first] = all;
-			const fault = first && serviceFaultOf(facts, configOf(first));
-			if (!fault || fault.isStarting) {
+			const [error] = all.flatMap(({ metadata }) => failedConversionOf(facts.storageReads ?? [], metadata.name) ?? []);
+			const fault =
+				(first && serviceFaultOf(facts, configOf(first))) ??
+				(error === undefined ? undefined : callFaultOf(error, all.map(setBundle)));
+			if (!first || !fault || fault.isStarting) {
 				continue;
 			}
 			const { findings: explains, links, keys } = dependentsOf(facts, findings, [...all, ...fault.broken]);
@@ -41,6 +48,11 @@ export default cause({
 		}
 	},
 });
+
+function setBundle(definition: KubeObject): Call {
+	const before = '--patch=[{"op":"add","path":"/spec/conversion/webhook/clientConfig/caBundle","value":"';
+	return onObject('patch', definition, '--type=json', { before, variable: 'CA_BUNDLE', after: '"}]' });
+}
 
 function configOf(definition: KubeObject): Json | undefined {
 	return fieldOf(definition, 'spec', 'conversion', 'webhook', 'clientConfig');

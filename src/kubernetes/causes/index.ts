@@ -21,6 +21,7 @@ import nodeUnfit from './node-unfit.ts';
 import objectMissing from './object-missing.ts';
 import objectsUnreadable from './objects-unreadable.ts';
 import podNetworkDown from './pod-network-down.ts';
+import podsFailAlike from './pods-fail-alike.ts';
 import podsRejected from './pods-rejected.ts';
 import storageFails from './storage-fails.ts';
 import webhookDown from './webhook-down.ts';
@@ -54,4 +55,5 @@ export const clusterCauses: readonly Cause[] = [
 	dnsDown,
 	controllerIdle,
 	applicationEtcdDown,
+	podsFailAlike,
 ];

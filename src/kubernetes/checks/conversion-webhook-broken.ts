@@ -1,5 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { problemWith } from '../analysis/problem.ts';
+import { failedConversionOf } from '../analysis/unreadable-objects.ts';
 import { deadEndOf, serviceOf } from '../analysis/webhooks.ts';
 import { conditionOf, fieldOf, textOf } from '../../model/kubernetes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
@@ -12,13 +13,15 @@ export default check({
 	remedy: 'Restore the pods behind the Service of the conversion webhook.',
 	severity: 'error',
 	needs: ['customResourceDefinitions', 'services', 'endpointSlices'],
+	helps: ['storageReads'],
 	*run(facts) {
 		for (const definition of facts.customResourceDefinitions.objects) {
 			const isWebhook = textOf(definition, 'spec', 'conversion', 'strategy') === 'Webhook';
 			const service = isWebhook
 				? serviceOf(fieldOf(definition, 'spec', 'conversion', 'webhook', 'clientConfig'))
 				: undefined;
-			const problem = service && deadEndOf(service, facts);
+			const problem =
+				(service && deadEndOf(service, facts)) ?? failedConversionOf(facts.storageReads, definition.metadata.name);
 			if (problem !== undefined) {
 				yield problemWith(
 					definition,

@@ -6,6 +6,8 @@ import { numberOf, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 
 const components = ['kube-scheduler', 'kube-controller-manager'];
+/** A leader renews its lease far more often, whatever duration it claims. OpenShift's leases last 137 s. */
+const longestSeconds = 150;
 
 /** Without a leader, the component does nothing: no pods are scheduled, or no objects are reconciled. */
 export default check({
@@ -31,7 +33,7 @@ export default check({
 		}
 		for (const lease of held) {
 			const age = ageOf(now, textOf(lease, 'spec', 'renewTime'));
-			const duration = (numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15) * 1000;
+			const duration = Math.min(numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15, longestSeconds) * 1000;
 			if (age === undefined || age > duration + graceSeconds * 1000) {
 				const holder = textOf(lease, 'spec', 'holderIdentity') ?? '';
 				yield problemWith(

@@ -1,6 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { eventsOf } from '../events/events.ts';
 import { containerStatusesOf, nodeNameOf, phaseOf } from '../analysis/pods.ts';
+import { sharedErrorsOf } from '../analysis/shared-errors.ts';
 import { isOlder } from '../analysis/time.ts';
 import { perWorkload, type Sight } from '../analysis/workloads.ts';
 import { fieldOf, textOf } from '../../model/kubernetes.ts';
@@ -31,7 +32,9 @@ export default check({
 			source: 'Quorum default: large images and cloud volumes take two or three minutes',
 		},
 	},
-	*run({ pods, kubeEvents, now }, { minutes }) {
+	*run(facts, { minutes }) {
+		const { pods, kubeEvents, now } = facts;
+		const alike = new Set(sharedErrorsOf(facts).flatMap(each => each.pods));
 		const byPod = Map.groupBy(eventsOf(kubeEvents.objects), ({ object }) => object.uid ?? '');
 		const stuck = pods.objects.filter(
 			pod =>
@@ -42,7 +45,8 @@ export default check({
 					({ waiting }) => waiting === undefined || /^(?:ContainerCreating|PodInitializing)$/.test(waiting.reason),
 				) &&
 				containerStatusesOf(pod).every(({ json }) => fieldOf(json, 'state', 'running') === undefined) &&
-				isOlder(now, textOf(pod, 'status', 'startTime') ?? pod.metadata.creationTimestamp, minutes * 60_000),
+				(alike.has(pod) ||
+					isOlder(now, textOf(pod, 'status', 'startTime') ?? pod.metadata.creationTimestamp, minutes * 60_000)),
 		);
 		const sights = stuck.map((pod): Sight => {
 			const events = byPod.get(pod.metadata.uid) ?? [];

@@ -13,7 +13,7 @@ export default check({
 	needs: ['pods', 'now'],
 	params: {
 		minutes: {
-			default: 2,
+			default: 1,
 			unit: 'minutes',
 			description: 'Maximum time until a scheduler handles a pod',
 			source: 'Quorum default: a scheduler handles about 100 pods per second',

@@ -63,7 +63,7 @@ function orders(...versions: string[]) {
 }
 
 const key = '/registry/configmaps/shop/b';
-let backup: Buffer | null = null;
+let backup: Buffer = Buffer.alloc(0);
 
 export const storageIncidents: readonly ObjectIncident[] = [
 	ofKeys('key-removed', 'its EncryptionConfiguration lacks the key', () => encryptionWith('second')),
@@ -80,13 +80,13 @@ export const storageIncidents: readonly ObjectIncident[] = [
 		async make(lab) {
 			await lab.apply(...shop());
 			await lab.sh('for name in a b c; do kubectl -n shop create configmap $name; done');
-			backup = await inEtcd(lab, client => client.get(key).buffer());
+			backup = (await inEtcd(lab, client => client.get(key).buffer())) ?? assert.fail(key);
 			await inEtcd(lab, client => client.put(key).value(Buffer.from('k8s\0damaged')).exec());
 		},
 		async follow(step, lab) {
 			await assert.rejects(step(/Find the object/), { stdout: /\nshop +a .*\n$/ });
 			await step(/write the value of that key back/);
-			await inEtcd(lab, client => client.put(key).value(backup!).exec());
+			await inEtcd(lab, client => client.put(key).value(backup).exec());
 			assert.match(await step(check), /configmap\/b/);
 		},
 	},

@@ -26,6 +26,7 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['leader-disk-hangs', 'now', /the disk of m0 has finished no write in 10 s/],
 	['follower-commit-4s', 'now', /the disk of m1 takes 4.01 s for each commit of the database/],
 	['single-commit-hangs', 'now', /m0 runs, but its database is blocked/],
+	['follower-network-250ms', 'waits', /the network between m3 and m2 is so slow that a read takes 792 ms/],
 	['follower-network-700ms', 'waits', /the network between m1 and m0 is so slow that a read takes 1.63 s/],
 	['follower-network-3s', 'now', /the network between m1 and m0 is so slow that a read takes 4.79 s/],
 	['follower-network-60s', 'now', /the network between m1 and m0 is so slow that reads time out/],
