@@ -66,4 +66,6 @@ export interface KubernetesState {
 	readonly readyNodes?: number;
 	/** Missing unless an etcd pod has dropped out. */
 	readonly etcdPods?: { readonly all: number; readonly ready: number };
+	/** Deployments and StatefulSets that should run and have no ready pod; missing if there is none. */
+	readonly unreadyWorkloads?: number;
 }

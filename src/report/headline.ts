@@ -60,14 +60,28 @@ function stateAndCause({ state, kubernetes, causes, crashed, hostSummary }: Know
 		if (!kubernetes.isReady && first?.impact === 'outage') {
 			return t('The API server responds, but is not ready because {0}.', first.because);
 		}
-		const { etcdPods } = kubernetes;
-		const but = first?.because ?? (etcdPods && t('{0} of {1} etcd pods are ready', etcdPods.ready, etcdPods.all));
+		const but = first?.because ?? lackOf(kubernetes);
 		return but === undefined ? t('{0}.', works) : t('{0}, but {1}.', works, but);
 	}
 	if (!first) {
-		return state && stateSentence(state);
+		const lack = state?.reads === 'work' && state.writes !== 'fail' ? workloadsLack(kubernetes) : undefined;
+		return state && (lack === undefined ? stateSentence(state) : t('{0} Note: {1}.', stateSentence(state), lack));
 	}
 	return state ? sentenceOf(state, first) : causeSentence(first);
+}
+
+function lackOf(kubernetes: KubernetesState): string | undefined {
+	const { etcdPods } = kubernetes;
+	return etcdPods ? t('{0} of {1} etcd pods are ready', etcdPods.ready, etcdPods.all) : workloadsLack(kubernetes);
+}
+
+/** No check may know why, or they may be starting. The cluster must not sound healthy either way. */
+function workloadsLack(kubernetes: KubernetesState | undefined): string | undefined {
+	const count = kubernetes?.unreadyWorkloads;
+	if (count === undefined) {
+		return undefined;
+	}
+	return count === 1 ? t('1 workload has no ready pod') : t('{0} workloads have no ready pod', count);
 }
 
 function worksOf({ isReady, nodes, readyNodes }: KubernetesState): string {

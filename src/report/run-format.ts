@@ -39,6 +39,7 @@ const kubernetes = objectOf<KubernetesState>()({
 	nodes: v.exactOptional(number),
 	readyNodes: v.exactOptional(number),
 	etcdPods: v.exactOptional(v.object({ all: number, ready: number })),
+	unreadyWorkloads: v.exactOptional(number),
 });
 
 const cause = objectOf<FoundCause>()({

@@ -1,11 +1,13 @@
 import type { KubernetesState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf, textOf, type ApiServerHealth } from '../../model/kubernetes.ts';
+import { conditionOf, numberOf, textOf, type ApiServerHealth, type KubeObject } from '../../model/kubernetes.ts';
 import { controlPlanePods, hasDroppedOut } from './pods.ts';
 import { isOlder } from './time.ts';
 
-/** Availability of the API servers and nodes; undefined if no API server was queried. */
-export function kubernetesStateOf({ apiServerHealth, nodes, pods }: Partial<Facts>): KubernetesState | undefined {
+/** Availability of the API servers, nodes and workloads; undefined if no API server was queried. */
+export function kubernetesStateOf(facts: Partial<Facts>): KubernetesState | undefined {
+	const { apiServerHealth, nodes, pods, deployments, statefulSets } = facts;
+	const unready = [deployments, statefulSets].flatMap(list => list?.objects.filter(hasNoReadyPod) ?? []);
 	const ready = nodes?.objects.filter(node => conditionOf(node, 'Ready')?.status === 'True');
 	// Without etcd, no kubelet can report the state of a pod.
 	const etcd = pods && apiServerHealth?.readyz.ok && !pods.cached ? controlPlanePods(pods.objects, 'etcd') : [];
@@ -15,7 +17,16 @@ export function kubernetesStateOf({ apiServerHealth, nodes, pods }: Partial<Fact
 			isReady: apiServerHealth.readyz.ok,
 			...(nodes && ready && nodes.objects.length > 0 && { nodes: nodes.objects.length, readyNodes: ready.length }),
 			...(etcd.some(hasDroppedOut) && { etcdPods: { all: etcd.length, ready: readyEtcd.length } }),
+			...(unready.length > 0 && { unreadyWorkloads: unready.length }),
 		}
+	);
+}
+
+function hasNoReadyPod(workload: KubeObject): boolean {
+	return (
+		numberOf(workload, 'status', 'observedGeneration') !== undefined &&
+		(numberOf(workload, 'spec', 'replicas') ?? 1) > 0 &&
+		(numberOf(workload, 'status', 'readyReplicas') ?? 0) === 0
 	);
 }
 

@@ -54,6 +54,15 @@ describe('The first line of a report', () => {
 		assert.equal(firstLine(textOf([long])), 'Pod is not ready.');
 	});
 
+	it('counts workloads without a ready pod, although no check knows why', () => {
+		const unready = { ...kubernetes, unreadyWorkloads: 6 };
+		assert.equal(
+			firstLine(textOf([], { kubernetes: unready })),
+			'The API server works, 3 of 3 nodes are ready, but 6 workloads have no ready pod.',
+		);
+		assert.match(firstLine(textOf([], { state: sound, kubernetes: unready })) ?? '', /6 workloads have no ready pod/);
+	});
+
 	it('adds a warning to the state, but no possible improvement', () => {
 		const state = 'Reads and writes work, 3 of 3 members are healthy, the cluster tolerates 1 failure.';
 		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning' })])), `${state} Warning: web fails.`);

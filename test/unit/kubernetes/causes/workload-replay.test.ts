@@ -55,6 +55,8 @@ describe('A recording of workloads in the kubeadm lab', () => {
 		);
 	});
 
+	it('counts the workloads without a ready pod', () => assert.equal(explained('nfs').kubernetes?.unreadyWorkloads, 6));
+
 	it('has an error for each workload that lost its last ready pod a minute ago', () =>
 		assert.deepEqual(
 			risks('app-etcd', 'pod-not-ready').map(({ severity }) => severity),
