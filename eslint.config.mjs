@@ -44,7 +44,7 @@ const forbidSyntax = {
 };
 
 /** Each guard is a rule of its own, because a later block replaces the options that an earlier one gave to the same rule. */
-const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'terminal'];
+const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'prompts', 'terminal'];
 
 const anyImport =
 	':matches(ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration, ImportExpression, TSImportType)';
@@ -164,6 +164,19 @@ const boundaries = [
 				{
 					selector: "MemberExpression[object.property.name='fs'][property.name=/^(read|write)File$/]",
 					message: 'Use read-uri.ts and write-uri.ts.',
+				},
+			],
+		},
+	},
+	{
+		files: ['src/vscode/**/*.ts'],
+		rules: {
+			'quorum/prompts': [
+				'error',
+				{
+					selector:
+						"CallExpression[callee.property.name=/^show(QuickPick|InputBox)$/]:not(:has(Property[key.name='ignoreFocusOut']))",
+					message: 'Set ignoreFocusOut: after the command palette, a page can take the focus and close the prompt.',
 				},
 			],
 		},

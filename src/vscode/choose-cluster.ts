@@ -33,7 +33,7 @@ export async function chooseCluster(app: App, arg: unknown): Promise<Chosen | un
 	const others = connections.length === 0 ? await addItems() : [addConnectionItem()];
 	const items: Item[] = [...clusters, { label: '', kind: QuickPickItemKind.Separator }, ...others];
 	const placeHolder = clusters.length > 0 ? t('Select a cluster') : (problems[0] ?? t('There are no connections yet.'));
-	const item = await window.showQuickPick(items, { placeHolder, matchOnDetail: true });
+	const item = await window.showQuickPick(items, { placeHolder, matchOnDetail: true, ignoreFocusOut: true });
 	await item?.run?.();
 	return item?.chosen;
 }

@@ -41,7 +41,10 @@ export async function chooseConnection(
 }
 
 async function offerToAdd(): Promise<void> {
-	const chosen = await window.showQuickPick(addItems(), { placeHolder: t('There are no connections yet.') });
+	const chosen = await window.showQuickPick(addItems(), {
+		placeHolder: t('There are no connections yet.'),
+		ignoreFocusOut: true,
+	});
 	await chosen?.run();
 }
 
@@ -75,7 +78,7 @@ export function foundInFiles({ members, folder }: FoundCluster): string {
 
 async function pickConnection(all: readonly SavedConnection[]): Promise<SavedConnection | undefined> {
 	const items = all.map(saved => ({ ...connectionItem(saved), saved }));
-	return (await window.showQuickPick(items, { placeHolder: t('Select a cluster') }))?.saved;
+	return (await window.showQuickPick(items, { placeHolder: t('Select a cluster'), ignoreFocusOut: true }))?.saved;
 }
 
 export function connectionItem({ connection, origin }: SavedConnection): QuickPickItem {
@@ -105,5 +108,5 @@ export async function chooseRun(app: App, arg: unknown): Promise<SessionRun | un
 		detail: summaryInWords(run.report),
 		run,
 	}));
-	return (await window.showQuickPick(items, { placeHolder: t('Select a report') }))?.run;
+	return (await window.showQuickPick(items, { placeHolder: t('Select a report'), ignoreFocusOut: true }))?.run;
 }

@@ -36,7 +36,8 @@ async function askAnonymous(): Promise<boolean | undefined> {
 			value: true,
 		},
 	];
-	return (await window.showQuickPick(items, { placeHolder: t('Select the type of recording') }))?.value;
+	return (await window.showQuickPick(items, { placeHolder: t('Select the type of recording'), ignoreFocusOut: true }))
+		?.value;
 }
 
 async function askTarget(fileName: string): Promise<Uri | undefined> {

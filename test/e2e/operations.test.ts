@@ -149,6 +149,17 @@ describe('A window with locked and unlocked connections', function () {
 		assert.ok(catalogued().includes('locked'));
 	});
 
+	it('keeps a list open when the page takes the focus', async () => {
+		await window.runCommand('Quorum: Run Maintenance');
+		const rows = window.page.locator('.quick-input-list .monaco-list-row');
+		await rows.filter({ hasText: 'nightly' }).waitFor();
+		await (await buttonOfPlan(window, 'Close')).focus();
+		assert.equal(await window.page.evaluate('document.activeElement.tagName'), 'IFRAME');
+		await rows.filter({ hasText: 'nightly' }).click();
+		await rows.filter({ hasText: 'Defragment all members' }).waitFor();
+		await window.page.locator('.quick-input-widget input:visible').press('Escape');
+	});
+
 	it('continues after unlocking, but does not take a double click for the approval', async () => {
 		await planDefragmentation('locked');
 		const unlock = await buttonOfPlan(window, 'Unlock for Operations');
@@ -230,7 +241,7 @@ describe('A window with locked and unlocked connections', function () {
 		for (const [index, path] of [cert, key, ca].entries()) {
 			await window.page.locator('.quick-input-title', { hasText: `(${index + 1}/3)` }).waitFor();
 			await window.page.locator('.quick-input-widget input:visible').fill(path);
-			await window.page.keyboard.press('Enter');
+			await window.page.locator('.quick-input-widget input:visible').press('Enter');
 		}
 		await pressInPlan(window, 'Unlock for This Plan');
 		await pressInPlan(window, 'Run Plan');

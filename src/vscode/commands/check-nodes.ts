@@ -52,5 +52,5 @@ async function chooseNodes(app: App): Promise<string | undefined> {
 		return otherHostsKey;
 	}
 	items.push(item(otherHostsKey, t('Other hosts…'), 'remote'));
-	return (await window.showQuickPick(items, { placeHolder: t('Select a cluster') }))?.key;
+	return (await window.showQuickPick(items, { placeHolder: t('Select a cluster'), ignoreFocusOut: true }))?.key;
 }

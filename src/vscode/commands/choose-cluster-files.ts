@@ -47,6 +47,7 @@ async function askForFiles(app: App, key: string): Promise<FileAnswers | undefin
 		placeHolder: t('Only the selected files get findings and are compared with the cluster'),
 		canPickMany: true,
 		matchOnDescription: true,
+		ignoreFocusOut: true,
 	});
 	const changed = items.filter(item => item.answer !== (picked?.includes(item) ? 'yes' : 'no'));
 	return picked && new Map(changed.map(item => [uris.get(item.label) ?? '', picked.includes(item)]));

@@ -41,7 +41,10 @@ async function askMoment(cluster: BackupCluster): Promise<Item | undefined> {
 				at: String(revision - 1),
 			})),
 	];
-	const chosen = await window.showQuickPick(items, { placeHolder: t('Select the moment to show') });
+	const chosen = await window.showQuickPick(items, {
+		placeHolder: t('Select the moment to show'),
+		ignoreFocusOut: true,
+	});
 	if (!chosen?.isOther) {
 		return chosen;
 	}
@@ -49,6 +52,6 @@ async function askMoment(cluster: BackupCluster): Promise<Item | undefined> {
 		'The backup goes from {0} (revision {1}) to {2} (revision {3}).',
 		...[utcTime(from), history.oldest, utcTime(to), history.newest],
 	);
-	const at = await window.showInputBox({ prompt, value: utcTime(cluster.writtenAt) });
+	const at = await window.showInputBox({ prompt, value: utcTime(cluster.writtenAt), ignoreFocusOut: true });
 	return at === undefined ? undefined : { ...chosen, at };
 }

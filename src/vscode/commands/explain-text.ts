@@ -28,6 +28,8 @@ export default async function explainText(app: App): Promise<Report | undefined>
 		items[isSelected ? 'unshift' : 'push']({ label, iconPath: new ThemeIcon('file'), run: explainSelection });
 	}
 	const chosen =
-		items.length === 1 ? items[0] : await window.showQuickPick(items, { placeHolder: t('Select the text to explain') });
+		items.length === 1
+			? items[0]
+			: await window.showQuickPick(items, { placeHolder: t('Select the text to explain'), ignoreFocusOut: true });
 	return chosen?.run(app);
 }

@@ -24,7 +24,7 @@ export default async function exportReport(
 	const run = await chooseRun(app, cluster);
 	const choice =
 		choices.find(each => each.format === format) ??
-		(run && (await window.showQuickPick(choices, { placeHolder: t('Select a format') })));
+		(run && (await window.showQuickPick(choices, { placeHolder: t('Select a format'), ignoreFocusOut: true })));
 	if (!run || !choice) {
 		return undefined;
 	}

@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 
 export default async function filterContexts({ kubernetes }: App): Promise<void> {
 	const prompt = t('Text to find in the names of contexts. Leave empty to show all.');
-	const text = await window.showInputBox({ prompt, value: kubernetes.contextFilter });
+	const text = await window.showInputBox({ prompt, value: kubernetes.contextFilter, ignoreFocusOut: true });
 	if (text !== undefined) {
 		kubernetes.filterContexts(text);
 	}

@@ -12,6 +12,7 @@ export default async function filterFindings(app: App, text?: unknown): Promise<
 						'Text to find in messages, checks, severities, and cluster names. Leave empty to show all findings.',
 					),
 					value: app.findingsView.filter,
+					ignoreFocusOut: true,
 				});
 	if (chosen !== undefined) {
 		app.findingsView.filterBy(chosen);

@@ -19,7 +19,10 @@ export default async function generateBackup(_app?: App): Promise<TextDocument |
 			text: backupTimer,
 		},
 	];
-	const chosen = await window.showQuickPick(items, { placeHolder: t('Select how snapshots are scheduled') });
+	const chosen = await window.showQuickPick(items, {
+		placeHolder: t('Select how snapshots are scheduled'),
+		ignoreFocusOut: true,
+	});
 	if (!chosen) {
 		return undefined;
 	}

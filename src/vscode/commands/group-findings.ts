@@ -17,5 +17,5 @@ async function pick(current: Grouping): Promise<Grouping | undefined> {
 		description: grouping === current ? t('now') : '',
 		grouping,
 	}));
-	return (await window.showQuickPick(items, { placeHolder: t('Group findings') }))?.grouping;
+	return (await window.showQuickPick(items, { placeHolder: t('Group findings'), ignoreFocusOut: true }))?.grouping;
 }

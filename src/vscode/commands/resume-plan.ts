@@ -20,7 +20,7 @@ export default async function resumePlan(app: App): Promise<PlanEnd | undefined>
 		detail: plan.id,
 		plan,
 	}));
-	const chosen = await window.showQuickPick(items, { placeHolder: t('Select a plan') });
+	const chosen = await window.showQuickPick(items, { placeHolder: t('Select a plan'), ignoreFocusOut: true });
 	if (chosen && isForApiServer(chosen.plan)) {
 		const { chooseContext } = await import('../kubernetes/choose-context.ts');
 		const { runAtApiServer } = await import('../operations/run-plan.ts');

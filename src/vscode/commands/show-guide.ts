@@ -9,7 +9,10 @@ export default async function showGuide(app: App): Promise<Uri | undefined> {
 	const { distributions, guidance } = await import('../../operations/maintenance/distributions.ts');
 	const names = { k3s: 'K3s', rke2: 'RKE2', 'cluster-api': 'Cluster API', vks: 'VKS' };
 	const items = distributions.map(distribution => ({ label: names[distribution], distribution }));
-	const chosen = await window.showQuickPick(items, { placeHolder: t('Select what manages etcd') });
+	const chosen = await window.showQuickPick(items, {
+		placeHolder: t('Select what manages etcd'),
+		ignoreFocusOut: true,
+	});
 	if (!chosen) {
 		return undefined;
 	}

@@ -30,6 +30,6 @@ export default async function showMenu(app: App): Promise<unknown> {
 			: []),
 		item('add', t('Add Connection…'), 'quorum.addConnection'),
 	];
-	const chosen = await window.showQuickPick(items, { placeHolder: t('etcd clusters') });
+	const chosen = await window.showQuickPick(items, { placeHolder: t('etcd clusters'), ignoreFocusOut: true });
 	return chosen && commands.executeCommand(chosen.command, ...chosen.args);
 }

@@ -39,6 +39,6 @@ export async function keyTargetOf(app: App, node: unknown): Promise<KeyTarget | 
 	const keys = saved && (await keysOf(app, saved));
 	const { name, isPrefix = false } = Object(node) as { readonly name?: unknown; readonly isPrefix?: boolean };
 	const prompt = t('Key, or a prefix that ends with /');
-	const typed = typeof name === 'string' ? name : keys && (await window.showInputBox({ prompt }));
+	const typed = typeof name === 'string' ? name : keys && (await window.showInputBox({ prompt, ignoreFocusOut: true }));
 	return saved && keys && typed ? { saved, keys, name: typed, isPrefix: isPrefix || typed.endsWith('/') } : undefined;
 }

@@ -14,5 +14,7 @@ export async function chooseBackup(app: App, which: unknown): Promise<BackupClus
 	}
 	const items = open.map(cluster => ({ label: cluster.name, description: timeInWords(cluster), cluster }));
 	const placeHolder = t('Select a backup');
-	return open.length === 1 ? open[0] : (await window.showQuickPick(items, { placeHolder }))?.cluster;
+	return open.length === 1
+		? open[0]
+		: (await window.showQuickPick(items, { placeHolder, ignoreFocusOut: true }))?.cluster;
 }

@@ -28,7 +28,7 @@ export async function chooseContext(app: App, named: unknown): Promise<ContextEn
 		entry,
 	}));
 	const placeHolder = t('Select a cluster');
-	return (await window.showQuickPick(items, { placeHolder, matchOnDescription: true }))?.entry;
+	return (await window.showQuickPick(items, { placeHolder, matchOnDescription: true, ignoreFocusOut: true }))?.entry;
 }
 
 /** Checks properties instead of the class, which is loaded later. */

@@ -27,7 +27,9 @@ export async function compareObject(app: App, cluster?: unknown, object?: unknow
 		uri,
 	}));
 	const file =
-		items.length === 1 ? items[0] : await window.showQuickPick(items, { title: t('File to compare with {0}', name) });
+		items.length === 1
+			? items[0]
+			: await window.showQuickPick(items, { title: t('File to compare with {0}', name), ignoreFocusOut: true });
 	if (!file) {
 		return undefined;
 	}

@@ -53,7 +53,7 @@ async function choose(app: App, backup: BackupCluster, live: string, { found, ga
 	}
 	const items = found.map(({ object, what }) => ({ label: objectLabel(object), description: inWords(what), object }));
 	const placeHolder = t('{0} objects differ since the backup. Select one to compare it.', found.length);
-	const chosen = await window.showQuickPick(items, { placeHolder, matchOnDescription: true });
+	const chosen = await window.showQuickPick(items, { placeHolder, matchOnDescription: true, ignoreFocusOut: true });
 	if (chosen) {
 		await showDifference(app, backup, live, chosen.object);
 	}

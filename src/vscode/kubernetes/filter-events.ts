@@ -18,6 +18,7 @@ export async function setEventFilter(app: App, section: unknown, text: unknown):
 						'Text or filters (severity:warning, namespace:, reason:, category:, node:, object:). Leave empty to show all events.',
 					),
 					value: app.kubernetes.eventFilter(key),
+					ignoreFocusOut: true,
 				});
 	if (chosen !== undefined) {
 		app.kubernetes.filterEvents(key, chosen);

@@ -8,7 +8,7 @@ export interface Step extends QuickPickItem {
 
 /** Says why something cannot be shown, and takes the step that the user selects. */
 export async function offerSteps(title: string, reason: string, steps: readonly Step[]): Promise<void> {
-	await (await window.showQuickPick(steps, { title, placeHolder: reason }))?.take();
+	await (await window.showQuickPick(steps, { title, placeHolder: reason, ignoreFocusOut: true }))?.take();
 }
 
 export function copyStep({ label, command }: HostCommand, host: string): Step {

@@ -92,7 +92,7 @@ async function chooseWanted(cluster: BackupCluster): Promise<Wanted | undefined>
 		})),
 	];
 	const placeHolder = t('Select an object, or a namespace with its objects');
-	return (await window.showQuickPick(items, { placeHolder }))?.wanted;
+	return (await window.showQuickPick(items, { placeHolder, ignoreFocusOut: true }))?.wanted;
 }
 
 async function prepare(

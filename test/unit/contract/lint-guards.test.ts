@@ -29,6 +29,8 @@ const examples = [
 	[app, "await import('node:fs');", 'quorum/file-modules'],
 	['src/config/parse/some.ts', "export { parse } from 'yaml';", namedImport],
 	[editor, 'workspace.fs.writeFile();', 'quorum/workspace-files'],
+	[editor, 'window.showQuickPick([], { title });', 'quorum/prompts'],
+	[editor, 'window.showInputBox({ ignoreFocusOut: true });', undefined],
 	[app, "process.stdout.write('');", 'quorum/terminal'],
 	[app, 'read(process.stdin);', 'quorum/terminal'],
 	[app, 'console.log();', 'no-console'],
