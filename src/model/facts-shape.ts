@@ -14,7 +14,7 @@ const stage = v.picklist(['dns', 'tcp', 'tls', 'protocol', 'authentication', 'pe
 const silence = objectOf<F.Silence>()({
 	stage,
 	message: text,
-	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted'])),
+	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted', 'no-tls'])),
 });
 
 /** Exactly one of `answer` and `silence`: checks distinguish them by which one is present. */

@@ -105,9 +105,10 @@ export interface Silence {
 	readonly message: string;
 	/**
 	 * More detail than the stage: not supported by this version or role; too much data to hash without asking; the member
-	 * has not reached the requested revision; the imported files do not show whether it was queried.
+	 * has not reached the requested revision; the imported files do not show whether it was queried; the port responded
+	 * to a handshake in plain text.
 	 */
-	readonly cause?: 'unsupported' | 'too-large' | 'lagging' | 'omitted';
+	readonly cause?: 'unsupported' | 'too-large' | 'lagging' | 'omitted' | 'no-tls';
 }
 
 /** How far a request got. `etcd`: it arrived, and the member returned an error. */

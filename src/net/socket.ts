@@ -156,7 +156,7 @@ export function silenceOfTls(error: unknown, access: Access): ProbeError {
 	const { code } = detailsOf(error);
 	const text = opensslReason(error);
 	if (/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE|http request/i.test(`${code} ${text}`)) {
-		return new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'));
+		return new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'), 'no-tls');
 	}
 	if (/socket disconnected before secure/.test(text)) {
 		return new ClosedHandshakeError(

@@ -56,7 +56,7 @@ export function factsOf(overrides: Partial<Facts> = {}): Facts {
 		peerConnections: peerUrls.map((endpoint, index) => ({
 			endpoint,
 			memberId: ids[index] ?? '',
-			answer: { status: 200 },
+			answer: { status: 200, clusterId: statusOf(index).clusterId },
 		})),
 		advertisedUrls: [],
 		pauses: each(() => ({ watchedMs: 10_000, fastestMs: 1, silencesMs: [], networkDelays: 0 })),

@@ -3,13 +3,18 @@ import { brokenLinks } from '../analysis/links.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../analysis/quorum.ts';
+import { unusablePeerUrls } from '../analysis/unusable-peer-urls.ts';
+import { isPlain } from '../../base/hosts.ts';
 import { cause } from '../../engine/cause.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf, isAnswered, silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
-import type { Facts } from '../../model/facts.ts';
+import type { Facts, PeerConnection, Reply } from '../../model/facts.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { etcdctl, quorum, respondingVoters, restart } from './steps.ts';
+
+type Peer = Reply<PeerConnection>;
+type Known = Pick<Facts, 'peerConnections' | 'statuses'> & Partial<Pick<Facts, 'manifests'>>;
 
 /** Peers connect to the URL in the member list. If a member's address changes, the list must be updated. */
 export default cause({
@@ -17,54 +22,80 @@ export default cause({
 	title: 'Member is not reachable at its peer URL',
 	needs: ['peerConnections', 'statuses'],
 	uses: ['manifests', 'metrics'],
-	explains: outageSymptoms,
+	explains: [...outageSymptoms, 'etcd/peer-url-unusable'],
 	*find(facts, findings) {
-		const { peerConnections, statuses, manifests = [] } = facts;
-		const links = brokenLinks(facts, findings);
-		const isAlive = (id: string | undefined) => answersOf(statuses).some(({ answer }) => answer.memberId === id);
-		// If no peer URL is reachable from here, a closed one proves nothing.
-		const canReachPeers = answersOf(peerConnections).length > 0;
-		for (const reply of silencesOf(peerConnections).filter(each => isAlive(each.memberId))) {
-			const isPlain = reply.silence.stage === 'tls' || reply.silence.stage === 'protocol';
-			if (!isPlain && (!isDown(reply) || reply.silence.stage === 'dns')) {
-				continue;
-			}
-			// Connected peers prove that the URL works for them.
-			if (canReachPeers && links.some(link => link.includes(reply.memberId ?? ''))) {
-				const name = nameOf(reply);
-				const own = manifests.find(({ memberName }) => memberName !== undefined && memberName === reply.memberName);
-				const url = own?.flags['initial-advertise-peer-urls'];
-				const member = stepMember(reply);
+		const unusable = unusablePeerUrls(facts);
+		// Connected peers prove that a silent URL works for them.
+		const disconnected = brokenLinks(facts, findings).flat();
+		for (const peer of facts.peerConnections) {
+			const name = nameOf(peer);
+			const isDisconnected = disconnected.includes(peer.memberId ?? '');
+			const which = unusable.find(each => each.peer === peer)?.which;
+			const because =
+				(isDisconnected ? silenceInWords(peer, facts) : undefined) ??
+				(which && t('{0} has the peer URL {1}, {2}', name, peer.endpoint, which));
+			if (because) {
+				const seen = silencesOf([peer]).map(({ silence }) => t('{0}: {1}', peer.endpoint, silence.message));
 				yield {
-					because: isPlain
-						? t('the peer port of {0} does not match its peer URL {1}', name, reply.endpoint)
-						: isPortClosed(reply)
-							? t('nothing listens at the peer URL that the member list has for {0}', name)
-							: t('the peer port of {0} is not reachable', name),
-					evidence: [
-						t('{0}: {1}', reply.endpoint, reply.silence.message),
-						t('{0} itself runs and responds to clients.', name),
-					],
-					action: isPlain
-						? [matchScheme(member, reply.endpoint)]
-						: updateUrl(member, url === reply.endpoint ? undefined : url, facts),
+					because,
+					evidence: [...seen, t('{0} itself runs and responds to clients.', name)],
+					action: repair(peer, facts),
 					impact: 'redundancy',
-					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
-					explains: findingsAbout(findings, [reply]),
+					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], peer),
+					explains: findingsAbout(findings, [peer]).filter(
+						({ check }) => isDisconnected || check === 'etcd/peer-url-unusable',
+					),
 				};
 			}
 		}
 	},
 });
 
+function hasOtherScheme(peer: Peer): boolean {
+	return !isAnswered(peer) && (peer.silence.stage === 'tls' || peer.silence.stage === 'protocol');
+}
+
+function silenceInWords(peer: Peer, { peerConnections }: Known): string | undefined {
+	// If no peer URL is reachable from here, a closed one proves nothing.
+	if (isAnswered(peer) || answersOf(peerConnections).length === 0) {
+		return undefined;
+	}
+	if (hasOtherScheme(peer)) {
+		return t('the peer port of {0} does not match its peer URL {1}', nameOf(peer), peer.endpoint);
+	}
+	if (!isDown(peer) || peer.silence.stage === 'dns') {
+		return undefined;
+	}
+	return isPortClosed(peer)
+		? t('nothing listens at the peer URL that the member list has for {0}', nameOf(peer))
+		: t('the peer port of {0} is not reachable', nameOf(peer));
+}
+
+/** If no working peer has the scheme of this URL, the member list is wrong, and not the member. */
+function repair(peer: Peer, facts: Known): Step[] {
+	const member = stepMember(answersOf(facts.statuses).find(({ answer }) => answer.memberId === peer.memberId) ?? peer);
+	const isUsual = answersOf(facts.peerConnections).some(({ endpoint }) => isPlain(endpoint) === isPlain(peer.endpoint));
+	if (hasOtherScheme(peer) && isUsual) {
+		return matchScheme(member, peer.endpoint);
+	}
+	const own = facts.manifests?.find(({ memberName }) => memberName !== undefined && memberName === peer.memberName);
+	const url = own?.flags['initial-advertise-peer-urls'];
+	return updateUrl(member, url === peer.endpoint ? undefined : url, facts);
+}
+
 /** etcd listens only on addresses, not on host names. */
-function matchScheme(member: StepMember, peerUrl: string): Step {
-	return /^([\d.]+|\[.*\])$/.test(URL.parse(peerUrl)?.hostname ?? '')
+function matchScheme(member: StepMember, peerUrl: string): Step[] {
+	const change = /^([\d.]+|\[.*\])$/.test(URL.parse(peerUrl)?.hostname ?? '')
 		? restart([member], { setFlags: [`--listen-peer-urls=${peerUrl}`] })
 		: manual(t('Set the scheme of --listen-peer-urls of {0} to that of its peer URL, then restart it.', member.name), {
 				members: [member],
 				effect: 'interrupts',
 			});
+	const prepare = t(
+		'Make sure that {0} has peer TLS settings like those of the other members. Without a peer certificate, it does not start.',
+		member.name,
+	);
+	return isPlain(peerUrl) ? [change] : [manual(prepare), change];
 }
 
 function updateUrl(member: StepMember, known: string | undefined, facts: Pick<Facts, 'statuses'>): Step[] {

@@ -49,6 +49,7 @@ export { default as openReadTransactions } from './open-read-transactions.ts';
 export { default as packetsLost } from './packets-lost.ts';
 export { default as peerFailures } from './peer-failures.ts';
 export { default as peerInactive } from './peer-inactive.ts';
+export { default as peerUrlUnusable } from './peer-url-unusable.ts';
 export { default as permissionDenied } from './permission-denied.ts';
 export { default as plainHttp } from './plain-http.ts';
 export { default as processPauses } from './process-pauses.ts';

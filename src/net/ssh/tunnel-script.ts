@@ -112,6 +112,6 @@ export function tlsFailure(stderr: string): ProbeError | undefined {
 		);
 	}
 	return /wrong version number|packet length too long/.test(stderr)
-		? new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'))
+		? new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'), 'no-tls')
 		: undefined;
 }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { startCluster, type Cluster, type Member } from '../../support/etcd-cluster.ts';
 import { freePort } from '../../support/ports.ts';
-import { followerOf, leaderOf, pkiOf, type Happened, type Incident, type Story } from './scene.ts';
+import { followerOf, idOf, leaderOf, pkiOf, type Happened, type Incident, type Story } from './scene.ts';
 
 /** Restarts a follower in the first variant, and the leader in the second. */
 const withFlags =
@@ -23,7 +23,48 @@ async function usesMemberList(_member: Member, cluster: Cluster): Promise<void> 
 	await cluster.etcdctl(['endpoint', 'status', '--cluster']);
 }
 
+/** Changes only the member list. Without a restart, the connections of the peers stay open. */
+const withPeerUrl =
+	(urlFor: (member: Member) => string, { restarts = false } = {}): Incident['happens'] =>
+	async (cluster, which): Promise<Happened> => {
+		const member = await followerOf(cluster, which);
+		await cluster.etcdctl(['member', 'update', await idOf(cluster, member), `--peer-urls=${urlFor(member)}`]);
+		if (restarts) await member.restart();
+		return { isCured: async () => assert.ok((await cluster.etcdctl(['member', 'list'])).includes(member.peerUrl)) };
+	};
+
+const withHttps = ({ peerUrl }: Member) => peerUrl.replace('http:', 'https:');
+const wrongPeerUrl = {
+	cause: 'etcd/peer-address-changed',
+	folds: ['etcd/peer-url-unusable'],
+	advises: [/member update/],
+};
+
 export const addressStories: readonly Story[] = [
+	{
+		variants: [['3.6', 0]],
+		start: version => startCluster({ version }),
+		incidents: [
+			{
+				...wrongPeerUrl,
+				incident: 'the member list has a client URL as a peer URL',
+				happens: withPeerUrl(({ clientUrl }) => clientUrl),
+				says: /m\d has the peer URL \S+, which is not a peer port of etcd/,
+			},
+			{
+				...wrongPeerUrl,
+				incident: 'the member list has HTTPS for a peer without certificates',
+				happens: withPeerUrl(withHttps),
+				says: /m\d .* peer URL https:/,
+			},
+			{
+				...wrongPeerUrl,
+				incident: 'the member list has HTTPS for a peer without certificates, which restarts',
+				happens: withPeerUrl(withHttps, { restarts: true }),
+				says: /m\d .* peer URL https:/,
+			},
+		],
+	},
 	{
 		variants: [['3.6', 0]],
 		start: version => startCluster({ version, tls: { server: { ipAddresses: ['127.0.0.1'], dnsNames: [] } } }),
