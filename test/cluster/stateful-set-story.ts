@@ -161,6 +161,18 @@ export function describeStatefulSets(namespace: string, start: () => Promise<unk
 			await recovers();
 		});
 
+		it('names that scale-down in a diagnosis of the whole cluster, too', async () => {
+			await kubectl('scale statefulset store --replicas=1');
+			const report = await eventually(async () => {
+				const { report } = await cluster.diagnose(...context);
+				assert.match(report.summary ?? '', /store is not ready because its StatefulSet was scaled from 3 to 1/);
+				assert.equal(report.causes[0]?.cause, 'kubernetes/application-etcd-down');
+				return report;
+			});
+			for (const command of commandsOf(report)) await shell(command);
+			await recovers();
+		});
+
 		it('names a member that has lost its data', async () => {
 			const data = `${volumeOf(namespace, 'store-1')}/data`;
 			await cluster.on('cp2', `mv ${data} ${data}.aside`);

@@ -1,16 +1,17 @@
 import { t } from '../../base/localize.ts';
-import { manualCause } from '../../engine/cause.ts';
+import { cause } from '../../engine/cause.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { namedOf } from '../analysis/lookup.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { deploymentsWithoutPods } from '../analysis/silent-workloads.ts';
+import { retryCreation } from './object-steps.ts';
 
 const account = 'replicaset-controller';
 const role = `system:controller:${account}`;
 
 /** One controller of a controller manager that runs. `controller-stopped` is the cause if all of them have stopped. */
-export default manualCause({
+export default cause({
 	id: 'kubernetes/controller-idle',
 	title: 'ReplicaSet controller does not create pods',
 	needs: ['now'],
@@ -48,7 +49,7 @@ export default manualCause({
 				? t('the ReplicaSet controller has lost its permissions: the ClusterRoleBinding {0} does not exist', role)
 				: t('the ReplicaSet controller of kube-controller-manager does not create them'),
 			evidence: sign ? [sign.message, ...links] : links,
-			action: isUnbound ? [bind, manual(t('The controller tries again within 17 minutes.'))] : [inspect],
+			action: isUnbound ? [bind, ...retryCreation(idle.map(namedOf), facts.now)] : [inspect],
 			impact: 'workloads',
 			layer: 'controllers',
 			...(!isUnbound && { anchor: flagAnchor('kube-controller-manager', 'controllers') }),

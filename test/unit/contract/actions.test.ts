@@ -3,6 +3,7 @@ import { allCauses } from '../../../src/app/checks-for.ts';
 import { logCauses } from '../../../src/logs/causes.ts';
 import { clusterApiFaults } from '../../cluster-api/faults.ts';
 import { objectIncidents } from '../../cluster/objects/recordings.ts';
+import { podIncidents } from '../../cluster/pod-incidents.ts';
 import { stories } from '../../servers/fault-matrix/incidents.ts';
 import { stallStories } from '../../servers/fault-matrix/stall-incidents.ts';
 
@@ -14,6 +15,8 @@ const proved: readonly (string | undefined)[] = [
 	...stories.flatMap(({ incidents }) => incidents.flatMap(each => [each.cause, ...(each.causesAfter ?? [])])),
 	// test/cluster/etcd-stalls.test.ts
 	...stallStories.flatMap(({ incidents }) => incidents.map(({ cause }) => cause)),
+	// test/cluster/workloads.test.ts
+	...podIncidents.map(({ cause }) => cause),
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];
