@@ -55,14 +55,17 @@ const severalElectionsSeconds = 3;
 /** The voters that respond, if none of them had a leader at either end of a window that is long enough for several elections. */
 export function candidatesOf({ statuses, metrics = [] }: Pick<Facts, 'statuses'> & Partial<Facts>): Answered<Status>[] {
 	const voters = answersOf(ofCluster(statuses, statuses)).filter(({ answer }) => !answer.isLearner);
-	const isCandidate = ({ endpoint }: Answered<Status>): boolean => {
+	// Over a slow network, heartbeats still arrive after their leader has stepped down.
+	const hasSteppedDown = (id: string): boolean =>
+		voters.some(({ answer }) => answer.memberId === id && answer.leaderId === '0');
+	const isCandidate = ({ endpoint, answer }: Answered<Status>): boolean => {
 		const reply = answersOf(metrics).find(each => each.endpoint === endpoint);
 		const watch = reply && watchOf(reply);
 		return (
 			watch !== undefined &&
 			watch.seconds >= severalElectionsSeconds &&
 			sampleValue(watch.second, 'etcd_server_has_leader') === 0 &&
-			sampleValue(watch.first, 'etcd_server_has_leader') === 0
+			(sampleValue(watch.first, 'etcd_server_has_leader') === 0 || hasSteppedDown(answer.leaderId))
 		);
 	};
 	const byId = new Map(voters.map(voter => [voter.answer.memberId, voter]));

@@ -74,6 +74,17 @@ describe('The grade of a fault', () => {
 		});
 	}
 
+	it('is the same while followers still name a leader that has stepped down', () => {
+		const recording = JSON.parse(JSON.stringify(recordings['all-network-900ms']));
+		const [former, ...followers] = recording.facts.statuses;
+		for (const { answer } of followers) answer.leaderId = former.answer.memberId;
+		for (const { answer } of recording.facts.metrics.slice(1)) {
+			answer.first.find(({ name }) => name === 'etcd_server_has_leader').value = 1;
+		}
+		const { report } = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
+		assert.match(headlineOf(explain(report)) ?? '', /fail because the network .* is too slow for an election/);
+	});
+
 	it('leads to advice on certificates only if the peers use TLS', () => {
 		const advises = (name: string, check: string) =>
 			findingsOf(reportOf(name))
