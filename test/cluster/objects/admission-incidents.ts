@@ -73,7 +73,7 @@ const otherPki = (lab: ObjectLab, server = {}) =>
 export const admissionIncidents: readonly ObjectIncident[] = [
 	ofWebhook(
 		'webhook-crashes',
-		'its pod policy/gate-\\S+ keeps crashing',
+		'its pod policy/gate-\\S+ keeps crashing with "unknown flag: --strict"',
 		lab => lab.sh(`${breakImage('policy', 'deployment/gate')}; ${gateIsDown}`),
 		readLogAndRollBack,
 	),
@@ -272,7 +272,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 		name: 'aggregated-api',
 		cause: 'kubernetes/api-service-down',
 		summary:
-			/^3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing\.$/,
+			/^3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing with "unknown flag: --strict"\.$/,
 		async make(lab) {
 			await lab.apply(...shop());
 			await lab.sh(`${breakImage('metrics', 'deployment/metrics-server')}

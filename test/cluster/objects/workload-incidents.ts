@@ -119,7 +119,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		name: 'network-plugin',
 		cause: 'kubernetes/pod-network-down',
 		summary: line(
-			`${three} cannot start because the network plugin calico-node fails on node-2: its pod \\S+ keeps crashing`,
+			`${three} cannot start because the network plugin calico-node fails on node-2: its pod \\S+ keeps crashing with "unknown flag: --strict"`,
 		),
 		async make(lab) {
 			await lab.sh(`kubectl -n kube-system patch daemonset/calico-node -p '{"spec":{"updateStrategy":{"type":"OnDelete"}}}'
@@ -154,14 +154,18 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'kube-proxy',
 		cause: 'kubernetes/pod-network-down',
-		summary: line('Services are not updated on node-\\d because kube-proxy fails: its pod \\S+ keeps crashing'),
+		summary: line(
+			'Services are not updated on node-\\d because kube-proxy fails: its pod \\S+ keeps crashing with "unknown flag: --strict"',
+		),
 		make: lab => lab.sh(breakImage('kube-system', 'daemonset/kube-proxy')),
 		follow: readLogAndRollBack,
 	},
 	{
 		name: 'dns',
 		cause: 'kubernetes/dns-down',
-		summary: line('Pods cannot resolve names because the cluster DNS is down: its pod \\S+ keeps crashing'),
+		summary: line(
+			'Pods cannot resolve names because the cluster DNS is down: its pod \\S+ keeps crashing with "unknown flag: --strict"',
+		),
 		make: lab => lab.sh(breakImage('kube-system', 'deployment/coredns')),
 		follow: readLogAndRollBack,
 	},
@@ -169,7 +173,7 @@ export const workloadIncidents: readonly ObjectIncident[] = [
 		name: 'provisioner',
 		cause: 'kubernetes/storage-fails',
 		summary: line(
-			`${three} cannot start because the storage driver ${provisioner} is down: its pod \\S+ keeps crashing`,
+			`${three} cannot start because the storage driver ${provisioner} is down: its pod \\S+ keeps crashing with "unknown flag: --strict"`,
 		),
 		async make(lab) {
 			await lab.sh(`${breakImage('kube-system', 'deployment/disk-csi-controller')}
