@@ -8,6 +8,7 @@ import { dependencyFacts, dependentChecks, dependentsOf } from '../../analysis/d
 import { labelsOf } from '../../analysis/nodes.ts';
 import { containerStatusesOf } from '../../analysis/pods.ts';
 import { fieldAnchor } from '../../analysis/problem.ts';
+import { isPodReady } from '../../analysis/recovery.ts';
 import { selects } from '../../analysis/selectors.ts';
 import { inWords, sentenceOf } from '../blockers/blocker.ts';
 import { onObject } from '../blockers/steps.ts';
@@ -30,7 +31,9 @@ export default cause({
 					pod.metadata.namespace === controller.metadata.namespace &&
 					selects(fieldOf(controller, 'spec', 'selector'), labelsOf(pod)),
 			);
-			const status = pods.flatMap(containerStatusesOf).find(({ ready }) => !ready);
+			// In a rollout, the old pod is gone before the user can read it.
+			const failing = pods.find(pod => pod.metadata.deletionTimestamp === undefined && !isPodReady(pod));
+			const status = failing && containerStatusesOf(failing).find(({ ready }) => !ready);
 			const isOff = numberOf(controller, 'spec', 'replicas') === 0;
 			const dependents = dependentsOf(facts, findings, [controller, ...pods]);
 			const clusters = walkAll(facts).filter(({ stopped }) => stopped.includes(controller));
@@ -50,7 +53,7 @@ export default cause({
 					t('{0} Clusters need this controller. Their running nodes do not.', clusters.length),
 					...dependents.links.slice(0, 1),
 				],
-				action: isOff ? [startStep(controller)] : repairSteps(controller, pods[0], status?.ended !== undefined),
+				action: isOff ? [startStep(controller)] : repairSteps(controller, failing, status?.ended !== undefined),
 				impact: 'workloads',
 				layer: 'controllers',
 				anchor: isOff ? fieldAnchor(controller, 'spec', 'replicas') : fieldAnchor(controller, 'metadata', 'name'),

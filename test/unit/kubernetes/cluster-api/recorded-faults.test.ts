@@ -52,6 +52,17 @@ describe('Recordings of real Cluster API controllers', () => {
 		for (const { description } of await rowsOf('core-crashing')) assert.match(description, /is stale/);
 	});
 
+	it('name the failing pod of a controller in the action, and not one that is being deleted', async () => {
+		const recording = JSON.parse(recordings['core-crashing'] ?? '');
+		const { objects } = recording.facts.pods;
+		const pod = objects.find(({ metadata }) => metadata.namespace === 'capi-system');
+		const deletionTimestamp = new Date(recording.facts.now).toISOString();
+		objects.unshift({ ...pod, metadata: { ...pod.metadata, name: 'a-former', uid: 'former', deletionTimestamp } });
+		recordings['core-replaced'] = JSON.stringify(recording);
+		const { causes } = await replay('core-replaced');
+		assert.ok(causes[0].action.includes(`describe pod/${pod.metadata.name}`), causes[0].action);
+	});
+
 	it('give each of eleven broken Clusters one cause, also in the tree', async () => {
 		const { causes } = await replay('side-by-side');
 		assert.equal(causes.length, 11);
