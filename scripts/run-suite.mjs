@@ -51,7 +51,7 @@ export async function retrySuite(suite, dir, first, options = {}) {
 	const hasFiles = first.counts.every(({ file }) => file !== undefined);
 	const passed = hasFiles ? first.counts.filter(each => each.failures.length === 0) : [];
 	const args = [...suite.args, ...passed.flatMap(({ file }) => ['--ignore', relative(root, file)])];
-	const earlier = [{ ...sumOf(passed), retried: [...retried, ...failures.map(({ title }) => title)] }];
+	const earlier = [{ ...sumOf(passed), retried: [...retried, ...failures] }];
 	const second = await runSuite({ ...suite, args }, dir, { ...options, earlier });
 	return { ...second, line: `${first.line}\n  again, ${second.line}` };
 }

@@ -46,11 +46,10 @@ const total = sumOf(results.flatMap(({ counts }) => counts));
 console.log(`\n${results.map(({ line }) => line).join('\n')}`);
 for (const { name } of selected.slice(results.length)) console.log(`${name}: not run`);
 console.log(`Total: ${seconds(since)}`);
-if (total.retried.length > 0) console.log(`Retried:\n${total.retried.map(title => `  ${title}`).join('\n')}`);
 // Repeated here, because CI may keep only the end of a log.
-for (const { title, error } of total.failures) {
-	console.log(`Failed: ${title}\n${error.slice(0, 1000).split('\n').slice(0, 8).join('\n').replace(/^/gm, '    ')}`);
-}
+const startOf = error => error.slice(0, 1000).split('\n').slice(0, 8).join('\n').replace(/^/gm, '    ');
+for (const { title, error } of total.retried) console.log(`Retried: ${title}\n${startOf(error)}`);
+for (const { title, error } of total.failures) console.log(`Failed: ${title}\n${startOf(error)}`);
 const nothingRan = total.passed + total.failures.length === 0;
 if (nothingRan) console.log('No test ran.');
 for (const [size, { command, content }] of Object.entries(sizes)) {

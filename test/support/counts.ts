@@ -13,8 +13,8 @@ export interface Counts {
 	passed: number;
 	skipped: number;
 	failures: Failure[];
-	/** Full titles of tests that needed a second attempt. */
-	retried: string[];
+	/** The first failures of tests that needed a second attempt. */
+	retried: Failure[];
 }
 
 /** Adds counts to the file for the whole run, if there is one. */

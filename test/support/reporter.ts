@@ -15,13 +15,13 @@ export default class CountingReporter {
 		runner.on('pass', test => countsOf(test).passed++);
 		runner.on('pending', test => countsOf(test).skipped++);
 		runner.on('retry', (test, error) => {
-			countsOf(test).retried.push(test.fullTitle());
+			countsOf(test).retried.push({ title: test.fullTitle(), error: String(error) });
 			console.log(`    retry: ${test.fullTitle()}\n${String(error)}`);
 		});
 		runner.on('fail', (failed, error) => {
 			const { failures, retried } = countsOf(failed);
 			const title = failed.fullTitle();
-			failures.push({ title, error: String(error), wasRetried: retried.includes(title) });
+			failures.push({ title, error: String(error), wasRetried: retried.some(each => each.title === title) });
 		});
 		runner.once('end', () => {
 			files.forEach(addCounts);

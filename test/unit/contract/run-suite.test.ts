@@ -30,7 +30,8 @@ describe('The second attempt of a suite', () => {
 		});
 		const { passed, failures, retried } = sumOf(counts);
 		const runs = Object.keys(bodies).map(name => readFileSync(join(dir, name)).length);
-		return { failed, passed, failures: failures.map(({ error }) => error), retried, runs };
+		const first = retried.map(({ title, error }) => `${title}: ${error}`);
+		return { failed, passed, failures: failures.map(({ error }) => error), retried: first, runs };
 	}
 
 	it('runs only the files that failed', async () => {
@@ -38,7 +39,7 @@ describe('The second attempt of a suite', () => {
 			failed: false,
 			passed: 2,
 			failures: [],
-			retried: ['flaky works'],
+			retried: ['flaky works: Error: once'],
 			runs: [1, 2],
 		});
 	});
@@ -49,7 +50,7 @@ describe('The second attempt of a suite', () => {
 				failed: true,
 				passed: 1,
 				failures: ['Error: always'],
-				retried: ['broken works'],
+				retried: ['broken works: Error: always'],
 				runs: [1, 2],
 			});
 		});
@@ -60,7 +61,7 @@ describe('The second attempt of a suite', () => {
 			failed: false,
 			passed: 2,
 			failures: [],
-			retried: ['the suite "sample"'],
+			retried: ['the suite "sample": exit code 1, no test ran'],
 			runs: [2, 1],
 		});
 	});
