@@ -19,7 +19,8 @@ export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
 
 function stateOfKnown(facts: Known): ClusterState {
 	const voters = votersOf(facts);
-	const healthy = voters.filter(voter => isHealthy(voter, facts)).length;
+	const healthyIds = voters.filter(voter => isHealthy(voter, facts)).map(({ member }) => member.id);
+	const healthy = healthyIds.length;
 	const notQueried = voters.filter(({ state }) => state === 'not-asked').length;
 	const isSure = voters.length > 0 && voters.every(voter => isKnown(voter, facts));
 	const reads = readsOf(facts, voters);
@@ -29,8 +30,22 @@ function stateOfKnown(facts: Known): ClusterState {
 		members: voters.length,
 		healthy,
 		...(notQueried > 0 && { notQueried }),
-		...(isSure && { tolerates: Math.max(0, healthy - quorumOf(voters.length)) }),
+		...(isSure && { tolerates: toleratedFailures(healthyIds, quorumOf(voters.length), facts) }),
 	};
+}
+
+/** If only a voter and those to which it has no connection are left, they are a majority that can elect no leader. */
+function toleratedFailures(healthyIds: readonly string[], quorum: number, { metrics = [] }: Known): number {
+	const watches = answersOf(metrics).flatMap(reply => watchOf(reply) ?? []);
+	const lacks = (own: string, other: string): boolean =>
+		watches.some(
+			({ reply, first, second }) =>
+				reply.memberId === own && [first, second].every(samples => listsPeers(samples) && !hasPeer(samples, other)),
+		);
+	const isSplit = healthyIds.some(
+		own => healthyIds.filter(other => other !== own && lacks(own, other) && lacks(other, own)).length >= quorum - 1,
+	);
+	return Math.max(0, healthyIds.length - quorum - (isSplit ? 1 : 0));
 }
 
 /** An unreachable member is known to be down if no peer has a connection to it. */
