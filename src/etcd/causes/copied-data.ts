@@ -8,7 +8,8 @@ import { sameUrl } from '../../model/members.ts';
 import { answersOf, silencesOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { listedMember } from '../analysis/votes.ts';
-import { compareData, replaceByHand, type MemberFacts } from './member-steps.ts';
+import { swappedMembers } from '../analysis/swapped-members.ts';
+import { compareData, inspectData, replaceByHand, type MemberFacts } from './member-steps.ts';
 import { respondingVoters, start, stop } from './steps.ts';
 import type { Step } from '../../model/action.ts';
 
@@ -20,7 +21,7 @@ export default cause({
 	id: 'etcd/copied-data',
 	title: 'Member was started with the data directory of another member',
 	needs: ['statuses', 'memberLists', 'now'],
-	uses: ['manifests', 'metrics'],
+	uses: ['manifests', 'metrics', 'peerConnections'],
 	explains: [
 		...outageSymptoms,
 		'etcd/member-name-ambiguous',
@@ -28,7 +29,8 @@ export default cause({
 		'etcd/advertised-url-unusable',
 	],
 	*find(facts, findings) {
-		const members = currentMembers(facts).filter(member => !isLeftover(member, facts));
+		const swapped = swappedMembers(facts).flatMap(({ moved, other }) => [moved.id, other.id]);
+		const members = currentMembers(facts).filter(member => !isLeftover(member, facts) && !swapped.includes(member.id));
 		const alive = answersOf(ofCluster(facts.statuses, facts.statuses));
 		for (const lost of members.filter(({ id }) => alive.every(({ answer }) => answer.memberId !== id))) {
 			const source = members.find(other => other.id !== lost.id && isCopied(other, lost, alive));
@@ -77,7 +79,15 @@ function actionOf(lost: Member, source: Member, facts: MemberFacts): Step[] {
 	const original = { id: source.id, name: t('the member at {0}', peerUrl), endpoint: peerUrl };
 	const asked = respondingVoters(facts).findLast(({ id }) => id !== source.id);
 	const restarted = asked ? [original, asked] : [original];
+	// With swapped directories, the start would bring up the member that a later step removes.
+	const check = t(
+		'Continue only if the data of {0} has the member ID {1}. If it has {2}, the two data directories are swapped: stop both members, swap the directories back, and start both. Reads and writes can fail until then.',
+		original.name,
+		source.id,
+		lost.id,
+	);
 	return [
+		inspectData(original, facts, check),
 		stop([copy, ...restarted]),
 		start(restarted, t('Start {0} again with the existing data.', namesOf(restarted.map(({ name }) => name)))),
 		compareData(copy, asked, facts),

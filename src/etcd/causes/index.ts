@@ -36,6 +36,7 @@ import requestsFail from './requests-fail.ts';
 import peerNames from './peer-names.ts';
 import slowDisk from './slow-disk.ts';
 import spaceUsedUp from './space-used-up.ts';
+import swappedData from './swapped-data.ts';
 import versionsApart from './versions-apart.ts';
 import watcherBehind from './watcher-behind.ts';
 import watchesNotClosed from './watches-not-closed.ts';
@@ -50,6 +51,7 @@ export const causes: readonly Cause[] = [
 	databaseBlocked,
 	certificateExpired,
 	ownCluster,
+	swappedData,
 	copiedData,
 	dataCorrupt,
 	membersLeftFromRestore,

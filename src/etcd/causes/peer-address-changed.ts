@@ -3,7 +3,7 @@ import { brokenLinks } from '../analysis/links.ts';
 import { findingsAbout, nameOf } from '../analysis/names.ts';
 import { outageSymptoms } from '../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../analysis/quorum.ts';
-import { unusablePeerUrls } from '../analysis/unusable-peer-urls.ts';
+import { judgePeerUrls } from '../analysis/peer-urls.ts';
 import { isPlain } from '../../base/hosts.ts';
 import { cause } from '../../engine/cause.ts';
 import { answersOf, isAnswered, silencesOf } from '../../model/reply.ts';
@@ -21,11 +21,11 @@ export default cause({
 	id: 'etcd/peer-address-changed',
 	title: 'Member is not reachable at its peer URL',
 	needs: ['peerConnections', 'statuses'],
-	uses: ['manifests', 'metrics'],
+	uses: ['manifests', 'metrics', 'linearizableReads'],
 	explains: [...outageSymptoms, 'etcd/peer-url-unusable'],
 	*find(facts, findings) {
-		const unusable = unusablePeerUrls(facts);
-		// Connected peers prove that a silent URL works for them.
+		const unusable = judgePeerUrls(facts).filter(verdict => verdict.kind === 'unusable');
+		// While the peers are connected, a URL that is silent from here proves nothing.
 		const disconnected = brokenLinks(facts, findings).flat();
 		for (const peer of facts.peerConnections) {
 			const name = nameOf(peer);
@@ -80,7 +80,8 @@ function repair(peer: Peer, facts: Known): Step[] {
 	}
 	const own = facts.manifests?.find(({ memberName }) => memberName !== undefined && memberName === peer.memberName);
 	const url = own?.flags['initial-advertise-peer-urls'];
-	return updateUrl(member, url === peer.endpoint ? undefined : url, facts);
+	const isSilent = !isAnswered(peer) && !hasOtherScheme(peer);
+	return updateUrl(member, url === peer.endpoint ? undefined : url, isSilent, facts);
 }
 
 /** etcd listens only on addresses, not on host names. */
@@ -98,7 +99,12 @@ function matchScheme(member: StepMember, peerUrl: string): Step[] {
 	return isPlain(peerUrl) ? [change] : [manual(prepare), change];
 }
 
-function updateUrl(member: StepMember, known: string | undefined, facts: Pick<Facts, 'statuses'>): Step[] {
+function updateUrl(
+	member: StepMember,
+	known: string | undefined,
+	isSilent: boolean,
+	facts: Pick<Facts, 'statuses'>,
+): Step[] {
 	const others = respondingVoters(facts).filter(({ id }) => id !== member.id);
 	const variable = { variable: 'PEER_URL' };
 	const text = t('Put the current peer URL of {0} into the member list.', member.name);
@@ -119,9 +125,11 @@ function updateUrl(member: StepMember, known: string | undefined, facts: Pick<Fa
 			},
 		],
 	};
-	const find = t(
-		'Set PEER_URL to the URL at which {0} listens for peers. If that is the one in the member list, open the firewall instead, and stop here.',
-		member.name,
-	);
+	const find = isSilent
+		? t(
+				'Set PEER_URL to the URL at which {0} listens for peers. If that is the one in the member list, open the firewall instead, and stop here.',
+				member.name,
+			)
+		: t('Set PEER_URL to the URL at which {0} listens for peers.', member.name);
 	return known === undefined ? [manual(find), update] : [update];
 }

@@ -66,6 +66,25 @@ export const addressStories: readonly Story[] = [
 		],
 	},
 	{
+		variants: [
+			['3.7', 0],
+			['3.5', 1],
+		],
+		start: version => startCluster({ version }),
+		incidents: [
+			{
+				...wrongPeerUrl,
+				incident: 'the member list has a peer port on which nothing listens, and the old connections are open',
+				async happens(cluster, which) {
+					const url = `http://127.0.0.1:${await freePort()}`;
+					// etcd records its probes every 5 s.
+					return { ...(await withPeerUrl(() => url)(cluster, which)), args: ['--window', '11s'] };
+				},
+				says: /m\d has the peer URL \S+, which the other members cannot reach/,
+			},
+		],
+	},
+	{
 		variants: [['3.6', 0]],
 		start: version => startCluster({ version, tls: { server: { ipAddresses: ['127.0.0.1'], dnsNames: [] } } }),
 		incidents: [

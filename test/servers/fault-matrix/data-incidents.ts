@@ -1,5 +1,6 @@
-import { cpSync } from 'node:fs';
+import { cpSync, renameSync } from 'node:fs';
 import { startCluster, type Cluster, type Member } from '../../support/etcd-cluster.ts';
+import { startInNamespaces } from './namespaces.ts';
 import {
 	acknowledgeKeys,
 	followerOf,
@@ -10,6 +11,7 @@ import {
 	until,
 	untilJoined,
 	wipe,
+	type Happened,
 	type Incident,
 	type Story,
 } from './scene.ts';
@@ -35,6 +37,36 @@ async function corrupt(cluster: Cluster, which: 0 | 1): Promise<Member> {
 	await cluster.corruptMember(cluster.members.indexOf(follower), value, Buffer.alloc(1000, 'harm!'), { wait: false });
 	await untilJoined(follower);
 	return follower;
+}
+
+/** Swaps the data of both followers. While one of them leads, the other one cannot join. */
+async function swapData(cluster: Cluster, leader: 'swapped' | 'untouched'): Promise<Happened> {
+	const [untouched, first, second] = await Promise.all([
+		leaderOf(cluster),
+		followerOf(cluster, 0),
+		followerOf(cluster, 1),
+	]);
+	await Promise.all([first.stop(), second.stop()]);
+	renameSync(first.dataDir, `${first.dataDir}.swap`);
+	renameSync(second.dataDir, first.dataDir);
+	renameSync(`${first.dataDir}.swap`, second.dataDir);
+	first.launch();
+	await first.ready();
+	const [wanted, present] = [leader === 'swapped' ? first : untouched, await leaderOf(cluster)];
+	if (present !== wanted) {
+		const status = await cluster.etcdctl(['endpoint', 'status'], { endpoint: wanted.clientUrl });
+		await cluster.etcdctl(['move-leader', status.split(', ')[1] ?? ''], { endpoint: present.clientUrl });
+	}
+	second.launch();
+	const members = second.peerUrl + '/members';
+	await until(`${second.name} has started`, () =>
+		fetch(members).then(
+			({ ok }) => ok,
+			() => false,
+		),
+	);
+	if (leader === 'untouched') await second.ready();
+	return { args: ['--timeout', '3s'] };
 }
 
 const withoutPlans: readonly Incident[] = [
@@ -75,6 +107,7 @@ const withoutPlans: readonly Incident[] = [
 		},
 		cause: 'etcd/copied-data',
 		says: /m\d was started with the data directory of another member/,
+		advises: [/1\) By hand: Continue only if the data of the member at \S+ has the member ID/],
 		folds: [],
 	},
 ];
@@ -114,6 +147,31 @@ export const dataStories: readonly Story[] = [
 		incidents: withPlans,
 	},
 	{ variants: [['3.6', 0]], start: version => startCluster({ version }), incidents: withoutPlans },
+	{
+		variants: [
+			['3.6', 0],
+			['3.4', 0],
+		],
+		start: startInNamespaces,
+		incidents: [
+			{
+				incident: 'two members have swapped their data, and one of them leads',
+				happens: cluster => swapData(cluster, 'swapped'),
+				cause: 'etcd/swapped-data',
+				says: /the members on \S+ and \S+ may have swapped their data/,
+				advises: [/\(act now\)/, /1\) By hand: Continue only if the data at \S+ has the member ID/],
+				folds: ['etcd/member-unreachable', 'etcd/member-name-ambiguous'],
+			},
+			{
+				incident: 'two followers have swapped their data',
+				happens: cluster => swapData(cluster, 'untouched'),
+				cause: 'etcd/swapped-data',
+				says: /one more failure loses quorum because the members on \S+ and \S+ have swapped their data/,
+				advises: [/\(act now\)/],
+				folds: ['etcd/peer-inactive'],
+			},
+		],
+	},
 	{
 		variants: [['3.6', 0]],
 		start: version => startCluster({ version, flags: ['--corrupt-check-time=1s'] }),
