@@ -21,6 +21,20 @@ describe('The keys of a running cluster', function () {
 	});
 
 	for (const version of etcdVersions) {
+		it(`include the holder of a lock and those who wait, with etcd ${version}`, async () => {
+			cluster = await startCluster({ version, size: 1 });
+			const leases: string[] = [];
+			while (leases.length < 3) {
+				const id = (await cluster.etcdctl(['lease', 'grant', '600'])).split(' ')[1]?.replace(/^0+/, '') ?? '';
+				leases.unshift(id);
+			}
+			// The order of the keys is the reverse of that in which they were created.
+			for (const id of leases) await cluster.etcdctl(['put', `/job/${id}`, 'x', `--lease=${id}`]);
+			await cluster.etcdctl(['put', '/job/abc', 'no part of the lock']);
+			keys = await LiveKeys.open({ name: '', endpoints: cluster.endpoints }, {}, 20_000);
+			assert.deepEqual((await keys.leases()).locks, [{ name: '/job', leases }]);
+		});
+
 		it(`are listed and watched with etcd ${version} over TLS, without missing a change while the member restarts`, async () => {
 			cluster = await startCluster({ version, size: 1, tls: true });
 			const put = (key: string, value: string) => cluster?.etcdctl(['put', key, value]);

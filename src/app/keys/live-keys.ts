@@ -185,11 +185,12 @@ export class LiveKeys {
 				return { id: hexOf(ID), secondsLeft: Number(TTL), grantedSeconds: Number(grantedTTL), keys };
 			}),
 		);
-		return { count: all.leases.length, leases, locks: await this.#locksOf(leases) };
+		const ids = new Set(all.leases.map(({ ID }) => hexOf(ID)));
+		return { count: all.leases.length, leases, locks: await this.#locksOf(leases, ids) };
 	}
 
 	/** Locks and elections of etcd's clients: keys that end with the ID of their lease. */
-	#locksOf(leases: readonly LiveLease[]): Promise<LiveLock[]> {
+	#locksOf(leases: readonly LiveLease[], allIds: ReadonlySet<string>): Promise<LiveLock[]> {
 		const names = leases.flatMap(({ id, keys }) =>
 			keys.map(mapKeyOf).flatMap(key => (key.endsWith(`/${id}`) ? [key.slice(0, -id.length)] : [])),
 		);
@@ -203,7 +204,9 @@ export class LiveKeys {
 				};
 				const { kvs } = await this.#ask(() => this.#client.kv.range(request));
 				const waiting = kvs.map(valueOf).sort((a, b) => a.createRevision - b.createRevision);
-				return { name: name.slice(0, -1), leases: waiting.flatMap(({ lease }) => lease ?? []) };
+				// etcd 3.7 returns no lease with `keys_only`.
+				const ids = waiting.map(({ key }) => mapKeyOf(key).slice(name.length));
+				return { name: name.slice(0, -1), leases: ids.filter(id => allIds.has(id)) };
 			}),
 		);
 	}
