@@ -14,8 +14,8 @@ export interface Meaning {
 	readonly flags?: readonly string[];
 	/** Arguments of etcdctl commands that show more and change nothing. */
 	readonly look?: readonly (readonly Word[])[];
-	/** The etcdctl command that corrects it. */
-	readonly fix?: { readonly text: string; readonly warning: string; readonly args: readonly Word[] };
+	/** Arguments of the etcdctl commands that correct it. */
+	readonly fix?: { readonly text: string; readonly warning: string; readonly commands: readonly (readonly Word[])[] };
 }
 
 type AuthFacts = Partial<Pick<Facts, 'authentication' | 'anonymousReads'>>;
@@ -53,20 +53,25 @@ const rows: readonly Row[] = [
 				['user', 'list'],
 				['user', 'get', '--detail', { variable: 'CLIENT_USER' }],
 			],
+			// A grant to an existing role would replace its permission for the same keys.
 			fix: {
 				text: t(
-					'If the client should have this access, grant it to a role of the user: ACCESS is read, write or readwrite.',
+					'If the client should have this access, give its user a new role. ROLE is a name that no role has yet, and ACCESS is read, write or readwrite.',
 				),
 				warning: t(
-					'Every user with this role gets the access. The same command with `revoke-permission` and without ACCESS takes it back.',
+					'The user gets this access to all keys that start with PREFIX. To take it back, delete the new role.',
 				),
-				args: [
-					'role',
-					'grant-permission',
-					'--prefix=true',
-					{ variable: 'ROLE' },
-					{ variable: 'ACCESS' },
-					{ variable: 'PREFIX' },
+				commands: [
+					['role', 'add', { variable: 'ROLE' }],
+					[
+						'role',
+						'grant-permission',
+						'--prefix=true',
+						{ variable: 'ROLE' },
+						{ variable: 'ACCESS' },
+						{ variable: 'PREFIX' },
+					],
+					['user', 'grant-role', { variable: 'CLIENT_USER' }, { variable: 'ROLE' }],
 				],
 			},
 		}),

@@ -43,7 +43,7 @@ export function* explainFailures(
 						kind: 'run',
 						text: meaning.fix.text,
 						warning: meaning.fix.warning,
-						calls: [etcdctl(member, ...meaning.fix.args)],
+						calls: meaning.fix.commands.map(args => etcdctl(member, ...args)),
 					},
 				]
 			: [];

@@ -29,7 +29,10 @@ export const using =
 			args: ['--window', '1s'],
 			...happened,
 			byHand: async () => void (await correct?.()),
-			isCured: () => until('the application works', async () => application.works),
+			async isCured() {
+				await until('the application works', async () => application.works);
+				await happened.isCured?.();
+			},
 			async end() {
 				await application.stop();
 				await end?.();
@@ -74,10 +77,21 @@ async function compact(application: Application): Promise<void> {
 const requests: readonly Incident[] = [
 	{
 		incident: 'an application writes through the JSON gateway with a user who may only read',
-		happens: withAuth(async application => {
+		happens: withAuth(async (application, cluster) => {
 			await application.signIn('app', 'secret-of-app');
 			application.repeat(30, () => application.post('kv/put', { key }));
-			return { env: { ROLE: 'app', ACCESS: 'readwrite', PREFIX: '/app/' } };
+			return {
+				env: { CLIENT_USER: 'app', ROLE: 'writer', ACCESS: 'write', PREFIX: '/app/' },
+				async isCured() {
+					// The user keeps its former access, also when the new one is taken back.
+					const app = '--user=app:secret-of-app';
+					assert.match(await cluster.etcdctl([app, 'get', '/app/key']), /^\/app\/key/);
+					await application.stop();
+					await cluster.etcdctl([root, 'role', 'delete', 'writer']);
+					await assert.rejects(cluster.etcdctl([app, 'put', '/app/key', 'again']), /permission denied/);
+					await cluster.etcdctl([app, 'get', '/app/key']);
+				},
+			};
 		}),
 		...rejected,
 		says: /^(\d+) of \1 Put requests to m\d failed with PermissionDenied in 1 s because the user of a client is denied/,
