@@ -79,6 +79,9 @@ function swapPeerUrls({ moved, movedAt, other, otherAt, isProved }: Swap, facts:
 			text: t(
 				'Swap the two peer URLs in the member list. etcd refuses a URL that another member has, so the first command sets a placeholder.',
 			),
+			warning: isProved
+				? undefined
+				: t('The member that joins can cause an election, in which requests fail for some seconds.'),
 			members,
 			effect: 'restores',
 			calls: [update(other, [parked]), update(moved, other.peerUrls), update(other, moved.peerUrls)],

@@ -150,7 +150,7 @@ export const dataStories: readonly Story[] = [
 	{
 		variants: [
 			['3.6', 0],
-			['3.4', 0],
+			['3.5', 0],
 		],
 		start: startInNamespaces,
 		incidents: [
