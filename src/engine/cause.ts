@@ -86,7 +86,7 @@ function* findCause(
 					steps,
 					cause: each.id,
 					title: t(each.title),
-					isFallback: each.isFallback ?? false,
+					isFallback: explanation.isFallback ?? each.isFallback ?? false,
 					explains: explains.map(findingKey),
 				});
 			}

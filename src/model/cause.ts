@@ -26,6 +26,8 @@ export interface Explanation<S extends Step = Step> {
 	readonly anchor?: Anchor;
 	/** The observation that would prove this cause; set if the facts also allow another one. */
 	readonly verify?: string;
+	/** The evidence is weak here, so that other causes are preferred. Default: as for its cause. */
+	readonly isFallback?: boolean;
 }
 
 /** An explanation as stored in the report. */

@@ -16,7 +16,11 @@ export interface Failure {
 	readonly total: number;
 	/** Failures of this kind between the start of the member and the window. */
 	readonly before: number;
+	/** Failures of this kind on all members, because clients spread their requests. */
+	readonly inCluster: number;
 }
+
+type OwnFailure = Omit<Failure, 'inCluster'>;
 
 export interface FailureLimits {
 	readonly warnPercent: number;
@@ -47,11 +51,17 @@ const occasionalCodes = new Set(['OutOfRange', 'NotFound', 'Canceled', 'Unauthen
 
 /** Every failure in the window that is not normal, the most frequent first. */
 export function failuresOf(watches: readonly Watch[]): Failure[] {
-	return [...watches.flatMap(failuresAt), ...failedRenewals(watches)].sort((a, b) => b.count - a.count);
+	const all = [...watches.flatMap(failuresAt), ...failedRenewals(watches)];
+	const inCluster = (own: OwnFailure): number => {
+		const alike = all.filter(({ method, code }) => method === own.method && code === own.code);
+		const byMember = new Map(alike.map(({ watch: { reply }, count }) => [reply.memberId ?? reply.endpoint, count]));
+		return [...byMember.values()].reduce((sum, count) => sum + count, 0);
+	};
+	return all.map(own => ({ ...own, inCluster: inCluster(own) })).sort((a, b) => b.count - a.count);
 }
 
-function failuresAt(watch: Watch): Failure[] {
-	const failures: Failure[] = [];
+function failuresAt(watch: Watch): OwnFailure[] {
+	const failures: OwnFailure[] = [];
 	const byMethod = Map.groupBy(increasesOf(watch, handledRequests), ({ labels }) => labels['grpc_method'] ?? '');
 	const earlier = samplesOf(watch.first, handledRequests);
 	const signIns = totalOf(withCode(byMethod.get('Authenticate') ?? [], 'OK'));
@@ -72,7 +82,7 @@ function failuresAt(watch: Watch): Failure[] {
 }
 
 /** A keep-alive for a missing lease gets a response without an error code. The leader counts only those that succeed. */
-function failedRenewals(watches: readonly Watch[]): Failure[] {
+function failedRenewals(watches: readonly Watch[]): OwnFailure[] {
 	const method = 'LeaseKeepAlive';
 	const answeredBy = (watch: Watch) => totalOf(withMethod(increasesOf(watch, 'grpc_server_msg_sent_total'), method));
 	const leader = watches.find(({ first, second }) =>
@@ -101,10 +111,10 @@ export function withCode(samples: readonly Sample[], code: string): Sample[] {
 
 /** Undefined for a failure that is too rare to show a fault. All numbers here are Quorum defaults. */
 export function severityOf(failure: Failure, limits: FailureLimits): 'error' | 'warning' | undefined {
-	const { watch, method, code, count, total, before } = failure;
+	const { watch, method, code, count, total, before, inCluster } = failure;
 	const percent = (count / total) * 100;
 	// One application can fail completely beside others that send far more.
-	const isSteady = count >= Math.max(20, 2 * watch.seconds);
+	const isSteady = inCluster >= Math.max(20, 2 * watch.seconds);
 	// A client that retries slowly shows in the counter since the start.
 	const isLasting = before >= 20 && percent === 100 && !occasionalCodes.has(code);
 	// Nobody sends a wrong password on purpose, and other clients can sign in beside the one that does.

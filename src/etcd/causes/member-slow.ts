@@ -22,6 +22,9 @@ const explains = [...new Set([...delaySymptoms, ...outageSymptoms])].filter(id =
 /** From here, a read of one key is slow. The default of `etcd/slow-read`. */
 const slowMs = 1000;
 
+/** What a slow round trip adds to a read. The default of `etcd/slow-peer-round-trip`. */
+const roundTripMs = 150;
+
 /** A busy but sound host stays below this. Quorum default. */
 const urgentMs = 2000;
 
@@ -154,15 +157,20 @@ function missesTimers({ endpoint }: From, { metrics }: Known): boolean {
 function waitsForPeers(member: From, facts: Known, findings: readonly Finding[]): boolean {
 	const status = replyOf(facts.statuses, member);
 	const read = replyOf(facts.linearizableReads, member);
-	const limitMs = Math.min(slowMs, (readMs(facts.serializableReads, member) ?? Infinity) + slowMs / 2);
+	const isFar = findings.some(
+		({ check, peerId }) => check === 'etcd/slow-peer-round-trip' && peerId === member.memberId,
+	);
+	const localMs = readMs(facts.serializableReads, member) ?? Infinity;
+	const limitMs = Math.min(slowMs, localMs + (isFar ? roundTripMs : slowMs / 2));
 	const isSlow = read && (isAnswered(read) ? read.answer.tookMs > limitMs : read.silence.stage === 'deadline');
 	return (
 		isSlow === true &&
 		status !== undefined &&
 		isAnswered(status) &&
 		status.answer.leaderId !== '0' &&
-		(readMs(facts.serializableReads, member) ?? Infinity) <= slowMs &&
-		(has(member, findings, 'etcd/read-indexes-failing', 'etcd/slow-peer-round-trip') ||
+		localMs <= slowMs &&
+		(isFar ||
+			has(member, findings, 'etcd/read-indexes-failing', 'etcd/slow-peer-round-trip') ||
 			isOnlyReadStuck(member, facts, findings)) &&
 		!has(member, findings, 'etcd/slow-apply', 'etcd/applied-behind-committed', 'etcd/peer-inactive') &&
 		// A read also waits if its message is lost because a peer cannot connect.

@@ -24,6 +24,9 @@ const severeMs = 500;
 /** In an idle cluster, a shorter delay can be a single outlier. */
 const severeTotalMs = 2000;
 
+/** Below this mean, most syncs are within the limit of the etcd FAQ. A busy CPU also delays some. */
+const usualMs = 10;
+
 interface Disk {
 	readonly reply: Answered<MetricsWindow>;
 	readonly grade: 'hangs' | 'writes' | 'commits' | 'slow';
@@ -44,7 +47,7 @@ export default cause({
 		const disks = answersOf(facts.metrics).flatMap(reply => diskOf(reply, facts, findings) ?? []);
 		const severe = disks.filter(({ grade }) => grade !== 'slow');
 		const mild = disks.filter(({ grade }) => grade === 'slow');
-		const outlier = mild.filter(({ sign }) => sign.check === 'etcd/one-slow-disk');
+		const outlier = mild.filter(disk => isOutlier(disk, facts));
 		const groups = [...Map.groupBy(severe, ({ grade }) => grade).values(), outlier.length > 0 ? outlier : mild];
 		for (const group of groups) {
 			const [first] = group;
@@ -57,10 +60,23 @@ export default cause({
 			const possible = isSevere ? findings : findings.filter(({ check }) => whileSlow.includes(check));
 			const canMove = isLeader && first.grade !== 'hangs' && (isSevere ? severe : outlier).length === 1;
 			const isLost = isSevere && (severe.length > 1 || facts.statuses.length === 1) && findings.some(isQuorumLost);
+			const isWeak = outlier.length === 0 && group.every(isSlowAtTimes);
+			const failingReads = replies
+				.flatMap(reply => findingsOfMember(possible, reply))
+				.filter(({ check }) => check === 'etcd/read-fails');
 			yield {
-				because: becauseOf(first, group, isLeader),
-				evidence: [...group.map(({ sign }) => sign.message), ...requestsByResource(facts.apiServerMetrics)],
-				action: [...(canMove ? moveLeaderFrom(replies, facts) : []), repair(first, group, facts)],
+				isFallback: isWeak,
+				because: becauseOf(first, group, isLeader, outlier.includes(first)),
+				evidence: [
+					...group.map(({ sign }) => sign.message),
+					...failingReads.map(({ message }) => message),
+					...requestsByResource(facts.apiServerMetrics),
+				],
+				action: [
+					...(canMove ? moveLeaderFrom(replies, facts) : []),
+					...(isWeak ? [checkCpu(replies)] : []),
+					repair(first, group, facts),
+				],
 				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
 				anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
 				explains: followingFrom(possible, isSevere ? replies : mild.map(({ reply }) => reply), facts),
@@ -71,6 +87,26 @@ export default cause({
 
 function isQuorumLost({ check }: Finding): boolean {
 	return check === 'etcd/quorum-lost';
+}
+
+/** A short window has too few syncs to compare percentiles, so a mean ten times that of all others also counts. */
+function isOutlier({ reply, sign, meanMs }: Disk, { metrics }: Known): boolean {
+	const others = answersOf(metrics).filter(({ memberId }) => memberId !== reply.memberId);
+	const means = others.map(other => timeSpentOn(other, walFsync).meanMs);
+	const isFarSlower = meanMs >= usualMs && means.length > 0 && means.every(ms => ms > 0 && 10 * ms < meanMs);
+	return sign.check === 'etcd/one-slow-disk' || isFarSlower;
+}
+
+function isSlowAtTimes({ grade, meanMs, sign }: Disk): boolean {
+	const isMild = grade === 'slow' && sign.check === 'etcd/slow-wal-fsync' && sign.severity !== 'error';
+	return isMild && meanMs > 0 && meanMs < usualMs;
+}
+
+function checkCpu(replies: readonly Answered<MetricsWindow>[]): Step {
+	const text = t(
+		'Only some syncs are slow, as also on a host that is short of CPU. If the CPU has no idle time (column id), fix that first.',
+	);
+	return onHostOf(replies, text, ['vmstat', '1', '3']);
 }
 
 function diskOf(reply: Answered<MetricsWindow>, facts: Known, findings: readonly Finding[]): Disk | undefined {
@@ -92,7 +128,7 @@ function diskOf(reply: Answered<MetricsWindow>, facts: Known, findings: readonly
 	return sign && { reply, grade: 'slow', meanMs: syncs.meanMs, sign };
 }
 
-function becauseOf({ grade, sign, reply }: Disk, group: readonly Disk[], isLeader: boolean): string {
+function becauseOf({ grade, reply }: Disk, group: readonly Disk[], isLeader: boolean, isAlone: boolean): string {
 	const names = namesOf(group.map(each => nameOf(each.reply)));
 	const isOne = group.length === 1;
 	const time = formatDuration(Math.min(...group.map(({ meanMs }) => meanMs)));
@@ -111,7 +147,7 @@ function becauseOf({ grade, sign, reply }: Disk, group: readonly Disk[], isLeade
 				? t('the disk of {0} takes {1} for each commit of the database', names, time)
 				: t('the disks of {0} take {1} for each commit of the database', names, time);
 		case 'slow':
-			if (sign.check !== 'etcd/one-slow-disk') {
+			if (!isAlone) {
 				return isOne ? t('the disk of {0} is slow', names) : t('the disks of {0} are slow', names);
 			}
 			return isLeader

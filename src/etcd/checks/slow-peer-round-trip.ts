@@ -55,6 +55,7 @@ export default check({
 interface PeerLatency {
 	readonly reply: Answered<MetricsWindow>;
 	readonly peer: string;
+	readonly peerId: string;
 	readonly histogram: Histogram;
 }
 
@@ -63,6 +64,7 @@ function peerLatenciesOf(reply: Answered<MetricsWindow>, peers: readonly Member[
 	return peers.map(({ id, name }) => ({
 		reply,
 		peer: name,
+		peerId: id,
 		histogram: all.find(({ labels }) => labels['To'] === id) ?? { labels: {}, buckets: [] },
 	}));
 }
@@ -98,7 +100,7 @@ function aboveFile({ reply, peer }: PeerLatency, heartbeatMs: number): Outcome {
 }
 
 function* judge(
-	{ reply, peer, histogram }: PeerLatency,
+	{ reply, peer, peerId, histogram }: PeerLatency,
 	span: string,
 	limitMs: number,
 	heartbeatMs: number | undefined,
@@ -116,6 +118,7 @@ function* judge(
 				span,
 			),
 			subject: subjectOf(reply),
+			peerId,
 			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	} else if (isSlow && p99) {
@@ -130,6 +133,7 @@ function* judge(
 							formatDuration(heartbeatMs),
 						),
 			subject: subjectOf(reply),
+			peerId,
 			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	}

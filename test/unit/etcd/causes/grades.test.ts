@@ -9,7 +9,8 @@ import { canWait, headlineOf } from '../../../../src/report/headline.ts';
 
 /**
  * Recordings of real clusters with the faults of test/servers/fault-matrix/harms.ts. m0 was the leader. For members named
- * rack-N, the kernel dropped packets in their network namespaces.
+ * rack-N, the kernel dropped packets in their network namespaces. Those that start with `busy-` have the faults in their
+ * names, on members m1 to m3 and a machine that was compiling.
  */
 const file = new URL('../../../fixtures/etcd-grades/recordings.json.br', import.meta.url);
 
@@ -49,6 +50,7 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['all-3.4-network-3s', 'now', /fail because the network between m0, m1 and m2 is too slow for an election/],
 	['all-network-60s', 'now', /fail because m0, m1 and m2 cannot connect to each other/],
 	['peer-address-changed-busy', 'waits', /nothing listens at the peer URL that the member list has for m1/],
+	['busy-leader-disk-150ms', 'waits', /the disk of the leader m2 is much slower than the others/],
 	['loss-follower-30', 'waits', /the network of rack-0 loses packets or is congested/],
 	['narrow-follower', 'now', /the network of rack-1 loses packets or is congested/],
 	['loss-peers-50', 'now', /fail because the network between rack-.* or loses too many packets/],
@@ -73,6 +75,26 @@ describe('The grade of a fault', () => {
 			assert.deepEqual([...causes, ...risks.filter(({ check }) => /pauses|packets/.test(check))], []);
 		});
 	}
+
+	for (const [name, expected] of Object.entries({
+		'busy-sign-in-for-each-request': ['etcd/client-overload', 'etcd/slow-disk'],
+		'busy-large-transactions-and-network-200ms': ['etcd/client-rejected', 'etcd/slow-network'],
+		'busy-expired-lease-and-leader-paused': ['etcd/client-rejected', 'etcd/member-pauses'],
+	})) {
+		it(`orders the causes, and hides none (${name})`, () => {
+			assert.deepEqual(
+				explain(reportOf(name)).causes.map(({ cause }) => cause),
+				expected,
+			);
+		});
+	}
+
+	it('decides the first step for a slow disk', () => {
+		const firstStep = (name: string) =>
+			explain(reportOf(name)).causes.find(({ cause }) => cause === 'etcd/slow-disk')?.steps[0]?.text ?? '';
+		assert.match(firstStep('busy-leader-disk-150ms'), /^Make m1 the leader/);
+		assert.match(firstStep('busy-sign-in-for-each-request'), /short of CPU/);
+	});
 
 	it('is the same while followers still name a leader that has stepped down', () => {
 		const recording = JSON.parse(JSON.stringify(recordings['all-network-900ms']));

@@ -52,6 +52,16 @@ describe('etcd/requests-rejected', () => {
 		assert.equal(ofTransactions?.remedy, ofReads?.remedy);
 	});
 
+	it('adds up the failures of a client that uses all members', () => {
+		const spread = (members: number[]) => {
+			const window = metricsOf(page('Put', 'NotFound', 0), page('Put', 'NotFound', 8, 20));
+			return factsOf({ metrics: members.map(index => answering(index, window)) });
+		};
+		assert.equal(findingsIn(check, spread([0, 1, 2])).length, 3);
+		assert.equal(verdictOf(check, spread([0])).kind, 'passed');
+		assert.equal(verdictOf(check, spread([0, 0, 0])).kind, 'passed');
+	});
+
 	it('ignores what sound clients do', () => {
 		for (const each of [
 			facts('Range', 'OutOfRange', 8, 100),
