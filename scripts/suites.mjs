@@ -95,7 +95,7 @@ export const suites = {
 	cluster: {
 		size: 'lab',
 		args: mocha('test/cluster/**/*.test.ts'),
-		needs: { ...oneEtcd, cluster: true, strace: true },
+		needs: { etcd: [defaultEtcdVersion, '3.7'], cluster: true, strace: true },
 	},
 	'cluster-api': {
 		size: 'lab',
