@@ -37,6 +37,9 @@ describe('peer names that do not resolve', function () {
 				await cluster.etcdctl(['member', 'update', id, `--peer-urls=${peerUrl.replace('127.0.0.1', `${name}.test`)}`]);
 				await Promise.all(cluster.members.map(member => member.ready()));
 			}
+			// A member that is killed forgets that the last entry was committed, and would still use an address.
+			for (const { clientUrl } of cluster.members)
+				await cluster.etcdctl(['put', 'renamed', 'yes'], { endpoint: clientUrl });
 
 			writeFileSync(hosts, '127.0.0.1 localhost\n');
 			const restarted = cluster.members.slice(1);
