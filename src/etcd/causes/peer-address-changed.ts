@@ -114,6 +114,7 @@ function updateUrl(
 		text,
 		members: [member],
 		effect: 'restores',
+		needsAllVoters: true,
 		calls: [quorum(others, 'member', 'update', member.id, ...(known?.split(',') ?? [variable]))],
 		byHand: [
 			{

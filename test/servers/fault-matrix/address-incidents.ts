@@ -2,7 +2,16 @@ import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { startCluster, type Cluster, type Member } from '../../support/etcd-cluster.ts';
 import { freePort } from '../../support/ports.ts';
-import { followerOf, idOf, leaderOf, pkiOf, type Happened, type Incident, type Story } from './scene.ts';
+import {
+	followerOf,
+	idOf,
+	leaderOf,
+	pkiOf,
+	untilPeerIsLost,
+	type Happened,
+	type Incident,
+	type Story,
+} from './scene.ts';
 
 /** Restarts a follower in the first variant, and the leader in the second. */
 const withFlags =
@@ -50,6 +59,20 @@ export const addressStories: readonly Story[] = [
 				incident: 'the member list has a client URL as a peer URL',
 				happens: withPeerUrl(({ clientUrl }) => clientUrl),
 				says: /m\d has the peer URL \S+, which is not a peer port of etcd/,
+			},
+			{
+				incident: 'the member list has a wrong peer URL, and another voter is down',
+				async happens(cluster, which) {
+					const down = await followerOf(cluster, 1);
+					const happened = await withPeerUrl(({ clientUrl }) => clientUrl)(cluster, which);
+					await down.kill();
+					await untilPeerIsLost(cluster, down);
+					return happened;
+				},
+				cause: 'etcd/member-down',
+				causesAfter: ['etcd/peer-address-changed'],
+				says: /one more failure loses quorum because m\d is not running/,
+				folds: ['etcd/member-unreachable'],
 			},
 			{
 				...wrongPeerUrl,
