@@ -164,6 +164,7 @@ async function inspectFromTerminal(
 	try {
 		await printRows(inspection, flags.format);
 		endProgress();
+		inspection.notes().forEach(note => notify(note));
 		return printDamages(inspection);
 	} catch (error) {
 		if (isReaderGone(error)) {

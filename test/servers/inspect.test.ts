@@ -335,6 +335,11 @@ describe('quorum inspect with the files of a running etcd', function () {
 			);
 			assert.ok((revisions.at(-1) ?? 0) >= Number(before));
 			assert.deepEqual(await inspect(dataDir, 'diff', stopped, '--revision', String(before)), []);
+			await eventually(async () => {
+				const { stderr } = await quorum(['inspect', stopped, 'diff', dataDir]);
+				assert.ok(stderr.includes(`Only ${dataDir} has later writes`), stderr);
+			});
+			assert.equal((await quorum(['inspect', stopped, 'diff', stopped])).stderr, '');
 			const pages = await quorum(['inspect', dataDir, 'pages', '--format', 'json']);
 			assert.ok(pages.stderr === '' || /etcd was writing/.test(pages.stderr), pages.stderr);
 		} finally {

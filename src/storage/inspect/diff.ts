@@ -1,5 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell-command.ts';
 import { crc32c } from '../format/crc32c.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../format/live-keys.ts';
 import type { KeyValue } from '../format/key-value.ts';
@@ -26,7 +27,7 @@ export const diff: Subcommand = {
 		}
 		const other = new Target(argument);
 		try {
-			const at = revision ?? Math.min(await newestOf(target), await newestOf(other));
+			const at = revision ?? (await commonRevision(target, other));
 			const keysOfA = await keysAt(target, at, prefix, signal);
 			const keysOfB = await keysAt(other, at, prefix, signal);
 			const [a, b] = [new Values(target), new Values(other)];
@@ -48,6 +49,25 @@ export const diff: Subcommand = {
 };
 
 type Difference = 'only in the first' | 'only in the second' | 'revision' | 'value';
+
+/** An empty list of differences must not pass for equal data, so later writes get a note. */
+async function commonRevision(target: Target, other: Target): Promise<number> {
+	const [own, others] = [await newestOf(target), await newestOf(other)];
+	const common = Math.min(own, others);
+	if (own !== others) {
+		const { path } = own > others ? target : other;
+		target.notes.push(
+			t(
+				'Compared at revision {0}. Only {1} has later writes, up to revision {2}. They are not listed here: `{3}` shows them last.',
+				common,
+				path,
+				Math.max(own, others),
+				shellCommand(['quorum', 'inspect', path, 'keys', '--revisions']),
+			),
+		);
+	}
+	return common;
+}
 
 function newestOf(target: Target): Promise<number> {
 	return target.readDatabase(async database => newestStoredRevision(database), { follow: true });

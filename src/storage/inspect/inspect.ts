@@ -38,6 +38,8 @@ export interface Inspection {
 	damages(): { readonly count: number; readonly kept: readonly FileDamage[] };
 	/** Whether etcd wrote during the read, so that rows may be inconsistent. */
 	isMixed(): boolean;
+	/** What the rows leave out; complete after the last row. */
+	notes(): readonly string[];
 	bytesRead(): number;
 	close(): void;
 }
@@ -65,6 +67,7 @@ export function inspect(
 		rows: subcommand.rows(target, options, signal),
 		damages: () => ({ count: target.damageCount, kept: target.damages }),
 		isMixed: () => target.isMixed,
+		notes: () => target.notes,
 		bytesRead: () => target.bytesRead,
 		close: () => target.close(),
 	};

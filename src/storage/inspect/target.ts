@@ -26,6 +26,8 @@ export class Target {
 	#uncounted = 0;
 	/** Whether etcd wrote during the read, so that the result may be inconsistent. */
 	isMixed = false;
+	/** What the rows leave out. */
+	readonly notes: string[] = [];
 
 	readonly #onRead: (bytes: number) => void;
 
