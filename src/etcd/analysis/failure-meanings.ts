@@ -3,8 +3,9 @@ import { t } from '../../base/localize.ts';
 import type { Word } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
-import { increaseOf, increasesOf, sampleValue, totalOf } from './counters.ts';
+import { increaseOf, increasesOf, sampleValue, totalOf, watchOf } from './counters.ts';
 import { handledRequests, isLearner, withCode, withMethod, type Failure } from './failed-requests.ts';
+import { nameOf } from './names.ts';
 
 export interface Meaning {
 	/** Completes "Put requests fail because …". */
@@ -18,7 +19,7 @@ export interface Meaning {
 	readonly fix?: { readonly text: string; readonly warning: string; readonly commands: readonly (readonly Word[])[] };
 }
 
-type AuthFacts = Partial<Pick<Facts, 'authentication' | 'anonymousReads'>>;
+type AuthFacts = Partial<Pick<Facts, 'authentication' | 'anonymousReads' | 'metrics'>>;
 
 interface Row {
 	readonly codes: readonly string[];
@@ -76,6 +77,7 @@ const rows: readonly Row[] = [
 			},
 		}),
 	},
+	{ codes: ['Unauthenticated'], explain: explainLoneRejection },
 	{
 		codes: ['Unauthenticated'],
 		explain: () => ({
@@ -172,6 +174,33 @@ function isAuthEnabled({ authentication = [], anonymousReads = [] }: AuthFacts):
 		return true;
 	}
 	return states.length > 0 || reads.some(({ accepted }) => accepted) ? false : undefined;
+}
+
+/** One member rejects most tokens, while another one serves as many such requests. */
+function explainLoneRejection(
+	{ watch, method, count, total, inCluster }: Failure,
+	facts: AuthFacts,
+): Meaning | undefined {
+	const served = answersOf(facts.metrics ?? [])
+		.filter(({ memberId }) => memberId !== watch.reply.memberId)
+		.flatMap(reply => watchOf(reply) ?? [])
+		.map(other => totalOf(withMethod(withCode(increasesOf(other, handledRequests), 'OK'), method)));
+	// Monitoring tools read from all members.
+	if (inCluster > count || 2 * count < total || served.every(each => each < Math.max(10, count / 2))) {
+		return undefined;
+	}
+	const name = nameOf(watch.reply);
+	return {
+		because: t(
+			'only {0} rejects auth tokens: its --auth-token differs from the others, or its client has an expired token',
+			name,
+		),
+		remedy: t(
+			'Compare --auth-token of {0}, and its JWT key files, with those of the other members. If they differ, correct them and restart {0}, only while the cluster tolerates a failure. Otherwise, restart the client, so that it signs in again.',
+			name,
+		),
+		flags: ['auth-token'],
+	};
 }
 
 /** The default of --max-request-bytes is 1.5 MiB. A limit below 16 KiB is not realistic. */

@@ -66,7 +66,7 @@ export default cause({
 
 function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 	return t(
-		'{0} uses {1}: {2} for data, {3} are free after a defragmentation.',
+		'{0} uses {1}: {2} for data and its old versions, {3} are free after a defragmentation.',
 		nameOf(from),
 		formatBytes(sizeBytes),
 		formatBytes(inUseBytes),

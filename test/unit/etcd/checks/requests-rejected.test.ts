@@ -62,6 +62,18 @@ describe('etcd/requests-rejected', () => {
 		assert.equal(verdictOf(check, spread([0, 0, 0])).kind, 'passed');
 	});
 
+	it('suspects the member if only one rejects tokens, and another one serves the requests', () => {
+		const remedyWith = (failed: number, fine: number) => {
+			const window = (...counts: [number, number]) =>
+				metricsOf(page('Range', 'Unauthenticated', 0), page('Range', 'Unauthenticated', ...counts));
+			const metrics = [answering(0, window(40, 4)), answering(1, window(failed, fine))];
+			return findingsIn(check, factsOf({ metrics }))[0]?.remedy ?? '';
+		};
+		assert.match(remedyWith(0, 45), /^Compare --auth-token of m0/);
+		assert.match(remedyWith(0, 4), /^Restart the client/);
+		assert.match(remedyWith(20, 45), /^Restart the client/);
+	});
+
 	it('ignores what sound clients do', () => {
 		for (const each of [
 			facts('Range', 'OutOfRange', 8, 100),
