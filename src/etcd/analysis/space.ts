@@ -1,3 +1,4 @@
+import { MiB } from '../../base/bytes.ts';
 import { ofCluster } from './cluster.ts';
 import type { Facts, From, Status } from '../../model/facts.ts';
 import { quotaOf } from '../../model/members.ts';
@@ -12,9 +13,12 @@ export interface Space {
 	readonly isFull: boolean;
 }
 
+/** A write copies the page of its neighbors. With large values, the first writes after a defragmentation take several MiB. */
+const reserveBytes = 16 * MiB;
+
 /** Whether a defragmentation alone brings the database clearly below its quota. False if a value is not reported. */
 export function fitsAfterDefragmentation(inUseBytes: number, quotaBytes = 0): boolean {
-	return inUseBytes > 0 && inUseBytes < 0.8 * quotaBytes;
+	return inUseBytes > 0 && inUseBytes < Math.max(0.5 * quotaBytes, 0.8 * quotaBytes - reserveBytes);
 }
 
 /** Database size and quota of each member that reports both. */
