@@ -65,6 +65,21 @@ describe('causes', () => {
 		);
 	});
 
+	it('include frequent elections unless they were all before the start of a member', () => {
+		const seenBy = (...counts: number[]) => {
+			const page = (index: number) =>
+				samplesOf({
+					etcd_server_leader_changes_seen_total: counts[index],
+					process_start_time_seconds: now / 1000 - 400,
+				});
+			return explained({ metrics: each(index => metricsOf(page(index), page(index), index)) });
+		};
+		assert.equal(seenBy(6, 6, 3).causes[0]?.cause, 'etcd/leader-unstable');
+		const repaired = seenBy(6, 6, 1);
+		assert.deepEqual(repaired.causes, []);
+		assert.ok(repaired.risks.some(({ check }) => check === 'etcd/leader-changes'));
+	});
+
 	it('include a member that is down only without a more specific cause', () => {
 		const down = {
 			statuses: except(statuses, 2, silent(2)),
