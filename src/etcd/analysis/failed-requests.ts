@@ -33,6 +33,8 @@ const harmless = new Set([
 	'Authenticate FailedPrecondition',
 	// Another API server was faster.
 	'Compact OutOfRange',
+	// A tool compares the members, such as Quorum on another machine, and repeats it for one that is behind.
+	'HashKV OutOfRange',
 	// The lease had expired.
 	'LeaseRevoke NotFound',
 	// Tools repeat it until the learner is in sync.

@@ -85,6 +85,10 @@ describe('etcd/requests-rejected', () => {
 		}
 	});
 
+	it('does not take a second diagnosis, which waits for a member to reach a revision, for an application', () => {
+		assert.equal(verdictOf(check, facts('HashKV', 'OutOfRange', 10)).kind, 'passed');
+	});
+
 	it('ignores the requests of Quorum', () => {
 		const window = metricsOf(page('Range', 'PermissionDenied', 0), page('Range', 'PermissionDenied', 6));
 		const withOwn = (count: number) =>
