@@ -20,6 +20,12 @@ export function deadlineSilence(timeoutMs: number, isConnected: boolean): ProbeE
 		: new ProbeError('tcp', t('No TCP connection within {0} s.', seconds));
 }
 
+/** The resolver did not respond in time, so no connection was tried. */
+export function lookupSilence(host: string, timeoutMs: number): ProbeError {
+	const reason = t('No response within {0} s.', timeoutMs / 1000);
+	return new ProbeError('dns', t('Cannot resolve host name {0}: {1}', host, reason));
+}
+
 const authenticationTexts =
 	/user name is empty|invalid user ID or password|invalid auth token|revision of auth store is old/;
 

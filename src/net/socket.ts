@@ -36,8 +36,21 @@ export async function openSocket(
 	return context ? secure(way, host, access, context, protocol) : { socket: way };
 }
 
-export async function dialDirectly(host: string, port: number, signal: AbortSignal): Promise<Duplex> {
-	const tcp = connectTcp({ host, port, noDelay: true });
+export function dialDirectly(host: string, port: number, signal: AbortSignal): Promise<Duplex> {
+	return dialObserved(host, port, signal, () => undefined);
+}
+
+/** Calls `onAddress` as soon as the address of the host is known. Until then, a timeout says nothing about TCP. */
+export async function dialObserved(
+	host: string,
+	port: number,
+	signal: AbortSignal,
+	onAddress: () => void,
+): Promise<Duplex> {
+	const tcp = connectTcp({ host, port, noDelay: true }).once('lookup', error => error ?? onAddress());
+	if (isIP(host) !== 0) {
+		onAddress();
+	}
 	// Node.js crashes if a TLS socket is destroyed in the callback of its handshake, after its TCP socket.
 	const destroy = () => setImmediate(() => tcp.destroy());
 	const forget = () => signal.removeEventListener('abort', destroy);

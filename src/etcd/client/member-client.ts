@@ -12,8 +12,8 @@ import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
 import { PageReader, type Page } from '../../net/http.ts';
 import { Message } from '../../base/protobuf.ts';
-import { deadlineSilence, silenceOfCall, ProbeError } from '../../net/silence.ts';
-import { dialDirectly, openSocket, silenceOfTls } from '../../net/socket.ts';
+import { deadlineSilence, lookupSilence, silenceOfCall, ProbeError } from '../../net/silence.ts';
+import { dialObserved, openSocket, silenceOfTls } from '../../net/socket.ts';
 
 /** Time limit for all requests to one member. */
 export interface Budget {
@@ -35,6 +35,9 @@ export class MemberClient {
 	readonly #budget: Budget;
 	readonly #closed = new AbortController();
 	#isConnected = false;
+	#hasAddress = false;
+	/** The host of the first direct connection. */
+	#dialed: string | undefined;
 	/** Why an earlier request got no connection. */
 	#refusal: ProbeError | undefined;
 	#front: Promise<Page> | undefined;
@@ -45,6 +48,10 @@ export class MemberClient {
 
 	constructor(endpoint: string, given: Access, budget: Budget) {
 		const { url, access: own } = targetOf(endpoint, given);
+		const dialDirectly: Access['dial'] = (host, port, signal) => {
+			this.#dialed ??= host;
+			return dialObserved(host, port, signal, () => (this.#hasAddress = true));
+		};
 		const dial: Access['dial'] = async (...target) => {
 			const socket = await (own.dial ?? dialDirectly)(...target);
 			this.#isConnected = true;
@@ -248,6 +255,9 @@ export class MemberClient {
 		}
 		if (this.#refusal && !this.#isConnected) {
 			return this.#refusal;
+		}
+		if (this.#dialed !== undefined && !this.#hasAddress) {
+			return lookupSilence(this.#dialed, this.#budget.timeoutMs);
 		}
 		const silence = deadlineSilence(this.#budget.timeoutMs, this.#isConnected);
 		return this.#access.dial && !this.#access.isTlsRemote && !(this.#access.isTunnelSound && this.#isConnected)
