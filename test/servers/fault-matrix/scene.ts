@@ -169,7 +169,14 @@ export async function assertKeysAndWrites(cluster: Cluster, flags: readonly stri
 	const check = async (member: Member) => {
 		await member.ready();
 		const options = { endpoint: member.clientUrl };
-		await cluster.etcdctl([...flags, 'put', 'cured', 'yes'], options);
+		const write = () => cluster.etcdctl([...flags, 'put', 'cured', 'yes'], options);
+		// Without pre-vote, as in etcd 3.4, a member that returns forces an election, which can drop a write.
+		await write().catch(error => {
+			if (!String(error).includes('context deadline exceeded')) {
+				throw error;
+			}
+			return write();
+		});
 		const keys = await cluster.etcdctl([...flags, 'get', '--prefix', '--keys-only', 'acknowledged/'], options);
 		assert.equal(keys.match(/^acknowledged/gm)?.length, acknowledged.get(cluster), `keys of ${member.name}`);
 	};
