@@ -1,3 +1,5 @@
+import { encodingOf, unicodeOf } from './text-encoding.ts';
+
 /** The text of a file, and the way back to its bytes. */
 export interface FileText {
 	/** Without the byte order mark, which editors hide and do not count in offsets. */
@@ -9,13 +11,45 @@ export interface FileText {
 /** A byte above ASCII in an unknown encoding is this plus its value: a private character, which no parser treats specially. */
 const unknownBytes = 0xf700;
 
-/** Decodes UTF-8, and UTF-16 with a byte order mark. Of any other encoding, only ASCII is understood. Loses no byte. */
+/** The text of a file that is only read: any encoding, with LF as its line end and no byte order marks. */
+export function textOfFile(bytes: Uint8Array): string {
+	return new TextDecoder(encodingOf(bytes).name).decode(bytes).replace(lineEnd, '\n').replaceAll('\n\uFEFF', '\n');
+}
+
+/** A transfer in text mode turns CR LF into CR CR LF. */
+const lineEnd = /\r{0,3}\n|\r/g;
+
+/**
+ * The text of a file that may be written again. Decodes UTF-8 and UTF-16; of any other encoding, only ASCII is understood.
+ * Line ends other than LF and CR LF become LF. Loses no byte.
+ */
 export function decodeFile(bytes: Uint8Array): FileText {
-	const isLittleEndian = bytes[0] === 0xff && bytes[1] === 0xfe;
-	if (isLittleEndian || (bytes[0] === 0xfe && bytes[1] === 0xff)) {
-		return decodeUtf16(bytes, isLittleEndian);
-	}
-	const mark = bytes.subarray(0, bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0);
+	const { name, markBytes } = unicodeOf(bytes);
+	const mark = bytes.subarray(0, markBytes);
+	const file = name === 'utf-8' ? decodeUtf8(bytes, mark) : decodeUtf16(bytes, mark, name === 'utf-16le');
+	return /\r(?!\n)/.test(file.text) ? withLineFeeds(file) : file;
+}
+
+/** On the way back, a line gets the end that it had. A new or changed line gets that of the line before it. */
+function withLineFeeds(file: FileText): FileText {
+	const text = file.text.replace(lineEnd, '\n');
+	return {
+		text,
+		encode(changed) {
+			const ends = file.text.match(lineEnd) ?? [];
+			const lines = text.split('\n');
+			const placesOf = Map.groupBy([...ends.keys()].reverse(), at => lines[at]);
+			let end = ends[0];
+			const restored = changed.replace(/([^\n]*)(\n|$)/g, (_all, line: string, feed: string) => {
+				end = ends[placesOf.get(line)?.pop() ?? -1] ?? end;
+				return feed === '' ? line : `${line}${end}`;
+			});
+			return file.encode(restored);
+		},
+	};
+}
+
+function decodeUtf8(bytes: Uint8Array, mark: Uint8Array): FileText {
 	const content = bytes.subarray(mark.length);
 	const utf8 = new TextEncoder();
 	const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(content);
@@ -31,9 +65,11 @@ export function decodeFile(bytes: Uint8Array): FileText {
 }
 
 /** `TextDecoder` would replace half of a surrogate pair, and a last single byte. */
-function decodeUtf16(bytes: Uint8Array, isLittleEndian: boolean): FileText {
+function decodeUtf16(bytes: Uint8Array, mark: Uint8Array, isLittleEndian: boolean): FileText {
 	const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-	const units = new Uint16Array((bytes.length >> 1) - 1).map((_zero, at) => view.getUint16(2 + 2 * at, isLittleEndian));
+	const units = new Uint16Array((bytes.length - mark.length) >> 1).map((_zero, at) =>
+		view.getUint16(mark.length + 2 * at, isLittleEndian),
+	);
 	return {
 		text: textOfUnits(units),
 		encode(changed) {
@@ -41,7 +77,7 @@ function decodeUtf16(bytes: Uint8Array, isLittleEndian: boolean): FileText {
 			for (let at = 0; at < changed.length; at++) {
 				content.setUint16(2 * at, changed.charCodeAt(at), isLittleEndian);
 			}
-			return joined([bytes.subarray(0, 2), new Uint8Array(content.buffer), bytes.subarray(2 + 2 * units.length)]);
+			return joined([mark, new Uint8Array(content.buffer), bytes.subarray(mark.length + 2 * units.length)]);
 		},
 	};
 }

@@ -1,16 +1,14 @@
 import type { Readable, Transform } from 'node:stream';
-import { StringDecoder } from 'node:string_decoder';
 import { createGunzip } from 'node:zlib';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
+import { linesIn } from '../base/node/text-lines.ts';
+import { unicodeOf } from '../base/text-encoding.ts';
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { standardInput } from './log-name.ts';
 
-/** Longer lines are truncated: they come from damaged files or contain whole requests. */
-const longestLine = 1024 * 1024;
-const pieceBytes = 32 * 1024;
 const bytesOfMagic = 16;
 const gzipMagic = [0x1f, 0x8b];
 const zstdMagic = [0x28, 0xb5, 0x2f, 0xfd];
@@ -24,7 +22,7 @@ export function hasLogContent(path: string): boolean {
 	return (
 		head !== undefined &&
 		head.length > 0 &&
-		(beginsWith(head, gzipMagic) || beginsWith(head, zstdMagic) || isUtf16(head) || isText(head))
+		(beginsWith(head, gzipMagic) || beginsWith(head, zstdMagic) || unicodeOf(head).name !== 'utf-8' || isText(head))
 	);
 }
 
@@ -38,11 +36,6 @@ export function isEmpty(path: string): boolean {
  */
 function isText(head: Uint8Array): boolean {
 	return !head.subarray(0, bytesOfMagic).includes(0);
-}
-
-/** Windows PowerShell writes redirected output as UTF-16 with a byte order mark. */
-function isUtf16(head: Uint8Array): boolean {
-	return head[0] === 0xff && head[1] === 0xfe;
 }
 
 function beginsWith(head: Uint8Array, magic: readonly number[]): boolean {
@@ -127,45 +120,4 @@ function createUnzstd(): Transform {
 		);
 	}
 	return createZstdDecompress();
-}
-
-async function* linesIn(source: Readable): AsyncGenerator<readonly string[]> {
-	let decode: ((bytes: Uint8Array) => string) | undefined;
-	let rest = '';
-	let isCut = false;
-	for await (const bytes of piecesOf(source)) {
-		decode ??= decoderOf(bytes);
-		const lines = `${rest}${decode(bytes)}`.split('\n');
-		rest = lines.pop() ?? '';
-		if (isCut && lines.length > 0) {
-			lines.shift();
-			isCut = false;
-		}
-		yield lines;
-		if (rest.length > longestLine) {
-			if (!isCut) {
-				yield [rest];
-			}
-			rest = '';
-			isCut = true;
-		}
-	}
-	if (rest !== '' && !isCut) {
-		yield [rest];
-	}
-}
-
-/** A line that is kept keeps its whole piece in memory, and large strings are freed late. */
-async function* piecesOf(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-	for await (const chunk of source) {
-		for (let at = 0; at < chunk.length; at += pieceBytes) {
-			yield chunk.subarray(at, at + pieceBytes);
-		}
-	}
-}
-
-function decoderOf(head: Uint8Array): (bytes: Uint8Array) => string {
-	// Faster than `TextDecoder`, but it keeps the byte order mark.
-	const decoder = new StringDecoder(isUtf16(head) ? 'utf16le' : 'utf8');
-	return bytes => (bytes === head ? decoder.write(bytes).replace(/^\ufeff/, '') : decoder.write(bytes));
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { createGunzip } from 'node:zlib';
 import { formatBytes, GiB, MiB } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { textOfFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import { readStandardInput, ReadError, readWithLimits, streamFile } from '../../base/node/read-file.ts';
 import { filesOfTar } from '../../base/node/tar.ts';
@@ -27,7 +28,7 @@ const mostBytes = 4 * GiB;
 export async function foreignFilesAt(path: string): Promise<ForeignFile[]> {
 	try {
 		if (path === '-') {
-			return [{ path, text: textOf(await readStandardInput()), writtenAt: Date.now() }];
+			return [{ path, text: textOfFile(await readStandardInput()), writtenAt: Date.now() }];
 		}
 		const about = await stat(path);
 		if (!about.isDirectory() && /\.(?:zip|xz|bz2|zst|7z)$/i.test(path)) {
@@ -35,7 +36,7 @@ export async function foreignFilesAt(path: string): Promise<ForeignFile[]> {
 		}
 		if (!about.isDirectory() && !/\.(?:tar|tgz|tar\.gz)$/i.test(path)) {
 			const { bytes, stats } = await readWithLimits(path);
-			return [{ path, text: textOf(bytes), writtenAt: Math.floor(stats.mtimeMs) }];
+			return [{ path, text: textOfFile(bytes), writtenAt: Math.floor(stats.mtimeMs) }];
 		}
 		const found: ForeignFile[] = [];
 		for await (const file of about.isDirectory() ? filesBelow(path) : filesInArchive(path)) {
@@ -58,7 +59,7 @@ async function* filesBelow(folder: string): AsyncGenerator<ForeignFile> {
 		if (size > 0 && size <= largestFound) {
 			total = counted(total + size);
 			const { bytes } = await readWithLimits(path, { within: folder });
-			yield { path, text: textOf(bytes), writtenAt: Math.floor(mtimeMs), isFound: true };
+			yield { path, text: textOfFile(bytes), writtenAt: Math.floor(mtimeMs), isFound: true };
 		}
 	}
 }
@@ -68,7 +69,7 @@ async function* filesInArchive(path: string): AsyncGenerator<ForeignFile> {
 	const source = /gz$/i.test(path) ? file.pipe(createGunzip()) : file;
 	file.on('error', error => source.destroy(error));
 	for await (const { name, bytes, modifiedAt } of filesOfTar(limited(source), largestFound)) {
-		yield { path: `${path}/${name}`, text: textOf(bytes), writtenAt: modifiedAt, isFound: true };
+		yield { path: `${path}/${name}`, text: textOfFile(bytes), writtenAt: modifiedAt, isFound: true };
 	}
 }
 
@@ -85,10 +86,4 @@ function counted(bytes: number): number {
 		throw new ExpectedError(t('it has more than {0}. Choose the folder with the etcd data.', formatBytes(mostBytes)));
 	}
 	return bytes;
-}
-
-/** PowerShell writes redirected output as UTF-16 with a byte order mark. */
-function textOf(bytes: Uint8Array): string {
-	const isUtf16 = bytes[0] === 0xff && bytes[1] === 0xfe;
-	return new TextDecoder(isUtf16 ? 'utf-16le' : 'utf-8').decode(bytes);
 }

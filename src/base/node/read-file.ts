@@ -5,6 +5,7 @@ import { addAbortSignal, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { formatBytes } from '../bytes.ts';
 import { ExpectedError } from '../errors.ts';
+import { textOfFile } from '../file-text.ts';
 import { t } from '../localize.ts';
 import { orAborted } from '../or-aborted.ts';
 import { detailsOf, reasonOf } from './errors.ts';
@@ -58,9 +59,9 @@ export async function readWithLimits(path: string, limits: ReadLimits = {}): Pro
 	}
 }
 
-/** `readWithLimits` as text in UTF-8. */
+/** `readWithLimits` as text, from any encoding and with LF as its line end. */
 export async function readText(path: string, limits?: ReadLimits): Promise<string> {
-	return (await readWithLimits(path, limits)).bytes.toString('utf8');
+	return textOfFile((await readWithLimits(path, limits)).bytes);
 }
 
 /** `readText` for a file that may be missing. */

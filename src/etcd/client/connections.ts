@@ -99,7 +99,7 @@ async function readJsonWithComments(file: string): Promise<unknown> {
 		return undefined;
 	}
 	const errors: ParseError[] = [];
-	const value: unknown = parse(text.replace(/^\uFEFF/, ' '), errors, { allowTrailingComma: true });
+	const value: unknown = parse(text, errors, { allowTrailingComma: true });
 	const [error] = errors;
 	if (error) {
 		throw new ExpectedError(

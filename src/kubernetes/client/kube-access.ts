@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
-import { readWithLimits } from '../../base/node/read-file.ts';
+import { readPem } from '../../net/pem-file.ts';
 import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './exec-plugin.ts';
@@ -260,7 +260,7 @@ async function pem(fields: Fields, name: string, file: string): Promise<Buffer |
 		return undefined;
 	}
 	try {
-		return (await readWithLimits(resolve(dirname(file), path))).bytes;
+		return await readPem(resolve(dirname(file), path));
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read file {0}, which the kubeconfig refers to: {1}', path, messageOf(error)));
 	}

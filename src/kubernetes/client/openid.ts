@@ -9,7 +9,7 @@ import { isObject } from '../../base/shapes.ts';
 import { secureContextOf } from '../../net/access.ts';
 import { PageReader, type Form } from '../../net/http.ts';
 import { SignInError, type Credential } from './exec-plugin.ts';
-import { readKubeconfigText } from './kubeconfig-text.ts';
+import { readKubeconfigToChange } from './kubeconfig-text.ts';
 import { dialThrough, proxyFor } from '../../net/proxy.ts';
 
 /** `auth-provider: {name: oidc}` of a kubeconfig user. */
@@ -57,9 +57,14 @@ export async function openIdCredential(
 }
 
 /** The current content of the kubeconfig with other tokens for this login. */
-async function withTokens(file: string, login: OpenIdLogin, idToken: string, refreshToken: string): Promise<Buffer> {
+async function withTokens(
+	file: string,
+	login: OpenIdLogin,
+	idToken: string,
+	refreshToken: string,
+): Promise<Uint8Array> {
 	const { replaceValues } = await import('../../config/parse/replace-values.ts');
-	const content = await readKubeconfigText(file);
+	const content = await readKubeconfigToChange(file);
 	const where = { key: 'refresh-token', value: login.refreshToken };
 	const text = await finish(replaceValues(content.text, where, { 'id-token': idToken, 'refresh-token': refreshToken }));
 	if (login.refreshToken === '' || text === undefined) {

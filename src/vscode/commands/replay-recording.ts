@@ -1,5 +1,6 @@
 import { Uri, window, workspace } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
+import { textOfFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { openManifests } from '../manifests.ts';
@@ -27,5 +28,5 @@ async function askFile(): Promise<Uri | undefined> {
 }
 
 export async function readRecordingText(uri: Uri): Promise<string> {
-	return new TextDecoder().decode(await readUri(uri, { isNamed: true }));
+	return textOfFile(await readUri(uri, { isNamed: true }));
 }

@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readWithLimits } from '../../base/node/read-file.ts';
+import { pemOf } from '../../net/pem-file.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import {
 	caProblem,
@@ -55,5 +56,5 @@ export async function isEncryptedKey(path: string | undefined): Promise<boolean>
 }
 
 async function readFile(path: string): Promise<Buffer> {
-	return (await readWithLimits(path, { isRegular: true, maxBytes })).bytes;
+	return pemOf((await readWithLimits(path, { isRegular: true, maxBytes })).bytes);
 }

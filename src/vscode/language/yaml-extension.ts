@@ -1,4 +1,5 @@
 import { extensions, Uri, workspace, type TextDocument } from 'vscode';
+import { textOfFile } from '../../base/file-text.ts';
 import { readUri } from '../read-uri.ts';
 
 const id = 'redhat.vscode-yaml';
@@ -48,7 +49,7 @@ export class YamlExtension {
 					const document = workspace.textDocuments.find(({ uri }) => uri.toString() === Uri.parse(resource).toString());
 					return document && isOfKubeadm(document) ? schema : undefined;
 				},
-				async () => new TextDecoder().decode(await readUri(Uri.joinPath(this.#folder, 'kubeadm.json'))),
+				async () => textOfFile(await readUri(Uri.joinPath(this.#folder, 'kubeadm.json'))),
 			) === true
 		);
 	}

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { Readable } from 'node:stream';
+import fc from 'fast-check';
+import { decodeFile, textOfFile } from '../../../src/base/file-text.ts';
+import { linesIn } from '../../../src/base/node/text-lines.ts';
+import { readPem } from '../../../src/net/pem-file.ts';
+import { runInProcess } from '../../support/run-in-process.ts';
+import { makeTempDir } from '../../support/temp-dir.ts';
+
+const encodings: Record<string, (text: string) => Buffer> = {
+	'UTF-8': text => Buffer.from(text),
+	'UTF-8 with a mark': text => Buffer.from(`\uFEFF${text}`),
+	'UTF-16LE': text => Buffer.from(text, 'utf16le'),
+	'UTF-16LE with a mark': text => Buffer.from(`\uFEFF${text}`, 'utf16le'),
+	'UTF-16BE': text => Buffer.from(text, 'utf16le').swap16(),
+	'UTF-16BE with a mark': text => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
+	'Latin-1': text => Buffer.from(text, 'latin1'),
+};
+const forms = Object.entries(encodings).flatMap(([name, encode]) =>
+	['\n', '\r\n', '\r', '\r\r\n'].map(end => ({
+		name: `${name}, ${JSON.stringify(end)}`,
+		saved: (text: string) => encode(text.replaceAll('\n', end)),
+	})),
+);
+
+const linesOf = async (...chunks: Uint8Array[]) => (await Array.fromAsync(linesIn(Readable.from(chunks)))).flat();
+
+describe('The text of a file', () => {
+	const text = '# Größe für München\nname: a\n\nsize: 1\n';
+
+	it('is the same in each encoding and with each line end, as a whole and as a stream', async () => {
+		for (const { name, saved } of forms) {
+			const bytes = saved(text);
+			assert.equal(textOfFile(bytes), text, name);
+			assert.deepEqual(await linesOf(bytes.subarray(0, 49), bytes.subarray(49)), text.split('\n').slice(0, -1), name);
+		}
+	});
+
+	it('can be in GBK, also with a second byte that is a backslash in ASCII', () => {
+		assert.equal(textOfFile(Buffer.from('22bfd8d6c6c6bdc3e6bddab5e3955c22', 'hex')), '"控制平面节点昞"');
+	});
+
+	it('stays UTF-8 with a damaged byte', () => {
+		assert.equal(textOfFile(Buffer.concat([Buffer.from('控制平面 '), Buffer.of(0xff, 0x20)])), '控制平面 \uFFFD ');
+	});
+
+	it('keeps a progress bar on one line of a log', async () => {
+		assert.deepEqual(await linesOf(Buffer.from('10 %\r90 %\ndone\n')), ['10 %\r90 %', 'done']);
+	});
+
+	it('is written again with the same bytes', () => {
+		const byte = fc.oneof(fc.constantFrom(0, 10, 13, 13, 0x61, 0xfe, 0xff), fc.nat(255));
+		fc.assert(
+			fc.property(fc.array(byte, { maxLength: 40, size: 'max' }), bytes => {
+				const file = decodeFile(Uint8Array.from(bytes));
+				assert.deepEqual([...file.encode(file.text)], bytes);
+			}),
+			{ seed: 24, numRuns: 3000 },
+		);
+	});
+
+	it('is fixed by lint in each form, and keeps all other bytes', async () => {
+		const folder = makeTempDir('text');
+		const config = (field: string) =>
+			`# München\napiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nnetworking:\n  ${field}: a.local\n`;
+		for (const { name, saved } of forms) {
+			writeFileSync(join(folder, 'a.yaml'), saved(config('dnsDoman')));
+			await runInProcess(['lint', '--fix', 'a.yaml'], folder);
+			assert.deepEqual(readFileSync(join(folder, 'a.yaml')), saved(config('dnsDomain')), name);
+		}
+	});
+
+	it('of a certificate reaches OpenSSL as plain PEM', async () => {
+		const [path, pem] = [join(makeTempDir('text'), 'ca.crt'), '-----BEGIN CERTIFICATE-----\nAAAA\n'];
+		for (const { name, saved } of forms) {
+			writeFileSync(path, saved(pem));
+			assert.equal(String(await readPem(path)), pem, name);
+		}
+	});
+});
