@@ -1,6 +1,7 @@
 import type { ConfigDocument, ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import type { Problem, Severity, YamlPath } from '../../model/finding.ts';
 import type { Fix, PlainScalar } from '../../model/fix.ts';
+import { switchOf } from './go-scalar.ts';
 
 /** A node and its path. */
 export interface Site {
@@ -147,6 +148,11 @@ function itemOrScalar(site: Site): ScalarSite | undefined {
 
 export function textAt(site: Site, ...path: YamlPath): string | undefined {
 	return scalarOf(fieldAt(site, ...path))?.text;
+}
+
+/** The value of a boolean field, also if it is written as `True`, `yes` or `on`. */
+export function booleanOf(site: Site | undefined): boolean | undefined {
+	return switchOf(scalarOf(site)?.text);
 }
 
 export function isOpaque(site: Site | undefined): boolean {

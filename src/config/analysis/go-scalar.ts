@@ -14,6 +14,12 @@ export function isTrue(source: string): boolean {
 	return /^(?:y|yes|on|true)$/i.test(source);
 }
 
+/** A boolean in a spelling of YAML 1.1 or of Go's flags; undefined for other text. Other rules judge the spelling. */
+export function switchOf(text: string | undefined): boolean | undefined {
+	const word = text?.trim() ?? '';
+	return /^(?:1|t|true|y|yes|on)$/i.test(word) ? true : /^(?:0|f|false|n|no|off)$/i.test(word) ? false : undefined;
+}
+
 /** Type of a plain scalar in YAML 1.1, which Kubernetes and etcd use. */
 export function plainScalarType(source: string): ConfigScalar['type'] {
 	if (source === '' || /^(?:~|null|Null|NULL)$/.test(source)) {

@@ -4,14 +4,17 @@ import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { apiVersionsOf } from '../schema/config-fields.ts';
 import { migrationOf, newestApi } from '../schema/kubeadm-migration.ts';
-import { oldestMinor } from '../schema/kubernetes-flags.ts';
 import { kubeadmApis, newestKubernetes } from '../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../schema/targets.ts';
+import { asRemoved, asUnknown, schemaGapOf, type Gap } from '../schema/coverage.ts';
+import { newestMinor } from '../schema/kubernetes-flags.ts';
 
 /** The minor version of Kubernetes that no longer reads an API version. */
 const removedApis: Readonly<Record<string, number>> = {
 	'audit.k8s.io/v1alpha1': 24,
 	'audit.k8s.io/v1beta1': 24,
+	'kubescheduler.config.k8s.io/v1alpha1': 19,
+	'kubescheduler.config.k8s.io/v1alpha2': 19,
 	'kubescheduler.config.k8s.io/v1beta1': 23,
 	'kubescheduler.config.k8s.io/v1beta2': 28,
 	'kubescheduler.config.k8s.io/v1beta3': 29,
@@ -26,12 +29,14 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/'],
 	wholes: true,
-	*each(root, { bundle, targets }) {
+	*each(root, around) {
+		const { bundle, targets } = around;
+		const gap = schemaGapOf(around, newestMinor);
 		const { apiVersion, kind } = root.document;
 		const site = fieldAt(root, 'apiVersion');
 		const [group = ''] = apiVersion.toLowerCase().split('/');
 		const api = kubeadmApis[apiVersion];
-		const { version, source } = kubernetesOf(bundle, targets);
+		const { version } = kubernetesOf(bundle, targets);
 		const minor = version.major === 1 ? version.minor : newestKubernetes.minor;
 		if (!site) {
 			return;
@@ -48,14 +53,13 @@ export default configCheck({
 					: t('{0} has no kind "{1}".', apiVersion, name);
 				const message =
 					removed === undefined ? unknown : t('{0} was removed in Kubernetes {1}.', apiVersion, `1.${removed}`);
-				yield {
-					...problemAt(site, message, { fix: setFix(t('Use "{0}"', right), site, right) }),
+				const problem = problemAt(site, message, {
+					fix: setFix(t('Use "{0}"', right), site, right),
 					remedy: t('Use "{0}".', right),
-					// Valid in the older versions that are still in use.
-					...(source === 'newest' &&
-						removed !== undefined &&
-						removed > oldestMinor && { severity: 'warning' as const }),
-				};
+				});
+				yield removed === undefined
+					? asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap)
+					: withoutVersion(problem, gap, apiVersion, removed);
 			}
 			return;
 		}
@@ -66,12 +70,21 @@ export default configCheck({
 				apiVersion,
 				`1.${api.refused}`,
 			);
-			yield migrating(site, message, minor, bundle, 'error');
+			yield withoutVersion(migrating(site, message, minor, bundle, 'error'), gap, apiVersion, api.refused);
 		} else if (minor < api.since) {
-			yield problemAt(
-				site,
-				t('kubeadm {0} does not support {1}, which was added in {2}.', `1.${minor}`, apiVersion, `1.${api.since}`),
+			const message = t(
+				'kubeadm {0} does not support {1}, which was added in {2}.',
+				`1.${minor}`,
+				apiVersion,
+				`1.${api.since}`,
 			);
+			// kubeadm also deploys the previous minor version.
+			yield minor === api.since - 1
+				? problemAt(site, message, {
+						severity: 'warning',
+						remedy: t('Run kubeadm {0}, which can also deploy Kubernetes {1}.', `1.${api.since}`, `1.${minor}`),
+					})
+				: problemAt(site, message);
 		} else if (api.deprecated !== undefined && minor >= api.deprecated) {
 			const message = t(
 				'{0} is deprecated since kubeadm {1} and is removed in {2}.',
@@ -83,6 +96,13 @@ export default configCheck({
 		}
 	},
 });
+
+/** The removals of API versions are known for all releases. Without a version, the migration is still offered. */
+function withoutVersion(problem: Problem, gap: Gap | undefined, apiVersion: string, removed: number): Problem {
+	return gap?.kind === 'unversioned'
+		? { ...problem, message: asRemoved(problem, gap, apiVersion, removed).message, severity: 'warning' }
+		: problem;
+}
 
 /** Migrates the whole file at once, because mixed versions are also a problem. */
 function migrating(

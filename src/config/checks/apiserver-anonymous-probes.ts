@@ -2,6 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { apiServersOf, settingOf } from '../schema/components.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 const probes = ['livenessProbe', 'readinessProbe', 'startupProbe'];
 
@@ -19,7 +20,7 @@ export default configCheck({
 			const { container } = server;
 			const anonymous = settingOf(server, 'anonymous-auth');
 			const isProbed = !container || probes.some(probe => fieldAt(container, probe, 'httpGet'));
-			if (anonymous?.text === 'false' && isProbed) {
+			if (anonymous && switchOf(anonymous.text) === false && isProbed) {
 				yield problemAt(
 					anonymous.site,
 					t('The kubelet probes the API server anonymously, gets status 401, and restarts it.'),

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf, sitesAt, textAt } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, problemAt, sitesAt, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf, settingOf } from '../schema/components.ts';
 import { mountOf } from '../schema/volumes.ts';
@@ -38,7 +38,7 @@ export default configCheck({
 			const log = settingOf(server, 'audit-log-path');
 			const holder = log?.text?.startsWith('/') ? mountOf(log.text, mounts) : undefined;
 			const readOnly = holder && fieldAt(holder, 'readOnly');
-			if (readOnly && scalarOf(readOnly)?.text === 'true') {
+			if (readOnly && booleanOf(readOnly)) {
 				yield problemAt(
 					readOnly,
 					t(

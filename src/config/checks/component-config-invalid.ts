@@ -1,11 +1,22 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf, setFix, sitesAt, textsAt, type Site } from '../analysis/config-tree.ts';
+import {
+	booleanOf,
+	fieldAt,
+	problemAt,
+	scalarOf,
+	setFix,
+	sitesAt,
+	textsAt,
+	type Site,
+} from '../analysis/config-tree.ts';
 import { notOneOf } from '../analysis/not-one-of.ts';
 import { goDuration } from '../../base/formats/go-duration.ts';
 import { typeProblem } from '../schema/flag-types.ts';
 import { nearest } from '../../base/nearest.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
+import { asRemoved, asUnknown, isTypo, schemaGapOf, type Gap } from '../schema/coverage.ts';
+import { kubernetesOf } from '../schema/targets.ts';
 
 const stages = 'RequestReceived ResponseStarted ResponseComplete Panic';
 const levels = 'privileged baseline restricted';
@@ -51,17 +62,19 @@ export default configCheck({
 	remedy: 'Correct the value. The component does not start with it.',
 	severity: 'error',
 	kinds: [...Object.keys(allowed), 'apiserver/AdmissionConfiguration'],
-	*each(root) {
+	*each(root, around) {
+		const gap = schemaGapOf(around);
 		for (const [pattern, words] of Object.entries(allowed[root.document.kind] ?? {})) {
 			const values = words.split(' ');
 			for (const site of textsAt(root, pattern)) {
 				if (!values.includes(site.text.replace(/^v1\.\d+$/, 'v1.N'))) {
-					yield notOneOf(site, values);
+					const isMistyped = isTypo(site.text, nearest(site.text, values));
+					yield asUnknown(notOneOf(site, values), gap?.kind === 'unversioned' ? undefined : gap, isMistyped);
 				}
 			}
 		}
 		yield* judgeRules(root);
-		yield* judgeScheduler(root);
+		yield* judgeScheduler(root, gap, kubernetesOf(around.bundle, around.targets).version.minor);
 		yield* judgeKubelet(root);
 	},
 });
@@ -92,7 +105,7 @@ function* judgeKubelet(root: Site): Generator<Outcome> {
 		);
 	}
 	const pulls = field('maxParallelImagePulls');
-	if (pulls && Number(pulls.text) > 1 && field('serializeImagePulls')?.text === 'true') {
+	if (pulls && Number(pulls.text) > 1 && booleanOf(field('serializeImagePulls'))) {
 		yield problemAt(pulls, t('"{0}" requires "{1}".', 'maxParallelImagePulls', 'serializeImagePulls: false'));
 	}
 	for (const size of textsAt(root, 'containerLogMaxSize')) {
@@ -103,7 +116,7 @@ function* judgeKubelet(root: Site): Generator<Outcome> {
 	}
 }
 
-function* judgeScheduler(root: Site): Generator<Outcome> {
+function* judgeScheduler(root: Site, gap: Gap | undefined, minor: number): Generator<Outcome> {
 	for (const path of ['percentageOfNodesToScore', 'profiles.*.percentageOfNodesToScore']) {
 		for (const site of sitesAt(root, path.split('.')).flatMap(each => scalarOf(each) ?? [])) {
 			if (site.node.type === 'int' && !(Number(site.text) >= 0 && Number(site.text) <= 100)) {
@@ -123,7 +136,14 @@ function* judgeScheduler(root: Site): Generator<Outcome> {
 	for (const site of textsAt(root, 'profiles.*.plugins.*.enabled.*.name', 'profiles.*.plugins.*.disabled.*.name')) {
 		const meant = schedulerPlugins.includes(site.text) ? undefined : nearest(site.text, schedulerPlugins, 2);
 		if (removedPlugins.test(site.text)) {
-			yield problemAt(site, t('The plugin "{0}" was removed from Kubernetes.', site.text));
+			// The scheduler ignores a disabled plugin that it does not have. The volume limits were removed last, in 1.32.
+			const isInUse = site.path.includes('enabled') && root.document.apiVersion.endsWith('/v1');
+			const problem = problemAt(site, t('The plugin "{0}" was removed from Kubernetes.', site.text));
+			if (isInUse && !site.text.endsWith('Limits')) {
+				yield problem;
+			} else if (isInUse && (gap?.kind === 'unversioned' || minor >= 32)) {
+				yield asRemoved(problem, gap, site.text, 32);
+			}
 		} else if (meant !== undefined) {
 			yield problemAt(site, t('"{0}" does not exist. Did you mean "{1}"?', site.text, meant), {
 				fix: setFix(t('Use "{0}"', meant), site, meant),

@@ -1,12 +1,12 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, problemAt, type Site } from '../analysis/config-tree.ts';
-import type { Severity } from '../../model/finding.ts';
+import type { Problem } from '../../model/finding.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
-import { componentKinds, componentsOf, minorVersionOf, settingOf } from '../schema/components.ts';
+import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../schema/components.ts';
 import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../schema/kubernetes-gates.ts';
-import { newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
-import { isQuoted, type Setting } from '../schema/settings.ts';
+import { isQuoted, valueOfField, type Setting } from '../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
 
 /** A component does not start with an unknown feature gate, or if a locked gate is changed. */
 export default configCheck({
@@ -19,14 +19,13 @@ export default configCheck({
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
 			const setting = component.name === 'etcd' ? undefined : settingOf(component, 'feature-gates');
-			const minor = minorVersionOf(component);
-			if ((minor ?? oldestMinor) < oldestMinor || !setting || isQuoted(setting.text)) {
+			if (!setting || isQuoted(setting.text) || gapOf(component)?.kind === 'older') {
 				continue;
 			}
-			for (const { gate, value, site, part } of gatesIn(setting)) {
-				const problem = problemOf(gate, value, minor, component.name);
+			for (const gate of gatesIn(setting)) {
+				const problem = problemOf(gate, component);
 				if (problem) {
-					yield problemAt(site, problem.message, { ...problem, part });
+					yield problem;
 				}
 			}
 		}
@@ -46,7 +45,7 @@ function gatesIn({ site, text = '' }: Setting): Gate[] {
 	return fields.length > 0
 		? fields.map(({ key, ...place }) => ({
 				gate: key,
-				value: place.node.kind === 'scalar' && !place.node.opaque ? place.node.text : 'true',
+				value: place.node.kind === 'scalar' && !place.node.opaque ? valueOfField(place.node) : 'true',
 				site: place,
 				part: 'key',
 			}))
@@ -59,12 +58,10 @@ function gatesIn({ site, text = '' }: Setting): Gate[] {
 				});
 }
 
-function problemOf(
-	gate: string,
-	value: string | undefined,
-	minor: number | undefined,
-	component: string,
-): { readonly message: string; readonly severity?: Severity } | undefined {
+function problemOf({ gate, value, site, part }: Gate, component: Component): Problem | undefined {
+	const minor = minorVersionOf(component);
+	const gap = gapOf(component);
+	const at = (message: string) => problemAt(site, message, { part });
 	const known = kubernetesGate(gate);
 	if (!known) {
 		const meant = nearest(
@@ -75,33 +72,37 @@ function problemOf(
 			meant === undefined
 				? t('Kubernetes has no feature gate "{0}".', gate)
 				: t('Kubernetes has no feature gate "{0}". Did you mean "{1}"?', gate, meant);
-		return { message, ...((minor ?? 0) > newestMinor && { severity: 'warning' }) };
+		return asUnknown(at(message), gap, isTypo(gate, meant));
 	}
-	const { removed = Infinity, stages, components } = known;
-	if (removed <= (minor ?? oldestMinor)) {
-		return { message: t('The feature gate "{0}" was removed in Kubernetes {1}.', gate, `1.${removed}`) };
+	const { removed, stages, components } = known;
+	const removal =
+		removed !== undefined && removed <= (minor ?? Infinity)
+			? asRemoved(
+					at(t('The feature gate "{0}" was removed in Kubernetes {1}.', gate, `1.${removed}`)),
+					gap,
+					gate,
+					removed,
+				)
+			: undefined;
+	if (removal && removal.severity !== 'info') {
+		return removal;
 	}
-	if (components && !components.includes(component)) {
-		return { message: t('{0} has no feature gate "{1}".', component, gate) };
+	if (components && !components.includes(component.name)) {
+		return asUnknown(at(t('{0} has no feature gate "{1}".', component.name, gate)), gap);
 	}
 	if (value === undefined || !/^(?:1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/.test(value)) {
-		return { message: t('The feature gate "{0}" must be true or false.', gate) };
+		return at(t('The feature gate "{0}" must be true or false.', gate));
 	}
 	if (minor === undefined) {
-		return undefined;
+		return removal;
 	}
 	const stage = stageOf(known, minor);
 	if (!stage) {
-		return {
-			message: t(
-				'The feature gate "{0}" does not exist before Kubernetes {1}.',
-				gate,
-				`1.${stages?.[0]?.[0] ?? minor + 1}`,
-			),
-		};
+		const first = `1.${stages?.[0]?.[0] ?? minor + 1}`;
+		return asUnknown(at(t('The feature gate "{0}" does not exist before Kubernetes {1}.', gate, first)), gap);
 	}
 	const [, , isOn, isLocked] = stage;
 	return isLocked && /^[1t]/i.test(value) !== Boolean(isOn)
-		? { message: t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate) }
+		? asUnknown(at(t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate)), gap)
 		: undefined;
 }

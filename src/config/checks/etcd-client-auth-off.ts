@@ -3,6 +3,7 @@ import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { type Component, etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 import { flagFix } from '../schema/setting-fix.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** Without client certificates, anyone who reaches the port has full access to the cluster. */
 export default configCheck({
@@ -24,8 +25,8 @@ function* judge(process: Component, prefix: '' | 'peer-' | string) {
 	const auth = settingOf(process, `${prefix}client-cert-auth`);
 	const auto = settingOf(process, `${prefix}auto-tls`);
 	const authority = settingOf(process, `${prefix}trusted-ca-file`);
-	const isOff = auth?.text !== undefined && /^(?:0|f|false)$/i.test(auth.text);
-	const isOn = auth?.text !== undefined && /^(?:1|t|true)$/i.test(auth.text);
+	const isOff = auth !== undefined && switchOf(auth.text) === false;
+	const isOn = auth !== undefined && switchOf(auth.text) === true;
 	if (auth && isOff) {
 		const fix =
 			process.origin === 'etcd-config' ? undefined : flagFix(t('Use "{0}"', 'true'), process, auth, auth.flag, 'true');
@@ -36,7 +37,7 @@ function* judge(process: Component, prefix: '' | 'peer-' | string) {
 			t('Client certificates are required, but "{0}trusted-ca-file" is not set to verify them.', prefix),
 		);
 	}
-	if (auto?.text !== undefined && /^(?:1|t|true)$/i.test(auto.text)) {
+	if (auto && switchOf(auto.text)) {
 		yield problemAt(
 			auto.site,
 			t('Self-signed certificates that etcd generates do not prove the identity of a member or client.'),

@@ -6,6 +6,8 @@ import { t } from '../../base/localize.ts';
 import { featureGates, newerEtcd } from '../schema/etcd-flags.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 import { flagFix } from '../schema/setting-fix.ts';
+import { asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** etcd does not start with an unknown feature gate. */
 export default configCheck({
@@ -38,12 +40,15 @@ export default configCheck({
 						whole === undefined || process.origin === 'etcd-config'
 							? undefined
 							: flagFix(t('Use "{0}"', whole), process, setting, setting.flag, whole);
-					yield problemAt(setting.site, t('etcd has no feature gate "{0}".', gate), { fix });
+					const problem = problemAt(setting.site, t('etcd has no feature gate "{0}".', gate), { fix });
+					const gap = gapOf(process);
+					// The table has all releases with feature gates.
+					yield asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap, isTypo(gate, meant));
 				} else if (value === undefined || !/^(?:1|t|true|0|f|false)$/i.test(value)) {
 					yield problemAt(setting.site, t('The feature gate "{0}" must be true or false.', gate));
 				}
 			}
-			if (gates.get('LeaseCheckpointPersist') === 'true' && gates.get('LeaseCheckpoint') !== 'true') {
+			if (switchOf(gates.get('LeaseCheckpointPersist')) && !switchOf(gates.get('LeaseCheckpoint'))) {
 				yield problemAt(setting.site, t('"{0}" requires "{1}".', 'LeaseCheckpointPersist', 'LeaseCheckpoint'));
 			}
 		}

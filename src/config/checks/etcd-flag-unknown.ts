@@ -10,6 +10,7 @@ import { gateFix, gateOf } from '../schema/etcd-gates.ts';
 import { type Component, etcdProcessesOf, flagKinds, settingOf } from '../schema/components.ts';
 import { flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
+import { asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
 
 /** etcd does not start with an unknown flag: the pod restarts in a loop, now or after the next upgrade. */
 export default configCheck({
@@ -26,13 +27,8 @@ export default configCheck({
 				// Other checks report malformed names and unknown variables.
 				if (!isVariable && /^[a-z0-9][a-z0-9-]*$/i.test(flag) && isUnknown(flag, process.version)) {
 					const message = messageOf(flag, process.version);
-					// A newer release can have new flags.
-					const isNewer = process.version && isNewerEtcd(process.version);
-					yield problemAt(nameSite, message, {
-						part: namePart,
-						fix: fixOf(process, setting),
-						...(isNewer && { severity: 'warning' }),
-					});
+					const problem = problemAt(nameSite, message, { part: namePart, fix: fixOf(process, setting) });
+					yield asUnknown(problem, gapOf(process), isTypo(flag, nearest(flag, etcdFlagNames)));
 				}
 			}
 		}

@@ -3,6 +3,7 @@ import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 import { removeSetting } from '../schema/setting-fix.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** The flag removes all other members at every start. Use it for one start only, never in a file. */
 export default configCheck({
@@ -14,7 +15,7 @@ export default configCheck({
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			const setting = settingOf(process, 'force-new-cluster');
-			if (setting && /^(?:1|t|true)$/i.test(setting.text ?? '')) {
+			if (setting && switchOf(setting.text)) {
 				const message = t('At its next start, this member creates a new cluster without the other members.');
 				// kubeadm accepts the file.
 				const severity = process.origin === 'kubeadm' ? 'warning' : 'error';

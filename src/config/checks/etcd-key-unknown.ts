@@ -5,9 +5,10 @@ import { nearest } from '../../base/nearest.ts';
 import { minorOf, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { etcdConfigKeys, etcdConfigMinors, type ConfigKeys } from '../schema/etcd-config-keys.ts';
-import { newerEtcd } from '../schema/etcd-flags.ts';
+import { etcdFlag, newerEtcd } from '../schema/etcd-flags.ts';
 import { gateFix, gateOf } from '../schema/etcd-gates.ts';
 import { type Component, etcdProcessesOf } from '../schema/components.ts';
+import { asUnknown, gapOf, isTypo, type Gap } from '../schema/coverage.ts';
 
 /** etcd silently ignores an unknown key and uses the default. */
 export default configCheck({
@@ -20,12 +21,13 @@ export default configCheck({
 		const version = parseVersion(around.targets.etcd ?? '');
 		const [process] = etcdProcessesOf(root, around);
 		yield* newerEtcd(version);
+		const gap = process && gapOf(process);
 		const minors = version ? [minorOf(version)] : etcdConfigMinors;
 		const tables = minors.map(etcdConfigKeys).filter(table => table !== undefined);
 		if (tables.length > 0) {
-			yield* judge(root, tables, 'keys', process);
+			yield* judge(root, tables, 'keys', gap, process);
 			for (const entry of entriesOf(root).filter(({ key }) => key.endsWith('-transport-security'))) {
-				yield* judge(entry, tables, 'tls');
+				yield* judge(entry, tables, 'tls', gap);
 			}
 		}
 	},
@@ -35,6 +37,7 @@ function* judge(
 	site: Site,
 	tables: readonly ConfigKeys[],
 	part: keyof ConfigKeys,
+	gap: Gap | undefined,
 	process?: Component,
 ): Generator<Outcome> {
 	const known = new Set(tables.flatMap(table => Object.keys(table[part])));
@@ -56,7 +59,9 @@ function* judge(
 				? t('etcd has no key "{0}" here.', entry.key)
 				: t('etcd has no key "{0}" here. Did you mean "{1}"?', entry.key, meant);
 		const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
-		yield problemAt(entry, message, { part: 'key', fix });
+		// The name of a flag is not a key in any release.
+		const isMistaken = meant === bare || etcdFlag(entry.key) !== undefined || isTypo(bare, meant);
+		yield asUnknown(problemAt(entry, message, { part: 'key', fix }), gap, isMistaken);
 	}
 }
 

@@ -4,6 +4,7 @@ import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import { kubeadmGates } from '../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../schema/targets.ts';
+import { asRemoved, asUnknown, isTypo, schemaGapOf } from '../schema/coverage.ts';
 
 /** kubeadm rejects unknown feature gates, including those that were removed in the last release. */
 export default configCheck({
@@ -12,8 +13,11 @@ export default configCheck({
 	remedy: 'Remove it. Set Kubernetes feature gates in the arguments of the components.',
 	severity: 'error',
 	kinds: ['kubeadm/ClusterConfiguration'],
-	*each(root, { bundle, targets }) {
-		const { version } = kubernetesOf(bundle, targets);
+	*each(root, around) {
+		const { version } = kubernetesOf(around.bundle, around.targets);
+		const found = schemaGapOf(around);
+		// This table starts with 1.16.
+		const gap = found?.kind === 'older' && version.minor >= 16 ? undefined : found;
 		const isKnown = (name: string) => {
 			const [since = Infinity, until = Infinity] =
 				(Object.hasOwn(kubeadmGates, name) ? kubeadmGates[name] : undefined) ?? [];
@@ -27,10 +31,18 @@ export default configCheck({
 				meant === undefined
 					? deleteFix(t('Remove the feature gate'), site)
 					: renameFix(t('Rename to "{0}"', meant), site, meant);
-			yield problemAt(site, t('kubeadm {0} has no feature gate "{1}".', `${version.major}.${version.minor}`, name), {
-				part: 'key',
-				fix,
-			});
+			const problem = problemAt(
+				site,
+				t('kubeadm {0} has no feature gate "{1}".', `${version.major}.${version.minor}`, name),
+				{
+					part: 'key',
+					fix,
+				},
+			);
+			const removed = Object.hasOwn(kubeadmGates, name) ? kubeadmGates[name]?.[1] : undefined;
+			yield removed === undefined
+				? asUnknown(problem, gap, isTypo(name, meant))
+				: asRemoved(problem, gap, name, removed);
 		}
 	},
 });

@@ -1,13 +1,14 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
-import type { Severity } from '../../model/finding.ts';
+import type { Problem } from '../../model/finding.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf, type Component } from '../schema/components.ts';
-import { isIn, kubernetesFlag, kubernetesFlagNames, newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
+import { isIn, kubernetesFlag, isForWindows, kubernetesFlagNames, oldestMinor } from '../schema/kubernetes-flags.ts';
 import { flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
 
 /** A component does not start with an unknown flag. Often, an upgrade has removed the flag. */
 export default configCheck({
@@ -19,50 +20,45 @@ export default configCheck({
 	kinds: componentKinds,
 	*each(root, around) {
 		for (const component of componentsOf(root, around)) {
-			const minor = minorVersionOf(component);
 			// Other rules judge etcd.
-			if (component.name === 'etcd' || (minor ?? oldestMinor) < oldestMinor) {
+			if (component.name === 'etcd' || gapOf(component)?.kind === 'older') {
 				continue;
 			}
 			for (const setting of component.settings) {
-				const problem = setting.isField ? undefined : problemOf(component, setting, minor);
+				const problem = setting.isField ? undefined : problemOf(component, setting);
 				if (problem) {
-					yield problemAt(setting.nameSite, problem.message, { ...problem, part: setting.namePart });
+					yield problem;
 				}
 			}
 		}
 	},
 });
 
-interface Found {
-	readonly message: string;
-	readonly severity?: Severity;
-	readonly fix?: Fix | undefined;
-}
-
-function problemOf(component: Component, setting: Setting, minor: number | undefined): Found | undefined {
+function problemOf(component: Component, setting: Setting): Problem | undefined {
 	const { flag, written } = setting;
+	const minor = minorVersionOf(component);
 	const known = kubernetesFlag(component.name, flag);
+	const at = (message: string, fix?: Fix) => problemAt(setting.nameSite, message, { part: setting.namePart, fix });
 	if (/^-[^-]./.test(written) && component.origin !== 'arguments') {
-		return {
-			message: t('{0} requires two dashes: "--{1}".', component.name, flag),
-			fix: known && flagFix(t('Use "{0}"', `--${flag}`), component, { ...setting, written: `--${flag}` }, flag),
-		};
+		const problem = at(
+			t('{0} requires two dashes: "--{1}".', component.name, flag),
+			known && flagFix(t('Use "{0}"', `--${flag}`), component, { ...setting, written: `--${flag}` }, flag),
+		);
+		const gap = gapOf(component);
+		return gap?.kind === 'fork' ? asUnknown(problem, gap) : problem;
 	}
 	if (known) {
 		const { first = oldestMinor, last = Infinity } = known;
-		const isRemoved = last < (minor ?? oldestMinor);
-		return isRemoved
-			? {
-					message: t('"{0}" was removed in Kubernetes {1}.', flag, `1.${last + 1}`),
-					fix: removeSetting(t('Remove the flag'), setting),
-				}
-			: minor !== undefined && !isIn(known, minor)
-				? { message: t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`) }
-				: undefined;
+		if (last < (minor ?? Infinity)) {
+			const message = t('"{0}" was removed in Kubernetes {1}.', flag, `1.${last + 1}`);
+			return asRemoved(at(message, removeSetting(t('Remove the flag'), setting)), gapOf(component), flag, last + 1);
+		}
+		return minor !== undefined && !isIn(known, minor)
+			? asUnknown(at(t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`)), gapOf(component))
+			: undefined;
 	}
-	// Names that are not flags at all are reported by another rule.
-	if (!/^[a-z0-9][\w.-]*$/i.test(flag)) {
+	// Names that are not flags at all are reported by another rule. Only a systemd unit proves that the node runs Linux.
+	if (!/^[a-z0-9][\w.-]*$/i.test(flag) || (isForWindows(component.name, flag) && component.origin !== 'systemd-unit')) {
 		return undefined;
 	}
 	// Cloud providers add flags to their controller manager.
@@ -71,13 +67,12 @@ function problemOf(component: Component, setting: Setting, minor: number | undef
 	if (isExtended && meant === undefined) {
 		return undefined;
 	}
-	return {
-		message:
-			meant === undefined
-				? t('{0} has no flag "{1}".', component.name, flag)
-				: t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
-		// A newer release can have new flags.
-		...((minor ?? 0) > newestMinor && { severity: 'warning' as const }),
-		fix: meant === undefined ? undefined : flagFix(t('Rename to "{0}"', meant), component, setting, meant),
-	};
+	const problem =
+		meant === undefined
+			? at(t('{0} has no flag "{1}".', component.name, flag))
+			: at(
+					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
+					flagFix(t('Rename to "{0}"', meant), component, setting, meant),
+				);
+	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
 }

@@ -11,10 +11,11 @@ import {
 	resourceProblem,
 	typeProblem,
 } from '../schema/flag-types.ts';
-import { kubernetesFlag, newestMinor } from '../schema/kubernetes-flags.ts';
+import { isForWindows, kubernetesFlag } from '../schema/kubernetes-flags.ts';
 import { allowedValues, itemsOfValue, removedValue } from '../schema/kubernetes-values.ts';
 import { flagFix } from '../schema/setting-fix.ts';
 import { isQuoted, type Setting } from '../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
 
 /** A component does not start if it cannot parse a value. */
 export default configCheck({
@@ -67,29 +68,36 @@ function* unknownItems(component: Component, setting: Setting, text: string) {
 			remedy: t('Use "{0}".', whole),
 		});
 	}
-	for (const item of allowed ? itemsOfValue(name, setting.flag, text) : []) {
-		if (allowed?.includes(item) || item === '') {
+	const gap = allowed && gapOf(component);
+	for (const item of allowed && gap?.kind !== 'older' ? itemsOfValue(name, setting.flag, text) : []) {
+		const removed = removedValue(setting.flag, item);
+		if (removed !== undefined && removed <= (minor ?? Infinity)) {
+			const message = t('"{0}" was removed in Kubernetes {1}.', item, `1.${removed}`);
+			yield asRemoved(problemAt(setting.site, message), gap, item, removed);
 			continue;
 		}
-		const removed = removedValue(setting.flag, item);
+		const isOfWindows = component.origin !== 'systemd-unit' && isForWindows(name, `${setting.flag}=${item}`);
+		if (allowed?.includes(item) || item === '' || isOfWindows) {
+			continue;
+		}
 		const meant = nearest(item, allowed ?? []);
 		const whole = meant === undefined ? undefined : text.replace(item, meant);
 		const message =
-			removed !== undefined && removed <= (minor ?? newestMinor)
-				? t('"{0}" was removed in Kubernetes {1}.', item, `1.${removed}`)
-				: meant === undefined
-					? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
-					: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
+			meant === undefined
+				? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
+				: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
 		const fix =
 			whole === undefined || setting.isField
 				? undefined
 				: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
-		const problem = problemAt(setting.site, message, {
+		const found = problemAt(setting.site, message, {
 			fix,
 			...(allowed &&
 				allowed.length <= mostListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
-			...((minor ?? 0) > newestMinor && { severity: 'warning' as const }),
 		});
+		// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
+		const isStable = setting.isField && gap?.kind === 'unversioned';
+		const problem = asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
 		yield setting.flag === 'storage-backend'
 			? { ...problem, formerCheck: 'config/apiserver-storage-unusual' }
 			: problem;

@@ -10,6 +10,7 @@ import { kubernetesFlag, newestMinor, oldestMinor } from '../schema/kubernetes-f
 import { itemsOfValue } from '../schema/kubernetes-values.ts';
 import { isRefusedLabel, refusedLabel } from '../schema/node-labels.ts';
 import type { Setting } from '../schema/settings.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** A component validates its flags together at startup, and exits if they conflict. */
 export default configCheck({
@@ -79,7 +80,8 @@ function problemOf(component: Component, rule: FlagRule): Problem | undefined {
 		case 'at-least': {
 			const [a, b] = [flagNumber(component, first), flagNumber(component, second)];
 			const setting = settingOf(component, first) ?? settingOf(component, second);
-			const isUnused = first.startsWith('leader-elect-') && settingOf(component, 'leader-elect')?.text === 'false';
+			const isUnused =
+				first.startsWith('leader-elect-') && switchOf(settingOf(component, 'leader-elect')?.text) === false;
 			const isWrong = !isUnused && a !== undefined && b !== undefined && (rule.kind === 'greater' ? a <= b : a < b);
 			const message =
 				rule.kind === 'greater'

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { deleteFix, fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
+import { booleanOf, deleteFix, fieldAt, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** This option removes all other servers from the cluster. In a file, it would do so at every start. */
@@ -11,7 +11,7 @@ export default configCheck({
 	kinds: ['k3s'],
 	*each(root) {
 		const site = fieldAt(root, 'cluster-reset');
-		if (site && /^(?:true|yes|on|1)$/i.test(scalarOf(site)?.text ?? '')) {
+		if (site && booleanOf(site)) {
 			yield problemAt(site, t('At its next start, this server becomes the only member of a new cluster.'), {
 				part: 'key',
 				fix: deleteFix(t('Remove the field'), site),

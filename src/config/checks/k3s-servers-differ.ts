@@ -10,6 +10,7 @@ import {
 	type Site,
 } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { valueOfField } from '../schema/settings.ts';
 
 /** Source: CriticalControlArgs in pkg/daemons/config/types.go of K3s. */
 const critical = [
@@ -84,6 +85,6 @@ function valueOf(site: Site | undefined): string | undefined {
 	if (!site || isOpaque(site)) {
 		return undefined;
 	}
-	const texts = [site, ...itemSites(site)].flatMap(each => scalarOf(each)?.text ?? []);
+	const texts = [site, ...itemSites(site)].flatMap(each => scalarOf(each) ?? []).map(({ node }) => valueOfField(node));
 	return texts.join(',').replace(/\s/g, '') || undefined;
 }

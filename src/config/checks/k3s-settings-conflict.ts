@@ -1,5 +1,15 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, isSet, itemSites, problemAt, scalarOf, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
+import {
+	booleanOf,
+	fieldAt,
+	isSet,
+	itemSites,
+	problemAt,
+	scalarOf,
+	setFix,
+	textsAt,
+	type Site,
+} from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { parseAddress, parseSubnet } from '../../base/formats/ip.ts';
 import { parseUrl } from '../../base/formats/url.ts';
@@ -75,7 +85,7 @@ export default configCheck({
 });
 
 function isTrue(site: Site | undefined): boolean {
-	return /^(?:true|yes|on|1)$/i.test(scalarOf(site)?.text ?? '');
+	return booleanOf(site) === true;
 }
 
 /** Nodes of K3s join at the port of the Kubernetes API, nodes of RKE2 at the supervisor port. */

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { goInteger } from '../schema/flag-types.ts';
 
@@ -16,7 +16,7 @@ export default configCheck({
 	kinds: ['k3s'],
 	*each(root) {
 		const off = fieldAt(root, 'etcd-disable-snapshots');
-		if (off && /^(?:true|yes|on|1)$/i.test(scalarOf(off)?.text ?? '')) {
+		if (off && booleanOf(off)) {
 			yield problemAt(off, t('No snapshots are kept for a restore.'), {
 				part: 'key',
 				remedy: t('Remove the setting, unless another tool saves snapshots.'),

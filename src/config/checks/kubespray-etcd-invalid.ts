@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, problemAt, scalarOf, setFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 
@@ -26,7 +26,7 @@ export default configCheck({
 		}
 		for (const name of ['etcd_secure_client', 'etcd_peer_client_auth']) {
 			const site = scalarOf(fieldAt(root, name));
-			if (site && /^(?:false|no|off)$/i.test(site.text)) {
+			if (site && booleanOf(site) === false) {
 				yield problemAt(site, t('Client certificates are not required.'), { severity: 'warning' });
 			}
 		}

@@ -11,6 +11,11 @@ const paths = [
 	'caCertPath',
 ];
 
+/** A node that joins can run Windows. */
+function isAbsolute(path: string): boolean {
+	return /^(?:\/|[a-z]:[\\/])/i.test(path);
+}
+
 /** kubeadm writes these paths to manifests for the kubelet, where relative paths have no base. */
 export default configCheck({
 	id: 'config/path-not-absolute',
@@ -20,7 +25,7 @@ export default configCheck({
 	kinds: ['kubeadm/'],
 	*each(root) {
 		for (const site of textsAt(root, ...paths)) {
-			if (!site.text.startsWith('/')) {
+			if (!isAbsolute(site.text)) {
 				yield problemAt(site, t('"{0}" is not an absolute path.', site.text));
 			} else if (site.path.join() === 'caCertPath' && !site.text.endsWith('.crt')) {
 				yield problemAt(site, t('kubeadm accepts only a path that ends in ".crt".'));
@@ -33,7 +38,7 @@ export default configCheck({
 			}
 		}
 		for (const site of textsAt(root, 'patches.directory')) {
-			if (!site.text.startsWith('/')) {
+			if (!isAbsolute(site.text)) {
 				// `kubeadm init` accepts a path relative to its working directory.
 				yield problemAt(site, t('"{0}" is relative to the directory in which kubeadm runs.', site.text), {
 					severity: 'warning',

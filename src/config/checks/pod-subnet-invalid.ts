@@ -3,6 +3,7 @@ import { isOpaque, problemAt, textsAt } from '../analysis/config-tree.ts';
 import { subnetListOf } from '../analysis/subnets.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf, settingOf } from '../schema/components.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** Each node gets a part of this subnet for its pods, so the subnet must be larger than the part. */
 export default configCheck({
@@ -21,7 +22,7 @@ export default configCheck({
 			if (problem !== undefined) {
 				yield problemAt(site, problem, { fix });
 			}
-			if (argument('allocate-node-cidrs')?.text === 'false') {
+			if (switchOf(argument('allocate-node-cidrs')?.text) === false) {
 				continue;
 			}
 			for (const { mask, width } of subnets) {

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { podKinds, podSpecOf } from '../schema/pod-specs.ts';
 
@@ -13,10 +13,10 @@ export default configCheck({
 	kinds: podKinds,
 	*each(root) {
 		const spec = podSpecOf(root);
-		const isOwn = spec && scalarOf(fieldAt(spec, 'hostUsers'))?.text === 'false';
+		const isOwn = spec && booleanOf(fieldAt(spec, 'hostUsers')) === false;
 		for (const name of isOwn ? ['hostNetwork', 'hostPID', 'hostIPC'] : []) {
 			const site = spec && fieldAt(spec, name);
-			if (site && scalarOf(site)?.text === 'true') {
+			if (site && booleanOf(site)) {
 				yield problemAt(site, t('"{0}" and "{1}" cannot be used together.', 'hostUsers: false', name), { part: 'key' });
 			}
 		}

@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, itemSites, problemAt, scalarOf } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, itemSites, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { podKinds, podSpecOf } from '../schema/pod-specs.ts';
 
@@ -13,7 +13,7 @@ export default configCheck({
 	kinds: podKinds,
 	*each(root) {
 		const spec = podSpecOf(root);
-		const isOwn = spec && scalarOf(fieldAt(spec, 'hostUsers'))?.text === 'false';
+		const isOwn = spec && booleanOf(fieldAt(spec, 'hostUsers')) === false;
 		const volumes = isOwn && spec ? fieldAt(spec, 'volumes') : undefined;
 		for (const volume of volumes ? itemSites(volumes) : []) {
 			const nfs = fieldAt(volume, 'nfs');

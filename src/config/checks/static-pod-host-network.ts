@@ -1,5 +1,5 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, isOpaque, problemAt, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, isOpaque, problemAt, textAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdProcessesOf } from '../schema/components.ts';
 
@@ -18,7 +18,7 @@ export default configCheck({
 			isOfControlPlane(root) &&
 			etcdProcessesOf(root, around).length > 0 &&
 			!isOpaque(site) &&
-			scalarOf(site)?.text !== 'true'
+			!booleanOf(site)
 		) {
 			const edit = {
 				document: root.document.id,

@@ -3,6 +3,7 @@ import { fieldAt, problemAt, scalarOf, textAt } from '../analysis/config-tree.ts
 import { parseUrl } from '../../base/formats/url.ts';
 import { t } from '../../base/localize.ts';
 import { type Component, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** The kubelet restarts a member if its probe fails, and a probe of the wrong port always fails. */
 export default configCheck({
@@ -18,7 +19,7 @@ export default configCheck({
 				continue;
 			}
 			// Client URLs also serve health checks, unless they require a client certificate: the kubelet has none.
-			const asksAll = !/^(?:1|t|true)$/i.test(settingOf(process, 'client-cert-auth')?.text ?? '');
+			const asksAll = !switchOf(settingOf(process, 'client-cert-auth')?.text);
 			const served = [...metrics, ...(asksAll ? (urlsOf(process, 'listen-client-urls') ?? []) : [])];
 			for (const name of ['livenessProbe', 'startupProbe', 'readinessProbe']) {
 				const probe = fieldAt(process.container, name, 'httpGet');

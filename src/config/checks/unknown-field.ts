@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
 import { moveToOwner, ownerAmong, ownersOf } from '../schema/owning-kind.ts';
 import { unknownFieldsOf } from '../schema/unknown-fields.ts';
+import { asUnknown, isTypo, schemaGapOf, unversioned } from '../schema/coverage.ts';
 
 /**
  * Cluster API adds fields in every release, and these tables can be older. The API server ignores unknown fields in an
@@ -22,6 +23,7 @@ export default configCheck({
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/', 'talos'],
 	*each(root, around) {
 		const kind = root.document.kind.split('/')[1] ?? '';
+		const isTalos = root.document.kind === 'talos';
 		for (const { site, name, known, elsewhere } of unknownFieldsOf(root)) {
 			if (elsewhere) {
 				continue;
@@ -46,7 +48,13 @@ export default configCheck({
 				site.path[2] === 'extraConfig' ||
 				lenient.test(root.document.kind) ||
 				componentReaderOf(root.document, around) !== 'kubeadm';
-			yield problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
+			const problem = problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
+			const gap = isMild || owner !== undefined ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
+			// The API version selects the table. Those of kubeadm are complete for old releases, too.
+			const isCovered =
+				(gap?.kind === 'unversioned' && !isTalos) ||
+				(gap?.kind === 'older' && root.document.kind.startsWith('kubeadm/'));
+			yield asUnknown(problem, isCovered ? undefined : gap, isTypo(name, meant));
 		}
 
 		function takenNames(site: Parameters<typeof problemAt>[0]): ReadonlySet<string> {

@@ -3,6 +3,7 @@ import { fieldAt, problemAt, setFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import { kindsOf, knownApiVersions } from '../schema/config-fields.ts';
+import { asUnknown, isTypo, schemaGapOf } from '../schema/coverage.ts';
 
 /** A document of an unknown kind is rejected or silently ignored. */
 export default configCheck({
@@ -12,7 +13,7 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/'],
 	wholes: true,
-	*each(root) {
+	*each(root, around) {
 		const { apiVersion, kind } = root.document;
 		const name = kind.split('/')[1] ?? '';
 		const kinds = kindsOf(apiVersion);
@@ -29,9 +30,12 @@ export default configCheck({
 				meant === undefined
 					? t('{0} has no kind "{1}".', version, name)
 					: t('{0} has no kind "{1}". Did you mean "{2}"?', version, name, meant);
-			yield problemAt(site, message, {
+			const problem = problemAt(site, message, {
 				fix: meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant),
 			});
+			const gap = schemaGapOf(around);
+			// The API version selects the table, but a newer release can add a kind to it.
+			yield asUnknown(problem, gap?.kind === 'newer' ? gap : undefined, isTypo(name, meant));
 		}
 	},
 });

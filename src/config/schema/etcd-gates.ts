@@ -4,6 +4,7 @@ import { etcdFlag, flagStatus } from './etcd-flags.ts';
 import { type Component, settingOf } from './components.ts';
 import { flagFix, removeSetting } from './setting-fix.ts';
 import type { Setting } from './settings.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** The feature gate that replaces a flag since etcd 3.6. */
 export function gateOf(flag: string): string | undefined {
@@ -37,10 +38,4 @@ function mergeFix(title: string, process: Component, setting: Setting, list: Set
 	}
 	const whole = flagFix(title, process, list, list.flag, [...pairs, own].join(','));
 	return whole && { title, edits: [...whole.edits, ...removal.edits] };
-}
-
-/** Parses a Go boolean; undefined for placeholders. */
-function switchOf(text: string | undefined): boolean | undefined {
-	const word = text?.trim() ?? '';
-	return /^(?:1|t|true)$/i.test(word) ? true : /^(?:0|f|false)$/i.test(word) ? false : undefined;
 }

@@ -5,6 +5,7 @@ import { kubernetesFlag } from './kubernetes-flags.ts';
 import { kubernetesGate, stageOf } from './kubernetes-gates.ts';
 import { itemsOfValue } from './kubernetes-values.ts';
 import type { Setting } from './settings.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
 /** A validation rule of a component for several flags. Versions are minor versions of Kubernetes 1.x. */
 export interface FlagRule {
@@ -36,7 +37,10 @@ export function holds(component: Component, term: string): Setting | undefined {
 	}
 	const type = kubernetesFlag(component.name, flag)?.type;
 	if (wanted === '') {
-		return type === 'bool' && setting.text === 'false' ? undefined : setting;
+		return type === 'bool' && switchOf(setting.text) === false ? undefined : setting;
+	}
+	if (type === 'bool') {
+		return switchOf(setting.text) === switchOf(wanted) ? setting : undefined;
 	}
 	const items = setting.text === undefined ? [] : itemsOfValue(component.name, flag, setting.text);
 	const isMap = type === 'map' || type === 'options';
@@ -66,6 +70,6 @@ export function isGateOn(component: Component, name: string): boolean {
 	const pairs = (settingOf(component, 'feature-gates')?.text ?? '').split(',').map(pair => pair.trim().split('='));
 	const set = pairs.findLast(([each]) => each?.replace(/^kube:/, '') === name)?.[1];
 	const [, stage, isOn] = (gate && minor !== undefined && stageOf(gate, minor)) || [];
-	const isOfAll = pairs.some(([each, value]) => each?.toLowerCase() === `all${stage}` && value === 'true');
+	const isOfAll = pairs.some(([each, value]) => each?.toLowerCase() === `all${stage}` && switchOf(value));
 	return set !== undefined ? /^[1t]/i.test(set) : minor === undefined || isOn === 1 || isOfAll;
 }

@@ -41,6 +41,25 @@ export function kubernetesFlag(component: string, flag: string): KubernetesFlag 
 	return own && Object.hasOwn(own, flag) ? own[flag] : undefined;
 }
 
+/** Flags and values that only the builds for Windows have. The generated table is from the builds for Linux. */
+const windowsFlags: Readonly<Record<string, readonly string[]>> = {
+	kubelet: ['windows-priorityclass', 'windows-service'],
+	'kube-proxy': [
+		'enable-dsr',
+		'forward-healthcheck-vip',
+		'network-name',
+		'proxy-mode=kernelspace',
+		'root-hnsendpoint-name',
+		'source-vip',
+		'windows-service',
+	],
+};
+
+/** Whether only Windows has a flag, or a value written as `flag=value`. */
+export function isForWindows(component: string, term: string): boolean {
+	return windowsFlags[component]?.includes(term) ?? false;
+}
+
 /** Whether a version has a flag, gate or value; without a version, whether all versions in the tables have it. */
 export function isIn(entry: { readonly first?: number; readonly last?: number }, minor: number | undefined): boolean {
 	const { first = oldestMinor, last = Infinity } = entry;

@@ -8,6 +8,7 @@ import {
 	commandOf,
 	containerSites,
 	type Setting,
+	valueOfField,
 	wordsAfter,
 	wordsOf,
 } from './settings.ts';
@@ -273,7 +274,7 @@ function fileSettings(component: string, root: Site): Setting[] {
 }
 
 function fieldSetting(flag: string, written: string, site: Site): Setting {
-	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? node.text : ''}`);
+	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? valueOfField(node) : ''}`);
 	const items = itemSites(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
 	const text = scalarOf(site)?.text ?? (pairs.length + items.length > 0 ? [...pairs, ...items].join(',') : undefined);
 	const place = { nameSite: site, namePart: 'key', site, whole: site } as const;

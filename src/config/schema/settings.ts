@@ -1,4 +1,4 @@
-import type { ConfigNode } from '../../model/facts.ts';
+import type { ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
 import { commandIn, isShell, programOf, splitWords } from '../../base/shell-words.ts';
 import { entriesOf, fieldAt, isOpaque, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
@@ -6,6 +6,7 @@ import { readCommandLine } from '../parse/command-line.ts';
 import type { Version } from '../../base/version.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import { memoize } from '../../base/memoize.ts';
+import { isTrue } from '../analysis/go-scalar.ts';
 
 /** A component that a document starts or sets flags for. */
 export interface Component {
@@ -179,9 +180,18 @@ function flagName(written: string): string {
 	return written.replaceAll('_', '-');
 }
 
+/** The text of a field after decoding: `yes` is `true`. */
+export function valueOfField({ type, text }: ConfigScalar): string {
+	return type === 'bool' ? String(isTrue(text)) : text;
+}
+
 function valueAt(site: Site | undefined): { readonly text?: string } {
 	if (site?.node.kind === 'list') {
 		return { text: itemSites(site).map(textOf).join(',') };
+	}
+	// Ansible converts `yes` to a boolean before it writes the flag.
+	if (site?.document.kind === 'kubespray' && site.node.kind === 'scalar' && site.node.type === 'bool') {
+		return { text: valueOfField(site.node) };
 	}
 	return !site ? { text: '' } : isOpaque(site) || site.node.kind === 'map' ? {} : { text: textOf(site) };
 }
