@@ -10,14 +10,22 @@ export function programOf(word: string | undefined): string {
 	return word?.split(/[/\\]/).at(-1) ?? '';
 }
 
+const anyWord = /(?:"(?:\\[^]|[^"\\])*"|'[^']*'|\\[^\r\n]|[^\s"'\\])+/g;
+/** A comment starts where a word can: after white space, or after `;`, `&` or `|`, which therefore end the word before it. */
+const wordOrComment = /#[^\r\n]*|(?:"(?:\\[^]|[^"\\])*"|'[^']*'|\\[^\r\n]|[^\s"'\\;&|]|[;&|](?!#))+[;&|]?|[;&|]/g;
+
 /** Splits a command like a shell, without expanding variables. A backslash at the end of a line continues it. */
 export function splitWords(text: string, offset = 0): Word[] {
-	const words: Word[] = [];
-	for (const match of text.matchAll(/(?:"(?:\\[^]|[^"\\])*"|'[^']*'|\\[^\r\n]|[^\s"'\\])+/g)) {
-		const start = offset + match.index;
-		words.push({ text: unquote(match[0]), start, end: start + match[0].length });
-	}
-	return words;
+	return [...text.matchAll(anyWord)].map(match => wordOf(match, offset));
+}
+
+/** `splitWords` without comments. Only a shell has them: systemd and Compose pass `#` to the program. */
+export function splitScript(script: string): Word[] {
+	return [...script.matchAll(wordOrComment)].filter(([text]) => !text.startsWith('#')).map(match => wordOf(match, 0));
+}
+
+function wordOf({ 0: text, index }: RegExpExecArray, offset: number): Word {
+	return { text: unquote(text), start: offset + index, end: offset + index + text.length };
 }
 
 function unquote(word: string): string {
@@ -39,7 +47,7 @@ export function isShell(words: readonly string[]): boolean {
  * command begins.
  */
 export function commandIn(script: string, program: string): { readonly index: number; readonly text: string }[] {
-	const words = splitWords(script);
+	const words = splitScript(script);
 	const breaks = words.map((word, index) => isBreak(script.slice(words[index - 1]?.end ?? 0, word.start)));
 	const isStart = (index: number) => {
 		const before = words[index - 1]?.text;
@@ -60,7 +68,7 @@ export function commandIn(script: string, program: string): { readonly index: nu
 	return found;
 }
 
-/** Whether the text between two words ends a command: a line break without a backslash before it. */
+/** Whether the text between two words ends a command: a line break without a backslash before it, or after a comment. */
 function isBreak(gap: string): boolean {
-	return /[\r\n]/.test(gap.replace(/\\\r?\n/g, ''));
+	return /[\r\n#]/.test(gap.replace(/\\\r?\n/g, ''));
 }
