@@ -50,7 +50,7 @@ const child: v.GenericSchema<F.ConfigNode> = v.lazy(() => node);
 const entry = objectOf<F.ConfigEntry>()({ key: text, value: child, overrides: v.exactOptional(v.literal(true)) });
 const node = schemaOf<F.ConfigNode>()(
 	v.variant('kind', [
-		v.object({ kind: v.literal('map'), entries: v.array(entry) }),
+		v.object({ kind: v.literal('map'), entries: v.array(entry), isOpen: v.exactOptional(v.literal(true)) }),
 		v.object({ kind: v.literal('list'), items: v.array(child) }),
 		v.object({
 			kind: v.literal('scalar'),
@@ -140,6 +140,7 @@ export const factShapes = {
 			bundle: text,
 			root: node,
 			errors: texts,
+			isInInvalid: v.exactOptional(v.literal(true)),
 			isPart: v.exactOptional(v.literal(true)),
 			kubernetes: v.exactOptional(text),
 			folder: v.exactOptional(text),

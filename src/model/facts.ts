@@ -292,7 +292,7 @@ export interface ComponentSpec {
 /** One document as written: decoders differ in how they treat duplicate keys, wrong case and missing quotes. */
 export interface ConfigDocument {
 	readonly id: DocumentId;
-	/** Detected from the content: `kubeadm/ClusterConfiguration`, `static-pod`, `etcd-config`; `empty` has only comments. */
+	/** Detected from the content: `kubeadm/ClusterConfiguration`, `static-pod`, `etcd-config`; `empty` has only comments, and in `invalid`, a syntax error hides the kind. */
 	readonly kind: string;
 	readonly apiVersion: string;
 	/** A program reads the documents of one bundle together: those of one file, or of one value of a ConfigMap. */
@@ -300,6 +300,8 @@ export interface ConfigDocument {
 	readonly root: ConfigNode;
 	/** Messages of YAML errors; `Anchor` of kind `syntax` refers to them by index. */
 	readonly errors: readonly string[];
+	/** `errors` are those of the document that contains this one. */
+	readonly isInInvalid?: true;
 	/** Embedded in a document of another program, which sets the kind and missing fields. */
 	readonly isPart?: true;
 	/** Kubernetes version that the surrounding documents specify. */
@@ -310,9 +312,12 @@ export interface ConfigDocument {
 	readonly distribution?: 'k3s' | 'rke2';
 }
 
-/** Aliases and merge keys are resolved; values that are too large or recursive become opaque scalars. */
+/**
+ * Aliases and merge keys are resolved; values that are too large or recursive become opaque scalars. A placeholder can add
+ * fields to a map that `isOpen`.
+ */
 export type ConfigNode =
-	| { readonly kind: 'map'; readonly entries: readonly ConfigEntry[] }
+	| { readonly kind: 'map'; readonly entries: readonly ConfigEntry[]; readonly isOpen?: true }
 	| { readonly kind: 'list'; readonly items: readonly ConfigNode[] }
 	| ConfigScalar;
 

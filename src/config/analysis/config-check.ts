@@ -1,6 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import { check, type Check } from '../../engine/check.ts';
-import { rootOf, type Site } from './config-tree.ts';
+import { fieldAt, rootOf, type Site } from './config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
@@ -128,13 +128,33 @@ function judge(each: Ask, input: Input): readonly Outcome[] {
 		return former.outcomes;
 	}
 	const watched = new Watched(input);
-	const outcomes = [...each(input.root, watched)];
+	const found = [...each(input.root, watched)];
 	const { targets, seenBundle: bundle, seenDocuments: documents } = watched;
+	const near = documents ? besides(input.root.document, documents) : bundle;
+	const outcomes: Outcome[] =
+		found.length > 0 && near && hasInvalid(near)
+			? [{ unknown: t('A document is not valid YAML.'), missing: ['documents'] }]
+			: found.filter(outcome => !isAboutOpenMap(outcome, input.root));
 	input.results.set(
 		each,
 		outcomes.length > 0 || bundle || documents ? { targets, bundle, documents, outcomes } : input.nothing,
 	);
 	return outcomes;
+}
+
+/** A comparison with a document that has a syntax error would only give follow-up errors. */
+const hasInvalid = memoize((documents: Documents) =>
+	documents.some(({ kind, errors }) => errors.length > 0 && !/^(?:other\/|containerd$)/.test(kind)),
+);
+
+/** Whether a problem is about a map as a whole or a field that it lacks, while a placeholder can add fields. */
+function isAboutOpenMap(outcome: Outcome, root: Site): boolean {
+	const anchor = 'anchor' in outcome ? outcome.anchor : undefined;
+	if (anchor?.kind !== 'field' || anchor.document !== root.document.id) {
+		return false;
+	}
+	const { node } = anchor.path.reduce<Site>((site, step) => fieldAt(site, step) ?? site, root);
+	return node.kind === 'map' && node.isOpen === true;
 }
 
 function isValid({ targets, bundle, documents }: Result, now: Surroundings): boolean {

@@ -9,14 +9,12 @@ export default check({
 	severity: 'error',
 	needs: ['documents'],
 	*run({ documents }) {
-		const judged = documents.filter(
-			({ kind, apiVersion }) => kind !== 'containerd' && (!kind.startsWith('other/') || apiVersion === ''),
-		);
+		const judged = documents.filter(({ kind, isPart }) => isPart ?? !/^(?:other\/|empty$|containerd$)/.test(kind));
 		const bundles = new Set(judged.map(({ bundle }) => bundle));
 		if (judged.length === 0) {
 			yield { notApplicable: t('No files of this kind found.') };
 		}
-		for (const { id, errors } of documents.filter(({ bundle }) => bundles.has(bundle))) {
+		for (const { id, errors } of documents.filter(({ bundle, isInInvalid }) => bundles.has(bundle) && !isInInvalid)) {
 			// Only the first error: others are often caused by it.
 			for (const [index, error] of errors.slice(0, 1).entries()) {
 				yield {

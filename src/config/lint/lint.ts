@@ -1,4 +1,3 @@
-import { hasKnownApi } from '../analysis/relevance.ts';
 import { configChecks } from '../checks/index.ts';
 import type { CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
@@ -52,11 +51,7 @@ export function lintParsed(
 	const set = manifestSetOf(files);
 	const { targets, now, certificateFiles } = options;
 	const facts = { documents: configDocumentsOf(set), targets, now, ...(certificateFiles && { certificateFiles }) };
-	// A syntax error can hide the kind of a document.
-	const isBroken = files.some(
-		({ source, problems }) => problems.some(({ kind }) => kind === 'invalid') && hasKnownApi(source.text),
-	);
-	const isNothing = !isBroken && !facts.documents.some(({ kind }) => !/^(?:other\/|empty$)/.test(kind));
+	const isNothing = !facts.documents.some(({ kind }) => !/^(?:other\/|empty$)/.test(kind));
 	const isUnreadable = problemsOf(set).some(({ kind }) => kind === 'unreadable');
 	const notes = isNothing && !isUnreadable ? [t('No control plane configuration files found.')] : [];
 	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };

@@ -17,6 +17,10 @@ export interface Standing {
 	readonly bundle: string;
 	readonly folder: string;
 	readonly errors: readonly string[];
+	/** It is not valid YAML, and its text has signs of a kind with rules. */
+	readonly isOursByText: boolean;
+	/** The errors are those of the document that contains it. */
+	readonly isInInvalid: boolean;
 	/** Set if it is a part of another document. */
 	readonly part?: { readonly kind?: string; readonly kubernetes?: string };
 }
@@ -36,7 +40,7 @@ const podKinds: Readonly<Record<string, string>> = {
 export function configDocumentOf(
 	id: string,
 	root: YamlValue,
-	{ bundle, folder, errors, part }: Standing,
+	{ bundle, folder, errors, part, isOursByText, isInInvalid }: Standing,
 ): ConfigDocument {
 	const apiVersion = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
 	const name = root.get('kind')?.text() ?? '';
@@ -50,6 +54,7 @@ export function configDocumentOf(
 		errors,
 		folder,
 		...(kind === 'k3s' && distributionOf(root, folder)),
+		...(isInInvalid && { isInInvalid }),
 		...(part && { isPart: true }),
 		...(part?.kubernetes !== undefined && { kubernetes: part.kubernetes }),
 	});
@@ -61,6 +66,9 @@ export function configDocumentOf(
 		}
 	}
 	const kind = part?.kind ?? recognize(root, apiVersion || meantVersion(root), name);
+	if (isOursByText && kind.startsWith('other/')) {
+		return document('invalid', { kind: 'map', entries: [] });
+	}
 	const isJudged = !kind.startsWith('other/') || apiVersion === '' || part !== undefined;
 	return document(kind, isJudged ? configNodeOf(root.source, root.node) : { kind: 'map', entries: [] });
 }

@@ -2,6 +2,7 @@ import { isMap, isScalar, isSeq, type Node, type Pair, type Scalar } from 'yaml'
 import type { ConfigEntry, ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import { plainScalarType } from '../analysis/go-scalar.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
+import { isOpenCollection } from './placeholders.ts';
 import type { YamlSource } from './yaml-value.ts';
 
 /** Aliases of aliases can expand to billions of nodes; no valid configuration has more than this. */
@@ -24,9 +25,15 @@ export function configNodeOf(source: YamlSource, root: unknown): ConfigNode {
 			return scalarOf(node);
 		}
 		if (isSeq(node)) {
-			return { kind: 'list', items: node.items.map(item => build(item, depth + 1)) };
+			const items = node.items.map(item => build(item, depth + 1));
+			return { kind: 'list', items: isOpenCollection(node) ? [...items, opaque] : items };
 		}
-		return isMap(node) ? { kind: 'map', entries: withVariableName(entriesOf(node.items, depth)) } : nothing;
+		if (!isMap(node)) {
+			return nothing;
+		}
+		const known = node.items.filter(({ key }) => !isUnknownKey(key, source.text));
+		const isOpen = known.length < node.items.length || isOpenCollection(node);
+		return { kind: 'map', entries: withVariableName(entriesOf(known, depth)), ...(isOpen && { isOpen }) };
 	};
 	const entriesOf = (pairs: readonly Pair[], depth: number): ConfigEntry[] => {
 		const isMerge = (pair: Pair) => keyText(pair) === '<<';
@@ -82,6 +89,10 @@ const typed = new Set(['int', 'float', 'bool', 'null'].map(name => `tag:yaml.org
 function isGap(node: unknown, text: string): boolean {
 	const start = (isMap(node) || isSeq(node)) && (node as Node).range?.[0];
 	return typeof start === 'number' && text.startsWith('{{', start);
+}
+
+function isUnknownKey(key: unknown, text: string): boolean {
+	return isScalar(key) ? typeof key.value === 'string' && /\$\{|\{\{/.test(key.value) : isGap(key, text);
 }
 
 export function keyText({ key }: Pair): string {

@@ -37,11 +37,11 @@ export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
 	if (!isRelevant(source.text)) {
 		return { source, ...nothingRead };
 	}
-	if (isTemplate(source.text)) {
-		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
-	}
 	try {
 		const format = formats.find(each => each.fits(source.text));
+		if (format?.read !== readYaml && isTemplate(source.text)) {
+			return { source, ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
+		}
 		return { source, ...(format?.read(source, former) ?? nothingRead) };
 	} catch (error) {
 		// A limit was exceeded, or the YAML library has a bug: the other files must still be read.

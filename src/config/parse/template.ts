@@ -1,19 +1,78 @@
-/** Control flow of Go and Helm, Jinja, Terraform, ERB, and ytt templates. */
-const controlFlow =
-	/\{\{-?\s*(?:if|else|end|range|with|define|block|template|include|tpl|\/\*)(?![\w.])|\{%|%\{[-~]?\s*(?:if|else|endif|for|endfor)\b|<%(?!=)|^[ \t]*#@(?![\w/]*@)/m;
-const marks = /\{\{|\{%|%\{|<%|#@/;
+import type { Range } from './source.ts';
+import { endOfLine, spanAt, spansOf, startOfLine } from './yaml-spans.ts';
 
-/** Whether the text is a template that a program must render to get YAML. */
+/** Control flow of Go and Helm, Jinja, Terraform and ERB templates. The group is the keyword, if there is one. */
+const controlFlow =
+	/\{\{-?\s*(if|else|end|range|with|define|block|template|include|tpl|\/\*)(?![\w.])|\{%[-+]?\s*(\w*)|%\{[-~]?\s*(if|else|endif|for|endfor)\b|<%(?!=)/g;
+const ytt = /^[ \t]*#@(?![\w/]*@)/m;
+const marks = /\{\{|\{%|%\{|<%|#@/;
+/** Expressions that write several lines, or comments of Jinja. */
+const writesLines = /\{\{[^{}\n]{0,300}\b(?:n?indent|toYaml|to_(?:nice_)?yaml)\b|^[ \t]*\{#/gm;
+
+/** Whether a text in a format other than YAML has control flow, so that a program must render it first. */
 export function isTemplate(text: string): boolean {
-	return marks.test(text) && controlFlow.test(text);
+	return marks.test(text) && (text.search(controlFlow) >= 0 || ytt.test(text));
 }
 
-/** Placeholders that are not valid YAML: `{a: ${A}}`, `a: @A@`, `<%= a %>`. */
+/** Placeholders that are not valid TOML: `a = ${A}`, `a = @A@`, `<%= a %>`. */
 const gap = /\$\{|\$\(|%\{|<%=|@[A-Z_]+@|%[A-Z_]+%/;
 
-/** Whether a placeholder can be the reason for a YAML error: it is in the same line, or the file has many braces. */
+/** Whether a placeholder can be the reason for a syntax error: it is in the same line, or the file has many braces. */
 export function mayBeTemplate(text: string, offset: number): boolean {
-	const start = text.lastIndexOf('\n', offset - 1) + 1;
-	const end = text.indexOf('\n', offset);
-	return /^[^#\r\n\u2028\u2029]*\{\{/m.test(text) || gap.test(text.slice(start, end < 0 ? text.length : end));
+	const line = text.slice(startOfLine(text, offset), endOfLine(text, offset));
+	return /^[^#\r\n\u2028\u2029]*\{\{/m.test(text) || gap.test(line);
+}
+
+/**
+ * The YAML documents whose structure depends on a template: they have a directive outside of values, or are between the
+ * start and the end of one. The annotations of ytt apply to the whole file.
+ */
+export function templatesAmong<T extends { readonly text: string }>(documents: readonly T[]): ReadonlySet<T> {
+	const templates = new Set<T>();
+	let depth = 0;
+	for (const document of documents) {
+		const directives = marks.test(document.text) ? structuralDirectives(document.text) : [];
+		if (directives.includes('#@')) {
+			return new Set(documents);
+		}
+		if (depth > 0 || directives.length > 0) {
+			templates.add(document);
+		}
+		depth = Math.max(0, depth + depthOf(directives));
+	}
+	return templates;
+}
+
+/** How many blocks these keywords leave open. */
+function depthOf(keywords: readonly string[]): number {
+	const opened = keywords.filter(word => /^(?:if|range|with|define|block|for|macro|raw)$/.test(word));
+	return opened.length - keywords.filter(word => word.startsWith('end')).length;
+}
+
+/** The keywords of the directives that are not part of a value. */
+function structuralDirectives(text: string): string[] {
+	const scalars = spansOf(text).filter(({ kind }) => kind !== 'flow');
+	const found: string[] = [];
+	let line: Range = { start: 0, end: -1 };
+	while (line.end < text.length) {
+		line = { start: line.end + 1, end: endOfLine(text, line.end + 1) };
+		const { start } = line;
+		const written = text.slice(start, line.end);
+		const isOutside = ({ index }: { readonly index: number }): boolean => !spanAt(scalars, start + index);
+		const directives = [...written.matchAll(controlFlow)].filter(isOutside);
+		const keywords = directives.map(match => match[1] ?? match[2] ?? match[3] ?? '');
+		const before = written.slice(0, directives[0]?.index);
+		const startsLine = /^[\s#]*$/.test(before);
+		const isInValue =
+			depthOf(keywords) === 0 &&
+			!keywords.some(word => /^(?:template|include|tpl|else|)$/.test(word) && keywords.length === 1);
+		if (directives.length > 0 && (startsLine || (!isInValue && !/(?:^|\s)#/.test(before)))) {
+			found.push(...keywords);
+		} else if (ytt.test(written) && isOutside({ index: 0 })) {
+			found.push('#@');
+		} else if (!/^\s*#/.test(written) && [...written.matchAll(writesLines)].some(isOutside)) {
+			found.push('');
+		}
+	}
+	return found;
 }

@@ -1,30 +1,25 @@
-import { visit, type Document } from 'yaml';
-import { withoutQuotedText } from './plain-yaml.ts';
-import { splitWords } from '../../base/shell-words.ts';
-import { t } from '../../base/localize.ts';
+import { splitScript, splitWords } from '../../base/shell-words.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import { hasKnownApi } from '../analysis/relevance.ts';
 import { anchorsOf, type Anchors } from './anchors.ts';
+import type { SyntaxError } from './as-kubernetes.ts';
 import { emptyPieces, configDocumentOf } from './config-documents.ts';
 import { shiftedDescription, type Description } from './description.ts';
 import { documentIdOf, folderOf, nothingRead, type ManifestDocument, type Reading } from './document.ts';
 import { describeComponents } from './describe-components.ts';
 import { describeFields } from './kinds/kubeadm-fields.ts';
-import { parseLeniently } from './joined-quotes.ts';
+import { mayHaveRules } from './kinds/by-text.ts';
 import { positionIn } from './location.ts';
 import { kindPatchesOf, kindVersionOf, kubeadmFilesOf, kubeadmPartsOf, relatedVersions } from './parts.ts';
 import { piecesOf, shiftBy, type Piece } from './pieces.ts';
+import { parseWithPlaceholders } from './placeholders.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
-import { isTemplate, mayBeTemplate } from './template.ts';
+import { templatesAmong } from './template.ts';
 import { YamlValue, type YamlSource } from './yaml-value.ts';
 
 /** Maximum depth of YAML in strings of YAML. */
 const embeddingDepth = 3;
-
-interface SyntaxError extends Range {
-	readonly message: string;
-}
 
 /** A document from the YAML library, with offsets in the parsed text. */
 interface ParsedDocument {
@@ -32,6 +27,8 @@ interface ParsedDocument {
 	readonly contents: unknown;
 	readonly anchors: Anchors;
 	readonly errors: readonly SyntaxError[];
+	/** It is not valid YAML, and its text has signs of a kind with rules. */
+	readonly isOursByText: boolean;
 	/** Cached result for the document at its position. */
 	understood?: Understood;
 }
@@ -50,13 +47,16 @@ interface Root {
 	readonly errors: readonly SyntaxError[];
 	/** For an embedded document: its kind, if it is not in the text, and its Kubernetes version. */
 	readonly part?: { readonly kind?: string; readonly kubernetes?: string };
+	/** The document that contains it has the syntax error. */
+	readonly isInInvalid?: true;
 	/** For a top-level document. */
 	readonly parsed?: ParsedDocument;
 	readonly start: number;
 }
 
 interface ParsedPiece extends Piece {
-	readonly parsed: readonly ParsedDocument[];
+	/** Undefined for a template. */
+	readonly parsed: readonly ParsedDocument[] | undefined;
 }
 
 /** Parsed parts of files, so that unchanged parts need not be parsed again. */
@@ -67,14 +67,18 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	let bundles = 0;
 	// A text that was cut in the middle of CRLF ends with CR.
 	const pieces = parsePieces(file.text.replace(/\r$/, ''), former && piecesOfReading.get(former.documents));
-	const roots = pieces.flatMap(({ start, parsed }) => parsed.map(each => rootOf(each, shiftBy(start), bundles, start)));
+	const roots = pieces.flatMap(({ start, parsed = [] }) =>
+		parsed.map(each => rootOf(each, shiftBy(start), bundles, start)),
+	);
 	const kubernetes = relatedVersions(roots.map(({ value }) => value));
 	const unfold = (root: Root, depth: number): Root[] =>
 		unfoldWith(root, depth, { nextBundle: () => ++bundles, kubernetes });
 	const errorOffsets = roots.flatMap(root => root.errors.map(error => error.start));
 	const isBroken = errorOffsets.length > 0;
-	if (isBroken && mayBeTemplate(file.text, errorOffsets[0] ?? 0)) {
-		return { ...nothingRead, problems: [{ path: file.path, kind: 'template' }] };
+	const skipped = pieces.filter(({ parsed }) => !parsed);
+	const templates: FileProblem[] = skipped.length > 0 ? [{ path: file.path, kind: 'template' }] : [];
+	if (skipped.length > 0 && roots.every(({ value }) => value.entries().length === 0)) {
+		return { ...nothingRead, problems: templates };
 	}
 	const read = roots
 		.flatMap(root => unfold(root, embeddingDepth))
@@ -94,16 +98,18 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 		documents,
 		descriptions: read.flatMap(each => each.descriptions),
 		configs: [...read, ...comments].map(each => each.config),
-		problems,
+		problems: [...problems, ...templates],
 	};
 }
 
 /** Reuses parsed parts with the same text, each one once and in order. */
 function parsePieces(text: string, former: readonly ParsedPiece[] = []): ParsedPiece[] {
 	const known = Map.groupBy(former.toReversed(), piece => piece.text);
-	return piecesOf(text).map(piece => ({
+	const pieces = piecesOf(text);
+	const templates = templatesAmong(pieces);
+	return pieces.map(piece => ({
 		...piece,
-		parsed: known.get(piece.text)?.pop()?.parsed ?? parseDocuments(piece.text),
+		parsed: templates.has(piece) ? undefined : (known.get(piece.text)?.pop()?.parsed ?? parseDocuments(piece.text)),
 	}));
 }
 
@@ -121,6 +127,8 @@ function understand(document: ManifestDocument, root: Root, { path, text }: Sour
 		folder: folderOf(path),
 		errors: errors.map(error => error.message),
 		...(part && { part }),
+		isOursByText: parsed?.isOursByText === true,
+		isInInvalid: root.isInInvalid === true,
 	};
 	if (former?.id === id && former.config.bundle === context.bundle) {
 		const by = start - former.start;
@@ -152,17 +160,14 @@ function emptyDocument({ path }: SourceFile, { start, end }: Range, index: numbe
 	};
 }
 
-function parseDocuments(written: string): ParsedDocument[] {
-	const { text, documents } = parseLeniently(written);
-	return documents.map(document => ({
+/** Undefined if the text is not YAML until its placeholders are replaced. */
+function parseDocuments(text: string): ParsedDocument[] | undefined {
+	return parseWithPlaceholders(text)?.map(({ document, errors }) => ({
 		text,
 		contents: document.contents,
 		anchors: anchorsOf(document),
-		errors: [
-			...document.errors.map(({ message, pos: [start, end] }) => ({ message: withoutQuotedText(message), start, end })),
-			...(/(?<!["'])\*/.test(text) ? danglingAliases(document) : []), // Not for "*", which is common.
-			...controlCharacters(document, text),
-		],
+		errors,
+		isOursByText: errors.length > 0 && mayHaveRules(text),
 	}));
 }
 
@@ -175,31 +180,6 @@ function rootOf(parsed: ParsedDocument, toFile: YamlSource['toFile'], bundle: nu
 		start: start ?? 0,
 		...(start !== undefined && { parsed }),
 	};
-}
-
-/** Aliases without an anchor: the YAML library reports them only when the value is read. */
-function danglingAliases(document: Document): SyntaxError[] {
-	const anchors = anchorsOf(document);
-	const found: SyntaxError[] = [];
-	visit(document, {
-		Alias(_key, node) {
-			if (anchors.follow(node) === undefined && node.range) {
-				const [start, end] = node.range;
-				found.push({ message: t('this alias has no anchor. A text that begins with * needs quotes.'), start, end });
-			}
-		},
-	});
-	return found;
-}
-
-const control = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\u007f-\u0084\u0086-\u009f]/;
-
-/** The parsers of Kubernetes and etcd reject control characters everywhere, including comments. */
-function controlCharacters({ range }: Document, text: string): SyntaxError[] {
-	const at = text.search(control);
-	return range && at >= range[0] && at < range[2]
-		? [{ message: t('it contains a control character.'), start: at, end: at + 1 }]
-		: [];
 }
 
 interface Unfolding {
@@ -223,8 +203,11 @@ function unfoldWith(root: Root, depth: number, how: Unfolding): Root[] {
 						...patches(root.value, how),
 						...parts(root.value, how),
 					];
-	const unfolded = inside.flatMap(item => unfoldWith(item, depth - 1, how));
-	return isList && inside.length > 0 ? unfolded : [root, ...unfolded];
+	const isBroken = root.errors.length > 0;
+	const unfolded = inside
+		.map((item): Root => (isBroken ? { ...item, errors: root.errors, isInInvalid: true } : item))
+		.flatMap(item => unfoldWith(item, depth - 1, how));
+	return isList && inside.length > 0 && !isBroken ? unfolded : [root, ...unfolded];
 }
 
 /** The documents in an AdmissionConfiguration, and those for the API server in a machine configuration of Talos. */
@@ -240,9 +223,7 @@ function embedded(root: YamlValue, kind: string, { nextBundle }: Unfolding): Roo
 	const texts = [...values.map(([, value]) => value), ...kubeadmFilesOf(root)];
 	return texts.flatMap(value => {
 		const text = value.text() ?? '';
-		return /(?:kubeadm|audit|config)\.k8s\.io\//.test(text) && !isTemplate(text)
-			? embeddedRoots(text, value, nextBundle())
-			: [];
+		return /(?:kubeadm|audit|config)\.k8s\.io\//.test(text) ? embeddedRoots(text, value, nextBundle()) : [];
 	});
 }
 
@@ -261,7 +242,8 @@ function parts(root: YamlValue, { nextBundle, kubernetes }: Unfolding): Root[] {
 }
 
 function embeddedRoots(text: string, value: YamlValue, bundle: number): Root[] {
-	return parseDocuments(text).map(parsed => rootOf(parsed, value.innerToFile(), bundle));
+	const documents = templatesAmong([{ text }]).size > 0 ? [] : (parseDocuments(text) ?? []);
+	return documents.map(parsed => rootOf(parsed, value.innerToFile(), bundle));
 }
 
 /** The parsed result of a List does not apply to its items. */
@@ -291,7 +273,9 @@ function endOfLine({ start, end }: Range, text: string): number {
 /** Finds a word by index in a command line that is one string. */
 function findWord(root: YamlValue, path: YamlPath) {
 	const script = typeof path.at(-1) === 'number' ? root.at(...path.slice(0, -1)) : undefined;
-	const word = script && splitWords(script.text() ?? '')[Number(path.at(-1))];
+	// A string in a list is the script of `sh -c`.
+	const split = typeof path.at(-2) === 'number' ? splitScript : splitWords;
+	const word = script && split(script.text() ?? '')[Number(path.at(-1))];
 	return script && word && { ...script.innerToFile()(word), isExact: true };
 }
 

@@ -3,7 +3,7 @@ import { isEtcd } from '../etcd-settings.ts';
 import type { YamlValue } from '../yaml-value.ts';
 
 /** Group name of a document by its API group; the kind follows after a slash. */
-const groups: readonly (readonly [group: RegExp, name: string])[] = [
+export const groups: readonly (readonly [group: RegExp, name: string])[] = [
 	// Also in capitals or without a version, which kubeadm rejects.
 	[/^kubeadm\.k8s\.io(?:\/|$)/i, 'kubeadm'],
 	[/^kubelet\.config\.k8s\.io\//, 'kubelet'],
@@ -68,7 +68,7 @@ function hasTalosArguments(root: YamlValue): boolean {
 }
 
 /** Names that only K3s and RKE2 use. */
-const distinctiveKeys =
+export const distinctiveKeys =
 	/^(?:cluster-init|cluster-reset(?:-restore-path)?|datastore-endpoint|write-kubeconfig(?:-mode)?|flannel-backend|disable-(?:etcd|apiserver)|etcd-(?:arg|snapshot-[a-z-]+|expose-metrics|disable-snapshots|s3(?:-[a-z-]+)?|image|extra-(?:mount|env))|kube(?:let|-apiserver|-scheduler|-controller-manager)-arg|(?:cluster|service)-cidr|secrets-encryption|agent-token|tls-san|node-(?:label|taint|external-ip)|system-default-registry)\+?$/;
 
 /** A joining node needs only an address and a token, and the first server of RKE2 only a token. */
@@ -77,7 +77,7 @@ function isJoining(root: YamlValue, keys: readonly string[]): boolean {
 	return keys.includes('token') && (isFirst || /^https:\/\//.test(root.get('server')?.text() ?? ''));
 }
 
-const kubespray =
+export const kubespray =
 	/^etcd_(?:deployment_type|heartbeat_interval|election_timeout|quota_backend_bytes|compaction_retention|snapshot_count|metrics(?:_port)?|secure_client|peer_client_auth|kubeadm_enabled|data_dir|version|memory_limit|max_request_bytes|listen_metrics_urls|experimental_\w+|extra_vars|events_cluster_enabled|config_dir|cert_dir|backup_\w+|retries|ionice|blkio_weight|script_dir|log_package_levels|log_level|unsupported_arch)$/;
 
 /** `hosts.json` of etcd-recovery. */

@@ -67,13 +67,15 @@ describe('parseFiles', () => {
 			`${pod}%{ if tls }\n%{ endif }\n`,
 			`${pod}<% if tls %>\n`,
 			`#@ load("@ytt:data", "data")\n---\n${pod}`,
-			`${pod}    resources: {limits: ${'${LIMITS}'}}\n`,
-			`${pod}    resources: @LIMITS@\n`,
 		];
 		for (const f of templates) {
 			const set = setOf({ f });
 			assert.deepEqual(problemsOf(set), [{ path: 'f', kind: 'template' }], f);
 			assert.deepEqual(specsOf(set), []);
+		}
+		for (const f of [`${pod}    resources: {limits: \${LIMITS}}\n`, `${pod}    resources: @LIMITS@\n`]) {
+			assert.deepEqual(problemsOf(setOf({ f })), [], f);
+			assert.equal(specsOf(setOf({ f })).length, 1, f);
 		}
 		const broken = `${pod}    resources: {limits: [\n# {{ not a gap\n`;
 		assert.deepEqual(
