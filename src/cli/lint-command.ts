@@ -9,8 +9,8 @@ import { readStandardInput, readWithLimits } from '../base/node/read-file.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { failsOn } from './exit-code.ts';
 import { version } from './product.ts';
-import { terminalHost } from './terminal.ts';
-import { notify, print } from './print.ts';
+import { terminalHost, uninterrupted } from './terminal.ts';
+import { notify, print, showStatus } from './print.ts';
 
 interface LintFlags {
 	readonly kubernetesVersion?: string;
@@ -54,9 +54,16 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 	const { files, skipped } = await readFiles(paths);
 	const migrated = flags.migrate ? await migrateAll(files, options) : files;
 	const fixedFiles = flags.fix ? await fixAll(migrated, options) : migrated;
-	const run = await lintFiles(fixedFiles, paths, options, skipped, terminalHost().signal);
+	// Without a handler, Ctrl-C ends the process at once, also while a large file is parsed.
+	const run = await lintFiles(fixedFiles, paths, options, skipped, new AbortController().signal, ({ path }) =>
+		showStatus(t('Checking {0}', path)),
+	);
+	showStatus('');
 	await print(renderLint(run, flags.format, version));
-	return isNothingKnown(run.report) ? 2 : failsOn(run.report, flags.failOn);
+	if (isNothingKnown(run.report)) {
+		return 2;
+	}
+	return failsOn(run.report, flags.failOn) || (run.isUnreadable && flags.failOn !== 'never' ? 2 : 0);
 }
 
 type Lint = typeof import('../config/lint/lint.ts');
@@ -64,11 +71,12 @@ type Files = Parameters<Lint['lint']>[0];
 type Options = Parameters<Lint['lint']>[1];
 
 async function readFiles(paths: readonly string[]): Promise<{ files: Files; skipped: readonly string[] }> {
-	const { readLintFiles } = await import('../config/lint/lint-files.ts');
+	const { readLintFiles, withinMemory } = await import('../config/lint/lint-files.ts');
 	const named = paths.filter(path => path !== '-');
-	const read = named.length > 0 ? await readLintFiles(named, terminalHost().signal) : { files: [], skipped: [] };
+	const host = terminalHost();
+	const read = await uninterrupted(host, () => readLintFiles(named, host.signal));
 	const piped = paths.includes('-') ? [{ path: stdin, text: decodeFile(await readStandardInput()).text }] : [];
-	return { files: [...read.files, ...piped], skipped: read.skipped };
+	return { files: withinMemory([...read.files, ...piped]), skipped: read.skipped };
 }
 
 async function fixAll(files: Files, options: Options): Promise<Files> {
@@ -103,5 +111,6 @@ async function replaceText(path: string, before: string | undefined, after: stri
 	if (now.text !== before) {
 		throw new ExpectedError(t('{0} was changed by another process and was not overwritten.', path));
 	}
-	await replaceFile(path, now.encode(after));
+	// Ctrl-C must not leave the temporary file behind.
+	await uninterrupted(terminalHost(), () => replaceFile(path, now.encode(after)));
 }

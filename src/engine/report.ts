@@ -35,6 +35,8 @@ export interface Report {
 	readonly notes: readonly string[];
 	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */
 	readonly crashed?: readonly string[];
+	/** Why a file that may matter was not checked, or only in part: one sentence for each. */
+	readonly uncheckedFiles?: readonly string[];
 	/** A text has no known cause, and no sign that its program works. `notes` has its last errors. */
 	readonly isUnexplained?: true;
 	/** What the API server denied, and to which user. */

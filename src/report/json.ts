@@ -26,6 +26,7 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 		members: report.members.map(memberOf),
 		verdicts: report.verdicts.map(verdict => verdictOf(verdict, report)),
 		...(report.notes.length > 0 && { notes: report.notes }),
+		uncheckedFiles: report.uncheckedFiles,
 		...(report.refused && { missingRole: roleFor(report.refused) }),
 		...(report.previous && {
 			previousRun: {

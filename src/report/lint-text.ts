@@ -2,7 +2,7 @@ import { findingsOf, type Report } from '../engine/diagnose.ts';
 import type { Finding } from '../model/finding.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
-import { nothingFound } from './nothing-found.ts';
+import { filesUnchecked, nothingFound } from './nothing-found.ts';
 import { severityWord } from './report-words.ts';
 import { formatLocation } from './text.ts';
 
@@ -29,7 +29,9 @@ function byPlace({ location: a }: Finding, { location: b }: Finding): number {
 
 function summaryOf(report: Report, findings: readonly Finding[]): string {
 	const count = (severity: Finding['severity']) => findings.filter(finding => finding.severity === severity).length;
-	return findings.length === 0
-		? nothingFound(report)
-		: t('Errors: {0}, warnings: {1}, info: {2}.', count('error'), count('warning'), count('info'));
+	if (findings.length === 0) {
+		return nothingFound(report);
+	}
+	const counts = t('Errors: {0}, warnings: {1}, info: {2}.', count('error'), count('warning'), count('info'));
+	return report.uncheckedFiles ? `${counts} ${filesUnchecked(report.uncheckedFiles.length)}` : counts;
 }

@@ -2,10 +2,15 @@ import { t } from '../base/localize.ts';
 import { countBeyondAccess, isMostlyUnknown, isNothingKnown, type Report } from '../engine/report.ts';
 
 /** Text for a report without findings; "healthy" requires that checks ran. */
-export function nothingFound(report: Pick<Report, 'verdicts' | 'crashed' | 'isUnexplained'>): string {
+export function nothingFound(
+	report: Pick<Report, 'verdicts' | 'crashed' | 'isUnexplained' | 'uncheckedFiles'>,
+): string {
 	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
 	if (report.crashed) {
 		return t('Could not check everything.');
+	}
+	if (report.uncheckedFiles) {
+		return filesUnchecked(report.uncheckedFiles.length);
 	}
 	if (report.isUnexplained) {
 		return t('No known cause.');
@@ -26,4 +31,8 @@ export function nothingFound(report: Pick<Report, 'verdicts' | 'crashed' | 'isUn
 		return t('No problems found with this access. {0} checks could not run.', unknown);
 	}
 	return unknown === 0 ? t('No problems found.') : t('No problems found. {0} checks could not run.', unknown);
+}
+
+export function filesUnchecked(count: number): string {
+	return count === 1 ? t('Could not check 1 file.') : t('Could not check {0} files.', count);
 }

@@ -86,6 +86,7 @@ const report = objectOf<Report>()({
 	changes: v.exactOptional(texts),
 	notes: texts,
 	crashed: v.exactOptional(texts),
+	uncheckedFiles: v.exactOptional(texts),
 	isUnexplained: v.exactOptional(v.literal(true)),
 	refused: v.exactOptional(
 		objectOf<Refused>()({ user: v.exactOptional(text), permissions: v.record(factNameShape, permission) }),

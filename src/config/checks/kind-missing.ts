@@ -1,5 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, fieldAt, isSet, problemAt, type Site } from '../analysis/config-tree.ts';
+import { hasKubeadmDocument, isReadByKubeadm } from '../analysis/kubeadm-bundle.ts';
 import { t } from '../../base/localize.ts';
 
 /** kubeadm rejects a document without apiVersion and kind, even if it contains only comments. */
@@ -30,16 +31,15 @@ export default configCheck({
 			return;
 		}
 		const { bundle } = around;
-		if (!bundle.some(({ kind }) => /^kube(?:adm|let|proxy)\//.test(kind))) {
+		if (!isReadByKubeadm(bundle)) {
 			return;
 		}
-		const hasKubeadm = bundle.some(each => each.kind.startsWith('kubeadm/') && !each.isPart);
 		if (kind === 'empty') {
 			const fix = { title: t('Remove the separator'), edits: [{ document: id, kind: 'deleteDocument' }] } as const;
 			yield problemAt(root, t('kubeadm reads this as a separate document without kind and apiVersion.'), { fix });
 		} else if (isNothing(root)) {
 			yield problemAt(root, t('This document has no kind.'));
-		} else if (!isOwn && isOfKubernetes(apiVersion) && (hasKubeadm || !apiVersion.includes('/'))) {
+		} else if (!isOwn && isOfKubernetes(apiVersion) && (hasKubeadmDocument(bundle) || !apiVersion.includes('/'))) {
 			yield problemAt(
 				root,
 				t('kubeadm does not accept documents of {0}. Use a separate file for kubeadm.', apiVersion),

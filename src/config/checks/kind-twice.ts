@@ -1,5 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import { configCheck } from '../analysis/config-check.ts';
+import { isReadByKubeadm } from '../analysis/kubeadm-bundle.ts';
 import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
@@ -15,8 +16,7 @@ export default configCheck({
 	*each(root, { bundle }) {
 		const name = nameOf(root.document);
 		const first = firstOfEach(bundle).get(name);
-		const hasKubeadm = bundle.some(({ kind }) => /^kube(?:adm|let|proxy)\//.test(kind));
-		if (first && first.id !== root.document.id && hasKubeadm && name !== '') {
+		if (first && first.id !== root.document.id && isReadByKubeadm(bundle) && name !== '') {
 			yield problemAt(fieldAt(root, 'kind') ?? root, t('This file already contains a {0}.', name));
 		}
 	},

@@ -1,17 +1,26 @@
 import { readCertificateFiles } from '../node/certificate-files.ts';
-import { readWorkspace, type WorkspaceFiles } from '../node/workspace.ts';
+import { maxFileBytes, readWorkspace, type WorkspaceFiles } from '../node/workspace.ts';
+import { finish } from '../../base/node/yielding.ts';
 import { configChecks } from '../checks/index.ts';
 import { formats } from '../../report/index.ts';
 import { toLintText } from '../../report/lint-text.ts';
-import { certificatePathsOf, manifestSetOf, parseFile, type SourceFile } from '../parse/index.ts';
+import {
+	certificatePathsOf,
+	manifestSetOf,
+	parseFile,
+	withinMemory,
+	type ParsedFile,
+	type SourceFile,
+} from '../parse/index.ts';
 import { withTriedFixes } from './fix-files.ts';
 import { lintParsed, type LintOptions, type LintRun } from './lint.ts';
 
+export { withinMemory } from '../parse/index.ts';
 export { targetVersion } from './target-version.ts';
 
 /** Reads the files in some paths, and lists those that were skipped. Throws `ExpectedError` for a missing path. */
 export function readLintFiles(paths: readonly string[], signal: AbortSignal): Promise<WorkspaceFiles> {
-	return readWorkspace(paths, signal);
+	return readWorkspace(paths, signal, maxFileBytes.lint);
 }
 
 /** Lints files, and the certificates that they refer to if they are in the same paths. */
@@ -21,10 +30,21 @@ export async function lintFiles(
 	options: LintOptions,
 	skipped: readonly string[],
 	signal: AbortSignal,
+	onFile?: (file: SourceFile) => void,
 ): Promise<LintRun> {
-	const parsed = files.map(file => parseFile(file));
+	const parsed = await finish(parsing(withinMemory(files), onFile), signal, 1);
 	const certificateFiles = await readCertificateFiles(certificatePathsOf(manifestSetOf(parsed)), paths, signal);
 	return withTriedFixes(lintParsed(parsed, { ...options, certificateFiles }, skipped), options);
+}
+
+function* parsing(files: readonly SourceFile[], onFile?: (file: SourceFile) => void): Generator<void, ParsedFile[]> {
+	const parsed: ParsedFile[] = [];
+	for (const file of files) {
+		onFile?.(file);
+		parsed.push(parseFile(file));
+		yield;
+	}
+	return parsed;
 }
 
 /** `quorum` is the version of this program. */

@@ -14,7 +14,7 @@ import {
 	type SourceFile,
 } from '../parse/index.ts';
 import { withFormerSeverities } from './former-severities.ts';
-import { lintedWorkspace, placeInWorkspace } from './place.ts';
+import { lintedWorkspace, placeInWorkspace, uncheckedFilesOf } from './place.ts';
 import { secretsOf, withoutDocumentSecrets } from './secrets.ts';
 
 export interface LintOptions {
@@ -31,6 +31,8 @@ export interface LintRun {
 	readonly report: Report;
 	readonly facts: Partial<Facts>;
 	readonly set: ManifestSet;
+	/** Whether a file could not be read or parsed. Not for templates, which become configuration only when rendered. */
+	readonly isUnreadable: boolean;
 }
 
 /** Lints files without sending requests. Findings have their location; suppressed ones are omitted. */
@@ -52,8 +54,9 @@ export function lintParsed(
 	const { targets, now, certificateFiles } = options;
 	const facts = { documents: configDocumentsOf(set), targets, now, ...(certificateFiles && { certificateFiles }) };
 	const isNothing = !facts.documents.some(({ kind }) => !/^(?:other\/|empty$)/.test(kind));
-	const isUnreadable = problemsOf(set).some(({ kind }) => kind === 'unreadable');
-	const notes = isNothing && !isUnreadable ? [t('No control plane configuration files found.')] : [];
+	const isUnreadable = skipped.length > 0 || problemsOf(set).some(({ kind }) => kind === 'unreadable');
+	const uncheckedFiles = uncheckedFilesOf(set, skipped);
+	const notes = isNothing && uncheckedFiles.length === 0 ? [t('No control plane configuration files found.')] : [];
 	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };
 	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
 	const report = withoutDocumentSecrets(withFormerSeverities(judged, options.settings), facts.documents);
@@ -61,23 +64,23 @@ export function lintParsed(
 		isNothing ? withoutPassed(report, isUnreadable) : report,
 		lintedWorkspace(set, skipped),
 	);
-	return { report: onceInEachFile(placed), facts, set };
+	const whole = uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed;
+	return { report: onceInEachFile(whole), facts, set, isUnreadable };
 }
 
 /** If all documents of a file have the same version, one finding is enough. */
 const aboutVersions = new Set(['config/cluster-api-version-old', 'config/etcd-version-with-known-bug']);
 
 function onceInEachFile(report: Report): Report {
-	const isFirst = ({ severity, fix, location }: Finding, index: number, all: readonly Finding[]) =>
-		severity !== 'info' ||
-		fix !== undefined ||
-		location === undefined ||
-		all.findIndex(each => each.severity === 'info' && !each.fix && each.location?.file === location.file) === index;
+	const fileOf = (finding: Finding): Finding | string =>
+		finding.severity === 'info' && !finding.fix && finding.location ? finding.location.file : finding;
+	const firstOfEach = (findings: readonly Finding[]): Finding[] =>
+		[...Map.groupBy(findings, fileOf).values()].flatMap(same => same.slice(0, 1));
 	const verdicts = report.verdicts.map(({ check, verdict }) => ({
 		check,
 		verdict:
 			verdict.kind === 'failed' && aboutVersions.has(check)
-				? { ...verdict, findings: verdict.findings.filter(isFirst) }
+				? { ...verdict, findings: firstOfEach(verdict.findings) }
 				: verdict,
 	}));
 	return { ...report, verdicts };

@@ -134,7 +134,16 @@ export function notesOf(problems: readonly FileProblem[]): string[] {
 	return [...left, ...fewOf(others)];
 }
 
+/** One sentence for each file that no check reads, or only in part. A check reports invalid YAML. */
+export function uncheckedFilesOf(set: ManifestSet, skipped: readonly string[]): string[] {
+	const problems = set.files.flatMap(file => file.problems.find(({ kind }) => kind !== 'invalid') ?? []);
+	return [...problems.map(noteOf), ...skipped];
+}
+
 function noteOf({ path, kind, line, reason }: FileProblem): string {
+	if (kind === 'template') {
+		return t('{0} is a template. Render it, and check the result.', path);
+	}
 	return kind === 'invalid'
 		? t('{0} is not valid YAML. Only the readable part was checked.', `${path}:${line ?? 1}`)
 		: t('Cannot parse {0}: {1}', path, reason ?? '');

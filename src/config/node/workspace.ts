@@ -1,18 +1,22 @@
-import { readdir, stat } from 'node:fs/promises';
+import { lstat, readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
 import { isRelevant } from '../analysis/relevance.ts';
+import { mayStartConfiguration } from '../analysis/size.ts';
+import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
-import { ReadError, readText, readWithLimits } from '../../base/node/read-file.ts';
-import { configDocumentsOf, parseFiles, problemsOf, type SourceFile } from '../parse/index.ts';
+import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base/node/read-file.ts';
+import type { SourceFile } from '../parse/index.ts';
 
-const largestBytes = 1024 * 1024;
-/** Parsing takes about a second per MiB. */
-const maxParsedBytes = 8 * largestBytes;
-const mostFiles = 5000;
-const atOnce = 32;
+const mebibyte = 1024 * 1024;
+/** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
+export const maxFileBytes = { lint: 64 * mebibyte, diagnosis: mebibyte } as const;
+/** Of all files that are parsed. */
+const maxTotalLength = 256 * mebibyte;
+const mostFiles = 100_000;
+const atOnce = 8;
 
 export interface WorkspaceFiles {
 	readonly files: readonly SourceFile[];
@@ -24,7 +28,11 @@ export interface WorkspaceFiles {
  * Reads the files that the user specified, with any name, and those in specified folders by extension. Links to folders
  * are not followed. Throws `ExpectedError` for a path that cannot be read.
  */
-export async function readWorkspace(paths: readonly string[], signal: AbortSignal): Promise<WorkspaceFiles> {
+export async function readWorkspace(
+	paths: readonly string[],
+	signal: AbortSignal,
+	maxBytes: number = maxFileBytes.diagnosis,
+): Promise<WorkspaceFiles> {
 	const found = new Map<string, Found>();
 	for (const path of paths) {
 		for (const file of await filesOf(path, signal)) {
@@ -33,7 +41,7 @@ export async function readWorkspace(paths: readonly string[], signal: AbortSigna
 			refuseTooMany(found.size, path);
 		}
 	}
-	return readAll([...found.values()], signal);
+	return readAll([...found.values()], { maxBytes, signal });
 }
 
 interface Found {
@@ -50,20 +58,23 @@ async function filesOf(path: string, signal: AbortSignal): Promise<Found[]> {
 }
 
 /** Sorted by name, so that results are reproducible. */
-async function walk(folder: string, signal: AbortSignal): Promise<string[]> {
+async function walk(folder: string, signal: AbortSignal, files: string[] = []): Promise<string[]> {
 	signal.throwIfAborted();
 	const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
 		throw new ExpectedError(t('Cannot read directory {0}: {1}', folder, messageOf(error)));
 	});
-	const files: string[] = [];
 	for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
 		const path = join(folder, entry.name);
 		if (entry.isDirectory()) {
-			files.push(...(foldersToSkip.has(entry.name) ? [] : await walk(path, signal)));
+			if (!foldersToSkip.has(entry.name)) {
+				await walk(path, signal, files);
+			}
 		} else if (isConsidered(path)) {
 			files.push(path);
 		}
-		refuseTooMany(files.length, folder);
+		if (files.length > mostFiles) {
+			break;
+		}
 	}
 	return files;
 }
@@ -74,31 +85,42 @@ function refuseTooMany(count: number, path: string): void {
 	}
 }
 
-async function readAll(found: readonly Found[], signal: AbortSignal): Promise<WorkspaceFiles> {
+type Limits = Required<Pick<ReadLimits, 'maxBytes' | 'signal'>>;
+
+async function readAll(found: readonly Found[], limits: Limits): Promise<WorkspaceFiles> {
 	const files: SourceFile[] = [];
 	const skipped: string[] = [];
+	let length = 0;
 	for (let from = 0; from < found.length; from += atOnce) {
-		signal.throwIfAborted();
-		const read = await Promise.all(found.slice(from, from + atOnce).map(file => readOne(file, skipped, signal)));
-		files.push(...read.flat());
+		limits.signal.throwIfAborted();
+		const read = await Promise.all(found.slice(from, from + atOnce).map(file => readOne(file, skipped, limits)));
+		for (const file of read.flat()) {
+			files.push(file);
+			length += file.text.length;
+		}
+		if (length > maxTotalLength) {
+			throw new ExpectedError(
+				t('The files are larger than {0} in total. Choose a smaller folder.', formatBytes(maxTotalLength)),
+			);
+		}
 	}
 	return { files, skipped: skipped.sort() };
 }
 
-async function readOne(found: Found, skipped: string[], signal: AbortSignal): Promise<SourceFile[]> {
+async function readOne(found: Found, skipped: string[], limits: Limits): Promise<SourceFile[]> {
 	const { path, within } = found;
 	try {
-		const { text } = decodeFile((await readWithLimits(path, { ...found, maxBytes: largestBytes, signal })).bytes);
-		return within === undefined || isOfInterest(path, text) ? [{ path, text }] : [];
+		const { text } = decodeFile((await readWithLimits(path, { ...found, ...limits })).bytes);
+		return within === undefined || (isOfInterest(path, text) && isRelevant(text)) ? [{ path, text }] : [];
 	} catch (error) {
 		if (!(error instanceof ReadError)) {
 			throw error;
 		}
+		// A hook names every changed file, also a large lock file.
+		if (await isLargeAndUnrelated(found, limits)) {
+			return [];
+		}
 		if (within === undefined) {
-			// A hook names every changed file, also a large lock file.
-			if (await isLargeAndUnrelated(path, signal)) {
-				return [];
-			}
 			throw error;
 		}
 		skipped.push(error.message);
@@ -106,16 +128,9 @@ async function readOne(found: Found, skipped: string[], signal: AbortSignal): Pr
 	}
 }
 
-/** Whether a file is over the limit and has no configuration. Keywords are not enough: any hash can contain "etcd". */
-async function isLargeAndUnrelated(path: string, signal: AbortSignal): Promise<boolean> {
-	const about = await stat(path);
-	if (!about.isFile() || about.size <= largestBytes) {
-		return false;
-	}
-	const text = await readText(path, { isRegular: true, signal });
-	if (about.size > maxParsedBytes) {
-		return !isRelevant(text);
-	}
-	const set = parseFiles([{ path, text }]);
-	return problemsOf(set).length === 0 && configDocumentsOf(set).every(({ kind }) => /^(?:other\/|empty$)/.test(kind));
+/** False if the file cannot be read at all, which the caller reports. */
+async function isLargeAndUnrelated({ path, within }: Found, { maxBytes }: Limits): Promise<boolean> {
+	const about = await (within === undefined ? stat : lstat)(path).catch(() => undefined);
+	const head = about?.isFile() && about.size > maxBytes ? readHead(path) : undefined;
+	return head !== undefined && !mayStartConfiguration(path, decodeFile(head).text);
 }

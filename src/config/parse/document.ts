@@ -9,7 +9,7 @@ import type { YamlValue } from './yaml-value.ts';
 export interface ManifestDocument {
 	readonly id: DocumentId;
 	/** Only in YAML and JSON. */
-	readonly root?: YamlValue;
+	readonly root?: YamlValue | undefined;
 	/** Only in line-based formats. */
 	readonly fields?: readonly TextField[];
 	/** Ranges of YAML syntax errors. */

@@ -42,6 +42,11 @@ export function kubeadmFilesOf(root: YamlValue): YamlValue[] {
 	return files.flatMap(file => file.get('content') ?? []);
 }
 
+/** Fast test whether `relatedVersions` needs a document. */
+export function mayHaveVersion(text: string): boolean {
+	return /\b(?:configRef|topology)["']?[ \t]*:/.test(text) && !/^kind: CustomResourceDefinition/m.test(text);
+}
+
 /** Finds the Kubernetes version for a template: that of all machines in these documents that use it, or else of their Cluster. */
 export function relatedVersions(roots: readonly YamlValue[]): (root: YamlValue) => string | undefined {
 	const ofCluster = roots.map(topologyVersionOf).find(version => version !== undefined);

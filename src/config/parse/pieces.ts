@@ -1,3 +1,8 @@
+import { formatBytes } from '../../base/bytes.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { mayBeConfiguration } from '../analysis/size.ts';
+import { listItemsOf } from './list-items.ts';
 import type { Range } from './source.ts';
 
 /** A part of a text that is parsed separately. */
@@ -6,14 +11,36 @@ export interface Piece {
 	readonly text: string;
 }
 
-/** Splits YAML before each separator, unless directives or end markers affect the next document. */
+/** Parsing takes about a hundred times the memory of the text. The API server accepts objects of up to 3 MiB. */
+const maxPieceLength = 8 * 1024 * 1024;
+const maxWholeListLength = 256 * 1024;
+
+/**
+ * Splits YAML before each separator and its directives, and a long `List` before each item. Throws `ExpectedError` for a
+ * document that is too long to parse, unless it is unrelated.
+ */
 export function piecesOf(text: string): Piece[] {
-	if (/^(?:%|\.\.\.(?=\s|$))/m.test(text)) {
-		return [{ start: 0, text }];
-	}
-	const cuts = [...text.matchAll(/(?<=\n)---(?=\s|$)/g)].map(match => match.index);
+	const cuts = [...text.matchAll(/^(?:%.*\r?\n(?:(?:[#%].*)?\r?\n){0,20})?---(?=\s|$)/gm)]
+		.map(match => match.index)
+		.filter(index => text[index - 1] === '\n');
 	const starts = [0, ...cuts];
-	return starts.map((start, index) => ({ start, text: text.slice(start, starts[index + 1] ?? text.length) }));
+	return starts
+		.map((start, index) => ({ start, text: text.slice(start, starts[index + 1] ?? text.length) }))
+		.flatMap(piece => (piece.text.length > maxWholeListLength && itemsOf(piece)) || [piece])
+		.filter(piece => {
+			if (piece.text.length > maxPieceLength && mayBeConfiguration(piece.text)) {
+				throw new ExpectedError(t('One document is larger than {0}.', formatBytes(maxPieceLength)));
+			}
+			return piece.text.length <= maxPieceLength;
+		});
+}
+
+/** A space in place of its dash makes an item a document with the same offsets. */
+function itemsOf({ start, text }: Piece): Piece[] | undefined {
+	return listItemsOf(text)?.map(item => ({
+		start: start + item.start,
+		text: text.slice(item.start, item.end).replace(/^( *)-/, '$1 '),
+	}));
 }
 
 export function shiftBy(start: number): (range: Range) => Range {

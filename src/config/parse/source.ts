@@ -2,6 +2,8 @@
 export interface SourceFile {
 	readonly path: string;
 	readonly text: string;
+	/** Syntax trees are not kept, and are parsed again where a finding needs one. */
+	readonly isLean?: boolean;
 }
 
 /** Offsets in a file in UTF-16 units, the end exclusive. */

@@ -1,3 +1,4 @@
+import { memoize } from '../../base/memoize.ts';
 import { splitScript, splitWords } from '../../base/shell-words.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
@@ -10,8 +11,16 @@ import { documentIdOf, folderOf, nothingRead, type ManifestDocument, type Readin
 import { describeComponents } from './describe-components.ts';
 import { describeFields } from './kinds/kubeadm-fields.ts';
 import { mayHaveRules } from './kinds/by-text.ts';
+import { LeanDocument } from './lean.ts';
 import { positionIn } from './location.ts';
-import { kindPatchesOf, kindVersionOf, kubeadmFilesOf, kubeadmPartsOf, relatedVersions } from './parts.ts';
+import {
+	kindPatchesOf,
+	kindVersionOf,
+	kubeadmFilesOf,
+	kubeadmPartsOf,
+	mayHaveVersion,
+	relatedVersions,
+} from './parts.ts';
 import { piecesOf, shiftBy, type Piece } from './pieces.ts';
 import { parseWithPlaceholders } from './placeholders.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
@@ -55,8 +64,12 @@ interface Root {
 }
 
 interface ParsedPiece extends Piece {
-	/** Undefined for a template. */
-	readonly parsed: readonly ParsedDocument[] | undefined;
+	/** In a lean file, a piece is parsed each time that it is needed. */
+	readonly parsed: readonly ParsedDocument[] | 'template' | 'later';
+}
+
+interface ReadRoot extends Understood {
+	readonly document: ManifestDocument;
 }
 
 /** Parsed parts of files, so that unchanged parts need not be parsed again. */
@@ -66,23 +79,38 @@ const piecesOfReading = new WeakMap<Reading['documents'], readonly ParsedPiece[]
 export function readYaml(file: SourceFile, former?: Reading): Reading {
 	let bundles = 0;
 	// A text that was cut in the middle of CRLF ends with CR.
-	const pieces = parsePieces(file.text.replace(/\r$/, ''), former && piecesOfReading.get(former.documents));
-	const roots = pieces.flatMap(({ start, parsed = [] }) =>
-		parsed.map(each => rootOf(each, shiftBy(start), bundles, start)),
+	const pieces = parsePieces(
+		file.text.replace(/\r$/, ''),
+		file.isLean,
+		former && piecesOfReading.get(former.documents),
 	);
-	const kubernetes = relatedVersions(roots.map(({ value }) => value));
-	const unfold = (root: Root, depth: number): Root[] =>
-		unfoldWith(root, depth, { nextBundle: () => ++bundles, kubernetes });
-	const errorOffsets = roots.flatMap(root => root.errors.map(error => error.start));
+	const withVersions = pieces.filter(({ text }) => mayHaveVersion(text));
+	const kubernetes = relatedVersions(withVersions.flatMap(piece => rootsOf(piece) ?? []).map(({ value }) => value));
+	const readRoots = (roots: readonly Root[], first: number): ReadRoot[] =>
+		roots
+			.flatMap(root => unfoldWith(root, embeddingDepth, { nextBundle: () => ++bundles, kubernetes }))
+			.map((root, index) => readRoot(documentIdOf(file.path, first + index), root, file));
+	const readAgain = memoize((piece: ParsedPiece, first: number) => readRoots(rootsOf(piece) ?? [], first));
+	const errorOffsets: number[] = [];
+	const read: ReadRoot[] = [];
+	let [hasFields, hasTemplate] = [false, false];
+	for (const piece of pieces) {
+		const [roots, first] = [rootsOf(piece), read.length];
+		if (!roots) {
+			hasTemplate = true;
+			continue;
+		}
+		hasFields ||= roots.some(({ value }) => value.entries().length > 0);
+		errorOffsets.push(...roots.flatMap(root => root.errors.slice(0, 1).map(error => error.start)));
+		for (const each of readRoots(roots, first)) {
+			read.push(file.isLean ? leanRoot(each, readAgain, piece, first, read.length - first) : each);
+		}
+	}
 	const isBroken = errorOffsets.length > 0;
-	const skipped = pieces.filter(({ parsed }) => !parsed);
-	const templates: FileProblem[] = skipped.length > 0 ? [{ path: file.path, kind: 'template' }] : [];
-	if (skipped.length > 0 && roots.every(({ value }) => value.entries().length === 0)) {
+	const templates: FileProblem[] = hasTemplate ? [{ path: file.path, kind: 'template' }] : [];
+	if (hasTemplate && !hasFields) {
 		return { ...nothingRead, problems: templates };
 	}
-	const read = roots
-		.flatMap(root => unfold(root, embeddingDepth))
-		.map((root, index) => readRoot(documentIdOf(file.path, index), root, file));
 	const mayBeOther = isBroken && !/\.(?:ya?ml|json)$/i.test(file.path) && !hasKnownApi(file.text);
 	if (mayBeOther && read.every(({ config }) => config.kind === 'other/')) {
 		// A configuration of another program, such as BIND or WireGuard.
@@ -103,17 +131,37 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 }
 
 /** Reuses parsed parts with the same text, each one once and in order. */
-function parsePieces(text: string, former: readonly ParsedPiece[] = []): ParsedPiece[] {
-	const known = Map.groupBy(former.toReversed(), piece => piece.text);
+function parsePieces(text: string, isLean = false, former: readonly ParsedPiece[] = []): ParsedPiece[] {
+	const known = Map.groupBy(former.filter(({ parsed }) => Array.isArray(parsed)).reverse(), piece => piece.text);
 	const pieces = piecesOf(text);
 	const templates = templatesAmong(pieces);
-	return pieces.map(piece => ({
-		...piece,
-		parsed: templates.has(piece) ? undefined : (known.get(piece.text)?.pop()?.parsed ?? parseDocuments(piece.text)),
-	}));
+	return pieces.map(piece => {
+		if (templates.has(piece)) {
+			return { ...piece, parsed: 'template' };
+		}
+		const parsed = isLean ? 'later' : (known.get(piece.text)?.pop()?.parsed ?? parseDocuments(piece.text));
+		return { ...piece, parsed: parsed ?? 'template' };
+	});
 }
 
-function readRoot(id: string, root: Root, file: SourceFile) {
+/** Undefined for a template. */
+function rootsOf({ start, text, parsed }: ParsedPiece): Root[] | undefined {
+	const documents = parsed === 'later' ? parseDocuments(text) : parsed;
+	return documents === 'template' ? undefined : documents?.map(each => rootOf(each, shiftBy(start), 0, start));
+}
+
+/** Apart from `readYaml`, whose variables would keep the syntax tree in memory. */
+function leanRoot(
+	root: ReadRoot,
+	readAgain: (piece: ParsedPiece, first: number) => readonly ReadRoot[],
+	piece: ParsedPiece,
+	first: number,
+	index: number,
+): ReadRoot {
+	return { ...root, document: new LeanDocument(root.document, () => readAgain(piece, first)[index]?.document) };
+}
+
+function readRoot(id: string, root: Root, file: SourceFile): ReadRoot {
 	const document = documentOf(id, root.value, root.errors, file.text);
 	return { document, ...understand(document, root, file) };
 }

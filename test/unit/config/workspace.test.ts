@@ -16,7 +16,7 @@ describe('readWorkspace', () => {
 		const files = join(folder, 'files');
 		mkdirSync(files);
 		writeFileSync(join(folder, 'secret.yaml'), 'a: 1');
-		writeFileSync(join(files, 'etcd.yaml'), 'a: 1');
+		writeFileSync(join(files, 'etcd.yaml'), 'etcd: 1');
 		writeFileSync(join(files, 'large.yaml'), ' '.repeat(1024 * 1024 + 1));
 		execFileSync('mkfifo', [join(files, 'pipe.yaml')]);
 		symlinkSync('/dev/zero', join(files, 'device.yaml'));
@@ -31,25 +31,6 @@ describe('readWorkspace', () => {
 		for (const reason of [/device.*outside/, /large.*larger than 1 MiB/, /pipe.*not a regular/, /secret.*outside/]) {
 			assert.equal(skipped.filter(each => reason.test(each)).length, 1, `${reason}`);
 		}
-	});
-
-	it('skips a large file that the user named only if it has no configuration', async function () {
-		this.timeout(60_000);
-		const read = (name: string, text: string) => {
-			writeFileSync(join(folder, name), text);
-			return readWorkspace([join(folder, name)], signal);
-		};
-		const hash = `sha512-eTcD${'a'.repeat(2000)}`;
-		const names = Array.from({ length: 600 }, (_, index) => `etcd${index}`);
-		const lock = { packages: Object.fromEntries(names.map(name => [name, { integrity: hash }])) };
-		const nothing = { files: [], skipped: [] };
-		assert.deepEqual(await read('package-lock.json', JSON.stringify(lock, undefined, 2)), nothing);
-		assert.deepEqual(await read('pnpm-lock.yaml', names.map(name => `${name}: ${hash}\n`).join('')), nothing);
-		assert.deepEqual(await read('data.json', JSON.stringify('a'.repeat(9_000_000))), nothing);
-		const comments = `# ${hash}\n`.repeat(600);
-		const kubeadm = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n';
-		await assert.rejects(read('kubeadm.yaml', comments + kubeadm), /larger than 1 MiB/);
-		await assert.rejects(read('etcd.env', `${comments}ETCD_NAME=a\nETCD_DATA_DIR=/a\n`), /larger than 1 MiB/);
 	});
 
 	it('reads files given by the user, also through a link, and throws if it cannot', async () => {

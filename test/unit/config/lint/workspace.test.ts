@@ -41,14 +41,15 @@ describe('readManifests', () => {
 			'node_modules/x.yaml',
 			'.git/x.yaml',
 		]) {
-			write(name, 'x');
+			write(name, 'etcd');
 		}
+		write('unrelated.yaml', 'x');
 		assert.deepEqual(await names(folder), ['/.env', '/a/b/c.yml', '/a/x.JSON', '/e.service', '/etcd.conf', '/z.yaml']);
 	});
 
 	it('reads a given file with any name, without duplicates', async () => {
 		write('default-etcd', '\uFEFFETCD_NAME=a');
-		write('a.yaml', 'x');
+		write('a.yaml', 'etcd');
 		const path = join(folder, 'default-etcd');
 		assert.deepEqual(await readManifests([path], signal), [{ path, text: 'ETCD_NAME=a' }]);
 		assert.deepEqual(await names(path, join(folder, 'a.yaml'), folder, path), ['/default-etcd', '/a.yaml']);
