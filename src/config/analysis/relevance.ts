@@ -7,6 +7,7 @@ const keywords = [
 	// Keys of files without a kind.
 	'listen-(?:client|peer)-urls|initial-cluster|quota-backend-bytes|\\bmachine:',
 	'(?:cluster|service)-cidr|server: *["\']?https:|tls-san|node-(?:label|taint)|\\bcni:|serviceSubnets|admin\\.conf|write-kubeconfig|kubelet-arg|cluster-(?:init|reset)|datastore-endpoint|backedup_?manifest|private_?key',
+	'disable-(?:cloud-|helm-|network-policy)|servicelb|flannel-(?:backend|iface)|rke2-ingress|kube_kubeadm_|kube_feature_gates',
 	// Pods with user namespaces or devices.
 	'hostUsers|resourceClaims|podFailurePolicy|(?:nvidia|amd|intel|google)\\.com\\/',
 	'quorum-ignore',
@@ -15,8 +16,15 @@ const keywords = [
 const pattern = new RegExp(keywords.join('|'), 'i');
 
 /** Fast test whether a YAML file is worth parsing: folders contain many others. */
-export function isRelevant(text: string): boolean {
-	return pattern.test(text) || isContainerd(text);
+export function isRelevant(text: string, path = ''): boolean {
+	return pattern.test(text) || isContainerd(text) || isRancherConfig(path);
+}
+
+/** The configuration of K3s or RKE2 in its usual place. Its keys can all be common words. */
+export function isRancherConfig(path: string): boolean {
+	return /(?:^|[/\\])(?:k3s|rke2)[/\\]config\.yaml\.d[/\\][^/\\]+\.ya?ml$|rancher[/\\](?:k3s|rke2)[/\\]config\.yaml$/.test(
+		path,
+	);
 }
 
 /** Whether a line starts with the API group of a supported file, which tells what even invalid YAML was meant to be. */

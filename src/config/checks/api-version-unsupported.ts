@@ -82,7 +82,11 @@ export default configCheck({
 			yield minor === api.since - 1
 				? problemAt(site, message, {
 						severity: 'warning',
-						remedy: t('Run kubeadm {0}, which can also deploy Kubernetes {1}.', `1.${api.since}`, `1.${minor}`),
+						remedy: t(
+							'Use release {0} of kubeadm, which can also deploy Kubernetes {1}.',
+							`1.${api.since}`,
+							`1.${minor}`,
+						),
 					})
 				: problemAt(site, message);
 		} else if (api.deprecated !== undefined && minor >= api.deprecated) {

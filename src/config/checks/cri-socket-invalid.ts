@@ -1,8 +1,9 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { problemAt, setFix, textsAt, type ScalarSite } from '../analysis/config-tree.ts';
+import { problemAt, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
 import { parseUrl } from '../../base/formats/url.ts';
 import { t } from '../../base/localize.ts';
 import { kubernetesOf } from '../schema/targets.ts';
+import { componentKinds, componentsOf, minorVersionOf, settingOf } from '../schema/components.ts';
 
 /** The kubelet connects to the container runtime at this socket. Without a runtime, it starts no pods. */
 export default configCheck({
@@ -10,8 +11,22 @@ export default configCheck({
 	title: 'Container runtime socket is invalid',
 	remedy: 'Use a URL such as unix:///run/containerd/containerd.sock.',
 	severity: 'warning',
-	kinds: ['kubeadm/InitConfiguration', 'kubeadm/JoinConfiguration', 'kubeadm/ResetConfiguration'],
+	kinds: [...componentKinds, 'kubeadm/ResetConfiguration', 'kubelet/KubeletConfiguration'],
 	*each(root, around) {
+		for (const kubelet of componentsOf(root, around, 'kubelet')) {
+			for (const setting of ['container-runtime-endpoint', 'image-service-endpoint'].map(flag =>
+				settingOf(kubelet, flag),
+			)) {
+				if (setting?.text?.endsWith('dockershim.sock') && (minorVersionOf(kubelet) ?? 24) >= 24) {
+					// The runtime of the node is not known, and its running pods depend on it: no fix.
+					const { fix: _fix, ...problem } = dockershim(setting.site);
+					yield problem;
+				}
+			}
+		}
+		if (!root.document.kind.startsWith('kubeadm/')) {
+			return;
+		}
 		for (const site of textsAt(root, 'nodeRegistration.criSocket', 'criSocket')) {
 			if (/dockershim\.sock$/.test(site.text)) {
 				yield* kubernetesOf(around.bundle, around.targets).version.minor < 24 ? [] : [dockershim(site)];
@@ -38,7 +53,7 @@ export default configCheck({
 	},
 });
 
-function dockershim(site: ScalarSite) {
+function dockershim(site: Site) {
 	const value = 'unix:///run/containerd/containerd.sock';
 	return {
 		...problemAt(

@@ -2,6 +2,8 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, rootOf, scalarOf, setFix, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import { parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
+import type { Problem } from '../../model/finding.ts';
 
 const superAdmin = '/etc/kubernetes/super-admin.conf';
 
@@ -24,6 +26,10 @@ export default configCheck({
 		if (!path) {
 			return;
 		}
+		if (root.document.isPart) {
+			yield* inControlPlane(path, documents);
+			return;
+		}
 		const clusters = documents.filter(({ kind }) => kind === 'kubeadm/ClusterConfiguration').map(rootOf);
 		const version = parseVersion(clusters.map(versionOf).find(text => text !== undefined) ?? targets.kubernetes ?? '');
 		if (version && version.minor >= 29) {
@@ -33,6 +39,21 @@ export default configCheck({
 		}
 	},
 });
+
+/** The manifest is in the files of a KubeadmControlPlane. Machines that join have no super-admin.conf, so there is no fix. */
+function* inControlPlane(path: Site, documents: readonly ConfigDocument[]): Generator<Problem> {
+	const { document } = path;
+	const owner = documents.slice(0, documents.indexOf(document)).findLast(({ kind }) => kind.startsWith('cluster-api/'));
+	const isHandled = JSON.stringify(owner?.root ?? '').includes('super-admin');
+	const minor = parseVersion(document.kubernetes ?? '')?.minor ?? 0;
+	if (owner?.kind.startsWith('cluster-api/KubeadmControlPlane') && !isHandled && minor >= 29) {
+		yield problemAt(path, t('Since Kubernetes 1.29, admin.conf has no permissions until kubeadm init is complete.'), {
+			remedy: t(
+				'In preKubeadmCommands, change this path to /etc/kubernetes/super-admin.conf, but only if /run/kubeadm/kubeadm.yaml exists. Change it back in postKubeadmCommands.',
+			),
+		});
+	}
+}
 
 function versionOf(cluster: Site): string | undefined {
 	return fieldAt(cluster, 'kubernetesVersion') && textAt(cluster, 'kubernetesVersion');

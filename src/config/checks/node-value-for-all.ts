@@ -2,13 +2,16 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, isSet, problemAt } from '../analysis/config-tree.ts';
 import { parseAddress } from '../../base/formats/ip.ts';
 import { t } from '../../base/localize.ts';
-import { componentsOf } from '../schema/components.ts';
+import { componentsOf, settingOf } from '../schema/components.ts';
+import { parseUrl } from '../../base/formats/url.ts';
 
 /** Flags whose value is an address of the node. */
 const ofNode: Readonly<Record<string, readonly string[]>> = {
 	'kube-apiserver': ['advertise-address', 'bind-address'],
 	'kube-controller-manager': ['bind-address'],
 	'kube-scheduler': ['bind-address'],
+	// Another rule reports the peer URLs.
+	etcd: ['listen-client-urls', 'listen-client-http-urls', 'listen-metrics-urls', 'advertise-client-urls'],
 };
 
 /** Addresses that are valid on every node. */
@@ -28,12 +31,30 @@ export default configCheck({
 		if (!root.document.isPart && !isSet(fieldAt(root, 'controlPlaneEndpoint'))) {
 			return;
 		}
-		for (const { name, settings } of componentsOf(root, around)) {
-			for (const { flag, text = '', site } of settings) {
-				if (ofNode[name]?.includes(flag) && parseAddress(text) && !ofEveryNode.test(text)) {
-					yield problemAt(site, t('Every control plane node gets "{0}" {1}, the address of one node.', flag, text));
+		for (const component of componentsOf(root, around)) {
+			const { name, settings } = component;
+			// A file for one host, as in kubeadm's guide for a highly available etcd cluster.
+			const isForOneHost = name === 'etcd' && settingOf(component, 'name') && settingOf(component, 'initial-cluster');
+			for (const { flag, text = '', site } of isForOneHost ? [] : settings) {
+				const address = ofNode[name]?.includes(flag)
+					? addressesIn(text).find(each => !ofEveryNode.test(each))
+					: undefined;
+				if (address !== undefined) {
+					const message = t('Every control plane node gets "{0}" {1}, the address of one node.', flag, address);
+					const remedy = t(
+						'Remove the argument, or set it for each node with a patch of kubeadm. etcd cannot bind the address of another node.',
+					);
+					yield problemAt(site, message, name === 'etcd' ? { remedy } : {});
 				}
 			}
 		}
 	},
 });
+
+/** The IP addresses in a value, which can be a list of URLs. */
+function addressesIn(text: string): string[] {
+	return text
+		.split(',')
+		.map(item => (item.includes('://') ? (parseUrl(item.trim())?.hostname ?? '') : item).replace(/^\[|\]$/g, ''))
+		.filter(host => parseAddress(host));
+}

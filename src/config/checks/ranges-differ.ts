@@ -17,6 +17,9 @@ const shared: readonly (readonly string[])[] = [
 	['kubelet cluster-domain', 'networking.dnsDomain'],
 ];
 
+/** Each component has a file of its own. */
+const inOwnFiles = ['static-pod', 'component-unit', 'component-environment'];
+
 /** If these ranges are different, a component assigns addresses that others do not route or accept. */
 export default configCheck({
 	id: 'config/ranges-differ',
@@ -24,7 +27,7 @@ export default configCheck({
 	remedy: 'Use the same value for every component of the cluster.',
 	severity: 'warning',
 	comparesFiles: true,
-	kinds: ['static-pod', 'kubeadm/', 'kubeproxy/', 'kubelet/'],
+	kinds: [...inOwnFiles, 'kubeadm/', 'kubeproxy/', 'kubelet/'],
 	*each(root, around) {
 		for (const setting of shared.keys()) {
 			const own = valuesOf(root.document, setting);
@@ -39,10 +42,10 @@ export default configCheck({
 	},
 });
 
-/** The documents of the same cluster: static pods in one folder, or documents that kubeadm reads together. */
+/** The documents of the same cluster: static pods and units in one folder, or documents that kubeadm reads together. */
 function together({ document }: Site, around: Surroundings): readonly ConfigDocument[] {
-	return document.kind === 'static-pod'
-		? besides(document, around.documents).filter(({ kind }) => kind === 'static-pod')
+	return inOwnFiles.includes(document.kind)
+		? besides(document, around.documents).filter(({ kind }) => inOwnFiles.includes(kind))
 		: around.bundle;
 }
 

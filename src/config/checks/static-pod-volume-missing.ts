@@ -1,5 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
 import {
+	booleanOf,
 	fieldAt,
 	isOpaque,
 	isSet,
@@ -11,9 +12,10 @@ import {
 	type Site,
 } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { etcdProcessesOf, settingOf, type Component } from '../schema/components.ts';
 import { containerSites } from '../schema/settings.ts';
 import { mountOf } from '../schema/volumes.ts';
+import type { Problem } from '../../model/finding.ts';
 
 /** Data outside a mounted volume is only in the container, and is lost with it. */
 export default configCheck({
@@ -52,6 +54,7 @@ export default configCheck({
 					);
 				}
 			}
+			yield* readOnlyMounts(process, mounts);
 			for (const { flag, text, site } of process.settings.filter(setting => /-file$/.test(setting.flag))) {
 				if (text !== undefined && text.startsWith('/') && !mountOf(text, mounts)) {
 					yield problemAt(site, t('"{0}": {1} is not on a volume, so etcd cannot find it.', flag, text));
@@ -60,6 +63,27 @@ export default configCheck({
 		}
 	},
 });
+
+/** etcd writes to its data directory, its WAL directory and its log files. */
+function* readOnlyMounts(process: Component, mounts: readonly Site[]): Generator<Problem> {
+	const paths = ['data-dir', 'wal-dir', 'log-outputs'].flatMap(
+		flag => settingOf(process, flag)?.text?.split(',') ?? [],
+	);
+	for (const [mount, [path = '']] of Map.groupBy(paths, each =>
+		each.startsWith('/') ? mountOf(each, mounts) : undefined,
+	)) {
+		const readOnly = mount && scalarOf(fieldAt(mount, 'mountPath')) && fieldAt(mount, 'readOnly');
+		if (readOnly && booleanOf(readOnly)) {
+			yield problemAt(
+				readOnly,
+				t('etcd cannot write to {0} because this volume is read-only. It does not start.', path),
+				{
+					remedy: t('Remove readOnly from this volume mount.'),
+				},
+			);
+		}
+	}
+}
 
 /** The API server rejects such a pod, and the kubelet does not start it. */
 function* unknownVolumes(root: Site) {

@@ -6,6 +6,7 @@ import type { Range } from './source.ts';
 import { configNodeOf } from './config-node.ts';
 import { recognize } from './kinds/recognized.ts';
 import type { YamlValue } from './yaml-value.ts';
+import { isRancherConfig } from '../analysis/relevance.ts';
 
 /** Creates the fact `documents` from all files that configure a control plane. */
 export function configDocumentsOf(set: ManifestSet): ConfigDocument[] {
@@ -65,7 +66,8 @@ export function configDocumentOf(
 			return pod;
 		}
 	}
-	const kind = part?.kind ?? recognize(root, apiVersion || meantVersion(root), name);
+	const byPath = apiVersion === '' && isRancherConfig(id) && root.entries().length > 0 ? 'k3s' : undefined;
+	const kind = part?.kind ?? byPath ?? recognize(root, apiVersion || meantVersion(root), name);
 	if (isOursByText && kind.startsWith('other/')) {
 		return document('invalid', { kind: 'map', entries: [] });
 	}

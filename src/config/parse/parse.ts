@@ -34,7 +34,7 @@ export function manifestSetOf(files: readonly ParsedFile[]): ManifestSet {
 
 /** Parses a file; never throws. Can be cached. With the old result as `former`, parses only changed documents again. */
 export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
-	if (!isRelevant(source.text)) {
+	if (!isRelevant(source.text, source.path)) {
 		return { source, ...nothingRead };
 	}
 	try {

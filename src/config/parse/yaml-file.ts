@@ -266,11 +266,17 @@ function pluginConfigurations(root: Root, kind: string): Root[] {
 	return found.flatMap(value => (value?.get('apiVersion') ? [{ ...withoutParsed(root), value }] : []));
 }
 
-function embedded(root: YamlValue, kind: string, { nextBundle }: Unfolding): Root[] {
+function embedded(root: YamlValue, kind: string, { nextBundle, kubernetes }: Unfolding): Root[] {
 	const values = kind === 'ConfigMap' ? (root.get('data')?.entries() ?? []) : [];
 	const texts = [...values.map(([, value]) => value), ...kubeadmFilesOf(root)];
 	return texts.flatMap(value => {
 		const text = value.text() ?? '';
+		// A static pod that Cluster API writes to its machines.
+		if (kind !== 'ConfigMap' && /^kind: Pod$/m.test(text)) {
+			const version = root.at('spec', 'version')?.text() ?? kubernetes(root);
+			const part = version === undefined ? {} : { kubernetes: version };
+			return embeddedRoots(text, value, nextBundle()).map(each => ({ ...each, part }));
+		}
 		return /(?:kubeadm|audit|config)\.k8s\.io\//.test(text) ? embeddedRoots(text, value, nextBundle()) : [];
 	});
 }

@@ -25,6 +25,12 @@ const rke2: readonly ArgumentPlace[] = [
 	{ component: 'kube-proxy', fields: ['agentConfig.kubeProxy.extraArgs'] },
 ];
 
+const kamaji: readonly ArgumentPlace[] = [
+	{ component: 'kube-apiserver', fields: ['apiServer.extraArgs'] },
+	{ component: 'kube-controller-manager', fields: ['controllerManager.extraArgs'] },
+	{ component: 'kube-scheduler', fields: ['scheduler.extraArgs'] },
+];
+
 /** The same fields below a path; Cluster API objects have the version next to them. */
 function below(path: string, version: string, places: readonly ArgumentPlace[]): ArgumentPlace[] {
 	return places.map(({ component, fields }) => ({
@@ -97,6 +103,18 @@ export const argumentPlaces: Readonly<Record<string, readonly ArgumentPlace[]>> 
 		ofKubespray('kube-controller-manager', 'kube_kubeadm_controller_extra_args'),
 		ofKubespray('kube-scheduler', 'kube_kubeadm_scheduler_extra_args'),
 		ofKubespray('kubelet', 'kubelet_custom_flags', 'kubelet_node_custom_flags'),
+	],
+	'kamaji/TenantControlPlane': below('spec.controlPlane.deployment.extraArgs', 'spec.kubernetes.version', [
+		{ component: 'kube-apiserver', fields: ['apiServer'] },
+		{ component: 'kube-controller-manager', fields: ['controllerManager'] },
+		{ component: 'kube-scheduler', fields: ['scheduler'] },
+	]),
+	'cluster-api/KamajiControlPlane': below('spec', 'spec.version', kamaji),
+	'cluster-api/KamajiControlPlaneTemplate': below('spec.template.spec', 'spec.template.spec.version', kamaji),
+	'k0s/ClusterConfig': [
+		{ component: 'kube-apiserver', fields: ['spec.api.extraArgs'] },
+		{ component: 'kube-controller-manager', fields: ['spec.controllerManager.extraArgs'] },
+		{ component: 'kube-scheduler', fields: ['spec.scheduler.extraArgs'] },
 	],
 	'cluster-api/RKE2ControlPlane': below('spec', 'spec.version', rke2),
 	'cluster-api/RKE2ControlPlaneTemplate': below('spec.template.spec', 'spec.template.spec.version', rke2),

@@ -5,6 +5,7 @@ import { scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
 import { readComponents } from './read-components.ts';
 import type { Setting, Component } from './settings.ts';
 import { etcdOf, kubernetesOf } from './targets.ts';
+import { argumentPlaces } from './argument-places.ts';
 
 export type { Component } from './settings.ts';
 
@@ -37,15 +38,10 @@ export const apiServerKinds = [
 
 /** Kinds that start a component or set its arguments. */
 export const componentKinds = [
-	...new Set([...flagKinds, ...apiServerKinds]),
-	'kubeadm/InitConfiguration',
-	'kubeadm/JoinConfiguration',
+	...new Set([...flagKinds, ...apiServerKinds, ...Object.keys(argumentPlaces)]),
 	'json-patch',
 	'component-unit',
 	'component-environment',
-	'cluster-api/RKE2ControlPlane',
-	'cluster-api/RKE2ControlPlaneTemplate',
-	'cluster-api/RKE2ConfigTemplate',
 ];
 
 export const etcdKinds = [...flagKinds, 'etcd-environment', 'etcd-config'];

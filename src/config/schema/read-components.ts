@@ -1,6 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
-import { entriesOf, fieldAt, itemSites, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, itemSites, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import { argumentPlaces } from './argument-places.ts';
 import {
 	type Component,
@@ -63,7 +63,11 @@ function read(root: Site): Read[] {
 				),
 			);
 		case 'kubespray':
-			return [partial('etcd', 'arguments', root, kubesprayVariables(root)), ...ofArguments(root)];
+			return [
+				partial('etcd', 'arguments', root, kubesprayVariables(root)),
+				...ofArguments(root),
+				...kubesprayLists(root),
+			];
 		case 'kubelet/KubeletConfiguration':
 			return [partial('kubelet', 'config-file', root, fileSettings('kubelet', root))];
 		case 'kubeproxy/KubeProxyConfiguration':
@@ -305,6 +309,29 @@ function etcdKeys(root: Site): Setting[] {
 					fieldSetting(tlsFlags[prefix + name] ?? prefix + name, name, inner),
 				);
 	});
+}
+
+/** Lists that Kubespray joins to the value of one flag. Those for all components are judged once, for the API server. */
+const kubesprayListFlags: Readonly<Record<string, readonly [component: string, flag: string]>> = {
+	kube_feature_gates: ['kube-apiserver', 'feature-gates'],
+	kube_apiserver_feature_gates: ['kube-apiserver', 'feature-gates'],
+	kube_controller_feature_gates: ['kube-controller-manager', 'feature-gates'],
+	kube_scheduler_feature_gates: ['kube-scheduler', 'feature-gates'],
+	kube_proxy_feature_gates: ['kube-proxy', 'feature-gates'],
+	kubelet_feature_gates: ['kubelet', 'feature-gates'],
+	kube_apiserver_enable_admission_plugins: ['kube-apiserver', 'enable-admission-plugins'],
+	kube_apiserver_disable_admission_plugins: ['kube-apiserver', 'disable-admission-plugins'],
+};
+
+/** Each item is a component of its own, so that a finding is on its line. */
+function kubesprayLists(root: Site): Read[] {
+	const versionSite = fieldAt(root, 'kube_version');
+	return Object.entries(kubesprayListFlags).flatMap(([key, [name, flag]]) =>
+		sitesAt(root, [key, '*']).map(item => ({
+			...partial(name, 'arguments', root, [{ ...fieldSetting(flag, key, item), namePart: 'value' }]),
+			...(versionSite && { versionSite }),
+		})),
+	);
 }
 
 /** Kubespray variables that are named like a flag. */

@@ -4,6 +4,7 @@ import { logCheck } from '../log-check.ts';
 export default logCheck({
 	id: 'log/version-refused',
 	title: 'etcd rejected the data version or a downgrade',
-	remedy: 'Start the etcd version that wrote the data.',
+	remedy:
+		'Start the same version of etcd that wrote the data. To go back to an older minor version, run `etcdctl downgrade enable VERSION` first.',
 	severity: 'error',
 });

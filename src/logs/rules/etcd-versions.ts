@@ -5,7 +5,8 @@ import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 const versionTooOld: Explanation = {
 	id: 'etcd-version-too-old',
 	because: '{0} runs an older etcd version than the cluster',
-	remedy: 'Start {0} with the version of the other members.',
+	remedy:
+		'Start {0} with the same version as the other members, or with the one that it ran before. To go back to an older minor version, run `etcdctl downgrade enable VERSION` first.',
 };
 
 /** Observed: etcd 3.6 with the data of 3.4. */

@@ -106,7 +106,7 @@ export class Neighbours {
 				await yieldToEventLoop();
 				const path = uri.toString();
 				const text = texts[index] ?? '';
-				const file = isRelevant(text) && isOfInterest(path, text) ? parseFile({ path, text }) : undefined;
+				const file = isRelevant(text, path) && isOfInterest(path, text) ? parseFile({ path, text }) : undefined;
 				this.#read.set(path, file && isHeldAgainstOthers(file) ? file : undefined);
 			}
 		}

@@ -24,7 +24,7 @@ export function isOurs(document: TextDocument): boolean {
 		return false;
 	}
 	if (languageId === 'yaml' || json.includes(languageId) || isYamlShaped(linesOf(document))) {
-		return isRelevant(document.getText());
+		return isRelevant(document.getText(), uri.path);
 	}
 	const text = inLines.includes(languageId) || languageId === 'toml' ? document.getText() : '';
 	return isRelevant(text) && (isUnit(text) || isEnvironment(text) || isIniInventory(text) || isContainerd(text));

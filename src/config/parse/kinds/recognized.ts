@@ -48,13 +48,13 @@ const shapes: readonly {
 	{
 		name: 'k3s',
 		fits: (root, keys) =>
-			(keys.some(key => distinctiveKeys.test(key)) || isJoining(root, keys)) &&
+			(keys.some(key => distinctiveKeys.test(key)) || isJoining(root, keys) || disablesAddon(root)) &&
 			// A line such as `token=x` is a mistake in a K3s file.
 			keys.every(key => /^[a-z][a-z0-9-]*\+?(?:=.*)?$/.test(key)),
 	},
 	{
 		name: 'kubespray',
-		fits: (_root, keys) => new Set(keys.filter(key => kubespray.test(key))).size >= 2,
+		fits: (_root, keys) => new Set(keys.filter(key => kubespray.test(key))).size >= 2 || keys.some(isKubesprayArgument),
 	},
 	{ name: 'recovery-hosts', fits: isListOfHosts },
 	{ name: 'kubespray-inventory', fits: isInventory },
@@ -69,7 +69,19 @@ function hasTalosArguments(root: YamlValue): boolean {
 
 /** Names that only K3s and RKE2 use. */
 export const distinctiveKeys =
-	/^(?:cluster-init|cluster-reset(?:-restore-path)?|datastore-endpoint|write-kubeconfig(?:-mode)?|flannel-backend|disable-(?:etcd|apiserver)|etcd-(?:arg|snapshot-[a-z-]+|expose-metrics|disable-snapshots|s3(?:-[a-z-]+)?|image|extra-(?:mount|env))|kube(?:let|-apiserver|-scheduler|-controller-manager)-arg|(?:cluster|service)-cidr|secrets-encryption|agent-token|tls-san|node-(?:label|taint|external-ip)|system-default-registry)\+?$/;
+	/^(?:cluster-init|cluster-reset(?:-restore-path)?|datastore-endpoint|write-kubeconfig(?:-mode)?|flannel-backend|flannel-iface|disable-(?:etcd|apiserver|cloud-controller|helm-controller|network-policy)|etcd-(?:arg|snapshot-[a-z-]+|expose-metrics|disable-snapshots|s3(?:-[a-z-]+)?|image|extra-(?:mount|env))|kube(?:let|-apiserver|-scheduler|-controller-manager)-arg|(?:cluster|service)-cidr|secrets-encryption|agent-token|tls-san|node-(?:label|taint|external-ip)|system-default-registry)\+?$/;
+
+/** Components that only K3s and RKE2 install. */
+function disablesAddon(root: YamlValue): boolean {
+	const disabled = root.get('disable');
+	return [disabled, ...(disabled?.items() ?? [])].some(each => /\b(?:servicelb|rke2-\w+)\b/.test(each?.text() ?? ''));
+}
+
+function isKubesprayArgument(key: string): boolean {
+	return /^kube_(?:kubeadm_\w+_extra_args|\w*feature_gates|apiserver_(?:en|dis)able_admission_plugins)$|^kubelet_(?:node_)?custom_flags$/.test(
+		key,
+	);
+}
 
 /** A joining node needs only an address and a token, and the first server of RKE2 only a token. */
 function isJoining(root: YamlValue, keys: readonly string[]): boolean {
@@ -109,6 +121,11 @@ export function recognize(root: YamlValue, apiVersion: string, kind: string): st
 	const group = groups.find(([pattern]) => pattern.test(apiVersion));
 	if (group) {
 		return `${group[1]}/${kind}`;
+	}
+	// Other programs that pass flags to the components, such as `kamaji/TenantControlPlane`.
+	const hosted = `${apiVersion.split('.')[0]}/${kind}`;
+	if (Object.hasOwn(argumentPlaces, hosted)) {
+		return hosted;
 	}
 	if (kind === 'EncryptionConfig' && apiVersion === 'v1') {
 		return 'apiserver/EncryptionConfiguration';
