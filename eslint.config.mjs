@@ -5,7 +5,7 @@ import tseslint from 'typescript-eslint';
  * packages that it may import, besides valibot. `node` names the folders or files that may use Node modules, `process` and the clock.
  */
 const layers = [
-	{ name: 'base', packages: ['yaml', 'tar-stream', 'lossless-json'], node: ['base/node'] },
+	{ name: 'base', packages: ['yaml', 'tar-stream', 'yauzl', 'lossless-json'], node: ['base/node'] },
 	{ name: 'model', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
 	{ name: 'net', packages: ['socks'], node: ['net'] },
@@ -121,13 +121,14 @@ const writers = [
 
 /**
  * One guarded way through each boundary. The files in `ignores` are those ways, and the few with a need of their own: databases
- * that are read in place, journals that are appended to, locks, and the cache of compiled code.
+ * that are read in place, unpacked copies, journals that are appended to, locks, and the cache of compiled code.
  */
 const boundaries = [
 	{
 		files: ['src/**/*.ts'],
 		ignores: [
 			'src/base/node/{read,write}-file.ts',
+			'src/base/node/private-folder.ts',
 			'src/storage/node/reader.ts',
 			'src/operations/run/{journals,plan-lock}.ts',
 			'src/cli/kept-code.ts',

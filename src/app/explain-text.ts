@@ -183,6 +183,7 @@ function together(first: Report, others: readonly Report[]): Report {
 	});
 	const causes = all.flatMap(report => report.causes ?? []);
 	const crashed = all.flatMap(report => report.crashed ?? []);
+	const uncheckedFiles = all.flatMap(report => report.uncheckedFiles ?? []);
 	const { isUnexplained: _isUnexplained, ...base } = all.find(({ members }) => members.length > 0) ?? first;
 	return {
 		...base,
@@ -190,6 +191,7 @@ function together(first: Report, others: readonly Report[]): Report {
 		causes,
 		notes: [...new Set(all.flatMap(({ notes }) => notes))],
 		...(crashed.length > 0 && { crashed }),
+		...(uncheckedFiles.length > 0 && { uncheckedFiles }),
 		...(first.isUnexplained && causes.length === 0 && { isUnexplained: true }),
 	};
 }

@@ -8,11 +8,17 @@ export function shellCommandOf({
 	argv,
 	stdin,
 	file,
+	unpack,
 }: {
 	readonly argv: readonly string[];
 	readonly stdin?: string;
 	readonly file?: string;
+	/** A command that prints `file`, if that is packed. */
+	readonly unpack?: string | undefined;
 }): string {
+	if (unpack !== undefined) {
+		return `${unpack} | ${shellCommand(argv)}`;
+	}
 	const input = file === undefined ? (stdin === undefined ? '' : ` <<'END'\n${stdin}END`) : ` <${quote(file)}`;
 	return `${shellCommand(argv)}${input}`;
 }

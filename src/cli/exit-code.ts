@@ -36,6 +36,9 @@ export function exitOfDiagnosis(run: SourceRun, isLive: boolean, failOn: Severit
 	const explained = explain(report);
 	const isUrgent = failOn !== 'never' && explained.causes.some(cause => !canWait(cause, explained));
 	const code = failsOn(report, failOn) || Number(isUrgent);
+	if (code === 0 && report.uncheckedFiles) {
+		return { code: failOn === 'never' ? 0 : 2, reason: t('Some files were not read.') };
+	}
 	if (code === 0 && isLive && isMostlyUnknown(report)) {
 		return { code: failOn === 'never' ? 0 : 2, reason: t('Most checks could not run.') };
 	}

@@ -81,7 +81,7 @@ export function withFlags(command: Command): Command {
 		.option(
 			'--import <file>',
 			t(
-				'diagnose saved output of etcdctl or etcd-diagnosis: a file, folder or tar archive; - reads from standard input; can be repeated',
+				'diagnose saved output of etcdctl or etcd-diagnosis: a file, folder or archive; - reads from standard input; can be repeated',
 			),
 			appendOption,
 			[],

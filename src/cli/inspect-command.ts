@@ -44,7 +44,7 @@ export function inspectCommand(exit: (code: number) => void): Command {
 		.argument(
 			'<path>',
 			t(
-				'data directory, member directory, database, snapshot, WAL directory or log; - reads a log from standard input',
+				'data directory, member directory, database, snapshot, WAL directory or log, also packed; - reads a log from standard input',
 			),
 		)
 		.argument(
@@ -89,8 +89,9 @@ export function inspectCommand(exit: (code: number) => void): Command {
 		)
 		.action(async (path: string, words: readonly string[], flags: InspectFlags) => {
 			const { isSubcommand } = await import('../storage/inspect/inspect.ts');
+			const { packedPathOf } = await import('../base/node/archive/unpacked-files.ts');
 			const [what = 'summary', argument, ...more] = words;
-			const isSeveral = !isSubcommand(what) && (what === '-' || existsSync(what));
+			const isSeveral = !isSubcommand(what) && (what === '-' || existsSync(what) || packedPathOf(what) !== undefined);
 			if (what === 'summary' || isSeveral) {
 				exit(await judgeFromTerminal([path, ...(isSeveral ? words : [])], flags));
 			} else if (more.length > 0) {
@@ -106,6 +107,7 @@ async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags):
 	const { judgedText, judgedJson, targetVersion } = await import('../storage/inspect/inspect-report.ts');
 	const { explainFiles } = await import('../app/explain-text.ts');
 	const host = terminalHost();
+	using _signals = { [Symbol.dispose]: () => host.done() };
 	let bytes = 0;
 	const etcd = targetVersion(flags.etcdVersion);
 	const options = {
@@ -127,7 +129,7 @@ async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags):
 		await add(flags.format === 'json' ? judgedJson(judged, version) : judgedText(judged, flags.details));
 		await flush();
 		const code = failsOn(judged.report, flags.failOn);
-		if (judged.report.isUnexplained) {
+		if (judged.report.isUnexplained || judged.report.uncheckedFiles) {
 			return code === 0 && flags.failOn !== 'never' ? 2 : code;
 		}
 		return isNothingKnown(judged.report) ? 2 : code;
@@ -157,8 +159,14 @@ async function inspectFromTerminal(
 ): Promise<number> {
 	const { inspect } = await import('../storage/inspect/inspect.ts');
 	const host = terminalHost();
+	using _signals = { [Symbol.dispose]: () => host.done() };
 	const options = { ...flags, ...(argument !== undefined && { argument }), ...(type && { types: type }) };
-	const inspection = inspect(path, what, options, host.signal);
+	const { openEtcdPath } = await import('../storage/node/open-packed.ts');
+	let unpacked = 0;
+	const endUnpacking = showProgress(() => unpacked);
+	using opened = await openEtcdPath(path, host.signal, bytes => (unpacked += bytes)).finally(endUnpacking);
+	using wal = flags.walDir === undefined ? undefined : await openEtcdPath(flags.walDir, host.signal);
+	const inspection = inspect(opened.path, what, { ...options, ...(wal && { walDir: wal.path }) }, host.signal);
 	const isCovered = process.stdout.isTTY && inspection.layout === 'table';
 	const endProgress = isCovered ? () => undefined : showProgress(() => inspection.bytesRead());
 	try {

@@ -20,6 +20,7 @@ export interface Explained {
 	readonly unknown: number;
 	readonly members: Report['members'];
 	readonly crashed?: Report['crashed'];
+	readonly isPartial?: true;
 	readonly hostSummary?: string | undefined;
 }
 
@@ -57,6 +58,7 @@ export function explain(report: Report): Explained {
 		unknown: report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length,
 		members: report.members,
 		crashed: report.crashed,
+		...(report.uncheckedFiles && { isPartial: true }),
 		hostSummary: report.hostSummary,
 	};
 }

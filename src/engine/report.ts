@@ -51,6 +51,13 @@ export interface Refused {
 	readonly permissions: Partial<Record<FactName, Permission>>;
 }
 
+/** Adds why files were not read, or only in part. With any reason, the report is not a clean result. */
+export function withSkipped(report: Report, reasons: readonly string[]): Report {
+	const added = [...new Set(reasons)];
+	const uncheckedFiles = [...(report.uncheckedFiles ?? []), ...added];
+	return added.length === 0 ? report : { ...report, uncheckedFiles, notes: [...report.notes, ...added] };
+}
+
 export function findingsOf(report: Pick<Report, 'verdicts'>): Finding[] {
 	return report.verdicts
 		.flatMap(({ verdict }) => (verdict.kind === 'failed' ? verdict.findings : []))

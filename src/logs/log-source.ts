@@ -1,45 +1,76 @@
-import type { Readable, Transform } from 'node:stream';
-import { createGunzip } from 'node:zlib';
-import { ExpectedError, messageOf } from '../base/errors.ts';
-import { t } from '../base/localize.ts';
-import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
-import { linesIn } from '../base/node/text-lines.ts';
-import { unicodeOf } from '../base/text-encoding.ts';
 import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { ExpectedError, messageOf } from '../base/errors.ts';
+import { textOfFile } from '../base/file-text.ts';
+import { t } from '../base/localize.ts';
+import { decompressed } from '../base/node/archive/packed-texts.ts';
+import { ByteSource } from '../base/node/archive/byte-source.ts';
+import { packedPathOf, storedPathOf, unpackFiles, type UnpackedFiles } from '../base/node/archive/unpacked-files.ts';
+import { headBytes, type PlainFile, type Walk } from '../base/node/archive/walk.ts';
+import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
+import { linesIn } from '../base/node/text-lines.ts';
+import { isText, packingOf } from '../base/packed-form.ts';
+import { parseLogLine } from './log-line.ts';
 import { standardInput } from './log-name.ts';
 
-const bytesOfMagic = 16;
-const gzipMagic = [0x1f, 0x8b];
-const zstdMagic = [0x28, 0xb5, 0x2f, 0xfd];
-
-/** Whether a path can be a log by its content: text, optionally compressed. */
+/** Whether a path can be a log by its content: text, or compressed and not unpacked by `unpackLogs`. */
 export function hasLogContent(path: string): boolean {
 	if (path === standardInput) {
 		return true;
 	}
-	const head = readHead(path);
-	return (
-		head !== undefined &&
-		head.length > 0 &&
-		(beginsWith(head, gzipMagic) || beginsWith(head, zstdMagic) || unicodeOf(head).name !== 'utf-8' || isText(head))
-	);
+	const head = readHead(storedPathOf(path));
+	return head !== undefined && head.length > 0 && (packingOf(head) !== undefined || isText(head));
 }
 
 export function isEmpty(path: string): boolean {
-	return readHead(path)?.length === 0;
+	return readHead(storedPathOf(path))?.length === 0;
 }
 
-/**
- * A log can contain zeros where the machine crashed before the data was written. A database starts with zeros, and
- * other binary files contain some in their first bytes.
- */
-function isText(head: Uint8Array): boolean {
-	return !head.subarray(0, bytesOfMagic).includes(0);
+/** Also the names after a rotation. */
+export function isLogName(name: string): boolean {
+	return /\.log(?:[.-][\w.-]+)?$/.test(name);
 }
 
-function beginsWith(head: Uint8Array, magic: readonly number[]): boolean {
-	return magic.every((byte, at) => head[at] === byte);
+export interface UnpackedLogs extends UnpackedFiles {
+	/** Paths of the logs, by name or content. */
+	readonly logs: readonly string[];
+	/** Paths of all texts. */
+	readonly texts: readonly string[];
+	/** The files that `isOther` selected. */
+	readonly others: UnpackedFiles['files'];
+}
+
+/** Undefined if `logLines` can read the path as it is: it is not packed, or only a compressed text. */
+export async function unpackLogs(
+	path: string,
+	options: Pick<Walk, 'signal' | 'onRead'>,
+	isOther: (file: PlainFile) => boolean = () => false,
+): Promise<UnpackedLogs | undefined> {
+	const packed = path === standardInput ? undefined : packedPathOf(path);
+	if (!packed || (packed.inner === '' && (await isCompressedText(path, options.signal)))) {
+		return undefined;
+	}
+	const kinds = new Map<string, 'log' | 'text' | 'other'>();
+	const wants = (file: PlainFile): boolean => {
+		const kind = isOther(file) ? 'other' : !isText(file.head) ? undefined : isLog(file) ? 'log' : 'text';
+		return kind !== undefined && kinds.set(join(packed.archive, file.name), kind).size > 0;
+	};
+	const unpacked = await unpackFiles(packed, wants, options);
+	const { log = [], text = [], other = [] } = Object.groupBy(unpacked.files, each => kinds.get(each.path) ?? 'text');
+	const pathsOf = (files: UnpackedFiles['files']): string[] => files.map(each => each.path).sort();
+	return { ...unpacked, logs: pathsOf(log), texts: pathsOf([...log, ...text]), others: other };
+}
+
+function isLog({ name, head }: PlainFile): boolean {
+	const lines = textOfFile(head).split('\n').slice(0, 5);
+	return isLogName(name) || lines.some(line => parseLogLine(line) !== undefined);
+}
+
+/** False if the beginning cannot be read: unpacking reports why. */
+async function isCompressedText(path: string, signal: AbortSignal | undefined): Promise<boolean> {
+	using source = new ByteSource(decompressed(streamFile(path, signal), path));
+	const head = await source.peek(headBytes);
+	return head.length > 0 && isText(head);
 }
 
 /** The logs in a folder such as `/var/log/pods/…`; empty for a folder with etcd's own files. Throws `ReadError` for a log that is not a regular file in it. */
@@ -53,7 +84,7 @@ export function logsBelow(folder: string): string[] {
 		return isOfEtcd
 			? []
 			: names
-					.filter(name => /\.log(?:\.[\w.-]+)?$/.test(name))
+					.filter(name => isLogName(name))
 					// Folders, and links to logs of deleted containers, have no lines.
 					.filter(name => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory() === false)
 					.map(name => regularFileIn(folder, name))
@@ -87,37 +118,24 @@ export async function* logLines(
 	signal: AbortSignal,
 	onRead: (bytes: number) => void,
 ): AsyncGenerator<readonly string[]> {
-	const source = path === standardInput ? streamStandardInput() : streamFile(path, signal);
+	const source = path === standardInput ? streamStandardInput() : streamFile(storedPathOf(path), signal);
 	const stop = () => source.destroy(new Error('aborted'));
 	signal.addEventListener('abort', stop, { once: true });
+	async function* counted(): AsyncGenerator<Uint8Array> {
+		for await (const chunk of source) {
+			onRead(chunk.length);
+			yield chunk;
+		}
+	}
 	try {
-		source.on('data', (chunk: Uint8Array) => onRead(chunk.length));
-		const head = path === standardInput ? undefined : readHead(path);
-		yield* linesIn(head ? unpacked(source, head) : source);
+		yield* linesIn(decompressed(counted(), path));
 	} catch (error) {
 		signal.throwIfAborted();
-		throw new ExpectedError(t('Cannot read file {0}: {1}', path, messageOf(error)));
+		throw error instanceof ExpectedError
+			? error
+			: new ExpectedError(t('Cannot read file {0}: {1}', path, messageOf(error)));
 	} finally {
 		signal.removeEventListener('abort', stop);
 		source.destroy();
 	}
-}
-
-function unpacked(source: Readable, head: Uint8Array): Readable {
-	if (!beginsWith(head, gzipMagic) && !beginsWith(head, zstdMagic)) {
-		return source;
-	}
-	const unpacking = beginsWith(head, gzipMagic) ? createGunzip() : createUnzstd();
-	source.on('error', error => unpacking.destroy(error));
-	return source.pipe(unpacking);
-}
-
-function createUnzstd(): Transform {
-	const { createZstdDecompress } = process.getBuiltinModule('node:zlib');
-	if (typeof createZstdDecompress !== 'function') {
-		throw new ExpectedError(
-			t('zstd needs Node.js 22.15 or later; this is {0}. Unpack the file with `zstd -d` first.', process.versions.node),
-		);
-	}
-	return createZstdDecompress();
 }

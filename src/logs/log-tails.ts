@@ -1,21 +1,33 @@
+import { ExpectedError } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
 import { longestSecretLines, withoutSecretsIn } from '../base/secrets.ts';
 import { withoutMiddle } from '../base/whole-message.ts';
 import type { LogTail } from '../model/log-facts.ts';
-import { logLines, logsBelow } from './log-source.ts';
+import { isLogName, logLines, logsBelow, unpackLogs, type UnpackedLogs } from './log-source.ts';
 
 /** Lines per log, so that the file can be attached to an issue. */
 const mostLines = 5000;
 
-/** The end of each log, without secrets. A path can be a file, a folder with logs, or `-` for standard input. */
+/** The end of each log, without secrets. A path can be a file, a folder or archive with logs, or `-` for standard input. */
 export async function logTailsOf(paths: readonly string[], signal: AbortSignal): Promise<LogTail[]> {
 	const tails: LogTail[] = [];
 	for (const path of paths) {
-		const below = logsBelow(path);
+		using unpacked = await unpackLogs(path, { signal });
+		const below = unpacked ? logsIn(path, unpacked) : logsBelow(path);
 		for (const document of below.length > 0 ? below : [path]) {
 			tails.push({ document, lines: await lastLinesOf(document, signal) });
 		}
 	}
 	return tails;
+}
+
+function logsIn(path: string, { logs, texts, skipped }: UnpackedLogs): readonly string[] {
+	const found = texts.length === 1 ? texts : logs;
+	const lost = skipped.find(({ name, link }) => link === undefined && (isLogName(name) || found.length === 0));
+	if (lost || found.length === 0) {
+		throw new ExpectedError(lost?.message ?? t('{0} contains no logs.', path));
+	}
+	return found;
 }
 
 async function lastLinesOf(path: string, signal: AbortSignal): Promise<string[]> {

@@ -99,7 +99,7 @@ export interface SshAction {
 	readonly host: string;
 	readonly argv: readonly string[];
 	readonly stdin?: string;
-	/** A local file to use as standard input. */
+	/** A local file to use as standard input. If it is packed, the host gets its content. */
 	readonly file?: string;
 }
 

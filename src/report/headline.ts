@@ -4,7 +4,7 @@ import type { ClusterState, KubernetesState } from '../model/cause.ts';
 import { briefProblem } from './problem-words.ts';
 import { t } from '../base/localize.ts';
 
-type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed' | 'hostSummary'> &
+type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed' | 'isPartial' | 'hostSummary'> &
 	Partial<Pick<Explained, 'risks' | 'hygiene' | 'members'>>;
 
 /** State and main cause, or else the worst finding. Undefined for files without a cause, which have no state. */
@@ -40,11 +40,14 @@ export function sentencesOf(cause: ExplainedCause, known: Pick<Explained, 'cause
 	return cause === mainCauseOf(known) ? cause.evidence : [causeSentence(cause), ...cause.evidence];
 }
 
-function stateAndCause({ state, kubernetes, causes, crashed, hostSummary }: Known): string | undefined {
+function stateAndCause({ state, kubernetes, causes, crashed, isPartial, hostSummary }: Known): string | undefined {
 	const first = mainCauseOf({ causes, ...(state && { state }) });
 	const isFailing = state?.reads === 'fail' || state?.writes === 'fail' || kubernetes?.isReady === false;
 	if (crashed && !first && !isFailing) {
 		return t('The result is incomplete because of a bug in Quorum.');
+	}
+	if (isPartial && !first && !isFailing) {
+		return t('Some files were not read.');
 	}
 	if (first?.effect !== undefined) {
 		return causeSentence(first);

@@ -41,7 +41,7 @@ function levelOf({ state, kubernetes, causes, risks, hygiene }: Explained, repor
 		return 'warning';
 	}
 	const works = state?.reads === 'work' || (state === undefined && kubernetes?.isReady === true);
-	return works && !report.crashed && !isMostlyUnknown(report) ? 'healthy' : 'unknown';
+	return works && !report.crashed && !report.uncheckedFiles && !isMostlyUnknown(report) ? 'healthy' : 'unknown';
 }
 
 function shortOf({ state, kubernetes }: Explained, report: Report, level: HealthLevel): string {

@@ -30,6 +30,9 @@ export function foundInWords(report: Report): string {
 	if (report.crashed) {
 		return t('incomplete because of a bug');
 	}
+	if (report.uncheckedFiles) {
+		return t('some files were not read');
+	}
 	return isMostlyUnknown(report) ? t('most checks could not run') : t('no problems found');
 }
 

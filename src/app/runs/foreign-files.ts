@@ -1,13 +1,18 @@
-import { readdir, stat } from 'node:fs/promises';
-import { join } from 'node:path';
-import { createGunzip } from 'node:zlib';
-import { formatBytes, GiB, MiB } from '../../base/bytes.ts';
+import { readdir } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { formatBytes, MiB } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { textOfFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
-import { readStandardInput, ReadError, readWithLimits, streamFile } from '../../base/node/read-file.ts';
-import { filesOfTar } from '../../base/node/tar.ts';
-import { mayBeForeign } from '../../etcd/import/read.ts';
+import { PackedError } from '../../base/node/archive/member.ts';
+import { leadsTo, packedPathOf } from '../../base/node/archive/unpacked-files.ts';
+import { walkPacked, type Packed } from '../../base/node/archive/walk.ts';
+import { packedFile, readStandardInput, ReadError } from '../../base/node/read-file.ts';
+import { isText } from '../../base/packed-form.ts';
+import { beginsLikeOutput, mayBeForeign } from '../../etcd/import/read.ts';
+import { isLogName } from '../../logs/log-source.ts';
+import { textWithin } from '../../base/node/archive/packed-texts.ts';
 
 export interface ForeignFile {
 	/** As specified by the user. */
@@ -19,71 +24,115 @@ export interface ForeignFile {
 	readonly isFound?: true;
 }
 
+export interface ForeignFiles {
+	readonly files: ForeignFile[];
+	/** Why files that may be such output were not read. */
+	readonly skipped: string[];
+}
+
 /** Larger files in a support bundle are logs and databases. */
-const largestFound = 16 * MiB;
-/** Total limit for a folder or unpacked archive. Support bundles of large clusters contain several GiB of logs. */
-const mostBytes = 4 * GiB;
+const largestBytes = 64 * MiB;
 
-/** Reads a file, standard input (`-`), or possible output of etcdctl or etcd-diagnosis in a folder or tar archive. */
-export async function foreignFilesAt(path: string): Promise<ForeignFile[]> {
-	try {
-		if (path === '-') {
-			return [{ path, text: textOfFile(await readStandardInput()), writtenAt: Date.now() }];
-		}
-		const about = await stat(path);
-		if (!about.isDirectory() && /\.(?:zip|xz|bz2|zst|7z)$/i.test(path)) {
-			throw new ExpectedError(t('Unpack {0} and import the folder. Quorum reads only tar and tar.gz archives.', path));
-		}
-		if (!about.isDirectory() && !/\.(?:tar|tgz|tar\.gz)$/i.test(path)) {
-			const { bytes, stats } = await readWithLimits(path);
-			return [{ path, text: textOfFile(bytes), writtenAt: Math.floor(stats.mtimeMs) }];
-		}
-		const found: ForeignFile[] = [];
-		for await (const file of about.isDirectory() ? filesBelow(path) : filesInArchive(path)) {
-			found.push(...(mayBeForeign(file.text) ? [file] : []));
-		}
-		if (found.length === 0) {
-			throw new ExpectedError(t('it contains no output of etcdctl or etcd-diagnosis.'));
-		}
-		return found;
-	} catch (error) {
-		throw error instanceof ReadError ? error : new ExpectedError(t('Cannot read {0}: {1}', path, messageOf(error)));
+/** Reads a file, standard input (`-`), or possible output of etcdctl or etcd-diagnosis in a folder or archive. */
+export async function foreignFilesAt(path: string): Promise<ForeignFiles> {
+	const found: ForeignFiles = { files: [], skipped: [] };
+	if (path === '-') {
+		await read({ path, content: Readable.from([await readStandardInput()]) }, { writtenAt: Date.now() }, found);
+	} else {
+		const { archive = path, inner = '' } = packedPathOf(path) ?? {};
+		const file = await packedFile(archive);
+		await (file.stats.isDirectory()
+			? readFolder(path, found)
+			: read(file, { inner, writtenAt: Math.floor(file.stats.mtimeMs) }, found));
 	}
+	if (found.files.length === 0) {
+		const none = t('Cannot read {0}: {1}', path, t('it contains no output of etcdctl or etcd-diagnosis.'));
+		throw new ExpectedError(found.skipped.join('\n') || none);
+	}
+	return found;
 }
 
-async function* filesBelow(folder: string): AsyncGenerator<ForeignFile> {
-	let total = 0;
-	for (const entry of await readdir(folder, { withFileTypes: true, recursive: true })) {
+async function readFolder(folder: string, found: ForeignFiles): Promise<void> {
+	const entries = await readdir(folder, { withFileTypes: true, recursive: true }).catch((error: unknown) =>
+		Promise.reject(new ExpectedError(t('Cannot read {0}: {1}', folder, messageOf(error)))),
+	);
+	for (const entry of entries) {
 		const path = join(entry.parentPath, entry.name);
-		const { size, mtimeMs } = entry.isFile() ? await stat(path) : { size: 0, mtimeMs: 0 };
-		if (size > 0 && size <= largestFound) {
-			total = counted(total + size);
-			const { bytes } = await readWithLimits(path, { within: folder });
-			yield { path, text: textOfFile(bytes), writtenAt: Math.floor(mtimeMs), isFound: true };
+		if (entry.isSymbolicLink() && isNamedLikeOutput(path)) {
+			found.skipped.push(t('{0} is a link. To read it, name the file itself.', path));
+		} else if (entry.isFile() && !isPackedLog(path)) {
+			try {
+				const file = await packedFile(path);
+				await read(file, { writtenAt: Math.floor(file.stats.mtimeMs), isFound: true }, found);
+			} catch (error) {
+				if (!(error instanceof PackedError || error instanceof ReadError)) {
+					throw error;
+				}
+				found.skipped.push(...(isNamedLikeOutput(path) || isNamedLikeArchive(path) ? [error.message] : []));
+			}
 		}
 	}
 }
 
-async function* filesInArchive(path: string): AsyncGenerator<ForeignFile> {
-	const file = streamFile(path);
-	const source = /gz$/i.test(path) ? file.pipe(createGunzip()) : file;
-	file.on('error', error => source.destroy(error));
-	for await (const { name, bytes, modifiedAt } of filesOfTar(limited(source), largestFound)) {
-		yield { path: `${path}/${name}`, text: textOfFile(bytes), writtenAt: modifiedAt, isFound: true };
+interface Reading {
+	readonly writtenAt: number;
+	readonly inner?: string;
+	readonly isFound?: true;
+}
+
+async function read(packed: Packed, reading: Reading, { files, skipped }: ForeignFiles): Promise<void> {
+	const { inner = '' } = reading;
+	const others: string[] = [];
+	await walkPacked(packed, {
+		opens: name => leadsTo(inner)(name) && (name === inner || !isPackedLog(name)),
+		skip({ name, message, link }) {
+			const matters = isNamedLikeOutput(name) || (link === undefined && isNamedLikeArchive(name));
+			const target = basename(link ?? '');
+			others.push(message);
+			skipped.push(...(matters && !files.some(each => basename(each.path) === target) ? [message] : []));
+		},
+		async visit(file) {
+			const path = file.name === '' ? packed.path : `${packed.path}/${file.name}`;
+			const isNamed = !reading.isFound && file.name === inner;
+			const text = isNamed || isText(file.head) ? await textWithin(file, largestBytes) : '';
+			const writtenAt = file.modifiedAt ?? reading.writtenAt;
+			if (text === undefined) {
+				const error = new PackedError(path, t('larger than {0}', formatBytes(largestBytes)));
+				const head = textOfFile(file.head);
+				if (isNamed) {
+					throw error;
+				}
+				skipped.push(
+					...(beginsLikeOutput(head) || (isNamedLikeOutput(path) && mayBeForeign(head)) ? [error.message] : []),
+				);
+			} else if (isNamed) {
+				if (!/\S/.test(text)) {
+					throw new ExpectedError(t('{0} is empty.', path));
+				}
+				files.push({ path, text, writtenAt });
+			} else if (mayBeForeign(text) || beginsLikeOutput(text)) {
+				files.push({ path, text, writtenAt, isFound: true });
+			}
+		},
+	});
+	// If nothing was found, any member that was not read can be the reason.
+	if (!reading.isFound && files.length + skipped.length === 0) {
+		skipped.push(...others.slice(0, 5));
 	}
 }
 
-async function* limited(source: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-	let bytes = 0;
-	for await (const chunk of source) {
-		bytes = counted(bytes + chunk.length);
-		yield chunk;
-	}
+/** Rotated logs are most of a support bundle. */
+function isPackedLog(name: string): boolean {
+	return isLogName(name) && /\.(?:gz|zst|xz|bz2|lz4|zip)$/.test(name);
 }
 
-function counted(bytes: number): number {
-	if (bytes > mostBytes) {
-		throw new ExpectedError(t('it has more than {0}. Choose the folder with the etcd data.', formatBytes(mostBytes)));
-	}
-	return bytes;
+function isNamedLikeOutput(path: string): boolean {
+	const name = basename(path);
+	return /etcdctl|(?:endpoint|member|alarm)[-_ ]?(?:status|health|list)|hashkv|diagnos|^(?:etcd[-_]?)?(?:status|health|members?|alarms?|report)\.(?:json|txt|out)/i.test(
+		name,
+	);
+}
+
+function isNamedLikeArchive(path: string): boolean {
+	return /\.(?:tar|t[gxb]z2?|zip|7z|rar)\b/i.test(basename(path));
 }

@@ -1,5 +1,5 @@
 import { mergeFound } from '../../etcd/import/merge.ts';
-import { readForeign } from '../../etcd/import/read.ts';
+import { beginsLikeOutput, readForeign } from '../../etcd/import/read.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
@@ -7,6 +7,7 @@ import { t } from '../../base/localize.ts';
 import { judgeRun, type DiagnoseOptions } from '../diagnose.ts';
 import { foreignFilesAt, type ForeignFile } from './foreign-files.ts';
 import type { ReadRun } from './replay.ts';
+import { withSkipped } from '../../engine/report.ts';
 
 /** Judges reports of etcd-diagnosis and output of etcdctl. */
 export function importForeign(
@@ -14,9 +15,10 @@ export function importForeign(
 	options: Pick<DiagnoseOptions, 'settings' | 'only'>,
 	manifests: readonly ComponentSpec[] = [],
 ): ReadRun {
-	const read = files.flatMap(file => foundIn(file).map(found => ({ file, found })));
+	const skipped: string[] = [];
+	const read = files.flatMap(file => foundIn(file, skipped).map(found => ({ file, found })));
 	if (read.length === 0) {
-		throw new ExpectedError(t('The files contain no output of etcdctl or etcd-diagnosis.'));
+		throw new ExpectedError(skipped.join('\n') || t('The files contain no output of etcdctl or etcd-diagnosis.'));
 	}
 	const found = read.map(each => each.found);
 	const takenAt = Math.max(...read.map(({ file }) => file.writtenAt));
@@ -29,18 +31,28 @@ export function importForeign(
 		...read.map(({ file, found: { kind } }) => t('Imported {0} ({1}).', file.path, kind)),
 		t('The report uses the modification time of the files because they do not contain the collection time.'),
 	];
-	return { collected, report: { ...report, notes }, skipVerify };
+	return { collected, report: withSkipped({ ...report, notes }, skipped), skipVerify };
 }
 
 /** A file that was found can look like output of etcdctl and be something else. */
-function foundIn({ text, path, isFound }: ForeignFile) {
+function foundIn({ text, path, isFound }: ForeignFile, skipped: string[]) {
 	try {
 		return readForeign(text, path);
 	} catch (error) {
 		if (isFound && error instanceof ExpectedError) {
+			skipped.push(...(beginsLikeOutput(text) && !isWholeJson(text) ? [error.message] : []));
 			return [];
 		}
 		throw error;
+	}
+}
+
+function isWholeJson(text: string): boolean {
+	try {
+		JSON.parse(text);
+		return true;
+	} catch {
+		return false;
 	}
 }
 
@@ -49,5 +61,17 @@ export async function importFiles(
 	options: Pick<DiagnoseOptions, 'settings' | 'only'>,
 	manifests: readonly ComponentSpec[] = [],
 ): Promise<ReadRun> {
-	return importForeign((await Promise.all(paths.map(foreignFilesAt))).flat(), options, manifests);
+	const found = await Promise.all(paths.map(path => foreignFilesAt(path)));
+	const run = importForeign(
+		found.flatMap(({ files }) => files),
+		options,
+		manifests,
+	);
+	return {
+		...run,
+		report: withSkipped(
+			run.report,
+			found.flatMap(({ skipped }) => skipped),
+		),
+	};
 }

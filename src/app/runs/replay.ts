@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
 import { parseRecording } from '../../report/recording.ts';
 import { t } from '../../base/localize.ts';
-import { readText } from '../../base/node/read-file.ts';
+import { readDocument } from '../../base/node/read-file.ts';
 import { judgeRun, type DiagnoseOptions, type Run } from '../diagnose.ts';
 import { withHosts } from '../nodes/judge-hosts.ts';
 
@@ -29,7 +29,7 @@ export async function replayFile(
 	options: Judging,
 	manifests: readonly ComponentSpec[] = [],
 ): Promise<ReadRun> {
-	const text = await readText(path);
+	const text = await readDocument(path);
 	try {
 		return replay(text, options, manifests);
 	} catch (error) {

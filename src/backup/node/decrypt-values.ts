@@ -2,7 +2,7 @@ import { createDecipheriv } from 'node:crypto';
 import { xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { readText } from '../../base/node/read-file.ts';
+import { readDocument } from '../../base/node/read-file.ts';
 import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import type { Decrypt } from '../../storage/format/kept-history.ts';
@@ -30,7 +30,7 @@ const headPattern = /^k8s:enc:(\w+):v1:([^:]+):/;
 
 /** Reads an EncryptionConfiguration. Its keys stay in memory. */
 export async function decryptWith(path: string): Promise<Decrypt> {
-	const config = readPlainYaml(await readText(path)) as Json;
+	const config = readPlainYaml(await readDocument(path)) as Json;
 	const secrets = new Map<string, Uint8Array>();
 	for (const provider of itemsOf(config, 'resources').flatMap(each => itemsOf(each, 'providers'))) {
 		for (const name of Object.keys(ciphers)) {

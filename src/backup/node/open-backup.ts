@@ -8,6 +8,7 @@ import { RevisionTimes } from '../revision-times.ts';
 import { keptHistory, type KeptHistory } from '../../storage/format/kept-history.ts';
 import { decryptWith } from './decrypt-values.ts';
 import { Target, type FileDamage } from '../../storage/inspect/target.ts';
+import { openEtcdPath } from '../../storage/node/open-packed.ts';
 
 /** The objects of a Kubernetes cluster in a snapshot, a database or a data directory of etcd. */
 export interface OpenBackup {
@@ -27,14 +28,33 @@ export interface BackupOptions {
 	readonly encryptionProviderConfig?: string;
 }
 
-/** Reads the keys. Nothing is locked or written. Throws `ExpectedError` if no API server used this etcd. */
+/** Reads the keys. Nothing is locked or changed. Throws `ExpectedError` if no API server used this etcd. */
 export async function openBackup(
 	path: string,
 	signal: AbortSignal,
 	{ encryptionProviderConfig: config }: BackupOptions = {},
 ): Promise<OpenBackup> {
 	const decrypt = config === undefined ? undefined : await decryptWith(config);
-	const target = new Target(path);
+	const opened = await openEtcdPath(path, signal);
+	try {
+		const backup = await readBackup(path, new Target(opened.path), decrypt, signal);
+		const close = (): void => {
+			backup.close();
+			opened[Symbol.dispose]();
+		};
+		return { ...backup, close };
+	} catch (error) {
+		opened[Symbol.dispose]();
+		throw error;
+	}
+}
+
+async function readBackup(
+	path: string,
+	target: Target,
+	decrypt: Parameters<typeof keptHistory>[2],
+	signal: AbortSignal,
+): Promise<OpenBackup> {
 	try {
 		const wal = target.files.wal.length > 0 ? target.wal() : [];
 		const history = await target.readDatabase(database => finish(keptHistory(database, wal, decrypt), signal), {

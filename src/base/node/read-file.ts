@@ -1,5 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs';
-import { open, realpath, type FileHandle } from 'node:fs/promises';
+import { open, realpath, stat, type FileHandle } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
 import { addAbortSignal, Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -9,6 +9,8 @@ import { textOfFile } from '../file-text.ts';
 import { t } from '../localize.ts';
 import { orAborted } from '../or-aborted.ts';
 import { detailsOf, reasonOf } from './errors.ts';
+import { isPacked } from '../packed-form.ts';
+import type { Packed } from './archive/walk.ts';
 
 /** `code` is the error code of the operating system, such as `ENOENT`, or empty. */
 export class ReadError extends ExpectedError {
@@ -59,9 +61,41 @@ export async function readWithLimits(path: string, limits: ReadLimits = {}): Pro
 	}
 }
 
-/** `readWithLimits` as text, from any encoding and with LF as its line end. */
+/** `readWithLimits` and `textOfBytes`. */
 export async function readText(path: string, limits?: ReadLimits): Promise<string> {
-	return textOfFile((await readWithLimits(path, limits)).bytes);
+	return textOfBytes((await readWithLimits(path, limits)).bytes, path, limits);
+}
+
+/** The text of a file in any encoding, also packed, with LF as its line end. `maxBytes` counts the unpacked size. */
+export async function textOfBytes(bytes: Uint8Array, path: string, limits: ReadLimits = {}): Promise<string> {
+	if (!isPacked(bytes, path)) {
+		return textOfFile(bytes);
+	}
+	const { onlyPackedText } = await import('./archive/packed-texts.ts');
+	return onlyPackedText(bytes, path, { maxBytes: limits.maxBytes ?? defaultMaxBytes, signal: limits.signal });
+}
+
+/** `readText` for a file that means nothing if it is empty. */
+export async function readDocument(path: string, limits?: ReadLimits): Promise<string> {
+	const text = await readText(path, limits);
+	if (!/\S/.test(text)) {
+		throw new ExpectedError(t('{0} is empty.', path));
+	}
+	return text;
+}
+
+/** A file that the user named, for `walkPacked`. Opens it at the first read. */
+export async function packedFile(path: string, signal?: AbortSignal): Promise<Packed & { readonly stats: Stats }> {
+	const stats = await stat(path).catch((error: unknown) => Promise.reject(new ReadError(path, error)));
+	async function* content(): AsyncGenerator<Uint8Array> {
+		try {
+			yield* streamFile(path, signal);
+		} catch (error) {
+			signal?.throwIfAborted();
+			throw new ReadError(path, error);
+		}
+	}
+	return { path, content: content(), size: stats.isFile() ? stats.size : undefined, stats };
 }
 
 /** `readText` for a file that may be missing. */
@@ -101,6 +135,9 @@ async function read(path: string, limits: ReadLimits, signal: AbortSignal): Prom
 	const stats = await file.stat();
 	if (isRegular && !stats.isFile()) {
 		throw new Error(t('not a regular file'));
+	}
+	if (stats.isFile() && stats.size > maxBytes) {
+		throw new Error(t('larger than {0}', formatBytes(maxBytes)));
 	}
 	return { bytes: await joined(chunksOf(file, stats, signal), maxBytes), stats };
 }

@@ -1,6 +1,6 @@
 import { Command } from 'commander';
 import { t } from '../../base/localize.ts';
-import { readText } from '../../base/node/read-file.ts';
+import { readDocument } from '../../base/node/read-file.ts';
 import { choiceOf, kubernetesHost, withKubernetesFlags, type KubernetesFlags } from '../kubernetes-flags.ts';
 import { withApprovalFlags, type OperationFlags } from './flags.ts';
 import { operateOnApiServer } from './operate.ts';
@@ -12,7 +12,7 @@ export function grantCommand(exit: (code: number) => void): Command {
 	return withApprovalFlags(withKubernetesFlags(command)).action(
 		async (file: string, flags: KubernetesFlags & OperationFlags) => {
 			const { grantPlan, rolesIn } = await import('../../operations/maintenance/grant-role.ts');
-			const roles = rolesIn(await readText(file));
+			const roles = rolesIn(await readDocument(file));
 			const { readPlanCluster } = await import('../../operations/run/kubernetes/plan-cluster.ts');
 			const choice = choiceOf(flags);
 			const host = kubernetesHost();

@@ -126,7 +126,7 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 
 async function rehearseSnapshot(file: string, flags: { readonly programs?: string }): Promise<number> {
 	const { rehearse } = await import('../../operations/run/snapshots/rehearse.ts');
-	const { signal } = terminalHost(['SIGINT', 'SIGTERM']);
+	const { signal } = terminalHost(['SIGINT', 'SIGTERM', 'SIGHUP']);
 	const { etcdVersion, revision, keys, isRecorded } = await rehearse(file, {
 		...flags,
 		signal,

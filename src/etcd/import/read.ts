@@ -75,6 +75,13 @@ function readOutput(json: Json, path: string): Found | undefined {
 const typicalText =
 	/"endpoint"|"peerURLs"|"alarms"|"epStatusList"|alarm:(?:NOSPACE|CORRUPT)| is (?:un)?healthy: |PEER ADDRS|RAFT INDEX|, (?:un)?started, |^"RaftTerm" :/im;
 
+/** Whether a text is JSON of etcdctl or etcd-diagnosis by its beginning, so that it matters if the rest is missing. */
+export function beginsLikeOutput(text: string): boolean {
+	return /^\s*(?:\[\s*\{\s*"[Ee]ndpoint"\s*:|\{\s*"header"\s*:\s*\{\s*"cluster_id"(?![^}]*\}\s*,\s*"(?:kvs|count)")|\{\s*"input"\s*:\s*\{\s*"endpoints")/.test(
+		text.slice(0, 1000),
+	);
+}
+
 /** A fast test for files of a support bundle, which can contain thousands of others. */
 export function mayBeForeign(text: string): boolean {
 	return typicalText.test(text);

@@ -14,7 +14,7 @@ export default tool({
 		paths: {
 			type: 'array',
 			items: { type: 'string' },
-			description: 'Absolute paths of files or folders, one for each member or log',
+			description: 'Absolute paths of files, folders or archives, one for each member or log',
 		},
 		text: { type: 'string', description: 'Copied text, unchanged, also with prompts and several commands' },
 		etcdVersion: {

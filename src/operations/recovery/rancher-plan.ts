@@ -158,11 +158,11 @@ function rejoinCommands(name: Rancher, first: Server, db: string, id: string): s
 	].join(' &&\n');
 }
 
-function copyCommand({ ssh }: Server, { path }: RestorableFile, id: string): string {
+function copyCommand({ ssh }: Server, { path, unpack }: RestorableFile, id: string): string {
 	const options = Object.entries({ '-F': ssh.configFile, '-p': ssh.port, '-l': ssh.user, '-i': ssh.identityFile });
 	const receive = shellCommand([...(ssh.sudo ? ['sudo'] : []), 'sh', '-c', `umask 077 && cat >/root/${id}.db`]);
 	const given = options.flatMap(([option, value]) => (value === undefined ? [] : [option, String(value)]));
-	return shellCommandOf({ argv: ['ssh', ...given, ssh.destination, receive], file: path });
+	return shellCommandOf({ argv: ['ssh', ...given, ssh.destination, receive], file: path, unpack });
 }
 
 function startStep(name: Rancher, host: string): Step {

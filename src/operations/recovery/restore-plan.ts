@@ -17,6 +17,8 @@ export interface RestorableFile {
 	readonly sha256: string;
 	readonly revision: number;
 	readonly keys: number;
+	/** If it is packed, a shell command that prints it. Size and checksum are those of the unpacked file. */
+	readonly unpack?: string;
 	/** Whether it ends with the hash that etcd appends to a snapshot; a member's database does not. */
 	readonly hasTrailer: boolean;
 	/** Whether it was saved from another cluster. */
@@ -100,7 +102,7 @@ export function prepareSteps(host: ActHost, file: RestorableFile, planId: string
 		{
 			id: `bring-${host.name}`,
 			title: t('Copy the snapshot to {0}', host.name),
-			...onHost(host, takeIn(file.path, file.sha256, snapshot)),
+			...onHost(host, takeIn(file.path, file.sha256, snapshot), file.unpack),
 			doneWhen: condition(
 				host,
 				hasSum(snapshot, file.sha256),

@@ -10,8 +10,12 @@ export const commandMs = 60_000;
 /** Time to load the database and elect a leader; the kubelet checks for manifests every 20 s. */
 export const startMs = 5 * 60_000;
 
-export function onHost(host: ActHost, script: HostScript): Pick<Step, 'action' | 'command'> {
-	return { action: { kind: 'ssh', host: host.name, ...script }, command: `# ${host.name}\n${shellCommandOf(script)}` };
+/** `unpack` prints the file of the script, if that is packed. */
+export function onHost(host: ActHost, script: HostScript, unpack?: string): Pick<Step, 'action' | 'command'> {
+	return {
+		action: { kind: 'ssh', host: host.name, ...script },
+		command: `# ${host.name}\n${shellCommandOf({ ...script, unpack })}`,
+	};
 }
 
 export function condition(host: ActHost, script: HostScript, holds: string, fails: string): SshCondition {

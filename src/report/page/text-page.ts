@@ -22,7 +22,8 @@ export function verdictOfText(report: Report): Pick<Health, 'level' | 'sentence'
 		return { level, sentence: first.title };
 	}
 	const hasPassed = report.verdicts.some(({ verdict }) => verdict.kind === 'passed');
-	const isHealthy = hasPassed && !report.isUnexplained && !report.crashed && !isMostlyUnknown(report);
+	const isHealthy =
+		hasPassed && !report.isUnexplained && !report.crashed && !report.uncheckedFiles && !isMostlyUnknown(report);
 	return { level: isHealthy ? 'healthy' : 'unknown', sentence: nothingFound(report) };
 }
 

@@ -11,6 +11,7 @@ import { bytesField, printable } from './printable.ts';
 import type { Row, Subcommand } from './subcommand.ts';
 import { Target } from './target.ts';
 import { Values } from './values.ts';
+import { openEtcdPath } from '../node/open-packed.ts';
 
 /** The keys that differ between two databases, by default at the newest revision that both have. */
 export const diff: Subcommand = {
@@ -25,7 +26,8 @@ export const diff: Subcommand = {
 		if (argument === undefined) {
 			throw new ExpectedError(t('Specify what to compare with: inspect PATH diff OTHER.'));
 		}
-		const other = new Target(argument);
+		using opened = await openEtcdPath(argument, signal);
+		const other = new Target(opened.path);
 		try {
 			const at = revision ?? (await commonRevision(target, other));
 			const keysOfA = await keysAt(target, at, prefix, signal);

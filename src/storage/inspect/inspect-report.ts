@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { parseWalName } from '../format/wal-log.ts';
-import { hasLogContent, isEmpty, logsBelow } from '../../logs/log-source.ts';
+import { hasLogContent, isEmpty, isLogName } from '../../logs/log-source.ts';
 import { diskChecks } from '../checks/index.ts';
 import { logCauses } from '../../logs/causes.ts';
 import { logChecks } from '../../logs/checks/index.ts';
@@ -26,6 +26,9 @@ import type { Row } from './subcommand.ts';
 import { Target } from './target.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
+import { withSkipped } from '../../engine/report.ts';
+import { openEtcdPath } from '../node/open-packed.ts';
+import { openInputs } from './open-inputs.ts';
 
 export { targetVersion } from '../../config/lint/target-version.ts';
 
@@ -47,19 +50,18 @@ export interface JudgedFiles {
 	readonly report: Report;
 }
 
-/** Reads the files or logs at each path, then checks each one and compares them. Writes nothing. `readText` reads a short text. */
+/** Reads the files or logs at each path, then checks each one and compares them. Changes nothing. `readText` reads a short text. */
 export async function judgeFiles(
 	given: readonly string[],
 	options: JudgeOptions,
 	signal: AbortSignal,
 	readText: (lines: readonly string[], name: string) => LogDigest | undefined = digestLines,
 ): Promise<JudgedFiles> {
-	const all = given.flatMap(path => {
-		const logs = logsBelow(path);
-		return logs.length > 0 ? logs : [path];
-	});
+	using inputs = await openInputs(given, signal, options.onRead);
+	using wal = options.walDir === undefined ? undefined : await openEtcdPath(options.walDir, signal, options.onRead);
+	const all = inputs.paths;
 	// A container that has just started has an empty log.
-	const paths = all.filter(path => !(/\.log(?:\.[\w.-]+)?$/.test(path) && isEmpty(path)));
+	const paths = all.filter(path => !(isLogName(path) && isEmpty(path)));
 	if (paths.length === 0 && all.length > 0) {
 		throw new ExpectedError(t('{0} is empty.', all.join(', ')));
 	}
@@ -72,12 +74,16 @@ export async function judgeFiles(
 		}
 	}
 	const others = paths.filter(path => !isLog(path));
-	const disks = await readDisks(others, signal, options);
+	const disks = await readDisks(others, signal, { ...options, ...(wal && { walDir: wal.path }) });
+	const unread = [
+		...logs.flatMap(log => log.unread ?? []),
+		...disks.flatMap(disk => disk.unread.map(each => each.reason)),
+	];
 	return {
 		disks,
 		logs,
 		rows: [...disks.map(summaryRow), ...logs.map(logRow)],
-		report: judge(disks, acrossRotations(logs), options),
+		report: withSkipped(judge(disks, acrossRotations(logs), options), [...inputs.skipped, ...unread]),
 	};
 }
 

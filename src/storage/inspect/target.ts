@@ -1,5 +1,4 @@
-import { basename } from 'node:path';
-import { findEtcdFiles, type EtcdFiles } from '../node/data-directory.ts';
+import { findEtcdFiles, plainNameOf, type EtcdFiles } from '../node/data-directory.ts';
 import { openFile, type OpenFile } from '../node/reader.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -92,6 +91,9 @@ export class Target {
 		const damages = new DamageLog();
 		const database = openDatabase(this.file(this.databasePath), damages, options);
 		if (!database) {
+			if (this.file(this.databasePath).size === 0) {
+				throw new ExpectedError(t('{0} is empty.', this.databasePath));
+			}
 			const why = damages.kept.map(({ message }) => message).join(' ');
 			throw new ExpectedError(t('{0} is not an etcd database: {1}', this.databasePath, why));
 		}
@@ -158,7 +160,7 @@ export class Target {
 			throw new ExpectedError(this.#without('wal', t('No WAL found in {0}.', this.path)));
 		}
 		return this.files.wal.flatMap(path => {
-			const parsed = parseWalName(basename(path));
+			const parsed = parseWalName(plainNameOf(path));
 			return parsed ? [{ name: path, ...parsed, reader: this.file(path) }] : [];
 		});
 	}

@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { parseWalName } from '../format/wal-log.ts';
+import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
 
 /** The etcd files at a path, with paths that the user can open. */
 export interface EtcdFiles {
@@ -59,8 +60,13 @@ function pathsBelow(folder: string): string[] {
 	return isDirectory(folder) ? namesIn(folder).map(name => join(folder, name)) : [];
 }
 
+/** The name of a file before it was compressed. */
+export function plainNameOf(path: string): string {
+	return basename(path).replace(/\.(?:gz|zst)$/, '');
+}
+
 function fileAlone(path: string): EtcdFiles {
-	const isWal = parseWalName(basename(path)) !== undefined;
+	const isWal = parseWalName(plainNameOf(path)) !== undefined;
 	const isSnap = path.endsWith('.snap');
 	return {
 		...(!isWal && !isSnap && { database: path }),
@@ -81,7 +87,7 @@ function sort(paths: readonly string[]): Omit<EtcdFiles, 'unreadable'> {
 
 function isDirectory(path: string): boolean {
 	try {
-		return statSync(path).isDirectory();
+		return statSync(storedPathOf(path)).isDirectory();
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read path {0}: {1}', path, messageOf(error)));
 	}
@@ -89,7 +95,7 @@ function isDirectory(path: string): boolean {
 
 function namesIn(folder: string): string[] {
 	try {
-		return readdirSync(folder);
+		return readdirSync(storedPathOf(folder));
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read directory {0}: {1}', folder, messageOf(error)));
 	}

@@ -2,6 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Reader } from '../format/reader.ts';
+import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
 
 export interface OpenFile extends Reader {
 	readonly path: string;
@@ -28,7 +29,7 @@ export function openFile(path: string): OpenFile {
 function openReadOnly(path: string): number {
 	try {
 		// Non-blocking, because opening a named pipe would wait for a writer.
-		return openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+		return openSync(storedPathOf(path), constants.O_RDONLY | constants.O_NONBLOCK);
 	} catch (error) {
 		throw new ExpectedError(t('Cannot read file {0}: {1}', path, messageOf(error)));
 	}

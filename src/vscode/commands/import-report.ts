@@ -21,5 +21,5 @@ export default async function importReport(app: App, files?: unknown): Promise<R
 
 async function askFiles(): Promise<Uri[]> {
 	const title = t('Select etcd-diagnosis reports or output of etcdctl -w json');
-	return (await window.showOpenDialog({ title, canSelectMany: true, filters: { JSON: ['json'] } })) ?? [];
+	return (await window.showOpenDialog({ title, canSelectMany: true })) ?? [];
 }

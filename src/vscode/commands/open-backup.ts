@@ -11,10 +11,15 @@ export default async function openBackup(app: App, file?: unknown): Promise<stri
 	if (path === undefined) {
 		return undefined;
 	}
+	const { openChoosing } = await import('../choose-in-archive.ts');
 	const title = t('Reading {0}', basename(path));
 	const opened = await window.withProgress(
 		{ location: ProgressLocation.Notification, title, cancellable: true },
-		(_, token) => unlessCancelled(token, app.backups.open(wholeOf(path), signalOf(token))),
+		(_, token) =>
+			unlessCancelled(
+				token,
+				openChoosing(wholeOf(path), each => app.backups.open(each, signalOf(token))),
+			),
 	);
 	if (opened) {
 		await commands.executeCommand('quorum.clusters.focus');

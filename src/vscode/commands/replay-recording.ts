@@ -1,6 +1,5 @@
 import { Uri, window, workspace } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
-import { textOfFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { openManifests } from '../manifests.ts';
@@ -23,10 +22,13 @@ export default async function replayRecording(app: App, file?: unknown): Promise
 }
 
 async function askFile(): Promise<Uri | undefined> {
-	const [chosen] = (await window.showOpenDialog({ title: t('Open Recording'), filters: { JSON: ['json'] } })) ?? [];
+	const [chosen] =
+		(await window.showOpenDialog({ title: t('Open Recording'), filters: { JSON: ['json', 'gz', 'zst', 'zip'] } })) ??
+		[];
 	return chosen;
 }
 
 export async function readRecordingText(uri: Uri): Promise<string> {
-	return textOfFile(await readUri(uri, { isNamed: true }));
+	const { textOfBytes } = await import('../../base/node/read-file.ts');
+	return textOfBytes(await readUri(uri, { isNamed: true }), uri.fsPath);
 }

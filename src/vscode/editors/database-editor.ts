@@ -1,4 +1,11 @@
-import { type Uri, window, type CustomDocument, type CustomReadonlyEditorProvider, type WebviewPanel } from 'vscode';
+import {
+	ProgressLocation,
+	type Uri,
+	window,
+	type CustomDocument,
+	type CustomReadonlyEditorProvider,
+	type WebviewPanel,
+} from 'vscode';
 import type { DatabaseAsks, ShownValue } from '../../storage/analysis/database-screen.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -27,9 +34,11 @@ export class DatabaseEditor implements CustomReadonlyEditorProvider {
 	}
 
 	async resolveCustomEditor({ uri }: CustomDocument, panel: WebviewPanel): Promise<void> {
-		const opened = open(uri);
+		const closing = new AbortController();
+		const opened = open(uri, closing.signal);
 		let reading = new AbortController();
 		panel.onDidDispose(async () => {
+			closing.abort();
 			reading.abort();
 			(await opened.catch(() => undefined))?.close();
 		});
@@ -69,10 +78,13 @@ export class DatabaseEditor implements CustomReadonlyEditorProvider {
 	}
 }
 
-async function open(uri: Uri) {
+async function open(uri: Uri, signal: AbortSignal) {
 	if (uri.scheme !== 'file') {
 		throw new ExpectedError(t('Only local files can be opened as an etcd database: {0}', uri.toString(true)));
 	}
 	const { DatabaseBrowser } = await import('../../storage/inspect/browse/database-browser.ts');
-	return new DatabaseBrowser(uri.fsPath);
+	const { openChoosing } = await import('../choose-in-archive.ts');
+	return window.withProgress({ location: ProgressLocation.Window, title: t('Reading {0}', uri.fsPath) }, () =>
+		openChoosing(uri.fsPath, path => DatabaseBrowser.open(path, signal)),
+	);
 }

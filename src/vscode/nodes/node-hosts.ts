@@ -3,7 +3,7 @@ import { isAbsolute, join } from 'node:path';
 import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { readText } from '../../base/node/read-file.ts';
+import { readDocument } from '../../base/node/read-file.ts';
 import { parseDestination } from '../../net/ssh/ssh-host.ts';
 import { parseHostsFile } from '../../operations/recovery/hosts-file.ts';
 
@@ -32,7 +32,7 @@ export async function readNodeChoice(text: string, folder: string = homedir()): 
 			: /^~[/\\]/.test(given)
 				? join(homedir(), given.slice(2))
 				: join(folder, given);
-		const { hosts, secrets } = parseHostsFile(await readText(path), path);
+		const { hosts, secrets } = parseHostsFile(await readDocument(path), path);
 		const logins = hosts.flatMap(host =>
 			'ssh' in host && !host.isLost ? [{ ssh: host.ssh, secrets: secrets[host.name] }] : [],
 		);

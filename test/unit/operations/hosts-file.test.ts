@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { setTrust } from '../../../src/base/trust.ts';
 import { recoverCommand } from '../../../src/cli/operations/recover-command.ts';
 import { parseHostsFile } from '../../../src/operations/recovery/hosts-file.ts';
@@ -19,6 +20,10 @@ describe('An untrusted hosts.json', () => {
 			const exit = (code: number) => assert.fail(`exit code ${code}`);
 			const assessing = recoverCommand(exit).parseAsync(['assess', '--hosts', file], { from: 'user' });
 			await assert.rejects(assessing, /sets ssh_config to .*ssh\.conf.*--ssh-config/);
+			// ssh reads the bytes, not what they unpack to.
+			writeFileSync(join(dir, 'ssh.conf'), gzipSync('User root\n'));
+			const packed = recoverCommand(exit).parseAsync(['assess', '--hosts', file], { from: 'user' });
+			await assert.rejects(packed, /sets ssh_config to/);
 		} finally {
 			removeTempDir(dir);
 		}

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { readCatalogue } from '../../../storage/node/snapshot-catalogue.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import { ExpectedError } from '../../../base/errors.ts';
-import { readText } from '../../../base/node/read-file.ts';
+import { readDocument } from '../../../base/node/read-file.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell-command.ts';
 import type { Plan } from '../../plan.ts';
@@ -22,7 +22,8 @@ import { assess, type AssessHost } from './assess.ts';
 import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
 import { withLostEntries } from './lost-entries.ts';
-import { restorableFile } from './restorable-file.ts';
+import { openEtcdPath } from '../../../storage/node/open-packed.ts';
+import { verifiedFile } from './restorable-file.ts';
 import { withSnapshotMembers } from './snapshot-members.ts';
 
 export interface Survey {
@@ -38,7 +39,7 @@ export interface Survey {
 }
 
 export async function readHosts(path: string, configFile?: string): Promise<HostsFile> {
-	return parseHostsFile(await readText(path), path, configFile);
+	return parseHostsFile(await readDocument(path), path, configFile);
 }
 
 /** Hosts by address. The ssh configuration of the user has everything else. */
@@ -134,7 +135,8 @@ export async function restorePlanOf(
 	order: Pick<PlanOrder, 'deliberate'>,
 	signal: AbortSignal,
 ): Promise<Plan> {
-	const file = await restorableFile(path, seen.decision.comparison.identity, signal);
+	using opened = await openEtcdPath(path, signal);
+	const file = await verifiedFile(opened, seen.decision.comparison.identity, signal);
 	const copy = bestOf(seen)[0]?.disk?.document;
 	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
 	const { notes = [], losses = [], keys = [] } = effect ?? {};

@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { RestorableFile } from '../../recovery/restore-plan.ts';
@@ -13,6 +12,8 @@ import { changesOf } from '../../../storage/format/stored-keys.ts';
 import { readWhole } from '../snapshots/verify.ts';
 import { trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
+import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
+import { openEtcdPath, type EtcdPath } from '../../../storage/node/open-packed.ts';
 
 /** Verifies a snapshot or member database completely. Throws if it should not be restored. */
 export async function restorableFile(
@@ -20,15 +21,27 @@ export async function restorableFile(
 	cluster: ClusterIdentity | undefined,
 	signal: AbortSignal,
 ): Promise<RestorableFile> {
-	const target = new Target(path);
+	using opened = await openEtcdPath(path, signal);
+	return await verifiedFile(opened, cluster, signal);
+}
+
+/** The same for a file that is open. */
+export async function verifiedFile(
+	opened: EtcdPath,
+	cluster: ClusterIdentity | undefined,
+	signal: AbortSignal,
+): Promise<RestorableFile> {
+	const target = new Target(opened.path);
 	try {
 		const trailer = await trailerOf(target, signal);
 		const { entries, ...found } = await readWhole(target, signal);
 		const file = resolve(target.databasePath);
+		const unpack = opened.unpackCommandOf(target.databasePath);
 		return {
 			path: file,
-			bytes: (await stat(file)).size,
-			sha256: await sumOf(file, signal),
+			...(unpack !== undefined && { unpack }),
+			bytes: target.file(target.databasePath).size,
+			sha256: await sumOf(storedPathOf(file), signal),
 			revision: found.revision,
 			keys: entries,
 			hasTrailer: trailer === 'right',

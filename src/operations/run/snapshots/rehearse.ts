@@ -1,4 +1,4 @@
-import { mkdtemp, rm, statfs } from 'node:fs/promises';
+import { statfs } from 'node:fs/promises';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -18,6 +18,9 @@ import { Target } from '../../../storage/inspect/target.ts';
 import { fastCrc32c } from '../../../storage/node/digests.ts';
 import { addToCatalogue, findInCatalogue } from '../../../storage/node/snapshot-catalogue.ts';
 import { readWhole } from './verify.ts';
+import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
+import { PrivateFolder } from '../../../base/node/private-folder.ts';
+import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 
 export interface RehearsalOptions {
 	/** The folder of the programs `etcd` and `etcdutl`; default: those in the PATH. */
@@ -48,7 +51,8 @@ export async function rehearse(path: string, options: RehearsalOptions): Promise
 		throw new ExpectedError(t('A snapshot can be rehearsed only on Linux and macOS.'));
 	}
 	options.progress(t('Reading the snapshot'));
-	const { size, hasTrailer, ...expected } = await contentsOf(path, options.signal);
+	using opened = await openEtcdPath(path, options.signal);
+	const { file, size, hasTrailer, ...expected } = await contentsOf(opened.path, options.signal);
 	const { bavail, bsize } = await statfs(tmpdir());
 	if (bavail * bsize < neededBytes(size)) {
 		throw new ExpectedError(
@@ -56,11 +60,11 @@ export async function rehearse(path: string, options: RehearsalOptions): Promise
 		);
 	}
 	const signal = AbortSignal.any([options.signal, AbortSignal.timeout(timeoutMs(size))]);
-	// Only the current user can read it (0700).
-	const folder = await mkdtemp(join(tmpdir(), 'quorum-rehearsal-'));
+	using temporary = await PrivateFolder.create('rehearsal');
+	const folder = temporary.path;
 	try {
 		options.progress(t('Restoring it to a temporary etcd'));
-		await restore(resolve(path), hasTrailer, folder, { ...options, signal });
+		await restore(resolve(storedPathOf(file)), hasTrailer, folder, { ...options, signal });
 		const found = await served(folder, expected.revision, { ...options, signal });
 		if (found.hash !== expected.hash || found.keys !== expected.keys) {
 			throw new ExpectedError(
@@ -75,8 +79,6 @@ export async function rehearse(path: string, options: RehearsalOptions): Promise
 		return { etcdVersion, revision: expected.revision, keys, isRecorded };
 	} catch (error) {
 		throw options.signal.aborted ? new ExpectedError(t('Canceled. The temporary etcd was removed.')) : error;
-	} finally {
-		await rm(folder, { recursive: true, force: true });
 	}
 }
 
@@ -93,7 +95,8 @@ async function contentsOf(path: string, signal: AbortSignal) {
 			}
 			const { hash, revision } = await finish(hashKv(database, await fastCrc32c()), signal);
 			const { size: keys } = await finish(liveKeys(database), signal);
-			return { size: target.file(target.databasePath).size, hasTrailer: trailer !== 'none', hash, revision, keys };
+			const file = target.databasePath;
+			return { file, size: target.file(file).size, hasTrailer: trailer !== 'none', hash, revision, keys };
 		});
 	} finally {
 		target.close();

@@ -5,6 +5,8 @@ import type { HostSecrets, SshHost } from '../../../net/ssh/ssh-host.ts';
 import type { SshAction, SshCondition } from '../../plan.ts';
 import { outputOf, runOnHost, type Ran } from '../../../net/ssh/ssh.ts';
 import { localShell } from '../../../host/node/shell.ts';
+import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
+import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 
 /** Runs commands on the hosts of the plan only. Only the plan runner may use it. */
 export function sshExecutor(
@@ -19,10 +21,14 @@ export function sshExecutor(
 		}
 		return host;
 	};
-	const runOf = ({ host, argv, stdin, file }: SshAction, { deadline: signal }: StepRun): Promise<Ran> =>
-		hostOf(host).isLocal
+	const runOf = async ({ host, argv, stdin, file: path }: SshAction, { deadline: signal }: StepRun): Promise<Ran> => {
+		// A plan can be resumed by another process, so it names the packed file.
+		using opened = path === undefined ? undefined : await openEtcdPath(path, signal);
+		const file = opened && storedPathOf(opened.path);
+		return await (hostOf(host).isLocal
 			? localShell(host, signal).run(argv)
-			: runOnHost(hostOf(host), argv, { signal, secrets: secrets[host], stdin, file, sharing });
+			: runOnHost(hostOf(host), argv, { signal, secrets: secrets[host], stdin, file, sharing }));
+	};
 	return {
 		act: async (action, run) => {
 			const output = outputOf(action.host, await runOf(action, run));

@@ -24,6 +24,7 @@ import { printable } from '../printable.ts';
 import { Target } from '../target.ts';
 import { overviewLines } from './overview-lines.ts';
 import { readingOf } from './reading.ts';
+import { openEtcdPath } from '../../node/open-packed.ts';
 
 /** Maximum rows per response. */
 const rowsInPage = 200;
@@ -38,6 +39,7 @@ const smallBytes = 64 * MiB;
 export class DatabaseBrowser {
 	readonly #path: string;
 	#target: Target;
+	#unpacked: Disposable | undefined;
 	#index: KeyIndex | undefined;
 	/** Sorted; created once the index is complete. */
 	#names: readonly string[] = [];
@@ -49,6 +51,19 @@ export class DatabaseBrowser {
 		this.#path = path;
 		this.#target = new Target(path);
 		this.#sliceMs = yieldAfterMs;
+	}
+
+	/** Also for a packed database. Its unpacked copy is removed by `close`. */
+	static async open(path: string, signal: AbortSignal): Promise<DatabaseBrowser> {
+		const opened = await openEtcdPath(path, signal);
+		try {
+			const browser = new DatabaseBrowser(new Target(opened.path).databasePath);
+			browser.#unpacked = opened;
+			return browser;
+		} catch (error) {
+			opened[Symbol.dispose]();
+			throw error;
+		}
 	}
 
 	get bytesRead(): number {
@@ -165,6 +180,7 @@ export class DatabaseBrowser {
 
 	close(): void {
 		this.#target.close();
+		this.#unpacked?.[Symbol.dispose]();
 	}
 }
 

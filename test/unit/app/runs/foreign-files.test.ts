@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { createReadStream, mkdirSync, readFileSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Readable } from 'node:stream';
 import { gzipSync } from 'node:zlib';
 import { foreignFilesAt } from '../../../../src/app/runs/foreign-files.ts';
-import { filesOfTar } from '../../../../src/base/node/tar.ts';
+import { runInProcess } from '../../../support/run-in-process.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
 describe('An imported tar archive', () => {
@@ -24,10 +23,6 @@ describe('An imported tar archive', () => {
 			cwd: dir,
 			env: { ...process.env, COPYFILE_DISABLE: '1' },
 		});
-	const names = (file: string, end: number) =>
-		Readable.from(filesOfTar(createReadStream(file, { end }), 50_000))
-			.map(each => each.name)
-			.toArray();
 
 	before(() => {
 		dir = makeTempDir('tar');
@@ -46,9 +41,10 @@ describe('An imported tar archive', () => {
 			const [packed, name] = flags.includes('--format=v7') ? ['status.json', 'status.json'] : [folder, longName];
 			const bytes = pack(...flags, 'empty', 'link', 'large.log', packed);
 			for (const file of [write('whole.tar', bytes), write('whole.tgz', gzipSync(bytes))]) {
-				assert.deepEqual(await foreignFilesAt(file), [
-					{ path: `${file}/${name}`, text: status, writtenAt: 1_000_000, isFound: true },
-				]);
+				assert.deepEqual(await foreignFilesAt(file), {
+					files: [{ path: `${file}/${name}`, text: status, writtenAt: 1_000_000, isFound: true }],
+					skipped: [],
+				});
 			}
 		});
 	}
@@ -67,13 +63,44 @@ describe('An imported tar archive', () => {
 		await assert.rejects(foreignFilesAt(write('damaged.tar', bytes)), /damaged or not in tar format/);
 	});
 
-	it('skips large files, and notices a cut in them', async () => {
-		const file = write('large.tar', pack('large.log', 'status.json'));
-		assert.deepEqual(await names(file, Infinity), ['status.json']);
-		await assert.rejects(names(file, 100_000), /is incomplete/);
+	it('passes over logs, and notices a cut in them', async () => {
+		const bytes = pack('status.json', 'large.log');
+		const { files } = await foreignFilesAt(write('large.tar', bytes));
+		assert.deepEqual(
+			files.map(({ path }) => path),
+			[join(dir, 'large.tar/status.json')],
+		);
+		write('cut.tar', bytes.subarray(0, 100_000));
+		const { code, stderr } = await runInProcess(['diagnose', '--import', 'cut.tar'], dir);
+		assert.equal(code, 2);
+		assert.match(stderr, /cut\.tar: the archive is incomplete/);
 	});
 
 	it('keeps the reason of a failed read', async () => {
-		await assert.rejects(names(join(dir, 'absent'), Infinity), /ENOENT/);
+		await assert.rejects(foreignFilesAt(join(dir, 'absent.tar')), /ENOENT/);
+	});
+
+	it('gives no clean result if output in it is cut off, too large or not readable, nor does a folder', async () => {
+		const healthy = JSON.stringify([{ endpoint: 'http://a:2379', health: true, took: '1ms' }]);
+		const bad: Record<string, [Uint8Array | string, RegExp | undefined]> = {
+			'a.json': [status.slice(0, 300), /a\.json/],
+			'b.json.gz': [gzipSync(status.padEnd(65 * 1024 * 1024), { level: 1 }), /b\.json\.gz: larger than 64 MiB/],
+			'status.json.gz': [gzipSync(status).subarray(0, 100), /status\.json\.gz: the archive is incomplete/],
+			'status.json.xz': [Buffer.from('fd377a585a0000', 'hex'), /status\.json\.xz: it is packed with xz/],
+			'kernel.log.1.gz': [gzipSync(status).subarray(0, 100), undefined],
+			'initrd.xz': [Buffer.from('fd377a585a0000', 'hex'), undefined],
+		};
+		for (const [name, [content, says]] of Object.entries(bad)) {
+			const bundle = `with-${name}-in-it`;
+			mkdirSync(join(dir, bundle));
+			write(`${bundle}/health.json`, healthy);
+			write(`${bundle}/${name}`, content);
+			for (const path of [bundle, write('bundle', pack(bundle))]) {
+				const { code, stdout } = await runInProcess(['diagnose', '--import', path], dir);
+				assert.equal(code, says ? 2 : 0, `${name}: ${stdout}`);
+				assert.match(stdout.replace(/\s+/g, ' '), says ?? /Imported/);
+				assert.equal(stdout.includes('Some files were not read.'), says !== undefined, name);
+			}
+		}
 	});
 });

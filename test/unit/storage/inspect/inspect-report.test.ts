@@ -89,6 +89,6 @@ describe('inspecting paths', () => {
 	it('rejects other files instead of reporting them as healthy', async () => {
 		assert.match(judgedText(await judge(file('x.yaml', 'kind: Pod\n'))), /^No known cause\.[^]*not an etcd file/);
 		await assert.rejects(judge(file('zeros', new Uint8Array(9000))), /database/);
-		await assert.rejects(judge(file('empty', '')), /is not.*etcd/);
+		await assert.rejects(judge(file('empty', '')), /empty is empty\./);
 	});
 });
