@@ -45,9 +45,18 @@ export function isEnvironment(text: string): boolean {
 
 /** Whether the file is an Ansible inventory with the groups of Kubespray, such as `hosts.ini`. */
 export function isIniInventory(text: string): boolean {
+	return areKubesprayGroups([...text.matchAll(/^\[([\w-]+)(?::\w+)?\]/gm)].map(([, name = '']) => name));
+}
+
+/**
+ * Other installers also have `etcd`, `kube-master` and `kube-node`, or `kube_master` and `kube_node`. Kubespray needed
+ * `k8s-cluster` as long as it had the names with dashes, and never had `kube_master`.
+ */
+export function areKubesprayGroups(names: readonly string[]): boolean {
+	const isOwn = names.some(name => /^(?:kube[-_]control[-_]plane|k8s[-_]cluster)$/.test(name));
+	const hasRole = names.some(name => /^kube[-_](?:control[-_]plane|master|node)$/.test(name));
 	return (
-		/^\[etcd(?::\w+)?\]/m.test(text) &&
-		/^\[(?:kube[-_](?:control[-_]plane|master|node)|k8s[-_]cluster)(?::\w+)?\]/m.test(text)
+		names.includes('etcd') && hasRole && (isOwn || (names.includes('kube_node') && !names.includes('kube_master')))
 	);
 }
 

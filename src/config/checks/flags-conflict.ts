@@ -4,6 +4,7 @@ import { fieldAt, problemAt } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../schema/components.ts';
+import { asUnknown, gapOf } from '../schema/coverage.ts';
 import { holds, isGateOn, isOnByDefault, flagNumber, rulesOf, type FlagRule } from '../schema/flag-rules.ts';
 import { portRangeOf } from '../schema/flag-types.ts';
 import { kubernetesFlag, newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
@@ -29,7 +30,8 @@ export default configCheck({
 					minor === undefined ? since <= oldestMinor && last >= newestMinor : since <= minor && minor <= last;
 				const problem = isInForce && isConcerned(component, rule) ? problemOf(component, rule) : undefined;
 				if (problem) {
-					const found = { ...problem, ...(rule.read && { severity: 'warning' as const }) };
+					const gap = minor === undefined && mayPredate(component, rule) ? gapOf(component) : undefined;
+					const found = { ...asUnknown(problem, gap), ...(rule.read && { severity: 'warning' as const }) };
 					yield rule.flags[0] === 'encryption-provider-config-automatic-reload'
 						? { ...found, formerCheck: 'config/apiserver-file-unmounted' }
 						: found;
@@ -38,6 +40,14 @@ export default configCheck({
 		}
 	},
 });
+
+/** Whether the file can be for a release before the tables, which required fewer flags and had other rules. */
+function mayPredate({ name, settings }: Component, rule: FlagRule): boolean {
+	return (
+		rule.kind === 'required' ||
+		settings.some(({ flag }) => (kubernetesFlag(name, flag)?.last ?? Infinity) < oldestMinor)
+	);
+}
 
 const flagsOf = memoize(({ flags }: FlagRule) => flags.map(term => term.split('=')[0] ?? ''));
 

@@ -53,6 +53,14 @@ function depthOf(keywords: readonly string[]): number {
 function structuralDirectives(text: string): string[] {
 	const scalars = spansOf(text).filter(({ kind }) => kind !== 'flow');
 	const found: string[] = [];
+	/** A block that starts and ends in one run of comment lines can only write comments. */
+	let inComment: string[] = [];
+	const endComment = (): void => {
+		const isClosed =
+			depthOf(inComment) === 0 && /^end/.test(inComment.at(-1) ?? '') && depthOf(inComment.slice(0, 1)) > 0;
+		found.push(...(isClosed ? [] : inComment));
+		inComment = [];
+	};
 	let line: Range = { start: 0, end: -1 };
 	while (line.end < text.length) {
 		line = { start: line.end + 1, end: endOfLine(text, line.end + 1) };
@@ -66,13 +74,18 @@ function structuralDirectives(text: string): string[] {
 		const isInValue =
 			depthOf(keywords) === 0 &&
 			!keywords.some(word => /^(?:template|include|tpl|else|)$/.test(word) && keywords.length === 1);
+		const isComment = /^\s*#/.test(written);
+		if (!isComment) {
+			endComment();
+		}
 		if (directives.length > 0 && (startsLine || (!isInValue && !/(?:^|\s)#/.test(before)))) {
-			found.push(...keywords);
+			(isComment ? inComment : found).push(...keywords);
 		} else if (ytt.test(written) && isOutside({ index: 0 })) {
 			found.push('#@');
-		} else if (!/^\s*#/.test(written) && [...written.matchAll(writesLines)].some(isOutside)) {
+		} else if (!isComment && [...written.matchAll(writesLines)].some(isOutside)) {
 			found.push('');
 		}
 	}
+	endComment();
 	return found;
 }

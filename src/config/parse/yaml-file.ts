@@ -271,6 +271,9 @@ function embedded(root: YamlValue, kind: string, { nextBundle, kubernetes }: Unf
 	const texts = [...values.map(([, value]) => value), ...kubeadmFilesOf(root)];
 	return texts.flatMap(value => {
 		const text = value.text() ?? '';
+		if (!startsAsYaml(text)) {
+			return [];
+		}
 		// A static pod that Cluster API writes to its machines.
 		if (kind !== 'ConfigMap' && /^kind: Pod$/m.test(text)) {
 			const version = root.at('spec', 'version')?.text() ?? kubernetes(root);
@@ -279,6 +282,12 @@ function embedded(root: YamlValue, kind: string, { nextBundle, kubernetes }: Unf
 		}
 		return /(?:kubeadm|audit|config)\.k8s\.io\//.test(text) ? embeddedRoots(text, value, nextBundle()) : [];
 	});
+}
+
+/** False for a script or a manual that only contains YAML, such as in a here-document. */
+function startsAsYaml(text: string): boolean {
+	const first = /^[ \t]*([^\s#].{0,200})/m.exec(text)?.[1] ?? '';
+	return !text.startsWith('#!') && /^(?:[-%{]|\$\{|["']?(?:apiVersion|kind|[\w.-]+["']?[ \t]*:))/.test(first);
 }
 
 function patches(root: YamlValue, { nextBundle }: Unfolding): Root[] {

@@ -1,3 +1,4 @@
+import { areKubesprayGroups } from '../../analysis/relevance.ts';
 import { isEtcd } from '../etcd-settings.ts';
 import { distinctiveKeys, groups, kubespray } from './recognized.ts';
 
@@ -58,7 +59,7 @@ function hasOwnKeys(top: ReadonlySet<string>, all: ReadonlySet<string>, text: st
 		(top.has('services') && /\b(?:image|command|entrypoint)\b.{0,200}[\s"'/[]etcd\b/.test(text)) ||
 		(top.has('extraEnvVars') && /\bETCD_/.test(text)) ||
 		// An inventory of Kubespray, and the hosts of etcd-recovery.
-		(hasAny('etcd') && hasAny('kube_control_plane', 'kube-master', 'kube_node', 'kube-node', 'k8s_cluster')) ||
+		areKubesprayGroups([...all]) ||
 		/\bbackedup_?manifest\b/i.test(text)
 	);
 }

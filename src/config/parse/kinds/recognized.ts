@@ -1,3 +1,4 @@
+import { areKubesprayGroups } from '../../analysis/relevance.ts';
 import { argumentPlaces } from '../../schema/argument-places.ts';
 import { isEtcd } from '../etcd-settings.ts';
 import type { YamlValue } from '../yaml-value.ts';
@@ -105,11 +106,8 @@ function isListOfHosts(root: YamlValue): boolean {
 /** An Ansible inventory with current or former group names of Kubespray. */
 function isInventory(root: YamlValue): boolean {
 	const groups = root.at('all', 'children')?.entries() ?? root.entries();
-	const names = groups.map(([name]) => name);
-	return (
-		names.includes('etcd') &&
-		names.some(name => /^(?:kube[-_](?:control[-_]plane|master|node)|k8s[-_]cluster)$/.test(name))
-	);
+	const children = groups.flatMap(([, group]) => group.get('children')?.entries() ?? []);
+	return groups.some(([name]) => name === 'etcd') && areKubesprayGroups([...groups, ...children].map(([name]) => name));
 }
 
 /** Detects the kind of a document by its content; `other/…` if it has no rules. Pods with components follow later. */
