@@ -1,7 +1,6 @@
 import { isAbsolute } from 'node:path';
 import { RelativePattern, Uri, workspace, type CancellationToken, type GlobPattern } from 'vscode';
 import type { SavedConnection } from './connection/saved-connection.ts';
-import { textIfReadable } from './read-uri.ts';
 
 /** A file with its text in the editor. */
 export interface WorkspaceFile {
@@ -32,6 +31,7 @@ export async function findWorkspaceManifests(token?: CancellationToken): Promise
 
 /** The current texts in the editors, including unsaved changes; omits missing and large files. */
 export async function readTexts(uris: readonly Uri[], isNamed = false): Promise<WorkspaceFile[]> {
+	const { textIfReadable } = await import('./read-uri.ts');
 	const open = new Map(workspace.textDocuments.map(document => [document.uri.toString(), document]));
 	const read = async (uri: Uri): Promise<WorkspaceFile[]> => {
 		const text = open.get(uri.toString())?.getText() ?? (await textIfReadable(uri, { maxBytes, isNamed }));

@@ -28,10 +28,14 @@ export async function readUri(uri: Uri, { maxBytes = 64 * 1024 * 1024, isNamed }
 	}
 }
 
+export async function textOfUri(uri: Uri, limits?: UriLimits): Promise<string> {
+	return decodeFile(await readUri(uri, limits)).text;
+}
+
 /** Reads text; `undefined` if the file is missing, too large, or not readable. */
 export async function textIfReadable(uri: Uri, limits: UriLimits): Promise<string | undefined> {
 	try {
-		return decodeFile(await readUri(uri, limits)).text;
+		return await textOfUri(uri, limits);
 	} catch {
 		return undefined;
 	}

@@ -1,6 +1,4 @@
 import { extensions, Uri, workspace, type TextDocument } from 'vscode';
-import { textOfFile } from '../../base/file-text.ts';
-import { readUri } from '../read-uri.ts';
 
 const id = 'redhat.vscode-yaml';
 const schema = 'quorum-schema://kubeadm';
@@ -49,7 +47,7 @@ export class YamlExtension {
 					const document = workspace.textDocuments.find(({ uri }) => uri.toString() === Uri.parse(resource).toString());
 					return document && isOfKubeadm(document) ? schema : undefined;
 				},
-				async () => textOfFile(await readUri(Uri.joinPath(this.#folder, 'kubeadm.json'))),
+				async () => (await import('../read-uri.ts')).textOfUri(Uri.joinPath(this.#folder, 'kubeadm.json')),
 			) === true
 		);
 	}

@@ -13,7 +13,10 @@ export type Member = {
 			readonly content: AsyncIterable<Uint8Array>;
 	  }
 	| { readonly link: string }
-	| { readonly refusal: string }
+	| {
+			/** Why it cannot be read, with the command that unpacks `archive`. */
+			refusal(archive: string): string;
+	  }
 );
 
 /** A file that cannot be unpacked. `path` can lead into an archive. */

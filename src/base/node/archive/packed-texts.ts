@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { ExpectedError } from '../../errors.ts';
 import { textOfFile } from '../../file-text.ts';
 import { t } from '../../localize.ts';
-import { packingOf, whyNotReadable } from '../../packed-form.ts';
+import { isDatabase, packingOf, whyNotReadable } from '../../packed-form.ts';
 import { ByteSource } from './byte-source.ts';
 import { decompress } from './decompress.ts';
 import { PackedError } from './member.ts';
@@ -52,7 +52,7 @@ export async function onlyPackedText(
 	return [...texts.values()].join('');
 }
 
-/** A stream without its layers of gzip and zstd. Throws `PackedError` for any other packed form. */
+/** A log without its layers of gzip and zstd. Throws `PackedError` for any other packed form, and for a database. */
 export async function* decompressed(
 	content: AsyncIterable<Uint8Array>,
 	path: string,
@@ -64,6 +64,9 @@ export async function* decompressed(
 	if ((packing === 'gzip' || packing === 'zstd') && layers > 0) {
 		yield* decompressed(decompress(packing, source, path), path, layers - 1);
 		return;
+	}
+	if (isDatabase(head)) {
+		throw new PackedError(path, t('it is a database, not a log. Save it as a file, and name that file.'));
 	}
 	const refusal = packing
 		? t('it is a {0} archive. Save it as a file, and name that file.', packing)

@@ -41,7 +41,10 @@ export async function* membersOfTar(source: AsyncIterable<Uint8Array>, path: str
 			}
 			entry.resume();
 			if (isSparse) {
-				yield { name, refusal: packedWith('tar --sparse', 'mkdir unpacked && tar -C unpacked -xf FILE', path) };
+				yield {
+					name,
+					refusal: archive => packedWith('tar --sparse', 'mkdir unpacked && tar -C unpacked -xf FILE', archive),
+				};
 			} else if (type === 'symlink' || type === 'link') {
 				yield { name, link: linkname ?? '' };
 			}

@@ -148,7 +148,10 @@ export async function walkPacked({ path, content, size }: Packed, walk: Walk): P
 		// macOS stores the attributes of each file as a second one.
 		const isWanted = !/(?:^|\/)\._[^/]*$/.test(name) && (opens?.(name) ?? true);
 		if (!('content' in member)) {
-			const reason = 'link' in member ? t('it is a link, which is not followed in an archive.') : member.refusal;
+			const reason =
+				'link' in member
+					? t('it is a link, which is not followed in an archive.')
+					: member.refusal(parent.name === '' ? path : 'FILE');
 			if (isWanted) {
 				const { message } = new PackedError(pathOf(name), reason);
 				walk.skip({ name, message, ...('link' in member && { link: member.link }) });

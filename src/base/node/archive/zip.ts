@@ -29,7 +29,7 @@ export async function* membersOfZip(
 		);
 		for (const entry of entries) {
 			const name = getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
-			const refusal = refusalOf(entry, path);
+			const refusal = refusalOf(entry);
 			if (entry.externalFileAttributes >>> 28 === symbolicLink) {
 				yield { name, link: '' };
 			} else if (!name.endsWith('/')) {
@@ -54,16 +54,16 @@ async function entriesOf(zip: ZipFile): Promise<Entry[]> {
 	return entries;
 }
 
-function refusalOf(entry: Entry, path: string): string | undefined {
+function refusalOf(entry: Entry): ((archive: string) => string) | undefined {
 	const method = entry.compressionMethod;
 	const command = method <= methods.deflate64 ? 'unzip FILE -d unpacked' : '7z x -ounpacked FILE';
 	if (entry.isEncrypted()) {
-		return encryptedWith(method === methods.aes ? 'zip (AES)' : 'zip', command, path);
+		return archive => encryptedWith(method === methods.aes ? 'zip (AES)' : 'zip', command, archive);
 	}
 	// Node.js 22.0 and 22.1 cannot compute the checksum.
 	const canCheck = typeof process.getBuiltinModule('node:zlib').crc32 === 'function';
 	const isKnown = canCheck && (method === methods.stored || method === methods.deflate);
-	return isKnown ? undefined : packedWith(`zip (${method})`, command, path);
+	return isKnown ? undefined : archive => packedWith(`zip, method ${method}`, command, archive);
 }
 
 /** The library compares the size, but not the checksum. */
