@@ -43,7 +43,7 @@ export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Chec
 			}
 			for (const input of meant) {
 				if (input.root.document.errors.length > 0) {
-					const isToml = input.root.document.kind === 'containerd';
+					const isToml = input.root.document.kind.startsWith('containerd');
 					yield {
 						unknown: isToml ? t('A file is not valid TOML.') : t('A document is not valid YAML.'),
 						missing: ['documents'],

@@ -13,7 +13,7 @@ export function isConsidered(path: string): boolean {
 /** Other files are only relevant if they contain pods, and TOML only if it is containerd's. */
 export function isOfInterest(path: string, text: string): boolean {
 	if (/\.toml$/i.test(path)) {
-		return isContainerd(text);
+		return isContainerd(text, path);
 	}
 	return hasExtension(path) || isForUnit(path) || /^(?:kind:[ \t]*Pod[ \t]*$|[ \t]*"kind":[ \t]*"Pod")/m.test(text);
 }

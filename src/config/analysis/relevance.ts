@@ -17,7 +17,7 @@ const pattern = new RegExp(keywords.join('|'), 'i');
 
 /** Fast test whether a YAML file is worth parsing: folders contain many others. */
 export function isRelevant(text: string, path = ''): boolean {
-	return pattern.test(text) || isContainerd(text) || isRancherConfig(path);
+	return pattern.test(text) || isContainerd(text, path) || isRancherConfig(path);
 }
 
 /** The configuration of K3s or RKE2 in its usual place. Its keys can all be common words. */
@@ -71,8 +71,32 @@ const containerdSigns = [
 	/^[ \t]*\[grpc\]\s+address[ \t]*=[^\n]{0,200}containerd\.sock/m,
 ];
 
-/** Whether the file is containerd's TOML. Scripts and YAML that only contain some start differently. */
-export function isContainerd(text: string): boolean {
-	const first = /^[ \t\uFEFF]*([^\s#].{0,80})/m.exec(text)?.[1] ?? '';
+const hostsStart = /^(?:(?:server|capabilities|ca|skip_verify)[ \t]*=|\[host[.\]])/;
+const hostsSign = /^[ \t]*(?:\[host\.["']https?:|capabilities[ \t]*=[^\n]{0,80}["'](?:pull|resolve|push)["'])/m;
+
+function firstLineOf(text: string): string {
+	return /^[ \t\uFEFF]*([^\s#].{0,80})/m.exec(text)?.[1] ?? '';
+}
+
+/** Whether the file is the `hosts.toml` of a registry. */
+export function isRegistryHosts(text: string, path = ''): boolean {
+	const isStart = hostsStart.test(firstLineOf(text));
+	return (
+		/certs\.d[/\\][^/\\]+[/\\]hosts\.toml$/.test(path) ||
+		(isStart &&
+			(hostsSign.test(text) || (/(?:^|[/\\])hosts\.toml$/.test(path) && /^server[ \t]*=[ \t]*["']http/m.test(text))))
+	);
+}
+
+/**
+ * Whether the file is a TOML file of containerd. Scripts and YAML that only contain some start differently. In its usual
+ * place, a file needs no further sign, so that a new one gets completion.
+ */
+export function isContainerd(text: string, path = ''): boolean {
+	const first = firstLineOf(text);
+	const isInPlace = /containerd[/\\](?:config|conf\.d[/\\][^/\\]+)\.toml$/.test(path);
+	if (isRegistryHosts(text, path) || (isInPlace && (containerdStart.test(first) || !text.includes('=')))) {
+		return true;
+	}
 	return containerdStart.test(first) && !text.startsWith('#!') && containerdSigns.some(sign => sign.test(text));
 }

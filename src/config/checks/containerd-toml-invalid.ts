@@ -9,7 +9,7 @@ export default check({
 	severity: 'error',
 	needs: ['documents'],
 	*run({ documents }) {
-		const judged = documents.filter(({ kind }) => kind === 'containerd');
+		const judged = documents.filter(({ kind }) => kind.startsWith('containerd'));
 		if (judged.length === 0) {
 			yield { notApplicable: t('No files of this kind found.') };
 		}

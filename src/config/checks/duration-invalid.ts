@@ -40,6 +40,7 @@ export default configCheck({
 /** Duration fields of components that can be null. Others become an empty string, which Go cannot parse. */
 const mayBeNull = new Set([
 	'cpuCFSQuotaPeriod',
+	'defaultCacheDuration',
 	'containerLogMonitorInterval',
 	'maxContainerRestartPeriod',
 	'tcpEstablishedTimeout',

@@ -12,7 +12,7 @@ export default configCheck({
 	title: 'Field belongs to another API version',
 	remedy: 'Use the corresponding field of this API version, or change the API version of the document.',
 	severity: 'error',
-	kinds: ['kubeadm/', 'cluster-api/'],
+	kinds: ['kubeadm/', 'cluster-api/', 'kubelet/CredentialProviderConfig'],
 	*each(root, around) {
 		for (const { site, name, elsewhere } of unknownFieldsOf(root)) {
 			if (elsewhere) {

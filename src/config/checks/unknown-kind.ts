@@ -2,7 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, setFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
-import { kindsOf, knownApiVersions } from '../schema/config-fields.ts';
+import { apiVersionsOf, kindsOf, knownApiVersions } from '../schema/config-fields.ts';
 import { asUnknown, isTypo, schemaGapOf } from '../schema/coverage.ts';
 
 /** A document of an unknown kind is rejected or silently ignored. */
@@ -18,7 +18,9 @@ export default configCheck({
 		const name = kind.split('/')[1] ?? '';
 		const kinds = kindsOf(apiVersion);
 		const site = fieldAt(root, 'kind');
-		if (site && name !== '' && kinds.length > 0 && !kinds.includes(name)) {
+		// For the kubelet, another rule reports a kind with the wrong version.
+		const isElsewhere = kind.startsWith('kubelet/') && apiVersionsOf('kubelet.config.k8s.io', name).length > 0;
+		if (site && !isElsewhere && name !== '' && kinds.length > 0 && !kinds.includes(name)) {
 			const meant = nearest(name, kinds);
 			// Only the tables of kubeadm have all kinds of their group.
 			const isOfOtherGroup = knownApiVersions.some(each => kindsOf(each).includes(name));

@@ -21,11 +21,12 @@ import { typeWords } from './hover.ts';
 import { componentAt, surroundingsOf } from './meaning.ts';
 import { skeletonsAt } from './skeletons.ts';
 import { type Completion, type Completions, valueCompletion } from './completion-item.ts';
+import { completionsInToml } from './complete-toml.ts';
 
 /** Completions at an offset, by kind and version of the document; undefined for unknown documents. */
 export function completionsAt(source: SourceFile, offset: number, targets: Targets): Completions | undefined {
-	if (isContainerd(source.text)) {
-		return undefined;
+	if (isContainerd(source.text, source.path)) {
+		return completionsInToml(source, offset);
 	}
 	if (isUnit(source.text) || isEnvironment(source.text)) {
 		return completionsInLines(source.text, offset, targets);

@@ -12,6 +12,7 @@ import { factsOfField, factsOfFlag, type SettingFacts, type Unit } from '../sche
 import { humanValue } from './human-value.ts';
 import { lifeOfField, lifeOfFlag, lifeOfKey, lifeOfKubernetesFlag } from './lifetime.ts';
 import { meaningOf, surroundingsOf, type FieldMeaning, type FlagMeaning } from './meaning.ts';
+import { tableName } from '../schema/containerd-fields.ts';
 
 /** Text for a hover: Markdown paragraphs. */
 export interface Hover {
@@ -75,9 +76,10 @@ function fieldWords({ shape, text }: FieldMeaning, { site }: Spot): string[] | u
 	if (!described) {
 		return undefined;
 	}
+	const names = path.filter(step => typeof step === 'string');
 	const facts = factsOfField(kind, apiVersion, path);
 	return [
-		titleOf(path.filter(step => typeof step === 'string').join('.'), [typeWords(nameOf(shape))]),
+		titleOf(kind.startsWith('containerd') ? tableName(names) : names.join('.'), [typeWords(nameOf(shape))]),
 		t(described.description),
 		...valueWords(facts, text, facts.unit),
 		sentence(lifeOfField(kind, apiVersion, path)),

@@ -12,9 +12,9 @@ import type { ParsedFile, ManifestSet } from './manifest-set.ts';
 
 export type { ParsedFile, ManifestSet } from './manifest-set.ts';
 
-/** File formats, detected by content; the last one accepts everything. */
+/** File formats, detected mostly by content; the last one accepts everything. */
 const formats: readonly {
-	readonly fits: (text: string) => boolean;
+	readonly fits: (text: string, path: string) => boolean;
 	readonly read: (file: SourceFile, former?: Reading) => Reading;
 }[] = [
 	{ fits: isContainerd, read: readContainerd },
@@ -38,7 +38,7 @@ export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
 		return { source, ...nothingRead };
 	}
 	try {
-		const format = formats.find(each => each.fits(source.text));
+		const format = formats.find(each => each.fits(source.text, source.path));
 		if (format?.read !== readYaml && isTemplate(source.text)) {
 			return { source, ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
 		}

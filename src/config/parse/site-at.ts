@@ -14,7 +14,8 @@ export interface Spot {
 export function siteAt(file: ParsedFile, offset: number): Spot | undefined {
 	for (const config of file.configs) {
 		const document = file.documents.find(({ id }) => id === config.id);
-		const found = document && descend(document, rootOf(config), offset);
+		const found =
+			document && (config.kind.startsWith('containerd') ? search : descend)(document, rootOf(config), offset);
 		if (found) {
 			return found;
 		}
@@ -25,6 +26,23 @@ export function siteAt(file: ParsedFile, offset: number): Spot | undefined {
 export function rangeOfSite(file: ParsedFile, { document, path, occurrence }: Site, part: 'key' | 'value') {
 	const place = file.documents.find(({ id }) => id === document.id)?.find(path, part, occurrence);
 	return place?.isExact ? { start: place.start, end: place.end } : undefined;
+}
+
+/** In TOML, the keys of a table can be anywhere in the file. Of the tables in one header, the innermost is found. */
+function search(document: ManifestDocument, site: Site, offset: number): Spot | undefined {
+	for (const next of [...entriesOf(site), ...itemSites(site)]) {
+		const inner = search(document, next, offset);
+		if (inner) {
+			return inner;
+		}
+		for (const part of ['value', 'key'] as const) {
+			const range = rangeIn(document, next, part);
+			if (range && holds(range, offset)) {
+				return { site: next, part, range };
+			}
+		}
+	}
+	return undefined;
 }
 
 /** Finds the last field or item that starts before the offset. */

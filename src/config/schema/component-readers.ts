@@ -1,5 +1,6 @@
 import type { Surroundings } from '../analysis/config-check.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
+import { kubernetesOf } from './targets.ts';
 
 /** The program that reads a component's configuration in a file. */
 export type ComponentReader = 'kubeadm' | 'component' | 'nobody';
@@ -12,6 +13,10 @@ const known = new WeakMap<readonly ConfigDocument[], ComponentReader>();
  * cached results stay valid.
  */
 export function componentReaderOf({ kind }: ConfigDocument, around: Surroundings): ComponentReader {
+	if (kind === 'kubelet/CredentialProviderConfig') {
+		// Since 1.32, the kubelet parses this kind as strictly as kubeadm does.
+		return kubernetesOf(around.bundle, around.targets).version.minor < 32 ? 'component' : 'kubeadm';
+	}
 	if (!/^kube(?:let|proxy)\//.test(kind)) {
 		return 'kubeadm';
 	}

@@ -3,24 +3,31 @@ import { apiServerTables } from './api-server-fields.ts';
 import { clusterApiTables } from './cluster-api-fields.ts';
 import data from './data/config-fields.json' with { type: 'json' };
 import type { FieldShape, FieldShapes } from './field-shape.ts';
+import { credentialProviderShapes } from './credential-provider-fields.ts';
 
 // Safe because a test validates the whole file.
 const kubeadmTables = data as unknown as Readonly<Record<string, Readonly<Record<string, FieldShapes>>>>;
 
 const tables: Readonly<Record<string, Readonly<Record<string, FieldShapes>>>> = {
 	...kubeadmTables,
+	...Object.fromEntries(
+		Object.entries(credentialProviderShapes).map(([version, shape]) => [
+			version,
+			{ ...kubeadmTables[version], CredentialProviderConfig: shape },
+		]),
+	),
 	...clusterApiTables,
 	...apiServerTables,
 };
 
-/** Known API versions, oldest first within a group. */
+/** Known API versions, newest last within a group. */
 export const knownApiVersions: readonly string[] = Object.keys(tables);
 
 export function kindsOf(apiVersion: string): readonly string[] {
 	return Object.keys(tables[apiVersion] ?? {});
 }
 
-/** The versions of an API group in which a kind has a schema, oldest first. */
+/** The versions of an API group in which a kind has a schema, newest last. */
 export function apiVersionsOf(group: string, kind: string): readonly string[] {
 	return knownApiVersions.filter(version => version.startsWith(`${group}/`) && kindsOf(version).includes(kind));
 }

@@ -41,7 +41,7 @@ function* decodeList(site: Site, shape: readonly [FieldShape]): Generator<Mismat
 		for (const item of itemSites(site)) {
 			yield* decode(item, shape[0]);
 		}
-	} else if (site.node.kind === 'map' && isArgumentsShape(shape)) {
+	} else if (site.node.kind === 'map' && isArgumentsShape(shape) && !site.document.kind.startsWith('kubelet/')) {
 		yield { kind: 'arguments', site, expected: 'list' };
 	} else {
 		yield { kind: 'type', site, expected: 'list' };

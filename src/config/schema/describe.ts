@@ -20,6 +20,8 @@ import { recoveryFields } from './descriptions/recovery.ts';
 import { unitFields } from './descriptions/systemd.ts';
 import { shapeOfDocument } from './document-shape.ts';
 import { etcdFlag } from './etcd-flags.ts';
+import { containerdFields } from './descriptions/containerd.ts';
+import { credentialProviderFields } from './descriptions/credential-provider.ts';
 
 /** English description of a field or flag, to be shown with `t()`. */
 export interface Described {
@@ -28,10 +30,12 @@ export interface Described {
 
 type Table = Readonly<Record<string, string>>;
 
-/** By API group. */
+/** By kind or API group. */
 const fieldTables: Readonly<Record<string, Table>> = {
 	kubeadm: kubeadmFields,
 	kubelet: kubeletFields,
+	'kubelet/CredentialProviderConfig': credentialProviderFields,
+	containerd: containerdFields,
 	kubeproxy: kubeProxyFields,
 	'recovery-hosts': recoveryFields,
 	apiserver: apiServerFields,
@@ -48,7 +52,7 @@ const fieldTables: Readonly<Record<string, Table>> = {
 /** Describes the field at a path in a document such as `kubeadm/ClusterConfiguration`. */
 export function describeField(kind: string, apiVersion: string, path: YamlPath): Described | undefined {
 	const [group = '', name = ''] = kind.split('/');
-	const table = fieldTables[group];
+	const table = fieldTables[kind] ?? fieldTables[group];
 	const names = fieldNames(shapeOfDocument({ kind, apiVersion }), path);
 	const inner = group === 'cluster-api' ? names?.findIndex(each => configurations.has(each)) : undefined;
 	if (names && inner !== undefined && inner >= 0) {

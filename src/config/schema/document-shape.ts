@@ -4,6 +4,7 @@ import type { FieldShape, FieldShapes } from './field-shape.ts';
 import { k3sFields, kubesprayFields } from './descriptions/distributions.ts';
 import { recoveryFields } from './descriptions/recovery.ts';
 import { unitFields } from './descriptions/systemd.ts';
+import { containerdShape, registryHostsShape } from './containerd-fields.ts';
 
 const flags: FieldShapes = { '*': 'string' };
 
@@ -127,6 +128,7 @@ const known: Readonly<Record<string, FieldShape>> = {
 	'cluster-api/Cluster': cluster,
 	'etcd-unit': { Service: service },
 	'etcd-config': { 'client-transport-security': 'map', 'peer-transport-security': 'map' },
+	'containerd/hosts': registryHostsShape,
 	'kind/Cluster': kind,
 	k3s,
 	kubespray,
@@ -139,5 +141,7 @@ export function shapeOfDocument({
 	kind: name,
 	apiVersion,
 }: Pick<ConfigDocument, 'kind' | 'apiVersion'>): FieldShape | undefined {
-	return known[name] ?? shapeOf(apiVersion, name.split('/')[1] ?? '');
+	return name === 'containerd'
+		? containerdShape(Number(apiVersion))
+		: (known[name] ?? shapeOf(apiVersion, name.split('/')[1] ?? ''));
 }

@@ -6,6 +6,8 @@ import { kubernetesFlag, newestMinor } from './kubernetes-flags.ts';
 import { hasGate, kubernetesGateNames } from './kubernetes-gates.ts';
 import { allowedValues } from './kubernetes-values.ts';
 import { phasesOf, preflightErrors } from './kubeadm-phases.ts';
+import { capabilities } from './containerd-fields.ts';
+import { cacheTypes, pluginApiVersions } from './credential-provider-fields.ts';
 
 export type Unit = 'bytes' | 'milliseconds' | 'nanoseconds' | 'seconds' | 'years';
 
@@ -189,6 +191,25 @@ const fieldFacts: Readonly<Record<string, Readonly<Record<string, SettingFacts>>
 		},
 		topologyManagerScope: { values: ['container', 'pod'], default: 'container' },
 	},
+	'kubelet/CredentialProviderConfig': {
+		'providers.apiVersion': { values: pluginApiVersions },
+		cacheType: { values: cacheTypes },
+	},
+	containerd: {
+		version: { values: ['2', '3'] },
+		root: { default: '/var/lib/containerd' },
+		state: { default: '/run/containerd' },
+		'grpc.address': { default: '/run/containerd/containerd.sock' },
+		default_runtime_name: { default: 'runc' },
+		runtime_type: { default: 'io.containerd.runc.v2' },
+		SystemdCgroup: { default: 'false' },
+		snapshotter: { default: 'overlayfs' },
+		max_concurrent_downloads: { default: '3' },
+		max_container_log_line_size: { default: '16384', unit: 'bytes' },
+		bin_dir: { default: '/opt/cni/bin' },
+		conf_dir: { default: '/etc/cni/net.d' },
+		capabilities: { values: capabilities },
+	},
 	apiserver: { 'kms.apiVersion': { values: ['v2', 'v1'] }, 'kms.timeout': { default: '3s' } },
 	'cluster-api': {
 		format: { values: ['cloud-config', 'ignition'], default: 'cloud-config' },
@@ -239,7 +260,7 @@ export function factsOfField(kind: string, apiVersion: string, path: YamlPath): 
 	if (last === 'skipPhases') {
 		return { values: phasesOf(name, names?.at(-2)) };
 	}
-	const table = fieldFacts[group];
+	const table = fieldFacts[kind] ?? fieldFacts[group];
 	return (table && names && lookUpFacts(table, names)) ?? {};
 }
 

@@ -27,7 +27,10 @@ export function isOurs(document: TextDocument): boolean {
 		return isRelevant(document.getText(), uri.path);
 	}
 	const text = inLines.includes(languageId) || languageId === 'toml' ? document.getText() : '';
-	return isRelevant(text) && (isUnit(text) || isEnvironment(text) || isIniInventory(text) || isContainerd(text));
+	return (
+		isRelevant(text, uri.path) &&
+		(isUnit(text) || isEnvironment(text) || isIniInventory(text) || isContainerd(text, uri.path))
+	);
 }
 
 function* linesOf(document: TextDocument): Generator<string> {

@@ -5,15 +5,23 @@ import { nothingRead, textConfig, type Reading } from '../document.ts';
 import type { SourceFile } from '../source.ts';
 import { mayBeTemplate } from '../template.ts';
 import { parseToml, type Toml } from '../toml.ts';
+import type { ConfigDocument, ConfigNode } from '../../../model/facts.ts';
+import { isRegistryHosts } from '../../analysis/relevance.ts';
 
-/** Reads containerd's `config.toml` or a file that it imports. The document has no YAML and no lines, so no fix edits it. */
+/** Reads containerd's `config.toml`, a file that it imports, or a `hosts.toml`. The document has no YAML and no lines, so no fix edits it. */
 export function readContainerd(file: SourceFile): Reading {
 	const { root, error, find } = parseToml(file.text);
 	if (error && mayBeTemplate(file.text, error.start)) {
 		return { ...nothingRead, problems: [{ path: file.path, kind: 'template' }] };
 	}
-	const config = { ...textConfig('containerd', file, root), errors: error ? [error.message] : [] };
+	const config = { ...containerdDocumentOf(file, root), errors: error ? [error.message] : [] };
 	return { ...nothingRead, documents: [{ id: config.id, syntax: error ? [error] : [], find }], configs: [config] };
+}
+
+/** The version of the format is the `apiVersion` of the document, because it selects the table of keys. */
+export function containerdDocumentOf(file: SourceFile, root: ConfigNode): ConfigDocument {
+	const document = textConfig(isRegistryHosts(file.text, file.path) ? 'containerd/hosts' : 'containerd', file, root);
+	return { ...document, apiVersion: String(configVersionOf(rootOf(document))) };
 }
 
 /** A value and its line, from 1. */

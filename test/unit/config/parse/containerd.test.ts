@@ -74,6 +74,7 @@ containerd.runtimes.crun.options.SystemdCgroup = true
 			'# Stock file\n\ndisabled_plugins = ["cri"]',
 			'\uFEFFversion = 2\nimports = [\n  "/etc/containerd/conf.d/*.toml",\n]',
 			'root = "/data/containerd"',
+			'server = "https://docker.io"\n[host."https://mirror.example.com"]',
 			`  [${cri}.registry]`,
 		]) {
 			assert.ok(isContainerd(text), text);
@@ -85,7 +86,7 @@ containerd.runtimes.crun.options.SystemdCgroup = true
 			'[package]\nname = "etcd-client"\nversion = "1.0.0"',
 			'root = "/var/lib/buildkit"\n[worker.containerd]\naddress = "/run/containerd/containerd.sock"',
 			'version = 2\ndisabled_plugins = ["script"]\n[plugins.critic]',
-			'server = "https://docker.io"\n[host."https://mirror.example.com"]',
+			'server = "https://shop.example.com"\n[host.alpha]\nport = 22',
 			`kind: Cluster\ncontainerdConfigPatches:\n- |-\n  [${cri}.registry]`,
 			`#!/bin/sh\nroot=/\ncat <<EOF\n[${cri}]\nEOF`,
 		]) {
@@ -113,7 +114,7 @@ containerd.runtimes.crun.options.SystemdCgroup = true
 		assert.deepEqual(findings(`${text} # quorum-ignore: config/containerd-cri-disabled`), []);
 	});
 
-	it('gets no edit and no completion', () => {
+	it('gets no edit and no completion of YAML', () => {
 		const source = { path: 'f', text: `version = 2\n[${cri}]\nkind: ` };
 		assert.equal(completionsAt(source, source.text.length, {}), undefined);
 		const file = parseFile({ path: 'f', text: `version = 2\n[${cri}]\n` });

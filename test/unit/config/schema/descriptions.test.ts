@@ -22,6 +22,8 @@ import { unitFields } from '../../../../src/config/schema/descriptions/systemd.t
 import { etcdConfigKeys, etcdConfigMinors } from '../../../../src/config/schema/etcd-config-keys.ts';
 import { etcdFlagNames, featureGates } from '../../../../src/config/schema/etcd-flags.ts';
 import { factsOfField } from '../../../../src/config/schema/setting-facts.ts';
+import { containerdFields } from '../../../../src/config/schema/descriptions/containerd.ts';
+import { credentialProviderFields } from '../../../../src/config/schema/descriptions/credential-provider.ts';
 
 type Path = readonly (string | number)[];
 
@@ -47,6 +49,8 @@ const groups: Readonly<Record<string, string>> = {
 const tables = [
 	apiServerFields,
 	clusterApiFields,
+	containerdFields,
+	credentialProviderFields,
 	etcdSections,
 	k3sFields,
 	kindFields,
