@@ -5,6 +5,7 @@ import { t } from '../../base/localize.ts';
 import { renameToV1beta2 } from '../schema/cluster-api-renames.ts';
 import { toTimeouts } from '../schema/kubeadm-migration.ts';
 import { unknownFieldsOf } from '../schema/unknown-fields.ts';
+import { asUnknown, newerGapOf } from '../schema/coverage.ts';
 
 /** Fields were renamed or removed between API versions. An old field is silently ignored. */
 export default configCheck({
@@ -19,7 +20,9 @@ export default configCheck({
 				const versions = elsewhere.map(version => version.split('/')[1] ?? version).join(', ');
 				const version = root.document.apiVersion.split('/')[1] ?? '';
 				const message = t('"{0}" is a field of {1}, not of {2}.', name, versions, version);
-				yield problemAt(site, message, { part: 'key', fix: fixOf(root, site, around) });
+				const problem = problemAt(site, message, { part: 'key', fix: fixOf(root, site, around) });
+				// The release of Kubernetes says nothing about that of Cluster API.
+				yield root.document.kind.startsWith('cluster-api/') ? problem : asUnknown(problem, newerGapOf(around), true);
 			}
 		}
 	},

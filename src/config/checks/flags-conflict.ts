@@ -30,7 +30,8 @@ export default configCheck({
 					minor === undefined ? since <= oldestMinor && last >= newestMinor : since <= minor && minor <= last;
 				const problem = isInForce && isConcerned(component, rule) ? problemOf(component, rule) : undefined;
 				if (problem) {
-					const gap = minor === undefined && mayPredate(component, rule) ? gapOf(component) : undefined;
+					const isOfValue = rule.kind === 'refused-value' && minor !== undefined;
+					const gap = isOfValue || (minor === undefined && mayPredate(component, rule)) ? gapOf(component) : undefined;
 					const found = { ...asUnknown(problem, gap), ...(rule.read && { severity: 'warning' as const }) };
 					yield rule.flags[0] === 'encryption-provider-config-automatic-reload'
 						? { ...found, formerCheck: 'config/apiserver-file-unmounted' }

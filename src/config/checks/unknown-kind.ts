@@ -3,7 +3,7 @@ import { fieldAt, problemAt, setFix } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import { apiVersionsOf, kindsOf, knownApiVersions } from '../schema/config-fields.ts';
-import { asUnknown, isTypo, schemaGapOf } from '../schema/coverage.ts';
+import { asUnknown, isTypo, newerGapOf } from '../schema/coverage.ts';
 
 /** A document of an unknown kind is rejected or silently ignored. */
 export default configCheck({
@@ -35,9 +35,7 @@ export default configCheck({
 			const problem = problemAt(site, message, {
 				fix: meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant),
 			});
-			const gap = schemaGapOf(around);
-			// The API version selects the table, but a newer release can add a kind to it.
-			yield asUnknown(problem, gap?.kind === 'newer' ? gap : undefined, isTypo(name, meant));
+			yield asUnknown(problem, newerGapOf(around), isTypo(name, meant));
 		}
 	},
 });

@@ -56,6 +56,12 @@ function outside(kind: 'older' | 'newer', program: string, version: Version): Ga
 	return { kind, note: t('Quorum has no complete table for {0} {1}.', program, minorOf(version)) };
 }
 
+/** The gap for names that an API version fixes, whatever the release is. Only a newer release can have added some. */
+export function newerGapOf(around: Surroundings): Gap | undefined {
+	const gap = schemaGapOf(around);
+	return gap?.kind === 'newer' ? gap : undefined;
+}
+
 /** Suffixes of upstream builds: prereleases, image revisions, platforms, and K3s and RKE2, which keep the names. */
 const upstreamSuffix =
 	/^(?:[-+_.](?:alpha|beta|rc|r|k3s|rke2r|build|debian|amd|arm|ppc64le|s390x|windows|hostprocess|ltsc|)\d*)*$/;
