@@ -50,6 +50,9 @@ function notesOn(log: LogDigest): string[] {
 
 function endingOf({ document, program, ending, foreign, lines }: LogDigest): string {
 	const name = nameOfLog(document);
+	if (lines === 0) {
+		return t('{0} is empty.', name);
+	}
 	if (foreign >= lines) {
 		return t('{0} is not an etcd file and contains no log lines of etcd or Kubernetes.', name);
 	}

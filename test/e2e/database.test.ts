@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { cpSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
@@ -7,6 +7,7 @@ import { startKubeApiServer } from '../support/kube-apiserver.ts';
 import { secretCanary, writeRegistry } from '../support/registry-objects.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { assertAccessible, pointInExplorerMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { zipOf } from '../support/zip-of.ts';
 
 const encoded = Buffer.from(secretCanary).toString('base64');
 
@@ -32,11 +33,14 @@ describe("A window with an API server's etcd files", () => {
 			await kube.close();
 		}
 		writeFileSync(join(workspace, 'notes.db'), 'This is not a database.\n');
+		const database = readFileSync(join(data, 'member', 'snap', 'db'));
+		writeFileSync(join(workspace, 'snapshots.zip'), zipOf({ 'monday.db': database, 'sunday.db': database }));
+		mkdirSync(join(dir, 'tmp'));
 		window = await startWindow(
 			{
 				workspace,
 				settings: { 'git.enabled': false, 'workbench.startupEditor': 'none', 'explorer.compactFolders': false },
-				env: { XDG_CONFIG_HOME: join(dir, 'config') },
+				env: { XDG_CONFIG_HOME: join(dir, 'config'), TMPDIR: join(dir, 'tmp') },
 			},
 			{ width: 1400, height: 1000 },
 		);
@@ -175,5 +179,16 @@ describe("A window with an API server's etcd files", () => {
 		await window.screenshot('data-directory');
 		assert.ok(!(await frame.locator('body').innerText()).includes(encoded));
 		assert.equal(await page.locator('.notification-toast .codicon-error').count(), 0);
+	});
+
+	it('asks which snapshot of an archive to open, and removes its copy when the editor closes', async () => {
+		const { page } = window;
+		const copies = () => readdirSync(join(dir, 'tmp')).filter(name => name.startsWith('quorum-unpacked-'));
+		await choose('snapshots.zip', 'Open etcd Database');
+		await page.locator('.quick-input-list .monaco-list-row', { hasText: 'sunday.db' }).click();
+		await frame.getByRole('heading', { name: 'sunday.db', exact: true }).waitFor({ timeout: 50_000 });
+		assert.equal(copies().length, 1);
+		await page.locator('.tab', { hasText: 'snapshots.zip' }).click({ button: 'middle' });
+		await eventually(() => assert.deepEqual(copies(), []));
 	});
 });

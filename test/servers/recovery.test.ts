@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
-import { copyFileSync, truncateSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { executePlan, resumePlan, type PlanRunner } from '../../src/operations/run/execute-plan.ts';
@@ -12,6 +12,7 @@ import { etcdBinaries } from '../support/etcd-binaries.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { yesHost } from '../support/plans.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
+import { zipOf } from '../support/zip-of.ts';
 
 /** Recovers from quorum loss on hosts with a real sshd that run etcd in a static pod or a systemd unit. */
 describe('Recovery', function () {
@@ -235,7 +236,9 @@ describe('Recovery', function () {
 			// ssh shares connections only if the path of its socket is short.
 			const env = { XDG_STATE_HOME: makeTempDir('s') };
 			const common = ['--hosts', hostsFile, '--ssh-config', hosts.configFile];
-			const chosen = isRestore ? ['--way', way, '--snapshot', snapshot] : [];
+			// Packed as by K3s, so that each process that resumes the plan has to unpack it again.
+			writeFileSync(`${snapshot}.zip`, zipOf({ 'etcd-snapshot-cp-1': readFileSync(snapshot) }));
+			const chosen = isRestore ? ['--way', way, '--snapshot', `${snapshot}.zip`] : [];
 			const consent = ['--unlock', '--yes', '--cluster', id];
 			let ran = await killAtNextStep(['recover', 'run', ...common, ...chosen, ...consent], env);
 			const plan = /(\d{8}T\d{6}-recover)/.exec((await quorum(['plan', 'list'], env)).stdout)?.[1] ?? '';

@@ -47,9 +47,9 @@ function refuseUnconnected(text: string): void {
 	}
 }
 
-/** Output that was saved from a terminal has colors and prompts. */
+/** Output that was saved from a terminal has colors and prompts. Chats and wikis turn spaces into no-break spaces. */
 function withoutPrompts(text: string): string {
-	const lines = text.split('\n').map(withoutTerminalCodes);
+	const lines = text.replaceAll('\u00a0', ' ').split('\n').map(withoutTerminalCodes);
 	return lines.map(line => (commandIn(line) === undefined ? line : '')).join('\n');
 }
 
