@@ -5,7 +5,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { decodeFile } from '../base/file-text.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { readStandardInput, readWithLimits } from '../base/node/read-file.ts';
+import { readStandardInput, readWithLimits, textOfBytes } from '../base/node/read-file.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { failsOn } from './exit-code.ts';
 import { version } from './product.ts';
@@ -52,11 +52,19 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 		throw new ExpectedError(t('--fix and --migrate cannot change standard input. Specify a file.'));
 	}
 	const { files, skipped } = await readFiles(paths);
-	const migrated = flags.migrate ? await migrateAll(files, options) : files;
+	const packed = flags.fix || flags.migrate ? files.filter(({ isPacked }) => isPacked) : [];
+	packed.forEach(({ path }) => notify(t('{0} is packed and is not changed.', path)));
+	const plain = files.filter(file => !packed.includes(file));
+	const migrated = flags.migrate ? await migrateAll(plain, options) : plain;
 	const fixedFiles = flags.fix ? await fixAll(migrated, options) : migrated;
 	// Without a handler, Ctrl-C ends the process at once, also while a large file is parsed.
-	const run = await lintFiles(fixedFiles, paths, options, skipped, new AbortController().signal, ({ path }) =>
-		showStatus(t('Checking {0}', path)),
+	const run = await lintFiles(
+		[...fixedFiles, ...packed],
+		paths,
+		options,
+		skipped,
+		new AbortController().signal,
+		({ path }) => showStatus(t('Checking {0}', path)),
 	);
 	showStatus('');
 	await print(renderLint(run, flags.format, version));
@@ -75,7 +83,7 @@ async function readFiles(paths: readonly string[]): Promise<{ files: Files; skip
 	const named = paths.filter(path => path !== '-');
 	const host = terminalHost();
 	const read = await uninterrupted(host, () => readLintFiles(named, host.signal));
-	const piped = paths.includes('-') ? [{ path: stdin, text: decodeFile(await readStandardInput()).text }] : [];
+	const piped = paths.includes('-') ? [{ path: stdin, text: await textOfBytes(await readStandardInput(), stdin) }] : [];
 	return { files: withinMemory([...read.files, ...piped]), skipped: read.skipped };
 }
 

@@ -8,6 +8,7 @@ import { secretCanary, writeRegistry } from '../support/registry-objects.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { assertAccessible, pointInExplorerMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
 import { zipOf } from '../support/zip-of.ts';
+import { until } from '../support/operations.ts';
 
 const encoded = Buffer.from(secretCanary).toString('base64');
 
@@ -184,11 +185,12 @@ describe("A window with an API server's etcd files", () => {
 	it('asks which snapshot of an archive to open, and removes its copy when the editor closes', async () => {
 		const { page } = window;
 		const copies = () => readdirSync(join(dir, 'tmp')).filter(name => name.startsWith('quorum-unpacked-'));
+		await page.keyboard.press('Control+Shift+E');
 		await choose('snapshots.zip', 'Open etcd Database');
 		await page.locator('.quick-input-list .monaco-list-row', { hasText: 'sunday.db' }).click();
 		await frame.getByRole('heading', { name: 'sunday.db', exact: true }).waitFor({ timeout: 50_000 });
 		assert.equal(copies().length, 1);
 		await page.locator('.tab', { hasText: 'snapshots.zip' }).click({ button: 'middle' });
-		await eventually(() => assert.deepEqual(copies(), []));
+		await until(async () => copies().length === 0, 'the copy to be removed');
 	});
 });

@@ -9,6 +9,7 @@ import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base/node/read-file.ts';
 import type { SourceFile } from '../parse/index.ts';
+import { isPacked } from '../../base/packed-form.ts';
 
 const mebibyte = 1024 * 1024;
 /** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
@@ -109,6 +110,11 @@ async function readAll(found: readonly Found[], limits: Limits): Promise<Workspa
 
 async function readOne(found: Found, skipped: string[], limits: Limits): Promise<SourceFile[]> {
 	const { path, within } = found;
+	const head = within === undefined ? readHead(path) : undefined;
+	if (head && isPacked(head, path)) {
+		const { readPackedManifests } = await import('./packed-manifests.ts');
+		return readPackedManifests(path, skipped, limits);
+	}
 	try {
 		const { text } = decodeFile((await readWithLimits(path, { ...found, ...limits })).bytes);
 		return within === undefined || (isOfInterest(path, text) && isRelevant(text)) ? [{ path, text }] : [];

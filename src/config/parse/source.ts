@@ -2,6 +2,8 @@
 export interface SourceFile {
 	readonly path: string;
 	readonly text: string;
+	/** From a compressed file or an archive, so it cannot be written. */
+	readonly isPacked?: true;
 	/** Syntax trees are not kept, and are parsed again where a finding needs one. */
 	readonly isLean?: boolean;
 }

@@ -196,6 +196,17 @@ describe('A packed file', function () {
 		assert.match(await refusalOf('diagnose', '--replay', 'text'), /several files \(a\.json, b\.json\)/);
 	});
 
+	it('is read by lint, and not rewritten by --fix', async () => {
+		const config = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nnetworking:\n  dnsDoman: a.local\n';
+		for (const bytes of [gzipSync(config), zipOf({ 'etc/kubeadm.yaml': config, 'notes.txt': 'etcd' })]) {
+			const { stdout, stderr } = await run('lint', '--fix', write('manifests', bytes));
+			assert.match(stdout, /^manifests\S*:4:.*dnsDoman/m);
+			assert.match(stderr, /is packed and is not changed/);
+			assert.ok(readFileSync(join(dir, 'manifests')).equals(bytes));
+			assert.match(await refusalOf('lint', write('manifests', bytes.subarray(0, -5))), /archive is incomplete/);
+		}
+	});
+
 	const commands = [['inspect'], ['undelete'], ['diagnose', '--import'], ['diagnose', '--replay']];
 
 	it('of another form is named, with its command', async () => {
