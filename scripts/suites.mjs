@@ -10,7 +10,7 @@ export const sizes = {
 	},
 	integration: {
 		command: 'npm run test:integration',
-		content: 'all etcd versions, the API server, ssh, the VS Code window, the packages (root on Debian)',
+		content: 'all etcd versions, the API server, ssh, the VS Code window, Wine, the packages (root on Debian)',
 	},
 	lab: {
 		command: 'npm run test:lab',
@@ -90,6 +90,7 @@ export const suites = {
 	},
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window },
 	fuzz: { size: 'integration', args: mocha('test/fuzz/**/*.test.ts'), beside: 'extension' },
+	windows: { size: 'integration', args: mocha('test/windows/*.test.ts'), needs: { wine: true }, beside: 'extension' },
 	// Builds again, so nothing runs in parallel with it.
 	package: { size: 'integration', args: mocha('test/package/**/*.test.ts'), needs: window },
 	cluster: {

@@ -12,6 +12,7 @@ import { ensureNodeModules } from './node-modules.mjs';
 import { ensureRegistry } from './registry.mjs';
 import { ensureSshd } from './sshd.mjs';
 import { ensureStrace } from './strace.mjs';
+import { ensureWine } from './wine.mjs';
 
 /** The Kubernetes commands that tests need, each with its minor version. */
 const kubernetesCommands = [
@@ -80,6 +81,7 @@ export async function setUp({
 	diskTools = false,
 	strace = false,
 	sshd = false,
+	wine = false,
 	cluster = false,
 	clusterApi = false,
 } = {}) {
@@ -104,6 +106,7 @@ export async function setUp({
 		...(chromium ? [step('Chromium', ensureChromium)] : []),
 		...(sshd ? [step('sshd', ensureSshd)] : []),
 		...(strace ? [step('strace', ensureStrace)] : []),
+		...(wine ? [step('Wine', async () => (await ensureWine()).node)] : []),
 	]);
 	const failures = results.filter(result => result.status === 'rejected').map(result => result.reason);
 	if (failures.length > 0) throw new AggregateError(failures, failures.map(String).join('\n\n'));

@@ -1,2 +1,3 @@
 export const oldestNodeVersions: readonly string[];
 export function ensureNode(version: string): Promise<string>;
+export function ensureWindowsNode(version: string): Promise<string>;

@@ -1,10 +1,14 @@
 import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { startProgram } from '../../base/node/start-program.ts';
+import { detailsOf } from '../../base/node/errors.ts';
+import { findProgram, mergeVariables, variableOf } from '../../base/node/find-program.ts';
+import { endTree, startTree } from '../../base/node/program-tree.ts';
 import { isTrusted } from '../../base/trust.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
+import { jsonIn } from '../../base/stored-format.ts';
 import { t } from '../../base/localize.ts';
+import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
 
 /** A credential plugin from a kubeconfig. */
 export interface ExecPlugin {
@@ -89,16 +93,14 @@ function outputOf(
 	signal: AbortSignal,
 ): Promise<{ readonly code: number | undefined; readonly stdout: string; readonly stderr: string }> {
 	return new Promise((resolve, reject) => {
-		const child = startProgram(plugin.command, [...plugin.args], {
-			stdio: ['ignore', 'pipe', 'pipe'],
-			env: { ...host.env, ...plugin.env, KUBERNETES_EXEC_INFO: JSON.stringify(infoOf(plugin)) },
-			// On Windows, plugins can be .cmd files, which require a shell.
-			shell: process.platform === 'win32' && /\.(cmd|bat)$/i.test(plugin.command),
-			windowsHide: true,
-			// A separate process group, so that child processes can be ended too.
-			detached: process.platform !== 'win32',
-		});
-		const end = () => endGroup(child.pid);
+		// Like kubectl: a PATH among the variables of the plugin does not count for finding it.
+		const file = findProgram(plugin.command, host.env);
+		if (file === undefined) {
+			throw notFound(plugin, host);
+		}
+		const info = { KUBERNETES_EXEC_INFO: JSON.stringify(infoOf(plugin)) };
+		const child = startTree(file, plugin.args, mergeVariables(host.env, plugin.env, info));
+		const end = () => endTree(child);
 		signal.addEventListener('abort', end, { once: true });
 		let stdout = '';
 		let stderr = '';
@@ -120,27 +122,16 @@ function outputOf(
 	});
 }
 
-function endGroup(pid: number | undefined): void {
-	if (pid === undefined) {
-		return;
-	}
-	try {
-		process.kill(process.platform === 'win32' ? pid : -pid, 'SIGKILL');
-	} catch (error) {
-		// The process has already exited.
-		if (Object(error).code !== 'ESRCH') {
-			throw error;
-		}
-	}
+function startFailure(plugin: ExecPlugin, host: ExecHost, error: Error): ExpectedError {
+	return detailsOf(error).code === 'ENOENT'
+		? notFound(plugin, host)
+		: new SignInError(t('Cannot start {0}: {1}', plugin.command, messageOf(error)));
 }
 
-function startFailure({ command, installHint }: ExecPlugin, { env }: ExecHost, error: Error): ExpectedError {
-	if (Object(error).code !== 'ENOENT') {
-		return new SignInError(t('Cannot start {0}: {1}', command, messageOf(error)));
-	}
+function notFound({ command, installHint }: ExecPlugin, { env }: ExecHost): ExpectedError {
 	const hint = installHint === undefined ? '' : ` ${wholeMessage(installHint.trim())}`;
 	return new SignInError(
-		`${t('The kubeconfig uses the credential plugin "{0}", which was not found in PATH: {1}', command, env['PATH'] ?? '')}${hint}`,
+		`${t('The kubeconfig uses the credential plugin "{0}", which was not found in PATH: {1}', command, variableOf(env, 'PATH'))}${hint}`,
 	);
 }
 
@@ -149,13 +140,20 @@ function infoOf({ apiVersion, cluster }: ExecPlugin): unknown {
 }
 
 function credentialOf(stdout: string, { command, apiVersion }: ExecPlugin): Credential {
-	const status = statusIn(stdout, command);
+	const { status, apiVersion: returned = apiVersion } = answerIn(stdout);
+	if (!isObject(status)) {
+		throw new SignInError(t('{0} did not return an ExecCredential.', command));
+	}
+	if (returned !== apiVersion) {
+		throw new SignInError(t('{0} returned another apiVersion than that in the kubeconfig, {1}.', command, apiVersion));
+	}
 	const text = (key: string) => (typeof status[key] === 'string' && status[key] !== '' ? status[key] : undefined);
 	const [token, cert, key] = [text('token'), text('clientCertificateData'), text('clientKeyData')];
 	if (token === undefined && (cert === undefined || key === undefined)) {
 		throw new SignInError(t('{0} returned neither a token nor a client certificate ({1}).', command, apiVersion));
 	}
-	const expiresAt = Date.parse(text('expirationTimestamp') ?? '');
+	// In YAML, it is a date.
+	const expiresAt = Date.parse(String(status['expirationTimestamp']));
 	return {
 		...(token !== undefined && { token }),
 		...(cert !== undefined && key !== undefined && { cert: Buffer.from(cert), key: Buffer.from(key) }),
@@ -163,14 +161,13 @@ function credentialOf(stdout: string, { command, apiVersion }: ExecPlugin): Cred
 	};
 }
 
-function statusIn(stdout: string, command: string): Readonly<Record<string, unknown>> {
+/** kubectl also reads YAML. Empty for anything else. */
+function answerIn(stdout: string): Readonly<Record<string, unknown>> {
 	try {
-		const answer: unknown = JSON.parse(stdout);
-		if (isObject(answer) && isObject(answer['status'])) {
-			return answer['status'];
-		}
+		const answer = jsonIn(stdout) ?? readPlainYaml(stdout);
+		return isObject(answer) ? answer : {};
 	} catch {
-		// Not JSON, so not a credential.
+		// The error would describe a secret.
+		return {};
 	}
-	throw new SignInError(t('{0} did not return an ExecCredential.', command));
 }

@@ -4,10 +4,11 @@ import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { text } from 'node:stream/consumers';
 import { writeOwnFile } from '../../base/node/write-file.ts';
 import type { HostSecrets } from './ssh-host.ts';
 import { shellCommand } from '../../base/shell-command.ts';
+
+const isWindows = process.platform === 'win32';
 
 export interface Prompts {
 	readonly env: NodeJS.ProcessEnv;
@@ -26,18 +27,18 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 	}
 	await mkdir(parent, { recursive: true, mode: 0o700 });
 	const token = randomUUID();
-	const server = createServer({ allowHalfOpen: true }, socket => void answer(socket, token, secrets)).unref();
+	const server = createServer({ allowHalfOpen: true }, socket => answer(socket, token, secrets)).unref();
 	await once(server.listen(0, '127.0.0.1'), 'listening');
 	// The type of an address for a server that listens on a port.
 	const { port } = server.address() as AddressInfo;
 	const folder = await mkdtemp(join(parent, 'quorum-ssh-'));
-	const script = join(folder, 'askpass');
+	const script = join(folder, isWindows ? 'askpass.cjs' : 'askpass');
 	await writeOwnFile(script, async file => {
 		await file.chmod(0o700);
-		await file.writeFile(scriptFor(port, token));
+		await file.writeFile(isWindows ? preloadFor(port, token) : scriptFor(port, token));
 	});
 	return {
-		env: { SSH_ASKPASS: script, SSH_ASKPASS_REQUIRE: 'force', DISPLAY: process.env['DISPLAY'] ?? ':0' },
+		env: { ...variablesFor(script), SSH_ASKPASS_REQUIRE: 'force', DISPLAY: process.env['DISPLAY'] ?? ':0' },
 		isAnswering: true,
 		async forget() {
 			server.close();
@@ -47,16 +48,16 @@ export async function answerPrompts(secrets: HostSecrets | undefined, parent = t
 }
 
 /** The token excludes other users of this machine. Other prompts, such as for a host key, get no answer. */
-async function answer(socket: Socket, token: string, { password, passphrase }: HostSecrets): Promise<void> {
+function answer(socket: Socket, token: string, { password, passphrase }: HostSecrets): void {
+	let question = '';
 	socket.setTimeout(10_000, () => socket.destroy());
-	try {
-		const question = await text(socket);
+	// `ssh` exited during the prompt.
+	socket.on('error', () => socket.destroy());
+	socket.on('data', data => (question = `${question}${String(data)}`.slice(0, 10_000)));
+	socket.on('end', () => {
 		const secret = /passphrase/i.test(question) ? passphrase : /password/i.test(question) ? password : undefined;
 		socket.end(question.startsWith(`${token} `) ? (secret ?? '') : '');
-	} catch {
-		// `ssh` exited during the prompt.
-		socket.destroy();
-	}
+	});
 }
 
 /**
@@ -73,8 +74,31 @@ export function askForAnswer(prompt: string | undefined, load: typeof process.ge
 	socket.on('end', () => (answer === '' ? process.exit(1) : process.stdout.write(`${answer}\n`)));
 }
 
+const asking = `(${askForAnswer.toString()})(process.argv[1], require)`;
+
 /** In VS Code, `process.execPath` is Electron, which needs `ELECTRON_RUN_AS_NODE` to run as Node.js. */
 function scriptFor(port: number, token: string): string {
-	const command = shellCommand([process.execPath, '-e', `(${askForAnswer.toString()})(process.argv[1], require)`]);
+	const command = shellCommand([process.execPath, '-e', asking]);
 	return `#!/bin/sh\nQUORUM_ASKPASS='${port} ${token}' ELECTRON_RUN_AS_NODE=1 exec ${command} -- "$1"\n`;
+}
+
+/**
+ * Windows cannot start a script, and a batch file would give the prompt, which a server can choose, to cmd.exe. So `ssh`
+ * starts Node.js itself, which loads the script first.
+ */
+function variablesFor(script: string): NodeJS.ProcessEnv {
+	return isWindows
+		? { SSH_ASKPASS: process.execPath, ELECTRON_RUN_AS_NODE: '1', NODE_OPTIONS: `--require ${JSON.stringify(script)}` }
+		: { SSH_ASKPASS: script };
+}
+
+/** Node.js has turned the prompt into the path of a program. The script must end the process before that is loaded. */
+function preloadFor(port: number, token: string): string {
+	return `const prompt = require('node:path').relative('.', process.argv[1] ?? '.');
+const env = { ...process.env, NODE_OPTIONS: '', QUORUM_ASKPASS: '${port} ${token}' };
+const args = ['-e', ${JSON.stringify(asking)}, '--', prompt];
+const { status, stdout } = require('node:child_process').spawnSync(process.execPath, args, { env, windowsHide: true });
+require('node:fs').writeSync(1, stdout ?? '');
+process.exit(status ?? 1);
+`;
 }

@@ -1,0 +1,1 @@
+export function ensureWine(): Promise<{ wine: string; node: string }>;
