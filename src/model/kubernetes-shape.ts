@@ -91,6 +91,7 @@ export const kubernetesShapes = {
 		objectOf<K.KubernetesFacts['cacheSample'][number]>()({ name: text, cached: number, stored: number }),
 	),
 	storageReads: v.array(objectOf<K.StorageRead>()({ resource: text, error: v.exactOptional(text) })),
+	throttledRequests: objectOf<K.ThrottledRequests>()({ delayed: number, refused: number }),
 	apiServerClock: objectOf<K.KubernetesFacts['apiServerClock']>()({ offsetMs: number, uncertaintyMs: number }),
 	kubernetesCertificates: objectOf<K.KubernetesCertificates>()({
 		server: text,

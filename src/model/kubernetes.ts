@@ -55,6 +55,13 @@ export interface StorageRead {
 	readonly error?: string;
 }
 
+/** Numbers of the requests of a run that got HTTP 429. */
+export interface ThrottledRequests {
+	/** Answered after a retry. */
+	readonly delayed: number;
+	readonly refused: number;
+}
+
 export type Listings = { readonly [K in ResourceName]: Listing };
 
 /** Facts from one API server, and about the connection to its etcd. */
@@ -69,6 +76,7 @@ export interface KubernetesFacts extends Listings {
 	/** Resource versions of some Leases in the watch cache, and afterwards in etcd. */
 	readonly cacheSample: readonly { readonly name: string; readonly cached: number; readonly stored: number }[];
 	readonly storageReads: readonly StorageRead[];
+	readonly throttledRequests: ThrottledRequests;
 	/** Visible without permissions: in the TLS handshake and in the kubeconfig. */
 	readonly kubernetesCertificates: KubernetesCertificates;
 	/** Certificates in secrets, never keys: of type `kubernetes.io/tls`, and those that Cluster API creates. */
@@ -95,6 +103,7 @@ export const kubernetesFacts: readonly KubernetesFact[] = [
 	'apiServerClock',
 	'cacheSample',
 	'storageReads',
+	'throttledRequests',
 	'kubernetesCertificates',
 	'secretCertificates',
 	'kubeadmConfig',

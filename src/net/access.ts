@@ -1,8 +1,10 @@
+import { createPrivateKey, X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
-import { createSecureContext, type SecureContext } from 'node:tls';
+import { createSecureContext, DEFAULT_CIPHERS, type SecureContext } from 'node:tls';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { opensslReason } from '../base/node/errors.ts';
+import { systemAuthorities } from './system-trust.ts';
 
 /** How to connect to a cluster, for one run. Certificates are in memory, never paths. */
 export interface Access {
@@ -38,12 +40,18 @@ export interface TlsRequest {
 export function secureContextOf(access: Access): SecureContext {
 	validateFiles(access);
 	try {
-		return createSecureContext({
-			...(access.ca && { ca: access.ca }),
+		const context = createSecureContext({
+			ca: access.ca ?? (access.skipVerify ? [] : systemAuthorities()),
+			// Go trusts each certificate that it is given, also an intermediate CA.
+			allowPartialTrustChain: true,
+			// Go accepts RSA keys of 1024 bits, like Node.js before 24. BoringSSL has no levels.
+			...(process.versions['electron'] === undefined && { ciphers: `${DEFAULT_CIPHERS}:@SECLEVEL=1` }),
 			...(access.cert && { cert: access.cert }),
 			...(access.key && { key: access.key }),
 			...(access.passphrase !== undefined && { passphrase: access.passphrase }),
 		});
+		refuseOtherKey(access);
+		return context;
 	} catch (error) {
 		throw new ExpectedError(contextProblem(opensslReason(error), isLocked(access)));
 	}
@@ -59,6 +67,17 @@ function validateFiles({ ca, cert, key }: Access): void {
 	}
 }
 
+/** OpenSSL accepts an RSA key with an EC certificate, and then sends no certificate. */
+function refuseOtherKey({ cert, key, passphrase }: Access): void {
+	if (
+		cert &&
+		key &&
+		!new X509Certificate(cert).checkPrivateKey(createPrivateKey({ key, passphrase: passphrase ?? '' }))
+	) {
+		throw new Error('key type mismatch');
+	}
+}
+
 /** Whether the key is encrypted. A wrong passphrase decrypts one key in 256 to invalid data. */
 function isLocked({ cert, key }: Access): boolean {
 	const [certificate, text] = [cert, key].map(each => each?.toString('latin1') ?? '');
@@ -66,7 +85,7 @@ function isLocked({ cert, key }: Access): boolean {
 }
 
 function contextProblem(reason: string, locked: boolean): string {
-	if (/key values mismatch/.test(reason)) {
+	if (/key (?:values|type) mismatch/.test(reason)) {
 		return t('The client key of this connection does not match its client certificate.');
 	}
 	if (locked || /bad decrypt|interrupted or cancelled|bad password read|pkcs12 cipherfinal/.test(reason)) {

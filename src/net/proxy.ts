@@ -1,13 +1,14 @@
 import { once } from 'node:events';
 import { ClientRequest, type IncomingMessage } from 'node:http';
 import { BlockList, connect as connectTcp, isIP, type Socket } from 'node:net';
-import { connect as connectTls } from 'node:tls';
+import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { detailsOf } from '../base/node/errors.ts';
 import { removed } from '../base/secrets.ts';
-import type { Dial } from './access.ts';
+import { secureContextOf, type Access, type Dial } from './access.ts';
 import { ProbeError } from './silence.ts';
+import { systemAuthorities } from './system-trust.ts';
 
 /** The proxy for a server: from the kubeconfig, else from the environment variables that kubectl reads. */
 export function proxyFor(server: URL, named: string | undefined, env: NodeJS.ProcessEnv): string | undefined {
@@ -23,7 +24,7 @@ export function proxyFor(server: URL, named: string | undefined, env: NodeJS.Pro
 /** `NO_PROXY` as in Go: names, domains, addresses, and CIDR ranges, separated by commas. Includes loopback. */
 function isExempt({ hostname, port, protocol }: URL, exempt: string): boolean {
 	const name = hostname.replace(/^\[|\]$/g, '').toLowerCase();
-	if (name === 'localhost' || name === '::1' || name.startsWith('127.')) {
+	if (name === 'localhost' || exempts('::1', name) || exempts('127.0.0.0/8', name)) {
 		return true;
 	}
 	const dialled = port || (protocol === 'https:' ? '443' : '80');
@@ -37,14 +38,16 @@ function isExempt({ hostname, port, protocol }: URL, exempt: string): boolean {
 		});
 }
 
+/** `example.com` is that name and its subdomains; `.example.com` and `*.example.com` are only the subdomains. */
 function exempts(entry: string, name: string): boolean {
-	const [network = '', bits] = entry.split('/');
-	if (bits !== undefined) {
-		return (
-			isIP(network) === isIP(name) && isIP(name) !== 0 && rangeOf(network, Number(bits)).check(name, familyOf(name))
-		);
+	const [network = '', bits = isIP(entry) === 6 ? '128' : '32'] = entry.split('/');
+	if (entry === '*') {
+		return true;
 	}
-	return entry === '*' || name === entry.replace(/^\./, '') || name.endsWith(`.${entry.replace(/^\*?\./, '')}`);
+	if (isIP(name) !== 0) {
+		return isIP(network) === isIP(name) && rangeOf(network, Number(bits || NaN)).check(name, familyOf(name));
+	}
+	return name === entry || name.endsWith(`.${entry.replace(/^\*?\./, '')}`);
 }
 
 function rangeOf(network: string, bits: number): BlockList {
@@ -60,8 +63,8 @@ function familyOf(address: string): 'ipv4' | 'ipv6' {
 	return isIP(address) === 6 ? 'ipv6' : 'ipv4';
 }
 
-/** Connects through a proxy: `http://`, `https://`, or `socks5://`. */
-export function dialThrough(proxy: string): Dial {
+/** Connects through a proxy: `http://`, `https://`, or `socks5://`. Like Go, uses the TLS settings of the server for it. */
+export function dialThrough(proxy: string, server: Access = {}): Dial {
 	const url = URL.parse(proxy.includes('://') ? proxy : `http://${proxy}`);
 	// With /, ? or # in the password, a part of the login would be taken for the address.
 	if (!url || `${url.pathname}${url.search}${url.hash}`.includes('@')) {
@@ -79,7 +82,7 @@ export function dialThrough(proxy: string): Dial {
 	}
 	return async (host, port, signal) => {
 		const handshake = url.protocol.startsWith('socks') ? (await import('./socks.ts')).socksConnect : httpConnect;
-		const socket = await openProxy(url, signal);
+		const socket = await openProxy(url, server, signal);
 		try {
 			await handshake(socket, url, host, port);
 			return socket;
@@ -98,12 +101,12 @@ function withoutUser(proxy: string): string {
 	return /^(?:\w+:\/\/)?(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?\/?$/i.test(address) ? address : removed;
 }
 
-async function openProxy(url: URL, signal: AbortSignal): Promise<Socket> {
+async function openProxy(url: URL, server: Access, signal: AbortSignal): Promise<Socket> {
 	const port = Number(url.port) || { 'http:': 80, 'https:': 443 }[url.protocol] || 1080;
 	const host = url.hostname.replace(/^\[|\]$/g, '');
 	const isTls = url.protocol === 'https:';
 	const socket = isTls
-		? connectTls({ host, port, servername: isIP(host) === 0 ? host : '' })
+		? connectTls({ host, port, servername: isIP(host) === 0 ? host : '', ...tlsOfProxy(server) })
 		: connectTcp({ host, port });
 	// Later, for the same reason as in `dialDirectly`.
 	const destroy = () => setImmediate(() => socket.destroy());
@@ -117,6 +120,15 @@ async function openProxy(url: URL, signal: AbortSignal): Promise<Socket> {
 		const reason = signal.aborted ? t('The request timed out.') : messageOf(error);
 		throw new ProbeError('tcp', t('Cannot reach proxy {0}: {1}', url.host, reason));
 	}
+}
+
+/** Unlike Go, also trusts the CAs of the system: a proxy rarely has a certificate of the cluster. */
+function tlsOfProxy(server: Access): ConnectionOptions {
+	const ca = Buffer.from([server.ca?.toString() ?? '', ...systemAuthorities()].join('\n'));
+	return {
+		secureContext: secureContextOf(server.ca ? { ...server, ca } : server),
+		rejectUnauthorized: !server.skipVerify,
+	};
 }
 
 async function httpConnect(socket: Socket, url: URL, host: string, port: number): Promise<void> {

@@ -136,6 +136,16 @@ function refusal({ untrusted, nameMismatch, chain: [leaf] }: Handshake, access: 
 			),
 		);
 	}
+	// With `allowPartialTrustChain`, an issuer that is trusted needs no issuer of its own.
+	if (untrusted === 'UNABLE_TO_GET_ISSUER_CERT' && /^22\.[0-8]\./.test(process.versions.node)) {
+		return new ProbeError(
+			'tls',
+			t(
+				'The trusted CA is an intermediate CA, which Node.js {0} accepts only with its root. Add the root CA to the CA file, or use Node.js 22.9 or later.',
+				process.versions.node,
+			),
+		);
+	}
 	return new ProbeError(
 		'tls',
 		untrusted
@@ -168,7 +178,7 @@ function silenceOfConnect(error: unknown, host: string): ProbeError {
 export function silenceOfTls(error: unknown, access: Access): ProbeError {
 	const { code } = detailsOf(error);
 	const text = opensslReason(error);
-	if (/WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG|UNEXPECTED_MESSAGE|http request/i.test(`${code} ${text}`)) {
+	if (/WRONG.VERSION.NUMBER|PACKET.LENGTH.TOO.LONG|UNEXPECTED.MESSAGE|http request/i.test(`${code} ${text}`)) {
 		return new ProbeError('tls', t('The server does not use TLS on this port: use an http:// endpoint.'), 'no-tls');
 	}
 	if (/socket disconnected before secure/.test(text)) {

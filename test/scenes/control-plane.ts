@@ -20,6 +20,7 @@ import manyObjects from '../../src/kubernetes/checks/many-objects.ts';
 import namespaceStuck from '../../src/kubernetes/checks/namespace-stuck.ts';
 import objectsUndecodable from '../../src/kubernetes/checks/objects-undecodable.ts';
 import requestsRejected from '../../src/kubernetes/checks/requests-rejected.ts';
+import requestsThrottled from '../../src/kubernetes/checks/requests-throttled.ts';
 import storageNearQuota from '../../src/kubernetes/checks/storage-near-quota.ts';
 import storedVersionOld from '../../src/kubernetes/checks/stored-version-old.ts';
 import webhookCallsFail from '../../src/kubernetes/checks/webhook-calls-fail.ts';
@@ -481,6 +482,20 @@ export const controlPlaneScenes: readonly Scene[] = [
 		},
 		findings: [{ severity: 'warning', message: /team-a.*since.*example\.org\/x in 1 resource/ }],
 	}),
+	scene(
+		requestsThrottled,
+		[{ throttledRequests: { delayed: 0, refused: 0 } }],
+		{
+			name: 'retries help',
+			given: { throttledRequests: { delayed: 2, refused: 0 } },
+			findings: [{ severity: 'warning', message: /after a retry: 2/ }],
+		},
+		{
+			name: 'a request stays refused',
+			given: { throttledRequests: { delayed: 2, refused: 1 } },
+			findings: [{ severity: 'error', message: /: 1\. This diagnosis is incomplete/ }],
+		},
+	),
 	scene(requestsRejected, [{ apiServerMetrics: someMetrics }], {
 		name: 'a FlowSchema rejects requests',
 		given: {

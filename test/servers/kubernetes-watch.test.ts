@@ -14,7 +14,7 @@ async function clientOf(file: string): Promise<ApiClient> {
 	const config = await readKubeconfig(file);
 	const [context] = config.contexts;
 	assert.ok(context);
-	return new ApiClient(await accessOfContext(context, config, [config]), host);
+	return new ApiClient(await accessOfContext(context, [config]), host);
 }
 
 async function until(what: string, holds: () => boolean): Promise<void> {

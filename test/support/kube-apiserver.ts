@@ -14,6 +14,8 @@ import { makeTempDir, removeTempDir } from './temp-dir.ts';
 export interface KubeOptions {
 	readonly etcd?: ClusterOptions;
 	readonly flags?: readonly string[];
+	/** The CA in kubeconfigs is an intermediate one. */
+	readonly hasRoot?: boolean;
 	/** Uses only the first member, as the API server of a kubeadm node does. */
 	readonly isStacked?: boolean;
 	/** Additional users in the token file; their permissions come from roles. */
@@ -143,6 +145,7 @@ export async function startKubeApiServer(options: KubeOptions = {}): Promise<Kub
 	const dir = makeTempDir('kube');
 	const etcd = await startCluster({ size: 1, ...options.etcd });
 	const pki = await makePki(join(dir, 'pki'), {
+		hasRoot: options.hasRoot ?? false,
 		ca: { commonName: 'kubernetes-ca' },
 		server: { commonName: 'kube-apiserver', dnsNames: ['localhost', 'kubernetes'], ipAddresses: ['127.0.0.1'] },
 		client: { commonName: 'kube-apiserver-kubelet-client' },

@@ -16,7 +16,12 @@ export class KubeClient {
 	constructor(url: string, caFile: string, token: string) {
 		this.#url = url;
 		this.#token = token;
-		this.#agent = new Agent({ keepAlive: true, maxSockets: 16, ca: readFileSync(caFile) });
+		this.#agent = new Agent({
+			keepAlive: true,
+			maxSockets: 16,
+			ca: readFileSync(caFile),
+			allowPartialTrustChain: true,
+		});
 	}
 
 	async isReady(): Promise<boolean> {

@@ -35,7 +35,7 @@ export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 	const server = createServer({
 		cert: readFileSync(pki.server.cert),
 		key: readFileSync(pki.server.key),
-		ca: readFileSync(pki.ca.cert),
+		ca: [pki.ca, pki.root].flatMap(each => (each ? readFileSync(each.cert) : [])),
 		requestCert: true,
 		rejectUnauthorized: true,
 	});

@@ -34,7 +34,8 @@ export class OddApiServer {
 	url = '';
 
 	async start({ tls = true } = {}): Promise<this> {
-		const pki = await makePki(this.dir);
+		// Like in many companies, the kubeconfig has an intermediate CA without its root.
+		const pki = await makePki(this.dir, { hasRoot: true });
 		const { cert, key } = pki.server;
 		this.#server = tls
 			? createServer({ key: readFileSync(key), cert: readFileSync(cert) }, this.#respond)

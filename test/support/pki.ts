@@ -24,6 +24,8 @@ export interface PemPair {
 }
 
 export interface PkiOptions {
+	/** Makes the CA an intermediate one. Its root is in `root.crt`. */
+	hasRoot?: boolean;
 	ca?: CertificateOptions;
 	server?: CertificateOptions;
 	client?: CertificateOptions;
@@ -33,11 +35,17 @@ export interface PkiOptions {
 export interface Pki {
 	dir: string;
 	ca: PemPair;
+	root: PemPair | undefined;
 	server: PemPair;
 	client: PemPair;
 	peer: PemPair;
 	/** Issues another certificate of the same CA, with files of that name. */
 	issue(name: string, options?: CertificateOptions): Promise<PemPair>;
+}
+
+interface Signer {
+	name: string;
+	keys: webcrypto.CryptoKeyPair;
 }
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
@@ -65,21 +73,27 @@ const serial = (): string => Buffer.from(webcrypto.getRandomValues(new Uint8Arra
 /** Creates a CA and the certificates of an etcd on loopback; the options change them. */
 export async function makePki(dir: string, options: PkiOptions = {}): Promise<Pki> {
 	mkdirSync(dir, { recursive: true });
-	const caKeys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+	async function makeCa(file: string, name: string, wanted: CertificateOptions, signer?: Signer) {
+		const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
+		const cert = await x509.X509CertificateGenerator.create({
+			serialNumber: serial(),
+			subject: name,
+			issuer: signer?.name ?? name,
+			...validity(wanted),
+			signingAlgorithm: algorithm,
+			publicKey: keys.publicKey,
+			signingKey: (signer?.keys ?? keys).privateKey,
+			extensions: [
+				new x509.BasicConstraintsExtension(true, undefined, true),
+				new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
+				await x509.SubjectKeyIdentifierExtension.create(keys.publicKey),
+			],
+		});
+		return { name, keys, files: save(dir, file, cert, await webcrypto.subtle.exportKey('pkcs8', keys.privateKey)) };
+	}
+	const root = options.hasRoot ? await makeCa('root', 'CN=root-ca', {}) : undefined;
 	const caName = `CN=${options.ca?.commonName ?? 'etcd-ca'}`;
-	const caCert = await x509.X509CertificateGenerator.createSelfSigned({
-		serialNumber: serial(),
-		name: caName,
-		...validity(options.ca ?? {}),
-		signingAlgorithm: algorithm,
-		keys: caKeys,
-		extensions: [
-			new x509.BasicConstraintsExtension(true, undefined, true),
-			new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.cRLSign, true),
-			await x509.SubjectKeyIdentifierExtension.create(caKeys.publicKey),
-		],
-	});
-	const ca = save(dir, 'ca', caCert, await webcrypto.subtle.exportKey('pkcs8', caKeys.privateKey));
+	const { keys: caKeys, files: ca } = await makeCa('ca', caName, options.ca ?? {}, root);
 
 	async function issue(name: string, wanted: CertificateOptions = {}): Promise<PemPair> {
 		const keys = await webcrypto.subtle.generateKey(algorithm, true, ['sign', 'verify']);
@@ -110,6 +124,7 @@ export async function makePki(dir: string, options: PkiOptions = {}): Promise<Pk
 	return {
 		dir,
 		ca,
+		root: root?.files,
 		issue,
 		server: await issue('server', options.server),
 		peer: await issue('peer', options.peer),

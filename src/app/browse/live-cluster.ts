@@ -27,6 +27,7 @@ import type { Host } from '../diagnose.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { factsOfOpen } from '../kubernetes/facts-of.ts';
 import { EventHistory } from '../kubernetes/keep-events.ts';
+import type { ContextChoice } from '../../kubernetes/client/contexts.ts';
 import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
@@ -54,9 +55,7 @@ export interface LiveHost {
 }
 
 /** A context of a kubeconfig, or a workload cluster. */
-export type LiveSource =
-	| { readonly file: string; readonly context: string }
-	| { readonly manager: LiveCluster; readonly workload: WorkloadName };
+export type LiveSource = ContextChoice | { readonly manager: LiveCluster; readonly workload: WorkloadName };
 
 /** What the sidebar reads of a cluster: of a running one, or of one in a backup. */
 export interface ShownCluster {
@@ -245,7 +244,7 @@ export class LiveCluster implements ShownCluster {
 		// For a user who cannot list anything, the report has the health of the API server and the missing role.
 		const cluster = this.#state.kind === 'denied' ? this.#cluster : this.opened();
 		// The kubeconfig of a workload cluster is not on this machine.
-		const kubernetes = 'file' in this.#source ? this.#source : undefined;
+		const kubernetes = 'context' in this.#source ? this.#source : undefined;
 		const access = { ...options.access, kubernetes, etcd: options.etcd };
 		return cluster && diagnoseOpen(cluster, manifests, { ...options, access }, host);
 	}
@@ -339,7 +338,7 @@ export class LiveCluster implements ShownCluster {
 }
 
 async function openSource(source: LiveSource, host: ApiHost, signal: AbortSignal): Promise<OpenCluster> {
-	if ('file' in source) {
+	if ('context' in source) {
 		return openCluster(source, host);
 	}
 	const { manager, workload } = source;

@@ -26,7 +26,7 @@ import { factsNeeded, type Report } from '../../engine/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { DistributionSigns } from '../../kubernetes/analysis/etcd-pods.ts';
 import type { ComponentSpec, Facts, KubernetesProbes, LiveProbes } from '../../model/facts.ts';
-import type { ApiServerHealth, EtcdRoute, Listing } from '../../model/kubernetes.ts';
+import type { ApiServerHealth, EtcdRoute, Listing, ThrottledRequests } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { t } from '../../base/localize.ts';
 import { allChecks } from '../checks-for.ts';
@@ -97,6 +97,7 @@ export async function diagnoseKubernetes(
 	host: KubernetesHost,
 ): Promise<KubernetesRun> {
 	const cluster = await openChosen(choice, options, host);
+	const throttled = cluster.client.watchThrottling();
 	try {
 		const failure = await firstContact(cluster, options.timeoutMs, host.signal).then(() => undefined, asExpected);
 		if (failure) {
@@ -105,7 +106,7 @@ export async function diagnoseKubernetes(
 		// The kubeconfig of a workload cluster is not on this machine, and the current context can change.
 		const kubernetes = options.workload ? undefined : { ...choice, context: cluster.context.name };
 		const access = { ...options.access, kubernetes, etcd: options.etcd };
-		return withFlagHint(await diagnoseOpen(cluster, manifests, { ...options, access }, host));
+		return withFlagHint(await diagnoseOpen(cluster, manifests, { ...options, access }, host, throttled));
 	} finally {
 		cluster.close();
 	}
@@ -203,6 +204,7 @@ export async function diagnoseOpen(
 	manifests: readonly ComponentSpec[],
 	options: KubernetesOptions,
 	host: Host,
+	throttled: () => ThrottledRequests = cluster.client.watchThrottling(),
 ): Promise<KubernetesRun> {
 	const takenAt = Date.now();
 	const askHealth = () => healthOfApiServer(cluster.client, host.signal, options.etcdUrls);
@@ -230,7 +232,7 @@ export async function diagnoseOpen(
 		});
 		// An API server checks etcd at most once a second, and answers other probes with its previous result.
 		const last = first?.readyz.ok ? await askHealth().catch(orUnknown) : undefined;
-		const facts = last ? { ...asked.facts, apiServerHealth: last } : asked.facts;
+		const facts = { ...asked.facts, ...(last && { apiServerHealth: last }), throttledRequests: throttled() };
 		const run = await judge(cluster, { ...asked, facts }, options, takenAt, host);
 		const refused = await refusedOf(cluster, asked, host.signal);
 		return { ...run, report: { ...run.report, ...(refused && { refused }) } };
@@ -270,7 +272,9 @@ async function judge(
 	{ signal }: Host,
 ): Promise<KubernetesRun> {
 	const judged = judgedOf(cluster);
-	return { ...(await judgeLive(asked, [], judged, options, takenAt, signal)), skipVerify: judged.skipVerify };
+	const run = await judgeLive(asked, [], judged, options, takenAt, signal);
+	const notes = [...(cluster.notes ?? []), ...run.report.notes];
+	return { ...run, report: { ...run.report, notes }, skipVerify: judged.skipVerify };
 }
 
 function judgedOf({ client, context }: OpenCluster): { readonly name: string; readonly skipVerify: boolean } {

@@ -7,10 +7,13 @@ export function detailsOf(error: unknown): { readonly code: string; readonly sys
 	return { code: String(code ?? ''), syscall: String(syscall ?? '') };
 }
 
-/** The reason in an OpenSSL message, such as `tlsv13 alert certificate required`. */
+/**
+ * The reason in an OpenSSL message, such as `tlsv13 alert certificate required`. Desktop VS Code has BoringSSL, which writes
+ * the number in lower case and the reason as `TLSV1_ALERT_CERTIFICATE_REQUIRED`.
+ */
 export function opensslReason(error: unknown): string {
-	const [, reason] = /(?:^|:)error:[0-9A-F]+:[^:]*:[^:]*:([^:]+)/.exec(messageOf(error)) ?? [];
-	return (reason ?? messageOf(error)).trim();
+	const [, reason] = /(?:^|:)error:[0-9A-Fa-f]+:[^:]*:[^:]*:([^:\n]+)/.exec(messageOf(error)) ?? [];
+	return (reason?.replace(/^[A-Z\d_]+$/, name => name.toLowerCase().replaceAll('_', ' ')) ?? messageOf(error)).trim();
 }
 
 /** `ENOENT: no such file or directory`, without the system call and path. */

@@ -110,13 +110,14 @@ export async function readTextIfExists(path: string, limits?: ReadLimits): Promi
 	}
 }
 
-/** The first 8 KiB of a regular file. Undefined for anything else, and for an unreadable file: a later read reports why. */
-export function readHead(path: string): Uint8Array | undefined {
+/** The start of a regular file. Undefined for anything else, and for an unreadable file: a later read reports why. */
+export function readHead(path: string, maxBytes: number = headBytes): Uint8Array | undefined {
 	let file: number | undefined;
 	try {
 		file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
-		const head = Buffer.alloc(headBytes);
-		return fstatSync(file).isFile() ? head.subarray(0, readSync(file, head, 0, headBytes, 0)) : undefined;
+		const stats = fstatSync(file);
+		const head = Buffer.alloc(Math.min(maxBytes, stats.size || headBytes));
+		return stats.isFile() ? head.subarray(0, readSync(file, head, 0, head.length, 0)) : undefined;
 	} catch (error) {
 		if (error instanceof Error && 'code' in error) {
 			return undefined;

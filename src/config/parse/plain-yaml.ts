@@ -1,4 +1,4 @@
-import { isScalar, visit, YAMLError, type Document } from 'yaml';
+import { isScalar, isSeq, visit, YAMLError, type Document, type Scalar } from 'yaml';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { parseYaml, parseYamlInSteps } from './limits.ts';
@@ -13,13 +13,19 @@ export function readPlainYaml(text: string): unknown {
 	}
 }
 
-/** `readPlainYaml` for a large text, in short steps. Values of `textKeys` are never dates, numbers or booleans. */
+/** `readPlainYaml` for a large text, in short steps. Values and list items of `textKeys` are never dates, numbers or booleans. */
 export function* readPlainYamlInSteps(text: string, textKeys: ReadonlySet<unknown>): Generator<void, unknown> {
 	const keepTexts = (part: Document): void =>
 		visit(part, {
 			Pair(_key, { key, value }) {
-				if (isScalar(key) && textKeys.has(key.value) && isScalar(value) && value.value !== null) {
-					value.value = value.source;
+				if (isScalar(key)) {
+					mergeLikeGo(key);
+				}
+				const texts = isScalar(key) && textKeys.has(key.value) ? (isSeq(value) ? value.items : [value]) : [];
+				for (const each of texts) {
+					if (isScalar(each) && each.value !== null) {
+						each.value = each.source;
+					}
 				}
 			},
 		});
@@ -27,6 +33,18 @@ export function* readPlainYamlInSteps(text: string, textKeys: ReadonlySet<unknow
 		return plainValueOf(yield* parseYamlInSteps(text, keepTexts));
 	} catch (error) {
 		throw invalidYaml(error, text);
+	}
+}
+
+/** In Go, `<<` also replaces the keys before it. */
+function mergeLikeGo(key: Scalar): void {
+	const merge = key.addToJSMap;
+	if (merge) {
+		key.addToJSMap = (context, map, value) => {
+			const merged = {};
+			merge(context, merged, value);
+			Object.defineProperties(map, Object.getOwnPropertyDescriptors(merged));
+		};
 	}
 }
 

@@ -17,7 +17,7 @@ export interface Connection {
 	/** Query every member of the member list, not only the given endpoints. */
 	readonly discover?: boolean;
 	/** Connects by port-forwards through this API server. Never read from a file: a kubeconfig can start programs. */
-	readonly through?: { readonly file?: string; readonly context?: string };
+	readonly through?: { readonly file?: string | undefined; readonly context?: string };
 	/** With `discover`, these client URLs are asked if no endpoint responds. Never read from a file of connections. */
 	readonly lastKnown?: {
 		readonly clusterId: string;

@@ -95,6 +95,7 @@ export { default as podsNotScheduled } from './pods-not-scheduled.ts';
 export { default as podsRefused } from './pods-refused.ts';
 export { default as referenceMissing } from './reference-missing.ts';
 export { default as requestsRejected } from './requests-rejected.ts';
+export { default as requestsThrottled } from './requests-throttled.ts';
 export { default as resourceClaimStuck } from './resource-claim-stuck.ts';
 export { default as rke1InUse } from './rke1-in-use.ts';
 export { default as rolloutStuck } from './rollout-stuck.ts';

@@ -4,6 +4,7 @@ import { pipeline, type Duplex } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import type { Handshake } from '../../model/facts.ts';
+import type { ThrottledRequests } from '../../model/kubernetes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
@@ -25,6 +26,7 @@ import { openIdCredential, type OpenIdCredential } from './openid.ts';
 import { openConnection } from './open-connection.ts';
 import { dialThrough, proxyFor } from '../../net/proxy.ts';
 import { demandReady } from './readiness.ts';
+import { isThrottled, withRetryAfter, type Repeating, type ResponseHead } from './retry-after.ts';
 
 /** The API server responded with an error status. */
 export class ApiError extends ExpectedError {
@@ -42,7 +44,7 @@ export class ApiError extends ExpectedError {
 export interface ApiHost extends ExecHost {
 	/** Time limit per request. */
 	readonly requestMs: number;
-	/** Time limit for the connection and for the start of the response; default: `requestMs`. */
+	/** Time limit for the connection, for the start of the response, and for the pauses of `Retry-After`; default: `requestMs`. */
 	readonly responseMs?: number;
 	/** Time to look for a ready API server behind a load balancer before any is used; default: 2 s. */
 	readonly readyMs?: number;
@@ -50,8 +52,7 @@ export interface ApiHost extends ExecHost {
 	readonly maxRequests?: number;
 }
 
-export interface ApiAnswer {
-	readonly status: number;
+export interface ApiAnswer extends ResponseHead {
 	readonly text: string;
 	readonly date: string | undefined;
 	readonly tookMs: number;
@@ -64,6 +65,7 @@ const mostRequests = 3;
 const readyWithinMs = 2000;
 /** Pause before looking for an API server that is ready again, if none was. */
 const betweenChoicesMs = 30_000;
+const betweenReportsMs = 60_000;
 /** Each watch uses one connection. */
 const mostConnections = 32;
 /** A page of 500 large objects has about 20 MB. */
@@ -74,6 +76,8 @@ interface Upgraded {
 	readonly head: Buffer;
 	readonly headers: IncomingMessage['headers'];
 }
+
+type Refusal = Pick<ApiAnswer, 'status' | 'retryAfter' | 'text'>;
 
 /** Answers requests for one API server: over the network, or from the files of its etcd. */
 export abstract class ApiReader {
@@ -121,6 +125,8 @@ export class ApiClient extends ApiReader {
 	#credential: Promise<OpenIdCredential> | undefined;
 	#renewedAt = -Infinity;
 	#signedInAt = -Infinity;
+	#reportedThrottlingAt = -Infinity;
+	readonly #throttled = { delayed: 0, refused: 0 };
 	/** Set if no API server was ready. */
 	#takesAllUntil = -Infinity;
 	/** Paths of the streams that were allowed before. */
@@ -134,17 +140,59 @@ export class ApiClient extends ApiReader {
 		this.#inTurn = turnsOf(host.maxRequests ?? Infinity);
 	}
 
-	anyStatus(call: ApiCall, signal: AbortSignal): Promise<ApiAnswer> {
-		return this.#inTurn(() => this.#answer(call, signal));
+	async anyStatus(call: ApiCall, signal: AbortSignal): Promise<ApiAnswer> {
+		let wasThrottled = false;
+		let isRefused = true;
+		const send = async (): Promise<ApiAnswer> => {
+			const answer = await this.#inTurn(() => this.#answer(call, signal));
+			wasThrottled ||= isThrottled(answer);
+			return answer;
+		};
+		try {
+			const answer = await this.#patiently(send, signal, {
+				headOf: each => each,
+				onPause: each => isThrottled(each) && this.#reportThrottling(),
+			});
+			isRefused = isThrottled(answer);
+			return answer;
+		} finally {
+			if (wasThrottled) {
+				this.#throttled[isRefused ? 'refused' : 'delayed']++;
+			}
+		}
+	}
+
+	/** Returns a function that counts the requests that were throttled from now on. */
+	watchThrottling(): () => ThrottledRequests {
+		const { delayed, refused } = this.#throttled;
+		return () => ({ delayed: this.#throttled.delayed - delayed, refused: this.#throttled.refused - refused });
+	}
+
+	#patiently<T>(
+		send: () => Promise<T>,
+		signal: AbortSignal,
+		how: Pick<Repeating<T>, 'headOf' | 'onPause'>,
+	): Promise<T> {
+		// The pauses do not count for the time limit of the last attempt.
+		return withDeadline(this.#responseMs + this.#host.requestMs, [signal, this.#closed.signal], open =>
+			withRetryAfter(send, { ...how, withinMs: this.#responseMs, signal: open }),
+		);
+	}
+
+	#reportThrottling(): void {
+		if (performance.now() - this.#reportedThrottlingAt > betweenReportsMs) {
+			this.#reportedThrottlingAt = performance.now();
+			this.#host.onMessage?.(t('The API server throttles requests (HTTP 429). Retrying…'));
+		}
 	}
 
 	#answer(call: ApiCall, signal: AbortSignal): Promise<ApiAnswer> {
 		return this.#again(signal, async inTime => {
 			const started = performance.now();
-			const response = await this.stream(call, inTime);
+			const response = await this.#signedIn(call, inTime);
 			const text = await readAll(response, inTime);
 			const tookMs = performance.now() - started;
-			return { status: response.statusCode ?? 0, text, date: response.headers.date, tookMs, at: Date.now() };
+			return { ...headOf(response), text, date: response.headers.date, tookMs, at: Date.now() };
 		});
 	}
 
@@ -164,8 +212,16 @@ export class ApiClient extends ApiReader {
 		});
 	}
 
-	/** The response stream, valid until `signal` aborts. Renews a rejected plugin credential, at most once a minute. */
-	async stream(call: ApiCall, signal: AbortSignal): Promise<IncomingMessage> {
+	/** The response stream, valid until `signal` aborts. */
+	stream(call: ApiCall, signal: AbortSignal): Promise<IncomingMessage> {
+		return this.#patiently(() => this.#signedIn(call, signal), signal, {
+			headOf,
+			onPause: response => response.resume(),
+		});
+	}
+
+	/** Renews a rejected plugin credential, at most once a minute. */
+	async #signedIn(call: ApiCall, signal: AbortSignal): Promise<IncomingMessage> {
 		const sentAt = performance.now();
 		const response = await this.#send(call, signal);
 		if (response.statusCode !== 401) {
@@ -191,7 +247,16 @@ export class ApiClient extends ApiReader {
 
 	/** Opens a WebSocket connection; returns the stream and the data received after the handshake. */
 	async upgrade(call: ApiCall, signal: AbortSignal): Promise<Upgraded> {
-		const open = () => this.#again(signal, inTime => this.#upgrade(call, signal, inTime));
+		const open = async (): Promise<Upgraded> => {
+			const send = () => this.#again(signal, inTime => this.#upgrade(call, signal, inTime));
+			const result = await this.#patiently(send, signal, {
+				headOf: each => ('socket' in each ? { status: 101 } : each),
+			});
+			if ('socket' in result) {
+				return result;
+			}
+			throw errorOf(result);
+		};
 		try {
 			return await open();
 		} catch (error) {
@@ -204,7 +269,7 @@ export class ApiClient extends ApiReader {
 		}
 	}
 
-	async #upgrade(call: ApiCall, signal: AbortSignal, inTime: AbortSignal): Promise<Upgraded> {
+	async #upgrade(call: ApiCall, signal: AbortSignal, inTime: AbortSignal): Promise<Upgraded | Refusal> {
 		const headers = await this.#headers(call, signal);
 		const agent = await this.#connections(signal);
 		if (inTime.aborted) {
@@ -223,7 +288,7 @@ export class ApiClient extends ApiReader {
 			request.on('response', response => {
 				// The next attempt can then reach another API server.
 				request.shouldKeepAlive = false;
-				readAll(response, inTime).then(text => reject(errorOf({ status: response.statusCode ?? 0, text })), reject);
+				readAll(response, inTime).then(text => resolve({ ...headOf(response), text }), reject);
 			});
 			request.on('error', error => reject(this.#silenceOf(error, inTime))).end();
 			inTime.addEventListener('abort', () => reject(deadline()), { once: true });
@@ -268,7 +333,7 @@ export class ApiClient extends ApiReader {
 				resolve(response);
 			});
 			request.on('close', () => clearTimeout(limit));
-			request.on('error', error => reject(this.#silenceOf(error, signal))).end(call.body);
+			request.on('error', error => reject(this.#silenceOf(error, signal))).end(call.body && Buffer.from(call.body));
 			// A request that waits for a connection does not react to `signal`.
 			signal.addEventListener('abort', () => reject(deadline()), { once: true });
 		});
@@ -301,13 +366,14 @@ export class ApiClient extends ApiReader {
 
 	async #headers(call: ApiCall, signal: AbortSignal): Promise<Record<string, string | string[]>> {
 		const authorization = await this.#authorization(signal);
+		const impersonate = Object.entries(this.access.impersonate ?? {});
 		return {
 			// A kubelet rejects a stream if the client accepts only JSON (HTTP 406).
 			accept: call.accept ?? (call.upgrade === undefined ? 'application/json' : '*/*'),
 			'user-agent': 'quorum',
 			// Reduces lists to about a tenth of their size.
 			'accept-encoding': 'gzip',
-			...this.access.impersonate,
+			...Object.fromEntries(impersonate.map(([name, values]) => [name, values.map(headerValue)])),
 			...(call.body !== undefined && {
 				'content-type': call.contentType ?? 'application/json',
 				'content-length': String(Buffer.byteLength(call.body)),
@@ -319,7 +385,7 @@ export class ApiClient extends ApiReader {
 				'sec-websocket-key': Buffer.from(crypto.getRandomValues(new Uint8Array(16))).toString('base64'),
 				'sec-websocket-protocol': call.upgrade,
 			}),
-			...(authorization !== undefined && { authorization }),
+			...(authorization !== undefined && { authorization: headerValue(authorization) }),
 		};
 	}
 
@@ -367,11 +433,8 @@ export class ApiClient extends ApiReader {
 	async #tls(signal: AbortSignal): Promise<Access> {
 		const { cert, key } = await this.#fetchCredential(signal);
 		const proxy = proxyFor(this.server, this.access.proxy, this.#host.env);
-		return {
-			...this.access.tls,
-			...(cert && key && { cert, key }),
-			...(proxy !== undefined && { dial: dialThrough(proxy) }),
-		};
+		const tls = { ...this.access.tls, ...(cert && key && { cert, key }) };
+		return { ...tls, ...(proxy !== undefined && { dial: dialThrough(proxy, tls) }) };
 	}
 
 	#connections(signal: AbortSignal): Promise<Agent> {
@@ -420,6 +483,20 @@ export class ApiClient extends ApiReader {
 	}
 }
 
+function headOf({ statusCode = 0, headers }: IncomingMessage): ResponseHead {
+	return { status: statusCode, retryAfter: headers['retry-after'] };
+}
+
+/** Go sends UTF-8; Node.js sends one byte for each character. */
+function headerValue(text: string): string {
+	if (/(?!\t)\p{Cc}/u.test(text)) {
+		throw new SignInError(
+			t('The token or the user to impersonate contains a line break or another control character.'),
+		);
+	}
+	return Buffer.from(text).toString('latin1');
+}
+
 function closeIdle({ freeSockets }: Agent): void {
 	Object.values(freeSockets).forEach(sockets => sockets?.forEach(socket => socket.destroy()));
 }
@@ -461,7 +538,11 @@ async function readAll(response: IncomingMessage, signal: AbortSignal): Promise<
 
 async function tokenIn({ path, token }: { readonly path: string; readonly token?: string }): Promise<string> {
 	try {
-		return (await readText(path)).trim();
+		const stored = (await readText(path)).trim();
+		if (stored === '') {
+			throw new ExpectedError(t('The token file {0} is empty.', path));
+		}
+		return stored;
 	} catch (error) {
 		if (token !== undefined) {
 			return token;

@@ -1,4 +1,5 @@
 import { dirname, resolve } from 'node:path';
+import { unescape } from 'node:querystring';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
@@ -8,6 +9,8 @@ import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './exec-plugin.ts';
 import type { OpenIdLogin } from './openid.ts';
 import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
+import { listOf, refuseConflicts, text, textsIn, type Fields } from './kubeconfig-fields.ts';
+import { resolveContext } from './resolve-context.ts';
 
 /** Address and credentials of a context. Contains secrets: never show or store it. */
 export interface KubeAccess {
@@ -29,20 +32,10 @@ export type Signature =
 	| { readonly kind: 'exec'; readonly plugin: ExecPlugin }
 	| { readonly kind: 'openid'; readonly login: OpenIdLogin };
 
-type Fields = Readonly<Record<string, unknown>>;
-
-/**
- * The access that a context describes. Finds its cluster and user in the same file first, then in the others, like kubectl.
- * Paths are relative to the file that contains them.
- */
-export async function accessOfContext(
-	context: KubeContext,
-	own: Kubeconfig,
-	all: readonly Kubeconfig[],
-): Promise<KubeAccess> {
-	const files = [own, ...all.filter(other => other !== own)];
-	const clusterFile = files.find(file => file.servers.has(context.cluster))?.file;
-	const userFile = files.find(file => file.users.has(context.user))?.file;
+/** The access that a context describes. Paths are relative to the file that contains them. */
+export async function accessOfContext(context: KubeContext, all: readonly Kubeconfig[]): Promise<KubeAccess> {
+	const found = resolveContext(context, all);
+	const [clusterFile, userFile] = [found.cluster?.file, found.user?.file];
 	if (clusterFile === undefined) {
 		throw new ExpectedError(
 			t('Context {0} refers to cluster "{1}", which is not defined in any kubeconfig.', context.name, context.cluster),
@@ -107,15 +100,19 @@ async function accessOf(
 	},
 ): Promise<KubeAccess> {
 	const { cluster, clusterFile, user, userFile } = parts;
-	const server = URL.parse(text(cluster, 'server') ?? '');
-	if (!server || !['http:', 'https:'].includes(server.protocol)) {
+	const server = serverOf(text(cluster, 'server') ?? '');
+	if (!server) {
 		throw new ExpectedError(t('Cluster "{0}" has no valid server URL.', context.cluster));
 	}
-	const [ca, cert, key] = await Promise.all([
+	refuseConflicts(context.name, cluster, user);
+	const [ca, cert] = await Promise.all([
 		pem(cluster, 'certificate-authority', clusterFile),
 		pem(user, 'client-certificate', userFile),
-		pem(user, 'client-key', userFile),
 	]);
+	const key = cert && (await pem(user, 'client-key', userFile));
+	const inUrl = takeLogin(server);
+	// Like kubectl: a client certificate makes a credential plugin unnecessary.
+	const { exec: _, ...withoutPlugin } = user;
 	const serverName = text(cluster, 'tls-server-name');
 	const proxy = text(cluster, 'proxy-url');
 	return {
@@ -132,23 +129,34 @@ async function accessOf(
 		// Like kubectl: no credentials without TLS.
 		user:
 			server.protocol === 'https:'
-				? await signatureOf(user, userFile, context, withAuthority(cluster, ca))
+				? (inUrl ?? (await signatureOf(key ? withoutPlugin : user, userFile, context, withAuthority(cluster, ca))))
 				: { kind: 'none' },
 		impersonate: impersonationOf(user),
 	};
 }
 
+/** Like kubectl: `host:port` without a scheme means plain HTTP, and cannot have a path. */
+function serverOf(address: string): URL | undefined {
+	const url = URL.parse(/^[^/]+\/?$/.test(address) ? `http://${address}` : address);
+	return url && ['http:', 'https:'].includes(url.protocol) ? url : undefined;
+}
+
+/** Moves a login out of the URL, which is shown. kubectl prefers it to the token of the user. */
+function takeLogin(server: URL): Signature | undefined {
+	const [user, password] = [unescape(server.username), unescape(server.password)];
+	Object.assign(server, { username: '', password: '' });
+	return user === '' && password === '' ? undefined : { kind: 'basic', user, password };
+}
+
 function impersonationOf(user: Fields): Record<string, string[]> {
-	const textsOf = (...values: readonly unknown[]) =>
-		values.flat().filter(each => typeof each === 'string' && each !== '') as string[];
+	const textsOf = (value: unknown): string[] => textsIn([value].flat()).filter(each => each !== '');
+	const escaped = (key: string): string => encodeURIComponent(key).replaceAll('(', '%28').replaceAll(')', '%29');
 	const extra = isObject(user['as-user-extra']) ? Object.entries(user['as-user-extra']) : [];
 	const headers = {
 		'impersonate-user': textsOf(user['as']),
 		'impersonate-uid': textsOf(user['as-uid']),
 		'impersonate-group': textsOf(user['as-groups']),
-		...Object.fromEntries(
-			extra.map(([key, value]) => [`impersonate-extra-${encodeURIComponent(key)}`, textsOf(value)]),
-		),
+		...Object.fromEntries(extra.map(([key, value]) => [`impersonate-extra-${escaped(key)}`, textsOf(value)])),
 	};
 	return Object.fromEntries(Object.entries(headers).filter(([, values]) => values.length > 0));
 }
@@ -220,7 +228,7 @@ function pluginOf(exec: Fields, file: string, cluster: Fields): ExecPlugin {
 	return {
 		// Like kubectl: a bare name is searched on the PATH, a relative path is relative to the kubeconfig.
 		command: isPath ? resolve(dirname(file), command) : command,
-		args: listOf(exec['args']).filter(arg => typeof arg === 'string'),
+		args: textsIn(exec['args']),
 		env: Object.fromEntries(
 			listOf(exec['env'])
 				.filter(isObject)
@@ -235,21 +243,24 @@ function pluginOf(exec: Fields, file: string, cluster: Fields): ExecPlugin {
 }
 
 function clusterInfoOf(cluster: Fields): Fields {
-	const given = ['server', 'tls-server-name', 'insecure-skip-tls-verify', 'certificate-authority-data', 'proxy-url'];
+	const given = [
+		'server',
+		'tls-server-name',
+		'insecure-skip-tls-verify',
+		'certificate-authority-data',
+		'proxy-url',
+		'disable-compression',
+	];
 	const own = listOf(cluster['extensions'])
 		.filter(isObject)
 		.find(({ name }) => name === 'client.authentication.k8s.io/exec');
 	return {
-		...Object.fromEntries(given.filter(key => cluster[key] !== undefined).map(key => [key, cluster[key]])),
+		...Object.fromEntries(given.filter(key => Boolean(cluster[key])).map(key => [key, cluster[key]])),
 		...(own && { config: own['extension'] }),
 	};
 }
 
-function listOf(value: unknown): readonly unknown[] {
-	return Array.isArray(value) ? value : [];
-}
-
-/** `name-data` (base64) takes precedence over the file `name`. */
+/** From `name-data` (base64), or from the file `name`. */
 async function pem(fields: Fields, name: string, file: string): Promise<Buffer | undefined> {
 	const data = text(fields, `${name}-data`);
 	if (data !== undefined) {
@@ -269,10 +280,4 @@ async function pem(fields: Fields, name: string, file: string): Promise<Buffer |
 function innerOf(item: Fields | undefined, key: string): Fields {
 	const inner = item?.[key];
 	return isObject(inner) ? inner : {};
-}
-
-/** An empty value is treated as missing, as in Go. */
-function text(fields: Fields, key: string): string | undefined {
-	const value = fields[key];
-	return typeof value === 'string' && value !== '' ? value : undefined;
 }

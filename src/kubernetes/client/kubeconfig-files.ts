@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { delimiter, join, resolve } from 'node:path';
 import { messageOf } from '../../base/errors.ts';
@@ -5,11 +6,23 @@ import { readKubeconfig, type Kubeconfig } from './kubeconfig.ts';
 import { serviceAccountToken } from './service-account.ts';
 import { homeFolder } from '../../base/node/state-folder.ts';
 
-/** The files that kubectl reads (`KUBECONFIG`, else the default file or the pod's service account), and `more`. */
+/**
+ * The files that kubectl reads, and `more`: those of `KUBECONFIG` or else the default file, then the pod's service account.
+ * kubectl does not expand `~`.
+ */
 export function kubeconfigPaths(env: NodeJS.ProcessEnv, more: readonly string[] = []): string[] {
-	const listed = (env['KUBECONFIG'] ?? '').split(delimiter).filter(path => path !== '');
-	const own = listed.length > 0 ? listed : [join(homeFolder(), '.kube', 'config'), ...serviceAccountToken(env)];
-	return [...new Set([...own, ...more].map(path => resolve(path.replace(/^~(?=[/\\]|$)/, homeFolder()))))];
+	const listed = env['KUBECONFIG']
+		? env['KUBECONFIG'].split(delimiter).filter(path => path !== '')
+		: [defaultFile(env)];
+	const expanded = more.map(path => path.replace(/^~(?=[/\\]|$)/, homeFolder()));
+	return [...new Set([...listed, ...serviceAccountToken(env), ...expanded].map(path => resolve(path)))];
+}
+
+/** On Windows, kubectl takes the first of three home directories that has the file. Source: client-go, util/homedir */
+function defaultFile({ HOME, HOMEDRIVE, HOMEPATH }: NodeJS.ProcessEnv): string {
+	const fileIn = (home: string): string => join(home, '.kube', 'config');
+	const homes = process.platform === 'win32' ? [HOME, HOMEDRIVE && HOMEPATH && HOMEDRIVE + HOMEPATH] : [];
+	return homes.flatMap(home => (home ? fileIn(home) : [])).find(existsSync) ?? fileIn(homeFolder());
 }
 
 /** The content of a file, or the reason why it could not be read. */

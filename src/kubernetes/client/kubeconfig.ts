@@ -14,7 +14,7 @@ export interface Kubeconfig {
 	readonly contexts: readonly KubeContext[];
 	readonly servers: ReadonlyMap<string, string>;
 	readonly users: ReadonlySet<string>;
-	/** Hashes of the items, by `clusters/NAME` and `users/NAME`, and of the CA of a cluster, by `authority/NAME`. */
+	/** Hashes of the items, such as `clusters/NAME`, and of the CA of a cluster, by `authority/NAME`. */
 	readonly digests: ReadonlyMap<string, string>;
 }
 
@@ -25,13 +25,18 @@ export interface KubeContext {
 	readonly namespace?: string;
 }
 
-type Section = 'clusters' | 'contexts' | 'users';
+type Section = (typeof sections)[number];
 
 /** Finds an item by its name. */
 export type FindItem = (section: Section, name: string) => Readonly<Record<string, unknown>> | undefined;
 
-/** A name such as `e2` or `2026-01-01` is a text. */
-const nameKeys = new Set(['current-context', 'name', 'cluster', 'user', 'namespace']);
+/** A name or argument such as `e2`, `12:30` or `2026-01-01` is a text. */
+const textKeys = new Set([
+	...['current-context', 'name', 'cluster', 'user', 'namespace', 'server', 'tls-server-name'],
+	...['token', 'username', 'password', 'as', 'as-uid', 'as-groups', 'args', 'value', 'client-id', 'client-secret'],
+]);
+
+const sections = ['clusters', 'contexts', 'users'] as const;
 
 /** Reads the names in a kubeconfig. Throws `ExpectedError` if it is invalid or cannot be read. */
 export async function readKubeconfig(file: string): Promise<Kubeconfig> {
@@ -46,11 +51,20 @@ export async function readItems(file: string): Promise<FindItem> {
 
 async function readWhole(file: string): Promise<Readonly<Record<string, unknown>>> {
 	const text = serviceAccountKubeconfig(file, process.env) ?? (await readKubeconfigText(file)).text;
-	const value = await parse(text, file);
-	if (value !== undefined && value !== null && !isObject(value)) {
+	const value = (await parse(text, file)) ?? {};
+	if (!isObject(value) || !['', 'Config'].includes(textOf(value['kind']))) {
 		throw new ExpectedError(t('{0} is not a kubeconfig.', file));
 	}
-	return value ?? {};
+	for (const section of sections) {
+		const named = Map.groupBy(listOf(value, section), item => textOf(item['name']));
+		const [repeated] = [...named].find(([, items]) => items.length > 1) ?? [];
+		if (repeated !== undefined) {
+			throw new ExpectedError(
+				t('{0}: the name "{1}" occurs twice in {2}. Rename or remove one.', file, repeated, section),
+			);
+		}
+	}
+	return value;
 }
 
 async function parse(text: string, file: string): Promise<unknown> {
@@ -62,7 +76,7 @@ async function parse(text: string, file: string): Promise<unknown> {
 		}
 	}
 	try {
-		return await finish(readPlainYamlInSteps(text, nameKeys));
+		return await finish(readPlainYamlInSteps(text, textKeys));
 	} catch (error) {
 		throw new ExpectedError(t('{0}: {1}', file, messageOf(error)));
 	}
@@ -71,15 +85,17 @@ async function parse(text: string, file: string): Promise<unknown> {
 function namesOf(file: string, config: Readonly<Record<string, unknown>>): Kubeconfig {
 	const currentContext = textOf(config['current-context']);
 	const inner = (item: Readonly<Record<string, unknown>>, key: string) => (isObject(item[key]) ? item[key] : {});
+	const contexts = listOf(config, 'contexts').map(item => contextOf(textOf(item['name']), inner(item, 'context')));
 	return {
 		file,
 		...(currentContext !== '' && { currentContext }),
-		contexts: listOf(config, 'contexts').map(item => contextOf(textOf(item['name']), inner(item, 'context'))),
+		contexts,
 		servers: new Map(
 			listOf(config, 'clusters').map(item => [textOf(item['name']), textOf(inner(item, 'cluster')['server'])]),
 		),
 		users: new Set(listOf(config, 'users').map(item => textOf(item['name']))),
 		digests: new Map([
+			...contexts.map(context => [`contexts/${context.name}`, digestOf(context)] as const),
 			...(['clusters', 'users'] as const).flatMap(section =>
 				listOf(config, section).map(item => [`${section}/${textOf(item['name'])}`, digestOf(item)] as const),
 			),
@@ -121,7 +137,9 @@ function contextOf(name: string, { cluster, user, namespace }: Readonly<Record<s
 
 function listOf(config: Readonly<Record<string, unknown>>, section: Section): Readonly<Record<string, unknown>>[] {
 	const list = config[section];
-	return Array.isArray(list) ? list.filter(isObject).filter(item => textOf(item['name']) !== '') : [];
+	// A context that names no user or cluster gets the one without a name.
+	const items = Array.isArray(list) ? list.filter(isObject) : [];
+	return items.filter(item => section !== 'contexts' || textOf(item['name']) !== '');
 }
 
 function textOf(value: unknown): string {

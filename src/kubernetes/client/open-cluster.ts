@@ -5,6 +5,7 @@ import { accessOfContext, type KubeAccess } from './kube-access.ts';
 import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
 import { KubeconfigFiles, kubeconfigPaths } from './kubeconfig-files.ts';
 import { Lists } from './lists.ts';
+import { notesOnContext } from './resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 
@@ -24,20 +25,25 @@ export interface OpenCluster extends ReadableCluster {
 	readonly client: ApiClient;
 	/** Creates client certificates with the CA in the management cluster; used only if the user chose it. */
 	readonly etcdCertificates?: EtcdCertificates;
+	/** About the kubeconfig, such as a name that two files define. */
+	readonly notes?: readonly string[];
 	close(): void;
 }
 
 /** Identifies a cluster: a context in one file, or in the files that kubectl uses. */
 export interface ClusterChoice {
-	readonly file?: string;
+	readonly file?: string | undefined;
 	/** Default: the current context. */
 	readonly context?: string;
 }
 
 export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise<OpenCluster> {
 	const all = await kubeconfigs(choice.file, host.env);
-	const { config, context } = chooseContext(all, choice);
-	return openWithAccess(await accessOfContext(context, config, all), context, host);
+	const context = chooseContext(all, choice);
+	const notes = notesOnContext(context, all);
+	// At once, because they can be the reason why the connection fails.
+	notes.forEach(note => host.onMessage?.(note));
+	return { ...openWithAccess(await accessOfContext(context, all), context, host), notes };
 }
 
 /** `openCluster` with known credentials. */
@@ -53,34 +59,35 @@ export function openWithAccess(access: KubeAccess, context: KubeContext, host: A
 	};
 }
 
-/** A specified file must exist. Of the default files, unreadable ones are skipped if at least one is readable. */
+/**
+ * A specified file must exist. Like kubectl, fails if one of the default files is unreadable: without it, a name could
+ * mean another cluster.
+ */
 async function kubeconfigs(file: string | undefined, env: NodeJS.ProcessEnv): Promise<Kubeconfig[]> {
-	if (file !== undefined) {
+	if (file) {
 		return [await readKubeconfig(file)];
 	}
 	const paths = kubeconfigPaths(env);
 	const found = await new KubeconfigFiles().read(paths);
-	const readable = found.filter((each): each is Kubeconfig => !('problem' in each));
-	if (readable.length === 0) {
-		const problems = found.flatMap(each => ('problem' in each ? [each.problem] : []));
-		throw new ExpectedError(problems[0] ?? t('No kubeconfig found: {0} does not exist.', paths.join(', ')));
+	if (found.length === 0) {
+		throw new ExpectedError(t('No kubeconfig found: {0} does not exist.', paths.join(', ') || 'KUBECONFIG'));
 	}
-	return readable;
+	return found.map(each => {
+		if ('problem' in each) {
+			throw new ExpectedError(each.problem);
+		}
+		return each;
+	});
 }
 
-function chooseContext(
-	all: readonly Kubeconfig[],
-	{ context: wanted }: ClusterChoice,
-): { readonly config: Kubeconfig; readonly context: KubeContext } {
-	const name = wanted ?? all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
+function chooseContext(all: readonly Kubeconfig[], { context: wanted }: ClusterChoice): KubeContext {
+	const name = wanted || all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
 	if (name === undefined) {
 		throw new ExpectedError(t('The kubeconfig has no current context. Select one with --context.'));
 	}
-	for (const config of all) {
-		const context = config.contexts.find(each => each.name === name);
-		if (context) {
-			return { config, context };
-		}
+	const context = all.flatMap(({ contexts }) => contexts).find(each => each.name === name);
+	if (context) {
+		return context;
 	}
 	const known = all.flatMap(({ contexts }) => contexts.map(each => each.name)).slice(0, 20);
 	throw new ExpectedError(t('Context "{0}" not found. Available contexts: {1}.', name, known.join(', ') || t('none')));

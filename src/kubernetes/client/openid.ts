@@ -81,7 +81,8 @@ async function renew(login: OpenIdLogin, env: NodeJS.ProcessEnv, signal: AbortSi
 			throw new ExpectedError(t('The OpenID Connect provider must use https://, not "{0}".', String(address)));
 		}
 		const proxy = proxyFor(url, undefined, env);
-		const access = { ...(login.ca && { ca: login.ca }), ...(proxy !== undefined && { dial: dialThrough(proxy) }) };
+		const tls = login.ca ? { ca: login.ca } : {};
+		const access = { ...tls, ...(proxy !== undefined && { dial: dialThrough(proxy, tls) }) };
 		const reader = new PageReader(url, access, secureContextOf(access));
 		try {
 			const { status, body } = await reader.get(`${url.pathname}${url.search}`, signal, form);

@@ -15,7 +15,7 @@ import { certificateOf, parsePem } from '../../net/certificates.ts';
 import { ProbeError } from '../../net/silence.ts';
 import { ClosedHandshakeError } from '../../net/socket.ts';
 import { parseMetrics } from '../../etcd/client/metrics-text.ts';
-import { ApiError, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';
+import { ApiError, errorOf, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';
 import { apiCalls, type ApiCall, type ApiPage } from './calls.ts';
 
 /**
@@ -103,12 +103,15 @@ export async function certificatesOfApiServer(client: ApiClient, signal: AbortSi
 	};
 }
 
-/** Health pages are valid with any status except an authorization error. */
+/** Health pages are valid with any status except an authorization error and throttling. */
 async function page(client: ApiClient, call: ApiCall, signal: AbortSignal): Promise<ApiAnswer> {
 	const { path } = call;
 	const answer = await client.anyStatus(call, signal);
 	if (answer.status === 403) {
 		throw new PermissionError({ verbs: ['get'], page: path.replace(/\?.*/, '') });
+	}
+	if (answer.status === 429) {
+		throw errorOf(answer);
 	}
 	if (path === '/metrics' && answer.status !== 200) {
 		throw new ApiError(answer.status, t('The metrics endpoint returned HTTP {0}.', answer.status), {});

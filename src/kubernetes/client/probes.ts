@@ -65,6 +65,7 @@ export function kubernetesProbes(
 	withLogs = false,
 ): KubernetesProbes {
 	const version = onceForRun(signal => versionOfApiServer(client, signal));
+	const throttled = client.watchThrottling();
 	const metrics = onceForRun(signal => metricsOfApiServer(client, signal));
 	return {
 		...objectProbes(client, discovery, listed),
@@ -87,6 +88,11 @@ export function kubernetesProbes(
 		storageReads: async signal => {
 			const again = async () => listAgain(client, discovery, (await metrics(signal).catch(orNone)) ?? [], signal);
 			return (await Promise.all([failedLists(listed, signal), again()])).flat();
+		},
+		throttledRequests: async signal => {
+			// Lists are most of the requests.
+			await Promise.allSettled(resourceNames.map(name => listed[name](signal)));
+			return throttled();
 		},
 		apiServerClock: async signal => {
 			const { answer } = await version(signal);

@@ -26,7 +26,7 @@ export function judgeStoredPoll({ name }: Cluster, { facts, gaps, takenAt, conne
 
 function commandAccessOf({ access }: Cluster): CommandAccess {
 	if (access.kind === 'context' && !access.entry.workload) {
-		return { kubernetes: { file: access.entry.file, context: access.entry.context.name } };
+		return { kubernetes: access.entry.choice };
 	}
 	return access.kind === 'connection' ? { etcd: resolvePaths(access.saved) } : {};
 }

@@ -36,7 +36,7 @@ export class ContextNode implements ClusterRow {
 	}
 
 	item(): TreeItem {
-		const { context, server, file, isCurrent, workload } = this.entry;
+		const { context, server, file, isCurrent, workload, files, notes = [] } = this.entry;
 		const state = this.#app.clusters.stateOf(this.key);
 		const link = this.#link();
 		const label = shortNameOf(context.name);
@@ -44,6 +44,7 @@ export class ContextNode implements ClusterRow {
 			...('reason' in link && !state.health.isLive ? [] : healthInWords(state, Date.now())),
 			link.kind === 'connecting' && state.isConnecting ? '' : contextStateInWords(link),
 			...(this.#app.kubernetes.isFavorite(this.key) ? [t('favorite')] : []),
+			...(notes.length > 0 && files.length > 1 ? [t('kubeconfig conflict')] : []),
 			...(isCurrent ? [t('current')] : []),
 			...(this.#isAmbiguous ? [label === context.name ? file : context.name] : []),
 		];
@@ -53,7 +54,7 @@ export class ContextNode implements ClusterRow {
 			id: this.key,
 			label,
 			description: words.filter(word => word !== '').join(', '),
-			tooltip: [...new Set(lines)].join('\n'),
+			tooltip: [...new Set([...lines, ...notes])].join('\n'),
 			icon: failureIcon(link) ?? healthIcon(state, 'server-environment'),
 			contextValue: `kubeContext.${isOpen ? 'connected' : 'closed'}${workload ? '.workload' : ''}${state.diagnosis ? '.diagnosed' : ''}`,
 			children: 'closed',

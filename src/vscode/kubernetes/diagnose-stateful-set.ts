@@ -47,7 +47,7 @@ export async function diagnoseSet(app: App, place: SetPlace, deep: boolean): Pro
 				}
 				const { checks: settings, ...limits } = readRunSettings();
 				// The kubeconfig of a workload cluster is not on this machine.
-				const kubernetes = entry.workload ? undefined : { file: entry.file, context: entry.context.name };
+				const kubernetes = entry.workload ? undefined : entry.choice;
 				const options = { ...limits, ...allowed, deep, settings, only: [], access: { kubernetes } };
 				const diagnosed = await unlessCancelled(token, diagnoseStatefulSet(cluster, set, options, host));
 				const source = diagnosed && { key, name, kind: 'statefulset' as const, skipVerify: diagnosed.skipVerify };

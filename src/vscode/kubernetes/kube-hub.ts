@@ -2,7 +2,6 @@ import { Uri, workspace, type Disposable, type Memento } from 'vscode';
 import type { ContextEntry, ContextList } from '../../kubernetes/client/contexts.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import type { LiveCluster } from '../../app/browse/live-cluster.ts';
-import { t } from '../../base/localize.ts';
 import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
@@ -39,27 +38,22 @@ export class KubeHub {
 
 	/** Favorites first, then the current context, then the order of the files. */
 	async contexts(): Promise<ContextList> {
-		const { listContexts } = await import('../../kubernetes/client/contexts.ts');
-		const list = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
-		this.#watch(list.paths);
-		this.#closeOutdated(list.entries);
+		const { listContexts, withoutUntrusted } = await import('../../kubernetes/client/contexts.ts');
+		const all = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
+		this.#watch(all.paths);
+		this.#closeOutdated(all.entries);
 		const { readFavorites } = await import('./favorites.ts');
 		const { keys, problem } = readFavorites(this.#memento);
 		this.#favorites = keys;
-		// A kubeconfig can send any local file as credentials to any server.
-		const isRefused = (file: string) =>
-			!workspace.isTrusted && workspace.getWorkspaceFolder(Uri.file(file)) !== undefined;
-		const refused = new Set(list.entries.map(({ file }) => file).filter(isRefused));
+		const list = withoutUntrusted(
+			all,
+			file => !workspace.isTrusted && workspace.getWorkspaceFolder(Uri.file(file)) !== undefined,
+		);
 		const rank = ({ key, isCurrent }: ContextEntry) => (this.isFavorite(key) ? 0 : isCurrent ? 1 : 2);
-		const entries = [...list.entries.filter(({ file }) => !refused.has(file)), ...this.#workloads.values()];
 		return {
 			...list,
-			entries: entries.sort((one, other) => rank(one) - rank(other)),
-			problems: [
-				...list.problems,
-				...(problem === undefined ? [] : [problem]),
-				...[...refused].map(file => t('{0} is not used because this workspace is not trusted.', file)),
-			],
+			entries: [...list.entries, ...this.#workloads.values()].sort((one, other) => rank(one) - rank(other)),
+			problems: [...list.problems, ...(problem === undefined ? [] : [problem])],
 		};
 	}
 
@@ -109,17 +103,24 @@ export class KubeHub {
 
 	/** Created on first use; does not connect. */
 	async cluster(entry: ContextEntry): Promise<LiveCluster> {
-		const { key, file, context, workload } = entry;
+		const { key, context, workload } = entry;
 		const known = this.#clusters.get(key);
 		if (known) {
 			return known;
 		}
 		const { LiveCluster } = await import('../../app/browse/live-cluster.ts');
+		const latest = (): ContextEntry => this.#entries.get(key) ?? entry;
 		const made = new LiveCluster(
 			key,
 			workload
 				? { manager: await this.cluster(workload.manager), workload: workload.cluster }
-				: { file, context: context.name },
+				: {
+						// A change of the kubeconfigs can move its cluster or user to another file.
+						get file() {
+							return latest().choice.file;
+						},
+						context: context.name,
+					},
 			{
 				env: process.env,
 				// Read at each attempt, because settings can change.

@@ -21,7 +21,7 @@ export async function accessThrough(
 	part: PlanPart,
 	entry: ContextEntry,
 ): Promise<Omit<Walk, 'plan'> | undefined> {
-	const through = { file: entry.file, context: entry.context.name };
+	const through = entry.choice;
 	const direct = t(
 		'You can also add a direct connection to etcd and run the plan there, or follow the steps in the finding.',
 	);

@@ -23,9 +23,9 @@ export async function grantRole(app: App, target: unknown): Promise<PlanEnd | un
 	const { grantPlan, rolesIn } = await import('../../operations/maintenance/grant-role.ts');
 	const { readPlanCluster } = await import('../../operations/run/kubernetes/plan-cluster.ts');
 	const { timeoutMs } = readRunSettings();
-	const through = { file: entry.file, context: entry.context.name };
+	const through = entry.choice;
 	const host = { env: process.env, signal: new AbortController().signal, timeoutMs };
-	const kubectl = ['--kubeconfig', through.file, '--context', through.context];
+	const kubectl = [...(through.file === undefined ? [] : ['--kubeconfig', through.file]), '--context', through.context];
 	const plan = grantPlan(await readPlanCluster(through, host), rolesIn(missing.role), kubectl, Date.now());
 	const end = await runAtApiServer(app, entry, plan, { key: missing.source.key });
 	if (end?.outcome === 'completed' && missing.source.kind === 'kubernetes') {

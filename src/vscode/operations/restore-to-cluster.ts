@@ -36,7 +36,7 @@ export async function restoreToCluster(app: App, what: unknown, context: unknown
 	if (entry.workload) {
 		throw new ExpectedError(t('Run `quorum undelete FILE --apply` with the kubeconfig of this workload cluster.'));
 	}
-	const through = { file: entry.file, context: entry.context.name };
+	const through = entry.choice;
 	for (;;) {
 		const prepared: Prepared | undefined = await prepare(backup, wanted, through);
 		if (prepared?.outcome === 'plan') {

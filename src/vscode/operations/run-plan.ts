@@ -48,7 +48,7 @@ export async function runAtApiServer(
 	plan: Plan,
 	{ isResumed = false, key = entry.key }: { readonly isResumed?: boolean; readonly key?: string } = {},
 ): Promise<PlanEnd | undefined> {
-	const through = { file: entry.file, context: entry.context.name };
+	const through = entry.choice;
 	const connection: Connection = { name: plan.cluster.name, endpoints: [], through, access: 'operations' };
 	const part = await PlanPart.open(app, key, plan.title);
 	return walkPlan(app, part, { plan, runner: { connection, secrets: {} }, isResumed });

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { opensslReason } from '../../../src/base/node/errors.ts';
 import { secureContextOf } from '../../../src/net/access.ts';
+import { silenceOfTls } from '../../../src/net/socket.ts';
 import { makePki } from '../../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
@@ -38,6 +40,17 @@ describe('Certificates and keys of a connection', () => {
 		assert.throws(() => secureContextOf({ cert, key: otherKey }), /key.*its client certificate/);
 		assert.throws(() => secureContextOf({ cert: Buffer.from('x'), key }), /PEM file/);
 		assert.throws(() => secureContextOf({ cert, key: Buffer.from('x') }), /PEM file/);
+	});
+
+	it('have the same errors with BoringSSL, which desktop VS Code uses', () => {
+		const reasons = [
+			'error:05800074:x509 certificate routines::key values mismatch',
+			'error:0b000074:X.509 certificate routines:OPENSSL_internal:KEY_VALUES_MISMATCH',
+			'1:error:0b000074:X.509 certificate routines:OPENSSL_internal:KEY_VALUES_MISMATCH:../x509_cmp.c:252:\n',
+		].map(message => opensslReason(new Error(message)));
+		assert.deepEqual(reasons, Array(3).fill('key values mismatch'));
+		const plain = new Error('error:100000f7:SSL routines:OPENSSL_internal:WRONG_VERSION_NUMBER');
+		assert.match(silenceOfTls(plain, {}).message, /does not use TLS/);
 	});
 
 	it('require the passphrase of an encrypted key', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { listContexts } from '../../../../src/kubernetes/client/contexts.ts';
+import { delimiter, join } from 'node:path';
+import { listContexts, withoutUntrusted } from '../../../../src/kubernetes/client/contexts.ts';
 import { targetOf } from '../../../../src/vscode/clusters/cluster.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
@@ -23,6 +23,22 @@ describe('A context whose kubeconfig is rewritten', () => {
 		const [entry] = (await listContexts({ KUBECONFIG: file }, [])).entries;
 		return { digest: entry.digest, target: targetOf({ key: '', name: '', access: { kind: 'context', entry } }) };
 	}
+
+	it('keeps its key when another file takes over its cluster, and is not used if that file is not trusted', async () => {
+		const [first, own] = [join(dir, 'first'), join(dir, 'own')];
+		const clusters = server => [{ name: 'c', cluster: { server } }];
+		writeFileSync(
+			own,
+			JSON.stringify({ clusters: clusters('https://a'), contexts: [{ name: 'x', context: { cluster: 'c' } }] }),
+		);
+		const list = () => listContexts({ KUBECONFIG: [first, own].join(delimiter) }, []);
+		const shown = ({ entries }) => entries.map(({ key, server, choice }) => [key, server, choice.file]);
+		assert.deepEqual(shown(withoutUntrusted(await list(), file => file === first)), [[`${own}#x`, 'https://a', own]]);
+		writeFileSync(first, JSON.stringify({ clusters: clusters('https://b') }));
+		assert.deepEqual(shown(await list()), [[`${own}#x`, 'https://b', undefined]]);
+		const { entries, problems } = withoutUntrusted(await list(), file => file === first);
+		assert.deepEqual([entries, problems], [[], [`${first} is not used because this workspace is not trusted.`]]);
+	});
 
 	for (const [change, reconnects, isOther] of [
 		[{ current: 'other' }, false, false],

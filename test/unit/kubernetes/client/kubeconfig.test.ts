@@ -121,7 +121,7 @@ describe('A kubeconfig', () => {
 		it(`gives the same names and access with ${form}`, async () => {
 			const read = async (text: string | Buffer) => {
 				const config = await readKubeconfig(write('same', text));
-				return [config, await accessOfContext(contextOf(config, 'flow'), config, [config])];
+				return [config, await accessOfContext(contextOf(config, 'flow'), [config])];
 			};
 			assert.deepEqual(await read(content), await read(asKubectl));
 		});
@@ -131,7 +131,7 @@ describe('A kubeconfig', () => {
 		for (const name of ['e2', '007', '1.30', '2026-01-01', 'no']) {
 			const config = await readKubeconfig(write('names', asKubectl.replace(/\b(?:flow|one|me)\b/g, name)));
 			assert.equal(config.currentContext, name);
-			assert.equal((await accessOfContext(contextOf(config, name), config, [config])).user.kind, 'exec');
+			assert.equal((await accessOfContext(contextOf(config, name), [config])).user.kind, 'exec');
 		}
 	});
 
@@ -206,16 +206,16 @@ describe('A kubeconfig', () => {
 				'users:\n- name: u\n  user:\n    tokenFile: token\ncontexts:\n- name: x\n  context: {cluster: gone, user: u}\n',
 			),
 		);
-		const access = await accessOfContext(contextOf(a, 'x'), a, [a, b]);
+		const access = await accessOfContext(contextOf(a, 'x'), [a, b]);
 		assert.equal(access.tls.ca?.toString(), 'authority of a');
 		assert.deepEqual(access.user, { kind: 'token-file', path: join(dir, 'b', 'token') });
 		assert.equal(access.proxy, 'socks5://p:1');
-		await assert.rejects(accessOfContext(contextOf(b, 'x'), b, [a, b]), /"gone", which/);
+		await assert.rejects(accessOfContext(contextOf(b, 'x'), [a, b]), /"gone", which/);
 	});
 
 	it('resolves the path of a credential plugin relative to its own file', async () => {
 		const config = await readKubeconfig(write('exec/config', asKubectl));
-		const access = await accessOfContext(contextOf(config, 'flow'), config, [config]);
+		const access = await accessOfContext(contextOf(config, 'flow'), [config]);
 		assert.equal(access.tls.serverName, 'api.example');
 		assert.deepEqual(access.user, {
 			kind: 'exec',
