@@ -6,6 +6,7 @@ import { ensureDiskTools } from './disk-tools.mjs';
 import { ensureEtcd } from './etcd.mjs';
 import { seconds, step } from './exec.mjs';
 import { ensureHelm } from './helm.mjs';
+import { ensureYamlParser } from './yaml-parser.mjs';
 import { ensureKubernetes } from './kubernetes.mjs';
 import { ensureNamespaces } from './namespaces.mjs';
 import { ensureNodeModules } from './node-modules.mjs';
@@ -49,6 +50,10 @@ async function servers(versions, kubernetes, diskTools, cluster, clusterApi) {
 		if (kubernetes.length > 0) {
 			await step('Helm', async () => {
 				const { version, source } = await ensureHelm();
+				return `${version} (${source})`;
+			});
+			await step('YAML parser of Kubernetes', async () => {
+				const { version, source } = await ensureYamlParser();
 				return `${version} (${source})`;
 			});
 		}

@@ -130,9 +130,10 @@ function judge(each: Ask, input: Input): readonly Outcome[] {
 	const watched = new Watched(input);
 	const found = [...each(input.root, watched)];
 	const { targets, seenBundle: bundle, seenDocuments: documents } = watched;
-	const near = documents ? besides(input.root.document, documents) : bundle;
+	const isUnsure = () =>
+		(bundle && hasErrors(bundle)) || (documents && hasInvalid(besides(input.root.document, documents)));
 	const outcomes: Outcome[] =
-		found.length > 0 && near && hasInvalid(near)
+		found.length > 0 && isUnsure()
 			? [{ unknown: t('A document is not valid YAML.'), missing: ['documents'] }]
 			: found.filter(outcome => !isAboutOpenMap(outcome, input.root));
 	input.results.set(
@@ -143,6 +144,8 @@ function judge(each: Ask, input: Input): readonly Outcome[] {
 }
 
 /** A comparison with a document that has a syntax error would only give follow-up errors. */
+const hasErrors = memoize((bundle: Documents) => bundle.some(({ errors }) => errors.length > 0));
+/** In a folder, the files of other programs do not count. */
 const hasInvalid = memoize((documents: Documents) =>
 	documents.some(({ kind, errors }) => errors.length > 0 && !/^(?:other\/|containerd$)/.test(kind)),
 );

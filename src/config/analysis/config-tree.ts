@@ -3,6 +3,9 @@ import type { Problem, Severity, YamlPath } from '../../model/finding.ts';
 import type { Fix, PlainScalar } from '../../model/fix.ts';
 import { switchOf } from './go-scalar.ts';
 
+/** The kind of a document that stands for templates in a file whose other documents are checked. */
+export const skippedKind = 'other/(template)';
+
 /** A node and its path. */
 export interface Site {
 	readonly document: ConfigDocument;

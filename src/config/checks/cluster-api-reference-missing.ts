@@ -1,5 +1,15 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { isOpaque, fieldAt, problemAt, rootOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
+import {
+	isOpaque,
+	fieldAt,
+	problemAt,
+	rootOf,
+	scalarOf,
+	sitesAt,
+	skippedKind,
+	textAt,
+	type Site,
+} from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 
 /** Fields that refer to another object by kind and name. */
@@ -39,7 +49,9 @@ export default configCheck({
 			}
 			// If the files contain no object of the kind, it is managed elsewhere.
 			const names = around.documents
-				.filter(each => each.kind === `cluster-api/${kind}` && each.folder === root.document.folder)
+				.filter(
+					each => [`cluster-api/${kind}`, skippedKind].includes(each.kind) && each.folder === root.document.folder,
+				)
 				.map(each => nameOf(rootOf(each)));
 			if (names.length > 0 && !names.includes(undefined) && !names.includes(name.text)) {
 				yield problemAt(name, t('No {0} is called "{1}". The files have: {2}.', kind, name.text, names.join(', ')));

@@ -128,7 +128,9 @@ function headOf(subject: Subject): Anchor | undefined {
 }
 
 export function notesOf(problems: readonly FileProblem[]): string[] {
-	const templates = problems.filter(problem => problem.kind === 'template').map(problem => problem.path);
+	const templates = problems
+		.filter(problem => problem.kind === 'template')
+		.map(({ path, line }) => (line === undefined ? path : `${path}:${line}`));
 	const others = problems.filter(problem => problem.kind !== 'template').map(noteOf);
 	const left = templates.length > 0 ? [t('Skipped templates: {0}.', fewOf(templates).join(', '))] : [];
 	return [...left, ...fewOf(others)];

@@ -1,11 +1,12 @@
 import { isMap, isNode, isScalar, isSeq, type Document, type Scalar } from 'yaml';
 import { parseAsKubernetes, type JudgedDocument } from './as-kubernetes.ts';
+import { mistakeBehind } from './mistake.ts';
 import type { Range } from './source.ts';
-import { endOfLine, lastFrom, spanAt, spansOf, startOfLine } from './yaml-spans.ts';
+import { endOfLine, lastFrom, spanAt, spansOf, startOfLine, type Span } from './yaml-spans.ts';
 
 /** Variables of clusterctl and envsubst, whose default can have several lines, and expressions of template languages. */
 const placeholder =
-	/\$\{\w+:?[-=+?](?:[^{}]|\{[^{}]*\}){0,4000}\}|\$\{[^{}\n]+\}|\{\{(?:[^{}\n]|\{[^{}\n]*\}){1,500}\}\}|\{%[^%\n]*%\}|%\{[^{}\n]*\}|<%=[^%\n]*%>|\$\([^()\n]*\)|@[A-Z_]+@|%[A-Z_]+%/g;
+	/\$\{\w+:?[-=+?](?:[^{}]|\{[^{}]*\}){0,4000}\}|\$\{[^{}\n]+\}|\{\{(?![\w-]+: )(?:[^{}]|\{[^{}\n]*\}){1,500}\}\}|\{%[^%\n]*%\}|%\{[^{}\n]*\}|<%=[^%\n]*%>|\$\([^()\n]*\)|@[A-Z_]+@|%[A-Z_]+%/g;
 /** A default that YAML would take for structure, possibly without an error. */
 const structuredDefault = /\$\{\w+:?[-=+][^{}\n]{0,500}(?:\n|: | #)/;
 
@@ -39,7 +40,12 @@ export function parseWithPlaceholders(text: string): readonly JudgedDocument[] |
 	if (found.length > 0) {
 		documents.forEach(({ document }) => restore(document, found));
 	}
-	return documents;
+	const broken = documents.find(({ errors }) => errors.length > 0);
+	return documents.map(each => {
+		const [first] = each.errors;
+		// Only the first error of a document is reported: it often causes the others.
+		return first ? { ...each, errors: [each === broken ? mistakeBehind(first, masked) : first] } : each;
+	});
 }
 
 function firstError(documents: readonly JudgedDocument[]): number | undefined {
@@ -48,7 +54,7 @@ function firstError(documents: readonly JudgedDocument[]): number | undefined {
 
 function placeholdersIn(text: string): Placeholder[] {
 	const matches = [...text.matchAll(placeholder)];
-	const blocks = matches.length > 0 ? spansOf(text).filter(({ kind }) => kind === 'block') : [];
+	const blocks = matches.length > 0 ? blocksOf(text) : [];
 	const found = matches
 		.filter(({ index }) => !spanAt(blocks, index))
 		.map(({ 0: written, index: start }) => {
@@ -63,35 +69,40 @@ function placeholdersIn(text: string): Placeholder[] {
 		runs.at(-1)?.push(each);
 	}
 	return runs.flatMap(run =>
-		isWholeLine(text, run[0]?.start ?? 0, run.at(-1)?.end ?? 0)
+		startsLine(text, run[0]?.start ?? 0) && endsLine(text, run.at(-1)?.end ?? 0)
 			? run.map(each => ({ ...each, mask: ' '.repeat(each.mask.length) }))
 			: run,
 	);
 }
 
-function isWholeLine(text: string, start: number, end: number): boolean {
-	const alone = /(?<=(?:^|\n)[ \t]*)/y;
-	const last = /[ \t]*(?:[\r\n]|$)|[ \t]+#/y;
-	[alone.lastIndex, last.lastIndex] = [start, end];
-	return last.test(text) && alone.test(text);
+function blocksOf(text: string): Span[] {
+	return spansOf(text).filter(({ kind }) => kind === 'block');
 }
 
-/** Whether an expression that is not closed is at the error, or a placeholder that can start with indentation or a key. */
+function startsLine(text: string, at: number): boolean {
+	const start = /(?<=(?:^|\n)[ \t]*)/y;
+	start.lastIndex = at;
+	return start.test(text);
+}
+
+function endsLine(text: string, at: number): boolean {
+	const end = /[ \t]*(?:[\r\n]|$)|[ \t]+#/y;
+	end.lastIndex = at;
+	return end.test(text);
+}
+
+/** Whether the text that replaces a placeholder can be what is missing at an error. */
 function mayBeInserted(masked: string, found: readonly Placeholder[], error: number): boolean {
-	const lineStart = startOfLine(masked, error);
-	const from = startOfLine(masked, masked.slice(0, lineStart).trimEnd().length);
+	const from = startOfLine(masked, masked.slice(0, startOfLine(masked, error)).trimEnd().length);
 	const to = endOfLine(masked, error);
-	const startsLine = ({ start }: Range): boolean => masked.slice(startOfLine(masked, start), start).trim() === '';
-	const near = [
-		lastFrom(found, from + masked.slice(from).search(/\S|$/)),
-		lastFrom(found, lineStart),
-		lastFrom(found, error),
-		lastFrom(found, to),
-	];
-	return (
-		/^[^#\n]*(?:^|[-:] )\s*\{\{(?!.*\}\})/m.test(masked.slice(from, to)) ||
-		near.some(each => each && each.start >= from && startsLine(each))
-	);
+	// It can start with indentation, a key or a comma, unless it is a value.
+	const isStructure = ({ start, end }: Range): boolean =>
+		start >= from &&
+		start <= to &&
+		(start === error ? !/[-:] +$/.test(masked.slice(from, start)) : startsLine(masked, start) && masked[end] !== ':');
+	const isHelm = found.some(({ written }) => /^\{\{.*\.(?:Values|Release|Chart)\b/.test(written));
+	const isUnclosed = /(?:^|[ \t])\{\{[-\s.$]/m.test(masked.slice(from, to));
+	return isHelm || found.some(isStructure) || (isUnclosed && !spanAt(blocksOf(masked), from));
 }
 
 /** Puts the placeholders back into their scalars, and marks what those in lines of their own can extend. */

@@ -3,7 +3,7 @@ import { endOfLine, spanAt, spansOf, startOfLine } from './yaml-spans.ts';
 
 /** Control flow of Go and Helm, Jinja, Terraform and ERB templates. The group is the keyword, if there is one. */
 const controlFlow =
-	/\{\{-?\s*(if|else|end|range|with|define|block|template|include|tpl|\/\*)(?![\w.])|\{%[-+]?\s*(\w*)|%\{[-~]?\s*(if|else|endif|for|endfor)\b|<%(?!=)/g;
+	/\{\{-?\s*(if|else|end|range|with|define|block|template|include|tpl|\/\*)(?![\w.:])|\{%[-+]?\s*(\w*)|%\{[-~]?\s*(if|else|endif|for|endfor)\b|<%(?!=)/g;
 const ytt = /^[ \t]*#@(?![\w/]*@)/m;
 const marks = /\{\{|\{%|%\{|<%|#@/;
 /** Expressions that write several lines, or comments of Jinja. */
@@ -51,7 +51,7 @@ function depthOf(keywords: readonly string[]): number {
 
 /** The keywords of the directives that are not part of a value. */
 function structuralDirectives(text: string): string[] {
-	const scalars = spansOf(text).filter(({ kind }) => kind !== 'flow');
+	const scalars = spansOf(text).filter(({ kind }) => kind === 'quoted' || kind === 'block');
 	const found: string[] = [];
 	/** A block that starts and ends in one run of comment lines can only write comments. */
 	let inComment: string[] = [];

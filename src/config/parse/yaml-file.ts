@@ -2,15 +2,16 @@ import { memoize } from '../../base/memoize.ts';
 import { splitScript, splitWords } from '../../base/shell-words.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { hasKnownApi } from '../analysis/relevance.ts';
+import { skippedKind } from '../analysis/config-tree.ts';
 import { anchorsOf, type Anchors } from './anchors.ts';
-import type { SyntaxError } from './as-kubernetes.ts';
+import type { SyntaxError } from './go-yaml-errors.ts';
 import { emptyPieces, configDocumentOf } from './config-documents.ts';
 import { shiftedDescription, type Description } from './description.ts';
 import { documentIdOf, folderOf, nothingRead, type ManifestDocument, type Reading } from './document.ts';
 import { describeComponents } from './describe-components.ts';
 import { describeFields } from './kinds/kubeadm-fields.ts';
-import { mayHaveRules } from './kinds/by-text.ts';
+import { strictJsonError } from './json-error.ts';
+import { isOtherFormat, mayHaveRules } from './kinds/by-text.ts';
 import { LeanDocument } from './lean.ts';
 import { positionIn } from './location.ts';
 import {
@@ -21,7 +22,7 @@ import {
 	mayHaveVersion,
 	relatedVersions,
 } from './parts.ts';
-import { piecesOf, shiftBy, type Piece } from './pieces.ts';
+import { piecesOf, shiftBy, withPlainBreaks, type Piece } from './pieces.ts';
 import { parseWithPlaceholders } from './placeholders.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
 import { templatesAmong } from './template.ts';
@@ -78,12 +79,7 @@ const piecesOfReading = new WeakMap<Reading['documents'], readonly ParsedPiece[]
 /** Reads YAML and JSON files. `former` is the result before an edit. */
 export function readYaml(file: SourceFile, former?: Reading): Reading {
 	let bundles = 0;
-	// A text that was cut in the middle of CRLF ends with CR.
-	const pieces = parsePieces(
-		file.text.replace(/\r$/, ''),
-		file.isLean,
-		former && piecesOfReading.get(former.documents),
-	);
+	const pieces = parsePieces(withPlainBreaks(file.text), file.isLean, former && piecesOfReading.get(former.documents));
 	const withVersions = pieces.filter(({ text }) => mayHaveVersion(text));
 	const kubernetes = relatedVersions(withVersions.flatMap(piece => rootsOf(piece) ?? []).map(({ value }) => value));
 	const readRoots = (roots: readonly Root[], first: number): ReadRoot[] =>
@@ -93,11 +89,12 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 	const readAgain = memoize((piece: ParsedPiece, first: number) => readRoots(rootsOf(piece) ?? [], first));
 	const errorOffsets: number[] = [];
 	const read: ReadRoot[] = [];
-	let [hasFields, hasTemplate] = [false, false];
+	let hasFields = false;
+	let template: Piece | undefined;
 	for (const piece of pieces) {
-		const [roots, first] = [rootsOf(piece), read.length];
+		const [roots, first] = [rootsOf(piece)?.map(root => withJsonError(root, file)), read.length];
 		if (!roots) {
-			hasTemplate = true;
+			template ??= piece;
 			continue;
 		}
 		hasFields ||= roots.some(({ value }) => value.entries().length > 0);
@@ -107,27 +104,39 @@ export function readYaml(file: SourceFile, former?: Reading): Reading {
 		}
 	}
 	const isBroken = errorOffsets.length > 0;
-	const templates: FileProblem[] = hasTemplate ? [{ path: file.path, kind: 'template' }] : [];
-	if (hasTemplate && !hasFields) {
-		return { ...nothingRead, problems: templates };
+	if (template && !hasFields && !isBroken) {
+		return { ...nothingRead, problems: [{ path: file.path, kind: 'template' }] };
 	}
-	const mayBeOther = isBroken && !/\.(?:ya?ml|json)$/i.test(file.path) && !hasKnownApi(file.text);
-	if (mayBeOther && read.every(({ config }) => config.kind === 'other/')) {
-		// A configuration of another program, such as BIND or WireGuard.
+	if (
+		isBroken &&
+		isOtherFormat(
+			file,
+			read.map(({ config }) => config.kind),
+		)
+	) {
 		return nothingRead;
 	}
 	const comments = emptyPieces(file.text).map((range, index) => emptyDocument(file, range, index));
 	const problems: FileProblem[] = isBroken
 		? [{ path: file.path, kind: 'invalid', line: positionIn(file, errorOffsets[0] ?? 0).line }]
 		: [];
-	const documents = [...read, ...comments].map(each => each.document);
+	const all = [...read, ...comments, ...(template ? [skippedDocument(file, template)] : [])];
+	if (template) {
+		problems.push({ path: file.path, kind: 'template', line: positionIn(file, template.start).line });
+	}
+	const documents = all.map(each => each.document);
 	piecesOfReading.set(documents, pieces);
 	return {
 		documents,
 		descriptions: read.flatMap(each => each.descriptions),
-		configs: [...read, ...comments].map(each => each.config),
-		problems: [...problems, ...templates],
+		configs: all.map(each => each.config),
+		problems,
 	};
+}
+
+function withJsonError(root: Root, file: SourceFile): Root {
+	const error = root.start === 0 && root.errors.length === 0 && strictJsonError(root.value, file);
+	return error ? { ...root, errors: [error] } : root;
 }
 
 /** Reuses parsed parts with the same text, each one once and in order. */
@@ -178,7 +187,7 @@ function understand(document: ManifestDocument, root: Root, { path, text }: Sour
 		isOursByText: parsed?.isOursByText === true,
 		isInInvalid: root.isInInvalid === true,
 	};
-	if (former?.id === id && former.config.bundle === context.bundle) {
+	if (former?.id === id && former.config.errors.length === errors.length && former.config.bundle === context.bundle) {
 		const by = start - former.start;
 		return by === 0
 			? former
@@ -208,14 +217,23 @@ function emptyDocument({ path }: SourceFile, { start, end }: Range, index: numbe
 	};
 }
 
+/** Stands for the templates among the documents of a file, so that no rule misses an object that they can contain. */
+function skippedDocument(file: SourceFile, { start }: Piece): ReturnType<typeof emptyDocument> {
+	const { document, config } = emptyDocument(file, { start, end: start }, 0);
+	const id = `${file.path}#template`;
+	return { document: { ...document, id }, config: { ...config, id, kind: skippedKind, bundle: id } };
+}
+
 /** Undefined if the text is not YAML until its placeholders are replaced. */
 function parseDocuments(text: string): ParsedDocument[] | undefined {
-	return parseWithPlaceholders(text)?.map(({ document, errors }) => ({
+	const documents = parseWithPlaceholders(text);
+	const isOurs = documents?.some(({ errors }) => errors.length > 0) === true && mayHaveRules(text);
+	return documents?.map(({ document, errors }) => ({
 		text,
 		contents: document.contents,
 		anchors: anchorsOf(document),
 		errors,
-		isOursByText: errors.length > 0 && mayHaveRules(text),
+		isOursByText: isOurs && errors.length > 0,
 	}));
 }
 

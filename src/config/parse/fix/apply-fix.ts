@@ -1,9 +1,11 @@
 import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { Fix, FixEdit, PlainScalar, TextEdit } from '../../../model/fix.ts';
+import { isJson } from '../as-kubernetes.ts';
 import type { ManifestDocument } from '../document.ts';
-import { parseYaml } from '../limits.ts';
 import type { ParsedFile } from '../parse.ts';
+import { piecesOf, withPlainBreaks } from '../pieces.ts';
+import { parseWithPlaceholders } from '../placeholders.ts';
 import type { YamlValue } from '../yaml-value.ts';
 import { deleteField } from './delete.ts';
 import { writtenField, flowStyle, insert } from './insert.ts';
@@ -58,31 +60,29 @@ function isSafe(before: string, after: string): boolean {
 	return (
 		after !== before &&
 		errorsIn(after) <= errorsIn(before) &&
+		leadingPlaceholders(before) === leadingPlaceholders(after) &&
 		(!isJson(before) || isJson(after)) &&
 		commentsOf(before).sort().join('\n') === commentsOf(after).sort().join('\n')
 	);
-}
-
-/** Whether the file must stay valid JSON. */
-function isJson(text: string): boolean {
-	if (!/^\s*[[{]/.test(text)) {
-		return false;
-	}
-	try {
-		JSON.parse(text);
-		return true;
-	} catch {
-		// YAML in flow style.
-		return false;
-	}
 }
 
 function isSafeInLines(before: string, after: string): boolean {
 	return after !== before && commentsInLines(before).join('\n') === commentsInLines(after).join('\n');
 }
 
+/** The number of documents that are not valid YAML. */
 function errorsIn(text: string): number {
-	return parseYaml(text).reduce((sum, document) => sum + document.errors.length, 0);
+	const isValid = (piece: string): boolean =>
+		parseWithPlaceholders(piece)?.every(({ errors }) => errors.length === 0) === true;
+	return piecesOf(withPlainBreaks(text)).filter(piece => !isValid(piece.text)).length;
+}
+
+/** A placeholder at the start of a line can stand for fields or items, which no node contains. */
+function leadingPlaceholders(text: string): string | undefined {
+	return text
+		.match(/^[ \t]*(?:\$\{|\{[{%]).*/gm)
+		?.map(line => line.trim())
+		.join('\n');
 }
 
 function documentIn(file: ParsedFile, id: string): ManifestDocument | undefined {

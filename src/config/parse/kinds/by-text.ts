@@ -1,9 +1,11 @@
 import { areKubesprayGroups } from '../../analysis/relevance.ts';
+import { isYamlShaped } from '../../analysis/yaml-shape.ts';
 import { isEtcd } from '../etcd-settings.ts';
+import type { SourceFile } from '../source.ts';
 import { distinctiveKeys, groups, kubespray } from './recognized.ts';
 
 /** The first word of a line and the next one, whatever punctuation is missing or too much. */
-const entry = /^([^\S\n]*)([^\w\n#]*)([\w.+-]+)[^\w\n]*([\w./:-]*)/gm;
+const entry = /^([^\S\n]{0,200})([^\w\n#]{0,8}?)(\w[\w.+-]*)[^\w\n]*([\w./-]*)/gm;
 const jsonEntry = /[{,\n]\s*["']?(apiVersion|kind)\W{1,8}([\w./-]+)/g;
 
 const ownKinds =
@@ -62,4 +64,17 @@ function hasOwnKeys(top: ReadonlySet<string>, all: ReadonlySet<string>, text: st
 		areKubesprayGroups([...all]) ||
 		/\bbackedup_?manifest\b/i.test(text)
 	);
+}
+
+/**
+ * Whether a file with syntax errors, in which documents of these kinds were found, is not meant to be YAML: the
+ * configuration of another program, such as BIND or WireGuard, or a script or note that quotes YAML.
+ */
+export function isOtherFormat({ path, text }: SourceFile, kinds: readonly string[]): boolean {
+	if (/\.(?:ya?ml|json)$/i.test(path)) {
+		return false;
+	}
+	const own = kinds.filter(kind => kind !== 'other/');
+	const isDoubtful = own.every(kind => kind === 'invalid') || /^(?:#!|```|\w.{0,200}<<-? ?["']?\w)/m.test(text);
+	return own.length === 0 || (isDoubtful && !isYamlShaped(text.split('\n')));
 }

@@ -3,12 +3,14 @@ package main
 
 import (
 	"bufio"
+	"bytes"
 	"encoding/json"
 	"io"
 	"log"
 	"os"
 	"strings"
 
+	goyaml "go.yaml.in/yaml/v2"
 	utilyaml "k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/yaml"
 )
@@ -24,8 +26,24 @@ func refusal(text string) string {
 		if err == nil {
 			_, err = yaml.YAMLToJSON(document)
 		}
+		if err == nil {
+			err = refusalOfRest(document)
+		}
 		if err != nil {
 			return err.Error()
+		}
+	}
+}
+
+// The conversion stops where the first node ends, such as after an indented first line. The rest would be lost.
+func refusalOfRest(document []byte) error {
+	decoder := goyaml.NewDecoder(bytes.NewReader(document))
+	for {
+		var value any
+		if err := decoder.Decode(&value); err == io.EOF {
+			return nil
+		} else if err != nil {
+			return err
 		}
 	}
 }

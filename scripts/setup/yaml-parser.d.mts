@@ -1,0 +1,1 @@
+export function ensureYamlParser(): Promise<{ file: string; version: string; source: 'cache' | 'made' }>;
