@@ -78,12 +78,13 @@ export function findingsIn({ file, text }: Pick<Slip, 'file' | 'text'>) {
 export function someSlips(count: number, isWanted: (slip: Slip) => boolean = () => true): Slip[] {
 	const all = validFiles().flatMap(([file, text]) => slipsIn(file, text));
 	const indexes = fc.sample(fc.noBias(fc.nat(all.length - 1)), { seed: 24, numRuns: all.length });
-	return [...new Set(indexes)]
-		.flatMap(index => all[index] ?? [])
-		.values()
-		.filter(isWanted)
-		.take(count)
-		.toArray();
+	const chosen: Slip[] = [];
+	for (const slip of [...new Set(indexes)].flatMap(index => all[index] ?? [])) {
+		if (chosen.length < count && isWanted(slip)) {
+			chosen.push(slip);
+		}
+	}
+	return chosen;
 }
 
 /** Whether the line is in the text of a block scalar, which can be a script or embedded YAML with its own errors. */

@@ -125,7 +125,7 @@ function errorOfScalar({ type, range, source = '' }: Scalar, isInFlow: boolean, 
 		return undefined;
 	}
 	const escapes = text.slice(start, end).matchAll(/\\(?:(\/|u[dD][89a-fA-F])|[^])/g);
-	const unknown = escapes.find(match => match[1] !== undefined);
+	const unknown = [...escapes].find(match => match[1] !== undefined);
 	return unknown && errorAt(start + unknown.index, t('this escape sequence is valid only in JSON.'), 2);
 }
 

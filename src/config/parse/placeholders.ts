@@ -101,8 +101,11 @@ function mayBeInserted(masked: string, found: readonly Placeholder[], error: num
 		start <= to &&
 		(start === error ? !/[-:] +$/.test(masked.slice(from, start)) : startsLine(masked, start) && masked[end] !== ':');
 	const isHelm = found.some(({ written }) => /^\{\{.*\.(?:Values|Release|Chart)\b/.test(written));
-	const isUnclosed = /(?:^|[ \t])\{\{[-\s.$]/m.test(masked.slice(from, to));
-	return isHelm || found.some(isStructure) || (isUnclosed && !spanAt(blocksOf(masked), from));
+	const isUnclosed = /(?:^|[ \t])\{\{[-\s.$]/m.test(masked.slice(from, to).replace(/(?:^|\s)#.*/gm, ''));
+	// An open quote ends at the next one, which can be the one before a placeholder.
+	const quoted = spanAt(spansOf(masked), error - 1);
+	const isAfterOpenQuote = quoted?.kind === 'quoted' && quoted.start < startOfLine(masked, error);
+	return isHelm || (!isAfterOpenQuote && found.some(isStructure)) || (isUnclosed && !spanAt(blocksOf(masked), from));
 }
 
 /** Puts the placeholders back into their scalars, and marks what those in lines of their own can extend. */

@@ -47,7 +47,7 @@ describe('parseFiles', () => {
 		const problems = problemsOf(setOf({ f }));
 		assert.deepEqual(
 			problems.map(({ kind, line }) => [kind, line]),
-			[['invalid', 13]],
+			[['invalid', 12]],
 		);
 	});
 
