@@ -23,7 +23,7 @@ const layers = [
 	{ name: 'backup', packages: ['@noble/ciphers/salsa\\.js'], node: ['backup/node'] },
 	{ name: 'app', packages: [], node: ['app'] },
 	{ name: 'operations', packages: ['@kubernetes/client-node'], node: ['operations/run'] },
-	{ name: 'mcp', packages: ['@modelcontextprotocol/sdk/[a-z/]+\\.js'], node: ['mcp'] },
+	{ name: 'mcp', packages: ['@modelcontextprotocol/server(/stdio)?'], node: ['mcp'] },
 	{ name: 'cli', packages: ['commander', 'core-js/(es|stable)/.+'], node: ['cli'] },
 	{ name: 'vscode', packages: ['vscode'], node: ['vscode'], not: ['cli'] },
 ];

@@ -1,6 +1,5 @@
-import { Server } from '@modelcontextprotocol/sdk/server/index.js';
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
-import { CallToolRequestSchema, ErrorCode, ListToolsRequestSchema, McpError } from '@modelcontextprotocol/sdk/types.js';
+import { ProtocolError, ProtocolErrorCode, Server } from '@modelcontextprotocol/server';
+import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { messageOf } from '../base/errors.ts';
 import { inputSchemaOf, type Tool, type ToolHost } from './tool.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
@@ -19,13 +18,18 @@ const instructions =
 	'Start with diagnose; if no member responds, use inspect_files on data directories and logs. ' +
 	'Name the causes and their steps before anything else, in the given order and with their warnings. Show commands that change a cluster to the user instead of running them.';
 
-/**
- * Serves the tools over standard input and output until the client closes them. The tools have JSON Schemas of their own, so this
- * uses the low-level server of the SDK; the other one wants them in Zod.
- */
-export async function serve(tools: readonly Tool[], { version, hostOf, onError }: ServerHost): Promise<void> {
+/** Serves the tools over standard input and output until the client closes them. The SDK negotiates the protocol version. */
+export async function serve(tools: readonly Tool[], host: ServerHost): Promise<void> {
+	const ended = new Promise(resolve => process.stdin.once('end', resolve).once('close', resolve));
+	const connection = serveStdio(() => serverOf(tools, host));
+	await ended;
+	await connection.close();
+}
+
+/** The tools have JSON Schemas and check their input themselves, so this uses the low-level server of the SDK. */
+function serverOf(tools: readonly Tool[], { version, hostOf, onError }: ServerHost): Server {
 	const server = new Server({ name: 'quorum', version }, { capabilities: { tools: {} }, instructions });
-	server.setRequestHandler(ListToolsRequestSchema, () => ({
+	server.setRequestHandler('tools/list', () => ({
 		tools: tools.map(each => ({
 			name: each.name,
 			description: each.description,
@@ -33,10 +37,10 @@ export async function serve(tools: readonly Tool[], { version, hostOf, onError }
 			annotations: { readOnlyHint: true, openWorldHint: each.connects },
 		})),
 	}));
-	server.setRequestHandler(CallToolRequestSchema, async ({ params }, { signal, _meta, sendNotification }) => {
+	server.setRequestHandler('tools/call', async ({ params }, { mcpReq: { signal, _meta, notify } }) => {
 		const found = tools.find(each => each.name === params.name);
 		if (!found) {
-			throw new McpError(ErrorCode.InvalidParams, `Unknown tool "${params.name}".`);
+			throw new ProtocolError(ProtocolErrorCode.InvalidParams, `Unknown tool "${params.name}".`);
 		}
 		const progressToken = _meta?.progressToken;
 		let before = 0;
@@ -45,7 +49,7 @@ export async function serve(tools: readonly Tool[], { version, hostOf, onError }
 			if (progressToken !== undefined && progress > before) {
 				before = progress;
 				const reported = { progressToken, progress, total, message };
-				sendNotification({ method: 'notifications/progress', params: reported }).catch(onError);
+				notify({ method: 'notifications/progress', params: reported }).catch(onError);
 			}
 		});
 		try {
@@ -56,10 +60,5 @@ export async function serve(tools: readonly Tool[], { version, hostOf, onError }
 			return { content: [{ type: 'text', text: withoutSecretsIn(messageOf(error)) }], isError: true };
 		}
 	});
-	const closed = new Promise<void>(resolve => {
-		server.onclose = resolve;
-	});
-	process.stdin.once('end', () => void server.close());
-	await server.connect(new StdioServerTransport());
-	await closed;
+	return server;
 }

@@ -52,7 +52,7 @@ describe('The activation bundle', () => {
 
 /** Each is in one file, which is loaded on first use. */
 const libraries = {
-	'cli-mcp': 'node_modules/@modelcontextprotocol/sdk',
+	'cli-mcp': 'node_modules/@modelcontextprotocol/server',
 	'library-client-node': 'node_modules/@kubernetes/client-node',
 	'library-etcd3': 'node_modules/etcd3',
 	'library-polyfills': 'node_modules/core-js',
