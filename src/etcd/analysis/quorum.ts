@@ -1,7 +1,7 @@
 import { currentMembers, isLeftover, isStarted, ofCluster } from './cluster.ts';
 import { hasPeer, listsPeers } from './counters.ts';
 import { isRaftStalled } from './stall.ts';
-import type { Facts, Member, Reply, Status } from '../../model/facts.ts';
+import type { Facts, Member, Reply, Silence, Status } from '../../model/facts.ts';
 import { quorumOf, sameUrl } from '../../model/members.ts';
 import { answersOf, isAnswered, isOmitted, silencesOf, type Silent } from '../../model/reply.ts';
 
@@ -64,6 +64,11 @@ function isOf(member: Member, reply: Reply<Status>, statuses: Facts['statuses'])
 /** Whether the member is not reachable, as opposed to refusing the request. */
 export function isDown(reply: Reply<unknown>): boolean {
 	return !isAnswered(reply) && ['dns', 'tcp', 'deadline'].includes(reply.silence.stage);
+}
+
+/** etcd ends a waiting read in this way when a new leader was elected, which takes a quorum. */
+export function isEndedByElection({ stage, message }: Silence): boolean {
+	return stage === 'etcd' && message.includes('leader changed');
 }
 
 /** Whether the host responds, and nothing listens on the port. */

@@ -1,7 +1,7 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
-import { attendanceOf, isDown, votersOf } from '../analysis/quorum.ts';
+import { attendanceOf, isDown, isEndedByElection, votersOf } from '../analysis/quorum.ts';
 import { answersOf, silencesOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -29,9 +29,10 @@ export default check({
 			};
 			return;
 		}
-		// No read succeeded within the timeout, which is longer than an election.
+		// No read succeeded within the timeout, which is longer than an election, unless an election ended the read.
+		const isElected = silencesOf(reads).some(({ silence }) => isEndedByElection(silence));
 		const leaderless = answersOf(ofCluster(statuses, statuses)).filter(isLeaderless).length;
-		if (count > 0 && leaderless >= quorum) {
+		if (count > 0 && leaderless >= quorum && !isElected) {
 			yield {
 				...found,
 				message: t(

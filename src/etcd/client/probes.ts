@@ -2,6 +2,7 @@ import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAns
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
+import { isEndedByElection } from '../analysis/quorum.ts';
 import { isIdentified } from '../../net/access.ts';
 import { askAll, gather, reply, sleep, waitAtMost } from './ask.ts';
 import { authStatuses } from './auth-status.ts';
@@ -142,7 +143,13 @@ async function timed(client: MemberClient, serializable: boolean): Promise<Timed
 		const tookMs = Math.round((performance.now() - started) * 1000) / 1000;
 		return { tookMs, ...(denied && { denied }) };
 	};
-	let fastest = await read();
+	let fastest = await read().catch((error: unknown) => {
+		// As etcd's own client does. The new leader shows whether reads work.
+		if (error instanceof ProbeError && isEndedByElection(error.silence)) {
+			return read();
+		}
+		throw error;
+	});
 	for (let attempt = 1; attempt < 3 && fastest.tookMs > promptMs; attempt++) {
 		// The first read succeeded, so an error of the next one is ignored.
 		const next = await read().catch(() => fastest);
@@ -189,7 +196,7 @@ async function sampleAgain(clients: readonly MemberClient[], budget: Budget): Pr
 }
 
 function isSecure(client: MemberClient): boolean {
-	return client.endpoint.startsWith('https:');
+	return /^(https|unixs):/.test(client.endpoint);
 }
 
 export async function handshakeOf(client: MemberClient): Promise<NonNullable<MemberClient['handshake']>> {

@@ -56,6 +56,13 @@ describe('etcd/quorum-lost', () => {
 		assert.match(finding.message, /3 of 3 voters.*but 3 of them.*no leader/);
 	});
 
+	it('does not take an election that has just ended for a lost quorum', () => {
+		const statuses = [...[0, 1].map(i => answering(i, statusOf(i, { leaderId: '0' }))), silent(2, 'deadline')];
+		const linearizableReads = [silent(0, 'etcd', 'etcdserver: leader changed'), ...late.slice(1)];
+		assert.match(unknownReason(check, factsOf({ statuses, linearizableReads })), /leader changed/);
+		assert.match(onlyFinding(check, factsOf({ statuses, linearizableReads: late })).message, /Quorum is lost/);
+	});
+
 	it('does not report a quorum of which it queried one member', () => {
 		const facts = factsOf({
 			statuses: [answering(0, statusOf(0, { leaderId: '0' }))],
