@@ -40,7 +40,8 @@ export function sentencesOf(cause: ExplainedCause, known: Pick<Explained, 'cause
 	return cause === mainCauseOf(known) ? cause.evidence : [causeSentence(cause), ...cause.evidence];
 }
 
-function stateAndCause({ state, kubernetes, causes, crashed, isPartial, hostSummary }: Known): string | undefined {
+function stateAndCause(known: Known): string | undefined {
+	const { state, kubernetes, causes, crashed, isPartial, hostSummary } = known;
 	const first = mainCauseOf({ causes, ...(state && { state }) });
 	const isFailing = state?.reads === 'fail' || state?.writes === 'fail' || kubernetes?.isReady === false;
 	if (crashed && !first && !isFailing) {
@@ -70,7 +71,24 @@ function stateAndCause({ state, kubernetes, causes, crashed, isPartial, hostSumm
 		const lack = state?.reads === 'work' && state.writes !== 'fail' ? workloadsLack(kubernetes) : undefined;
 		return state && (lack === undefined ? stateSentence(state) : t('{0} Note: {1}.', stateSentence(state), lack));
 	}
+	if (state?.reads === 'unknown') {
+		return uncheckedSentence(state, first, known);
+	}
 	return state ? sentenceOf(state, first) : causeSentence(first);
+}
+
+const refusals = ['etcd/authentication-required', 'etcd/permission-denied', 'etcd/tls-refused', 'etcd/not-etcd'];
+
+/** Only a cause that keeps Quorum from the members is a reason for this. Metrics can show others without access. */
+function uncheckedSentence(state: ClusterState, first: ExplainedCause, { causes, members = [] }: Known): string {
+	const explaining = (checks: readonly string[]) =>
+		[first, ...causes].find(({ findings }) => findings.some(({ check }) => checks.includes(check)));
+	const access =
+		causes.find(({ cause }) => cause === 'etcd/access-refused') ??
+		explaining(refusals) ??
+		(members.some(({ reachable }) => reachable) ? undefined : explaining(['etcd/member-unreachable']));
+	const sentence = access ? t('The cluster could not be checked because {0}.', access.because) : stateSentence(state);
+	return access === first ? sentence : t('{0} Note: {1}.', sentence, first.because);
 }
 
 function lackOf(kubernetes: KubernetesState): string | undefined {
@@ -95,9 +113,6 @@ function worksOf({ isReady, nodes, readyNodes }: KubernetesState): string {
 }
 
 function sentenceOf(state: ClusterState, { because, impact }: ExplainedCause): string {
-	if (state.reads === 'unknown') {
-		return t('The cluster could not be checked because {0}.', because);
-	}
 	if (state.reads === 'fail') {
 		return t('Reads and writes fail because {0}.', because);
 	}

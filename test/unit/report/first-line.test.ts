@@ -43,6 +43,21 @@ describe('The first line of a report', () => {
 		});
 	}
 
+	it('gives only a cause of missing access as the reason why the cluster could not be checked', () => {
+		const state = { ...sound, reads: 'unknown', writes: 'unknown' } as const;
+		const slow = findingOf('disk', { check: 'etcd/slow-wal-fsync' });
+		const refused = findingOf('login', { check: 'etcd/authentication-required' });
+		const causes = [causeOf(slow, { impact: 'workloads' }), causeOf(refused, { because: 'etcd requires a password' })];
+		assert.equal(
+			firstLine(textOf([slow, refused], { state, causes })),
+			'The cluster could not be checked because etcd requires a password. Note: the disk is slow.',
+		);
+		assert.equal(
+			firstLine(textOf([slow], { state, causes })),
+			'It is not known whether reads and writes work. Note: the disk is slow.',
+		);
+	});
+
 	it('prefers the error that most can depend on, and counts equal ones', () => {
 		const subject = { kind: 'object', apiVersion: 'v1', kindName: 'Node', name: 'node-1' } as const;
 		const ofNodes = ['node-1', 'node-2'].map(name => findingOf(name, { check: 'kubernetes/node', subject }));
