@@ -20,6 +20,8 @@ export interface CommandAccess {
 	readonly passphraseFile?: string | undefined;
 	readonly hostsFile?: string | undefined;
 	readonly sshConfig?: string | undefined;
+	/** The user gave a token as an option, which commands must not contain. */
+	readonly needsToken?: boolean;
 	/** Names of the ETCDCTL variables in the user's shell. */
 	readonly variables?: readonly string[];
 }
@@ -84,7 +86,9 @@ function connectionWriter(facts: Partial<Facts>, access: CommandAccess): Command
 		preparation:
 			isSecure && !access.etcd && !firstPod
 				? t('Export ETCDCTL_CACERT, ETCDCTL_CERT and ETCDCTL_KEY with the paths of the CA and a client certificate.')
-				: undefined,
+				: access.needsToken
+					? t('Export ETCDCTL_AUTH_JWT_TOKEN with your token.')
+					: undefined,
 		quorum({ args, endpoints = [] }) {
 			// A plan reaches etcd pods by a port-forward, with certificates on this machine.
 			const through = firstPod && access.kubernetes;
@@ -163,10 +167,14 @@ function wordsOf(flags: Flags): string[] {
 	});
 }
 
-/** etcdctl exits if a flag and its variable are both set. */
+/** etcdctl exits if a flag and its variable are both set, and prefers SRV records to the given endpoint. */
 function etcdctlWords({ args, output }: Call, flags: Flags, variables: readonly string[], folder: string): Word[] {
-	const unset = Object.keys(flags)
-		.filter(name => flags[name])
+	const inArgs = args.flatMap(word => (typeof word === 'string' ? (/^--([\w-]+)/.exec(word)?.[1] ?? []) : []));
+	const unset = [
+		...Object.keys(flags).filter(name => flags[name]),
+		...inArgs,
+		...(flags['endpoints'] ? ['discovery-srv'] : []),
+	]
 		.map(name => `ETCDCTL_${name.toUpperCase().replaceAll('-', '_')}`)
 		.filter(name => variables.includes(name));
 	const words: Word[] = unset.length > 0 ? ['env', ...unset.flatMap(name => ['-u', name])] : [];

@@ -2,7 +2,13 @@ import { readPem } from '../net/pem-file.ts';
 import type { Access } from '../net/access.ts';
 import { discoverByDns, discoverByMemberList } from '../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
-import { endpointProblem, isSecure, normalizeEndpoint, type Connection } from '../etcd/analysis/connection.ts';
+import {
+	endpointProblem,
+	isSecure,
+	normalizeEndpoint,
+	socketOf,
+	type Connection,
+} from '../etcd/analysis/connection.ts';
 import { sameUrl } from '../model/members.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { ComponentSpec, Endpoint } from '../model/facts.ts';
@@ -11,6 +17,7 @@ import { t } from '../base/localize.ts';
 export interface Secrets {
 	readonly password?: string;
 	readonly passphrase?: string;
+	readonly token?: string;
 }
 
 export async function accessOf(connection: Connection, secrets: Secrets): Promise<Access> {
@@ -20,7 +27,11 @@ export async function accessOf(connection: Connection, secrets: Secrets): Promis
 		[connection.caFile, connection.certFile, connection.keyFile].map(path => readPem(path)),
 	);
 	const given = connection.endpoints.map(url => normalizeEndpoint(url, isSecure(connection)));
+	const sockets = connection.acceptsSockets ? given.filter(socketOf) : [];
 	return {
+		...(sockets.length > 0 && { sockets }),
+		...(connection.dialTimeoutMs !== undefined && { dialTimeoutMs: connection.dialTimeoutMs }),
+		...(secrets.token !== undefined && { token: secrets.token }),
 		...(given.some(url => url.startsWith('http:')) && { acceptsPlainHttp: true }),
 		...(dial && { dial }),
 		...(ca && { ca }),
@@ -60,9 +71,12 @@ export async function endpointsOf(
 
 /** The given endpoints of a connection, or those from DNS, without duplicates. */
 export async function givenUrls(connection: Connection, budget: Budget): Promise<string[]> {
-	const { discoverySrv } = connection;
-	const given = discoverySrv ? await discoverByDns(discoverySrv, budget) : connection.endpoints;
-	const problem = given.map(endpointProblem).find(each => each !== undefined);
+	const { discoverySrv: domain, discoverySrvName: name, discoversOnlyTls: isTlsOnly, acceptsSockets } = connection;
+	const given = domain ? await discoverByDns({ domain, name, isTlsOnly }, budget) : connection.endpoints;
+	const problem = given
+		.filter(url => !(acceptsSockets && socketOf(url)))
+		.map(endpointProblem)
+		.find(each => each !== undefined);
 	if (problem !== undefined) {
 		throw new ExpectedError(problem);
 	}

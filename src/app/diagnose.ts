@@ -10,6 +10,7 @@ import { kubernetesStateOf } from '../kubernetes/analysis/state.ts';
 import { notesOnSets } from '../kubernetes/analysis/etcd-stateful-sets.ts';
 import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
 import { reportInSet } from './stateful-set/set-advice.ts';
+import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
 import { stateOf } from '../etcd/analysis/state.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { diagnosing, factsNeeded, type CheckVerdict, type Report } from '../engine/diagnose.ts';
@@ -43,6 +44,8 @@ export interface DiagnoseOptions {
 	readonly only: readonly string[];
 	/** Number of runs to keep per cluster on this machine. Without it, nothing is stored. */
 	readonly keepRuns?: number;
+	/** Space quota of the members that report none. */
+	readonly quotaBytes?: number | undefined;
 	/** Also read the logs of healthy etcd pods. */
 	readonly withLogs?: boolean;
 	/** For the commands in actions. */
@@ -149,7 +152,7 @@ export async function judgeAsked(
 }
 
 type Judged = Pick<Connection, 'name' | 'skipVerify'>;
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'selectSpecs'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'selectSpecs' | 'quotaBytes'>;
 
 /** Judges collected facts, now or from a recording. */
 export function judgeRun(collected: Collected, connection: Judged, options: Judging, takenAt: number): Run {
@@ -163,7 +166,8 @@ function withOwnSpecs(all: Collected, { selectSpecs }: Judging): Collected {
 }
 
 function* judging(all: Collected, connection: Judged, options: Judging, takenAt: number): Generator<void, Run> {
-	const collected = withOwnSpecs(all, options);
+	const quota = withGivenQuota(all.facts, options.quotaBytes);
+	const collected = withOwnSpecs({ ...all, facts: quota.facts }, options);
 	const chosen = chooseChecks(options.only, checksFor(collected));
 	const off = chosen.filter(check => !isEnabled(check, options.settings)).map(({ id }) => id);
 	const state = stateOf(collected.facts);
@@ -176,6 +180,7 @@ function* judging(all: Collected, connection: Judged, options: Judging, takenAt:
 		...(collected.facts.etcdAccess ? notesOn(collected.facts.etcdAccess, collected.facts.apiServerMetrics) : []),
 		...notesOnSets(collected.facts),
 		...onlyLocal,
+		...quota.notes,
 		// With discovery, a member that was not queried advertises the address of another one.
 		...(state?.notQueried === undefined ||
 		onlyLocal.length > 0 ||

@@ -1,15 +1,24 @@
-const factors: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 };
+const factors: Readonly<Record<string, number>> = {
+	ns: 1e-6,
+	us: 1e-3,
+	µs: 1e-3,
+	μs: 1e-3,
+	ms: 1,
+	s: 1000,
+	m: 60_000,
+	h: 3_600_000,
+};
 
-/** Parses `5s`, `500ms`, `1m30s` or `0` to milliseconds; `undefined` if invalid. Without a unit, it is in seconds. */
+/** Parses a duration of Go that is not negative, such as `500ms` or `1m30s`, to milliseconds; `undefined` if invalid. Without a unit, it is in seconds. */
 export function parseDuration(text: string): number | undefined {
 	if (/^\d+(\.\d+)?$/.test(text)) {
 		return Number(text) * 1000;
 	}
-	if (!/^(\d+(\.\d+)?(ms|s|m|h))+$/.test(text)) {
+	if (!/^\+?((\d+(\.\d*)?|\.\d+)([nuµμm]s|s|m|h))+$/.test(text)) {
 		return undefined;
 	}
 	let total = 0;
-	for (const [, amount, unit] of text.matchAll(/(?<![\d.])(\d+(?:\.\d+)?)(ms|s|m|h)/g)) {
+	for (const [, amount, unit] of text.matchAll(/(?<![\d.])([\d.]+)([nuµμm]s|s|m|h)/g)) {
 		total += Number(amount) * (factors[unit ?? ''] ?? 0);
 	}
 	return total;

@@ -6,7 +6,10 @@ export function hostOf(url: string): string {
 /** Whether only this machine can reach the URL. */
 export function isLoopback(url: string): boolean {
 	const host = hostOf(url);
-	return host === 'localhost' || host.endsWith('.localhost') || /^127(\.\d+){3}$/.test(host) || host === '::1';
+	const isSocket = /^unixs?:/.test(url);
+	return (
+		isSocket || host === 'localhost' || host.endsWith('.localhost') || /^127(\.\d+){3}$/.test(host) || host === '::1'
+	);
 }
 
 /** Whether the host is a wildcard listen address (`0.0.0.0` or `[::]`), which clients cannot connect to. */

@@ -5,10 +5,11 @@ import type { Severity } from '../model/finding.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { formats, type Format } from '../report/index.ts';
 import { encryptionOption } from './encryption-option.ts';
+import { withEtcdctlFlags, type EtcdctlFlags } from './etcdctl-flags.ts';
 import { t } from '../base/localize.ts';
 
 /** Options of the user, with defaults and environment variables. */
-export interface Flags {
+export interface Flags extends EtcdctlFlags {
 	readonly endpoints?: string;
 	readonly discoverySrv?: string;
 	readonly connection?: string;
@@ -43,6 +44,8 @@ export interface Flags {
 	readonly timeout: number;
 	readonly window: number;
 	readonly deep?: boolean;
+	readonly cluster?: boolean;
+	readonly etcdStorageQuotaBytes?: number;
 	readonly manifests: readonly string[];
 	readonly check: readonly string[];
 	readonly format: Format;
@@ -59,6 +62,7 @@ export interface Flags {
 
 export type ConnectionFlags = Pick<
 	Flags,
+	| keyof EtcdctlFlags
 	| 'endpoints'
 	| 'discoverySrv'
 	| 'connection'
@@ -94,7 +98,7 @@ export function withFlags(command: Command): Command {
 		.addOption(encryptionOption())
 		.addOption(new Option('--format <format>', t('report format')).choices(Object.keys(formats)).default('text'))
 		.option('--details', t('list every finding and every check that could not run (text format)'))
-		.option('--output <file>', t('write the report to a file'))
+		.option('-o, --output <file>', t('write the report to a file'))
 		.option('--record <file>', t('save the collected data, redacted, to a recording for --replay'))
 		.option('--anonymize', t('also remove names and addresses from the recording'))
 		.addOption(
@@ -115,7 +119,7 @@ export function withFlags(command: Command): Command {
 
 /** Adds the options that select a live cluster and configure its diagnosis. */
 export function withDiagnosisFlags(command: Command): Command {
-	return withConnectionFlags(command)
+	return withEtcdctlFlags(withOwnConnectionFlags(command), true)
 		.option(
 			'--metrics-endpoints <urls>',
 			t('comma-separated URLs at which the members serve metrics, if their client URLs do not'),
@@ -170,9 +174,17 @@ export function withDiagnosisFlags(command: Command): Command {
 
 /** Adds the connection options, which are the same for every command. */
 export function withConnectionFlags(command: Command): Command {
+	return withEtcdctlFlags(withOwnConnectionFlags(command), false);
+}
+
+function withOwnConnectionFlags(command: Command): Command {
 	return command
-		.addOption(new Option('--endpoints <urls>', t('comma-separated client URLs')).env('ETCDCTL_ENDPOINTS'))
-		.option('--discovery-srv <domain>', t('domain to query for DNS SRV records of the endpoints'))
+		.addOption(
+			new Option('--endpoints <urls>', t('comma-separated client URLs'))
+				.env('ETCDCTL_ENDPOINTS')
+				.argParser((urls, before?: string) => (before === undefined ? urls : `${before},${urls}`)),
+		)
+		.option('-d, --discovery-srv <domain>', t('domain to query for DNS SRV records of the endpoints'))
 		.option(
 			'--connection <name>',
 			t('name of a saved connection (your own, or from .vscode/settings.json in the current folder)'),

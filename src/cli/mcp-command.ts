@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { defaultSettings } from '../engine/check.ts';
+import { endpointProblem, socketOf } from '../etcd/analysis/connection.ts';
 import type { ServerHost } from '../mcp/server.ts';
 import type { DiagnosisTarget } from '../mcp/tool.ts';
 import { runOnce } from './diagnose-command.ts';
@@ -53,6 +54,11 @@ const defaults: Flags = {
 };
 
 function typedFlags({ endpoints, recording, ...others }: DiagnosisTarget): Partial<Flags> {
+	// Only the user can name a Unix socket: other programs trust whoever connects to theirs.
+	const socket = endpoints?.flatMap(each => each.split(',')).find(socketOf);
+	if (socket !== undefined) {
+		throw new ExpectedError(endpointProblem(socket) ?? socket);
+	}
 	return {
 		...others,
 		...(endpoints && { endpoints: endpoints.join() }),

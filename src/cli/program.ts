@@ -1,6 +1,7 @@
 import { Command, CommanderError } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t, setTranslations } from '../base/localize.ts';
+import { withoutGoForms } from './go-forms.ts';
 import { version } from './product.ts';
 import { ignoreClosedPipe, notify, notifyOfBug } from './print.ts';
 import { onBug } from '../base/bugs.ts';
@@ -28,7 +29,7 @@ export async function runProgram(args: readonly string[], makers: readonly MakeC
 	// Without the inherited settings, an invalid option would exit with 1, which means findings.
 	makers.forEach(make => program.addCommand(inheriting(make(exit), program)));
 	try {
-		await program.parseAsync(args, { from: 'user' });
+		await program.parseAsync(withoutGoForms(args, program), { from: 'user' });
 		return code;
 	} catch (error) {
 		return exitCodeOf(error);

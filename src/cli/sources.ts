@@ -6,12 +6,12 @@ import type { Connection } from '../etcd/analysis/connection.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { ComponentSpec } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
-import { readText } from '../base/node/read-file.ts';
 import type { ConnectionFlags, Flags } from './flags.ts';
 import { userOfTerminal } from './kubernetes-flags.ts';
 import { notify } from './print.ts';
 import type { CommandAccess } from '../app/command-writer.ts';
-import { askPassword } from './ask-password.ts';
+import { accessFlags, connectionOf, type ThroughFlags } from './connection-of.ts';
+import { alsoInEtcdctl, ofEndpoints, variableOf } from './etcdctl-flags.ts';
 
 /** Source of the facts for a run. */
 export interface Source {
@@ -29,34 +29,29 @@ export interface SourceRun extends ReadRun {
 	readonly failure?: ExpectedError | undefined;
 }
 
+const defaultEndpoint = '127.0.0.1:2379';
+
 /** Like `sourceOf`. If no option names a source, chooses one and says which. */
 export async function chooseSource(flags: Flags, isTyped: (option: keyof Flags) => boolean): Promise<Source> {
-	const isNamed = [...single, ...ofEndpoints].some(isTyped) || isKubernetes(isTyped) || isTyped('readSecrets');
-	if (isNamed) {
+	if (single.some(isTyped) || isKubernetes(isTyped) || isTyped('readSecrets')) {
 		return sourceOf(flags, isTyped);
 	}
-	if (flags.endpoints !== undefined) {
-		notify(t('Diagnosing the endpoints in ETCDCTL_ENDPOINTS.'));
+	if ((flags.endpoints ?? flags.discoverySrv) !== undefined) {
+		const variable = variableOf(flags.discoverySrv === undefined ? 'endpoints' : 'discoverySrv');
+		notify(t('Diagnosing the endpoints in {0}.', variable));
+		return sourceOf(flags, isTyped);
+	}
+	if (alsoInEtcdctl.some(isTyped) || isTyped('cluster')) {
+		notify(t('Diagnosing {0}, the default endpoint of etcdctl.', defaultEndpoint));
+		return sourceOf({ ...flags, endpoints: defaultEndpoint }, isTyped);
+	}
+	if (ofEndpoints.some(isTyped)) {
 		return sourceOf(flags, isTyped);
 	}
 	const { defaultFlags } = await import('./default-source.ts');
 	const chosen = await defaultFlags(isTyped('route'));
 	return sourceOf({ ...flags, ...chosen }, option => option in chosen || isTyped(option));
 }
-
-/** These options show that the user meant to name endpoints. */
-const ofEndpoints = [
-	'cacert',
-	'cert',
-	'key',
-	'passphraseFile',
-	'user',
-	'passwordFile',
-	'serverName',
-	'insecureSkipTlsVerify',
-	'discover',
-	'metricsEndpoints',
-] as const;
 
 /** Exactly one source must be specified; `isTyped` distinguishes options from environment variables. */
 export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean): Source {
@@ -65,7 +60,8 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 	const named = ([...single, 'kubernetes'] as const).filter(source =>
 		source === 'kubernetes' ? isKubernetes(isTyped) : isTyped(source),
 	);
-	if (named.length > 1) {
+	// As in etcdctl, --discovery-srv can be given with --endpoints.
+	if (named.filter(source => source !== 'endpoints' || !isTyped('discoverySrv')).length > 1) {
 		throw new ExpectedError(
 			t(
 				'Specify only one source: --endpoints, --discovery-srv, --connection, --kubeconfig, --local, --ssh, --hosts, --replay, --import or --backup.',
@@ -111,7 +107,9 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 			async run(_manifests, host) {
 				// The variables of etcdctl are for another cluster.
 				const typed = Object.fromEntries(
-					Object.entries(flags).filter(([name]) => ofEndpoints.some(each => each === name && isTyped(each))),
+					Object.entries(flags).filter(([name]) =>
+						ofEndpoints.some(each => each === name && isTyped(each === 'password' ? 'user' : each)),
+					),
 				);
 				const given = await enterWithoutEndpoints({ ...typed, timeout: flags.timeout });
 				const route = isTyped('route') ? flags.route : 'metrics';
@@ -236,13 +234,7 @@ async function askCluster(
 export async function enterOf(
 	flags: ConnectionFlags & Pick<Flags, 'kubeconfig' | 'context'>,
 ): Promise<{ connection: Connection; secrets: Secrets }> {
-	const { connection, password } = await connectionOf(await withPods(flags));
-	const { passphraseFile } = flags;
-	const secrets = {
-		...(password !== undefined && { password }),
-		...(passphraseFile !== undefined && { passphrase: await firstLineOf(passphraseFile) }),
-	};
-	return { connection, secrets };
+	return connectionOf(await withPods(flags));
 }
 
 /** Adds the members in etcd pods, if a kubeconfig is given. */
@@ -254,8 +246,6 @@ async function withPods({ kubeconfig, context, ...flags }: Parameters<typeof ent
 	const through = { ...(kubeconfig !== undefined && { file: kubeconfig }), ...(context !== undefined && { context }) };
 	return { ...flags, endpoints: (await membersOfPods(through)).urls.join(), through };
 }
-
-type ThroughFlags = ConnectionFlags & Pick<Connection, 'through'>;
 
 /** `enterOf` if the endpoints come from elsewhere: returns only the credentials. */
 export async function enterWithoutEndpoints(flags: ConnectionFlags): ReturnType<typeof enterOf> {
@@ -270,6 +260,7 @@ function optionsOf(flags: Flags): DiagnoseOptions {
 		deep: flags.deep ?? false,
 		settings: defaultSettings,
 		only: flags.check,
+		quotaBytes: flags.etcdStorageQuotaBytes,
 		access: commandAccessOf(flags),
 		...(flags.keepRuns !== undefined && { keepRuns: flags.keepRuns }),
 		...(flags.logs && { withLogs: true }),
@@ -289,87 +280,7 @@ function commandAccessOf(flags: Flags): CommandAccess {
 		hostsFile,
 		sshConfig,
 		variables,
+		needsToken: flags.authJwtToken !== undefined && !flags.fromVariables?.includes('authJwtToken'),
 		etcd: isGiven ? etcd : undefined,
 	};
-}
-
-async function connectionOf(flags: ThroughFlags): Promise<{ connection: Connection; password?: string }> {
-	return flags.connection === undefined ? typedConnection(flags) : savedConnection(flags.connection, flags);
-}
-
-/** A saved connection of the user or the repository; options override it. Its password is only in the editor. */
-async function savedConnection(
-	name: string,
-	flags: ThroughFlags,
-): Promise<{ connection: Connection; password?: string }> {
-	const { findConnection } = await import('../app/connections.ts');
-	const { connection: saved, file } = await findConnection(name, process.cwd());
-	if (file !== undefined) {
-		notify(t('Connection "{0}" is defined in {1}.', name, file));
-	}
-	const [user, password] = await credentialsOf({ ...flags, user: flags.user ?? saved.user });
-	if (user === undefined) {
-		return { connection: { ...saved, ...accessFlags(flags) } };
-	}
-	if (password === undefined) {
-		throw new ExpectedError(t('The connection "{0}" requires a password. Use --password-file FILE.', name));
-	}
-	return { connection: { ...saved, ...accessFlags(flags), user }, password };
-}
-
-async function typedConnection(flags: ThroughFlags): Promise<{ connection: Connection; password?: string }> {
-	const sources = [flags.endpoints, flags.discoverySrv].filter(source => source !== undefined);
-	if (sources.length === 0) {
-		throw new ExpectedError(
-			t('No source specified. Use --endpoints A,B,C, --discovery-srv DOMAIN or --connection NAME.'),
-		);
-	}
-	const [user, password] = await credentialsOf(flags);
-	return {
-		connection: {
-			name: '',
-			endpoints: flags.endpoints?.split(',').filter(endpoint => endpoint.trim() !== '') ?? [],
-			...(flags.discoverySrv !== undefined && { discoverySrv: flags.discoverySrv }),
-			...accessFlags(flags),
-			...(user !== undefined && { user }),
-		},
-		...(password !== undefined && { password }),
-	};
-}
-
-function accessFlags(flags: ThroughFlags): Partial<Connection> {
-	return {
-		...(flags.through && { through: flags.through }),
-		...(flags.cacert !== undefined && { caFile: flags.cacert }),
-		...(flags.cert !== undefined && { certFile: flags.cert }),
-		...(flags.key !== undefined && { keyFile: flags.key }),
-		...(flags.serverName !== undefined && { serverName: flags.serverName }),
-		...(flags.insecureSkipTlsVerify && { skipVerify: true }),
-		...(flags.discover && { discover: true }),
-		...(flags.metricsEndpoints !== undefined && {
-			metricsEndpoints: flags.metricsEndpoints.split(',').filter(url => url.trim() !== ''),
-		}),
-	};
-}
-
-/** `ETCDCTL_USER` can be `user:password`; a password file overrides it. */
-async function credentialsOf({
-	user,
-	passwordFile,
-}: Pick<Flags, 'passwordFile'> & { readonly user?: string | undefined }): Promise<
-	readonly [user?: string | undefined, password?: string | undefined]
-> {
-	if (user === undefined && passwordFile !== undefined) {
-		throw new ExpectedError(t('--password-file requires --user NAME.'));
-	}
-	const [, name, inline] = /^([^:]*)(?::(.*))?$/s.exec(user ?? '') ?? [];
-	if (user === undefined) {
-		return [];
-	}
-	const password = passwordFile === undefined ? inline : await firstLineOf(passwordFile);
-	return [name, password ?? process.env['ETCDCTL_PASSWORD'] ?? (await askPassword(name ?? ''))];
-}
-
-async function firstLineOf(path: string): Promise<string> {
-	return (await readText(path)).split(/\r?\n/)[0] ?? '';
 }

@@ -18,6 +18,12 @@ export interface Access {
 	readonly skipVerify?: boolean;
 	readonly user?: string;
 	readonly password?: string;
+	/** A token that was issued elsewhere, instead of user and password. */
+	readonly token?: string;
+	/** The endpoints of Unix sockets that the user specified. No other one is opened. */
+	readonly sockets?: readonly string[];
+	/** Time limit for a direct TCP connection to etcd. */
+	readonly dialTimeoutMs?: number;
 	/** The user specified an `http://` endpoint. Otherwise, the password is never sent without TLS. */
 	readonly acceptsPlainHttp?: boolean;
 	/** Opens the connection if it is not a direct TCP connection from this host. */
@@ -99,7 +105,7 @@ function contextProblem(reason: string, locked: boolean): string {
 
 /** Whether the client authenticates itself. */
 export function isIdentified(access: Access): boolean {
-	return access.cert !== undefined || access.user !== undefined || access.isTlsRemote === true;
+	return access.cert !== undefined || (access.user ?? access.token) !== undefined || access.isTlsRemote === true;
 }
 
 /** The same CA, without client credentials. */
@@ -109,5 +115,7 @@ export function asStranger(access: Access): Access {
 		...(access.serverName !== undefined && { serverName: access.serverName }),
 		...(access.skipVerify && { skipVerify: true }),
 		...(access.dial && { dial: access.dial }),
+		...(access.sockets && { sockets: access.sockets }),
+		...(access.dialTimeoutMs !== undefined && { dialTimeoutMs: access.dialTimeoutMs }),
 	};
 }

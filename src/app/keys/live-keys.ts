@@ -10,6 +10,7 @@ import { GrpcError } from '../../net/grpc-codes.ts';
 import { MemberClient } from '../../etcd/client/member-client.ts';
 import { openRelay, type Relay } from '../../net/relay.ts';
 import { silenceOfCall } from '../../net/silence.ts';
+import { targetOf } from '../../etcd/client/target.ts';
 import { openSocket, silenceOfTls } from '../../net/socket.ts';
 import { mapKeyOf } from '../../storage/format/live-keys.ts';
 import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
@@ -249,6 +250,8 @@ class MemberSockets implements Etcd3Host {
 	readonly #access: Access;
 	readonly #closed = new AbortController();
 	#token: Promise<string | undefined> | undefined;
+	/** A token that the user gave cannot be renewed. */
+	#isTokenRejected = false;
 
 	constructor(urls: readonly string[], access: Access, timeoutMs: number) {
 		this.#urls = urls;
@@ -262,8 +265,9 @@ class MemberSockets implements Etcd3Host {
 
 	open(): Promise<Duplex> {
 		return this.#first(async (url, signal) => {
-			const context = url.startsWith('https:') ? secureContextOf(this.#access) : undefined;
-			const { socket } = await openSocket(new URL(url), this.#access, context, 'h2', signal);
+			const target = targetOf(url, this.#access);
+			const context = target.url.protocol === 'https:' ? secureContextOf(this.#access) : undefined;
+			const { socket } = await openSocket(target.url, target.access, context, 'h2', signal);
 			// The library only sees that the relay disconnects. TLS 1.3 rejects a client certificate after the handshake.
 			let hasResponded = false;
 			socket.pause().once('data', () => (hasResponded = true));
@@ -275,16 +279,21 @@ class MemberSockets implements Etcd3Host {
 	}
 
 	token(): Promise<string | undefined> {
+		if (this.#isTokenRejected) {
+			return Promise.reject(new ExpectedError(t('The token is invalid or has expired.')));
+		}
 		const login = async (url: string, signal: AbortSignal) => {
 			const client = new MemberClient(url, this.#access, { timeoutMs: this.timeoutMs, signal });
 			return client.token().finally(() => client.close());
 		};
-		this.#token ??= this.#access.user === undefined ? Promise.resolve(undefined) : this.#first(login);
+		this.#token ??=
+			(this.#access.user ?? this.#access.token) === undefined ? Promise.resolve(undefined) : this.#first(login);
 		this.#token.catch(() => this.forgetToken());
 		return this.#token;
 	}
 
-	forgetToken(): void {
+	forgetToken(isRejected = false): void {
+		this.#isTokenRejected ||= isRejected && this.#access.token !== undefined;
 		this.#token = undefined;
 	}
 

@@ -97,7 +97,7 @@ export async function diagnoseStatefulSet(
 	};
 	const skipVerify = etcd.skipVerify || (client.access.tls.skipVerify ?? false);
 	const judged = { name: `${context.name}/${labelOfSet(set)}`, skipVerify };
-	const secrets = credentials.password === undefined ? [] : [credentials.password];
+	const secrets = [credentials.password, credentials.token].filter(secret => secret !== undefined);
 	const user = credentials.user === undefined ? undefined : { user: credentials.user };
 	const judging = { ...options, selectSpecs: undefined, access: { ...options.access, etcd: user } };
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {

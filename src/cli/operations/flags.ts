@@ -1,6 +1,8 @@
 import type { Command } from 'commander';
 import { t } from '../../base/localize.ts';
+import { variableOf } from '../etcdctl-flags.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
+import { notify } from '../print.ts';
 
 export interface OperationFlags extends ConnectionFlags {
 	readonly dryRun?: boolean;
@@ -19,7 +21,19 @@ export function withOperationFlags(command: Command): Command {
 			.option('--kubeconfig <file>', t('connect to the etcd pods of this cluster through its API server'))
 			.option('--context <name>', t('kubeconfig context (default: the current context)'))
 			.option('--by-hand-done', t('treat the first manual step as completed')),
-	);
+	).hook('preAction', () => announceVariables(command.opts<OperationFlags>()));
+}
+
+/** A variable in the shell must not choose the cluster of a change, or turn off its verification, unnoticed. */
+function announceVariables(flags: OperationFlags): void {
+	const { fromVariables = [], connection, kubeconfig, context } = flags;
+	const deciding = [
+		...(flags.discoverySrv === undefined ? ['endpoints'] : ['discoverySrv', 'discoverySrvName']),
+		...(flags.insecureSkipTlsVerify ? ['insecureSkipTlsVerify'] : []),
+	].filter(option => fromVariables.includes(option));
+	if (deciding.length > 0 && (connection ?? kubeconfig ?? context) === undefined && !('hosts' in flags)) {
+		notify(t('Using {0} from the environment.', deciding.map(variableOf).join(', ')));
+	}
 }
 
 export function withApprovalFlags(command: Command): Command {

@@ -6,6 +6,7 @@ import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { shellCommand } from '../../base/shell-command.ts';
+import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints } from '../sources.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
@@ -102,6 +103,9 @@ async function withTerminalHost(
 const resumedFlags = [
 	...(['endpoints', 'discoverySrv', 'connection', 'kubeconfig', 'context', 'cacert', 'cert', 'key'] as const),
 	...([
+		'discoverySrvName',
+		'insecureDiscovery',
+		'insecureTransport',
 		'passphraseFile',
 		'user',
 		'passwordFile',
@@ -114,12 +118,17 @@ const resumedFlags = [
 	] as const),
 ];
 
-/** The command as the user can run it, without a password that was given with the user. */
-export function resumeCommand(id: string, flags: ResumeFlags): string {
+/** The command as the user can run it, without a password or token. */
+export function resumeCommand(id: string, given: ResumeFlags): string {
+	// As options, the values of variables would override a saved connection.
+	const flags = given.connection === undefined ? given : withoutVariables(given);
 	const options = resumedFlags.flatMap(name => {
 		const value = name === 'user' ? flags.user?.replace(/:.*/s, '') : flags[name];
 		const option = `--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`;
-		return value === undefined || value === false ? [] : value === true ? [option] : [option, value];
+		if (value === false) {
+			return name.startsWith('insecure') ? [`${option}=false`] : [];
+		}
+		return value === undefined ? [] : value === true ? [option] : [option, value];
 	});
 	return shellCommand(['quorum', 'plan', 'resume', id, ...options]);
 }

@@ -9,7 +9,7 @@ import {
 	type StoredFields,
 	type StoredFormat,
 } from '../../base/stored-format.ts';
-import type { Connection } from './connection.ts';
+import type { CommandLineFields, Connection } from './connection.ts';
 
 const options = {
 	discoverySrv: v.exactOptional(text),
@@ -28,7 +28,7 @@ const options = {
 
 const defaults: StoredFields = { skipVerify: false, access: 'read-only', isProduction: false };
 
-type StoredConnection = Omit<Connection, 'through' | 'lastKnown'>;
+type StoredConnection = Omit<Connection, 'through' | 'lastKnown' | keyof CommandLineFields>;
 
 /** One entry of `connections.json` or of the setting. Each has its own version, so that the file stays a list. */
 export const connectionFormat: StoredFormat<StoredConnection> = {

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 
 /** A saved connection to one cluster: paths, never file contents. Passwords and passphrases are stored elsewhere. */
-export interface Connection {
+export interface Connection extends CommandLineFields {
 	readonly name: string;
 	readonly endpoints: readonly string[];
 	/** A domain whose DNS SRV records name the endpoints. */
@@ -33,6 +33,20 @@ export interface Connection {
 	readonly isProduction?: boolean;
 }
 
+/** From the flags of etcdctl. Never read from a file. */
+export interface CommandLineFields {
+	/** Suffix of the service in the SRV records. */
+	readonly discoverySrvName?: string;
+	/** SRV records of endpoints without TLS are ignored. */
+	readonly discoversOnlyTls?: boolean;
+	/** An endpoint without a scheme uses TLS, also without certificate files. */
+	readonly defaultsToTls?: boolean;
+	/** Endpoints can be Unix sockets. */
+	readonly acceptsSockets?: boolean;
+	/** Time limit for a TCP connection, within that of the member. */
+	readonly dialTimeoutMs?: number;
+}
+
 /** Certificate files for the etcd of a Kubernetes cluster, used over a port-forward. */
 export type EtcdFiles = Pick<Connection, 'caFile' | 'certFile' | 'keyFile' | 'serverName'>;
 
@@ -52,8 +66,18 @@ export const kubeadmCertificates = {
 	keyFile: '/etc/kubernetes/pki/etcd/healthcheck-client.key',
 } as const;
 
+/** The file of `unix:PATH`, `unix://PATH` or the same with `unixs`, as etcd's client reads them. */
+export function socketOf(endpoint: string): { readonly path: string; readonly isTls: boolean } | undefined {
+	const [, tls, path] = /^unix(s?):(?:\/\/)?(.+)$/s.exec(endpoint.trim()) ?? [];
+	// `unix:2379` is a host with a port.
+	return path === undefined || /^unixs?:\d+$/.test(endpoint.trim()) ? undefined : { path, isTls: tls === 's' };
+}
+
 /** Adds a missing scheme (that of the rest of the connection) and port (2379), and lower-cases the scheme. */
 export function normalizeEndpoint(text: string, secure: boolean): string {
+	if (socketOf(text)) {
+		return secure ? text.trim().replace(/^unix:/, 'unixs:') : text.trim();
+	}
 	const trimmed = text.trim().replace(/(?<!\/)\/+$/, '');
 	const withScheme = /^[a-z]+:\/\//i.test(trimmed)
 		? trimmed.replace(/^[^/]*/, scheme => scheme.toLowerCase())
@@ -74,6 +98,10 @@ export function endpointProblem(text: string): string | undefined {
 	return `${url.pathname}${url.search}${url.hash}` === '/' ? undefined : t('An endpoint must not contain a path.');
 }
 
-export function isSecure(connection: Pick<Connection, 'caFile' | 'certFile' | 'skipVerify'>): boolean {
-	return Boolean(connection.caFile ?? connection.certFile ?? connection.skipVerify);
+export function isSecure(
+	connection: Pick<Connection, 'caFile' | 'certFile' | 'skipVerify' | 'defaultsToTls'>,
+): boolean {
+	return (
+		Boolean(connection.caFile ?? connection.certFile ?? connection.skipVerify) || connection.defaultsToTls === true
+	);
 }

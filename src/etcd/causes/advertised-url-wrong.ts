@@ -1,4 +1,4 @@
-import { isLoopback } from '../../base/hosts.ts';
+import { isHttp, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
 import { manual, type Step } from '../../model/action.ts';
@@ -64,7 +64,9 @@ function isListInUse({ metrics }: Pick<Facts, 'metrics'>): boolean {
 function correct(member: Member, facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
 	const isOneHost = currentMembers(facts).every(({ peerUrls }) => peerUrls.every(isLoopback));
 	const reached = endpointsOfMember(member, facts);
-	const url = reached.find(each => !member.clientUrls.includes(each) && (isOneHost || !isLoopback(each)));
+	const url = reached.find(
+		each => isHttp(each) && !member.clientUrls.includes(each) && (isOneHost || !isLoopback(each)),
+	);
 	const listed = listedMember(member);
 	const target = { ...listed, endpoint: reached[0] ?? listed.endpoint };
 	if (url !== undefined) {

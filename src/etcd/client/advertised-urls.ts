@@ -40,7 +40,7 @@ async function tryUrlsOf(
 		return [];
 	}
 	// `serverName` applies to the given endpoints.
-	const { user: _user, password: _password, serverName: _name, ...withoutUser } = access;
+	const { user: _user, password: _password, token: _token, serverName: _name, ...withoutUser } = access;
 	const tries = knownMembers(facts).flatMap(({ id, clientUrls }) => {
 		const reached = answersOf(facts.statuses).filter(({ answer }) => answer.memberId === id);
 		if (reached.length === 0 || reached.some(({ endpoint }) => clientUrls.some(url => sameUrl(url, endpoint)))) {

@@ -9,30 +9,40 @@ import { t } from '../../base/localize.ts';
 import { calls } from './calls.ts';
 import type { Budget, MemberClient } from './member-client.ts';
 
+/** Which SRV records name the endpoints. */
+export interface Service {
+	readonly domain: string;
+	/** Suffix of the service, for one of several clusters in a domain. */
+	readonly name?: string | undefined;
+	readonly isTlsOnly?: boolean | undefined;
+}
+
 /**
  * The client endpoints that DNS publishes for a domain: `_etcd-client-ssl._tcp` first, then `_etcd-client._tcp`. The
  * budget limits the time, because the resolver's own timeout is 30 s.
  */
 export async function discoverByDns(
-	domain: string,
+	service: Service,
 	{ timeoutMs, signal }: Budget,
 	resolver = new Resolver({ timeout: timeoutMs, tries: 2 }),
 ): Promise<string[]> {
 	const giveUp = () => resolver.cancel();
 	signal.addEventListener('abort', giveUp);
 	try {
-		return await recordsOf(domain, resolver, signal);
+		return await recordsOf(service, resolver, signal);
 	} finally {
 		signal.removeEventListener('abort', giveUp);
 	}
 }
 
-async function recordsOf(domain: string, resolver: Resolver, signal: AbortSignal): Promise<string[]> {
+async function recordsOf(
+	{ domain, name, isTlsOnly }: Service,
+	resolver: Resolver,
+	signal: AbortSignal,
+): Promise<string[]> {
 	const reasons: string[] = [];
-	for (const [service, scheme] of [
-		['_etcd-client-ssl._tcp', 'https'],
-		['_etcd-client._tcp', 'http'],
-	] as const) {
+	for (const scheme of isTlsOnly ? ['https'] : ['https', 'http']) {
+		const service = `_etcd-client${scheme === 'https' ? '-ssl' : ''}${name ? `-${name}` : ''}._tcp`;
 		if (signal.aborted) {
 			break;
 		}

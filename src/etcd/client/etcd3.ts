@@ -12,8 +12,8 @@ export type { Etcd3, IKeyValue, Watcher } from 'etcd3';
 export interface Etcd3Host {
 	/** The token for each call; undefined without a user. */
 	token(): Promise<string | undefined>;
-	/** The member does not accept the token any more. */
-	forgetToken(): void;
+	/** The token may have expired. `isRejected`: the member has said so, and the library repeats the call without a limit. */
+	forgetToken(isRejected?: boolean): void;
 	/** Time limit of a call, except for watches. */
 	readonly timeoutMs: number;
 }
@@ -73,7 +73,7 @@ function withToken(host: Etcd3Host, isStream: boolean): Interceptor {
 				const listener = {
 					onReceiveStatus(end: StatusObject, report: (end: StatusObject) => void) {
 						if (/invalid auth token/.test(end.details)) {
-							host.forgetToken();
+							host.forgetToken(true);
 						}
 						report(end);
 					},

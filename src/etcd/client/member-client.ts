@@ -1,13 +1,15 @@
+import type { Duplex } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { messageOf } from '../../base/errors.ts';
-import { isHttp } from '../../base/hosts.ts';
 import type { Handshake, Stage } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import { orAborted } from '../../base/or-aborted.ts';
 import { detailsOf } from '../../base/node/errors.ts';
+import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { calls, type Call } from './calls.ts';
 import { countOwn } from './own-calls.ts';
+import { targetOf } from './target.ts';
 import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
 import { PageReader, type Page } from '../../net/http.ts';
@@ -40,6 +42,8 @@ export class MemberClient {
 	#dialed: string | undefined;
 	/** Why an earlier request got no connection. */
 	#refusal: ProbeError | undefined;
+	/** Set when `dialTimeoutMs` has passed without any connection, so that later requests do not wait again. */
+	#lateDial: ProbeError | undefined;
 	#front: Promise<Page> | undefined;
 	#signInAt = 0;
 	/** Whether the member has responded to a request without the token, which it has not issued yet. */
@@ -50,7 +54,10 @@ export class MemberClient {
 		const { url, access: own } = targetOf(endpoint, given);
 		const dialDirectly: Access['dial'] = (host, port, signal) => {
 			this.#dialed ??= host;
-			return dialObserved(host, port, signal, () => (this.#hasAddress = true));
+			return this.#inDialTime(
+				dialObserved(host, port, signal, () => (this.#hasAddress = true)),
+				host,
+			);
 		};
 		const dial: Access['dial'] = async (...target) => {
 			const socket = await (own.dial ?? dialDirectly)(...target);
@@ -146,10 +153,10 @@ export class MemberClient {
 		}
 	}
 
-	/** Undefined without a user. */
+	/** Undefined without credentials. */
 	async token(): Promise<string | undefined> {
-		const { user, password = '' } = this.#access;
-		if (user === undefined) {
+		const { user, password = '', token } = this.#access;
+		if ((user ?? token) === undefined) {
 			return undefined;
 		}
 		if (!this.#maySendPassword()) {
@@ -160,6 +167,9 @@ export class MemberClient {
 					this.endpoint,
 				),
 			);
+		}
+		if (user === undefined) {
+			return token;
 		}
 		this.#signInAt = this.#token ? this.#signInAt : performance.now();
 		this.#token ??= this.#fetchToken(user, password).catch((error: unknown) => {
@@ -174,6 +184,24 @@ export class MemberClient {
 		this.#closed.abort();
 		void this.#grpc.close();
 		this.#pages.close();
+	}
+
+	/** `close` ends a connection that is still being opened. */
+	async #inDialTime(opening: Promise<Duplex>, host: string): Promise<Duplex> {
+		const { dialTimeoutMs: ms } = this.#access;
+		if (ms === undefined || this.#isConnected) {
+			return opening;
+		}
+		const late = this.#lateDial ? AbortSignal.abort() : patientTimeout(ms);
+		try {
+			return await orAborted(opening, late);
+		} catch (error) {
+			if (!late.aborted) {
+				throw error;
+			}
+			this.#lateDial ??= this.#hasAddress ? deadlineSilence(ms, false) : lookupSilence(host, ms);
+			throw this.#lateDial;
+		}
 	}
 
 	#maySendPassword(): boolean {
@@ -291,13 +319,4 @@ function readAnswer<T>(call: Call<T>, answer: Uint8Array): T {
 		}
 		throw error;
 	}
-}
-
-/** A member can advertise any URL. An invalid one is an endpoint that does not respond; the others are checked. */
-function targetOf(endpoint: string, access: Access): { readonly url: URL; readonly access: Access } {
-	if (isHttp(endpoint)) {
-		return { url: new URL(endpoint), access };
-	}
-	const refusal = new ProbeError('tcp', t('Quorum cannot connect to the URL {0}.', endpoint));
-	return { url: new URL('http://unusable.invalid'), access: { ...access, dial: () => Promise.reject(refusal) } };
 }

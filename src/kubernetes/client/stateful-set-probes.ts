@@ -63,7 +63,8 @@ export async function probeStatefulSet(all: readonly SetPod[], settings: SetSett
 		// Peer ports and clients without credentials would need connections from this machine to the pod network.
 		const { peerConnections: _peers, ...direct } = etcdProbes({ ...questions, clients });
 		const { anonymousReads: _anonymous, ...signedIn } = direct;
-		probes = credentials.cert === undefined && credentials.user === undefined ? direct : signedIn;
+		probes =
+			credentials.cert === undefined && (credentials.user ?? credentials.token) === undefined ? direct : signedIn;
 		steps.push({ route: 'direct', outcome: 'used', reason: '' });
 	} else if (!exec) {
 		probes = etcdctlProbes({ client, pods, budget });

@@ -76,6 +76,10 @@ describe('quorum mcp', () => {
 		assert.match(await problem('diagnose', { kubeconfig: '/tmp/other' }), /Unknown property/);
 	});
 
+	it('opens no Unix socket that the assistant names', async () => {
+		assert.match(await problem('diagnose', { endpoints: ['unix:///nowhere/etcd.sock'] }), /not a valid endpoint/);
+	});
+
 	it('reports the line in a text without its secrets', async () => {
 		const text = [
 			'apiVersion: kubeadm.k8s.io/v1beta4',

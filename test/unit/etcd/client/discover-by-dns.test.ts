@@ -19,7 +19,7 @@ describe('Discovery by DNS', () => {
 	function discover(timeoutMs: number): Promise<string[]> {
 		const resolver = new Resolver({ timeout: 20_000, tries: 2 });
 		resolver.setServers([`127.0.0.1:${server.address().port}`]);
-		return discoverByDns('example.test', { timeoutMs, signal: AbortSignal.timeout(timeoutMs) }, resolver);
+		return discoverByDns({ domain: 'example.test' }, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) }, resolver);
 	}
 
 	it('stops after the time limit if the name server does not respond', async () => {
