@@ -42,19 +42,13 @@ function ruleOf(id: string, checks: ReportedRun['checks']): Record<string, unkno
 	if (!check) {
 		return { id };
 	}
-	const page = helpUrlOf(id);
 	return {
 		id,
 		shortDescription: { text: t(check.title) },
-		// A helpUri must be absolute, but the page is installed with the program.
-		help: { text: t(check.remedy), markdown: `${t(check.remedy)}\n\n[${page}](${page})` },
+		// No link: it must be absolute, but the page of the checks is installed with the program.
+		help: { text: t(check.remedy) },
 		defaultConfiguration: { level: levels[check.severity] },
 	};
-}
-
-/** Documentation of a check, relative to the program's folder. Anchors of headings omit slashes. */
-export function helpUrlOf(check: string): string {
-	return `docs/checks.md#${check.replaceAll('/', '')}`;
 }
 
 function notificationsOf(report: Report): Record<string, unknown>[] {
@@ -81,7 +75,7 @@ function resultOf(finding: Finding, ruleIndex: number, report: Report): Record<s
 		message: { text: `${finding.message} ${finding.remedy}` },
 		locations: [
 			{
-				...(finding.location && { physicalLocation: physicalOf(finding.location) }),
+				physicalLocation: finding.location ? physicalOf(finding.location) : fallbackOf(finding.subject, report),
 				logicalLocations: [logicalOf(finding.subject, report)],
 			},
 		],
@@ -107,6 +101,22 @@ function physicalOf({ file, line, column, endLine, endColumn }: Location): Recor
 		artifactLocation: { uri: uriOf(file) },
 		region: { startLine: line, startColumn: column, endLine, endColumn },
 	};
+}
+
+/** GitHub rejects a log in which a result has no file. The path names the subject, and is the same in each run. */
+function fallbackOf(subject: Subject, report: Report): Record<string, unknown> {
+	const region = { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 };
+	if (subject.kind === 'file') {
+		return { artifactLocation: { uri: uriOf(subject.document) }, region };
+	}
+	const { name = '' } = logicalOf(subject, report);
+	const own = subject.kind === 'object' ? objectKey(subject).split(/[ /]/) : subject.kind === 'member' ? [name] : [];
+	const parts = ['cluster', report.cluster.name || report.cluster.id, ...own].filter(part => part !== '');
+	const uri = parts
+		.map(part => part.replace(/[^\p{L}\p{N}_.-]+|^\.+/gu, '_'))
+		.map(encodeURIComponent)
+		.join('/');
+	return { artifactLocation: { uri, description: { text: t('Part of the cluster, not a file') } }, region };
 }
 
 /** Converts a path to a URI reference; relative paths stay relative. */

@@ -68,8 +68,27 @@ describe('SARIF', () => {
 		const { results } = sarifOf([{ check: base.check, verdict: { kind: 'failed', findings: [finding] } }]);
 		assert.equal(results[0]?.['level'], 'error');
 		assert.deepEqual(results[0]?.['locations'], [
-			{ logicalLocations: [{ kind: 'cluster', name: 'prod', fullyQualifiedName: 'cdf818194e3a8c32' }] },
+			{
+				physicalLocation: {
+					artifactLocation: { uri: 'cluster/prod', description: { text: 'Part of the cluster, not a file' } },
+					region: { startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 },
+				},
+				logicalLocations: [{ kind: 'cluster', name: 'prod', fullyQualifiedName: 'cdf818194e3a8c32' }],
+			},
 		]);
+	});
+
+	it('gives each result a relative path, and has no relative link', () => {
+		const subjects = [
+			{ kind: 'member', name: '', endpoint: 'https://[::1]:2379' },
+			{ kind: 'member', name: '../m 0', endpoint: 'https://m0:2379' },
+			{ kind: 'file', document: 'k8s/etcd.yaml' },
+		] as const;
+		const findings = subjects.map(subject => ({ ...base, severity: 'error' as const, subject }));
+		const { results, tool } = sarifOf([{ check: base.check, verdict: { kind: 'failed', findings } }]);
+		const uris = [...JSON.stringify(results).matchAll(/"uri":"([^"]*)"/g)].map(([, uri]) => uri);
+		assert.deepEqual(uris.sort(), ['cluster/prod/__m_0', 'cluster/prod/https_1_2379', 'k8s/etcd.yaml']);
+		assert.deepEqual(Object.keys(tool.driver.rules[0]?.help ?? {}), ['text']);
 	});
 
 	it('contains unknown results as notifications with their checks', () => {
