@@ -12,6 +12,8 @@ export interface AlertExpression {
 	readonly limits?: readonly string[];
 	/** How long the condition must be true before the alert fires. */
 	readonly for: string;
+	/** The alert for the same value in etcd's contrib/mixin (3.6), with its thresholds in the order of `limits`. */
+	readonly ofEtcd?: { readonly alert: string; readonly limits: readonly number[] };
 }
 
 const histogram = (family: string) => `histogram_quantile(0.99, rate(${family}_bucket{<selector>}[5m]))`;
@@ -40,12 +42,14 @@ export const alertExpressions: Readonly<Record<string, AlertExpression>> = {
 		is: '>=',
 		limits: ['warnCount'],
 		for: '5m',
+		ofEtcd: { alert: 'etcdHighNumberOfLeaderChanges', limits: [4] },
 	},
 	'etcd/quota-near-limit': {
 		value: `100 * ${size} / ${quota}`,
 		is: '>=',
 		limits: ['warnPercent', 'errorPercent'],
 		for: '10m',
+		ofEtcd: { alert: 'etcdDatabaseQuotaLowSpace', limits: [95] },
 	},
 	'etcd/database-growing': {
 		value: `predict_linear(${size}[<hours>h], <hours> * 3600) / ${quota}`,
@@ -58,12 +62,21 @@ export const alertExpressions: Readonly<Record<string, AlertExpression>> = {
 		limits: ['freePercent'],
 		for: '10m',
 	},
-	'etcd/slow-wal-fsync': { value: histogram('etcd_disk_wal_fsync_duration_seconds'), ...latency },
-	'etcd/slow-backend-commit': { value: histogram('etcd_disk_backend_commit_duration_seconds'), ...latency },
+	'etcd/slow-wal-fsync': {
+		value: histogram('etcd_disk_wal_fsync_duration_seconds'),
+		...latency,
+		ofEtcd: { alert: 'etcdHighFsyncDurations', limits: [0.5, 1] },
+	},
+	'etcd/slow-backend-commit': {
+		value: histogram('etcd_disk_backend_commit_duration_seconds'),
+		...latency,
+		ofEtcd: { alert: 'etcdHighCommitDurations', limits: [0.25] },
+	},
 	'etcd/slow-peer-round-trip': {
 		value: histogram('etcd_network_peer_round_trip_time_seconds'),
 		...latency,
 		limits: ['warnMs'],
+		ofEtcd: { alert: 'etcdMemberCommunicationSlow', limits: [0.15] },
 	},
 	'etcd/slow-apply': {
 		value:
@@ -75,12 +88,14 @@ export const alertExpressions: Readonly<Record<string, AlertExpression>> = {
 		value: `histogram_quantile(0.99, sum without (${grpcLabels}) (rate(grpc_server_handling_seconds_bucket{<selector>, grpc_type="unary", grpc_service=~"etcdserverpb.*", grpc_method!~"${longRunningMethods.join('|')}"}[5m])))`,
 		...latency,
 		limits: ['warnMs'],
+		ofEtcd: { alert: 'etcdGRPCRequestsSlow', limits: [0.15] },
 	},
 	'etcd/requests-failing': {
 		value: `100 * ${handled(`, grpc_code=~"${serverErrorCodes.join('|')}"`)} / ${handled()}`,
 		is: '>',
 		limits: ['warnPercent', 'errorPercent'],
 		for: '10m',
+		ofEtcd: { alert: 'etcdHighNumberOfFailedGRPCRequests', limits: [1, 5] },
 	},
 	'etcd/peer-failures': {
 		value: 'rate(etcd_network_peer_sent_failures_total{<selector>}[5m])',
@@ -93,6 +108,7 @@ export const alertExpressions: Readonly<Record<string, AlertExpression>> = {
 		is: '>',
 		limits: ['perSecond'],
 		for: '5m',
+		ofEtcd: { alert: 'etcdHighNumberOfFailedProposals', limits: [5] },
 	},
 	'etcd/proposals-pending': {
 		value: 'etcd_server_proposals_pending{<selector>}',

@@ -86,12 +86,30 @@ function rulesOf({ check, expression, value, limits }: Watched): JsonObject[] {
 		annotations: {
 			summary: t(check.title),
 			description: `{{ $labels.instance }}: {{ $value | printf "%.3g" }}. ${t(check.remedy)}`,
-			...(limit && { threshold: t(limit.source) }),
+			...(limit && { threshold: t(limit.source), ...comparisonOf(limit, limits.indexOf(limit), expression) }),
 		},
 	});
 	return limits.length === 0
 		? [ruleOf(expression.is, check.severity)]
 		: limits.map(limit => ruleOf(`${expression.is} ${limit.value}`, limit.severity, limit));
+}
+
+/** Whoever knows etcd's own alerts would take an earlier one for a worse state than it is. */
+function comparisonOf({ value }: Limit, index: number, { ofEtcd }: AlertExpression): JsonObject {
+	const theirs = ofEtcd?.limits[index] ?? ofEtcd?.limits.at(-1);
+	if (ofEtcd === undefined || theirs === undefined || value <= 0 || value >= theirs) {
+		return {};
+	}
+	const factor = Number((theirs / value).toPrecision(2));
+	return {
+		comparison: t(
+			'{0} times stricter than the alert {1} of etcd: {2} instead of {3}.',
+			factor,
+			ofEtcd.alert,
+			value,
+			theirs,
+		),
+	};
 }
 
 /** `etcd/slow-wal-fsync` is `EtcdSlowWalFsync`. */

@@ -41,6 +41,19 @@ describe('quorum export alerts', () => {
 		assert.match(fsync[0]?.expr ?? '', /_bucket\{job="etcd", cluster="a"\}/);
 	});
 
+	it('says how much stricter an alert is than that of etcd', async () => {
+		const { groups } = parse(await exported('--format', 'prometheus')) as { groups: { rules: Rule[] }[] };
+		const comparisonOf = (name: string) =>
+			groups.flatMap(group => group.rules).find(({ alert }) => alert === name)?.annotations['comparison'];
+		assert.equal(
+			comparisonOf('EtcdSlowWalFsync'),
+			'50 times stricter than the alert etcdHighFsyncDurations of etcd: 0.01 instead of 0.5.',
+		);
+		assert.match(comparisonOf('EtcdSlowBackendCommit') ?? '', /^10 times stricter .*etcdHighCommitDurations/);
+		const params = { 'etcd/slow-wal-fsync.warnMs': 500, 'etcd/slow-wal-fsync.errorMs': 2000 };
+		assert.doesNotMatch(JSON.stringify(alertRules('job="etcd"', { ...defaultSettings, params })), /stricter[^"]*Fsync/);
+	});
+
 	it('uses a configured threshold', () => {
 		const settings = { ...defaultSettings, params: { 'etcd/many-keys.warnCount': 17 } };
 		assert.match(JSON.stringify(alertRules('job="etcd"', settings)), /keys_total\{[^}]*\} > 17"/);
