@@ -218,9 +218,12 @@ describe('The flags and variables of etcdctl', () => {
 		const flags = [`--endpoints=unix://${folder}/etcd.sock`, '--insecure-transport=true'];
 		const { report } = await diagnose([...flags, '--window=0']);
 		assert.deepEqual(report.causes, []);
-		const saved = await quorum(['snapshot', join(folder, 'open.db'), ...flags], {
-			XDG_STATE_HOME: join(folder, 'state'),
-		});
+		const saved = await quorum(
+			['snapshot', join(folder, 'open.db'), ...flags, '--yes', '--cluster', report.cluster.id],
+			{
+				XDG_STATE_HOME: join(folder, 'state'),
+			},
+		);
 		assert.equal(saved.code, 0, saved.stderr);
 	});
 
