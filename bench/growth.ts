@@ -28,6 +28,8 @@ const works: Record<string, Work> = {
 	'a template that never ends': bytes => lintText(`${kubeadm}x: {{\n${repeated('\n', bytes)}x`),
 	'many keys': bytes => lintText(kubeadm + numbered(bytes / 8, index => `k${index}: 1\n`)),
 	'one key many times': bytes => lintText(kubeadm + repeated('k: 1\n', bytes)),
+	'many findings and a comment': bytes => lintText(`# quorum-ignore: x\n${repeated(`${pod('--a=1')}\n---\n`, bytes)}`),
+	'many documents': bytes => lintText(`etcd: 1\n${repeated('---\nkind: A\n', bytes)}`),
 	'many flags': bytes => lintText(pod(numbered(bytes / 10, index => `--a${index}=1, `))),
 };
 for (const part of ['[', '? ', '- ', '- *a\n']) {

@@ -1,16 +1,7 @@
-import { configCheck } from '../analysis/config-check.ts';
-import {
-	isOpaque,
-	fieldAt,
-	problemAt,
-	rootOf,
-	scalarOf,
-	sitesAt,
-	skippedKind,
-	textAt,
-	type Site,
-} from '../analysis/config-tree.ts';
+import { besides, configCheck } from '../analysis/config-check.ts';
+import { fieldAt, problemAt, scalarOf, sitesAt, skippedKind, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { objectsByKind } from '../schema/cluster-api.ts';
 
 /** Fields that refer to another object by kind and name. */
 const references = [
@@ -48,19 +39,12 @@ export default configCheck({
 				continue;
 			}
 			// If the files contain no object of the kind, it is managed elsewhere.
-			const names = around.documents
-				.filter(
-					each => [`cluster-api/${kind}`, skippedKind].includes(each.kind) && each.folder === root.document.folder,
-				)
-				.map(each => nameOf(rootOf(each)));
-			if (names.length > 0 && !names.includes(undefined) && !names.includes(name.text)) {
+			const kinds = objectsByKind(besides(root.document, around.documents));
+			const objects = kinds.has(skippedKind) ? undefined : kinds.get(`cluster-api/${kind}`);
+			if (objects && !objects.has(undefined) && !objects.has(name.text)) {
+				const names = [...objects.keys()];
 				yield problemAt(name, t('No {0} is called "{1}". The files have: {2}.', kind, name.text, names.join(', ')));
 			}
 		}
 	},
 });
-
-function nameOf(root: Site): string | undefined {
-	const name = fieldAt(root, 'metadata', 'name');
-	return isOpaque(name) ? undefined : scalarOf(name)?.text;
-}

@@ -1,6 +1,8 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, rootOf, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
 import { controlPlaneOf } from '../schema/cluster-api.ts';
 
 /** A machine that never becomes healthy is replaced repeatedly, and each replacement changes the etcd members. */
@@ -15,20 +17,21 @@ export default configCheck({
 		const plane = controlPlaneOf(root);
 		const name = plane?.isV1beta2 ? 'remediation' : 'remediationStrategy';
 		const strategy = plane && fieldAt(plane.spec, name);
-		// Only a MachineHealthCheck that includes control planes starts a remediation.
-		const isWatched = around.documents.some(document => {
-			const labels = fieldAt(rootOf(document), 'spec', 'selector', 'matchLabels');
-			return (
-				document.kind === 'cluster-api/MachineHealthCheck' &&
-				labels !== undefined &&
-				fieldAt(labels, 'cluster.x-k8s.io/control-plane') !== undefined &&
-				textAt(rootOf(document), 'metadata', 'namespace') === textAt(root, 'metadata', 'namespace')
-			);
-		});
+		const isWatched = watchedNamespaces(around.documents).has(textAt(root, 'metadata', 'namespace'));
 		if (plane && !plane.isPatch && isWatched && !(strategy && fieldAt(strategy, 'maxRetry'))) {
 			yield problemAt(strategy ?? plane.spec, t('The number of times a machine is replaced is not limited.'), {
 				part: 'key',
 			});
 		}
 	},
+});
+
+/** Only a MachineHealthCheck that includes control planes starts a remediation. */
+const watchedNamespaces = memoize((documents: readonly ConfigDocument[]): ReadonlySet<string | undefined> => {
+	const checks = documents.filter(({ kind }) => kind === 'cluster-api/MachineHealthCheck').map(rootOf);
+	return new Set(
+		checks
+			.filter(check => fieldAt(check, 'spec', 'selector', 'matchLabels', 'cluster.x-k8s.io/control-plane'))
+			.map(check => textAt(check, 'metadata', 'namespace')),
+	);
 });

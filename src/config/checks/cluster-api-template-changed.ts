@@ -1,7 +1,7 @@
-import { configCheck } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, rootOf, textAt } from '../analysis/config-tree.ts';
+import { besides, configCheck } from '../analysis/config-check.ts';
+import { fieldAt, problemAt, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { isSame } from '../schema/cluster-api.ts';
+import { isSame, objectsByKind } from '../schema/cluster-api.ts';
 
 /** Machines are compared with their template, so it cannot be changed. Create a template with a new name instead. */
 export default configCheck({
@@ -13,17 +13,15 @@ export default configCheck({
 	comparesFiles: true,
 	kinds: ['cluster-api/'],
 	*each(root, { documents }) {
-		const { kind, folder, id } = root.document;
+		const { kind, id } = root.document;
 		const name = textAt(root, 'metadata', 'name');
 		if (!/(?:Machine|ControlPlane|Cluster)Template$/.test(kind) || name === undefined) {
 			return;
 		}
-		const others = documents.filter(other => other.kind === kind && other.folder === folder).map(rootOf);
-		const first = others.find(
-			other =>
-				textAt(other, 'metadata', 'name') === name &&
-				textAt(other, 'metadata', 'namespace') === textAt(root, 'metadata', 'namespace'),
-		);
+		const first = objectsByKind(besides(root.document, documents))
+			.get(kind)
+			?.get(name)
+			?.find(other => textAt(other, 'metadata', 'namespace') === textAt(root, 'metadata', 'namespace'));
 		if (first && first.document.id !== id && !isSame(fieldAt(first, 'spec'), fieldAt(root, 'spec'))) {
 			yield problemAt(
 				fieldAt(root, 'metadata', 'name') ?? root,

@@ -54,9 +54,12 @@ export function relatedVersions(roots: readonly YamlValue[]): (root: YamlValue) 
 		roots.flatMap(root => root.at('spec', 'template', 'spec') ?? []),
 		spec => ['kind', 'name'].map(key => spec.at('bootstrap', 'configRef', key)?.text()).join(),
 	);
+	const versions = new Map(
+		[...machines].map(([template, users]) => [template, new Set(users.map(spec => spec.get('version')?.text()))]),
+	);
 	return root => {
-		const users = machines.get([root.get('kind')?.text(), root.at('metadata', 'name')?.text()].join());
-		const [version, ...others] = new Set(users?.map(spec => spec.get('version')?.text()));
+		const [version, ...others] =
+			versions.get([root.get('kind')?.text(), root.at('metadata', 'name')?.text()].join()) ?? [];
 		return others.length === 0 ? (version ?? ofCluster) : undefined;
 	};
 }

@@ -36,12 +36,17 @@ export function suppressionOf(
 		? line
 		: names(line - 1, ofNextLine) || isDisabled(lineAt(line - 1), `${ids.join(' ')} ${message}`)
 			? line - 1
-			: starts.findIndex((_start, index) => names(index, ofFile));
+			: (fileCommentLines(source).find(index => names(index, ofFile)) ?? -1);
 	return found === -1 ? undefined : found + 1;
 }
 
 /** Fast test whether the file has such a comment, because every finding needs it. */
 const hasComments = memoize(({ text }: SourceFile) => /quorum-ignore|yaml-language-server-disable/.test(text));
+
+/** The lines, from 0, that may have a comment for the whole file. */
+const fileCommentLines = memoize((source: SourceFile): readonly number[] =>
+	[...source.text.matchAll(/quorum-ignore-file:/g)].map(({ index }) => positionIn(source, index).line - 1),
+);
 
 const behind = /(?:^|\s)[#;]\s*quorum-ignore:(.*)$/;
 const ofNextLine = /^\s*[#;]\s*quorum-ignore:(.*)$/;

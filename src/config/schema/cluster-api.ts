@@ -1,4 +1,6 @@
-import { fieldAt, fieldsOf, isSet, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
+import { fieldAt, fieldsOf, isOpaque, isSet, itemSites, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
 
 /** A control plane and its kubeadm configuration in a Cluster API document. */
 export interface ControlPlane {
@@ -69,4 +71,17 @@ export function isSame(a: Site | undefined, b: Site | undefined): boolean {
 			return isSame(site, typeof step === 'string' ? fieldAt(b, step) : right[index]);
 		})
 	);
+}
+
+/** The objects of each kind by their name, which is undefined for a placeholder. Cached, because each reference asks. */
+export const objectsByKind = memoize(
+	(documents: readonly ConfigDocument[]): ReadonlyMap<string, ReadonlyMap<string | undefined, readonly Site[]>> => {
+		const kinds = Map.groupBy(documents, ({ kind }) => kind);
+		return new Map([...kinds].map(([kind, same]) => [kind, Map.groupBy(same.map(rootOf), nameOf)]));
+	},
+);
+
+function nameOf(root: Site): string | undefined {
+	const name = fieldAt(root, 'metadata', 'name');
+	return isOpaque(name) ? undefined : scalarOf(name)?.text;
 }
