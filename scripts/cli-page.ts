@@ -7,7 +7,7 @@ export function cliPage(): string {
 	const introduction = [
 		'# Command line',
 		'Generated from the commands by `npm run generate`. `quorum help COMMAND` shows the same.',
-		'Exit codes: 0 = no problem at or above `--fail-on`, 1 = at least one problem, or an operation that stopped midway, 2 = the command could not run. `quorum diagnose` also exits with 2 if no member responded, or if most checks could not run; the latter not with `--fail-on never`.',
+		'Exit codes: 0 = no problem at or above `--fail-on`, 1 = at least one problem, or an operation that stopped midway, 2 = the command could not run. `quorum diagnose` also exits with 2 if no member responded, or if most checks could not run; the latter not with `--fail-on never`. `quorum lint` exits with 2 if a file [could not be read](lint.md#files-that-are-not-checked).',
 	];
 	return `${[...introduction, ...commands.flatMap(command => sectionsOf(command, []))].join('\n\n')}\n`;
 }

@@ -1,6 +1,8 @@
-import { configCheck } from '../analysis/config-check.ts';
+import { besides, configCheck, type Surroundings } from '../analysis/config-check.ts';
 import { problemAt, rootOf } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { ConfigDocument } from '../../model/facts.ts';
 import { apiServersOf, etcdProcessesOf, settingOf } from '../schema/components.ts';
 
 /** An API server that uses only the etcd of another node fails with that node, although etcd also runs on its own node. */
@@ -16,17 +18,14 @@ export default configCheck({
 		if (servers.length === 0) {
 			return;
 		}
-		const beside = around.documents.filter(
-			({ kind, folder }) => kind === 'static-pod' && folder === root.document.folder,
-		);
-		const members = beside.flatMap(document => etcdProcessesOf(rootOf(document), around));
-		const [member, ...others] = members;
+		const members = membersAmong(besides(root.document, around.documents), around);
+		const [member] = members;
 		const urls = ['advertise-client-urls', 'listen-client-urls'].map(flag => member && settingOf(member, flag)?.text);
 		for (const server of servers) {
 			const setting = settingOf(server, 'etcd-servers');
 			const isHere = /\/\/(?:127\.|localhost|\[::1\])/.test(setting?.text ?? '');
 			// If a folder contains files of several nodes, it is not known which ones run on the same node.
-			if (!setting?.text || isHere || others.length > 0 || urls.includes(undefined)) {
+			if (!setting?.text || isHere || members.length > 1 || urls.includes(undefined)) {
 				continue;
 			}
 			const own = urls.flatMap(text => (text ?? '').split(','));
@@ -36,3 +35,8 @@ export default configCheck({
 		}
 	},
 });
+
+/** Cached, because each API server of the folder asks. Only flags are read, which do not depend on the versions. */
+const membersAmong = memoize((documents: readonly ConfigDocument[], around: Surroundings) =>
+	documents.filter(({ kind }) => kind === 'static-pod').flatMap(document => etcdProcessesOf(rootOf(document), around)),
+);

@@ -61,19 +61,21 @@ export function lintParsed(
 	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
 	const report = withoutDocumentSecrets(withFormerSeverities(judged, options.settings), facts.documents);
 	const placed = placeInWorkspace(
-		isNothing ? withoutPassed(report, isUnreadable) : report,
+		isNothing ? withoutPassed(report, isUnreadable) : onceInEachFile(report, set),
 		lintedWorkspace(set, skipped),
 	);
-	const whole = uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed;
-	return { report: onceInEachFile(whole), facts, set, isUnreadable };
+	return { report: uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed, facts, set, isUnreadable };
 }
 
 /** If all documents of a file have the same version, one finding is enough. */
 const aboutVersions = new Set(['config/cluster-api-version-old', 'config/etcd-version-with-known-bug']);
 
-function onceInEachFile(report: Report): Report {
-	const fileOf = (finding: Finding): Finding | string =>
-		finding.severity === 'info' && !finding.fix && finding.location ? finding.location.file : finding;
+function onceInEachFile(report: Report, { files }: ManifestSet): Report {
+	const fileOfDocument = new Map(files.flatMap(file => file.configs.map(({ id }) => [id, file] as const)));
+	const fileOf = (finding: Finding): Finding | ParsedFile => {
+		const { severity, fix, subject } = finding;
+		return (severity === 'info' && !fix && subject.kind === 'file' && fileOfDocument.get(subject.document)) || finding;
+	};
 	const firstOfEach = (findings: readonly Finding[]): Finding[] =>
 		[...Map.groupBy(findings, fileOf).values()].flatMap(same => same.slice(0, 1));
 	const verdicts = report.verdicts.map(({ check, verdict }) => ({
