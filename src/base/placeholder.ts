@@ -1,6 +1,6 @@
 const gaps = [
 	// Shell and Cluster API variables, Go and Jinja templates, Ansible and Terraform.
-	/\$\{|\$\(|\$[A-Za-z_]|\{\{|\}\}|\{%|%\{|%[A-Za-z_]+%|@[A-Z_]+@/,
+	/\$\{|\$\(|\$[A-Za-z_]|\{\{|\}\}|\{%|%\{|%(?![\dA-Fa-f]{2}%)[A-Za-z_]\w*%|@[A-Z_]+@/,
 	// `<token>`, `<your address>`
 	/<[^<>]*>/,
 	/^\s*\[[\w .-]+\]\s*$/,

@@ -70,3 +70,11 @@ describe('a template directive in a comment', () => {
 		assert.equal(reportOf(`# {% if a %}\n${variables}# {% endif %}\n`).uncheckedFiles.length, 1);
 	});
 });
+
+describe('a name between percent signs', () => {
+	it('is a placeholder also with digits', () => {
+		const text = 'ETCD_NAME=%host2%\nETCD_INITIAL_CLUSTER=a=https://%host2_address%:2380\n';
+		assert.deepEqual(errors(text, 'etcd.conf'), []);
+		assert.notDeepEqual(errors(text.replaceAll('%', ''), 'etcd.conf'), []);
+	});
+});
