@@ -46,7 +46,9 @@ export interface TlsRequest {
 export function secureContextOf(access: Access): SecureContext {
 	validateFiles(access);
 	try {
-		const context = createSecureContext({
+		// First, because loading the system's CA certificates takes longer.
+		refuseOtherKey(access);
+		return createSecureContext({
 			ca: access.ca ?? (access.skipVerify ? [] : systemAuthorities()),
 			// Go trusts each certificate that it is given, also an intermediate CA.
 			allowPartialTrustChain: true,
@@ -56,8 +58,6 @@ export function secureContextOf(access: Access): SecureContext {
 			...(access.key && { key: access.key }),
 			...(access.passphrase !== undefined && { passphrase: access.passphrase }),
 		});
-		refuseOtherKey(access);
-		return context;
 	} catch (error) {
 		throw new ExpectedError(contextProblem(opensslReason(error), isLocked(access)));
 	}
