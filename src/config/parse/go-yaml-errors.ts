@@ -168,9 +168,8 @@ function isTabAllowed(text: string, at: number, span: Span | undefined): boolean
 
 /** The column from which a block scalar has its text. Unless a number sets it, the first line does, and it ends at a tab. */
 function textIndentOf({ start, indent }: Span, text: string, tab: number): number {
-	const header = /[|>][-+]?(\d?)[^\n]*(?:\n *\r?)*?\n( *)(?=[^ \r\n])/y;
-	header.lastIndex = start;
-	const [whole = '', set = '', spaces = ''] = header.exec(text) ?? [];
+	const header = /^[|>][-+]?(\d?)[^\n]*(?:\n *\r?)*?\n( *)(?=[^ \r\n])/;
+	const [whole = '', set = '', spaces = ''] = header.exec(text.slice(start)) ?? [];
 	return set !== '' ? Math.max(indent, 0) + Number(set) : start + whole.length === tab ? Infinity : spaces.length;
 }
 

@@ -18,7 +18,7 @@ const isItem = /^-(?:\s|$)/;
 /** It ends with a colon or dash, or with an anchor or tag after it. */
 const opens = /(?::|^(?:- +)*-)(?:\s+[&!]\S*)*$/;
 /** Spaces that come with text from web pages, where YAML needs a real one. */
-const otherSpace = /^[ -]*(?:[\w./"'-]+:)?[\u00a0\u2000-\u200b\u202f\u3000]/;
+const otherSpace = /^[ -]*(?:[\w./"'][\w./"'-]*:)?[\u00a0\u2000-\u200b\u202f\u3000]/;
 
 /**
  * The typing mistake behind the first syntax error of a text. A parser stops where the text makes no more sense, which can

@@ -86,9 +86,7 @@ function startsLine(text: string, at: number): boolean {
 }
 
 function endsLine(text: string, at: number): boolean {
-	const end = /[ \t]*(?:[\r\n]|$)|[ \t]+#/y;
-	end.lastIndex = at;
-	return end.test(text);
+	return /^[ \t]*(?:[\r\n]|$|[ \t]#)/.test(text.slice(at));
 }
 
 /** Whether the text that replaces a placeholder can be what is missing at an error. */

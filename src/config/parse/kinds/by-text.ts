@@ -5,8 +5,8 @@ import type { SourceFile } from '../source.ts';
 import { distinctiveKeys, groups, kubespray } from './recognized.ts';
 
 /** The first word of a line and the next one, whatever punctuation is missing or too much. */
-const entry = /^([^\S\n]{0,200})([^\w\n#]{0,8}?)(\w[\w.+-]*)[^\w\n]*([\w./-]*)/gm;
-const jsonEntry = /[{,\n]\s*["']?(apiVersion|kind)\W{1,8}([\w./-]+)/g;
+const entry = /^([^\S\r\n\u2028\u2029]{0,200})([^\w\n#]{0,8}?)(\w[\w.+-]*)[^\w\n]*([\w./-]*)/gm;
+const jsonEntry = /[{,\n][ \t]*["']?(apiVersion|kind)\W{1,8}([\w./-]+)/g;
 
 const ownKinds =
 	/^(?:(?:Init|Cluster|Join|Reset|Upgrade|Kubelet|KubeProxy|KubeScheduler|Encryption|Admission|Authentication|Authorization|Tracing|EgressSelector)Configuration|EncryptionConfig|CredentialProviderConfig|ClusterClass|Kubeadm\w+|Kube[A-Z]\w+Config)$/;
