@@ -14,7 +14,14 @@ export const idsOfSeveral: ReadonlySet<string> = new Set(checksOfSeveral.map(({ 
 export function isHeldAgainstOthers(file: ParsedFile): boolean {
 	return file.configs.some(
 		({ kind }) =>
-			[...processKinds, 'kubeadm/ClusterConfiguration', 'k3s', 'pod'].includes(kind) || kind.startsWith('cluster-api/'),
+			[
+				...processKinds,
+				'kubeadm/ClusterConfiguration',
+				'k3s',
+				'kubelet/KubeletConfiguration',
+				'pod',
+				'containerd',
+			].includes(kind) || kind.startsWith('cluster-api/'),
 	);
 }
 

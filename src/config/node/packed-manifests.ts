@@ -30,7 +30,7 @@ export async function readPackedManifests(
 			if (text === undefined) {
 				throw new PackedError(path, t('larger than {0} when unpacked', formatBytes(maxBytes)));
 			}
-			if (file.name === '' || (isOfInterest(path.replace(/\.(?:gz|zst)$/, ''), text) && isRelevant(text))) {
+			if (file.name === '' || (isOfInterest(path.replace(/\.(?:gz|zst)$/, ''), text) && isRelevant(text, path))) {
 				files.push({ path, text, isPacked: true });
 			}
 		},

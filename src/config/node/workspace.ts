@@ -117,7 +117,7 @@ async function readOne(found: Found, skipped: string[], limits: Limits): Promise
 	}
 	try {
 		const { text } = decodeFile((await readWithLimits(path, { ...found, ...limits })).bytes);
-		return within === undefined || (isOfInterest(path, text) && isRelevant(text)) ? [{ path, text }] : [];
+		return within === undefined || (isOfInterest(path, text) && isRelevant(text, path)) ? [{ path, text }] : [];
 	} catch (error) {
 		if (!(error instanceof ReadError)) {
 			throw error;

@@ -33,6 +33,13 @@ describe('readWorkspace', () => {
 		}
 	});
 
+	it('reads a file of a folder that only its path makes relevant', async () => {
+		const path = join(folder, 'rancher', 'k3s', 'config.yaml');
+		mkdirSync(join(path, '..'), { recursive: true });
+		writeFileSync(path, 'debug: true\n');
+		assert.deepEqual((await readWorkspace([folder], signal)).files, [{ path, text: 'debug: true\n' }]);
+	});
+
 	it('reads files given by the user, also through a link, and throws if it cannot', async () => {
 		writeFileSync(join(folder, 'target'), 'a: 1');
 		symlinkSync('target', join(folder, 'link'));
