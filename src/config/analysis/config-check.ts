@@ -5,7 +5,7 @@ import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { minorOf } from '../../base/version.ts';
-import { kubernetesIn } from './kubernetes-in.ts';
+import { hasOpenVersion, kubernetesIn } from './kubernetes-in.ts';
 
 /** Other documents that a rule can read. */
 export interface Surroundings {
@@ -196,10 +196,11 @@ export function targetsOf(document: ConfigDocument | undefined, documents: Docum
 	return document ? withVersionOf(besides(document, documents), targets) : targets;
 }
 
-const versionsIn = memoize(
-	(near: Documents) =>
-		new Set(near.flatMap(each => kubernetesIn(each) ?? []).map(each => `${minorOf(each)}.${each.patch}`)),
-);
+/** Empty if a document leaves its version to a placeholder: then the others of the folder are examples, not its cluster. */
+const versionsIn = memoize((near: Documents): ReadonlySet<string> => {
+	const versions = near.some(hasOpenVersion) ? [] : near.flatMap(each => kubernetesIn(each) ?? []);
+	return new Set(versions.map(each => `${minorOf(each)}.${each.patch}`));
+});
 
 /** Files that do not specify a Kubernetes version have that of the other files in their folder. */
 function withVersionOf(near: Documents, targets: Targets): Targets {

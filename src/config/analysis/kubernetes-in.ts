@@ -1,7 +1,7 @@
 import type { ConfigDocument } from '../../model/facts.ts';
 import { memoize } from '../../base/memoize.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
-import { rootOf, textAt } from './config-tree.ts';
+import { fieldAt, isOpaque, rootOf, textAt } from './config-tree.ts';
 
 /** The Kubernetes version that a document specifies for itself and others. */
 export const kubernetesIn = memoize((document: ConfigDocument): Version | undefined => {
@@ -18,3 +18,10 @@ export const kubernetesIn = memoize((document: ConfigDocument): Version | undefi
 				: undefined;
 	return parseVersion(text ?? '');
 });
+
+/** Whether a document specifies its Kubernetes version with a placeholder. */
+export function hasOpenVersion(document: ConfigDocument): boolean {
+	const isOpen =
+		document.kind === 'kubeadm/ClusterConfiguration' && isOpaque(fieldAt(rootOf(document), 'kubernetesVersion'));
+	return (isOpen || document.kubernetes !== undefined) && kubernetesIn(document) === undefined;
+}

@@ -44,6 +44,9 @@ export function valueProblem(flag: string, type: string, text: string, version?:
 function urlListProblem(text: string): string | undefined {
 	for (const item of text.split(',').map(part => part.trim())) {
 		const url = parseUrl(item);
+		if (!url && /^https?:\/\//.test(item)) {
+			return t('"{0}" is not a valid URL.', item);
+		}
 		if (!url || !['http', 'https', 'unix', 'unixs'].includes(url.scheme)) {
 			return t('"{0}" does not start with http:// or https://.', item);
 		}

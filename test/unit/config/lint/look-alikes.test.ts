@@ -78,3 +78,28 @@ describe('a name between percent signs', () => {
 		assert.notDeepEqual(errors(text.replaceAll('%', ''), 'etcd.conf'), []);
 	});
 });
+
+describe('the Kubernetes version of another file in the folder', () => {
+	const cluster = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n';
+	const gate = 'apiServer: {extraArgs: {feature-gates: DynamicResourceAllocation=true}}\n';
+	const gateErrors = text => {
+		const other = { path: 'a/old.yaml', text: `${cluster}kubernetesVersion: v1.25.0\n` };
+		return findingsOf(lint([other, { path: 'a/new.yaml', text }], options).report).filter(
+			({ check, severity }) => check === 'config/component-gate-invalid' && severity === 'error',
+		).length;
+	};
+
+	it('applies to a file without a version, but not to one with a placeholder', () => {
+		assert.equal(gateErrors(`${cluster}${gate}`), 1);
+		assert.equal(gateErrors(`${cluster}kubernetesVersion: \${VERSION}\n${gate}`), 0);
+	});
+});
+
+describe('a URL of etcd that cannot be parsed', () => {
+	it('is not said to lack the scheme that it has', () => {
+		const [{ message }] = findingsOf(
+			reportOf('ETCD_NAME=a\nETCD_LISTEN_PEER_URLS=https://10.0.0.1:238o\n', 'etcd.conf'),
+		);
+		assert.match(message, /is not a valid URL/);
+	});
+});
