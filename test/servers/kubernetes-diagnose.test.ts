@@ -58,11 +58,14 @@ describe('quorum diagnose --kubeconfig', function () {
 		const { report } = await run('nobody');
 		const reasons = new Set(report.verdicts.map(({ reason = '' }) => reason));
 		assert.ok(reasons.has('Requires permission to list pods in all namespaces.'), [...reasons].join('\n'));
-		// Version, health, certificate, and clock require no permission.
+		// Version, health, certificate, clock, and throttling require no permission.
 		const passed = report.verdicts.filter(({ verdict }) => verdict === 'passed').map(({ check }) => check);
 		assert.deepEqual(
 			passed.filter(
-				check => !/api-server-(loses-etcd|not-ready|certificate-expires|certificate-mismatch)$|clock-skew$/.test(check),
+				check =>
+					!/api-server-(loses-etcd|not-ready|certificate-expires|certificate-mismatch)$|clock-skew$|requests-throttled$/.test(
+						check,
+					),
 			),
 			[],
 		);
