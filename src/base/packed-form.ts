@@ -112,8 +112,9 @@ export function encryptedWith(name: string, command: string, path: string): stri
 	return t('it is encrypted with {0}. Decrypt it first: `{1}`', name, privately(command, path));
 }
 
+/** With `set -C`, the shell does not overwrite what was unpacked before. */
 function privately(command: string, path: string): string {
-	return `(umask 077 && ${command.replace('FILE', () => shellCommand([path.replace(/^-/, './-')]))})`;
+	return `(umask 077 && set -C && ${command.replace('FILE', () => shellCommand([path.replace(/^-/, './-')]))})`;
 }
 
 function hexOf(head: Uint8Array): string {
