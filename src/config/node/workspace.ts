@@ -1,12 +1,13 @@
 import { lstat, readdir, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
-import { isRelevant } from '../analysis/relevance.ts';
+import { isRelevant, isWithheld } from '../analysis/relevance.ts';
 import { mayStartConfiguration } from '../analysis/size.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
+import { PackedError } from '../../base/node/archive/member.ts';
 import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base/node/read-file.ts';
 import type { SourceFile } from '../parse/index.ts';
 import { isPacked } from '../../base/packed-form.ts';
@@ -18,6 +19,7 @@ export const maxFileBytes = { lint: 64 * mebibyte, diagnosis: mebibyte } as cons
 const maxTotalLength = 256 * mebibyte;
 const mostFiles = 100_000;
 const atOnce = 8;
+const compressedYaml = /\.ya?ml\.(?:gz|zst|xz|bz2)$/i;
 
 export interface WorkspaceFiles {
 	readonly files: readonly SourceFile[];
@@ -70,7 +72,7 @@ async function walk(folder: string, signal: AbortSignal, files: string[] = []): 
 			if (!foldersToSkip.has(entry.name)) {
 				await walk(path, signal, files);
 			}
-		} else if (isConsidered(path)) {
+		} else if (isConsidered(path) || compressedYaml.test(path)) {
 			files.push(path);
 		}
 		if (files.length > mostFiles) {
@@ -110,20 +112,28 @@ async function readAll(found: readonly Found[], limits: Limits): Promise<Workspa
 
 async function readOne(found: Found, skipped: string[], limits: Limits): Promise<SourceFile[]> {
 	const { path, within } = found;
-	const head = within === undefined ? readHead(path) : undefined;
-	if (head && isPacked(head, path)) {
-		const { readPackedManifests } = await import('./packed-manifests.ts');
-		return readPackedManifests(path, skipped, limits);
-	}
 	try {
-		const { text } = decodeFile((await readWithLimits(path, { ...found, ...limits })).bytes);
+		// In a folder, only `readWithLimits` may open a file first: it refuses links that lead out.
+		const read = async (): Promise<Buffer> => (await readWithLimits(path, { ...found, ...limits })).bytes;
+		const bytes = within === undefined ? undefined : await read();
+		const head = bytes?.subarray(0, 8192) ?? readHead(path);
+		// A folder `manifests` can also contain charts and keys.
+		const mayUnpack = within === undefined || compressedYaml.test(path) || isOfInterest(path, '');
+		if (head && mayUnpack && isPacked(head, path) && !isWithheld(decodeFile(head).text)) {
+			const { readPackedManifests } = await import('./packed-manifests.ts');
+			return await readPackedManifests(path, skipped, limits);
+		}
+		const { text } = decodeFile(bytes ?? (await read()));
+		if (isWithheld(text)) {
+			return [{ path, text }];
+		}
 		return within === undefined || (isOfInterest(path, text) && isRelevant(text, path)) ? [{ path, text }] : [];
 	} catch (error) {
-		if (!(error instanceof ReadError)) {
+		if (!(error instanceof ReadError || error instanceof PackedError)) {
 			throw error;
 		}
 		// A hook names every changed file, also a large lock file.
-		if (await isLargeAndUnrelated(found, limits)) {
+		if (error instanceof ReadError && (await isLargeAndUnrelated(found, limits))) {
 			return [];
 		}
 		if (within === undefined) {

@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/errors.ts';
-import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../analysis/relevance.ts';
+import { whyNotReadable } from '../../base/packed-form.ts';
+import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit, isWithheld } from '../analysis/relevance.ts';
 import { nothingRead, type Reading } from './document.ts';
 import { readContainerd } from './kinds/containerd.ts';
 import { readEnvironment } from './kinds/environment-file.ts';
@@ -34,6 +35,10 @@ export function manifestSetOf(files: readonly ParsedFile[]): ManifestSet {
 
 /** Parses a file; never throws. Can be cached. With the old result as `former`, parses only changed documents again. */
 export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
+	if (isWithheld(source.text)) {
+		const reason = whyNotReadable(new TextEncoder().encode(source.text.slice(0, 256)), source.path) ?? '';
+		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'withheld', reason }] };
+	}
 	if (!isRelevant(source.text, source.path)) {
 		return { source, ...nothingRead };
 	}

@@ -22,10 +22,13 @@ export interface Place extends Range {
 
 export interface FileProblem {
 	readonly path: string;
-	/** `invalid`: YAML with errors, partly used. `template`: not YAML until it is rendered. `unreadable`: too deep or long. */
-	readonly kind: 'invalid' | 'template' | 'unreadable';
+	/**
+	 * `invalid`: YAML with errors, partly used. `template`: not YAML until it is rendered. `withheld`: encrypted or stored
+	 * elsewhere. `unreadable`: too deep or long.
+	 */
+	readonly kind: 'invalid' | 'template' | 'withheld' | 'unreadable';
 	/** 1-based, where known. */
 	readonly line?: number;
-	/** Error message if it is unreadable. */
+	/** Error message if it is withheld or unreadable. */
 	readonly reason?: string;
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, symlinkSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { stringify } from 'yaml';
 import { lint } from '../../../src/config/lint/lint.ts';
 import { piecesOf } from '../../../src/config/parse/pieces.ts';
@@ -97,6 +98,11 @@ describe('quorum lint on large and unreadable files', function () {
 			/a\.yaml: One document is larger than 8 MiB/,
 		],
 		'YAML that is nested too deeply': [() => write('a.yaml', `${good}a: ${'['.repeat(600)}`), /deeper than 500/],
+		'a compressed file that is cut off': [
+			() => writeFileSync(join(folder, 'a.yaml.gz'), gzipSync(good).subarray(0, 30)),
+			/a\.yaml\.gz: the archive is incomplete/,
+		],
+		'an encrypted file': [() => write('a.yaml', 'age-encryption.org/v1\n'), /encrypted with age/],
 		'a link out of the folder': [() => symlinkSync(process.execPath, join(folder, 'a.yaml')), /outside the directory/],
 	};
 	for (const [name, [make, reason]] of Object.entries(unchecked)) {
@@ -120,6 +126,25 @@ describe('quorum lint on large and unreadable files', function () {
 		const { code, stdout } = await run('.');
 		assert.match(stdout, /chart\.yaml[^]*Could not check 1 file\.\n$/);
 		assert.equal(code, 0);
+	});
+
+	it('reads the compressed files of a folder, by their content', async () => {
+		for (const name of ['a.yaml', 'b.yaml.gz']) {
+			writeFileSync(join(folder, name), gzipSync(stringify(faultyPod)));
+		}
+		const { code, stdout } = await run('.');
+		assert.match(stdout, /^a\.yaml:\d+:\d+: error: "8GB"[^]*^b\.yaml\.gz:\d+:\d+: error: "8GB"/m);
+		assert.equal(code, 1);
+	});
+
+	it('counts a file of Ansible Vault as not checked, but lets a hook pass', async () => {
+		write('good.yaml', good);
+		write('vault.yml', '$ANSIBLE_VAULT;1.1;AES256\n3132\n');
+		for (const paths of [['.'], ['vault.yml']]) {
+			const { code, stdout } = await run(...paths);
+			assert.match(stdout, /ansible-vault decrypt[^]*Could not check 1 file\.\n$/);
+			assert.equal(code, 0);
+		}
 	});
 
 	it('passes over large files that are plainly unrelated, also if a hook names them', async () => {
