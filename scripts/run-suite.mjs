@@ -22,7 +22,7 @@ export async function runSuite({ name, args, needs }, dir, { beside = false, ear
 	writeFileSync(file, '');
 	const output = beside ? join(dir, `${name}.txt`) : undefined;
 	if (!beside) console.log(`\n=== ${name}`);
-	const env = { QUORUM_TEST_COUNTS: file, QUORUM_TEST_ETCD: needs?.etcd.join(',') ?? '' };
+	const env = { QUORUM_TEST_COUNTS: file, QUORUM_TEST_ETCD: needs?.etcd?.join(',') ?? '' };
 	const code = await runWithNode24('node', args, { env, output });
 	const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean);
 	const own = lines.map(line => JSON.parse(line));
