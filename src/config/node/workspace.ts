@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
 import { isRelevant, isWithheld } from '../analysis/relevance.ts';
 import { mayStartConfiguration } from '../analysis/size.ts';
-import { formatBytes } from '../../base/bytes.ts';
+import { formatBytes, MiB } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
@@ -12,11 +12,10 @@ import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base
 import type { SourceFile } from '../parse/index.ts';
 import { isPacked } from '../../base/packed-form.ts';
 
-const mebibyte = 1024 * 1024;
 /** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
-export const maxFileBytes = { lint: 64 * mebibyte, diagnosis: mebibyte } as const;
+export const maxFileBytes = { lint: 64 * MiB, diagnosis: MiB } as const;
 /** Of all files that are parsed. */
-const maxTotalLength = 256 * mebibyte;
+const maxTotalLength = 256 * MiB;
 const mostFiles = 100_000;
 const atOnce = 8;
 const compressedYaml = /\.ya?ml\.(?:gz|zst|xz|bz2)$/i;
