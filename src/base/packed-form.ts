@@ -96,6 +96,9 @@ export function whyNotReadable(head: Uint8Array, path: string): string | undefin
 	if (form) {
 		return (form.isEncrypted ? encryptedWith : packedWith)(form.name, form.command, path);
 	}
+	if (/^(?:fffe0000|0000feff)/.test(hex)) {
+		return t('it is in UTF-32. Convert it first: `{0}`', privately('iconv -f UTF-32 -t UTF-8 FILE >converted', path));
+	}
 	if (text.startsWith('version https://git-lfs.github.com/spec/')) {
 		return t('it is a Git LFS pointer, not the file itself. Run `git lfs pull` in its repository.');
 	}

@@ -102,6 +102,14 @@ describe('quorum lint on large and unreadable files', function () {
 			() => writeFileSync(join(folder, 'a.yaml.gz'), gzipSync(good).subarray(0, 30)),
 			/a\.yaml\.gz: the archive is incomplete/,
 		],
+		'a file in UTF-32': [
+			() =>
+				writeFileSync(
+					join(folder, 'a.yaml'),
+					Uint32Array.from(`\uFEFF${good}`, char => char.charCodeAt(0)),
+				),
+			/in UTF-32.*iconv/,
+		],
 		'an encrypted file': [() => write('a.yaml', 'age-encryption.org/v1\n'), /encrypted with age/],
 		'a link out of the folder': [() => symlinkSync(process.execPath, join(folder, 'a.yaml')), /outside the directory/],
 	};
