@@ -1,19 +1,14 @@
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isObject } from '../base/shapes.ts';
-import { flagValues } from '../config/parse/command-line.ts';
+import { flagsInEtcdConfig, flagValues, type Start } from '../config/parse/command-line.ts';
 import { readPlainYaml } from '../config/parse/plain-yaml.ts';
-import { flagOfVariable } from '../config/schema/read-components.ts';
+import { mayForceNewCluster, type Flags } from '../model/flags.ts';
 import type { HostFacts } from './host-facts.ts';
 import { absolutePath, hostPathOf, isInside, type Mount } from './paths.ts';
 
-export type Flags = Readonly<Record<string, string>>;
-
 /** How one etcd is started. */
-export interface Invocation {
-	/** Without the program. */
-	readonly args: readonly string[];
-	readonly variables: Flags;
+export interface Invocation extends Start {
 	/** The working directory. */
 	readonly directory?: string | undefined;
 	/** Only in a container. */
@@ -32,18 +27,21 @@ export interface EtcdSetup {
 	readonly walDir?: string | undefined;
 	/** The directory is a default or a guess, so it proves nothing if it is empty. */
 	readonly isDataDirAssumed?: boolean | undefined;
+	/** Its next start can remove all other members, whatever flags the running process has. */
+	readonly forcesNewCluster?: boolean | undefined;
 	/** Why it is not known where the data is. */
 	readonly unclear?: string | undefined;
 }
 
 /** Like etcd: a configuration file replaces all flags, and flags override environment variables. */
 export function setupOf(facts: HostFacts, { args, variables, directory, mounts }: Invocation): EtcdSetup {
-	const given = { ...flagsInVariables(variables), ...flagValues('etcd', args) };
+	const given = flagValues('etcd', args, variables);
 	const onHost = (path: string) => hostPathOf({ mounts }, absolutePath(path, directory));
 	const named = given['config-file'] || undefined;
 	const configFile = named === undefined ? undefined : onHost(named);
 	const config = configFile && facts.ask('config', configFile);
-	const flags = named === undefined ? given : flagsInConfig(config);
+	const parsed = named === undefined ? undefined : yamlObjectOf(config);
+	const flags = named === undefined ? given : parsed && flagsInEtcdConfig(parsed);
 	if (!flags) {
 		const unclear = t('The configuration file {0} of etcd is missing or invalid.', configFile ?? named ?? '');
 		return { flags: {}, mounts, configFile: configFile ?? named, unclear };
@@ -52,15 +50,11 @@ export function setupOf(facts: HostFacts, { args, variables, directory, mounts }
 	const wal = flags['wal-dir'] || undefined;
 	const isConfigInLines =
 		config === undefined ? undefined : yamlObjectOf(`${config}\nappended: true\n`)?.['appended'] === true;
-	const setup = { flags, mounts, configFile, isConfigInLines, dataDir: onHost(data), walDir: wal && onHost(wal) };
+	const common = { flags, mounts, configFile, ...(mayForceNewCluster(flags) && { forcesNewCluster: true }) };
+	const setup = { ...common, isConfigInLines, dataDir: onHost(data), walDir: wal && onHost(wal) };
 	const isSplit = mounts?.some(({ path }) => isInside(path, `${data}/member`));
 	if (setup.dataDir === undefined || isSplit || (wal !== undefined && setup.walDir === undefined)) {
-		return {
-			flags,
-			mounts,
-			configFile,
-			unclear: t('The data directory {0} is not on a single hostPath volume.', data),
-		};
+		return { ...common, unclear: t('The data directory {0} is not on a single hostPath volume.', data) };
 	}
 	return flags['data-dir']?.startsWith('/') ? setup : { ...setup, isDataDirAssumed: true };
 }
@@ -81,31 +75,6 @@ export function yamlObjectOf(text: string | undefined): Readonly<Record<string, 
 		}
 		throw error;
 	}
-}
-
-function flagsInConfig(text: string | undefined): Flags | undefined {
-	const config = yamlObjectOf(text);
-	const scalarsOf = (value: unknown, prefix = '') =>
-		Object.entries(isObject(value) ? value : {})
-			.filter(([, each]) => each !== null && typeof each !== 'object')
-			.map(([name, each]): [string, string] => [`${prefix}${name}`, String(each)]);
-	return (
-		config &&
-		Object.fromEntries([
-			...scalarsOf(config),
-			...scalarsOf(config['client-transport-security']),
-			...scalarsOf(config['peer-transport-security'], 'peer-'),
-		])
-	);
-}
-
-function flagsInVariables(variables: Flags): Flags {
-	return Object.fromEntries(
-		Object.entries(variables).flatMap(([name, value]) => {
-			const flag = flagOfVariable(name);
-			return flag === undefined || value === '' ? [] : [[flag, value]];
-		}),
-	);
 }
 
 /** Variables from words like `NAME=value`. */

@@ -27,7 +27,12 @@ export type FoundEtcd = {
 	readonly process?: EtcdProcess | undefined;
 	readonly setup: EtcdSetup;
 } & (
-	| { readonly supervisor: 'static-pod'; readonly setup: EtcdPod; readonly liveManifests: readonly string[] }
+	| {
+			readonly supervisor: 'static-pod';
+			readonly setup: EtcdPod;
+			readonly liveManifests: readonly string[];
+			readonly copies: readonly EtcdPod[];
+	  }
 	| { readonly supervisor: 'systemd'; readonly setup: EtcdUnit }
 	| { readonly supervisor: 'k3s' | 'rke2' | 'none' }
 );
@@ -79,6 +84,7 @@ export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): Fo
 		supervisor: 'static-pod',
 		process,
 		liveManifests,
+		copies,
 		setup: verified(facts, declared({ ...setup, unclear }, hints), process),
 	};
 }

@@ -8,7 +8,7 @@ import { HostFacts } from './host-facts.ts';
 import { filesIn, staticPodPathOf } from './static-pods.ts';
 
 /** Read-only facts about etcd on a host. `flags` are those of the running process, else of the manifest or unit. */
-export interface HostLook extends EtcdSetup {
+export interface HostLook extends Omit<EtcdSetup, 'forcesNewCluster'> {
 	readonly hostname: string;
 	/** What starts etcd on the host. */
 	readonly supervisor: FoundEtcd['supervisor'];
@@ -21,6 +21,8 @@ export interface HostLook extends EtcdSetup {
 	readonly manifestFolder?: string;
 	/** Every file with which the kubelet would start this etcd, `manifest` first. */
 	readonly liveManifests?: readonly string[];
+	/** The unit, manifests or configuration files that would start etcd with `force-new-cluster`. */
+	readonly forcedBy?: readonly string[];
 	readonly unit?: string;
 	/** The command line in the systemd unit. */
 	readonly execStart?: string | undefined;
@@ -46,6 +48,7 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 	const log = facts.get('log', found.supervisor === 'systemd' ? found.setup.unit : supervisor) ?? '';
 	const [exit] = explainLog(fatalLinesIn(log), 'etcd', hostname).reasons;
 	const [failed] = facts.all('failed');
+	const forcedBy = placesThatForce(found);
 	// The configuration file of a process in a container cannot be found by its path.
 	const isOwn =
 		process?.unclear === undefined && setup.configFile === undefined && !['k3s', 'rke2'].includes(supervisor);
@@ -64,6 +67,7 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 		unclear: failed ? t('Cannot read {0}.', failed.subject) : setup.unclear,
 		manifestFolder,
 		...supervisorFactsOf(facts, found),
+		...(forcedBy.length > 0 && { forcedBy }),
 		tools: Object.fromEntries(facts.all('tool').map(({ subject, text }) => [subject, versionIn(text) ?? ''])),
 		hasApiServer:
 			facts.get('apiserver') !== undefined ||
@@ -85,6 +89,14 @@ function supervisorFactsOf(facts: HostFacts, found: FoundEtcd): Partial<HostLook
 	const { unit, execStart, program } = found.setup;
 	const version = execStart === undefined ? undefined : (facts.ask('version', program) ?? facts.get('version', ''));
 	return { unit, execStart, version: versionIn(version ?? '') };
+}
+
+function placesThatForce(found: FoundEtcd): string[] {
+	if (found.supervisor === 'systemd') {
+		return found.setup.forcesNewCluster ? [found.setup.configFile ?? found.setup.unit] : [];
+	}
+	const pods = found.supervisor === 'static-pod' ? [found.setup, ...found.copies] : [];
+	return [...new Set(pods.filter(pod => pod.forcesNewCluster).map(pod => pod.configFile ?? pod.manifest.path))];
 }
 
 /** Fatal lines since the last successful start or clean stop. */

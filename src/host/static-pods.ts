@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { t } from '../base/localize.ts';
 import { programOf } from '../base/shell-words.ts';
-import { flagValues } from '../config/parse/command-line.ts';
+import { containerStart, flagValues } from '../config/parse/command-line.ts';
 import { isMember, setupOf, yamlObjectOf, type EtcdSetup } from './etcd-setup.ts';
 import type { Entry, HostFacts } from './host-facts.ts';
 import { keptManifests, manifestFolder } from './look-scripts.ts';
@@ -142,16 +142,10 @@ export function podOf(facts: HostFacts, path: string, text: string, folder: stri
 	if (!pod || !container) {
 		return undefined;
 	}
-	const variables: Record<string, string> = {};
-	const expand = (word: string) => word.replace(/\$\((\w+)\)/g, (all, name: string) => variables[name] ?? all);
-	for (const { name, value } of container.env) {
-		// The value of `valueFrom` is not known, and stays a reference.
-		variables[name] = value === undefined ? `$(${name})` : expand(String(value ?? ''));
-	}
-	const args = [...container.command, ...container.args].slice(1).map(expand);
+	const { args, variables } = containerStart([...container.command, ...container.args].slice(1), container.env);
 	const mounts = container.volumeMounts.map(({ name, mountPath, subPath, subPathExpr }) => {
 		const volume = pod.spec.volumes.find(each => each.name === name)?.hostPath?.path;
-		const below = subPath ?? expand(subPathExpr ?? '');
+		const below = subPath ?? containerStart([subPathExpr ?? ''], container.env).args.join('');
 		return { path: absolutePath(mountPath), hostPath: volume && absolutePath(`${volume}/${below}`) };
 	});
 	const setup = setupOf(facts, { args, variables, mounts, directory: container.workingDir ?? undefined });

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import { shapeAt } from '../schema/config-fields.ts';
 import { describeField } from '../schema/describe.ts';
 import { shapeOfDocument } from '../schema/document-shape.ts';
-import { flagOfVariable } from '../schema/read-components.ts';
+import { flagOfVariable } from '../../model/flags.ts';
 import { variableOf } from '../schema/setting-fix.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
 import { completionOf, availableFlags, hasValues, newest, tail, valuesOf } from './complete-flags.ts';

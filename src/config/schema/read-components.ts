@@ -14,6 +14,7 @@ import {
 } from './settings.ts';
 import { kubernetesComponents, flagFieldsOf } from './kubernetes-flags.ts';
 import { jsonPatchArguments } from './json-patch-arguments.ts';
+import { flagOfVariable } from '../../model/flags.ts';
 
 /** Data from the document itself; the version can come from other documents. */
 type Read = Omit<Component, 'version'> & { readonly isWrapped?: true };
@@ -132,11 +133,6 @@ function ofContainer(name: string, container: Site, items: readonly Site[], isNa
 /** A configuration file with further settings. */
 function isConfigFile({ flag }: Setting): boolean {
 	return flag === 'config-file' || flag === 'config';
-}
-
-/** `quota-backend-bytes` for `ETCD_QUOTA_BACKEND_BYTES`; etcd has no variable for `version`. */
-export function flagOfVariable(name: string): string | undefined {
-	return /^ETCD_(?!VERSION$)[A-Z0-9_]+$/.test(name) ? name.slice(5).toLowerCase().replaceAll('_', '-') : undefined;
 }
 
 /** The services of a Compose file that run etcd, by their command or their image. */

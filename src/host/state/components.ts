@@ -1,9 +1,10 @@
 import * as v from 'valibot';
 import { hostOf } from '../../base/hosts.ts';
 import { programOf } from '../../base/shell-words.ts';
-import { flagValues } from '../../config/parse/command-line.ts';
+import { flagsInContainer, flagValues } from '../../config/parse/command-line.ts';
+import type { Flags } from '../../model/flags.ts';
 import type { HostComponent, HostLog, HostProcess, NamedPath, UnitState } from '../../model/host.ts';
-import { isMember, setupOf, yamlObjectOf, type Flags } from '../etcd-setup.ts';
+import { isMember, setupOf, yamlObjectOf } from '../etcd-setup.ts';
 import type { Entry, HostFacts } from '../host-facts.ts';
 import { absolutePath, hostPathOf, type Mount } from '../paths.ts';
 import { defaultUnit, serviceOf } from '../systemd-unit.ts';
@@ -159,6 +160,7 @@ const containerSchema = v.object({
 	image: text,
 	command: words,
 	args: words,
+	env: v.fallback(v.array(v.object({ name: v.string(), value: v.optional(v.unknown()) })), []),
 	livenessProbe: probe,
 	readinessProbe: probe,
 	ports: v.fallback(v.array(v.object({ name: text, containerPort: port })), []),
@@ -251,7 +253,8 @@ function podNamed(facts: HostFacts, name: string, pod: Pod | undefined, nodeName
 	const container = pod?.spec.containers[0];
 	const volumes = pod?.spec.volumes ?? [];
 	const [first = name, ...rest] = container?.command ?? [];
-	const flags = flagValues(name, [...rest, ...(container?.args ?? [])]);
+	const env = container?.env ?? [];
+	const flags = flagsInContainer(name, [...rest, ...(container?.args ?? [])], env);
 	const mounts = (container?.volumeMounts ?? []).map(mount => {
 		const folder = volumes.find(volume => volume.name === mount.name)?.hostPath?.path;
 		return {
@@ -278,6 +281,9 @@ function podNamed(facts: HostFacts, name: string, pod: Pod | undefined, nodeName
 	const programs = /^(?:ba)?sh$/.test(program) ? [name] : [name, program];
 	const namespace = pod ? (pod.metadata.namespace ?? 'default') : 'kube-system';
 	const log = logOf(facts, 'podlog', `${namespace}_${name}-${nodeName}`);
+	const process =
+		processOf(facts, name, isOneOf(facts, programs), isOnHostNetwork) ??
+		(name in signs ? undefined : processInPod(facts, name, log));
 	return defined({
 		component: name,
 		supervisor: 'static-pod',
@@ -285,9 +291,8 @@ function podNamed(facts: HostFacts, name: string, pod: Pod | undefined, nodeName
 		image: container?.image,
 		flags,
 		paths,
-		process:
-			processOf(facts, name, isOneOf(facts, programs), isOnHostNetwork) ??
-			(name in signs ? undefined : processInPod(facts, name, log)),
+		// The environment of a process is not read, so it is taken from the manifest.
+		process: process && { ...process, flags: { ...flagsInContainer(name, [], env), ...process.flags } },
 		health: get && isOnHostNetwork ? healthAt(facts, url) : undefined,
 		log,
 	});

@@ -1,14 +1,32 @@
 import { sh, type HostScript } from './host-script.ts';
 
 /**
- * Prints a line with process ID, arguments, and environment for every etcd that uses a data directory of the host. Directories
- * are compared by inode, because a container has its own paths; one that was deleted counts. Without a `data-dir` in flags or variables, the open database decides;
+ * Prints the process ID of every etcd that uses a data directory of the host, followed by "forced" if it has `force-new-cluster`.
+ * `setting` and `forced` read as etcd does: the last value counts, and a configuration file replaces flags and variables.
+ * Directories are compared by inode, because a container has its own paths; one that was deleted counts. Without a `data-dir` in flags or variables, the open database decides;
  * without that, the process is included, because stopping one too many is safer than missing one. Skips zombies.
  */
 export const ownEtcd = `
+setting() {
+	printf '%s\\n' "$1" | sed -n -e "/^--*$2\\$/{n;p;}" -e "s/^--*$2=//p" -e "s/^$3=//p" | tail -n 1
+}
+forced() {
+	config=$(setting "$2" config-file ETCD_CONFIG_FILE)
+	case $config in
+		/*) config=$1/root$config ;;
+		?*) config=$1/cwd/$config ;;
+	esac
+	if [ -f "$config" ] && [ -r "$config" ]; then
+		sed -e 's/^#.*//' -e 's/[[:space:]]#.*//' "$config" | tr '\\n' ' ' |
+			grep -qiE 'force-new-cluster.? *:[[:space:]]*([&*!]|(true|yes|y|on)[[:space:],}])'
+	else
+		printf '%s\\n' "$2" | sed -n -e 's/^--*force-new-cluster$/1/p' -e 's/^--*force-new-cluster=//p' -e 's/^ETCD_FORCE_NEW_CLUSTER=//p' |
+			tail -n 1 | grep -q '^[1tT]'
+	fi
+}
 uses() {
-	dir=$(printf '%s\\n' "$3" | sed -n -e '/^--*data-dir$/{n;p;}' -e 's/^--*data-dir=//p' -e 's/^ETCD_DATA_DIR=//p' | tail -n 1)
-	! printf '%s\\n' "$3" | grep -q -e '^--*config-file' -e '^ETCD_CONFIG_FILE=.' || dir=
+	dir=$(setting "$3" data-dir ETCD_DATA_DIR)
+	[ -z "$(setting "$3" config-file ETCD_CONFIG_FILE)" ] || dir=
 	case $dir in
 		/*) if [ -e "$2/root$dir" ]; then [ "$2/root$dir" -ef "$1" ] || [ "$(stat -L -c %h "$2/root$dir")" = 0 ]; else [ "\${dir%/}" = "$1" ]; fi ;;
 		?*) [ "$2/cwd/$dir" -ef "$1" ] ;;
@@ -23,13 +41,10 @@ own() {
 		{ read -r name <"$p/comm"; } 2>/dev/null && [ "$name" = etcd ] || continue
 		words=$(cat "$p/environ" "$p/cmdline" 2>/dev/null | tr '\\0' '\\n')
 		if [ -n "$words" ] && uses "$1" "$p" "$words"; then
-			printf '%s\\n' "\${p#/proc/} $(printf '%s\\n' "$words" | tr '\\n' ' ')"
+			if forced "$p" "$words"; then echo "\${p#/proc/} forced"; else echo "\${p#/proc/}"; fi
 		fi
 	done
 }`;
-
-/** Matches a line of `own` if etcd runs with `--force-new-cluster`. */
-export const forcedPattern = ' --*force-new-cluster| ETCD_FORCE_NEW_CLUSTER=true';
 
 /** Exits with 1 while an etcd with that data directory runs. */
 export function notRunning(dataDir: string): HostScript {
@@ -44,9 +59,7 @@ export function isRunning(dataDir: string): HostScript {
 export function runsUnforced(dataDir: string): HostScript {
 	return sh(
 		`${ownEtcd}
-words=$(own "$1")
-[ -n "$words" ] || exit 1
-! printf '%s\\n' "$words" | grep -qE -e '${forcedPattern}'`,
+case $(own "$1") in '' | *forced*) exit 1 ;; esac`,
 		dataDir,
 	);
 }

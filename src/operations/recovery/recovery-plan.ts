@@ -27,6 +27,7 @@ import { prepareSteps, restorableNotes, restoreRankOf, restoreSteps, type Restor
 import { inPart, namesOf } from './step-parts.ts';
 import { isHostOf } from './stored-members.ts';
 import { unusedMembers } from './unused-members.ts';
+import { requiresClientCertificate } from '../../model/flags.ts';
 
 export interface PlanOrder {
 	readonly id: string;
@@ -234,7 +235,7 @@ function accessOf(
 ): PlanAccess {
 	const running = hosts.filter(host => assessed(host)?.hasLeader !== undefined).map(({ clientUrl }) => clientUrl);
 	const verifiesClients = ({ clientUrl, look: { flags } }: ActHost) =>
-		clientUrl.startsWith('https:') && (flags['client-cert-auth'] === 'true' || Boolean(flags['trusted-ca-file']));
+		clientUrl.startsWith('https:') && requiresClientCertificate(flags);
 	if (hosts.some(verifiesClients)) {
 		return { running, allowsLeader, requires: 'certificate' };
 	}

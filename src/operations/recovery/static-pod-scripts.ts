@@ -1,6 +1,6 @@
 import { withEtcdFlags } from '../../config/parse/static-pod-flags.ts';
 import { shellCommand } from '../../base/shell-command.ts';
-import { forcedPattern, notRunning, ownEtcd } from './data-scripts.ts';
+import { notRunning, ownEtcd } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import { endAll, refreshKubelet } from './kubelet-scripts.ts';
 import { keptManifests, manifestFolder } from './look.ts';
@@ -25,12 +25,7 @@ export function staticPod(
 	{ folder: kubeletFolder = manifestFolder, copies = [] }: StaticPodFiles = {},
 ): Supervised {
 	const folder = `${keptManifests}/${planId}`;
-	const isLive = path.slice(0, path.lastIndexOf('/')) === kubeletFolder;
-	// kubeadm finds only this name, so a manifest that was left as etcd.yaml.bak gets it back.
-	const live =
-		isLive && /\.ya?ml$/.test(path) && !copies.includes(`${kubeletFolder}/etcd.yaml`)
-			? path
-			: `${kubeletFolder}/etcd.yaml`;
+	const { isLive, live } = locateManifest(path, { folder: kubeletFolder, copies });
 	const read = [...new Set([...(isLive ? [path] : []), live, ...copies])];
 	const plain = withEtcdFlags(text, { 'force-new-cluster': undefined }) ?? text;
 	const joining = (flags: StartFlags) => withEtcdFlags(text, { 'force-new-cluster': undefined, ...flags }) ?? '';
@@ -52,6 +47,29 @@ export function staticPod(
 		join: flags => put(folder, live, joining(flags)),
 		isJoined: flags => hasText(live, joining(flags)),
 	};
+}
+
+/** Whether the kubelet reads `path`, and the manifest that a plan writes. */
+function locateManifest(
+	path: string,
+	{ folder = manifestFolder, copies = [] }: StaticPodFiles,
+): { isLive: boolean; live: string } {
+	const isLive = path.slice(0, path.lastIndexOf('/')) === folder;
+	const usual = `${folder}/etcd.yaml`;
+	// kubeadm finds only this name, so a manifest that was left as etcd.yaml.bak gets it back.
+	return { isLive, live: isLive && /\.ya?ml$/.test(path) && !copies.includes(usual) ? path : usual };
+}
+
+/** Whether the `force-new-cluster` of this manifest is gone after a start by a plan. */
+export function removesForce(text: string, path: string, files: StaticPodFiles): boolean {
+	const { isLive, live } = locateManifest(path, files);
+	return (!isLive || live === path) && withEtcdFlags(text, { 'force-new-cluster': undefined }) !== undefined;
+}
+
+/** Whether the flags of `force` and `join` would take effect in this manifest. */
+export function acceptsFlags(text: string): boolean {
+	const flags = { 'force-new-cluster': true, 'initial-cluster': 'any', 'initial-cluster-state': 'existing' } as const;
+	return withEtcdFlags(text, flags) !== undefined;
 }
 
 /**
@@ -163,7 +181,7 @@ folder=$1 live=$2 data=$3
 ${replaceManifest}
 ${ownEtcd}
 ${endAll}
-pids() { own "$data" | grep -E -e '${forcedPattern}' | cut -d ' ' -f 1; }
+pids() { own "$data" | sed -n 's/ forced$//p'; }
 umask 077
 mkdir -p "$folder"
 cat >"$folder/plain.yaml"

@@ -3,6 +3,7 @@ import { dropInPrefix } from '../../host/systemd-unit.ts';
 import { isRunning, notRunning } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import type { StartFlags, Supervised } from './supervised.ts';
+import { variableOfFlag } from '../../model/flags.ts';
 
 /** A unit, and the folders of its drop-ins. A reboot removes the runtime folder. */
 interface Unit {
@@ -70,7 +71,7 @@ export function systemdUnit(
 /** An empty `ExecStart=` clears the previous one. etcd does not start if a variable conflicts with a flag. */
 function dropIn(execStart: string, flags: StartFlags): string {
 	const words = Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`);
-	const variables = Object.keys(flags).map(flag => `ETCD_${flag.toUpperCase().replaceAll('-', '_')}`);
+	const variables = Object.keys(flags).map(variableOfFlag);
 	return `[Service]
 UnsetEnvironment=${variables.join(' ')}
 ExecStart=
