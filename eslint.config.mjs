@@ -44,7 +44,7 @@ const forbidSyntax = {
 };
 
 /** Each guard is a rule of its own, because a later block replaces the options that an earlier one gave to the same rule. */
-const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'prompts', 'terminal'];
+const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'prompts', 'terminal', 'flags', 'certificates'];
 
 const anyImport =
 	':matches(ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration, ImportExpression, TSImportType)';
@@ -119,6 +119,12 @@ const writers = [
 	'renameSync',
 ];
 
+/** An expression that names the value of a flag: `flags[…]`, `flagsOf(…)[…]`, or the text of a setting. */
+const flagValue = `:matches(${[
+	'MemberExpression[computed=true]:matches([object.name="flags"], [object.property.name="flags"], [object.callee.name=/[fF]lags(Of)?$/])',
+	'MemberExpression[property.name="text"]:matches([object.name="setting"], [object.callee.name="settingOf"])',
+].join(', ')})`;
+
 /**
  * One guarded way through each boundary. The files in `ignores` are those ways, and the few with a need of their own: databases
  * that are read in place, unpacked copies, journals that are appended to, locks, and the cache of compiled code.
@@ -178,6 +184,33 @@ const boundaries = [
 					selector:
 						"CallExpression[callee.property.name=/^show(QuickPick|InputBox)$/]:not(:has(Property[key.name='ignoreFocusOut']))",
 					message: 'Set ignoreFocusOut: after the command palette, a page can take the focus and close the prompt.',
+				},
+			],
+		},
+	},
+	{
+		files: ['src/*/**/*.ts'],
+		ignores: ['src/base/formats/go-values.ts'],
+		rules: {
+			'quorum/flags': [
+				'error',
+				...[
+					`BinaryExpression[right.value=/^(true|false)$/][right.raw=/^'/]:has(${flagValue})`,
+					`CallExpression[callee.name=/^(Number|BigInt|parse(Int|Float|Duration))$/]:has(${flagValue})`,
+					'Literal[regex.pattern=/\\b([1t]\\|true|true\\|[1t]|[0f]\\|false|false\\|[0f])\\b|\\[(1t|01tT)/i]',
+				].map(selector => ({ selector, message: 'Parse a flag with model/flags.ts or base/formats/go-values.ts.' })),
+			],
+		},
+	},
+	{
+		files: ['src/*/**/*.ts'],
+		ignores: ['src/model/certificate-age.ts'],
+		rules: {
+			'quorum/certificates': [
+				'error',
+				{
+					selector: `:matches(CallExpression[callee.object.name='Date'], NewExpression[callee.name='Date']):has(Identifier[name=/^not(After|Before)$/])`,
+					message: 'Judge the age of a certificate with model/certificate-age.ts.',
 				},
 			],
 		},

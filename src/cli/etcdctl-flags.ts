@@ -3,7 +3,7 @@ import { parseDuration } from '../base/duration.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { shellCommand } from '../base/shell-command.ts';
-import { goBoolean } from './go-forms.ts';
+import { booleanArgument } from './go-forms.ts';
 import { notify } from './print.ts';
 
 /** What the flags of etcdctl add to the options of a command that connects to etcd. */
@@ -140,7 +140,7 @@ function readVariables(command: Command, flags: readonly Flag[]): void {
 			[...ofEndpoints, 'cluster'].some(isTyped));
 	const hasInlinePassword = isTyped('user') && String(command.getOptionValue('user')).includes(':');
 	const fromVariables: string[] = [];
-	for (const { option, parse = option.isBoolean() ? goBoolean : String, variable } of named) {
+	for (const { option, parse = option.isBoolean() ? booleanArgument : String, variable } of named) {
 		const name = option.attributeName();
 		if (isTyped(name)) {
 			continue;

@@ -1,12 +1,14 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import { t } from '../base/localize.ts';
+import { goBoolean } from '../base/formats/go-values.ts';
 
 /** The spellings of Go's `strconv.ParseBool`. */
-export function goBoolean(text: string): boolean {
-	if (!/^(?:[01tTfF]|true|TRUE|True|false|FALSE|False)$/.test(text)) {
+export function booleanArgument(text: string): boolean {
+	const value = goBoolean(text);
+	if (value === undefined) {
 		throw new InvalidArgumentError(t('Use true or false.'));
 	}
-	return /^[1t]/i.test(text);
+	return value;
 }
 
 /**
@@ -42,7 +44,7 @@ export function withoutGoForms(args: readonly string[], program: Command): strin
 
 function switchOf(command: Command, word: string, value: string): boolean {
 	try {
-		return goBoolean(value);
+		return booleanArgument(value);
 	} catch (error) {
 		if (error instanceof InvalidArgumentError) {
 			command.error(`error: option '${word}' is invalid. ${error.message}`);

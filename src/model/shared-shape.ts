@@ -28,4 +28,5 @@ export const handshake = objectOf<F.Handshake>()({
 	chain: v.array(certificate),
 	nameMismatch: v.exactOptional(text),
 	untrusted: v.exactOptional(text),
+	isUnverified: v.exactOptional(v.literal(true)),
 });

@@ -22,6 +22,8 @@ export interface Handshake {
 	readonly nameMismatch?: string;
 	/** OpenSSL's error code if the chain is not trusted; missing if it is. */
 	readonly untrusted?: string;
+	/** The connection skips verification, so the two problems above do not affect it. */
+	readonly isUnverified?: true;
 }
 
 export interface Certificate {

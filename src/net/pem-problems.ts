@@ -1,6 +1,7 @@
 import { createPrivateKey, type KeyObject, type X509Certificate } from 'node:crypto';
 import { t } from '../base/localize.ts';
 import { certificateOf, parsePem } from './certificates.ts';
+import { certificateAge } from '../model/certificate-age.ts';
 
 export interface PemProblem {
 	readonly message: string;
@@ -87,10 +88,11 @@ function hasBlock(pem: Buffer, label: 'CERTIFICATE' | 'PRIVATE KEY'): boolean {
 
 function validityProblem(x509: X509Certificate, now: number): PemProblem | undefined {
 	const { subject, notBefore, notAfter } = certificateOf(x509);
-	if (Date.parse(notAfter) < now) {
+	const { state } = certificateAge({ notBefore, notAfter }, now);
+	if (state === 'expired') {
 		return { message: t('The certificate "{0}" expired on {1}.', subject, notAfter.slice(0, 10)), isWarning: true };
 	}
-	if (Date.parse(notBefore) > now) {
+	if (state === 'not-yet-valid') {
 		return { message: t('The certificate "{0}" is not valid before {1}.', subject, notBefore), isWarning: true };
 	}
 	return undefined;

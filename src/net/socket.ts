@@ -96,7 +96,10 @@ async function secure(
 		throw error instanceof ProbeError ? error : silenceOfTls(error, access);
 	}
 	const handshake = handshakeOf(socket, serverName);
-	if (!access.skipVerify && (handshake.untrusted ?? handshake.nameMismatch) !== undefined) {
+	if (access.skipVerify) {
+		return { socket, handshake: { ...handshake, isUnverified: true } };
+	}
+	if ((handshake.untrusted ?? handshake.nameMismatch) !== undefined) {
 		socket.destroy();
 		throw Object.assign(refusal(handshake, access), { handshake });
 	}

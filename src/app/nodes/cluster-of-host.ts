@@ -2,6 +2,7 @@ import { isHttp, isLoopback } from '../../base/hosts.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
+import { isValidAt } from '../../model/certificate-age.ts';
 
 /** How a host reaches etcd, according to its files. */
 export interface EtcdOfHost {
@@ -84,8 +85,7 @@ function isAccepted({ certificate, signedBy }: HostCertificate, caFile: string |
 	const isCaKnown = state.certificates.some(({ path }) => path === caFile);
 	return (
 		certificate !== undefined &&
-		Date.parse(certificate.notBefore) <= state.now &&
-		state.now < Date.parse(certificate.notAfter) &&
+		isValidAt(certificate, state.now) &&
 		(caFile === undefined || !isCaKnown || signedBy.includes(caFile))
 	);
 }

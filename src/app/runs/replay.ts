@@ -1,10 +1,11 @@
 import { ExpectedError } from '../../base/errors.ts';
-import type { ComponentSpec } from '../../model/facts.ts';
+import type { ComponentSpec, Facts, Handshake } from '../../model/facts.ts';
 import { parseRecording } from '../../report/recording.ts';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
 import { judgeRun, type DiagnoseOptions, type Run } from '../diagnose.ts';
 import { withHosts } from '../nodes/judge-hosts.ts';
+import { isAnswered } from '../../model/reply.ts';
 
 /** A run from a recording or from reports of other tools. */
 export interface ReadRun extends Run {
@@ -17,10 +18,26 @@ type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access'>;
 /** Judges a recorded run again with the current checks. `manifests` replace the recorded ones, if any. */
 export function replay(source: string, options: Judging, manifests: readonly ComponentSpec[] = []): ReadRun {
 	const { facts, gaps, connection, takenAt } = parseRecording(source);
-	const collected = { facts: { ...facts, ...(manifests.length > 0 && { manifests }) }, gaps };
+	const known = connection.skipVerify ? withUnverifiedHandshakes(facts) : facts;
+	const collected = { facts: { ...known, ...(manifests.length > 0 && { manifests }) }, gaps };
 	return {
 		...withHosts(judgeRun(collected, connection, options, takenAt), options),
 		skipVerify: connection.skipVerify,
+	};
+}
+
+/** Earlier releases noted only for the whole run that it skipped TLS verification. */
+function withUnverifiedHandshakes(facts: Partial<Facts>): Partial<Facts> {
+	const { certificates, kubernetesCertificates: api } = facts;
+	const unverified = (handshake: Handshake): Handshake => ({ ...handshake, isUnverified: true });
+	return {
+		...facts,
+		...(certificates && {
+			certificates: certificates.map(reply =>
+				isAnswered(reply) ? { ...reply, answer: unverified(reply.answer) } : reply,
+			),
+		}),
+		...(api?.handshake && { kubernetesCertificates: { ...api, handshake: unverified(api.handshake) } }),
 	};
 }
 

@@ -16,6 +16,7 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { StatefulSetEtcd, StatefulSetMember } from '../../model/kubernetes.ts';
 import { sameUrl } from '../../model/members.ts';
+import { variableOfFlag } from '../../model/flags.ts';
 
 /** A cause of etcd whose action has only steps that work in a StatefulSet. */
 export function causeInSet(cause: Cause, set: StatefulSetEtcd): Cause {
@@ -70,10 +71,7 @@ function stepInSet(step: Step, set: StatefulSetEtcd): Step {
 }
 
 function variableOf(flag: string): string {
-	return `ETCD_${flag
-		.replace(/^-+|=.*/gs, '')
-		.replaceAll('-', '_')
-		.toUpperCase()}`;
+	return variableOfFlag(flag.replace(/^-+|=.*/gs, ''));
 }
 
 function memberIn(

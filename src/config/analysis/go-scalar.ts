@@ -1,4 +1,5 @@
 import type { ConfigScalar } from '../../model/facts.ts';
+import { goBoolean } from '../../base/formats/go-values.ts';
 
 /** Lower case, upper case or capitalized: not `yEs`. */
 const bools = new Set(
@@ -14,10 +15,10 @@ export function isTrue(source: string): boolean {
 	return /^(?:y|yes|on|true)$/i.test(source);
 }
 
-/** A boolean in a spelling of YAML 1.1 or of Go's flags; undefined for other text. Other rules judge the spelling. */
+/** What the author of a file means by a boolean of YAML 1.1 or of Go; undefined for other text. Other rules judge the spelling. */
 export function switchOf(text: string | undefined): boolean | undefined {
-	const word = text?.trim() ?? '';
-	return /^(?:1|t|true|y|yes|on)$/i.test(word) ? true : /^(?:0|f|false|n|no|off)$/i.test(word) ? false : undefined;
+	const word = text?.trim().toLowerCase() ?? '';
+	return bools.has(word) ? isTrue(word) : goBoolean(word);
 }
 
 /** Type of a plain scalar in YAML 1.1, which Kubernetes and etcd use. */

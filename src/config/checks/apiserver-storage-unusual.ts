@@ -2,21 +2,26 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { apiServerKinds, apiServersOf, settingOf } from '../schema/components.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
-const unusualValues: readonly { readonly flag: string; readonly isUsual: RegExp; readonly message: () => string }[] = [
+const unusualValues: readonly {
+	readonly flag: string;
+	readonly isUsual: (text: string) => boolean;
+	readonly message: () => string;
+}[] = [
 	{
 		flag: 'storage-media-type',
-		isUsual: /protobuf/,
+		isUsual: text => text.includes('protobuf'),
 		message: () => t('JSON objects need several times more space in etcd and take longer to read.'),
 	},
 	{
 		flag: 'watch-cache',
-		isUsual: /^(?:true|1|t|T|TRUE|True)$/,
+		isUsual: text => switchOf(text) !== false,
 		message: () => t('Without the watch cache, every watch and list request goes to etcd.'),
 	},
 	{
 		flag: 'etcd-prefix',
-		isUsual: /^\/?registry\/?$/,
+		isUsual: text => /^\/?registry\/?$/.test(text),
 		message: () => t('Backups, tools and other API servers expect the keys under /registry.'),
 	},
 ];
@@ -32,7 +37,7 @@ export default configCheck({
 		for (const server of apiServersOf(root, around)) {
 			for (const { flag, isUsual, message } of unusualValues) {
 				const setting = settingOf(server, flag);
-				if (setting?.text !== undefined && !isUsual.test(setting.text)) {
+				if (setting?.text !== undefined && !isUsual(setting.text)) {
 					yield problemAt(setting.site, message());
 				}
 			}

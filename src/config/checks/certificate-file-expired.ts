@@ -2,8 +2,7 @@ import { check } from '../../engine/check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { kubeconfigCertificates, namedCertificates } from '../schema/certificate-settings.ts';
-
-const dayMs = 86_400_000;
+import { certificateAge, limitsInDays } from '../../model/certificate-age.ts';
 
 /** Other components reject an expired certificate. */
 export default check({
@@ -23,6 +22,7 @@ export default check({
 		},
 	},
 	*run({ documents, targets, certificateFiles, now }, { days }) {
+		const limits = limitsInDays(days);
 		const named = namedCertificates(certificateFiles, documents, targets);
 		const embedded = kubeconfigCertificates(certificateFiles, documents, targets);
 		if (named.length + embedded.length === 0) {
@@ -30,21 +30,24 @@ export default check({
 		}
 		for (const { certificate, site } of named) {
 			const until = certificate.notAfter.slice(0, 10);
-			const left = Math.floor((Date.parse(certificate.notAfter) - now) / dayMs);
-			if (left < 0) {
+			const { state, leftDays: left } = certificateAge(certificate, now, limits);
+			if (state === 'expired') {
 				yield problemAt(site, t('This certificate expired on {0}.', until));
-			} else if (Date.parse(certificate.notBefore) > now) {
+			} else if (state === 'not-yet-valid') {
 				yield problemAt(site, t('This certificate is not valid before {0}.', certificate.notBefore.slice(0, 10)));
-			} else if (left < days) {
+			} else if (state === 'expiring') {
 				yield problemAt(site, t('This certificate expires on {0}, in {1} days.', until, left), { severity: 'warning' });
 			}
 		}
 		for (const { certificate, site, kubeconfig } of embedded) {
 			const until = certificate.notAfter.slice(0, 10);
-			const left = Math.floor((Date.parse(certificate.notAfter) - now) / dayMs);
-			if (left < 0) {
+			const { state, leftDays: left } = certificateAge(certificate, now, limits);
+			if (state === 'expired') {
 				yield problemAt(site, t('The client certificate in {0} expired on {1}.', kubeconfig, until));
-			} else if (left < days) {
+			} else if (state === 'not-yet-valid') {
+				const from = certificate.notBefore.slice(0, 10);
+				yield problemAt(site, t('The client certificate in {0} is not valid before {1}.', kubeconfig, from));
+			} else if (state === 'expiring') {
 				const message = t('The client certificate in {0} expires on {1}, in {2} days.', kubeconfig, until, left);
 				yield problemAt(site, message, { severity: 'warning' });
 			}

@@ -7,6 +7,7 @@ import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component
 import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../schema/kubernetes-gates.ts';
 import { isQuoted, valueOfField, type Setting } from '../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
+import { goBoolean } from '../../base/formats/go-values.ts';
 
 /** A component does not start with an unknown feature gate, or if a locked gate is changed. */
 export default configCheck({
@@ -90,7 +91,7 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 	if (components && !components.includes(component.name)) {
 		return asUnknown(at(t('{0} has no feature gate "{1}".', component.name, gate)), gap);
 	}
-	if (value === undefined || !/^(?:1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/.test(value)) {
+	if (goBoolean(value) === undefined) {
 		return at(t('The feature gate "{0}" must be true or false.', gate));
 	}
 	if (minor === undefined) {
@@ -102,7 +103,7 @@ function problemOf({ gate, value, site, part }: Gate, component: Component): Pro
 		return asUnknown(at(t('The feature gate "{0}" does not exist before Kubernetes {1}.', gate, first)), gap);
 	}
 	const [, , isOn, isLocked] = stage;
-	return isLocked && /^[1t]/i.test(value) !== Boolean(isOn)
+	return isLocked && goBoolean(value) !== Boolean(isOn)
 		? asUnknown(at(t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate)), gap)
 		: undefined;
 }

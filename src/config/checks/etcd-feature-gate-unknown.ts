@@ -8,6 +8,7 @@ import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 import { flagFix } from '../schema/setting-fix.ts';
 import { asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
 import { switchOf } from '../analysis/go-scalar.ts';
+import { goBoolean } from '../../base/formats/go-values.ts';
 
 /** etcd does not start with an unknown feature gate. */
 export default configCheck({
@@ -44,7 +45,7 @@ export default configCheck({
 					const gap = gapOf(process);
 					// The table has all releases with feature gates.
 					yield asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap, isTypo(gate, meant));
-				} else if (value === undefined || !/^(?:1|t|true|0|f|false)$/i.test(value)) {
+				} else if (goBoolean(value) === undefined) {
 					yield problemAt(setting.site, t('The feature gate "{0}" must be true or false.', gate));
 				}
 			}

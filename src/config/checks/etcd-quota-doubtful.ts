@@ -3,6 +3,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 /** The quota stops a client that writes too much before the disk is full. Above 8 GiB, members start and sync slowly. */
 export default configCheck({
@@ -15,7 +16,7 @@ export default configCheck({
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			const setting = settingOf(process, 'quota-backend-bytes');
-			const bytes = /^-?\d{1,18}$/.test(setting?.text ?? '') ? Number(setting?.text) : 0;
+			const bytes = goNumber(setting?.text) ?? 0;
 			if (!setting || bytes === 0) {
 				continue;
 			}

@@ -3,6 +3,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 const recommendedBytes = 10 * 1024 * 1024;
 
@@ -17,7 +18,7 @@ export default configCheck({
 	*each(root, around) {
 		for (const process of etcdProcessesOf(root, around)) {
 			const setting = settingOf(process, 'max-request-bytes');
-			const bytes = /^\d{1,15}$/.test(setting?.text ?? '') ? Number(setting?.text) : 0;
+			const bytes = goNumber(setting?.text) ?? 0;
 			if (setting && bytes > recommendedBytes) {
 				yield problemAt(setting.site, t('{0} is more than the recommended maximum of 10 MiB.', formatBytes(bytes)));
 			}

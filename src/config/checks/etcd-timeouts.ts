@@ -2,6 +2,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { type Component, etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 /** An election timeout below five heartbeat intervals causes unnecessary elections, so etcd does not start. */
 export default configCheck({
@@ -43,5 +44,6 @@ export default configCheck({
 /** Undefined if the value is not a number, which other rules report. */
 function numberOf(process: Component, flag: string, byDefault: number): number | undefined {
 	const setting = settingOf(process, flag);
-	return !setting ? byDefault : /^\d{1,15}$/.test(setting.text ?? '') ? Number(setting.text) : undefined;
+	const value = setting ? goNumber(setting.text) : byDefault;
+	return value !== undefined && value >= 0 ? value : undefined;
 }

@@ -3,21 +3,22 @@ import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
 import { removeSetting } from '../schema/setting-fix.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
 
-const unsafeSettings: readonly { readonly flag: string; readonly value: RegExp; readonly message: () => string }[] = [
+const unsafeSettings: readonly { readonly flag: string; readonly value: boolean; readonly message: () => string }[] = [
 	{
 		flag: 'unsafe-no-fsync',
-		value: /^(?:1|t|true)$/i,
+		value: true,
 		message: () => t('Without fsync, a power failure can cause loss of data that etcd has already acknowledged.'),
 	},
 	{
 		flag: 'strict-reconfig-check',
-		value: /^(?:0|f|false)$/i,
+		value: false,
 		message: () => t('Without this check, a membership change can cause loss of quorum.'),
 	},
 	{
 		flag: 'pre-vote',
-		value: /^(?:0|f|false)$/i,
+		value: false,
 		message: () => t('Without pre-vote, a member that rejoins can disrupt the leader.'),
 	},
 ];
@@ -33,7 +34,7 @@ export default configCheck({
 		for (const process of etcdProcessesOf(root, around)) {
 			for (const { flag, value, message } of unsafeSettings) {
 				const setting = settingOf(process, flag);
-				if (setting?.text !== undefined && value.test(setting.text)) {
+				if (setting && switchOf(setting.text) === value) {
 					const fix = setting.isApart ? undefined : removeSetting(t('Remove the flag'), setting);
 					yield problemAt(setting.nameSite, message(), { part: setting.namePart, fix });
 				}

@@ -1,7 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { booleanOf, fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { goInteger } from '../schema/flag-types.ts';
+import { goInteger } from '../../base/formats/go-values.ts';
 
 const shorthand = /^@(?:every\s+\S+|yearly|annually|monthly|weekly|daily|midnight|hourly)$/;
 const field = String.raw`[\d*/,\-A-Za-z?]+`;

@@ -4,6 +4,7 @@ import { subnetListOf } from '../analysis/subnets.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf, settingOf } from '../schema/components.ts';
 import { switchOf } from '../analysis/go-scalar.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 /** Each node gets a part of this subnet for its pods, so the subnet must be larger than the part. */
 export default configCheck({
@@ -27,7 +28,7 @@ export default configCheck({
 			}
 			for (const { mask, width } of subnets) {
 				const given = argument(width === 32 ? 'node-cidr-mask-size-ipv4' : 'node-cidr-mask-size-ipv6');
-				const nodeMask = given ? Number(given.text) : width === 32 ? 24 : 64;
+				const nodeMask = given ? (goNumber(given.text) ?? NaN) : width === 32 ? 24 : 64;
 				if (isOpaque(given?.site)) {
 					continue;
 				}

@@ -3,6 +3,7 @@ import { fieldAt, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { parseQuantity } from '../../base/kubernetes-quantity.ts';
 import { t } from '../../base/localize.ts';
 import { type Component, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 const gibibyte = 1024 ** 3;
 
@@ -36,6 +37,6 @@ export default configCheck({
 
 /** At most 8 GiB; another rule reports larger quotas. */
 function quotaOf(process: Component): number {
-	const bytes = Number(settingOf(process, 'quota-backend-bytes')?.text);
+	const bytes = goNumber(settingOf(process, 'quota-backend-bytes')?.text) ?? 0;
 	return bytes > 0 && bytes <= 8 * gibibyte ? bytes : 0;
 }

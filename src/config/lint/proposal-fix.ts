@@ -10,6 +10,9 @@ import { etcdFlag, etcdFlagNames, flagStatus } from '../schema/etcd-flags.ts';
 import { gateOf } from '../schema/etcd-gates.ts';
 import { addSetting, flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Component, Setting } from '../schema/settings.ts';
+import { switchOf } from '../analysis/go-scalar.ts';
+import { goDuration } from '../../base/formats/go-duration.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 /** A component in a file. */
 export interface Concerned {
@@ -24,7 +27,9 @@ type Edits = readonly FixEdit[] | undefined;
 export function hasProposal(component: Component, proposal: Proposal): boolean {
 	const { accepted, remove = [], version } = proposal;
 	if (accepted) {
-		const value = parseFloat(settingOf(component, accepted.flag)?.text ?? '');
+		const text = settingOf(component, accepted.flag)?.text ?? '';
+		// The limits of a duration only tell zero from more.
+		const value = goNumber(text) ?? goDuration(text) ?? NaN;
 		return value >= accepted.min && value <= (accepted.max ?? Infinity);
 	}
 	if (version) {
@@ -72,7 +77,7 @@ function isAccepted(flag: string, { name, version }: Component, { running = [] }
 }
 
 function isOn(setting: Setting | undefined): boolean {
-	return setting !== undefined && !/^(?:0|f|false)$/i.test(setting.text ?? '');
+	return setting !== undefined && switchOf(setting.text) !== false;
 }
 
 /** The flags that the file must get, with their whole new value. */

@@ -1,7 +1,8 @@
 import { parseUrl } from '../../base/formats/url.ts';
 import type { Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
-import { goInteger, typeProblem } from './flag-types.ts';
+import { typeProblem } from './flag-types.ts';
+import { goInteger } from '../../base/formats/go-values.ts';
 
 const words: Readonly<Record<string, readonly string[]>> = {
 	'log-level': ['debug', 'info', 'warn', 'error', 'panic', 'fatal', 'dpanic'],

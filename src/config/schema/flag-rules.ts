@@ -6,6 +6,7 @@ import { kubernetesGate, stageOf } from './kubernetes-gates.ts';
 import { itemsOfValue } from './kubernetes-values.ts';
 import type { Setting } from './settings.ts';
 import { switchOf } from '../analysis/go-scalar.ts';
+import { goNumber } from '../../base/formats/go-values.ts';
 
 /** A validation rule of a component for several flags. Versions are minor versions of Kubernetes 1.x. */
 export interface FlagRule {
@@ -60,7 +61,11 @@ export function flagNumber(component: Component, flag: string): number | undefin
 	const known = kubernetesFlag(component.name, flag);
 	const setting = settingOf(component, flag);
 	const text = setting ? setting.text : (known?.default ?? '0');
-	return text === undefined ? undefined : known?.type === 'duration' ? goDuration(text) : Number(text);
+	return text === undefined
+		? undefined
+		: known?.type === 'duration'
+			? goDuration(text)
+			: (goNumber(text) ?? Number(text));
 }
 
 /** Whether a feature gate is enabled by a flag or by default; true if the version is unknown. */
@@ -71,5 +76,5 @@ export function isGateOn(component: Component, name: string): boolean {
 	const set = pairs.findLast(([each]) => each?.replace(/^kube:/, '') === name)?.[1];
 	const [, stage, isOn] = (gate && minor !== undefined && stageOf(gate, minor)) || [];
 	const isOfAll = pairs.some(([each, value]) => each?.toLowerCase() === `all${stage}` && switchOf(value));
-	return set !== undefined ? /^[1t]/i.test(set) : minor === undefined || isOn === 1 || isOfAll;
+	return set !== undefined ? switchOf(set) === true : minor === undefined || isOn === 1 || isOfAll;
 }

@@ -3,14 +3,13 @@ import { parseAddress, parseSubnet } from '../../base/formats/ip.ts';
 import { t } from '../../base/localize.ts';
 import { nearest } from '../../base/nearest.ts';
 import type { KubernetesFlag } from './kubernetes-flags.ts';
+import { goBoolean, goInteger, goNumber } from '../../base/formats/go-values.ts';
 
 /** Why etcd or a Kubernetes component cannot parse a value of this type; undefined if it can. */
 export function typeProblem(type: string, text: string): string | undefined {
 	switch (type) {
 		case 'bool':
-			return /^(?:1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/.test(text)
-				? undefined
-				: t('"{0}" is not a boolean. Use true or false.', text);
+			return goBoolean(text) === undefined ? t('"{0}" is not a boolean. Use true or false.', text) : undefined;
 		case 'int':
 			return goInteger(text) === undefined ? t('"{0}" is not an integer.', text) : undefined;
 		case 'float':
@@ -85,7 +84,7 @@ export function rangeProblem(
 	text: string,
 	minor = 0,
 ): string | undefined {
-	const numberOf = (each: string) => (type === 'duration' ? goDuration(each) : Number(each));
+	const numberOf = (each: string) => (type === 'duration' ? goDuration(each) : (goNumber(each) ?? Number(each)));
 	const value = min === undefined || text === '' ? undefined : numberOf(text);
 	if (value === undefined || min === undefined) {
 		return undefined;
@@ -222,15 +221,4 @@ export function formatProblem(flag: string, text: string): string | undefined {
 	const [fits, example = ''] = (Object.hasOwn(formats, flag) ? formats[flag] : undefined) ?? [];
 	const wrong = text.split(',').find(item => item.trim() !== '' && fits?.(item.trim()) === false);
 	return wrong === undefined ? undefined : t('"{0}" is not valid here. Example: {1}.', wrong.trim(), example);
-}
-
-/** Parses an integer like `strconv.ParseInt` with base 0: prefix for the base, underscores between digits. */
-export function goInteger(text: string): bigint | undefined {
-	const [, sign, digits = ''] = /^([-+]?)((?:0x[0-9a-f_]+|0b[01_]+|0o?[0-7_]*|[1-9][0-9_]*))$/i.exec(text) ?? [];
-	if (digits === '') {
-		return undefined;
-	}
-	const plain = digits.replaceAll('_', '');
-	const value = BigInt(/^0[0-7]+$/.test(plain) ? `0o${plain.slice(1)}` : plain);
-	return sign === '-' ? -value : value;
 }

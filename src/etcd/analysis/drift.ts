@@ -1,6 +1,7 @@
 import { GiB } from '../../base/bytes.ts';
 import type { ComponentSpec, Member, Status } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
+import { integerFlag, type Flags } from '../../model/flags.ts';
 
 /** A difference between a file and the running member. */
 export interface Drift {
@@ -26,7 +27,7 @@ export function driftOf(spec: ComponentSpec, { status, member, quotaBytes }: Run
 	const isOwn = memberName !== undefined;
 	return [
 		...(version !== undefined && version !== status.version ? [{ inFile: version, running: status.version }] : []),
-		...quotaDrift(flags['quota-backend-bytes'], quotaBytes),
+		...quotaDrift(flags, quotaBytes),
 		...(isOwn && member
 			? [
 					...urlDrift('advertise-client-urls', flags['advertise-client-urls'], member.clientUrls),
@@ -36,12 +37,15 @@ export function driftOf(spec: ComponentSpec, { status, member, quotaBytes }: Run
 	];
 }
 
-function quotaDrift(text: string | undefined, running: number | undefined): Drift[] {
-	if (text === undefined || running === undefined || !/^\d+$/.test(text)) {
+function quotaDrift(flags: Flags, running: number | undefined): Drift[] {
+	const flag = 'quota-backend-bytes';
+	const bytes = integerFlag(flags, flag);
+	if (bytes === undefined || bytes < 0 || running === undefined) {
 		return [];
 	}
-	const inFile = Number(text) === 0 ? defaultQuotaBytes : Number(text);
-	return inFile === running ? [] : [{ flag: 'quota-backend-bytes', inFile: text, running: String(running) }];
+	return (bytes || defaultQuotaBytes) === running
+		? []
+		: [{ flag, inFile: flags[flag] ?? '', running: String(running) }];
 }
 
 /** The order does not matter, and a placeholder in the file is not a difference. */

@@ -4,6 +4,7 @@ import { answersOf, silencesOf } from '../../model/reply.ts';
 import { hasPeer, listsPeers, newestOf } from './counters.ts';
 import { nameOf } from './names.ts';
 import { isDown, isPortClosed, votersOf, type Voter } from './quorum.ts';
+import { mayForceNewCluster } from '../../model/flags.ts';
 
 export function stepMember(from: From): StepMember {
 	return { id: from.memberId ?? from.endpoint, name: nameOf(from), endpoint: from.endpoint };
@@ -27,7 +28,7 @@ export function votesOf({
 		// Without a member list, the endpoints are the best estimate.
 		return statuses.map(reply => ({ ...stepMember(reply), state: isDown(reply) ? 'down' : 'votes' }));
 	}
-	const forcing = manifests.filter(({ flags }) => /^(|1|t|true)$/i.test(flags['force-new-cluster'] ?? 'false'));
+	const forcing = manifests.filter(({ flags }) => mayForceNewCluster(flags));
 	return voters.map(voter => {
 		const vote = { ...listedMember(voter.member), state: voteOf(voter, facts) };
 		return forcing.some(({ memberName = vote.name }) => memberName === vote.name) ? { ...vote, isForcing: true } : vote;

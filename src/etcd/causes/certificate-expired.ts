@@ -7,6 +7,7 @@ import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { restart } from './steps.ts';
+import { hasExpired } from '../../model/certificate-age.ts';
 
 /** Clients reject a member whose server certificate has expired. Its peer certificate often expires on the same day. */
 export default cause({
@@ -15,9 +16,7 @@ export default cause({
 	needs: ['certificates', 'now'],
 	explains: [...outageSymptoms, 'etcd/certificate-expires', 'etcd/tls-refused'],
 	*find({ certificates, now }, findings) {
-		const expired = answersOf(certificates).filter(
-			({ answer: { chain } }) => chain[0] !== undefined && Date.parse(chain[0].notAfter) < now,
-		);
+		const expired = answersOf(certificates).filter(({ answer: { chain } }) => hasExpired(chain[0], now));
 		const [first] = expired;
 		if (first) {
 			const isAll = expired.length === certificates.length && expired.length > 1;

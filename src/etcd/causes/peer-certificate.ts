@@ -8,6 +8,7 @@ import { t } from '../../base/localize.ts';
 import { manual } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { restart } from './steps.ts';
+import { hasExpired } from '../../model/certificate-age.ts';
 
 const ownFiles = ['--peer-cert-file', '--peer-key-file'];
 
@@ -25,7 +26,7 @@ export default cause({
 			const { handshake } = reply.answer;
 			return handshake ? [{ reply, handshake }] : [];
 		});
-		const expired = seen.filter(({ handshake: { chain } }) => chain[0] && Date.parse(chain[0].notAfter) < now);
+		const expired = seen.filter(({ handshake: { chain } }) => hasExpired(chain[0], now));
 		const [first] = expired;
 		if (first) {
 			const isAll = expired.length === peerConnections.length && expired.length > 1;

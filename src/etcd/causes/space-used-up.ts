@@ -12,6 +12,7 @@ import { manual, type Step, type StepMember } from '../../model/action.ts';
 import { stepMember } from '../analysis/votes.ts';
 import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from './space-steps.ts';
 import { awaitVoters, restart } from './steps.ts';
+import { compactsAutomatically } from '../../model/flags.ts';
 
 /** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
 export default cause({
@@ -115,7 +116,7 @@ function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: bo
 /** Without regular compaction, the database fills again. A Kubernetes API server compacts by itself. */
 function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: Known): Step[] {
 	const compacts = manifests.some(
-		({ component, flags }) => component === 'kube-apiserver' || flags['auto-compaction-retention'],
+		({ component, flags }) => component === 'kube-apiserver' || compactsAutomatically(flags),
 	);
 	if (compacts || apiServerMetrics) {
 		return [];

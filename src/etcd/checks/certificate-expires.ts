@@ -2,11 +2,10 @@ import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { formatDuration } from '../../base/duration.ts';
 import type { Certificate, Facts } from '../../model/facts.ts';
-import type { Anchor, Outcome, Severity, Subject } from '../../model/finding.ts';
+import type { Anchor, Outcome, Subject } from '../../model/finding.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
-
-const dayMs = 86_400_000;
+import { certificateAge, defaultAgeLimits, type AgeLimits, type CertificateAge } from '../../model/certificate-age.ts';
 
 interface Shown {
 	readonly whose: string;
@@ -14,10 +13,6 @@ interface Shown {
 	readonly subject: Subject;
 	readonly anchor?: Anchor;
 }
-
-type Limits = Readonly<
-	Record<'warnDays' | 'errorDays' | 'shortLivedDays' | 'warnLeftPercent' | 'errorLeftPercent', number>
->;
 
 /** When a certificate expires, all connections that need it fail at once, often with the whole control plane. */
 export default check({
@@ -29,31 +24,31 @@ export default check({
 	needs: ['certificates', 'ownCertificates', 'now'],
 	params: {
 		warnDays: {
-			default: 30,
+			default: defaultAgeLimits.warnDays,
 			unit: 'days',
 			description: 'Days until expiry that cause a warning',
 			source: 'Quorum default: one month to plan the renewal',
 		},
 		errorDays: {
-			default: 7,
+			default: defaultAgeLimits.errorDays,
 			unit: 'days',
 			description: 'Days until expiry that cause an error',
 			source: 'Quorum default: one week to renew',
 		},
 		shortLivedDays: {
-			default: 30,
+			default: defaultAgeLimits.shortLivedDays,
 			unit: 'days',
 			description: 'Validity period below which the remaining share counts instead of the remaining days',
 			source: 'Quorum default: such certificates are renewed automatically',
 		},
 		warnLeftPercent: {
-			default: 20,
+			default: defaultAgeLimits.warnLeftPercent,
 			unit: 'percent',
 			description: 'Remaining share of a short validity period that causes a warning',
 			source: 'Quorum default: cert-manager renews when one third is left',
 		},
 		errorLeftPercent: {
-			default: 10,
+			default: defaultAgeLimits.errorLeftPercent,
 			unit: 'percent',
 			description: 'Remaining share of a short validity period that causes an error',
 			source: 'Quorum default: half of the value for a warning',
@@ -103,33 +98,26 @@ function certificatesIn({ certificates, ownCertificates }: Pick<Facts, 'certific
 	];
 }
 
-function* judge({ whose, certificate, subject, anchor }: Shown, now: number, limits: Limits): Iterable<Outcome> {
-	const [from, until] = [Date.parse(certificate.notBefore), Date.parse(certificate.notAfter)];
-	const date = certificate.notAfter.slice(0, 10);
-	const found = { subject, ...(anchor && { anchor }) };
-	if (until <= now) {
-		yield { ...found, severity: 'error', message: t('{0} expired on {1}.', whose, date) };
-	} else if (from > now) {
-		yield { ...found, severity: 'error', message: t('{0} is not valid before {1}.', whose, certificate.notBefore) };
-	} else {
-		const left = formatDuration(until - now);
-		const percent = ((until - now) / (until - from)) * 100;
-		const isShort = until - from < limits.shortLivedDays * dayMs;
-		const severity = isShort
-			? severityOf(percent, limits.warnLeftPercent, limits.errorLeftPercent)
-			: severityOf((until - now) / dayMs, limits.warnDays, limits.errorDays);
-		if (severity) {
-			yield {
-				...found,
-				severity,
-				message: isShort
-					? t('{0} expires in {1}, with {2} % of its short validity period left.', whose, left, Math.floor(percent))
-					: t('{0} expires in {1}, on {2}.', whose, left, date),
-			};
-		}
+function* judge({ whose, certificate, subject, anchor }: Shown, now: number, limits: AgeLimits): Iterable<Outcome> {
+	const age = certificateAge(certificate, now, limits);
+	if (age.severity) {
+		yield { subject, ...(anchor && { anchor }), severity: age.severity, message: describeAge(whose, certificate, age) };
 	}
 }
 
-function severityOf(left: number, warn: number, error: number): Severity | undefined {
-	return left < error ? 'error' : left < warn ? 'warning' : undefined;
+function describeAge(
+	whose: string,
+	{ notBefore, notAfter }: Certificate,
+	{ state, leftMs, leftPercent }: CertificateAge,
+): string {
+	const [date, left] = [notAfter.slice(0, 10), formatDuration(leftMs)];
+	if (state === 'expired') {
+		return t('{0} expired on {1}.', whose, date);
+	}
+	if (state === 'not-yet-valid') {
+		return t('{0} is not valid before {1}.', whose, notBefore);
+	}
+	return leftPercent === undefined
+		? t('{0} expires in {1}, on {2}.', whose, left, date)
+		: t('{0} expires in {1}, with {2} % of its short validity period left.', whose, left, Math.floor(leftPercent));
 }

@@ -24,7 +24,8 @@ export default check({
 			const [leaf] = reply.answer.chain;
 			const missing = leaf ? advertisedHosts(reply, memberLists).filter(host => !isNamed(host, leaf.names)) : [];
 			if (reply.answer.nameMismatch !== undefined) {
-				yield { ...found(reply), message: t('{0}: {1}', labelOf(reply), reply.answer.nameMismatch) };
+				const severity = reply.answer.isUnverified ? 'warning' : 'error';
+				yield { ...found(reply), severity, message: t('{0}: {1}', labelOf(reply), reply.answer.nameMismatch) };
 			} else if (missing.length > 0) {
 				yield {
 					...found(reply),

@@ -1,12 +1,12 @@
 import { etcdFlagAnchor } from '../analysis/anchors.ts';
 import { check } from '../../engine/check.ts';
 import { ofCluster } from '../analysis/cluster.ts';
-import { parseDuration } from '../../base/duration.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import type { ComponentSpec, Facts, From, Status } from '../../model/facts.ts';
 import type { Problem } from '../../model/finding.ts';
 import { answered, answersOf, labelOf, memberNames, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { booleanFlag, durationFlag, featureGate } from '../../model/flags.ts';
 
 const gates = ['InitialCorruptCheck', 'CompactHashCheck'];
 
@@ -114,15 +114,10 @@ function filesOf(from: From, manifests: readonly ComponentSpec[]): ComponentSpec
 }
 
 function isPeriodic(flags: ComponentSpec['flags']): boolean {
-	return (parseDuration(flags['corrupt-check-time'] ?? flags['experimental-corrupt-check-time'] ?? '0') ?? 0) > 0;
+	return (durationFlag(flags, 'corrupt-check-time') ?? durationFlag(flags, 'experimental-corrupt-check-time') ?? 0) > 0;
 }
 
 function isGated(flags: ComponentSpec['flags']): boolean {
-	const isTrue = (name: string): boolean => ['', 'true'].includes(flags[`experimental-${name}`] ?? 'false');
-	const gated = (flags['feature-gates'] ?? '').split(',').map(gate => gate.trim());
-	return (
-		gates.some(gate => gated.includes(`${gate}=true`)) ||
-		isTrue('initial-corrupt-check') ||
-		isTrue('compact-hash-check-enabled')
-	);
+	const former = ['experimental-initial-corrupt-check', 'experimental-compact-hash-check-enabled'];
+	return gates.some(gate => featureGate(flags, gate)) || former.some(flag => booleanFlag(flags, flag));
 }

@@ -6,6 +6,7 @@ import type { Facts } from '../../model/facts.ts';
 import type { Problem } from '../../model/finding.ts';
 import { answered, answersOf, memberNames } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { compactsAutomatically } from '../../model/flags.ts';
 
 /** Without compaction, the database only grows. In Kubernetes, the API server compacts every five minutes. Elsewhere, compaction must be configured. */
 export default check({
@@ -71,7 +72,7 @@ function enabling({
 	manifests,
 }: Pick<Facts, 'statuses' | 'manifests'>): Pick<Problem, 'proposal' | 'remedy'> {
 	const flag = 'auto-compaction-retention';
-	const inFile = manifests.map(({ flags }) => flags[flag] ?? '').find(value => parseFloat(value) > 0);
+	const inFile = manifests.find(({ flags }) => compactsAutomatically(flags))?.flags[flag];
 	if (inFile !== undefined) {
 		return {
 			remedy: t(

@@ -9,6 +9,7 @@ import { boundsWords, fewestSamples, isSlower, latencyOf } from '../analysis/lat
 import { livePeersOf } from '../analysis/peers.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
+import { integerFlag } from '../../model/flags.ts';
 
 /**
  * Every write waits for a response of a peer, and late heartbeats can cause an election. etcd measures a peer twice in
@@ -82,8 +83,11 @@ function heartbeatOf({ memberName }: From, manifests: Facts['manifests']): numbe
 	const own = specs.find(spec => spec.memberName !== undefined && spec.memberName === memberName);
 	const shared = specs.filter(spec => spec.memberName === undefined);
 	const spec = own ?? (shared.length === 1 ? shared[0] : undefined);
-	const written = spec?.flags['heartbeat-interval'] ?? (spec && !spec.isPartial ? defaultHeartbeatMs : undefined);
-	const ms = Number(written);
+	const flag = 'heartbeat-interval';
+	if (!spec || !(flag in spec.flags)) {
+		return spec && !spec.isPartial ? defaultHeartbeatMs : undefined;
+	}
+	const ms = integerFlag(spec.flags, flag) ?? 0;
 	return ms > 0 ? ms : undefined;
 }
 

@@ -1,5 +1,6 @@
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 import { componentIn } from './machine.ts';
+import { hasExpired, validUntil } from '../../model/certificate-age.ts';
 
 export function pathOf(component: HostComponent | undefined, flag: string): string | undefined {
 	return component?.paths.find(({ namedBy }) => namedBy === flag)?.path;
@@ -45,11 +46,7 @@ export function certificatesInUse(state: HostState): HostCertificate[] {
 }
 
 export function endOf({ certificate }: HostCertificate): number {
-	return certificate ? Date.parse(certificate.notAfter) : Infinity;
-}
-
-export function startOf({ certificate }: HostCertificate): number {
-	return certificate ? Date.parse(certificate.notBefore) : -Infinity;
+	return certificate ? validUntil(certificate) : Infinity;
 }
 
 /** The time by the machine of the diagnosis. */
@@ -59,7 +56,7 @@ export function trueTimeOf({ now, clockOffsetMs }: HostState): number {
 
 export function expiredOn(state: HostState): HostCertificate[] {
 	// If the two clocks disagree about it, one of them is the fault.
-	return certificatesInUse(state).filter(each => endOf(each) < Math.min(state.now, trueTimeOf(state)));
+	return certificatesInUse(state).filter(each => hasExpired(each.certificate, Math.min(state.now, trueTimeOf(state))));
 }
 
 export function dayOf(time: number): string {

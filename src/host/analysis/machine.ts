@@ -1,5 +1,6 @@
 import type { Subject } from '../../model/finding.ts';
 import type { HostComponent, HostFile, HostName, HostPart, HostReply, HostState } from '../../model/host.ts';
+import { variableOfFlag } from '../../model/flags.ts';
 
 /** A host that was read. */
 export type Machine = HostName & { readonly state: HostState };
@@ -69,7 +70,7 @@ export function placeIn(component: HostComponent, state: HostState, ...texts: re
 
 /** As a flag, a key or a variable of etcd. */
 export function placeOfFlag(component: HostComponent, state: HostState, flag: string): Place | undefined {
-	const variable = `ETCD_${flag.toUpperCase().replaceAll('-', '_')}=`;
+	const variable = `${variableOfFlag(flag)}=`;
 	return placeIn(component, state, `--${flag}=`, `--${flag}`, variable, `${flag}:`);
 }
 

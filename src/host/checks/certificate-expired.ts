@@ -14,8 +14,8 @@ import { hostCheck } from '../analysis/fault.ts';
 import type { Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
 import { renewalSteps } from '../renewal.ts';
-
-const dayMs = 86_400_000;
+import { certificateAge, limitsInDays } from '../../model/certificate-age.ts';
+import type { HostCertificate } from '../../model/host.ts';
 
 /** The certificates of kubeadm are valid for one year, and only an upgrade renews them. They all expire on the same day. */
 export default hostCheck({
@@ -37,10 +37,12 @@ export default hostCheck({
 		const { name, state } = machine;
 		const expired = expiredOn(state);
 		if (expired.length === 0) {
+			const limits = limitsInDays(warningDays);
+			const endsSoon = ({ certificate }: HostCertificate): boolean =>
+				certificate !== undefined &&
+				['expiring', 'expired'].includes(certificateAge(certificate, trueTimeOf(state), limits).state);
 			// The kubelet renews its own.
-			const soon = certificatesInUse(state).filter(
-				each => endOf(each) < trueTimeOf(state) + warningDays * dayMs && !each.path.includes('/kubelet-client-'),
-			);
+			const soon = certificatesInUse(state).filter(each => endsSoon(each) && !each.path.includes('/kubelet-client-'));
 			if (soon.length > 0) {
 				const [day, files] = [dayOf(Math.min(...soon.map(endOf))), namesOf(soon.map(shortName))];
 				yield { message: t('Certificates on {0} expire on {1}: {2}.', name, day, files), severity: 'warning' };

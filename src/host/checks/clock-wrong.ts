@@ -1,16 +1,9 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
-import {
-	certificatesInUse,
-	certificateSymptoms,
-	endOf,
-	shortName,
-	startOf,
-	trueTimeOf,
-	usersOf,
-} from '../analysis/certificates.ts';
+import { certificatesInUse, certificateSymptoms, expiredOn, shortName, usersOf } from '../analysis/certificates.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { byHand } from '../analysis/steps.ts';
+import { isValidAt } from '../../model/certificate-age.ts';
 
 /** A host with a wrong clock rejects valid certificates. Renewing them there would issue certificates with wrong dates. */
 export default hostCheck({
@@ -30,8 +23,9 @@ export default hostCheck({
 	},
 	*faults(machine, { offsetSeconds }) {
 		const { name, state } = machine;
+		const expired = new Set(expiredOn(state).map(({ certificate }) => certificate));
 		const rejected = certificatesInUse(state).filter(
-			each => startOf(each) > state.now || (endOf(each) < state.now && endOf(each) > trueTimeOf(state)),
+			({ certificate }) => certificate !== undefined && !isValidAt(certificate, state.now) && !expired.has(certificate),
 		);
 		const shown = new Date(state.now).toISOString();
 		if (rejected[0]?.certificate) {

@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { HostComponent, Listener } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { byHand } from '../analysis/steps.ts';
+import { integerFlag } from '../../model/flags.ts';
 
 const usualPorts: Readonly<Record<string, number>> = {
 	'kube-apiserver': 6443,
@@ -54,6 +55,6 @@ function socketsOf({ component, flags }: HostComponent): { readonly host: string
 			.map(url => ({ host: hostOf(url), port: Number(URL.parse(url)?.port) }));
 	}
 	const usual = usualPorts[component];
-	const port = Number(flags[component === 'kubelet' ? 'port' : 'secure-port'] ?? usual);
+	const port = integerFlag(flags, component === 'kubelet' ? 'port' : 'secure-port') ?? usual ?? 0;
 	return usual === undefined || Object.keys(flags).length === 0 ? [] : [{ host: flags['bind-address'] ?? '*', port }];
 }

@@ -2,8 +2,11 @@ import { t } from '../../base/localize.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { componentIn, filesOf } from '../analysis/machine.ts';
 import { byHand, run } from '../analysis/steps.ts';
+import { switchOf } from '../../config/analysis/go-scalar.ts';
+import { booleanFlag } from '../../model/flags.ts';
 
-const allowance = /failSwapOn"?: *(?:false|no|off)\b|--fail-swap-on=(?:false|f|0)\b/i;
+/** The field of the configuration file, or the flag in a file of variables. */
+const setting = /(?:failSwapOn"?: *|--fail-swap-on=)(\w+)/g;
 
 /** The kubelet looks for swap only at its start. */
 const checkedMs = 30_000;
@@ -24,9 +27,10 @@ export default hostCheck({
 		}
 		const files = filesOf(kubelet, state);
 		const { flags, process } = kubelet;
-		const isAllowed =
-			/^(?:false|f|0)$/i.test(process?.flags['fail-swap-on'] ?? flags['fail-swap-on'] ?? '') ||
-			files.some(({ text }) => allowance.test(text.replace(/#.*/g, '')));
+		const inFiles = files.flatMap(({ text }) => [...text.replace(/#.*/g, '').matchAll(setting)]);
+		// The flag overrides the files.
+		const fails = booleanFlag({ ...flags, ...process?.flags }, 'fail-swap-on');
+		const isAllowed = fails === undefined ? inFiles.some(([, value]) => switchOf(value) === false) : !fails;
 		if (files.some(({ use }) => use === 'kubelet-config') && !isAllowed) {
 			yield {
 				message: t('{0} uses swap ({1}), with which the kubelet does not start.', name, state.swaps.join(', ')),

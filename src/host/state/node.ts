@@ -10,6 +10,8 @@ import { defined, fieldsOf, foundAt, healthAt, linesOf, modifiedAt, numberOf } f
 import { etcdServiceOf, isInUse, isStrayEtcd, serviceNamed, staticPodsOf } from './components.ts';
 import { disksOf } from './machine.ts';
 import { runtimeAt } from './runtime.ts';
+import { goBoolean, goNumber } from '../../base/formats/go-values.ts';
+import { flagValues } from '../../config/parse/command-line.ts';
 
 type NodeSetup = Pick<
 	HostState,
@@ -77,7 +79,14 @@ export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | u
 			rancher.flags[key] ??
 			stringOf(field(key)) ??
 			stringOf(variables[`${name}_${key}`.toUpperCase().replaceAll('-', '_')]);
-		const isOn = (key: string): boolean => args.includes(`--${key}`) || String(setting(key) ?? field(key)) === 'true';
+		const isOn = (key: string): boolean => {
+			// There is no table of these flags, so a bare one would take the next word as its value.
+			const inUnit = flagValues(
+				name,
+				args.map(word => (word === `--${key}` ? `${word}=true` : word)),
+			);
+			return goBoolean(inUnit[key] ?? rancher.flags[key] ?? String(field(key) ?? setting(key))) === true;
+		};
 		const root = setting('data-dir') ?? `/var/lib/rancher/${name}`;
 		const nodeName = setting('node-name') ?? hostname.toLowerCase();
 		const builtIn = isOn('docker') ? 'cri-dockerd' : 'containerd';
@@ -107,8 +116,8 @@ export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | u
 		const extra = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet', '/etc/sysconfig/kubelet']
 			.map(path => read(path, 'kubelet-flags'))
 			.join('\n');
-		const flag = (name: string): string | undefined =>
-			flags[name] ?? new RegExp(`^[^#\\n]*--${name}=([^\\s"']+)`, 'm').exec(extra)?.[1];
+		const inFiles = flagValues('kubelet', extra.replace(/#.*|^\s*(?:export\s+)?\w+=|["']/gm, ' ').split(/\s+/));
+		const flag = (name: string): string | undefined => flags[name] ?? inFiles[name];
 		const nodeName = (flag('hostname-override') ?? hostname).toLowerCase();
 		const given = flag('pod-manifest-path') ?? stringOf(field('staticPodPath'));
 		const manifestFolder = given === undefined ? undefined : absolutePath(given, folderOf(configFile));
@@ -126,10 +135,10 @@ export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | u
 				? read(runtime.flags['config'] ?? '/etc/containerd/config.toml', 'runtime-config')
 				: undefined;
 		const settings = toml === undefined ? undefined : containerdSettingsOf(toml);
-		const port = flag('healthz-port') ?? String(field('healthzPort') ?? 10248);
+		const port = goNumber(flag('healthz-port') ?? String(field('healthzPort'))) ?? 10248;
 		const address = stringOf(field('healthzBindAddress')) ?? '127.0.0.1';
 		const health =
-			port === '0'
+			port === 0
 				? undefined
 				: healthAt(facts, `http://${address.includes(':') ? `[${address}]` : address}:${port}/healthz`);
 		const pods = staticPodsOf(facts, manifests, nodeName, true).filter(

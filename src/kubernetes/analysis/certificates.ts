@@ -2,6 +2,7 @@ import { formatDuration } from '../../base/duration.ts';
 import type { Certificate } from '../../model/facts.ts';
 import type { Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
+import { certificateAge, limitsInDays, type Validity } from '../../model/certificate-age.ts';
 
 export interface Expiry {
 	readonly severity: Severity;
@@ -10,29 +11,19 @@ export interface Expiry {
 }
 
 /** Severity and text for a certificate that expires soon or has expired; otherwise `undefined`. */
-export function expiryOf(
-	{ notBefore, notAfter }: Pick<Certificate, 'notBefore' | 'notAfter'>,
-	now: number,
-	warnDays: number,
-	errorDays: number,
-): Expiry | undefined {
-	const [from, until] = [Date.parse(notBefore), Date.parse(notAfter)];
-	const days = (until - now) / 86_400_000;
-	const date = notAfter.slice(0, 10);
-	if (days <= 0) {
-		return { severity: 'error', words: t('expired on {0}', date) };
+export function expiryOf(validity: Validity, now: number, warnDays: number, errorDays: number): Expiry | undefined {
+	const { state, severity, leftMs } = certificateAge(validity, now, limitsInDays(warnDays, errorDays));
+	const date = validity.notAfter.slice(0, 10);
+	if (severity === undefined) {
+		return undefined;
 	}
-	if (from > now) {
-		return { severity: 'error', words: t('is not valid before {0}', notBefore) };
+	if (state === 'expiring') {
+		return { severity, words: t('expires in {0}, on {1}', formatDuration(leftMs), date) };
 	}
-	// A short-lived certificate is renewed after at most 80 % of its time: OpenShift's are valid for 30 days.
-	const lastDays = (until - from) / 86_400_000 / 6;
-	return days < Math.min(warnDays, Math.max(errorDays, lastDays))
-		? {
-				severity: days < errorDays ? 'error' : 'warning',
-				words: t('expires in {0}, on {1}', formatDuration(until - now), date),
-			}
-		: undefined;
+	return {
+		severity,
+		words: state === 'expired' ? t('expired on {0}', date) : t('is not valid before {0}', validity.notBefore),
+	};
 }
 
 /** Whether a certificate is valid for a host, including wildcards for one label. */

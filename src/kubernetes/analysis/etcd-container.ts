@@ -1,6 +1,7 @@
 import { commandIn, isShell, programOf } from '../../base/shell-words.ts';
 import { flagValues } from '../../config/parse/command-line.ts';
 import { itemsOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { flagOfVariable } from '../../model/flags.ts';
 
 /** The container of a pod that runs an etcd member, whatever its name. A proxy or a sidecar with etcdctl is none. */
 export function etcdContainerIn(spec: Json | undefined): Json | undefined {
@@ -59,12 +60,14 @@ export function etcdFlagsOf(container: Json | undefined, pod: KubeObject): Recor
 		}
 		const expanded = expand(value);
 		values.set(name, expanded);
-		if (name.startsWith('ETCD_')) {
-			flags[name.slice('ETCD_'.length).toLowerCase().replaceAll('_', '-')] = expanded;
+		// The scripts of charts read more `ETCD_*` variables than etcd has flags.
+		const flag = flagOfVariable(name);
+		if (flag !== undefined && expanded !== '') {
+			flags[flag] = expanded;
 		}
 	}
 	const words = wordsOf(container);
 	// The entry point of an image, or a wrapper, passes its flags on.
 	const own = etcdArguments(container) ?? (isShell(words) ? [] : words);
-	return { ...flags, ...flagValues('etcd', own.map(expand)) };
+	return { ...flags, ...flagValues('etcd', own.map(expand), Object.fromEntries(values)) };
 }

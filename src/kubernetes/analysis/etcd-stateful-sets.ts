@@ -15,6 +15,7 @@ import {
 import { etcdContainerIn, etcdFlagsOf, variableNames } from './etcd-container.ts';
 import { statefulSetNameOf } from './pods.ts';
 import type { EtcdPod } from './etcd-pods.ts';
+import { booleanFlag } from '../../model/flags.ts';
 
 /** A StatefulSet that runs etcd, with the pods that it owns. */
 export interface EtcdSet {
@@ -164,7 +165,8 @@ function schemeOf(
 ): string {
 	const written = urls.map(url => /^(https?):/.exec(url)?.[1]).find(scheme => scheme !== undefined);
 	const hasCertificates =
-		['cert-file', 'auto-tls', 'etcd-client-cert-path'].some(flag => (flags[flag] ?? 'false') !== 'false') ||
+		['cert-file', 'etcd-client-cert-path'].some(flag => flags[flag]) ||
+		booleanFlag(flags, 'auto-tls') ||
 		itemsOf(container, 'volumeMounts').some(mount =>
 			/\b(?:ssl|tls|certs?|pki)\b/.test(textOf(mount, 'mountPath') ?? ''),
 		);

@@ -3,7 +3,7 @@ import { conditionOf, itemsOf, numberOf, textOf, fieldOf, type Json, type KubeOb
 import { labelsOf } from './nodes.ts';
 import { programOf } from '../../base/shell-words.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
-import { flagValues } from '../../config/parse/command-line.ts';
+import { flagsInContainer } from '../../config/parse/command-line.ts';
 
 export const staticComponents = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
@@ -112,12 +112,16 @@ export function containersOf(spec: Json | undefined): readonly Json[] {
 	return [...itemsOf(spec, 'initContainers'), ...itemsOf(spec, 'containers')];
 }
 
-/** The effective flags of a container's program, without dashes. */
+/** The effective flags of a container's program, from its command and its variables. */
 export function containerFlags(container: Json | undefined): Readonly<Record<string, string>> {
 	const words = ['command', 'args'].flatMap(key => itemsOf(container, key)).filter(word => typeof word === 'string');
 	const isStarted = words[0]?.startsWith('-') === false;
 	const program = isStarted ? programOf(words[0]) : (textOf(container, 'name') ?? '');
-	return flagValues(program, isStarted ? words.slice(1) : words);
+	const env = itemsOf(container, 'env').map(each => ({
+		name: textOf(each, 'name') ?? '',
+		value: textOf(each, 'value'),
+	}));
+	return flagsInContainer(program, isStarted ? words.slice(1) : words, env);
 }
 
 export function flagsOf(pod: KubeObject): Readonly<Record<string, string>> {

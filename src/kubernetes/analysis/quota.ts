@@ -1,6 +1,7 @@
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { etcdPodsIn } from './etcd-pods.ts';
 import { GiB } from '../../base/bytes.ts';
+import { integerFlag } from '../../model/flags.ts';
 
 /** The space quota of the etcd pods, or etcd's default; `undefined` if there are no etcd pods. */
 export function quotaOfPods(pods: readonly KubeObject[]): number | undefined {
@@ -16,6 +17,6 @@ export function quotaOfPods(pods: readonly KubeObject[]): number | undefined {
 export function quotasOfPods(pods: readonly KubeObject[]): { name: string | undefined; quotaBytes: number }[] {
 	return etcdPodsIn(pods).map(({ flags }) => ({
 		name: flags['name'],
-		quotaBytes: Number(flags['quota-backend-bytes'] ?? 0) || 2 * GiB,
+		quotaBytes: integerFlag(flags, 'quota-backend-bytes') || 2 * GiB,
 	}));
 }

@@ -4,6 +4,7 @@ import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
 import { manual } from '../../model/action.ts';
 import type { KubernetesCertificates } from '../../model/kubernetes.ts';
 import type { Certificate } from '../../model/values.ts';
+import { hasExpired } from '../../model/certificate-age.ts';
 
 /** kubeadm issues its certificates together, so only the nodes show which others have expired. */
 export default manualCause({
@@ -40,7 +41,8 @@ export default manualCause({
 	},
 });
 
-/** The first expired certificate: that of the server, then that of the client. */
+/** The first expired certificate: that of the server if it is verified, then that of the client. */
 export function expiredIn({ handshake, client }: KubernetesCertificates, now: number): Certificate | undefined {
-	return [...(handshake?.chain ?? []), client].find(each => each !== undefined && Date.parse(each.notAfter) < now);
+	const verified = handshake && !handshake.isUnverified ? handshake.chain : [];
+	return [...verified, client].find(each => hasExpired(each, now));
 }

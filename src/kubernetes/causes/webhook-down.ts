@@ -12,6 +12,7 @@ import { failedCallsOf } from '../analysis/webhook-calls.ts';
 import { intercepts, interceptedBy, serviceOf, webhooksOf, type Webhook } from '../analysis/webhooks.ts';
 import { callFaultOf, serviceFaultOf, type BackendFault } from './backend-fault.ts';
 import { onObject, retryCreation } from './object-steps.ts';
+import { hasExpired } from '../../model/certificate-age.ts';
 
 const certificateChecks = ['kubernetes/trust-bundle-expired', 'kubernetes/tls-secret-expires'];
 /** What fails if nobody can renew a Lease. */
@@ -91,7 +92,7 @@ function expiredBundle(
 	const own = bundleCertificates.filter(
 		({ object, field }) => field.startsWith(`webhooks[${index}]`) && keyOf(object) === keyOf(configuration),
 	);
-	const isExpired = own.length > 0 && own.every(({ certificate }) => Date.parse(certificate.notAfter) < now);
+	const isExpired = own.length > 0 && own.every(({ certificate }) => hasExpired(certificate, now));
 	return isExpired ? `caBundle: certificate has expired (${own.at(-1)?.certificate.notAfter})` : undefined;
 }
 

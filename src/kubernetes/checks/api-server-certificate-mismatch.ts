@@ -17,6 +17,10 @@ export default check({
 				: { notApplicable: t('The connection to the API server does not use TLS.') };
 			return;
 		}
+		if (handshake.isUnverified) {
+			yield { notApplicable: t('This connection does not verify the certificate of the API server.') };
+			return;
+		}
 		const { nameMismatch, untrusted } = handshake;
 		const about = { subject: { kind: 'cluster' }, anchor: flagAnchor('kube-apiserver', 'tls-cert-file') } as const;
 		if (nameMismatch !== undefined) {

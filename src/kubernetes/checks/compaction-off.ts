@@ -2,6 +2,7 @@ import { check } from '../../engine/check.ts';
 import { controlPlanePods, flagsOf } from '../analysis/pods.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { t } from '../../base/localize.ts';
+import { compactsAutomatically, durationFlag } from '../../model/flags.ts';
 
 /** Without compaction, the history grows until the database reaches its quota. */
 export default check({
@@ -19,10 +20,8 @@ export default check({
 			yield { notApplicable };
 			return;
 		}
-		const isOff = servers.every(flags => /^0[a-z]*$/.test(flags['etcd-compaction-interval'] ?? ''));
-		const isManual = etcds.every(
-			flags => !('config-file' in flags) && /^(?:0[a-z]*)?$/.test(flags['auto-compaction-retention'] ?? ''),
-		);
+		const isOff = servers.every(flags => durationFlag(flags, 'etcd-compaction-interval') === 0);
+		const isManual = etcds.every(flags => !('config-file' in flags) && !compactsAutomatically(flags));
 		if (isOff && isManual) {
 			yield {
 				message: t('Neither the API servers nor etcd itself compact old revisions.'),

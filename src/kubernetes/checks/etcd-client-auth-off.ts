@@ -3,6 +3,7 @@ import { flagsOf } from '../analysis/pods.ts';
 import { called, flagAnchor, problemWith } from '../analysis/problem.ts';
 import { podsWithFlags } from '../analysis/seen-pods.ts';
 import { t } from '../../base/localize.ts';
+import { booleanFlag } from '../../model/flags.ts';
 
 /** Any client that reaches this port can read and change all Secrets of the cluster. */
 export default check({
@@ -22,7 +23,7 @@ export default check({
 				yield problemWith(pod, t('{0} serves clients at {1} without TLS.', called(pod), plain), {
 					anchor: flagAnchor('etcd', 'listen-client-urls'),
 				});
-			} else if (flags['client-cert-auth'] !== 'true') {
+			} else if (!booleanFlag(flags, 'client-cert-auth')) {
 				yield problemWith(pod, t('{0} does not require client certificates.', called(pod)), {
 					anchor: flagAnchor('etcd', 'client-cert-auth', 'trusted-ca-file'),
 				});

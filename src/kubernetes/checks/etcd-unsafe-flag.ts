@@ -3,8 +3,9 @@ import { flagsOf } from '../analysis/pods.ts';
 import { called, flagAnchor, problemWith } from '../analysis/problem.ts';
 import { podsWithFlags } from '../analysis/seen-pods.ts';
 import { t } from '../../base/localize.ts';
+import { booleanFlag } from '../../model/flags.ts';
 
-const unsafe: Readonly<Record<string, string>> = { 'unsafe-no-fsync': 'true', 'force-new-cluster': 'true' };
+const unsafe: readonly string[] = ['unsafe-no-fsync', 'force-new-cluster'];
 
 /** With these flags, a crash can lose data, or a restart removes the member from its cluster. */
 export default check({
@@ -18,7 +19,7 @@ export default check({
 		for (const pod of yield* podsWithFlags(pods.objects, 'etcd')) {
 			const flags = flagsOf(pod);
 			const members = flags['name'] === undefined ? [] : [flags['name']];
-			for (const flag of Object.keys(unsafe).filter(each => flags[each] === unsafe[each])) {
+			for (const flag of unsafe.filter(each => booleanFlag(flags, each))) {
 				yield problemWith(pod, t('{0} runs with --{1}.', called(pod), flag), {
 					anchor: flagAnchor('etcd', flag),
 					proposal: { component: 'etcd', members, remove: [flag] },

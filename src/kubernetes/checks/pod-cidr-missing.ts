@@ -3,6 +3,7 @@ import { controlPlanePods, flagsOf } from '../analysis/pods.ts';
 import { called, flagAnchor, problemWith } from '../analysis/problem.ts';
 import { textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
+import { booleanFlag } from '../../model/flags.ts';
 
 /** Pods on the node get no IP addresses, or two nodes assign the same ones. */
 export default check({
@@ -12,8 +13,8 @@ export default check({
 	severity: 'warning',
 	needs: ['nodes', 'pods'],
 	*run({ nodes, pods }) {
-		const assigns = controlPlanePods(pods.objects, 'kube-controller-manager').some(
-			pod => flagsOf(pod)['allocate-node-cidrs'] === 'true',
+		const assigns = controlPlanePods(pods.objects, 'kube-controller-manager').some(pod =>
+			booleanFlag(flagsOf(pod), 'allocate-node-cidrs'),
 		);
 		for (const node of assigns ? nodes.objects : []) {
 			if (textOf(node, 'spec', 'podCIDR') === undefined) {

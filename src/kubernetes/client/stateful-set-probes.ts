@@ -18,6 +18,7 @@ import type { SetPod } from '../analysis/etcd-stateful-sets.ts';
 import type { ApiClient } from './api-client.ts';
 import { demandStream, etcdFactNames, memberClientOf, metricsClientOf, ofPod } from './etcd-routes.ts';
 import { etcdctlProbes } from './etcdctl-probes.ts';
+import { requiresClientCertificate } from '../../model/flags.ts';
 
 export interface SetSettings extends Pick<
 	EtcdQuestions,
@@ -40,7 +41,7 @@ export interface SetProbes {
 /** Whether etcd demands a client certificate, or may do so because its flags are not visible. */
 export function needsCertificate({ clientUrl, flags }: SetPod): boolean {
 	const isVisible = 'cert-file' in flags || 'auto-tls' in flags;
-	return !isPlain(clientUrl) && (!isVisible || 'trusted-ca-file' in flags || flags['client-cert-auth'] === 'true');
+	return !isPlain(clientUrl) && (!isVisible || requiresClientCertificate(flags));
 }
 
 /** Queries the members through port-forwards. Without a certificate or permission for that, etcdctl runs in the pods if allowed. */

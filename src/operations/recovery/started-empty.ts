@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import { tlsFilesOf } from '../../host/leader.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
+import { validFrom } from '../../model/certificate-age.ts';
 
 /** kubeadm starts the API server within minutes after it has issued the certificates. */
 const setupMs = 3_600_000;
@@ -39,9 +40,7 @@ function newerThanNode({ host, disk, look, certificates }: Assessed): string[] {
 		.filter(({ path }) => path === serverFile)
 		.slice(0, 1)
 		.flatMap(each =>
-			createdAt !== undefined &&
-			'certificate' in each &&
-			Date.parse(createdAt) - Date.parse(each.certificate.notBefore) > setupMs
+			createdAt !== undefined && 'certificate' in each && Date.parse(createdAt) - validFrom(each.certificate) > setupMs
 				? [
 						t(
 							'The Kubernetes data on {0} begins at {1}, but its etcd certificate is from {2}.',

@@ -3,6 +3,7 @@ import { splitWords } from '../../base/shell-words.ts';
 import { endpointProblem, normalizeEndpoint } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import { emptyDraft, splitEndpoints, type Draft } from './draft.ts';
+import { goBoolean } from '../../base/formats/go-values.ts';
 
 /** Flags of etcdctl, also as variables such as `ETCDCTL_CACERT`. */
 const option =
@@ -49,7 +50,7 @@ export function draftFrom(text: string): Draft | string {
 			...(certFile && { certFile }),
 			...(keyFile && { keyFile }),
 			...(user && { user }),
-			...(given.get('insecure-skip-tls-verify') === 'true' && { skipVerify: true }),
+			...(goBoolean(given.get('insecure-skip-tls-verify')) && { skipVerify: true }),
 		},
 	};
 }

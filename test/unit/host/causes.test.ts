@@ -217,7 +217,12 @@ describe('A model of a node', () => {
 		});
 
 		it('only warns before they expire', async () => {
-			const { causes, findings } = await replay(state => expire(state, state.now + 9 * day));
+			const { causes, findings } = await replay(state => {
+				expire(state, state.now + 9 * day);
+				state.certificates.forEach(
+					({ certificate }) => certificate && (certificate.notBefore = '2026-01-01T00:00:00Z'),
+				);
+			});
 			assert.deepEqual([causes, findings], [[], ['warning host/certificate-expired']]);
 		});
 

@@ -7,7 +7,8 @@ describe('The expiry of a certificate of Kubernetes', () => {
 	for (const { lifetime, left, severity } of [
 		{ lifetime: 365, left: 20, severity: 'warning' },
 		{ lifetime: 30, left: 16, severity: undefined },
-		{ lifetime: 3, left: 2, severity: 'error' },
+		{ lifetime: 3, left: 2, severity: undefined },
+		{ lifetime: 3, left: 0.25, severity: 'error' },
 	]) {
 		it(`gives ${severity ?? 'nothing'} with ${left} of ${lifetime} days left`, () => {
 			const certificate = { notBefore: at(left - lifetime), notAfter: at(left) };
