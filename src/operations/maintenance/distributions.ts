@@ -31,7 +31,8 @@ function rancher(name: 'k3s' | 'rke2'): Advice[] {
 			title: t('Save a snapshot'),
 			command: `${name} etcd-snapshot save --name manual\n${name} etcd-snapshot ls`,
 			reason: t(
-				'This also saves the other files that a restore requires, and adds the snapshot to the list that the server restores from.',
+				'The snapshot does not contain the server token, and cannot be restored on a new host without it. Keep a copy of {0} in a safe place outside the cluster.',
+				`/var/lib/rancher/${name}/server/token`,
 			),
 		},
 		{
