@@ -17,6 +17,8 @@ const entry = v.variant('kind', [
 		outcome: v.picklist(['done', 'was-done', 'failed', 'cancelled']),
 		reported: v.exactOptional(text),
 		freedBytes: v.exactOptional(v.number()),
+		// The step stopped before its action, so a result that exists later is not from this attempt.
+		stoppedBeforeAction: v.exactOptional(v.boolean()),
 	}),
 	v.object({ kind: v.literal('end'), at: moment, outcome: v.picklist(['completed', 'cancelled', 'failed']) }),
 ]);

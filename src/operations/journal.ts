@@ -22,7 +22,9 @@ export function standingOf({ entries }: Pick<Journal, 'entries'>, { id }: Step):
 	const isDone = own.some(
 		entry => entry.kind === 'after' && (entry.outcome === 'done' || entry.outcome === 'was-done'),
 	);
-	return isDone ? 'done' : own.some(entry => entry.kind === 'before') ? 'begun' : 'open';
+	const attempts = own.filter(entry => entry.kind === 'before').length;
+	const withoutAction = own.filter(entry => entry.kind === 'after' && entry.stoppedBeforeAction).length;
+	return isDone ? 'done' : attempts > withoutAction ? 'begun' : 'open';
 }
 
 export function isFinished({ plan, entries }: Journal): boolean {
@@ -40,6 +42,11 @@ export function parseJournal(text: string, path = ''): Journal | undefined {
 	);
 	const [first] = entries;
 	return first?.kind === 'plan' ? { plan: first.plan, entries } : undefined;
+}
+
+/** The first line is on disk before any step runs, so a journal that ends before or inside it has started nothing. */
+export function endsInFirstLine(text: string): boolean {
+	return text === '' || (text.startsWith('{') && !text.includes('\n') && hasTruncatedLine(text));
 }
 
 export function hasTruncatedLine(text: string): boolean {

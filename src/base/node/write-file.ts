@@ -1,6 +1,18 @@
 import { randomBytes } from 'node:crypto';
 import { constants, type Stats } from 'node:fs';
-import { access, lstat, mkdir, open, readdir, readlink, rename, rm, stat, type FileHandle } from 'node:fs/promises';
+import {
+	access,
+	link,
+	lstat,
+	mkdir,
+	open,
+	readdir,
+	readlink,
+	rename,
+	rm,
+	stat,
+	type FileHandle,
+} from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { ExpectedError } from '../errors.ts';
 import { t } from '../localize.ts';
@@ -11,6 +23,8 @@ type Content = string | Uint8Array | ((file: FileHandle) => Promise<unknown>);
 export interface WriteOptions {
 	/** Makes the file readable only by its owner, even if it existed with other permissions. */
 	readonly isPrivate?: boolean;
+	/** Fails if the file exists, also if it appears while the content is written. */
+	readonly isNew?: boolean;
 }
 
 /**
@@ -20,6 +34,9 @@ export interface WriteOptions {
  */
 export function replaceFile(path: string, content: Content, options: WriteOptions = {}): Promise<void> {
 	return writing(path, async () => {
+		if (options.isNew) {
+			await refuseExisting(path);
+		}
 		const old = await stat(path).catch(ignoreMissing);
 		if (old && !old.isFile() && !old.isDirectory()) {
 			await using file = await open(path, 'w');
@@ -98,7 +115,7 @@ async function writeAndRename(
 	path: string,
 	content: Content,
 	old: Stats | undefined,
-	{ isPrivate }: WriteOptions,
+	{ isPrivate, isNew }: WriteOptions,
 ): Promise<void> {
 	const draft = join(dirname(path), draftPrefixOf(path) + randomBytes(6).toString('hex'));
 	try {
@@ -111,12 +128,29 @@ async function writeAndRename(
 			}
 			await file.sync();
 		}
-		await rename(draft, path);
+		await (isNew ? renameToNewName(draft, path) : rename(draft, path));
 	} catch (error) {
 		await rm(draft, { force: true });
 		throw error;
 	}
 	await syncFolder(dirname(path));
+}
+
+/** A link never replaces a file. Where the file system has no links, the name is checked just before the rename. */
+async function renameToNewName(draft: string, path: string): Promise<void> {
+	try {
+		await link(draft, path);
+	} catch {
+		await refuseExisting(path);
+		return rename(draft, path);
+	}
+	await rm(draft, { force: true });
+}
+
+export async function refuseExisting(path: string): Promise<void> {
+	if (await writing(path, () => lstat(path).catch(ignoreMissing))) {
+		throw new ExpectedError(t('{0} already exists and was not overwritten. Use another name, or move it away.', path));
+	}
 }
 
 async function fill(file: FileHandle, content: Content): Promise<void> {

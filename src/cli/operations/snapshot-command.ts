@@ -4,6 +4,8 @@ import { formatBytes } from '../../base/bytes.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { refuseExisting } from '../../base/node/write-file.ts';
+import type { Catalogued } from '../../storage/node/snapshot-catalogue.ts';
 import { utcTime } from '../../base/utc-time.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations/maintenance/backup-documents.ts';
@@ -32,7 +34,7 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 			count,
 		)
 		.action(async (file: string | undefined, flags: SaveFlags) => {
-			refuseUnknownCommand(command, file);
+			checkBareName(command, file, flags);
 			exit(await save(file, flags));
 		});
 	withOperationFlags(withHosts(command.command('restore')))
@@ -69,9 +71,12 @@ export function snapshotCommand(exit: (code: number) => void): Command {
 	return command;
 }
 
-/** `save` can be omitted, but then a word that does not look like a path is a mistyped command. */
-function refuseUnknownCommand(snapshot: Command, word: string | undefined): void {
-	if (word !== undefined && snapshot.args[0] !== 'save' && !/[./\\]/.test(word)) {
+/** Without `save`, a word that does not look like a path can be a mistyped command. Scripts, which pass `--yes` or `--dry-run`, get a warning. */
+function checkBareName(snapshot: Command, word: string | undefined, { yes, dryRun }: SaveFlags): void {
+	if (word === undefined || snapshot.args[0] === 'save' || /[./\\]/.test(word)) {
+		return;
+	}
+	if (!yes && !dryRun) {
 		throw new ExpectedError(
 			t(
 				'Unknown command "snapshot {0}". Commands: {1}. To save a snapshot to a file with this name, use "snapshot save {0}".',
@@ -80,6 +85,9 @@ function refuseUnknownCommand(snapshot: Command, word: string | undefined): void
 			),
 		);
 	}
+	notify(
+		t('Warning: "snapshot {0}" is not a command, so "{0}" is used as a file name. Use "snapshot save {0}".', word),
+	);
 }
 
 async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
@@ -111,11 +119,15 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 	if (output !== undefined && output !== file) {
 		throw new ExpectedError(t('Specify the snapshot file either as an argument or with --output, not both.'));
 	}
+	if (file !== undefined && !flags.dryRun) {
+		await refuseExisting(file);
+	}
 	const { snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath, snapshotFolder } = await import('../../operations/run/maintenance.ts');
 	return operate(flags, state =>
 		snapshotPlan(state, {
-			path: file ?? newSnapshotPath(state),
+			// The plan can be resumed in another working directory.
+			path: resolve(file ?? newSnapshotPath(state)),
 			...(member !== undefined && { member }),
 			...(keep !== undefined && {
 				retention: { folder: file === undefined ? snapshotFolder(state) : dirname(resolve(file)), keep },
@@ -139,7 +151,7 @@ async function rehearseSnapshot(file: string, flags: { readonly programs?: strin
 	return 0;
 }
 
-/** 1 if a file has changed since it was verified, 2 if a record cannot be read. */
+/** 1 if a file has changed since it was verified or is of another cluster, 2 if a record cannot be read. */
 async function printSnapshots(format: 'text' | 'json'): Promise<number> {
 	const { allSnapshots } = await import('../../operations/run/plans.ts');
 	const unreadable: string[] = [];
@@ -170,8 +182,13 @@ function rehearsalInWords({ rehearsed }: Pick<SnapshotRecord, 'rehearsed'>): str
 	return rehearsed ? [t('restored successfully on {0}', utcTime(rehearsed.at).slice(0, 10))] : [];
 }
 
-function stateInWords(state: 'good' | 'missing' | 'changed'): string {
-	return { good: t('good'), missing: t('file is missing'), changed: t('changed since it was verified') }[state];
+function stateInWords(state: Catalogued['state']): string {
+	return {
+		good: t('good'),
+		missing: t('file is missing'),
+		changed: t('changed since it was verified'),
+		foreign: t('contains another cluster'),
+	}[state];
 }
 
 /** The generated backup script deletes old files in this folder, so its path must need no quotes. */

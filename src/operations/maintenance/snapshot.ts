@@ -33,7 +33,7 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
 			...corruptionNotes(state, member),
 			t('The file contains all data of the cluster, including secrets. Only the current user can read it (0600).'),
-			t('The snapshot is added to the catalog only if its SHA-256, structure and revision are correct.'),
+			t('The snapshot is added to the catalog only if its SHA-256, structure, members and revision are correct.'),
 		],
 		steps: [
 			...snapshotSteps(state, member, options.path),

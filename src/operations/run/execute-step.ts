@@ -11,6 +11,7 @@ export interface StepEnd {
 	readonly outcome: StepOutcome;
 	readonly reported?: string;
 	readonly freedBytes?: number;
+	readonly stoppedBeforeAction?: boolean;
 }
 
 /** The interval between checks of a postcheck doubles from the first value to the second. */
@@ -36,22 +37,44 @@ export async function executeStep(
 	const measured: { freedBytes?: number } = {};
 	const freed = (bytes: number) => void (measured.freedBytes = bytes);
 	const asker = { executors, cancelled: host.signal, tell, freed };
+	let stoppedBeforeAction = needsOwnResult(step);
 	try {
 		const wasDone = step.doneWhen && (await look(step.doneWhen, asker));
+		if (wasDone?.holds && standing === 'open' && needsOwnResult(step)) {
+			throw new ExpectedError(
+				t(
+					'This step was not run because its result exists, but not from this plan: {0} Move it away or undo it and resume the plan, or create a new plan.',
+					wasDone.reported,
+				),
+			);
+		}
 		if (!wasDone?.holds) {
 			refuseRepetition(step, standing);
 			await demandPrecheck(step.precheck, asker);
 		}
+		stoppedBeforeAction = false;
 		const acted = wasDone?.holds ? wasDone.reported : await act(step, asker, host);
 		const reported = [acted, await waitFor(step, asker)].filter(Boolean).join(' ');
 		const outcome = wasDone?.holds ? 'was-done' : 'done';
 		return reported === '' ? { outcome, ...measured } : { outcome, reported, ...measured };
 	} catch (error) {
 		if (error instanceof ExpectedError) {
-			return { outcome: error instanceof Stopped ? 'cancelled' : 'failed', reported: error.message, ...measured };
+			const outcome = error instanceof Stopped ? 'cancelled' : 'failed';
+			return { outcome, reported: error.message, ...measured, ...(stoppedBeforeAction && { stoppedBeforeAction }) };
 		}
 		throw error;
 	}
+}
+
+/**
+ * Whether `doneWhen` counts only after this plan has started the action. These conditions see only that a file, a member, a
+ * process or a database exists, not where it came from. All others describe the wanted state itself, such as a cleared alarm,
+ * or a file in a folder of this plan. Derived from the step, so that it also applies to stored plans.
+ */
+function needsOwnResult({ id, action }: Step): boolean {
+	return action.kind === 'etcd'
+		? action.call.name === 'snapshot' || action.call.name === 'member-add'
+		: action.kind === 'ssh' && /^(force|place)-/.test(id);
 }
 
 /** Why an earlier result no longer counts; undefined if it does. */

@@ -2,12 +2,19 @@ import { open, readdir, type FileHandle } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { hasTruncatedLine, lineOf, parseJournal, type Journal, type JournalEntry } from '../journal.ts';
+import {
+	endsInFirstLine,
+	hasTruncatedLine,
+	lineOf,
+	parseJournal,
+	type Journal,
+	type JournalEntry,
+} from '../journal.ts';
 import type { Plan } from '../plan.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { readTextIfExists, readWithLimits } from '../../base/node/read-file.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
-import { makeOwnFolder, syncFolder, writeOwnFile, writing } from '../../base/node/write-file.ts';
+import { makeOwnFolder, replaceFile, writeOwnFile, writing } from '../../base/node/write-file.ts';
 
 /** An open journal; `write` resolves after the line is synced to disk. */
 export interface OpenJournal {
@@ -22,15 +29,14 @@ export async function saveRunbook(id: string, text: string, folder = stateFolder
 	return path;
 }
 
-/** Starts the journal of a plan; fails if it exists. */
+/** Starts the journal of a plan; fails if it exists. The file gets its name only with its complete first line. */
 export function createJournal(folder: string, plan: Plan, at: number): Promise<OpenJournal> {
 	const path = pathOf(folder, plan.id);
 	return writing(path, async () => {
 		await makeOwnFolder(dirname(path));
-		const journal = journalIn(path, await open(path, 'ax', 0o600));
-		await journal.write({ kind: 'plan', at, plan });
-		await syncFolder(dirname(path));
-		return journal;
+		const line = Buffer.from(lineOf({ kind: 'plan', at, plan }));
+		await replaceFile(path, line, { isPrivate: true, isNew: true });
+		return journalIn(path, await open(path, 'r+'), line.length);
 	});
 }
 
@@ -55,10 +61,19 @@ export function continueJournal(folder: string, id: string): Promise<OpenJournal
 }
 
 export async function readJournal(folder: string, id: string): Promise<Journal> {
+	const journal = await findJournal(folder, id);
+	if (!journal) {
+		throw new ExpectedError(t('No journal found for plan "{0}".', id));
+	}
+	return journal;
+}
+
+/** Undefined if the plan never started. Throws if its journal is unreadable. */
+export async function findJournal(folder: string, id: string): Promise<Journal | undefined> {
 	const path = pathOf(folder, id);
 	const text = await readTextIfExists(path);
-	if (text === undefined) {
-		throw new ExpectedError(t('No journal found for plan "{0}".', id));
+	if (text === undefined || endsInFirstLine(text)) {
+		return undefined;
 	}
 	const journal = parseJournal(text, path);
 	if (journal) {
@@ -90,13 +105,16 @@ function pathOf(folder: string, id: string): string {
 	return join(folder, 'plans', `${id}.jsonl`);
 }
 
-function journalIn(path: string, file: FileHandle, from = 0): OpenJournal {
+function journalIn(path: string, file: FileHandle, from: number): OpenJournal {
 	let position = from;
 	return {
 		write: entry =>
 			writing(path, async () => {
 				const line = Buffer.from(lineOf(entry));
-				await file.write(line, 0, line.length, position);
+				// On a full disk, a write stores what fits, and only the next one fails.
+				for (let written = 0; written < line.length;) {
+					written += (await file.write(line, written, line.length - written, position + written)).bytesWritten;
+				}
 				position += line.length;
 				await file.sync();
 			}),

@@ -1,4 +1,4 @@
-import { journalIds, readJournal } from './journals.ts';
+import { findJournal, journalIds, readJournal } from './journals.ts';
 import { readCatalogue, type Catalogued } from '../../storage/node/snapshot-catalogue.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { allReadable, type OnUnreadable } from '../../base/stored-format.ts';
@@ -9,7 +9,7 @@ export type { Catalogued };
 export async function allJournals(folder = stateFolder(), onUnreadable?: OnUnreadable): Promise<Journal[]> {
 	const ids = await journalIds(folder);
 	return allReadable(
-		ids.map(id => readJournal(folder, id)),
+		ids.map(id => findJournal(folder, id)),
 		onUnreadable,
 	);
 }

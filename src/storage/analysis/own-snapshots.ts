@@ -1,6 +1,6 @@
 import { isOfCluster, type SeenCluster } from '../../model/cluster-identity.ts';
 import { sameUrl } from '../../model/members.ts';
-import { identityOfSnapshot, type SnapshotRecord } from './snapshot-record.ts';
+import { identityOfSnapshot, isOfOtherOrigin, type SnapshotRecord } from './snapshot-record.ts';
 
 /**
  * The snapshots to list for a cluster, by its identity. Clusters from one template can have the same identity: a snapshot
@@ -17,9 +17,12 @@ export function ownSnapshots<T extends SnapshotRecord>(
 			? isSavedAt(record, seen.endpoints)
 			: isOfCluster(identityOfSnapshot(record), record.takenAt, seen);
 	const isClaimed = (record: T, seen: SeenCluster): boolean => isOf(record, seen) && isSavedAt(record, seen.endpoints);
-	return all.filter(
-		record => isOf(record, cluster) && (isClaimed(record, cluster) || !others.some(other => isClaimed(record, other))),
-	);
+	return all
+		.filter(record => !isOfOtherOrigin(record))
+		.filter(
+			record =>
+				isOf(record, cluster) && (isClaimed(record, cluster) || !others.some(other => isClaimed(record, other))),
+		);
 }
 
 /** False for records without endpoints. */

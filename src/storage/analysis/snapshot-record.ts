@@ -33,6 +33,11 @@ export interface SnapshotRecord extends SnapshotOrigin {
 	readonly rehearsed?: { readonly at: number; readonly etcdVersion: string };
 }
 
+/** A database lists the member that it came from. Without a member list, nothing is known. */
+export function isOfOtherOrigin({ memberId, memberIds = [] }: Pick<SnapshotRecord, 'memberId' | 'memberIds'>): boolean {
+	return memberIds.length > 0 && !memberIds.includes(memberId);
+}
+
 export function identityOfSnapshot({ memberId, memberIds = [memberId], ...record }: SnapshotRecord): ClusterIdentity {
 	return { ...record, memberIds };
 }

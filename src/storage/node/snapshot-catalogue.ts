@@ -5,13 +5,14 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { allReadable, demandReadable, parseStored, withVersion, type OnUnreadable } from '../../base/stored-format.ts';
 import { snapshotFormat } from '../analysis/snapshot-format.ts';
-import type { SnapshotRecord } from '../analysis/snapshot-record.ts';
+import { isOfOtherOrigin, type SnapshotRecord } from '../analysis/snapshot-record.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
 import { ignoreMissing, writeOwnFile } from '../../base/node/write-file.ts';
 
 /** A record, and whether its file is unchanged since it was verified. */
 export interface Catalogued extends SnapshotRecord {
-	readonly state: 'good' | 'missing' | 'changed';
+	/** `foreign`: an earlier version recorded the file of another cluster. */
+	readonly state: 'good' | 'missing' | 'changed' | 'foreign';
 }
 
 /** Every verified snapshot, newest first. */
@@ -71,7 +72,11 @@ async function readRecord(path: string): Promise<Catalogued | undefined> {
 	}
 }
 
-async function stateOf({ path, sizeBytes, verifiedAt }: SnapshotRecord): Promise<Catalogued['state']> {
+async function stateOf(record: SnapshotRecord): Promise<Catalogued['state']> {
+	const { path, sizeBytes, verifiedAt } = record;
+	if (isOfOtherOrigin(record)) {
+		return 'foreign';
+	}
 	const found = await stat(path).catch(ignoreMissing);
 	if (!found) {
 		return 'missing';

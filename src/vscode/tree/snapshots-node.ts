@@ -68,5 +68,10 @@ class SnapshotNode implements TreeNode {
 }
 
 function stateInWords(state: Catalogued['state']): string {
-	return { good: '', missing: t('file is missing'), changed: t('changed since it was verified') }[state];
+	return {
+		good: '',
+		missing: t('file is missing'),
+		changed: t('changed since it was verified'),
+		foreign: t('contains another cluster'),
+	}[state];
 }

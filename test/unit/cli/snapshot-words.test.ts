@@ -6,10 +6,19 @@ describe('A word after "snapshot"', () => {
 	const stderrOf = async (...words: readonly string[]) =>
 		(await runInProcess(['snapshot', '--output', 'other.db', ...words], '.')).stderr;
 
-	it('is never the name of a file to save', async () => {
+	it('is not the name of a file without --yes', async () => {
 		for (const word of ['restor', 'status', 'restore']) {
 			assert.match(await stderrOf(word), new RegExp(`Unknown command "snapshot ${word}"`));
 		}
+	});
+
+	it('is a file in a script, with a warning', async () => {
+		assert.match(await stderrOf('nightly', '--yes'), /Warning: .*Use "snapshot save nightly"[^]*not both/);
+	});
+
+	it('is refused before any connection if the file exists', async () => {
+		const { stderr } = await runInProcess(['snapshot', 'save', import.meta.filename, '--yes'], '.');
+		assert.match(stderr, /already exists and was not overwritten/);
 	});
 
 	it('is a file if it looks like a path, or follows "save"', async () => {

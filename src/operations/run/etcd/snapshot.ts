@@ -1,11 +1,11 @@
-import { access, statfs, type FileHandle } from 'node:fs/promises';
+import { statfs, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import type { Message } from '../../../base/protobuf.ts';
 import { t } from '../../../base/localize.ts';
 import type { StepRun } from '../../executor.ts';
-import { makeOwnFolder, removeDrafts, replaceFile } from '../../../base/node/write-file.ts';
+import { makeOwnFolder, refuseExisting, removeDrafts, replaceFile } from '../../../base/node/write-file.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { snapshotPath } from './changing-calls.ts';
@@ -26,24 +26,14 @@ const call: Call<Piece> = {
 const stallMs = 60_000;
 /** Saves a snapshot. The file gets its final name only after its SHA-256 is verified and it is synced to disk. */
 export async function saveSnapshot(client: MemberClient, path: string, run: StepRun): Promise<string> {
-	await refuseExisting(path);
 	await makeOwnFolder(dirname(path));
+	await refuseExisting(path);
 	// A partial snapshot contains Secrets, and can take the space that this one needs.
 	await removeDrafts(path);
 	let sizeBytes = 0;
 	const save = async (file: FileHandle) => (sizeBytes = await receive(client, file, dirname(path), run));
-	await replaceFile(path, save, { isPrivate: true });
+	await replaceFile(path, save, { isPrivate: true, isNew: true });
 	return t('Saved {0} ({1}).', path, formatBytes(sizeBytes));
-}
-
-async function refuseExisting(path: string): Promise<void> {
-	const isThere = await access(path).then(
-		() => true,
-		() => false,
-	);
-	if (isThere) {
-		throw new ExpectedError(t('{0} already exists and was not overwritten.', path));
-	}
 }
 
 async function receive(client: MemberClient, file: FileHandle, folder: string, run: StepRun): Promise<number> {

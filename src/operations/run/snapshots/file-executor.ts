@@ -1,5 +1,5 @@
 import { access } from 'node:fs/promises';
-import { dirname, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
 import {
 	addToCatalogue,
 	findInCatalogue,
@@ -33,11 +33,20 @@ async function verify(
 	const signal = AbortSignal.any([deadline, cancelled]);
 	try {
 		const record = await verifySnapshot(path, about, signal);
+		await refuseRecorded(folder, record);
 		await addToCatalogue(folder, record);
 		const { sizeBytes, revision, entries } = record;
 		return t('Verified: {0}, revision {1}, {2} entries.', formatBytes(sizeBytes), revision, entries);
 	} catch (error) {
 		throw signal.aborted ? new ExpectedError(t('Canceled. The snapshot was not added to the catalog.')) : error;
+	}
+}
+
+/** Clusters from one template have the same members, so only its record shows that another plan saved the file. */
+async function refuseRecorded(folder: string, { path, sha256, takenAt }: SnapshotRecord): Promise<void> {
+	const known = await findInCatalogue(folder, path);
+	if (known?.state === 'good' && known.sha256 === sha256 && known.takenAt !== takenAt) {
+		throw new ExpectedError(t('{0} was saved by another plan. Save a new snapshot under another name.', path));
 	}
 }
 
@@ -55,7 +64,14 @@ async function prune(
 	for (const record of old) {
 		await removeFromCatalogue(catalogue, record);
 	}
-	return [t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length), ...unreadable].join(' ');
+	const spared = all.filter(record => !good.includes(record)).map(({ path }) => basename(path));
+	return [
+		t('{0} snapshots deleted, {1} kept.', old.length, good.length - old.length),
+		...(spared.length > 0
+			? [t('Not counted or deleted, because they can be of another cluster with the same ID: {0}.', spared.join(', '))]
+			: []),
+		...unreadable,
+	].join(' ');
 }
 
 /**
@@ -67,7 +83,8 @@ function ofNewest([newest, ...older]: readonly SnapshotRecord[]): SnapshotRecord
 		return [];
 	}
 	const own = [newest];
-	for (const record of older.filter(each => isSameSource(each, newest))) {
+	const hasTwin = older.some(({ endpoints }) => endpoints !== undefined && !isSavedAt(newest, endpoints));
+	for (const record of older.filter(each => isSameSource(each, newest, hasTwin))) {
 		const isSame = [newest, own.at(-1) ?? newest].every(later =>
 			isSameCluster(identityOfSnapshot(record), identityOfSnapshot(later)),
 		);
@@ -80,12 +97,24 @@ function ofNewest([newest, ...older]: readonly SnapshotRecord[]): SnapshotRecord
 	return own;
 }
 
-/** Records of earlier versions have no endpoints; the creation time of a Kubernetes cluster replaces them. */
-function isSameSource(record: SnapshotRecord, { endpoints, createdAt }: SnapshotRecord): boolean {
+/**
+ * Records of earlier versions have no endpoints. The creation time of a Kubernetes cluster replaces them, or else the name of
+ * the connection, unless a cluster at another address has the same ID and folder.
+ */
+function isSameSource(
+	record: SnapshotRecord,
+	{ endpoints, createdAt, cluster }: SnapshotRecord,
+	hasTwin: boolean,
+): boolean {
 	if (endpoints === undefined) {
 		return record.endpoints === undefined;
 	}
-	return record.endpoints ? isSavedAt(record, endpoints) : createdAt !== undefined && createdAt === record.createdAt;
+	if (record.endpoints) {
+		return isSavedAt(record, endpoints);
+	}
+	return createdAt !== undefined && record.createdAt !== undefined
+		? createdAt === record.createdAt
+		: !hasTwin && record.cluster === cluster;
 }
 
 /** The file has its final name only if it is complete. */

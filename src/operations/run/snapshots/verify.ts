@@ -6,14 +6,18 @@ import { membersOf, removedMembersOf } from '../../../storage/format/cluster-buc
 import { clusterCreatedAt } from '../../../storage/format/cluster-created.ts';
 import type { Database } from '../../../storage/format/database.ts';
 import { compactRevisionOf } from '../../../storage/format/hash-kv.ts';
-import type { SnapshotOrigin, SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
+import {
+	isOfOtherOrigin,
+	type SnapshotOrigin,
+	type SnapshotRecord,
+} from '../../../storage/analysis/snapshot-record.ts';
 import { finish } from '../../../base/node/yielding.ts';
 import { newestStoredRevision, trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 
 const trailerBytes = 32;
 
-/** Verifies the hash, every page, and the revision of a snapshot. Throws on any problem. */
+/** Verifies the hash, every page, the members and the revision of a snapshot. Throws on any problem. */
 export async function verifySnapshot(
 	path: string,
 	origin: SnapshotOrigin,
@@ -23,6 +27,7 @@ export async function verifySnapshot(
 	try {
 		demandTrailer(path, await trailerOf(target, signal));
 		const whole = await readWhole(target, signal);
+		demandMember(path, whole.memberIds, origin);
 		demandRevision(path, whole.revision, origin);
 		const file = target.file(target.databasePath);
 		const sum = file.read(file.size - trailerBytes, trailerBytes);
@@ -66,6 +71,20 @@ function demandTrailer(path: string, trailer: 'right' | 'wrong' | 'none'): void 
 			trailer === 'none'
 				? t('{0} has no SHA-256 checksum: it is truncated or not a snapshot.', path)
 				: t('{0} is corrupt: its SHA-256 checksum does not match.', path),
+		);
+	}
+}
+
+function demandMember(path: string, memberIds: readonly string[], { memberId, clusterId }: SnapshotOrigin): void {
+	if (isOfOtherOrigin({ memberId, memberIds })) {
+		throw new ExpectedError(
+			t(
+				'{0} is not a snapshot of cluster {1}: its members are {2}, without {3}. Save a new snapshot under another name.',
+				path,
+				clusterId,
+				memberIds.join(', '),
+				memberId,
+			),
 		);
 	}
 }

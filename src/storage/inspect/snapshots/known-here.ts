@@ -8,14 +8,18 @@ import type { KnownSnapshot } from '../../../model/facts.ts';
 /** Snapshots in the local catalog, newest first. Does not access the network. */
 export async function snapshotsKnownHere(folder = stateFolder()): Promise<KnownSnapshot[]> {
 	const all = await readCatalogue(folder);
-	return all.map(record => ({
-		clusterId: record.clusterId,
-		file: basename(record.path),
-		takenAt: record.takenAt,
-		sizeBytes: record.sizeBytes,
-		state: record.state,
-		memberIds: identityOfSnapshot(record).memberIds,
-		revision: record.revision,
-		endpointTags: (record.endpoints ?? []).map(endpointTag),
-	}));
+	return all.flatMap(({ state, ...record }) =>
+		state === 'foreign'
+			? []
+			: {
+					clusterId: record.clusterId,
+					file: basename(record.path),
+					takenAt: record.takenAt,
+					sizeBytes: record.sizeBytes,
+					state,
+					memberIds: identityOfSnapshot(record).memberIds,
+					revision: record.revision,
+					endpointTags: (record.endpoints ?? []).map(endpointTag),
+				},
+	);
 }

@@ -10,6 +10,8 @@ import { ExpectedError } from '../../../../../src/base/errors.ts';
 import { endpointTag, seenCluster } from '../../../../../src/model/cluster-identity.ts';
 import { ownSnapshots } from '../../../../../src/storage/analysis/own-snapshots.ts';
 import { addToCatalogue } from '../../../../../src/storage/node/snapshot-catalogue.ts';
+import { membersOf } from '../../../../../src/storage/format/cluster-buckets.ts';
+import { Target } from '../../../../../src/storage/inspect/target.ts';
 import { diskFixture } from '../../../../support/disk-fixture.ts';
 import { makeTempDir, removeTempDir } from '../../../../support/temp-dir.ts';
 import type { StepRun } from '../../../../../src/operations/executor.ts';
@@ -20,6 +22,13 @@ describe('The snapshot catalog', () => {
 	let folder: string;
 	beforeEach(() => (folder = makeTempDir('catalogue')));
 	afterEach(() => removeTempDir(folder));
+
+	let memberId: string;
+	beforeEach(async () => {
+		const target = new Target(snapshot('members.db'));
+		memberId = await target.readDatabase(async database => [...membersOf(database)][0]?.id ?? '');
+		target.close();
+	});
 
 	let run: StepRun;
 	beforeEach(() => {
@@ -34,7 +43,7 @@ describe('The snapshot catalog', () => {
 		cluster: 'prod',
 		clusterId: 'c1',
 		member: 'm0',
-		memberId: '1a',
+		memberId,
 		etcdVersion: '3.6.1',
 		takenAt,
 		atLeastRevision: 1,
@@ -173,6 +182,39 @@ describe('The snapshot catalog', () => {
 	it('rejects a snapshot that is older than requested', async () => {
 		await assert.rejects(verify(snapshot('a.db'), aboutOf(1, { atLeastRevision: 1_000_000 })), /ends at revision/);
 		assert.deepEqual(await allSnapshots(folder), []);
+	});
+
+	it('rejects a snapshot of another cluster, and keeps the record of its owner', async () => {
+		const path = snapshot('a.db');
+		await verify(path);
+		const before = await allSnapshots(folder);
+		await assert.rejects(verify(path, aboutOf(2, { clusterId: 'c2', memberId: 'ff' })), /not a snapshot of cluster c2/);
+		await assert.rejects(verify(path, aboutOf(2, { endpoints: [there] })), /saved by another plan/);
+		assert.deepEqual(await allSnapshots(folder), before);
+		await verify(path);
+	});
+
+	it('does not count a file of another cluster that an earlier version recorded', async () => {
+		await verify(snapshot('a.db'));
+		const [{ state: _, ...record } = assert.fail()] = await allSnapshots(folder);
+		await addToCatalogue(folder, { ...record, memberId: 'ff' });
+		const all = await allSnapshots(folder);
+		assert.equal(all[0]?.state, 'foreign');
+		assert.deepEqual(ownSnapshots(all, await running()), []);
+		assert.deepEqual(await snapshotsKnownHere(folder), []);
+		assert.equal(await newestGoodOf({ endpoints: [here] }, 12, folder), undefined);
+	});
+
+	it('deletes old snapshots whose records have no endpoints, and names those that it spares', async () => {
+		await verify(snapshot('new.db'), aboutOf(9));
+		const [{ createdAt: _, endpoints: __, state: ___, ...record } = assert.fail()] = await allSnapshots(folder);
+		for (const cluster of ['prod', 'other']) {
+			const path = snapshot(`${cluster}.db`);
+			await addToCatalogue(folder, { ...record, cluster, takenAt: 1, path, verifiedAt: Date.now() + 1000 });
+		}
+		const prune = { kind: 'file', operation: 'prune-snapshots', folder, clusterId: 'c1', keep: 1 } as const;
+		assert.match((await fileExecutor(folder).act(prune, run)) ?? '', /^1 snapshots deleted, 1 kept\..*: other\.db\.$/);
+		assert.ok(!existsSync(join(folder, 'prod.db')) && existsSync(join(folder, 'other.db')));
 	});
 
 	it('detects missing and changed files', async () => {
