@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { isAbsolute, resolve } from 'node:path';
 import type { Secrets } from '../app/connect.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
@@ -42,7 +44,7 @@ async function savedConnection(name: string, given: ThroughFlags): Promise<Enter
 	}
 	const flags = withoutVariables(given, [
 		...['cert', 'key', 'user', 'password'],
-		...(saved.caFile === undefined ? ['cacert'] : []),
+		...(takesCaFromVariable(saved, given) ? ['cacert'] : []),
 		...(saved.user === undefined ? ['authJwtToken'] : []),
 	]);
 	const used = flags.fromVariables?.filter(option => option !== 'password') ?? [];
@@ -55,6 +57,32 @@ async function savedConnection(name: string, given: ThroughFlags): Promise<Enter
 	}
 	const { user: _user, ...anonymous } = saved;
 	return { connection: { ...anonymous, ...accessFlags(flags), ...(user !== undefined && { user }) }, secrets };
+}
+
+/** `ETCDCTL_CACERT` stands in for a saved CA that this machine does not have. Warns if the two differ. */
+function takesCaFromVariable({ name, caFile }: Connection, { cacert, fromVariables }: ThroughFlags): boolean {
+	if (
+		caFile === undefined ||
+		cacert === undefined ||
+		!fromVariables?.includes('cacert') ||
+		resolve(cacert) === caFile
+	) {
+		return caFile === undefined;
+	}
+	const isMissing = isAbsolute(caFile) && !existsSync(caFile);
+	notify(
+		isMissing
+			? t(
+					'Warning: {0} does not exist, so ETCDCTL_CACERT is used. Correct the connection "{1}", or use --cacert.',
+					caFile,
+					name,
+				)
+			: t(
+					'Warning: ETCDCTL_CACERT is ignored because the connection "{0}" has its own CA. To replace it, use --cacert.',
+					name,
+				),
+	);
+	return isMissing;
 }
 
 async function typedConnection(flags: ThroughFlags): Promise<Entered> {

@@ -1,6 +1,7 @@
 import { type Report, findingsOf } from '../engine/diagnose.ts';
 import { explain, type ExplainedCause } from '../engine/explain.ts';
 import type { Finding, Location, Severity, Subject } from '../model/finding.ts';
+import { literal } from './markdown-text.ts';
 import { t } from '../base/localize.ts';
 import type { ReportedRun } from './run.ts';
 import { objectKey, subjectKey } from './subject.ts';
@@ -46,7 +47,7 @@ function ruleOf(id: string, checks: ReportedRun['checks']): Record<string, unkno
 		id,
 		shortDescription: { text: t(check.title) },
 		// No link: it must be absolute, but the page of the checks is installed with the program.
-		help: { text: t(check.remedy) },
+		help: { text: t(check.remedy), markdown: literal(t(check.remedy)) },
 		defaultConfiguration: { level: levels[check.severity] },
 	};
 }

@@ -8,14 +8,22 @@ import { homeFolder } from '../../base/node/state-folder.ts';
 
 /**
  * The files that kubectl reads, and `more`: those of `KUBECONFIG` or else the default file, then the pod's service account.
- * kubectl does not expand `~`.
+ * kubectl does not expand `~`, so such a file comes after the others and cannot override them.
  */
 export function kubeconfigPaths(env: NodeJS.ProcessEnv, more: readonly string[] = []): string[] {
-	const listed = env['KUBECONFIG']
-		? env['KUBECONFIG'].split(delimiter).filter(path => path !== '')
-		: [defaultFile(env)];
-	const expanded = more.map(path => path.replace(/^~(?=[/\\]|$)/, homeFolder()));
-	return [...new Set([...listed, ...serviceAccountToken(env), ...expanded].map(path => resolve(path)))];
+	const listed = env['KUBECONFIG'] ? listedPaths(env).filter(path => !tilde.test(path)) : [defaultFile(env)];
+	const paths = [...listed, ...pathsWithTilde(env), ...serviceAccountToken(env), ...more];
+	return [...new Set(paths.map(path => resolve(path.replace(tilde, homeFolder()))))];
+}
+
+export function pathsWithTilde(env: NodeJS.ProcessEnv): string[] {
+	return listedPaths(env).filter(path => tilde.test(path));
+}
+
+const tilde = /^~(?=[/\\]|$)/;
+
+function listedPaths(env: NodeJS.ProcessEnv): string[] {
+	return (env['KUBECONFIG'] ?? '').split(delimiter).filter(path => path !== '');
 }
 
 /** On Windows, kubectl takes the first of three home directories that has the file. Source: client-go, util/homedir */

@@ -16,6 +16,8 @@ export interface Kubeconfig {
 	readonly users: ReadonlySet<string>;
 	/** Hashes of the items, such as `clusters/NAME`, and of the CA of a cluster, by `authority/NAME`. */
 	readonly digests: ReadonlyMap<string, string>;
+	/** Names that occur twice in a section. The first item counts. */
+	readonly repeated?: readonly { readonly section: Section; readonly name: string }[];
 }
 
 export interface KubeContext {
@@ -55,15 +57,6 @@ async function readWhole(file: string): Promise<Readonly<Record<string, unknown>
 	if (!isObject(value) || !['', 'Config'].includes(textOf(value['kind']))) {
 		throw new ExpectedError(t('{0} is not a kubeconfig.', file));
 	}
-	for (const section of sections) {
-		const named = Map.groupBy(listOf(value, section), item => textOf(item['name']));
-		const [repeated] = [...named].find(([, items]) => items.length > 1) ?? [];
-		if (repeated !== undefined) {
-			throw new ExpectedError(
-				t('{0}: the name "{1}" occurs twice in {2}. Rename or remove one.', file, repeated, section),
-			);
-		}
-	}
 	return value;
 }
 
@@ -86,8 +79,12 @@ function namesOf(file: string, config: Readonly<Record<string, unknown>>): Kubec
 	const currentContext = textOf(config['current-context']);
 	const inner = (item: Readonly<Record<string, unknown>>, key: string) => (isObject(item[key]) ? item[key] : {});
 	const contexts = listOf(config, 'contexts').map(item => contextOf(textOf(item['name']), inner(item, 'context')));
+	const repeated = sections.flatMap(section =>
+		[...itemsByName(config, section)].filter(([, items]) => items.length > 1).map(([name]) => ({ section, name })),
+	);
 	return {
 		file,
+		...(repeated.length > 0 && { repeated }),
 		...(currentContext !== '' && { currentContext }),
 		contexts,
 		servers: new Map(
@@ -136,10 +133,18 @@ function contextOf(name: string, { cluster, user, namespace }: Readonly<Record<s
 }
 
 function listOf(config: Readonly<Record<string, unknown>>, section: Section): Readonly<Record<string, unknown>>[] {
+	return [...itemsByName(config, section).values()].flatMap(items => items.slice(0, 1));
+}
+
+function itemsByName(
+	config: Readonly<Record<string, unknown>>,
+	section: Section,
+): Map<string, Readonly<Record<string, unknown>>[]> {
 	const list = config[section];
 	// A context that names no user or cluster gets the one without a name.
 	const items = Array.isArray(list) ? list.filter(isObject) : [];
-	return items.filter(item => section !== 'contexts' || textOf(item['name']) !== '');
+	const usable = items.filter(item => section !== 'contexts' || textOf(item['name']) !== '');
+	return Map.groupBy(usable, item => textOf(item['name']));
 }
 
 function textOf(value: unknown): string {

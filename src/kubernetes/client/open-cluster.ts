@@ -3,7 +3,7 @@ import { Discovery } from './discovery.ts';
 import type { EtcdCertificates } from './etcd-routes.ts';
 import { accessOfContext, type KubeAccess } from './kube-access.ts';
 import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
-import { KubeconfigFiles, kubeconfigPaths } from './kubeconfig-files.ts';
+import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig-files.ts';
 import { Lists } from './lists.ts';
 import { notesOnContext } from './resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
@@ -40,7 +40,15 @@ export interface ClusterChoice {
 export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise<OpenCluster> {
 	const all = await kubeconfigs(choice.file, host.env);
 	const context = chooseContext(all, choice);
-	const notes = notesOnContext(context, all);
+	const notes = [
+		...(choice.file ? [] : pathsWithTilde(host.env)).map(path =>
+			t(
+				'KUBECONFIG contains {0}, which kubectl ignores. Quorum reads it after the other files. Replace ~ with the path of your home directory.',
+				path,
+			),
+		),
+		...notesOnContext(context, all),
+	];
 	// At once, because they can be the reason why the connection fails.
 	notes.forEach(note => host.onMessage?.(note));
 	return { ...openWithAccess(await accessOfContext(context, all), context, host), notes };

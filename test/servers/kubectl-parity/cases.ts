@@ -69,7 +69,7 @@ const merging = {
 	'a directory in the list': listed('.kube:config', 'fails', { says: /not a regular file/ }),
 	'no KUBECONFIG': listed(undefined, 'B two'),
 	'an empty KUBECONFIG': listed('', 'B two'),
-	'a tilde in KUBECONFIG': listed('~/.kube/config:config', 'A one'),
+	'a tilde in KUBECONFIG': listed('~/.kube/config:config', 'A one', { says: /which kubectl ignores/ }),
 	'--kubeconfig besides KUBECONFIG': listed('config', 'B two', { args: '--kubeconfig .kube/config' }),
 	'--kubeconfig without the context': listed('config', 'fails', {
 		args: '--kubeconfig .kube/config --context x',
@@ -116,7 +116,7 @@ const syntax = {
 	'null sections': two('clusters: null\ncontexts:\nusers: []\n', second(), 'B two'),
 	'two documents': file(`---\n${whole()}---\n${second()}`, 'A one'),
 	'a user without a name': file(whole().replace('user: u', 'user: ""').replace('name: u', 'name: ""'), 'A one'),
-	'a name twice': refused(whole() + item('user', 'u', 'token: two'), /"u" occurs twice in users/),
+	'a name twice': refused(whole() + item('user', 'u', 'token: two'), /"u" occurs twice in users/, { quorum: 'A one' }),
 	'another kind': refused(whole().replace('kind: Config', 'kind: Pod'), /not a kubeconfig/),
 	'a number for a text': user('token: 0123', 'fails', { quorum: 'A 0123' }),
 };

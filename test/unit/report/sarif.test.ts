@@ -88,7 +88,7 @@ describe('SARIF', () => {
 		const { results, tool } = sarifOf([{ check: base.check, verdict: { kind: 'failed', findings } }]);
 		const uris = [...JSON.stringify(results).matchAll(/"uri":"([^"]*)"/g)].map(([, uri]) => uri);
 		assert.deepEqual(uris.sort(), ['cluster/prod/__m_0', 'cluster/prod/https_1_2379', 'k8s/etcd.yaml']);
-		assert.deepEqual(Object.keys(tool.driver.rules[0]?.help ?? {}), ['text']);
+		assert.deepEqual(Object.keys(tool.driver.rules[0]?.help ?? {}), ['text', 'markdown']);
 	});
 
 	it('contains unknown results as notifications with their checks', () => {
