@@ -6,6 +6,7 @@ import type { Call, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import { answersOf, silencesOf } from '../model/reply.ts';
+import { withoutFailedHosts } from './nodes/failed-hosts.ts';
 import { placeOfCommands, type CommandHost, type CommandPlace } from './nodes/place-of-commands.ts';
 import { writerInSet } from './stateful-set/set-advice.ts';
 
@@ -36,7 +37,11 @@ export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {})
 	}
 	const place = placeOfCommands(facts.hosts ?? []);
 	const writer = place ? nodeWriter(facts, place, access) : connectionWriter(facts, access);
-	return { ...writer, quorum: call => (call.args[0] === 'certs' ? onHosts(call, access) : writer.quorum(call)) };
+	return {
+		...writer,
+		quorum: call => (call.args[0] === 'certs' ? onHosts(call, access) : writer.quorum(call)),
+		adapt: step => withoutFailedHosts(step, facts),
+	};
 }
 
 /** A plan that needs only the hosts, which follow `--ssh`. A hosts file replaces them, because it has their logins. */

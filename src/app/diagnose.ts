@@ -25,6 +25,7 @@ import { allCauses, allChecks, causesFor, checksFor } from './checks-for.ts';
 import { withAccessLimits } from './beyond-access.ts';
 import { provedPart } from './early-report.ts';
 import { trackProgress } from './track-progress.ts';
+import { withFormerMembers } from './nodes/former-member-cause.ts';
 import { recentChangesOf } from './recent-changes.ts';
 import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { KeptRun } from '../report/kept-run.ts';
@@ -210,7 +211,9 @@ function* judging(all: Collected, connection: Judged, options: Judging, takenAt:
 	};
 	yield* readingEvents(collected.facts.kubeEvents?.objects ?? []);
 	const judged = yield* diagnosing(chosen, collected, options.settings, about);
-	const report = reportInSet(judged, collected.facts, writer);
+	// With hosts, this follows their causes.
+	const guarded = collected.facts.hosts ? judged : withFormerMembers(judged, collected.facts, writer);
+	const report = reportInSet(guarded, collected.facts, writer);
 	const voters = respondingVoters({ statuses: collected.facts.statuses ?? [] });
 	const planOptions = writer.quorum(quorum(voters))?.replace(/^quorum /, '');
 	const whole = withHiddenEtcd(planOptions ? { ...report, planOptions } : report, collected);

@@ -12,6 +12,8 @@ export interface CommandWriter {
 	readonly kubectl?: { readonly flags: readonly string[]; readonly host?: string | undefined } | undefined;
 	/** What the user must do before a command can connect. */
 	readonly preparation?: string | undefined;
+	/** Changes a step that cannot work with this connection. */
+	adapt?(step: Step): Step;
 }
 
 interface Written {
@@ -47,7 +49,7 @@ export function writeSteps(steps: readonly Step[], writer: CommandWriter = witho
 		calls.some(({ program }) => program === 'quorum' || program === 'etcdctl'),
 	);
 	return steps.flatMap((step): ActionStep[] => {
-		const written = writeStep(step, call => writeCall(call, writer, isStopping));
+		const written = writeStep(writer.adapt?.(step) ?? step, call => writeCall(call, writer, isStopping));
 		return step === firstToConnect && writer.preparation !== undefined
 			? [{ kind: 'manual', text: writer.preparation }, ...written]
 			: written;

@@ -15,27 +15,41 @@ page() {
 }`;
 
 /**
- * Sets `value` to the metric `etcd_server_has_leader`, which is 1 only with a quorum; waits for an election to finish.
+ * Sets `value` to the metric `etcd_server_has_leader`, which is 1 only with a quorum, and `url` to the URL that served it. Both are
+ * empty if etcd does not respond. Asks all URLs at once, so that an etcd that hangs costs one timeout.
  * A learner never starts an election, so it keeps its last leader without a quorum: its value is `learner` if it is still
  * connected to a peer, and otherwise empty.
- * Arguments: CA, certificate, and key, or empty, then URLs.
  */
-export const leaderScript = `${pageFunction}
-for n in 1 2 3 4 5; do
-	value=
-	for url in "$@"; do
-		value=$(page "$url" | sed -n -e 's/^etcd_network_active_peers{.*} 1$/peer/p' \\
-			-e 's/^etcd_server_has_leader //p' -e 's/^etcd_server_is_learner 1$/learner/p')
-		[ -z "$value" ] || break
-	done
-	case $value in
-		*peer*1*learner) value=learner ;;
-		*learner) value= ;;
-		*1) value=1 ;;
-		*0) value=0 ;;
-	esac
-	[ "$value" = 0 ] && [ $n != 5 ] || break
+const askFunction = `${pageFunction}
+ask() {
+	answers=$(for url in "$@"; do
+		{
+			value=$(page "$url" | sed -n -e 's/^etcd_network_active_peers{.*} 1$/peer/p' \\
+				-e 's/^etcd_server_has_leader //p' -e 's/^etcd_server_is_learner 1$/learner/p')
+			case $value in
+				*peer*1*learner) echo "learner $url" ;;
+				*learner) ;;
+				*1) echo "1 $url" ;;
+				*0) echo "0 $url" ;;
+			esac
+		} &
+	done)
+	first=$({ echo "$answers" | grep '^1 ' || echo "$answers"; } | head -n 1)
+	value=\${first%% *} url=\${first#* }
+}`;
+
+/** Fails if the member has a leader now. Arguments: CA, certificate, and key, or empty, then URLs. */
+export const noLeaderScript = `${askFunction}
+ask "$@"
+[ "$value" != 1 ]`;
+
+/** Sets `value` as `ask` does, and waits for an election to finish. Arguments: as for `noLeaderScript`. */
+export const leaderScript = `${askFunction}
+ask "$@"
+for n in 1 2 3 4; do
+	[ "$value" = 0 ] || break
 	sleep 1
+	ask "$url"
 done
 `;
 

@@ -130,6 +130,7 @@ export const factShapes = {
 			flags: textsByName,
 			version: v.exactOptional(text),
 			isPartial: v.exactOptional(flag),
+			mounts: v.exactOptional(v.array(v.object({ path: text, hostPath: v.exactOptional(text) }))),
 		}),
 	),
 	documents: v.array(

@@ -287,6 +287,8 @@ export interface ComponentSpec {
 	readonly version?: string;
 	/** True if the tool that reads the file sets further flags: a flag that is missing here may be set. */
 	readonly isPartial?: boolean;
+	/** For a file of etcd: where the paths in `flags` are on the host. Missing if the file does not show that. */
+	readonly mounts?: readonly { readonly path: string; readonly hostPath?: string }[];
 }
 
 /** One document as written: decoders differ in how they treat duplicate keys, wrong case and missing quotes. */

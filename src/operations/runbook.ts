@@ -1,12 +1,15 @@
 import { code, documentOf, literal } from '../report/markdown-text.ts';
+import { stepsInMarkdown } from '../report/markdown-steps.ts';
 import { t } from '../base/localize.ts';
 import { conditionInWords } from './condition-in-words.ts';
 import { type Journal, standingOf } from './journal.ts';
 import { clusterLabel, type Plan, type Step } from './plan.ts';
+import { stepsAfterPlan } from './recovery/steps-after-plan.ts';
 
 /** A plan in Markdown, for approval, records, or manual execution. */
 export function runbook(plan: Plan, journal?: Journal): string {
 	const { cluster } = plan;
+	const afterwards = stepsAfterPlan(plan);
 	return documentOf([
 		[`# ${literal(plan.title)}`],
 		[
@@ -20,6 +23,7 @@ export function runbook(plan: Plan, journal?: Journal): string {
 		plan.losses.length > 0 ? plan.losses.map(bullet) : [t('None.')],
 		[`## ${t('Steps')}`],
 		...plan.steps.flatMap((step, index) => stepBlocks(step, index + 1, journal)),
+		...(afterwards.length > 0 ? [[`## ${t('After the plan')}`], stepsInMarkdown(afterwards)] : []),
 	]);
 }
 

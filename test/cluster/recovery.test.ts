@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import type { ActionStep } from '../../src/model/action.ts';
+import { installQuorum } from './lab-node.ts';
 import { cluster } from './shared-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { configMaps, createConfigMap, cutPower, putKey, runPlan, saveSnapshot, WritingClient } from './outages.ts';
@@ -118,6 +120,54 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 			[],
 		);
 		assert.doesNotMatch(await cluster.on('cp3', 'ls /etc/kubernetes/manifests'), /bak/);
+	});
+
+	it('stops once for two lost nodes while etcd hangs, and then says to reset and join them (given-up)', async () => {
+		const lost = ['cp1', 'cp2'] as const;
+		const id = await cluster.id();
+		await installQuorum('cp3');
+		await Promise.all(lost.map(node => cluster.halt(node)));
+		await cluster.on('cp3', 'pkill -STOP -x etcd');
+		const env = { XDG_STATE_HOME: makeTempDir('r') };
+		const options = ['--lost', 'cp1', '--lost', 'cp2', '--yes', '--cluster', id, '--unlock'];
+		const first = await cluster.quorum(
+			env,
+			'recover',
+			'run',
+			'--hosts',
+			cluster.hosts,
+			...cluster.certificates,
+			...options,
+		);
+		const [, printed = ''] = /To continue, run: quorum (.*)/.exec(first.stderr) ?? assert.fail(first.stderr);
+		const { code, stdout, stderr } = await cluster.quorum(env, ...printed.split(' '));
+		assert.equal(code, 0, stderr);
+		assert.match(stdout, /After the plan[^]*kubeadm reset[^]*--print-join-command/);
+
+		const diagnosis = await cluster.on('cp3', 'quorum diagnose --format json || true');
+		const causes: { because: string; action: string; steps: ActionStep[] }[] = JSON.parse(diagnosis).causes;
+		const cause = causes.find(({ because }) => /^cp1 and cp2 .* no longer members/.test(because));
+		assert.ok(cause, JSON.stringify(causes));
+		assert.doesNotMatch(causes.map(({ action }) => action).join(), /systemctl (re)?start|Start .*cp[12]/);
+
+		const commandWith = (word: string, node?: string) =>
+			cause.steps
+				.filter(({ host }) => node === undefined || host === node)
+				.flatMap(({ commands = [] }) => commands)
+				.find(command => command.includes(word)) ?? assert.fail(cause.action);
+		for (const node of lost) {
+			await cluster.boot(node);
+			await cluster.on(node, `${commandWith('stop kubelet', node)}; ${commandWith('pkill', node)} || true`);
+			await cluster.on(node, `echo y | ${commandWith('kubeadm reset', node)}; ls /var/lib/etcd-member-*/snap/db`);
+		}
+		await cluster.on('cp3', commandWith('delete node'));
+		const join = (await cluster.on('cp3', commandWith('--print-join-command'))).trim();
+		for (const [index, node] of lost.entries()) {
+			const ofLab = `--apiserver-advertise-address 10.77.0.1${index + 1} --node-name ${node} --ignore-preflight-errors=all`;
+			await cluster.on(node, `${join} ${ofLab}`);
+		}
+		await cluster.healthy();
+		assert.equal((await cluster.etcdctl('member', 'list')).match(/started/g)?.length, 3);
 	});
 
 	it('restores a snapshot on a cluster with a leader, and every API server serves it (deliberate-restore)', async () => {

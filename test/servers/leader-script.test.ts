@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';
 import { run } from '../../scripts/setup/exec.mjs';
-import { leaderScript } from '../../src/host/leader.ts';
+import { leaderScript, noLeaderScript } from '../../src/host/leader.ts';
 import { probeMembers } from '../../src/host/node/collect.ts';
 import { localShell } from '../../src/host/node/shell.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -21,6 +21,20 @@ describe('the script that asks a host whether its cluster has quorum', () => {
 		const args = ['-c', `${leaderScript}echo "$value"`, 'sh', '', '', '', cluster.member(index).clientUrl];
 		return (await run('sh', args, { env })).trim();
 	};
+
+	it('ends within the 15 s of a precondition if etcd hangs at four URLs, as with kubeadm', async () => {
+		const member = cluster.member(0);
+		const ask = (script: string) =>
+			run('timeout', ['15', 'sh', '-c', script, 'sh', '', '', '', ...Array(4).fill(member.clientUrl)]);
+		await assert.rejects(ask(noLeaderScript), 'it has a leader');
+		member.pause();
+		try {
+			const [, value] = await Promise.all([ask(noLeaderScript), ask(`${leaderScript}echo "[$value]"`)]);
+			assert.equal(value.trim(), '[]');
+		} finally {
+			member.resume();
+		}
+	});
 
 	it('does not believe a learner that has lost all voters', async () => {
 		assert.deepEqual([await valueOf(0), await valueOf(1)], ['1', 'learner']);

@@ -66,7 +66,9 @@ describe('The commands that maintenance plans print', () => {
 
 		const manifests = join(cluster.dir, 'manifests');
 		const move = (await printed('member replace', name)).find(each => each.includes(' mv ')) ?? '';
-		const here = move.replaceAll('/var/lib', lib).replace('/etc/kubernetes/manifests', manifests);
+		await assert.rejects(shell(move), /DATA_DIR/, 'the plan does not know the directory on the host');
+		const data = join(lib, 'etcd');
+		const here = `DATA_DIR=${data}; ${move.replace('/etc/kubernetes/manifests', manifests)}`;
 		assert.match(await shell(here), /Not moved/, 'while etcd runs');
 		await added.end('SIGKILL');
 		mkdirSync(manifests);
@@ -74,7 +76,8 @@ describe('The commands that maintenance plans print', () => {
 		assert.match(await shell(here), /Not moved/, 'while the kubelet would start etcd again');
 		rmSync(manifests, { recursive: true });
 		assert.equal(await shell(here), '');
-		const aside = readdirSync(lib).find(each => each.startsWith('etcd-member-')) ?? '';
-		assert.deepEqual([readdirSync(join(lib, 'etcd')), existsSync(join(lib, aside, 'snap', 'db'))], [[], true]);
+		const [aside = '', ...rest] = readdirSync(data);
+		assert.match(aside, /^member-\d/);
+		assert.deepEqual([rest, existsSync(join(data, aside, 'snap', 'db'))], [[], true]);
 	});
 });

@@ -213,6 +213,28 @@ describe('Recovery', function () {
 		assert.match(await cluster.hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), /etcd\.yaml/);
 	});
 
+	it('goes on while etcd hangs on the survivor, and stops once for two lost hosts', async () => {
+		cluster = await startStaticPodCluster();
+		const { hosts, members } = cluster;
+		const written = await write(cluster, 3);
+		const id = await clusterIdOf(cluster);
+		await Promise.all(['cp-2', 'cp-3'].map(host => cluster?.host(host).kill()));
+		await hosts.run('cp-1', 'pkill -STOP -x etcd');
+		const hostsFile = join(hosts.dir, 'hosts.json');
+		writeFileSync(hostsFile, JSON.stringify(members.map(({ host }) => ({ host, username: 'root' }))));
+		const env = { XDG_STATE_HOME: makeTempDir('s') };
+		const options = ['--hosts', hostsFile, '--ssh-config', hosts.configFile, '--lost', 'cp-2', '--lost', 'cp-3'];
+		const first = await quorum(['recover', 'run', ...options, '--unlock', '--yes', '--cluster', id], env);
+		assert.match(first.stdout, /etcd on cp-1 runs, but does not respond/, first.stderr);
+		assert.match(first.stderr, /Stopped at step "Make sure that etcd cannot start on cp-2, cp-3"/);
+		const [, printed = ''] = /To continue, run: quorum (.*)/.exec(first.stderr) ?? [];
+		const { code, stdout, stderr } = await quorum(printed.split(' '), env);
+		assert.equal(code, 0, stderr);
+		assert.match(stdout, /After the plan\n.*Do not start etcd.* cp-2 and cp-3[^]*quorum member add/);
+		const keys = await cluster.etcdctl(['get', '', '--prefix', '--keys-only'], ['cp-1']);
+		assert.deepEqual(keys.split('\n').filter(Boolean), written);
+	});
+
 	for (const way of ['force-new-cluster', 'restore-snapshot'] as const) {
 		it(`resumes with the same result after it is killed at each step: ${way}`, async () => {
 			const isRestore = way === 'restore-snapshot';

@@ -171,12 +171,6 @@ function replacement({ machine }: HostExplanation, { state }: Report, facts: Par
 	}
 	const member = listedMember(listed);
 	const others = othersThan(member, known);
-	const manifests = [{ document: '', component: 'etcd', memberName: member.name, flags: dataFlags(machine) }];
-	const byHand = [stop([member]), ...replaceByHand(listed, { ...known, manifests }, others.at(-1))];
+	const byHand = [stop([member]), ...replaceByHand(listed, known, others.at(-1))];
 	return [...awaitVoters(known, member), replacePlan(member, others, byHand)];
-}
-
-/** The folder on the host, which can differ from that in the container. */
-function dataFlags({ state: { etcdData } }: Machine): Record<string, string> {
-	return etcdData ? { 'data-dir': etcdData.path } : {};
 }

@@ -15,6 +15,7 @@ import type { FoundCause } from '../../model/cause.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { hostFileName } from '../../model/host.ts';
 import { commandWriter, type CommandAccess } from '../command-writer.ts';
+import { withFormerMembers } from './former-member-cause.ts';
 import { joinCauses } from './host-causes.ts';
 
 interface Run {
@@ -58,7 +59,8 @@ export function withHosts(run: Run, options: Judging): Run {
 		})),
 	];
 	const explanations = machines.flatMap((machine, index) => explainHost(machine, faults[index] ?? [], lint));
-	const joined = joinCauses(explanations, { ...placed, verdicts }, facts, commandWriter(facts, options.access));
+	const writer = commandWriter(facts, options.access);
+	const joined = joinCauses(explanations, { ...placed, verdicts }, facts, writer);
 	const isStarting = explanations.length === 0 && machines.some(hasStarting);
 	const causes = joined.filter(
 		cause => !(isStarting && followsFromStart(cause, placed, machines)) && !isOver(cause, placed, machines),
@@ -70,7 +72,7 @@ export function withHosts(run: Run, options: Judging): Run {
 	];
 	const crashed = [...linted.flatMap(each => each.crashed ?? []), ...(placed.crashed ?? [])];
 	const hostSummary = summaryOf(machines, placed, gaps.apiServerHealth);
-	const report = { ...placed, verdicts, causes, notes };
+	const report = withFormerMembers({ ...placed, verdicts, causes, notes }, facts, writer);
 	return {
 		...run,
 		report: { ...report, ...(crashed.length > 0 && { crashed }), ...(hostSummary !== undefined && { hostSummary }) },

@@ -1,6 +1,7 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
+import { actionLines } from '../../engine/action-text.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
@@ -10,8 +11,8 @@ import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints } from '../sources.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
-import { demandCluster, terminalPlanHost } from './terminal-host.ts';
-import { notify, print } from '../print.ts';
+import { demandCluster, terminalPlanHost, type TerminalPlanHost } from './terminal-host.ts';
+import { notify, print, printLines } from '../print.ts';
 
 export type Entered = Awaited<ReturnType<typeof enterOf>>;
 
@@ -57,7 +58,7 @@ async function runPlan(plan: Plan, runner: PlanRunner, flags: OperationFlags): P
 		await demandUniqueId(plan.cluster);
 	}
 	const { executePlan } = await import('../../operations/run/execute-plan.ts');
-	return withTerminalHost(flags, plan.id, host => executePlan(plan, runner, host));
+	return withTerminalHost(flags, plan, host => executePlan(plan, runner, host));
 }
 
 async function hostSecretsOf(hostsFile: string) {
@@ -70,13 +71,13 @@ export async function resume(flags: OperationFlags & { readonly hosts?: string }
 	const { resumePlan } = await import('../../operations/run/execute-plan.ts');
 	const { plan } = await journalOf(id);
 	if (isForApiServer(plan)) {
-		return withTerminalHost(flags, id, host => resumePlan(id, runnerOf(contextOf(flags, plan), flags), host));
+		return withTerminalHost(flags, plan, host => resumePlan(id, runnerOf(contextOf(flags, plan), flags), host));
 	}
 	const named = flags.connection ?? (plan.cluster.name === '' ? undefined : plan.cluster.name);
 	const enter = plan.hosts ? enterWithoutEndpoints : enterOf;
 	const entered = await enter({ ...flags, ...(named !== undefined && { connection: named }) });
 	const hostSecrets = flags.hosts === undefined ? {} : await hostSecretsOf(flags.hosts);
-	return withTerminalHost(flags, id, host => resumePlan(id, { ...runnerOf(entered, flags), hostSecrets }, host));
+	return withTerminalHost(flags, plan, host => resumePlan(id, { ...runnerOf(entered, flags), hostSecrets }, host));
 }
 
 function runnerOf({ connection, secrets }: Entered, { unlock }: OperationFlags) {
@@ -88,12 +89,12 @@ type ResumeFlags = OperationFlags & { readonly hosts?: string };
 
 async function withTerminalHost(
 	flags: ResumeFlags,
-	id: string,
-	walk: (host: ReturnType<typeof terminalPlanHost>) => Promise<PlanEnd>,
+	plan: Plan,
+	walk: (host: TerminalPlanHost) => Promise<PlanEnd>,
 ): Promise<number> {
 	const host = terminalPlanHost(flags);
 	try {
-		return exitCodeOf(await walk(host), id, flags);
+		return await reportEnd(await walk(host), plan, flags, host);
 	} finally {
 		host.done();
 	}
@@ -139,12 +140,22 @@ export function resumeWith(flags: ResumeFlags): (plan: Plan) => string {
 	return ({ id, cluster }) => resumeCommand(id, flags.yes ? { ...unlocked, cluster: cluster.id } : unlocked);
 }
 
-function exitCodeOf(end: PlanEnd, id: string, flags: ResumeFlags): number {
+async function printStepsAfter(plan: Plan): Promise<void> {
+	const { stepsAfterPlan } = await import('../../operations/recovery/steps-after-plan.ts');
+	const lines = actionLines(stepsAfterPlan(plan), false).map(({ indent, label, text }) => indent + label + text);
+	if (lines.length > 0) {
+		await printLines(['', t('After the plan'), ...lines]);
+	}
+}
+
+/** Returns the exit code. */
+async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: TerminalPlanHost): Promise<number> {
 	switch (end.outcome) {
 		case 'completed':
 			if (end.freedBytes !== undefined) {
 				notify(freedInWords(end.freedBytes));
 			}
+			await printStepsAfter(plan);
 			return 0;
 		case 'refused':
 			notify(t('No changes were made.'));
@@ -152,7 +163,10 @@ function exitCodeOf(end: PlanEnd, id: string, flags: ResumeFlags): number {
 		default:
 			notify(
 				t('Stopped at step "{0}": {1}', end.stopped.title, end.reported),
-				t('To continue, run: {0}', resumeCommand(id, flags)),
+				t(
+					'To continue, run: {0}',
+					resumeCommand(plan.id, flags) + (host.hasAskedFor(end.stopped) ? ' --by-hand-done' : ''),
+				),
 			);
 			return 1;
 	}

@@ -10,12 +10,17 @@ import type { OperationFlags } from './flags.ts';
 import { notify, print, showStatus } from '../print.ts';
 import { escapeLine } from '../../base/escape.ts';
 
+export interface TerminalPlanHost extends PlanHost {
+	/** Whether the user was asked to do this manual step, or said that it is done. */
+	hasAskedFor(step: Step): boolean;
+	done(): void;
+}
+
 /** Runs a plan in a terminal. The first Ctrl-C stops after the current step, the second one immediately. */
-export function terminalPlanHost(
-	flags: Pick<OperationFlags, 'yes' | 'cluster' | 'byHandDone'>,
-): PlanHost & { done(): void } {
+export function terminalPlanHost(flags: Pick<OperationFlags, 'yes' | 'cluster' | 'byHandDone'>): TerminalPlanHost {
 	const abort = new AbortController();
 	let isDoneByHand = flags.byHandDone ?? false;
+	let asked: string | undefined;
 	const stop = () => {
 		notify(t('Stopping after this step. Press Ctrl-C again to stop immediately.'));
 		abort.abort();
@@ -28,15 +33,18 @@ export function terminalPlanHost(
 		},
 		approve: request => approve(request, flags, abort.signal),
 		progress: progressLines(),
-		ended: (number, all, step, outcome, reported) =>
+		ended: (number, all, step, outcome, reported) => {
+			// The option is for one step, also if the plan saw by itself that this one is done.
+			isDoneByHand &&= step.action.kind !== 'manual';
 			notify(
 				`${number}/${all} ${step.title}: ${outcomeInWords(outcome)}${reported === undefined ? '' : `. ${reported}`}`,
-			),
-		byHand: async (step, instructions) => {
-			const isDone = isDoneByHand || (await byHand(step, instructions, abort.signal));
-			isDoneByHand = false;
-			return isDone;
+			);
 		},
+		byHand: async (step, instructions) => {
+			asked = step.id;
+			return isDoneByHand || byHand(step, instructions, abort.signal);
+		},
+		hasAskedFor: ({ id }) => id === asked,
 		done: () => process.removeListener('SIGINT', stop),
 	};
 }

@@ -1,10 +1,12 @@
+import { absolutePath } from '../../base/host-paths.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { entriesOf, fieldAt, rootOf, scalarOf, type Site } from '../analysis/config-tree.ts';
+import { entriesOf, fieldAt, rootOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import type { Component } from '../schema/components.ts';
 import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 import { readComponents } from '../schema/read-components.ts';
-import type { Setting as ComponentSetting } from '../schema/settings.ts';
+import { valueOfField, type Setting as ComponentSetting } from '../schema/settings.ts';
+import { normalizedValue } from './command-line.ts';
 import { memberNameOf, imageVersion, type Description, type Origin, type Setting } from './description.ts';
 import type { ManifestDocument } from './document.ts';
 import type { Range } from './source.ts';
@@ -25,6 +27,7 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 		const memberName = isOwn ? memberNameOf(settings) : undefined;
 		const version = imageVersion(scalarOf(component.versionSite)?.text ?? '');
 		const image = component.versionSite ?? fieldAt(root, 'kubernetesVersion');
+		const mounts = component.name === 'etcd' ? mountsIn(component, text) : undefined;
 		return home
 			? [
 					{
@@ -34,11 +37,31 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 						...(memberName !== undefined && { memberName }),
 						...(version !== undefined && { version }),
 						settings,
+						...(mounts && { mounts }),
 						...(image && { image: rangeAt(document, image.path, 'value') }),
 						home: component.origin === 'environment' && settings[0] ? settings[0].range : home,
 					},
 				]
 			: [];
+	});
+}
+
+/** A configuration file or a file of variables does not show whether etcd runs in a container. */
+function mountsIn({ root, container, origin }: Read, text: string): Description['mounts'] {
+	if (origin === 'systemd-unit') {
+		const isConfined = /\b(?:docker|podman|nerdctl|ctr|rkt|RootDirectory|RootImage|BindPaths)\b/.test(text);
+		return isConfined ? undefined : [{ path: '/', hostPath: '/' }];
+	}
+	if (!container || root.document.kind !== 'static-pod') {
+		return undefined;
+	}
+	const volumes = sitesAt(root, ['spec', 'volumes', '*']);
+	return sitesAt(container, ['volumeMounts', '*']).map(mount => {
+		const volume = volumes.find(each => textAt(each, 'name') === textAt(mount, 'name'));
+		const folder = volume && textAt(volume, 'hostPath', 'path');
+		const below = textAt(mount, 'subPath') ?? textAt(mount, 'subPathExpr') ?? '';
+		const path = absolutePath(textAt(mount, 'mountPath') ?? '');
+		return folder === undefined ? { path } : { path, hostPath: absolutePath(`${folder}/${below}`) };
 	});
 }
 
@@ -57,13 +80,15 @@ function originOf({ root, origin }: Read, { kind, isPart }: ConfigDocument): Ori
 }
 
 function describeSetting(
-	{ origin }: Read,
+	{ name, origin }: Read,
 	setting: ComponentSetting,
 	document: ManifestDocument,
 	text: string,
 ): Setting {
 	const { flag, nameSite, namePart, site } = setting;
-	const value = setting.text ?? placeholderIn(setting);
+	const { node } = site;
+	const decoded = setting.isField && node.kind === 'scalar' && node.type === 'bool' ? valueOfField(node) : setting.text;
+	const value = decoded === undefined ? placeholderIn(setting) : normalizedValue(name, flag, decoded);
 	// etcd's configuration file has durations in nanoseconds.
 	const isNanoseconds =
 		origin === 'etcd-config' && typeOfFlag('etcd', flag) === 'duration' && /^\d+$/.test(value ?? '');

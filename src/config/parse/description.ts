@@ -1,4 +1,4 @@
-import type { DocumentId } from '../../model/facts.ts';
+import type { ComponentSpec, DocumentId } from '../../model/facts.ts';
 import { shiftBy } from './pieces.ts';
 import type { Range } from './source.ts';
 
@@ -35,6 +35,7 @@ export interface Description {
 	readonly version?: string;
 	/** In file order; the last setting of a flag is used. */
 	readonly settings: readonly Setting[];
+	readonly mounts?: NonNullable<ComponentSpec['mounts']>;
 	/** The setting that determines the version. */
 	readonly image?: Range;
 	/** The deepest existing key on the path of a new flag. */

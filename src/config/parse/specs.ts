@@ -8,13 +8,14 @@ export function specsOf(set: ManifestSet): ComponentSpec[] {
 	return set.files.flatMap(file => file.descriptions).map(specOf);
 }
 
-function specOf({ document, origin, component, memberName, version, settings }: Description): ComponentSpec {
+function specOf({ document, origin, component, memberName, version, settings, mounts }: Description): ComponentSpec {
 	return {
 		document,
 		component,
 		...(memberName !== undefined && { memberName }),
 		...(version !== undefined && { version }),
 		...(isPartial(origin, settings) && { isPartial: true }),
+		...(mounts && { mounts }),
 		flags: Object.fromEntries(
 			settings.flatMap(({ flag, value }) =>
 				value === undefined || isSecretName(flag) ? [] : [[flag, withoutSecretsIn(value)]],

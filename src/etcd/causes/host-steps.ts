@@ -30,3 +30,12 @@ export function findReason(member: StepMember, hosts: readonly HostReply[] = [],
 		? { ...diagnoseHosts(text, [address]), members: [member] }
 		: manual(text, { members: [member], host: hostOf(member), calls: [onHost('quorum', 'diagnose', '--local')] });
 }
+
+/** The last step without quorum, for members that cannot be started again. */
+export function recoverIfGone(): ManualStep {
+	const text = t(
+		'Only if members are gone for good, so that quorum cannot return: list the hosts of all members in hosts.json, as in `{0}`. This command changes nothing, and shows the ways to recover.',
+		'[{"host": "HOST-1"}, {"host": "HOST-2"}]',
+	);
+	return manual(text, { calls: [onHost('quorum', 'recover', 'assess', '--hosts', 'hosts.json')] });
+}

@@ -10,7 +10,7 @@ import { t } from '../../base/localize.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { stepMember } from '../analysis/votes.ts';
-import { findReason } from './host-steps.ts';
+import { findReason, recoverIfGone } from './host-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 import { quorum, readLog, respondingVoters, restart, start } from './steps.ts';
 
@@ -52,7 +52,7 @@ export default cause({
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...actionOf(down, isLost, facts.hosts, usesPeerTls(facts)),
-				...(isLost ? [] : replaceIfDamaged(down, facts)),
+				...(isLost ? [recoverIfGone()] : replaceIfDamaged(down, facts)),
 			],
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),

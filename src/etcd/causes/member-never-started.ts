@@ -32,8 +32,8 @@ export default cause({
 			const starting = start(
 				[member],
 				isLost
-					? t('Start the new member, because it cannot be removed without quorum. Replace NAME with its --name.')
-					: t('Start the new member. Replace NAME with its --name.'),
+					? t('Replace NAME with its --name. Start the new member, because it cannot be removed without quorum.')
+					: t('Replace NAME with its --name. Start the new member.'),
 				{ setFlags: joinFlags({ name: 'NAME', peerUrls }, others) },
 			);
 			const voters = respondingVoters(facts);

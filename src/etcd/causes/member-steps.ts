@@ -5,10 +5,12 @@ import { answersOf } from '../../model/reply.ts';
 import { currentMembers } from '../analysis/cluster.ts';
 import { newestOf, sampleValue } from '../analysis/counters.ts';
 import { listedMember } from '../analysis/votes.ts';
+import { dataDirWords, memberFolders, type FolderFacts } from './member-folders.ts';
 import { etcdctl, hostOf, quorum, respondingVoters, stampOf, start, stop } from './steps.ts';
 
 export type MemberFacts = Pick<Facts, 'statuses' | 'memberLists' | 'now'> &
-	Partial<Pick<Facts, 'manifests' | 'metrics'>>;
+	Partial<Pick<Facts, 'metrics'>> &
+	FolderFacts;
 
 export interface Contents {
 	readonly revision: number;
@@ -36,15 +38,9 @@ export function contentsInWords(members: readonly StepMember[], facts: MemberFac
 	});
 }
 
-/** A path in the data directory, and what the user must do if no manifest names the directory. */
-export function dataDirOf({ name }: StepMember, { manifests = [] }: Partial<Facts>) {
-	const known = manifests.find(spec => spec.component === 'etcd' && spec.memberName === name)?.flags['data-dir'];
-	return known?.startsWith('/') && !known.includes('$')
-		? { path: (after: string): Word => known + after, hint: '' }
-		: {
-				path: (after: string): Word => ({ variable: 'DATA_DIR', after }),
-				hint: ` ${t('Set DATA_DIR to the data directory of {0}.', name)}`,
-			};
+/** Paths in the data directory on the host of the member. */
+export function dataDirOf({ name }: StepMember, facts: FolderFacts) {
+	return dataDirWords(name, memberFolders(name, facts).dataDir);
 }
 
 /** Reads the files of a member. `text` says what to compare them with, and when to go on. */
@@ -68,10 +64,15 @@ export function compareData(member: StepMember, kept: StepMember | undefined, fa
 
 /** The data directory itself is often a mount point, which cannot be renamed. */
 export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
-	const { path, hint } = dataDirOf(member, facts);
+	const { dataDir, walDir } = memberFolders(member.name, facts);
+	const { path, hint } = dataDirWords(member.name, dataDir);
+	const text =
+		walDir === undefined
+			? t('Move the data of {0} aside, and also its --wal-dir if it has one. Do not delete it.', member.name)
+			: t('Move the data of {0} aside, and also the WAL files in {1}. Do not delete it.', member.name, walDir);
 	return {
 		kind: 'run',
-		text: t('Move the data of {0} aside, and also its --wal-dir if it has one. Do not delete it.', member.name) + hint,
+		text: text + hint,
 		members: [member],
 		host: hostOf(member),
 		calls: [onHost('mv', path('/member'), path(`/member-${stampOf(facts.now)}`))],

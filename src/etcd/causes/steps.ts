@@ -46,22 +46,19 @@ export function names(members: readonly StepMember[]): string {
 
 type Change = Pick<Step, 'setFlags' | 'removeFlags' | 'version' | 'warning'>;
 
-function changeText({ setFlags, removeFlags, version }: Change): string[] {
-	const sentences: string[] = [];
-	if (version !== undefined) {
-		sentences.push(t('Use etcd {0}.', version));
-	}
-	if (setFlags) {
-		sentences.push(t('Set {0}.', setFlags.map(flag => `\`${flag}\``).join(', ')));
-	}
-	if (removeFlags) {
-		sentences.push(t('Remove {0} from the configuration.', removeFlags.map(flag => `\`${flag}\``).join(', ')));
-	}
-	return sentences;
+/** Goes before the start that applies the change. */
+function changeText({ setFlags, removeFlags, version }: Change, where: string): string[] {
+	const listed = (flags: readonly string[]) => flags.map(flag => `\`${flag}\``).join(', ');
+	return [
+		...(version === undefined ? [] : [t('On {0}, use etcd {1}.', where, version)]),
+		...(setFlags ? [t('On {0}, set {1}.', where, listed(setFlags))] : []),
+		...(removeFlags ? [t('On {0}, remove {1} from the configuration.', where, listed(removeFlags))] : []),
+	];
 }
 
 export function start(members: readonly StepMember[], text: string, change: Change = {}): Step {
-	return { ...change, kind: 'start', text: [text, ...changeText(change)].join(' '), members, effect: 'restores' };
+	const sentences = [...changeText(change, names(members)), text];
+	return { ...change, kind: 'start', text: sentences.join(' '), members, effect: 'restores' };
 }
 
 export function stop(members: readonly StepMember[]): Step {
@@ -74,14 +71,28 @@ export function stop(members: readonly StepMember[]): Step {
 }
 
 export function restart(members: readonly StepMember[], change: Change = {}): Step {
-	const text =
-		members.length === 1
-			? t('Restart etcd on {0}.', names(members))
-			: t(
-					'Restart etcd on {0}, one at a time. If the cluster has quorum, wait until each one has joined again.',
-					names(members),
-				);
-	return { ...change, kind: 'restart', text: [text, ...changeText(change)].join(' '), members, effect: 'interrupts' };
+	return { ...change, kind: 'restart', text: restartText(members, change).join(' '), members, effect: 'interrupts' };
+}
+
+/** A static pod restarts when its manifest changes, so each member gets its change only when it is its turn. */
+function restartText(members: readonly StepMember[], change: Change): string[] {
+	if (members.length === 1) {
+		return [...changeText(change, names(members)), t('Restart etcd on {0}.', names(members))];
+	}
+	const changes = changeText(change, t('that member'));
+	if (changes.length === 0) {
+		return [
+			t(
+				'Restart etcd on {0}, one at a time. If the cluster has quorum, wait until each one has joined again.',
+				names(members),
+			),
+		];
+	}
+	return [
+		t('Change one member at a time, in this order: {0}.', names(members)),
+		...changes,
+		t('Then restart its etcd. If the cluster has quorum, wait until it has joined again before you change the next.'),
+	];
 }
 
 /** `text` says what to look for. */

@@ -25,11 +25,14 @@ export default hostCheck({
 			return;
 		}
 		if (joinedAt < etcd.process.startedAt) {
-			const path = state.etcdData?.path ?? etcd.flags['data-dir'] ?? '';
+			const path = state.etcdData?.path;
 			const ago = formatDuration(state.now - etcd.process.startedAt);
 			yield {
 				message: t('etcd on {0} formed a new cluster {1} ago, but the node is older.', name, ago),
-				because: t('etcd started with an empty data directory {0}', path),
+				because:
+					path === undefined
+						? t('etcd started with an empty data directory')
+						: t('etcd started with an empty data directory {0}', path),
 				effect: t('The objects of the cluster are missing on {0}', name),
 				place: placeOfData(etcd, state),
 				explains: ['etcd/single-member'],

@@ -16,7 +16,7 @@ export default manualCause({
 	id: 'kubernetes/etcd-exits',
 	title: 'etcd does not run on a node',
 	needs: ['pods', 'podLogs', 'now'],
-	uses: ['statuses', 'memberLists', 'metrics', 'manifests'],
+	uses: ['statuses', 'memberLists', 'metrics', 'manifests', 'hosts'],
 	explains: nodeSymptoms,
 	*find({ pods, podLogs, ...facts }, findings) {
 		for (const { namespace, name, node, memberName } of etcdPodsIn(pods.objects)) {
@@ -30,7 +30,7 @@ export default manualCause({
 				yield {
 					because: reason.because,
 					evidence: [t('Log of {0}: {1}', name, wholeMessage(reason.line))],
-					action: actionOf(reason, memberName, { statuses: [], memberLists: [], ...facts }),
+					action: actionOf(reason, memberName, { statuses: [], memberLists: [], pods, ...facts }),
 					impact: 'redundancy',
 					anchor: { kind: 'flag', component: 'etcd', flags: ['data-dir'], member: memberName },
 					explains: findings.filter(finding => aboutNode(finding, node)),

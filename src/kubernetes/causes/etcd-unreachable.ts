@@ -1,6 +1,6 @@
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts, recoverIfGone } from '../../etcd/causes/host-steps.ts';
 import { manual } from '../../model/action.ts';
 
 const lost = 'kubernetes/api-server-loses-etcd';
@@ -26,6 +26,7 @@ export default manualCause({
 					manual(
 						t('Diagnose etcd by its client URLs: `quorum diagnose --endpoints URLS`. Do not restore a snapshot yet.'),
 					),
+					recoverIfGone(),
 				],
 				impact: 'outage',
 			};

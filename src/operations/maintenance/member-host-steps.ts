@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell-command.ts';
+import { dataDirWords } from '../../etcd/causes/member-folders.ts';
 import { nameOrId, type ClusterState, type MemberState } from '../cluster-state.ts';
 import type { Step } from '../plan.ts';
 import { callMs, clusterCondition } from './parts.ts';
@@ -20,14 +21,15 @@ export function moveDataAsideStep(member: MemberState): Step {
 					'On the host of {0}, stop etcd. To stop a static pod, move its manifest out of /etc/kubernetes/manifests.',
 					nameOrId(member),
 				),
-				t('In its data directory, move the member folder aside (/var/lib/etcd/member with kubeadm). Do not delete it.'),
+				t('In its data directory, move the member folder aside. Do not delete it.') +
+					dataDirWords(nameOrId(member), undefined).hint,
 				t('If the host is lost, skip this step.'),
 			],
 		},
 		// A member that is started without its data can form a new, empty cluster. etcd locks its database while it runs.
 		command: [
 			'test ! -e /etc/kubernetes/manifests/etcd.yaml &&',
-			'flock -n /var/lib/etcd/member/snap/db mv /var/lib/etcd/member "/var/lib/etcd-member-$(date -u +%Y%m%dT%H%M%SZ)" ||',
+			'flock -n "${DATA_DIR:?}/member/snap/db" mv "$DATA_DIR/member" "$DATA_DIR/member-$(date -u +%Y%m%dT%H%M%SZ)" ||',
 			shellCommand(['echo', t('Not moved. Stop etcd first, and check the path of its data directory.')]),
 		].join('\n'),
 		undo: t('etcd no longer uses this folder. You can move it back to its original path.'),
@@ -58,7 +60,7 @@ export function startStep(state: ClusterState, name: string, peerUrl: string, ot
 					'On the host of {0}, make sure that the certificates exist. If the data directory has content, move it aside.',
 					name,
 				),
-				t('Start etcd with {0}. Set the other flags as on the other members.', shellCommand(flags)),
+				t('Set {0} and the other flags as on the other members. Then start etcd.', shellCommand(flags)),
 				t(
 					'With kubeadm, add the flags to the manifest, then move it into /etc/kubernetes/manifests from a folder on the same file system.',
 				),

@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Condition, SshCondition, Step } from '../plan.ts';
 import { shellCommand } from '../../base/shell-command.ts';
-import { tlsFilesOf } from '../../host/leader.ts';
+import { hostPathOf } from '../../base/host-paths.ts';
 import { etcdctl, promoteByUrl } from '../etcdctl.ts';
 import type { ActHost } from './act-host.ts';
 import { kubeletRestart } from './control-plane-steps.ts';
@@ -17,15 +17,25 @@ import {
 	runsUnforced,
 } from './data-scripts.ts';
 import { sh } from './host-script.ts';
-import { leaderArguments, leaderScript, manifestFolder } from './look.ts';
-import { allOf, commandMs, condition, copyMs, etcdCondition, noAction, onHost, startMs } from './step-parts.ts';
+import { leaderArguments, noLeaderScript, manifestFolder } from './look.ts';
+import {
+	allOf,
+	commandMs,
+	condition,
+	copyMs,
+	etcdCondition,
+	namesOf,
+	noAction,
+	onHost,
+	startMs,
+} from './step-parts.ts';
 
 /** Stops the plan if the cluster has regained quorum since the hosts were inspected. The inspection has waited for an election. */
 export function noLeader(host: ActHost): SshCondition {
 	return condition(
 		host,
-		sh(`sleep() { :; }\n${leaderScript}[ "$value" != 1 ]`, ...leaderArguments(host.look)),
-		t('etcd on {0} has no leader.', host.name),
+		sh(noLeaderScript, ...leaderArguments(host.look)),
+		t('etcd on {0} has no leader, or does not respond.', host.name),
 		t('etcd on {0} has a leader: the cluster has quorum, there is nothing to recover.', host.name),
 	);
 }
@@ -107,18 +117,29 @@ export function stillStoppedStep(host: ActHost): Step {
 	};
 }
 
-/** Prevents that a host that cannot be automated rejoins with old data. `reason` is set if it is reachable. */
-export function fenceByHandStep(name: string, reason?: string, clientUrls: readonly string[] = []): Step {
-	return {
-		id: `fence-by-hand-${name}`,
-		title: t('Make sure that etcd cannot start on {0}', name),
+/** A member that a plan cannot stop. */
+export interface LeftOut {
+	readonly name: string;
+	/** Undefined if its host is not reachable. */
+	readonly reason: string | undefined;
+	readonly clientUrls: readonly string[];
+}
+
+/** Prevents that hosts that cannot be automated rejoin with old data. One step for all, so that the plan stops once. */
+export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
+	const clientUrls = left.flatMap(each => each.clientUrls);
+	const step: Step = {
+		id: `fence-by-hand-${left.map(({ name }) => name).join('+')}`,
+		title: t('Make sure that etcd cannot start on {0}', namesOf(left)),
 		action: {
 			kind: 'manual',
 			instructions: [
-				reason === undefined
-					? t('{0} is not reachable. Make sure that it is switched off, or that etcd cannot start on it.', name)
-					: t('{0} Stop etcd on this host, and make sure that it cannot start.', reason),
-				t('If an API server runs on it, stop that too.'),
+				...left.map(({ name, reason }) =>
+					reason === undefined
+						? t('{0} is not reachable. Make sure that it is switched off, or that etcd cannot start on it.', name)
+						: t('{0} Stop etcd on this host, and make sure that it cannot start.', reason),
+				),
+				t('If an API server runs on such a host, stop that too.'),
 				t('If the host comes back with the old cluster, clients can write to both clusters.'),
 			],
 		},
@@ -127,6 +148,7 @@ export function fenceByHandStep(name: string, reason?: string, clientUrls: reado
 		canRepeat: true,
 		timeoutMs: 15_000,
 	};
+	return left.length === 0 ? [] : [step];
 }
 
 export function unlistedReason(name: string): string {
@@ -391,7 +413,10 @@ function etcdctlOn(host: ActHost, endpoints: readonly string[], ...words: readon
 }
 
 function etcdctlFlagsOn({ look }: ActHost): { readonly etcdctlFlags: string[] } {
-	const files = tlsFilesOf(look, ['trusted-ca-file', 'cert-file', 'key-file']);
+	// A file that exists only in the container is left out.
+	const files = ['trusted-ca-file', 'cert-file', 'key-file']
+		.map(flag => look.flags[flag])
+		.map(path => path && hostPathOf(look, path));
 	return {
 		etcdctlFlags: ['cacert', 'cert', 'key'].flatMap((flag, at) => (files[at] ? [`--${flag}=${files[at]}`] : [])),
 	};

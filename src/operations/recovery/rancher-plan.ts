@@ -4,7 +4,7 @@ import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { Plan, PlanCluster, Step } from '../plan.ts';
 import { isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
-import { fenceByHandStep, unlistedReason } from './force-plan.ts';
+import { fenceByHandSteps, unlistedReason } from './force-plan.ts';
 import type { RestorableFile } from './restore-plan.ts';
 
 export type Rancher = 'k3s' | 'rke2';
@@ -57,9 +57,11 @@ export function rancherPlan(
 			way.kind === 'start'
 				? hosts.map(host => startStep(name, host))
 				: [
-						...unlisted
-							.filter(voter => !hosts.includes(voter.name))
-							.map(voter => fenceByHandStep(voter.name, unlistedReason(voter.name))),
+						...fenceByHandSteps(
+							unlisted
+								.filter(voter => !hosts.includes(voter.name))
+								.map(voter => ({ name: voter.name, reason: unlistedReason(voter.name), clientUrls: [] })),
+						),
 						...resetSteps(name, first, others, order.id, file),
 					],
 	};

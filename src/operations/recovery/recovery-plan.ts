@@ -8,7 +8,7 @@ import { apiServerStep, restartStep, stopApiServersByHandStep, stopControlPlaneS
 import { isOfNewCluster, type Decision, type Method, type Way } from './decide.ts';
 import {
 	backUpStep,
-	fenceByHandStep,
+	fenceByHandSteps,
 	fenceStep,
 	forceSteps,
 	healthStep,
@@ -21,6 +21,7 @@ import {
 	startStep,
 	stillStoppedStep,
 	unlistedReason,
+	type LeftOut,
 } from './force-plan.ts';
 import { rancherOf, rancherPlan } from './rancher-plan.ts';
 import { prepareSteps, restorableNotes, restoreRankOf, restoreSteps, type RestorableFile } from './restore-plan.ts';
@@ -67,11 +68,14 @@ export function recoveryPlan(
 			...plan,
 			title: t('Stop the new cluster on {0}', names.join(', ')),
 			notes: [...way.reasons, t('Afterwards the recovery continues, and lists what was written to the new cluster.')],
-			steps: reached
-				.filter(({ name }) => names.includes(name))
-				.flatMap(({ name, host }) =>
-					typeof host === 'string' ? [fenceByHandStep(name, host)] : [fenceStep(host, true), backUpStep(host)],
+			steps: [
+				...fenceByHandSteps(
+					reached.flatMap(({ name, host }) =>
+						names.includes(name) && typeof host === 'string' ? { name, reason: host, clientUrls: [] } : [],
+					),
 				),
+				...hosts.filter(({ name }) => names.includes(name)).flatMap(host => [fenceStep(host, true), backUpStep(host)]),
+			],
 		};
 	}
 	const unlisted = [...decision.unlisted, ...forgottenVoters(file?.members ?? [], assessments, decision)];
@@ -80,7 +84,7 @@ export function recoveryPlan(
 		return rancherPlan(distribution, way, { ...decision, unlisted }, assessments, { ...order, ...(file && { file }) });
 	}
 	const left = leftOut(assessments, reached, { ...decision, unlisted }, hosts);
-	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments)];
+	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments), ...silentMembers(assessments)];
 	const assessed = (host: ActHost) => assessments.filter(isAssessed).find(each => each.host.name === host.name);
 	const accessTo = (used: readonly ActHost[], hasAuthentication: boolean | undefined) =>
 		accessOf(used, assessed, hasAuthentication ?? false, deliberate !== undefined);
@@ -197,14 +201,6 @@ function forgottenVoters(
 	return saved.some(isListed) ? saved.filter(member => !member.isLearner && !isListed(member) && !isKnown(member)) : [];
 }
 
-/** A member that the plan cannot stop. */
-interface LeftOut {
-	readonly name: string;
-	/** Undefined if its host is not reachable. */
-	readonly reason: string | undefined;
-	readonly clientUrls: readonly string[];
-}
-
 /** The hosts that cannot be automated, and the voters that have no host in the hosts file. */
 function leftOut(
 	assessments: readonly Assessment[],
@@ -225,6 +221,13 @@ function leftOut(
 		.filter(({ name }) => !listed.some(each => each.name === name))
 		.map(member => ({ name: member.name, reason: unlistedReason(member.name), clientUrls: urlsOf([member]) }));
 	return [...listed, ...others];
+}
+
+function silentMembers(assessments: readonly Assessment[]): string[] {
+	return assessments
+		.filter(isAssessed)
+		.filter(({ look, hasLeader }) => look?.process && hasLeader === undefined)
+		.map(({ host }) => t('etcd on {0} runs, but does not respond, or the host has neither curl nor wget.', host.name));
 }
 
 function accessOf(
@@ -268,7 +271,7 @@ function stopAll(hosts: readonly ActHost[], left: readonly LeftOut[], allowsLead
 		allowsLeader ? stopControlPlaneStep(host) : { ...stopControlPlaneStep(host), precheck: noLeader(host) };
 	const controlPlanes = withApiServer(hosts);
 	return [
-		...left.map(({ name, reason, clientUrls }) => fenceByHandStep(name, reason, clientUrls)),
+		...fenceByHandSteps(left),
 		...inPart(t('Stop the control plane on {0}', namesOf(controlPlanes)), controlPlanes.map(stopControlPlane)),
 		...inPart(
 			t('Stop etcd on {0}', namesOf(hosts)),
@@ -322,7 +325,9 @@ function reasonFor(name: string | undefined, reached: readonly Reached[]): strin
 function afterwards(left: readonly LeftOut[], hosts: readonly ActHost[]): string[] {
 	return [
 		t('After the recovery, restart the kubelet on the other nodes. Its caches can be newer than the data.'),
-		...(left.length > 0 ? [t('Not part of this plan, must rejoin later: {0}.', namesOf(left))] : []),
+		...(left.length > 0
+			? [t('Not part of this plan: {0}. It ends with the commands that join them again.', namesOf(left))]
+			: []),
 		t(
 			'Copies stay on the hosts until you delete them: {0}.',
 			[...new Set(hosts.flatMap(({ kept, runs, wal }) => [kept, runs.folder, ...(wal ? [wal.kept] : [])]))].join(', '),

@@ -75,7 +75,7 @@ function factsOf(assessment: Assessment, decision: Decision): string[] {
 	return [...lookLines(assessment), ...diskLines(assessment, decision), ...certificateLines(assessment)];
 }
 
-function lookLines({ look, data }: Assessed): string[] {
+function lookLines({ look, data, hasLeader }: Assessed): string[] {
 	if (!look) {
 		return [];
 	}
@@ -88,6 +88,7 @@ function lookLines({ look, data }: Assessed): string[] {
 			: (look.unit ?? look.supervisor);
 	return [
 		[running, by, ...(look.version === undefined ? [] : [look.version])].join(', '),
+		...(process && hasLeader === undefined ? [t('etcd does not respond, or the host has neither curl nor wget.')] : []),
 		...(look.exit ? [t('Cause: {0}.', look.exit.because), t('Log of {0}: {1}', 'etcd', look.exit.line)] : []),
 		...(look.manifest?.isLive === false ? [t('Its manifest was moved to {0}.', look.manifest.path)] : []),
 		...(liveManifests.length > 1

@@ -1,5 +1,7 @@
 import { commands } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
+import { stepsAfterPlan } from '../../operations/recovery/steps-after-plan.ts';
+import { stepText } from '../../engine/action-text.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/analysis/connection.ts';
 import { standingOf } from '../../operations/journal.ts';
@@ -125,7 +127,10 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 	if (end.outcome === 'refused') {
 		part.close();
 	} else if (end.outcome === 'completed') {
-		const sentences = end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)];
+		const sentences = [
+			...(end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)]),
+			...stepsAfterPlan(plan).flatMap(step => [stepText(step), ...(step.commands ?? []).map(each => `\`${each}\``)]),
+		];
 		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, []);
 		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
 			void diagnoseAfter(app, part.key, diagnose);

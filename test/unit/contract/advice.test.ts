@@ -100,7 +100,9 @@ const rules: readonly { name: string; find: Rule; wrong: readonly string[] }[] =
 	},
 	{
 		name: 'gives kubeadm the configuration, without which it uses default names and addresses',
-		find: commands(line => /^kubeadm (?:init phase \S+|kubeconfig user)/.test(line) && !line.includes('--config')),
+		find: commands(
+			line => /^kubeadm (?:init phase (?!upload-certs)\S+|kubeconfig user)/.test(line) && !line.includes('--config'),
+		),
 		wrong: ['Run `kubeadm init phase certs etcd-peer`.'],
 	},
 	{

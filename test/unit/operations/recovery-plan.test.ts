@@ -239,6 +239,29 @@ describe('A recovery of kubeadm nodes', () => {
 		assert.deepEqual(postcheck, { kind: 'etcd', endpoints: ['http://cp9:2'], question: { name: 'silent' } });
 	});
 
+	it('stops once for all hosts that it gives up, and ends with the commands that join them again', () => {
+		const voter = (name: string) => ({
+			id: name,
+			name,
+			peerUrls: [],
+			clientUrls: [`http://${name}:2`],
+			isLearner: false,
+		});
+		const unlisted = [voter('cp8'), voter('cp9')];
+		const made = recoveryPlan(restore, { ...decision, unlisted }, nodes, { ...order, file }) as Plan;
+		const fences = made.steps.filter(({ id }) => id.startsWith('fence-by-hand'));
+		assert.deepEqual(
+			fences.map(({ postcheck }) => postcheck),
+			[{ kind: 'etcd', endpoints: ['http://cp8:2', 'http://cp9:2'], question: { name: 'silent' } }],
+		);
+		const [, end = ''] = runbook(made).split('## After the plan');
+		assert.match(
+			end,
+			/Run on cp8:[^]*kubeadm reset[^]*Run on cp9:[^]*kubeadm reset[^]*kubectl delete node -- cp8 cp9[^]*--print-join-command/,
+		);
+		assert.doesNotMatch(runbook(restored as Plan), /After the plan/);
+	});
+
 	it('waits for voters that only the snapshot knows, unless they were removed or are of another cluster', () => {
 		const voter = (name: string) => ({
 			id: name,

@@ -11,6 +11,7 @@ describe('specsOf', () => {
 				component: 'etcd',
 				memberName: 'cp-1',
 				version: '3.6.8',
+				mounts: [],
 				flags: { name: 'cp-1', cors: 'a=b', 'max-txn-ops': '128', 'pre-vote': 'true', 'auth-ttl': '-1' },
 			},
 		]);

@@ -302,7 +302,7 @@ describe('causes', () => {
 		);
 		assert.match(
 			actionOf({ statuses: each(index => full(index, 15, index === 1 ? 16 : 64)) }),
-			/^1\) Restart etcd on m1\. Set `--quota-backend-bytes=67108864`/,
+			/^1\) On m1, set `--quota-backend-bytes=67108864`\. Restart etcd on m1\./,
 		);
 		const down = except(
 			each(index => full(index, 4)),

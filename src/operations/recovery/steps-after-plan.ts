@@ -1,0 +1,17 @@
+import { writeSteps } from '../../engine/commands.ts';
+import { rejoinHostSteps } from '../../host/rejoin-steps.ts';
+import type { ActionStep } from '../../model/action.ts';
+import type { Plan } from '../plan.ts';
+
+/** How the hosts that a recovery gave up come back. Read from the IDs of its steps, so that stored plans have them, too. */
+export function stepsAfterPlan({ steps, createdAt }: Plan): ActionStep[] {
+	const hostsOf = (kind: string): string[] =>
+		steps.filter(({ id }) => id.startsWith(`${kind}-`)).map(({ id }) => id.slice(kind.length + 1));
+	const [first] = [...hostsOf('force'), ...hostsOf('place')];
+	const givenUp = hostsOf('fence-by-hand').flatMap(names => names.split('+').map(name => ({ name })));
+	if (first === undefined || givenUp.length === 0) {
+		return [];
+	}
+	const installation = hostsOf('stop-control-plane').includes(first) ? 'kubeadm' : 'other';
+	return writeSteps(rejoinHostSteps(givenUp, installation, first, createdAt));
+}
