@@ -27,19 +27,21 @@ export const connectedMark = 'SSL_connect:';
 /**
  * Prints its marker, waits for a line and confirms it, which measures a round trip. Then it joins its standard streams to a
  * TCP or TLS connection. `timeout` ends a client whose server hangs, because that client does not notice the end of its input.
+ * `openssl` sends only the first certificate of a file, so it gets the others as the chain.
  */
 const script = String.raw`${kubeconfigField}
 export LC_ALL=C
 printf %s-begin "$1"; read -r _; printf .
-kind=$2 host=$3 port=$4 kubeconfig=$5
-shift 5
+kind=$2 host=$3 port=$4 kubeconfig=$5 certificate=$6
+shift 6
 limit=; command -v timeout >/dev/null && limit='timeout 120'
-case $kind in
-tcp) exec $limit bash -c 'exec 3<>"/dev/tcp/$1/$2" 4<&0 || exit; echo "$3" >&2; cat <&3 & a=$!; cat <&4 >&3 & b=$!; wait -n; kill $a $b 2>/dev/null' bash "$host" "$port" ${connectedMark} ;;
-files) exec $limit openssl s_client "$@" ;;
-kubeconfig) exec $limit openssl s_client "$@" -CAfile <(field "$kubeconfig" certificate-authority) \
-	-cert <(field "$kubeconfig" client-certificate) -key <(field "$kubeconfig" client-key) ;;
-esac`;
+[ "$kind" != tcp ] || exec $limit bash -c 'exec 3<>"/dev/tcp/$1/$2" 4<&0 || exit; echo "$3" >&2; cat <&3 & a=$!; cat <&4 >&3 & b=$!; wait -n; kill $a $b 2>/dev/null' bash "$host" "$port" ${connectedMark}
+chain=$(if [ "$kind" = files ]; then cat -- "$certificate"; else field "$kubeconfig" client-certificate; fi 2>/dev/null |
+	awk '/^-----BEGIN/ { on = /BEGIN CERTIFICATE/ && count++ } on')
+[ -z "$chain" ] || { exec 3< <(printf '%s\n' "$chain"); set -- "$@" -cert_chain /dev/fd/3; }
+[ "$kind" != files ] || exec $limit openssl s_client "$@"
+exec $limit openssl s_client "$@" -CAfile <(field "$kubeconfig" certificate-authority) \
+	-cert <(field "$kubeconfig" client-certificate) -key <(field "$kubeconfig" client-key)`;
 
 /** The command that connects from a host. It writes no file, and the private key goes only to `openssl` on that host. */
 export function tunnelCommand(
@@ -51,22 +53,24 @@ export function tunnelCommand(
 ): string[] {
 	const start = ['bash', '-c', script, 'bash', id];
 	if (tls === undefined) {
-		return [...start, 'tcp', host, String(port), ''];
+		return [...start, 'tcp', host, String(port), '', ''];
 	}
 	const { serverName, protocol } = tls;
 	const options = [
 		...['-connect', `${isIP(host) === 6 ? `[${host}]` : host}:${port}`, '-alpn', protocol],
 		// An encrypted key fails instead of asking for its passphrase.
 		...['-brief', '-nocommands', '-state', '-verify_return_error', '-pass', 'pass:'],
+		// As in Go, each certificate in the CA file is trusted, also an intermediate one without its root.
+		'-partial_chain',
 		...(isIP(serverName) === 0 ? ['-servername', serverName, '-verify_hostname'] : ['-verify_ip']),
 		serverName,
 	];
 	if ('kubeconfig' in identity) {
-		return [...start, 'kubeconfig', host, String(port), identity.kubeconfig, ...options];
+		return [...start, 'kubeconfig', host, String(port), identity.kubeconfig, '', ...options];
 	}
 	const files = { '-CAfile': identity.caFile, '-cert': identity.certFile, '-key': identity.keyFile };
 	const given = Object.entries(files).flatMap(([option, path]) => (path === undefined ? [] : [option, path]));
-	return [...start, 'files', host, String(port), '', ...options, ...given];
+	return [...start, 'files', host, String(port), '', identity.certFile ?? '', ...options, ...given];
 }
 
 /** A failure of the tunnel, which shows nothing about the server. */
