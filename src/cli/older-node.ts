@@ -9,6 +9,19 @@ export async function completeOlderNode(): Promise<void> {
 		await import('./polyfills.ts');
 	}
 	keepTimeoutsAlive();
+	allowManyAbortListeners();
+}
+
+/** All requests of a run listen to its signal. These versions warn of a leak at 11 listeners; later ones have no limit for signals. */
+function allowManyAbortListeners(): void {
+	const { setMaxListeners } = process.getBuiltinModule('node:events');
+	AbortSignal.prototype.addEventListener = function (
+		this: AbortSignal,
+		...args: Parameters<EventTarget['addEventListener']>
+	): void {
+		setMaxListeners(0, this);
+		EventTarget.prototype.addEventListener.apply(this, args);
+	};
 }
 
 /** These versions can collect a timeout that only `AbortSignal.any` refers to, so it never fires. A listener prevents that. */
