@@ -32,8 +32,8 @@ export function leasesInWords({ count, leases, locks }: LiveLeases): (readonly [
 export function valueInWords(
 	{ key, value, revision, version, lease }: LiveValue,
 	reveal = false,
-): { readonly about: readonly string[]; readonly text: string } {
-	const { what, notes, text } = decodeValue(key, value, reveal);
+): { readonly about: readonly string[]; readonly text: string; readonly isHidden: boolean } {
+	const { what, notes, text, isHidden } = decodeValue(key, value, reveal);
 	return {
 		about: [
 			t('{0}: revision {1}, version {2}, {3} bytes', printable(key), revision, version, value.length),
@@ -42,6 +42,7 @@ export function valueInWords(
 			...notes,
 		],
 		text,
+		isHidden,
 	};
 }
 

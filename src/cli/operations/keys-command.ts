@@ -32,8 +32,8 @@ export function keysCommand(exit: (code: number) => void): Command {
 			if (!found) {
 				throw new ExpectedError(t('There is no key {0}.', key));
 			}
-			const { about, text } = valueInWords(found, flags.reveal);
-			notify(...about);
+			const { about, text, isHidden } = valueInWords(found, flags.reveal);
+			notify(...about, ...(isHidden ? [t('Secrets are hidden. Use --reveal to show them.')] : []));
 			await print(text.endsWith('\n') || text === '' ? text : `${text}\n`);
 			exit(0);
 		});

@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import { yamlText, type Json, type JsonObject } from '../../base/yaml-text.ts';
 import { decodeKubernetes, isKubernetes } from './kubernetes-object.ts';
 import { decodeText, valueKindOf } from './value-kind.ts';
-import { hiddenWords, isJsonObject, isSecretKey, withoutSecretValues } from './value-secrets.ts';
+import { hiddenWords, isJsonObject, isSecretKey, withoutSecretFields, withoutSecretValues } from './value-secrets.ts';
 
 export interface DecodedValue {
 	readonly format: 'yaml' | 'json' | 'text' | 'hex' | 'none';
@@ -25,9 +25,15 @@ export function decodeValue(key: Uint8Array, value: Uint8Array, reveal = false):
 		return object;
 	}
 	const decoded = otherValue(value, reveal);
-	return !reveal && isSecretKey(key) && decoded.format !== 'none' && !decoded.isHidden
-		? { ...withoutObject(decoded), text: hiddenWords(), isHidden: true }
-		: decoded;
+	if (reveal || decoded.format === 'none' || decoded.isHidden) {
+		return decoded;
+	}
+	if (isSecretKey(key)) {
+		return { ...withoutObject(decoded), text: hiddenWords(), isHidden: true };
+	}
+	// Kubernetes keeps its secrets in Secrets. Other applications put them into any value.
+	const text = decoded.object || decoded.format === 'hex' ? decoded.text : withoutSecretFields(decoded.text);
+	return text === decoded.text ? decoded : { ...decoded, text, isHidden: true };
 }
 
 function withoutObject({ format, what, notes }: DecodedValue): Omit<DecodedValue, 'text' | 'isHidden'> {

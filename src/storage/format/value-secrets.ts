@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { isSecretPath } from '../../base/secrets.ts';
+import { isSecretName, isSecretPath, withoutSecretsIn } from '../../base/secrets.ts';
 import type { Json, JsonObject } from '../../base/yaml-text.ts';
 import { decodeText } from './value-kind.ts';
 
@@ -7,6 +7,25 @@ import { decodeText } from './value-kind.ts';
 export function isSecretKey(key: Uint8Array): boolean {
 	const text = decodeText(key) ?? '';
 	return /^\/bootstrap\//i.test(text) || isSecretPath(text);
+}
+
+/** A text of an application without the secrets that have a known name or format. Valid JSON stays valid. */
+export function withoutSecretFields(text: string): string {
+	let hasSecret = false;
+	const hide = function (this: Record<string, unknown>, field: string, value: unknown): unknown {
+		const name = field === 'value' && typeof this['name'] === 'string' ? this['name'] : field;
+		const isSecret = isSecretName(name) && typeof value !== 'boolean' && value !== null && value !== '';
+		const shown = isSecret ? hiddenWords() : typeof value === 'string' ? withoutSecretsIn(value) : value;
+		hasSecret ||= shown !== value;
+		return shown;
+	};
+	try {
+		const json = JSON.stringify(JSON.parse(text), hide, 2);
+		return hasSecret ? json : text;
+	} catch {
+		// Not JSON, or nested too deeply.
+		return withoutSecretsIn(text);
+	}
 }
 
 /** The object with the values of a Secret hidden; other objects are returned unchanged. */

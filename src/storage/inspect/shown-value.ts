@@ -18,7 +18,7 @@ export function shownValue(key: Uint8Array, value: Uint8Array, reveal = false): 
 	return {
 		valueKind: { ...about },
 		...(object && { object }),
-		shownValue: isHidden ? hiddenWords() : format === 'hex' ? `0x${hexStart(value)}` : line,
+		shownValue: isHidden && (object || !isLine) ? hiddenWords() : format === 'hex' ? `0x${hexStart(value)}` : line,
 	};
 }
 
@@ -31,7 +31,7 @@ export function wholeValue(key: Uint8Array, value: Uint8Array, reveal = false): 
 		...(!isHidden && bytesField('value', value)),
 		...(object && { object }),
 		shownWhat: [what, ...notes, ...(isHidden ? [t('Secrets are hidden. Use --reveal to show them.')] : [])],
-		shownText: isHidden && !object ? hiddenWords() : text,
+		shownText: text,
 	};
 }
 
