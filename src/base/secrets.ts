@@ -1,3 +1,5 @@
+import { withoutArguments } from './quoted-arguments.ts';
+
 export const removed = '(removed)';
 
 const secretEnding =
@@ -63,9 +65,9 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
-	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}/i;
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value/i;
 
-/** Removes passwords, tokens, keys and the user information of URLs from a text. `known` are further secrets of this run. */
+/** Removes passwords, tokens, keys, the arguments of commands, and the logins and queries of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
 	let plain = text;
 	for (const secret of known) {
@@ -74,7 +76,8 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 	if (!suspicious.test(plain)) {
 		return plain;
 	}
-	return withoutNamedSecrets(formats.reduce((rest, [pattern, to]) => rest.replace(pattern, to), plain));
+	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), plain);
+	return withoutNamedSecrets(withoutArguments(rest, removed));
 }
 
 /** A private key of 8192 bits has 100 lines. */

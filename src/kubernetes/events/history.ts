@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { flag, moment, number, objectOf, text } from '../../base/schema.ts';
 import { parseStored, withRenamed, withVersion, type StoredFormat, type Unreadable } from '../../base/stored-format.ts';
 import type { KubeEvent } from './events.ts';
+import { withoutSecretsIn } from '../../base/secrets.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 
 /** A stored event that the API server may have deleted; one line of JSON. */
@@ -77,7 +78,8 @@ export function* historyOfLines(source: string): Generator<void, ReadHistory> {
 		}
 		const read = parseStored(eventFormat, line);
 		if ('value' in read) {
-			events.push(read.value);
+			// An older version removed less.
+			events.push({ ...read.value, message: withoutSecretsIn(read.value.message) });
 		} else {
 			unreadable.push({ ...read, line: index + 1 });
 		}
