@@ -44,7 +44,7 @@ export function* removingSecrets(
 		if (typeof value !== 'object' || value === null) {
 			return value;
 		}
-		if (isPlainSample(value)) {
+		if (isPlainSample(value) || isHostFile(value, key)) {
 			return value;
 		}
 		const entries = Object.entries(value).map(([name, item]) => [
@@ -105,4 +105,9 @@ function isListing(fact: unknown): fact is Listing {
 /** Samples with only known labels are not copied: there are thousands. */
 function isPlainSample(value: object): boolean {
 	return 'labels' in value && 'value' in value && !suspicious.test(Object.values(Object(value.labels)).join('\n'));
+}
+
+/** It has only listed values (`host/mask`). A replacement of text could move its lines or break its syntax. */
+function isHostFile(value: object, key: string): boolean {
+	return key === 'files' && 'use' in value && 'text' in value && 'modifiedAt' in value;
 }

@@ -189,7 +189,7 @@ export interface HostFile {
 	readonly path: string;
 	readonly use:
 		'manifest' | 'kubelet-config' | 'kubelet-flags' | 'runtime-config' | 'etcd-config' | 'unit' | 'distribution-config';
-	/** Without secrets, with the lines of the file. */
+	/** With the lines of the file, and only the values of listed fields. */
 	readonly text: string;
 	readonly modifiedAt: number;
 }

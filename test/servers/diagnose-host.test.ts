@@ -51,6 +51,19 @@ describe('Diagnosis of a host with real systemd, journal and sshd', function () 
 		assert.match(await quorumOnHost('diagnose'), /^Diagnosing this machine[^]*1 of 1 members are healthy/);
 	});
 
+	it('collects no secret of a unit, whatever its name', async () => {
+		const dropIn = '/etc/systemd/system/etcd3.service.d/backup.conf';
+		const text = '[Service]\n# planted1\nEnvironment=B2_ID=planted2\nExecStopPost=-/bin/true login planted3\nNice=-5\n';
+		await onHost(`mkdir -p "$(dirname ${dropIn})"; cat >${dropIn}; systemctl daemon-reload`, text);
+		const file = join(cluster.hosts.dir, 'collected.json');
+		await quorum(['collect', file, ...ssh('cp-1')], env);
+		await onHost(`rm ${dropIn}; systemctl daemon-reload`);
+		const recording = readFileSync(file, 'utf8');
+		assert.doesNotMatch(recording, /planted/);
+		const { files } = JSON.parse(recording).facts.hosts[0].state;
+		assert.equal(files.find(({ path }) => path === dropIn).text.split('\n')[4], 'Nice=-5');
+	});
+
 	it('prints the command that starts a stopped unit', async () => {
 		await onHost('systemctl stop etcd3');
 		const { code, report } = await diagnose(ssh('cp-1'), [], env);

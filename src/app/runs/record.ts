@@ -1,3 +1,4 @@
+import { maskHosts } from '../../host/mask/mask-state.ts';
 import { withoutFreeFormValues } from '../../kubernetes/analysis/recorded-values.ts';
 import { anonymize } from '../../report/anonymize.ts';
 import { printRecording, recordingOf } from '../../report/recording.ts';
@@ -15,7 +16,8 @@ export interface RecordOptions {
 export function record({ collected, report }: Run, options: RecordOptions): string {
 	const { quorum, skipVerify } = options;
 	const { takenAt, cluster } = report;
-	const facts = withoutFreeFormValues(collected.facts);
+	// Hosts are masked when they are read, but the run can be the replay of an older recording.
+	const facts = maskHosts(withoutFreeFormValues(collected.facts));
 	const recording = recordingOf({ ...collected, facts }, { quorum, takenAt, name: cluster.name, skipVerify });
 	return printRecording(options.anonymize ? anonymize(recording) : recording);
 }

@@ -2,9 +2,9 @@ import { lstat, readdir } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { lineCleaner } from '../../base/secrets.ts';
 import type { HostState } from '../../model/host.ts';
 import { HostFacts } from '../host-facts.ts';
+import { maskState } from '../mask/mask-state.ts';
 import { linesOf } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
 import { nodeOf } from '../state/node.ts';
@@ -40,8 +40,7 @@ export async function readHostState(
 		// A name with a line break cannot be answered in a line.
 		const open = [...facts.open].filter(question => !/[\0\n\r\u2028\u2029]/.test(question));
 		if (open.length === 0) {
-			const files = state.files.map(file => ({ ...file, text: file.text.split('\n').map(lineCleaner()).join('\n') }));
-			return { ...state, files, now, clockOffsetMs };
+			return maskState({ ...state, now, clockOffsetMs });
 		}
 		const quick = open.filter(question => !slow.test(question));
 		let answers = await ask(quick.length > 0 ? quick : open);

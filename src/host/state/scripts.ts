@@ -1,33 +1,11 @@
 import { putFunction } from '../host-facts.ts';
 import { listEtcdUnits } from '../look-scripts.ts';
 
-/** Keeps the lines of a text, without private keys and logins in URLs. With `named`, also without the values of secret settings. */
+/** Keeps the lines of a text, without private keys and logins in URLs. */
 const filter = String.raw`
-function unquoted(text) {
-	if (match(text, /[ \t](--[a-z]|\\$)/)) text = substr(text, 1, RSTART - 1)
-	return match(text, /^[^"\047]+/)
-}
 /-----BEGIN .*PRIVATE KEY/ { key = 120 }
 key > 0 { key = /-----END / ? 0 : key - 1; match($0, /^[ \t]*/); print substr($0, 1, RLENGTH) "(removed)"; next }
-{ gsub(/:\/\/[^ "\/]*:[^ "]*@/, "://"); gsub(/LS0tLS1CRUdJTi[A-Za-z0-9+\/=]*/, "(removed)"); gsub(/::(server|node):[^ "]+/, "::(removed)") }
-named {
-	flag = "[ \t\"\047](-t|--[a-z0-9-]*(token|password|secret|secret-key|access-key|datastore-endpoint))[\"\047]?"
-	if ((" " before) ~ (flag "[ \t\\\\]*$") && !/^[- \t"\047]*--/ && match($0, /^[ \t]*(- )?/)) $0 = substr($0, 1, RLENGTH) "(removed)" (/\\$/ ? " \\" : "")
-	done = ""; rest = $0
-	while (match(rest, flag "[ \t]+")) {
-		done = done substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
-		if (match(rest, /^("[^"]*"|\047[^\047]*\047|[^- \t\\][^ \t"\047]*)/)) { done = done "(removed)"; rest = substr(rest, RLENGTH + 1) }
-	}
-	$0 = done rest
-	if (before ~ /name:.*(token|pass|secret|key|credential)/ && match($0, /value: */)) $0 = substr($0, 1, RSTART + RLENGTH - 1) "(removed)"
-	before = tolower($0); done = ""; rest = $0
-	while (match(tolower(rest), /(token|password|passwd|secret|(secret|access).key|datastore.endpoint|key-data|authorization|auth)["\047]? *[:=] *["\047]?/)) {
-		done = done substr(rest, 1, RSTART + RLENGTH - 1); rest = substr(rest, RSTART + RLENGTH)
-		if (rest ~ /^(true|false|simple|jwt,|[[{|>#\r]|$)/) continue
-		if (done ~ /"$/ ? match(rest, /^([^"\\]|\\.)+/) : done ~ /\047$/ ? match(rest, /^[^\047]+/) : unquoted(rest)) { done = done "(removed)"; rest = substr(rest, RLENGTH + 1) }
-	}
-	$0 = done rest
-}
+{ gsub(/:\/\/[^ "\/]*:[^ "]*@/, "://"); gsub(/LS0tLS1CRUdJTi[A-Za-z0-9+\/=]*/, "(removed)") }
 { print }`;
 
 /**
@@ -37,7 +15,7 @@ named {
 export const stateAnswerScript = String.raw`
 ${putFunction}
 limit=$1; kind=$2; p=$3; q="$2 $3"
-clean() { awk -v named="$1" '${filter}'; }
+clean() { awk '${filter}'; }
 has() { command -v "$1" >/dev/null; }
 say() { printf '%s\n' "$2" | put "$1"; }
 denied() { put "denied $1" </dev/null; }
@@ -52,7 +30,7 @@ readable() {
 }
 file() {
 	readable "$2" && [ -f "$2" ] || return 0
-	head -c 1048576 "$2" | clean 1 | put "$1 $2"
+	head -c 1048576 "$2" | clean | put "$1 $2"
 	stat -L -c %Y "$2" | put "modified $2"
 }
 blocks() { head -c 1048576 | tr -d '\r' | awk '/^-----BEGIN/ { on = /^-----BEGIN CERTIFICATE-----$/ } on && /^(-----.*-----|[A-Za-z0-9+\/=]+)$/; /^-----END/ { on = 0 }'; }
@@ -64,7 +42,7 @@ certificate() {
 public() { openssl pkey -pubout -passin pass:; }
 compare() { if [ -z "$1" ] || ! has openssl; then echo unknown; elif [ "$1" = "$2" ]; then echo matches; else echo differs; fi; }
 field() { sed -n "s/^[ -]*\"*$1\"*: *[\"']*\([^\"', ]*\).*/\1/p" "$p" | tr -d '\r' | head -n 1; }
-ending() { tail -n "$1" | tail -c 262144 | clean ''; }
+ending() { tail -n "$1" | tail -c 262144 | clean; }
 thinned() { awk '{ all[NR] = $0; gsub(/[0-9a-f]+/, ""); key[NR] = $0; left[$0]++ } END { for (n = 1; n <= NR; n++) if (left[key[n]]-- <= 10) print all[n] }'; }
 silent() { [ -d /run/systemd/system ] && ! systemctl show -p Version >/dev/null; }
 unitfiles() {
@@ -97,14 +75,14 @@ survey)
 service)
 	has systemctl || exit 0
 	unit=$(systemctl cat -- "$p") || { silent && unit=$(unitfiles); } || exit 0
-	printf '%s\n' "$unit" | clean 1 | put "$q"
+	printf '%s\n' "$unit" | clean | put "$q"
 	{
 		echo "Active=$(systemctl is-active -- "$p")"
 		echo "Enabled=$(systemctl is-enabled -- "$p")"
 		systemctl show -p Result -p ExecMainStatus -p NRestarts -p MainPID -- "$p"
 	} | put "state $p" ;;
 process)
-	tr '\0' '\n' <"/proc/$p/cmdline" | clean 1 | put "$q"
+	tr '\0' '\n' <"/proc/$p/cmdline" | clean | put "$q"
 	[ ! -e "/proc/$p/ns/net" ] || [ "/proc/$p/ns/net" -ef /proc/self/ns/net ] || say "nested $p" yes ;;
 pod) grep -lF "pod$p" /proc/[0-9]*/cgroup | cut -d / -f 3 | put "$q" ;;
 folder)
@@ -126,7 +104,7 @@ pair)
 	elif [ -e "$k" ] || hidden "$k"; then echo unknown; else echo missing; fi | put "$q" ;;
 kubeconfig)
 	readable "$p" && [ -f "$p" ] || exit 0
-	for n in server certificate-authority client-certificate client-key; do echo "$n=$(field $n)"; done | clean '' | put "$q"
+	for n in server certificate-authority client-certificate client-key; do echo "$n=$(field $n)"; done | clean | put "$q"
 	stat -L -c %Y "$p" | put "modified $p"
 	field certificate-authority-data | base64 -d | blocks | put "authority $p"
 	[ -n "$(field client-certificate-data)" ] || exit 0
@@ -180,7 +158,7 @@ cri)
 		out=$(timeout "$limit" ctr -a "$p" plugins ls 2>&1); code=$?
 		[ $code != 0 ] || { out=$(echo "$out" | grep -w cri); list=$(ctr -a "$p" -n k8s.io images ls -q) && say "images $p" "$list"; }
 	else exit 0; fi
-	printf '%s\n%s\n' "$code" "$out" | clean '' | put "$q" ;;
+	printf '%s\n%s\n' "$code" "$out" | clean | put "$q" ;;
 esac
 exit 0
 `;
