@@ -3,7 +3,7 @@ import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } fr
 import type { FactName } from './facts.ts';
 import { severities } from './finding.ts';
 import type * as F from './finding.ts';
-import type { Fix, FixEdit, NewDocument, PlainValue } from './fix.ts';
+import type { Fix, FixEdit, FixSafety, NewDocument, PlainValue } from './fix.ts';
 
 const severity = v.picklist(severities);
 const path = v.array(v.union([text, number]));
@@ -61,6 +61,11 @@ const edit = schemaOf<FixEdit>()(
 	]),
 );
 
+const fixSafety = objectOf<FixSafety>()({
+	reason: v.picklist(['sameSettings', 'onlyResult']),
+	releaseOf: v.exactOptional(text),
+});
+
 const proposal = objectOf<F.Proposal>()({
 	component: text,
 	members: texts,
@@ -82,7 +87,7 @@ export const findingShape = objectOf<F.Finding>()({
 	subject,
 	anchor: v.exactOptional(anchorShape),
 	location: v.exactOptional(locationShape),
-	fix: v.exactOptional(objectOf<Fix>()({ title: text, edits: v.array(edit) })),
+	fix: v.exactOptional(objectOf<Fix>()({ title: text, edits: v.array(edit), automatic: v.exactOptional(fixSafety) })),
 	proposal: v.exactOptional(proposal),
 	change: v.exactOptional(objectOf<F.ShownChange>()({ removed: texts, added: texts, files: texts })),
 	notApplied: v.exactOptional(v.object({ files: texts, message: text, remedy: text })),

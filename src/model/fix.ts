@@ -7,6 +7,18 @@ export interface Fix {
 	readonly title: string;
 	/** In order; all of them are applied or none. */
 	readonly edits: readonly FixEdit[];
+	/** Why `--fix` and Fix All may apply it. Without this, it is a quick fix that a person picks. */
+	readonly automatic?: FixSafety;
+}
+
+export interface FixSafety {
+	/**
+	 * `sameSettings`: the program gets the same settings before and after. `onlyResult`: the program refuses the text,
+	 * which can mean only one thing. A misspelled key that the program ignores is neither: its fix activates a setting.
+	 */
+	readonly reason: 'sameSettings' | 'onlyResult';
+	/** The program whose release must be known, such as `kubeadm` or `etcd`. Missing if the reason holds for all releases. */
+	readonly releaseOf?: string;
 }
 
 /** Paths refer to the document before any edit. `occurrence` distinguishes duplicate keys, from 0. */

@@ -11,7 +11,7 @@ apiVersion: kubeadm.k8s.io/v1beta3
 kind: ClusterConfiguration
 kubernetesVersion: v1.36.1
 networking:
-  podsubnet: 10.244.0.0/16 # of the pods
+  podSubnet: "10.244.0.0/16, fd00::/56" # of the pods
 apiServer:
   extraArgs:
     # who may do what
@@ -27,7 +27,7 @@ apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v1.36.1
 networking:
-  podSubnet: 10.244.0.0/16 # of the pods
+  podSubnet: "10.244.0.0/16,fd00::/56" # of the pods
 apiServer:
   extraArgs:
     # who may do what
@@ -100,7 +100,7 @@ for (const host of ['extension host', 'web worker host'] as const) {
 			await page.locator('.explorer-folders-view .monaco-list-row', { hasText: name }).dblclick();
 			await page.locator('.squiggly-error').first().waitFor({ timeout: 60_000 });
 			await window.runCommand('Problems: Focus on Problems View');
-			await page.locator('.markers-panel', { hasText: 'podsubnet' }).waitFor({ timeout: 30_000 });
+			await page.locator('.markers-panel', { hasText: 'is not a list of subnets' }).waitFor({ timeout: 30_000 });
 			await window.screenshot(`lint-${host.replaceAll(' ', '-')}`);
 		});
 

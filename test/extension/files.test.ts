@@ -21,7 +21,7 @@ const broken = [
 	'    extraArgs:',
 	'      quota-backend-bytes: "8589934592" # 8 GiB',
 	'networking:',
-	'  podsubnet: 10.244.0.0/16',
+	'  podSubnet: 10.244.0.0/16, fd00::/56',
 	'',
 ].join('\n');
 
@@ -44,12 +44,15 @@ describe('An edited file', () => {
 	it('has problems at the wrong words, until all are fixed', async () => {
 		const document = await workspace.openTextDocument({ language: 'yaml', content: broken });
 		const shown = await until('problems', () => (ours(document).length === 2 ? ours(document) : undefined));
-		assert.deepEqual(shown.map(({ range }) => document.getText(range)).sort(), ['extraArgs', 'podsubnet']);
+		assert.deepEqual(shown.map(({ range }) => document.getText(range)).sort(), [
+			'10.244.0.0/16, fd00::/56',
+			'extraArgs',
+		]);
 		assert.ok(shown.every(({ severity }) => severity === DiagnosticSeverity.Error));
 
 		const range = shown[0]?.range;
 		const quick = await commands.executeCommand<CodeAction[]>('vscode.executeCodeActionProvider', document.uri, range);
-		assert.ok(quick.some(({ title }) => title === 'Convert to a list' || title === 'Rename to "podSubnet"'));
+		assert.ok(quick.some(({ title }) => title === 'Convert to a list' || title.startsWith('Use "10.244')));
 
 		assert.ok(await fixAll(document));
 		assert.match(document.getText(), /- name: quota-backend-bytes\n {8}value: "8589934592" # 8 GiB/);
@@ -64,7 +67,7 @@ describe('An edited file', () => {
 		edit.replace(document.uri, start, '# changed\n');
 		await workspace.applyEdit(edit);
 		assert.ok(await fixAll(document));
-		assert.match(document.getText(), /podSubnet/);
+		assert.match(document.getText(), /16,fd00/);
 	});
 
 	it('has deprecated flags struck through', async () => {
@@ -91,8 +94,8 @@ describe('An edited file', () => {
 		assert.equal(await firstProblemIn('plaintext', unit), 'no');
 		assert.equal(await firstProblemIn('dotenv', 'ETCD_NAME="a\nETCD_DATA_DIR=/d\n'), '"a');
 		const hosts =
-			'[{"name": "a", "host": "10.0.0.1", "username": "root", "privateKey": "/k", "backedup_manifest": "/m"}]\n';
-		assert.equal(await firstProblemIn('json', hosts), '"privateKey"');
+			'[{"name": "a", "host": "10.0.0.1", "username": "root", "private_kye": "/k", "backedup_manifest": "/m"}]\n';
+		assert.equal(await firstProblemIn('json', hosts), '"private_kye"');
 		const others = await Promise.all(
 			[
 				'# etcd: a [Service] of many\n',

@@ -17,7 +17,9 @@ import { SlowDisk } from './slow-disk.ts';
 import { activate, diagnosticsOf, eventually, workspaceUri } from './window.ts';
 
 const head = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\n';
-const subnet = (key: string, value = '10.244.0.0/16') => `${head}networking:\n  ${key}: ${value}`;
+const networking = (key: string, value: string) => `${head}networking:\n  ${key}: "${value}"`;
+const spaced = networking('podSubnet', '10.244.0.0/16, fd00::/56');
+const tight = networking('podSubnet', '10.244.0.0/16,fd00::/56');
 
 async function open(path: string, bytes: Uint8Array | string, encoding?: string): Promise<TextDocument> {
 	const uri = workspaceUri(`fixes/${path}`);
@@ -37,7 +39,8 @@ async function editsIn(document: TextDocument, kind: string): Promise<CodeAction
 	return actions.filter(({ edit }) => edit && edit.size > 0);
 }
 
-const typoIn = ({ uri }: TextDocument) => eventually('the typo', () => diagnosticsOf(uri, 'config/unknown-field')[0]);
+const problemIn = ({ uri }: TextDocument, check = 'config/pod-subnet-invalid') =>
+	eventually('the problem', () => diagnosticsOf(uri, check)[0]);
 
 describe('Fixes in the editor', () => {
 	before(activate);
@@ -54,10 +57,10 @@ describe('Fixes in the editor', () => {
 	];
 	for (const [name, encode, encoding] of kept) {
 		it(`keep the other bytes of a file: ${name}`, async () => {
-			const document = await open(`${name}/a.yaml`, encode(subnet('podSubnt')), encoding);
-			await typoIn(document);
+			const document = await open(`${name}/a.yaml`, encode(spaced), encoding);
+			await problemIn(document);
 			assert.ok((await fixAll(document)) && (await document.save()));
-			assert.deepEqual(Buffer.from(await workspace.fs.readFile(document.uri)), encode(subnet('podSubnet')));
+			assert.deepEqual(Buffer.from(await workspace.fs.readFile(document.uri)), encode(tight));
 		});
 	}
 
@@ -66,22 +69,30 @@ describe('Fixes in the editor', () => {
 		['mixed', '# a\r\n'],
 	]) {
 		it(`are not offered if saving would change other bytes: ${name}`, async () => {
-			const document = await open(`${name}/a.yaml`, inLatin1(comment + subnet('podSubnt')));
-			await typoIn(document);
+			const document = await open(`${name}/a.yaml`, inLatin1(comment + spaced));
+			await problemIn(document);
 			assert.deepEqual(await editsIn(document, 'quickfix'), []);
 			assert.equal(await fixAll(document), false);
 		});
 	}
 
 	it('are not offered if they would add an error', async () => {
-		const document = await open('error/a.yaml', subnet('podSubnt', 'nonsense'));
-		await typoIn(document);
+		const document = await open('error/a.yaml', networking('podSubnt', 'nonsense'));
+		await problemIn(document, 'config/unknown-field');
 		assert.equal(await fixAll(document), false);
 		const actions = await editsIn(document, 'quickfix');
 		assert.deepEqual(
 			actions.map(({ title }) => title),
 			['Ignore config/unknown-field here'],
 		);
+	});
+
+	it('are left to the user if they activate a setting that is ignored', async () => {
+		const document = await open('ignored/a.yaml', networking('podSubnt', '10.244.0.0/16'));
+		await problemIn(document, 'config/unknown-field');
+		assert.equal(await fixAll(document), false);
+		const rename = (await editsIn(document, 'quickfix')).find(({ title }) => title === 'Rename to "podSubnet"');
+		assert.ok(rename && !rename.isPreferred);
 	});
 
 	it('migrate only as far as the Kubernetes version of the folder allows', async () => {
@@ -95,19 +106,19 @@ describe('Fixes in the editor', () => {
 	});
 
 	it('are all offered at the lightbulb if there are several', async () => {
-		const several = `${subnet('podSubnt')}\n  dnsDomian: cluster.local\n`;
+		const several = `${spaced}\nclusterName: a\nclusterName: b\n`;
 		const document = await open('bulb/a.yaml', several);
-		await typoIn(document);
+		await problemIn(document);
 		const actions = await commands.executeCommand<CodeAction[]>(
 			'vscode.executeCodeActionProvider',
 			document.uri,
-			new Range(4, 3, 4, 3),
+			new Range(4, 16, 4, 16),
 			'quickfix',
 		);
 		const { command } = actions.find(({ title }) => title === 'Fix all auto-fixable problems') ?? {};
 		assert.ok(command);
 		await commands.executeCommand(command.command, ...(command.arguments ?? []));
-		assert.equal(document.getText(), `${subnet('podSubnet')}\n  dnsDomain: cluster.local\n`);
+		assert.equal(document.getText(), `${tight}\nclusterName: b\n`);
 		await document.save();
 	});
 
@@ -120,9 +131,9 @@ describe('Fixes in the editor', () => {
 		try {
 			const document = await open('save/a.yaml', head);
 			const editor = await window.showTextDocument(document);
-			await editor.edit(edit => edit.insert(new Position(3, 0), subnet('podSubnt').slice(head.length)));
+			await editor.edit(edit => edit.insert(new Position(3, 0), spaced.slice(head.length)));
 			await commands.executeCommand('workbench.action.files.save');
-			assert.equal(Buffer.from(await workspace.fs.readFile(document.uri)).toString(), subnet('podSubnet'));
+			assert.equal(Buffer.from(await workspace.fs.readFile(document.uri)).toString(), tight);
 		} finally {
 			await settings.update('codeActionsOnSave', undefined, true);
 			await files.update('autoSave', undefined, true);
@@ -130,7 +141,7 @@ describe('Fixes in the editor', () => {
 	});
 
 	it('are all applied if VS Code asks for other actions while Fix All waits for the file', async () => {
-		const disk = new SlowDisk(subnet('podSubnt'));
+		const disk = new SlowDisk(spaced);
 		const markers = languages.createDiagnosticCollection('other');
 		let requests = 0;
 		const ending = Disposable.from(
@@ -140,7 +151,7 @@ describe('Fixes in the editor', () => {
 		);
 		try {
 			const { document } = await window.showTextDocument(Uri.parse('slow:/kubeadm.yaml'));
-			await typoIn(document);
+			await problemIn(document);
 			await eventually('the first request', () => requests || undefined);
 			disk.hold();
 			await commands.executeCommand('editor.action.fixAll');
@@ -152,7 +163,7 @@ describe('Fixes in the editor', () => {
 				await eventually('the next request', () => requests > before || undefined);
 			}
 			disk.release();
-			await eventually('the fix', () => document.getText() === subnet('podSubnet') || undefined);
+			await eventually('the fix', () => document.getText() === tight || undefined);
 		} finally {
 			disk.release();
 			await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');

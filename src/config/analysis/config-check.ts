@@ -4,7 +4,7 @@ import { fieldAt, rootOf, type Site } from './config-tree.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
-import { minorOf } from '../../base/version.ts';
+import { compareVersions, minorOf } from '../../base/version.ts';
 import { hasOpenVersion, kubernetesIn } from './kubernetes-in.ts';
 
 /** Other documents that a rule can read. */
@@ -196,17 +196,15 @@ export function targetsOf(document: ConfigDocument | undefined, documents: Docum
 	return document ? withVersionOf(besides(document, documents), targets) : targets;
 }
 
-/** Empty if a document leaves its version to a placeholder: then the others of the folder are examples, not its cluster. */
-const versionsIn = memoize((near: Documents): ReadonlySet<string> => {
+/** The oldest version in a folder, if all have the same minor version. Beside an open version, the others are examples. */
+const versionIn = memoize((near: Documents): string | undefined => {
 	const versions = near.some(hasOpenVersion) ? [] : near.flatMap(each => kubernetesIn(each) ?? []);
-	return new Set(versions.map(each => `${minorOf(each)}.${each.patch}`));
+	const [oldest] = versions.sort(compareVersions);
+	return oldest && new Set(versions.map(minorOf)).size === 1 ? `${minorOf(oldest)}.${oldest.patch}` : undefined;
 });
 
 /** Files that do not specify a Kubernetes version have that of the other files in their folder. */
 function withVersionOf(near: Documents, targets: Targets): Targets {
-	const versions = versionsIn(near);
-	const [kubernetes] = versions;
-	return targets.kubernetes !== undefined || kubernetes === undefined || versions.size > 1
-		? targets
-		: { ...targets, kubernetes };
+	const kubernetes = versionIn(near);
+	return targets.kubernetes !== undefined || kubernetes === undefined ? targets : { ...targets, kubernetes };
 }

@@ -1,7 +1,7 @@
 import type { ConfigDocument } from '../../model/facts.ts';
 import { memoize } from '../../base/memoize.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
-import { fieldAt, isOpaque, rootOf, textAt } from './config-tree.ts';
+import { fieldAt, isSet, rootOf, textAt } from './config-tree.ts';
 
 /** The Kubernetes version that a document specifies for itself and others. */
 export const kubernetesIn = memoize((document: ConfigDocument): Version | undefined => {
@@ -19,9 +19,9 @@ export const kubernetesIn = memoize((document: ConfigDocument): Version | undefi
 	return parseVersion(text ?? '');
 });
 
-/** Whether a document specifies its Kubernetes version with a placeholder. */
+/** Whether a document specifies its Kubernetes version with a placeholder, or with a label such as `stable`. */
 export function hasOpenVersion(document: ConfigDocument): boolean {
 	const isOpen =
-		document.kind === 'kubeadm/ClusterConfiguration' && isOpaque(fieldAt(rootOf(document), 'kubernetesVersion'));
+		document.kind === 'kubeadm/ClusterConfiguration' && isSet(fieldAt(rootOf(document), 'kubernetesVersion'));
 	return (isOpen || document.kubernetes !== undefined) && kubernetesIn(document) === undefined;
 }

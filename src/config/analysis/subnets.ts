@@ -1,3 +1,4 @@
+import { automaticIfOnly } from './automatic-fix.ts';
 import { setFix, type ScalarSite } from './config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
@@ -15,7 +16,13 @@ export function subnetListOf(site: ScalarSite): {
 		const tight = site.text.replace(/\s+/g, '');
 		const isTight = tight !== site.text && tight.split(',').every(part => parseSubnet(part));
 		const fix = isTight ? setFix(t('Use "{0}"', tight), site, tight) : undefined;
-		return { subnets: [], problem: t('"{0}" is not a list of subnets.', site.text), fix };
+		// A space inside an address can stand for a missing character.
+		const isClear = !/[^\s,]\s+[^\s,]/.test(site.text);
+		return {
+			subnets: [],
+			problem: t('"{0}" is not a list of subnets.', site.text),
+			fix: automaticIfOnly(isClear, fix),
+		};
 	}
 	const isDual = known.length === 2 && known[0]?.width !== known[1]?.width;
 	return known.length > 2 || (known.length === 2 && !isDual)

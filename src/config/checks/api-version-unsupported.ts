@@ -1,11 +1,13 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck, type Surroundings } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, setFix, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, problemAt, rootOf, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Problem } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { apiVersionsOf } from '../schema/config-fields.ts';
 import { migrationOf, newestApi } from '../schema/kubeadm-migration.ts';
 import { kubeadmApis, newestKubernetes } from '../schema/kubernetes-versions.ts';
 import { kubernetesOf } from '../schema/targets.ts';
+import { unknownFieldsOf } from '../schema/unknown-fields.ts';
 import { asRemoved, asUnknown, schemaGapOf, type Gap } from '../schema/coverage.ts';
 import { newestMinor } from '../schema/kubernetes-flags.ts';
 
@@ -121,7 +123,12 @@ function migrating(
 	if (to === undefined || !migration) {
 		return problemAt(site, message, { severity });
 	}
-	return 'refusal' in migration
-		? problemAt(site, `${message} ${t('Automatic migration is not possible: {0}', migration.refusal)}`, { severity })
-		: problemAt(site, message, { severity, fix: { title: t('Migrate the file to {0}', to), edits: migration.edits } });
+	if ('refusal' in migration) {
+		const reason = t('Automatic migration is not possible: {0}', migration.refusal);
+		return problemAt(site, `${message} ${reason}`, { severity });
+	}
+	// kubeadm ignores a field of a newer API version, until the file is migrated.
+	const activatesField = bundle.some(each => [...unknownFieldsOf(rootOf(each))].some(({ elsewhere }) => elsewhere));
+	const fix = { title: t('Migrate the file to {0}', to), edits: migration.edits };
+	return problemAt(site, message, { severity, fix: automaticIfSame(!activatesField, fix, 'kubeadm') });
 }

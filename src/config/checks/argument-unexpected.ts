@@ -1,8 +1,9 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
-import { componentsOf, type Component } from '../schema/components.ts';
+import { componentsOf, settingOf, type Component } from '../schema/components.ts';
 import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 
 /** etcd and the Kubernetes components accept only flags: they do not start with other words on the command line. */
@@ -22,12 +23,19 @@ export default configCheck({
 	},
 });
 
-function problemOf(component: Component, site: Site, text: string): { readonly message: string; readonly fix?: Fix } {
+function problemOf(
+	component: Component,
+	site: Site,
+	text: string,
+): { readonly message: string; readonly fix?: Fix | undefined } {
 	const [, flag, value] = /^(--?[a-z][a-z0-9-]*)[ \t]+(\S.*)$/.exec(text) ?? [];
 	if (flag !== undefined && value !== undefined) {
 		const whole = `${flag}=${value.trim()}`;
 		const message = t('{0} reads "{1}" as a single flag name.', component.name, text);
-		return { message, ...(!site.isInScript && { fix: setFix(t('Use "{0}"', whole), site, whole) }) };
+		const fix = site.isInScript ? undefined : setFix(t('Use "{0}"', whole), site, whole);
+		// More words can be further flags, quotes are for a shell, and another setting of the flag would compete.
+		const isClear = /^[^-\s"'=][^\s"']*$/.test(value) && !settingOf(component, flag.replace(/^-+/, ''));
+		return { message, fix: automaticIfOnly(isClear, fix) };
 	}
 	const before = component.settings.find(
 		({ site: own }) => Number(own.path.at(-1)) === Number(site.path.at(-1)) - 1 && own.path.at(-2) === site.path.at(-2),

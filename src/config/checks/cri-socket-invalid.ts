@@ -1,3 +1,4 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
 import { parseUrl } from '../../base/formats/url.ts';
@@ -48,7 +49,10 @@ export default configCheck({
 				? t('A socket path without "unix://" is deprecated.')
 				: t('kubeadm supports only unix sockets and would change this to "{0}".', whole);
 			const isReadable = parseUrl(whole) !== undefined;
-			yield problemAt(site, message, { fix, severity: isReadable ? 'warning' : 'error' });
+			yield problemAt(site, message, {
+				fix: automaticIfSame(isReadable, fix),
+				severity: isReadable ? 'warning' : 'error',
+			});
 		}
 	},
 });

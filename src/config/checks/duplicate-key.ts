@@ -1,7 +1,8 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { deleteFix, entriesOf, isInsideObject, itemSites, problemAt, type Site } from '../analysis/config-tree.ts';
 import type { ConfigNode } from '../../model/facts.ts';
-import type { Outcome } from '../../model/finding.ts';
+import type { Outcome, Problem, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
 
@@ -52,6 +53,7 @@ function hasDuplicates(node: ConfigNode): boolean {
 
 function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> {
 	const written = site.node.kind === 'map' ? site.node.entries : [];
+	const latest = new Map<string, Site>();
 	for (const [index, entry] of entriesOf(site).entries()) {
 		if (written[index]?.overrides && isStrict()) {
 			yield problemAt(
@@ -62,11 +64,10 @@ function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> 
 				},
 			);
 		}
-		if (entry.occurrence !== undefined && entry.occurrence > 0) {
-			const isPlain = entry.node.kind === 'scalar';
-			const fix = isPlain ? deleteFix(t('Remove this duplicate'), entry) : undefined;
-			const severity = isStrict() ? 'error' : 'warning';
-			yield problemAt(entry, t('"{0}" is already defined above.', entry.key), { part: 'key', severity, fix });
+		const earlier = latest.get(entry.key);
+		latest.set(entry.key, entry);
+		if (earlier) {
+			yield duplicateProblem(earlier, entry, isStrict() ? 'error' : 'warning');
 		}
 		if (entry.occurrence === undefined) {
 			yield* duplicatesIn(entry, isStrict);
@@ -75,4 +76,22 @@ function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> 
 	for (const item of itemSites(site)) {
 		yield* duplicatesIn(item, isStrict);
 	}
+}
+
+/** Kinds whose programs use the last of duplicate keys. The others can refuse the file, so no value is in effect. */
+const lastValueApplies = /^(?:kubeadm\/|kubelet\/KubeletConfiguration|kubeproxy\/|static-pod|etcd-config|k3s)/;
+
+/** The fix removes the earlier entry, whose value the later one replaces. */
+function duplicateProblem(earlier: Site, entry: Site & { readonly key: string }, severity: Severity): Problem {
+	const { key, document } = entry;
+	// K3s appends the values of such keys.
+	const isAppended = document.kind === 'k3s' && key.endsWith('+');
+	const isReplaced = lastValueApplies.test(document.kind) && !isAppended;
+	const isEqual = JSON.stringify(earlier.node) === JSON.stringify(entry.node);
+	const message = isReplaced
+		? t('"{0}" is already defined above. The last value is in effect.', key)
+		: t('"{0}" is already defined above.', key);
+	const isRemovable = earlier.node.kind === 'scalar' && !isAppended;
+	const fix = isRemovable ? deleteFix(t('Remove the earlier "{0}"', key), earlier) : undefined;
+	return problemAt(entry, message, { part: 'key', severity, fix: automaticIfSame(isReplaced || isEqual, fix) });
 }

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { fieldsOf, itemSites, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
 import { asGoDuration, goDuration } from '../../base/formats/go-duration.ts';
@@ -29,7 +30,12 @@ export default configCheck({
 			if (type.startsWith('Duration') && goDuration(scalar.text) === undefined) {
 				const meant = asGoDuration(scalar.text);
 				const fix = meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant);
-				yield problemAt(site, t('"{0}" is not a valid duration.', scalar.text), { fix, severity: severity() });
+				// A number alone has no clear unit, and a year has no fixed length.
+				const isExact = /\d\s*[dhmsw]/i.test(scalar.text);
+				yield problemAt(site, t('"{0}" is not a valid duration.', scalar.text), {
+					fix: automaticIfOnly(isExact, fix),
+					severity: severity(),
+				});
 			} else if (type === 'Time' && !isTime(scalar.text)) {
 				yield problemAt(site, t('"{0}" is not a valid time.', scalar.text), { severity: severity() });
 			}

@@ -1,9 +1,10 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { minorOf } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { etcdFlag, flagStatus, newerEtcd } from '../schema/etcd-flags.ts';
-import { gateFix } from '../schema/etcd-gates.ts';
+import { gateFix, isPlainRename } from '../schema/etcd-gates.ts';
 import { etcdProcessesOf, flagKinds, settingOf } from '../schema/components.ts';
 import { flagFix } from '../schema/setting-fix.ts';
 
@@ -30,7 +31,10 @@ export default configCheck({
 					replacement === undefined
 						? t('"{0}" is deprecated in etcd {1}.', setting.flag, minorOf(version))
 						: t('"{0}" is deprecated in etcd {1}. Use "{2}" instead.', setting.flag, minorOf(version), replacement);
-				yield problemAt(setting.nameSite, message, { part: setting.namePart, fix });
+				yield problemAt(setting.nameSite, message, {
+					part: setting.namePart,
+					fix: automaticIfSame(isPlainRename(process, setting), fix, 'etcd'),
+				});
 			}
 		}
 	},

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
@@ -6,11 +7,11 @@ import { nearest } from '../../base/nearest.ts';
 import { minorOf, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { etcdFlag, etcdFlagNames, flagStatus, isNewerEtcd, newerEtcd } from '../schema/etcd-flags.ts';
-import { gateFix, gateOf } from '../schema/etcd-gates.ts';
+import { gateFix, gateOf, isPlainRename } from '../schema/etcd-gates.ts';
 import { type Component, etcdProcessesOf, flagKinds, settingOf } from '../schema/components.ts';
 import { flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
-import { asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
+import { asUnknown, gapOf, isOnlyMeaning, isTypo } from '../schema/coverage.ts';
 
 /** etcd does not start with an unknown flag: the pod restarts in a loop, now or after the next upgrade. */
 export default configCheck({
@@ -55,13 +56,16 @@ function fixOf(process: Component, setting: Setting): Fix | undefined {
 	const { flag } = setting;
 	const replacement = etcdFlag(flag)?.replacement?.replace(/^--/, '');
 	if (gateOf(flag) !== undefined) {
-		return gateFix(process, setting);
+		return automaticIfOnly(isPlainRename(process, setting), gateFix(process, setting), 'etcd');
 	}
 	const free = unsetFlagsOf(process);
 	const renamed = [replacement ?? '', `experimental-${flag}`, flag.replace(/^experimental-/, '')];
 	const meant = renamed.find(name => free.includes(name)) ?? (etcdFlag(flag) ? undefined : nearest(flag, free));
 	if (meant !== undefined) {
-		return flagFix(t('Rename to "{0}"', meant), process, setting, meant);
+		const isOnly = etcdFlag(flag)
+			? meant === replacement && isPlainRename(process, setting)
+			: isOnlyMeaning(flag, meant, etcdFlagNames, process);
+		return automaticIfOnly(isOnly, flagFix(t('Rename to "{0}"', meant), process, setting, meant), 'etcd');
 	}
 	return etcdFlag(flag) ? removeSetting(t('Remove the flag'), setting) : undefined;
 }

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, itemSites, problemAt, scalarOf, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
@@ -55,14 +56,15 @@ function* judge(site: Site, type: KeyType | undefined): Generator<Outcome> {
 					node.kind === 'list'
 						? t('This must be a single string: "{0}".', texts.join(','))
 						: t('This must be a string. Put it in quotes.');
-				yield problemAt(site, message, { fix: scalar && setFix(t('Add quotes'), site, scalar.text) });
+				const fix = scalar && setFix(t('Add quotes'), site, scalar.text);
+				yield problemAt(site, message, { fix: automaticIfOnly(isDecimal(scalar?.text), fix) });
 			}
 			break;
 		case 'bool':
 			if (scalar?.node.type !== 'bool') {
 				const isPlain = /^(?:true|false)$/.test(scalar?.text ?? '');
 				const fix = isPlain ? setFix(t('Remove quotes'), site, scalar?.text === 'true') : undefined;
-				yield problemAt(site, t('This must be true or false, without quotes.'), { fix });
+				yield problemAt(site, t('This must be true or false, without quotes.'), { fix: automaticIfOnly(true, fix) });
 			}
 			break;
 		default:
@@ -83,5 +85,15 @@ function numberFix(site: Site, type: KeyType): Fix | undefined {
 	const text = scalarOf(site)?.text ?? '';
 	const ms = type === 'nanoseconds' ? goDuration(text) : undefined;
 	const number = ms === undefined ? (/^\d{1,15}$/.test(text) ? Number(text) : undefined) : Math.round(ms * 1e6);
-	return number === undefined || !Number.isSafeInteger(number) ? undefined : setFix(t('Use {0}', number), site, number);
+	if (number === undefined || !Number.isSafeInteger(number)) {
+		return undefined;
+	}
+	// A duration without a unit can be meant in seconds.
+	const isClear = type === 'nanoseconds' ? ms !== undefined : isDecimal(text);
+	return automaticIfOnly(isClear, setFix(t('Use {0}', number), site, number));
+}
+
+/** False for `010` and `yes`, which mean something else with quotes than without. */
+function isDecimal(text = ''): boolean {
+	return /^(?:0|[1-9]\d*)$/.test(text);
 }

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { asGoDuration } from '../../base/formats/go-duration.ts';
@@ -52,7 +53,9 @@ function fixOf(process: Component, setting: Setting, type: string) {
 					: /^\d+ms$/.test(text)
 						? text.slice(0, -2)
 						: undefined;
-	return meant === undefined ? undefined : flagFix(t('Use "{0}"', meant), process, setting, setting.flag, meant);
+	const fix = meant === undefined ? undefined : flagFix(t('Use "{0}"', meant), process, setting, setting.flag, meant);
+	// `8GiB` is one number; `8GB` can also be 8 × 10⁹.
+	return automaticIfOnly(isBytes && /[KMGT]iB?$/.test(text), fix);
 }
 
 /** Scheme of the other URLs, otherwise HTTPS if there are certificates; undefined if another file can set them. */

@@ -1,3 +1,4 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { isInsideObject, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
@@ -5,6 +6,7 @@ import { componentKinds, componentsOf, etcdKinds } from '../schema/components.ts
 import { etcdFlag } from '../schema/etcd-flags.ts';
 import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 import { removeSetting } from '../schema/setting-fix.ts';
+import type { Component, Setting } from '../schema/settings.ts';
 
 /** Flags that can be repeated; their values are combined. */
 const adding = new Set([
@@ -15,6 +17,7 @@ const adding = new Set([
 	'limits',
 	'multimap',
 	'boolMap',
+	'featuregates',
 	'namedCertKey',
 	'taints',
 	'reservedMemory',
@@ -30,11 +33,13 @@ export default configCheck({
 	*each(root, around) {
 		// Cluster API rejects duplicate arguments, even of flags that can be repeated.
 		const isRejected = isInsideObject(root);
-		for (const { name, settings, origin } of componentsOf(root, around)) {
-			const seen = new Set<string>();
+		for (const component of componentsOf(root, around)) {
+			const { name, settings, origin } = component;
+			const seen = new Map<string, Setting>();
 			for (const setting of settings) {
 				const { flag, nameSite, namePart, whole, isVariable } = setting;
-				const isAgain = seen.has(flag) && (isRejected || !adding.has(typeOfFlag(name, flag) ?? ''));
+				const earlier = seen.get(flag);
+				const isAgain = earlier && (isRejected || !adding.has(typeOfFlag(name, flag) ?? ''));
 				// Another rule reports duplicate keys of a map.
 				if (isAgain && !isVariable && whole.occurrence === undefined) {
 					const message = isRejected
@@ -42,12 +47,15 @@ export default configCheck({
 						: t('"{0}" is already set above. {1} uses the last value.', flag, name);
 					yield problemAt(nameSite, message, {
 						part: namePart,
-						fix: removeSetting(t('Remove this duplicate'), setting),
+						fix: automaticIfSame(
+							isReplaced(earlier, setting, component),
+							removeSetting(t('Remove the earlier "{0}"', flag), earlier),
+						),
 						...(isRejected && { severity: 'error' }),
 					});
 				}
 				if (!isVariable) {
-					seen.add(flag);
+					seen.set(flag, setting);
 				}
 				const heir = name === 'etcd' ? etcdFlag(flag)?.replacement?.replace(/^--/, '') : undefined;
 				if (heir !== undefined && origin !== 'etcd-config' && settings.some(other => other.flag === heir)) {
@@ -62,3 +70,11 @@ export default configCheck({
 		}
 	},
 });
+
+/** Whether the earlier setting certainly has no effect. Tools that build a command line, such as kubeadm, can reorder it. */
+function isReplaced(earlier: Setting, later: Setting, { name, origin }: Component): boolean {
+	const isSingle = /^(?:string|bool|duration|float|u?int\d*|url-list|ip)$/.test(typeOfFlag(name, later.flag) ?? '');
+	const isSameList = String(earlier.whole.path.slice(0, -1)) === String(later.whole.path.slice(0, -1));
+	const keepsOrder = origin === 'static-pod' || origin === 'systemd-unit';
+	return isSingle && isSameList && (keepsOrder || earlier.text === later.text);
+}

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
@@ -8,7 +9,7 @@ import { componentKinds, componentsOf, minorVersionOf, type Component } from '..
 import { isIn, kubernetesFlag, isForWindows, kubernetesFlagNames, oldestMinor } from '../schema/kubernetes-flags.ts';
 import { flagFix, removeSetting } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
-import { asRemoved, asUnknown, gapOf, isTypo } from '../schema/coverage.ts';
+import { asRemoved, asUnknown, gapOf, isOnlyMeaning, isTypo } from '../schema/coverage.ts';
 
 /** A component does not start with an unknown flag. Often, an upgrade has removed the flag. */
 export default configCheck({
@@ -72,7 +73,11 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 			? at(t('{0} has no flag "{1}".', component.name, flag))
 			: at(
 					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
-					flagFix(t('Rename to "{0}"', meant), component, setting, meant),
+					automaticIfOnly(
+						isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
+						flagFix(t('Rename to "{0}"', meant), component, setting, meant),
+						component.name,
+					),
 				);
 	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
 }

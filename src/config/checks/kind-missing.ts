@@ -1,3 +1,4 @@
+import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, fieldAt, isSet, problemAt, type Site } from '../analysis/config-tree.ts';
 import { hasKubeadmDocument, isReadByKubeadm } from '../analysis/kubeadm-bundle.ts';
@@ -36,7 +37,9 @@ export default configCheck({
 		}
 		if (kind === 'empty') {
 			const fix = { title: t('Remove the separator'), edits: [{ document: id, kind: 'deleteDocument' }] } as const;
-			yield problemAt(root, t('kubeadm reads this as a separate document without kind and apiVersion.'), { fix });
+			yield problemAt(root, t('kubeadm reads this as a separate document without kind and apiVersion.'), {
+				fix: automaticIfSame(true, fix),
+			});
 		} else if (isNothing(root)) {
 			yield problemAt(root, t('This document has no kind.'));
 		} else if (!isOwn && isOfKubernetes(apiVersion) && (hasKubeadmDocument(bundle) || !apiVersion.includes('/'))) {

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, setFix, textsAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
@@ -21,7 +22,7 @@ export default configCheck({
 			if (!policies.includes(site.text)) {
 				const meant = policies.find(policy => policy.toLowerCase() === site.text.toLowerCase());
 				const fix = meant === undefined ? undefined : setFix(t('Use "{0}"', meant), site, meant);
-				yield problemAt(site, t('"{0}" is not an image pull policy.', site.text), { fix });
+				yield problemAt(site, t('"{0}" is not an image pull policy.', site.text), { fix: automaticIfOnly(true, fix) });
 			}
 		}
 	},

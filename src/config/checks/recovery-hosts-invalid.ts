@@ -1,62 +1,78 @@
 import { configCheck } from '../analysis/config-check.ts';
-import {
-	entriesOf,
-	fieldAt,
-	isSet,
-	itemSites,
-	problemAt,
-	renameFix,
-	scalarOf,
-	type Site,
-} from '../analysis/config-tree.ts';
-import type { Outcome } from '../../model/finding.ts';
+import { isTrue } from '../analysis/go-scalar.ts';
+import { entriesOf, fieldAt, isOpaque, itemSites, problemAt, renameFix, type Site } from '../analysis/config-tree.ts';
+import type { ConfigNode } from '../../model/facts.ts';
+import type { Problem } from '../../model/finding.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
+import { assertNewName, hostKeys, InvalidHostError, readHostEntry, type HostEntry } from '../schema/host-entry.ts';
 
-const known = ['name', 'member_name', 'host', 'username', 'password', 'private_key', 'passphrase', 'backedup_manifest'];
-
-/** etcd-recovery ignores unknown fields. A misspelled one can stop a recovery midway, because a key or file is missing. */
+/** Recovery refuses an invalid host and ignores unknown fields. A misspelled one can stop it midway, because a key or file is missing. */
 export default configCheck({
 	id: 'config/recovery-hosts-invalid',
 	title: 'Recovery host entry is invalid',
-	remedy: 'For each host, set name, host, username, backedup_manifest, and private_key or password.',
-	// Source: pkg/config/config.go of etcd-recovery; its README spells two of the fields differently.
+	remedy: 'Give each host its own name, and "host", "folder" or "lost": true.',
 	severity: 'error',
 	kinds: ['recovery-hosts'],
 	*each(root) {
-		const hosts = new Set<string>();
-		for (const host of itemSites(root)) {
-			yield* judge(host);
-			const address = scalarOf(fieldAt(host, 'host'));
-			if (address && hosts.has(address.text)) {
-				yield problemAt(address, t('"{0}" is already defined above.', address.text));
+		const earlier: HostEntry[] = [];
+		for (const [index, site] of itemSites(root).entries()) {
+			yield* unknownKeys(site);
+			const entries = entriesOf(site);
+			if (isOpaque(site) || entries.some(isOpaque)) {
+				continue;
 			}
-			hosts.add(address?.text ?? '');
+			const where = t('Host {0}', index + 1);
+			try {
+				const host = readHostEntry(plainValue(site.node), where);
+				assertNewName(host, earlier, where);
+				const address = fieldAt(site, 'host');
+				if (address && host.ssh && earlier.some(other => isSameEtcd(host, other))) {
+					yield problemAt(address, t('"{0}" is already defined above.', host.ssh.destination));
+				}
+				earlier.push(host);
+			} catch (error) {
+				if (!(error instanceof InvalidHostError)) {
+					throw error;
+				}
+				const field = error.key === undefined ? undefined : fieldAt(site, error.key);
+				yield problemAt(field ?? entries[0] ?? site, error.message, { part: field ? 'value' : 'key' });
+			}
 		}
 	},
 });
 
-function* judge(host: Site): Generator<Outcome> {
+function* unknownKeys(host: Site): Generator<Problem> {
 	const entries = entriesOf(host);
-	for (const entry of entries.filter(({ key }) => !known.includes(key))) {
-		const free = known.filter(name => !entries.some(({ key }) => key === name));
+	const free = hostKeys.filter(name => !entries.some(({ key }) => key === name));
+	for (const entry of entries.filter(({ key }) => !hostKeys.includes(key))) {
 		const meant = nearest(entry.key, free);
-		const message =
-			meant === undefined
-				? t('etcd-recovery has no field "{0}".', entry.key)
-				: t('etcd-recovery has no field "{0}". Did you mean "{1}"?', entry.key, meant);
-		const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
-		yield problemAt(entry, message, { part: 'key', fix });
+		const remedy = t('Correct or remove the field: recovery ignores it.');
+		yield meant === undefined
+			? problemAt(entry, t('Unknown field "{0}".', entry.key), { part: 'key', severity: 'warning', remedy })
+			: problemAt(entry, t('Unknown field "{0}". Did you mean "{1}"?', entry.key, meant), {
+					part: 'key',
+					remedy,
+					fix: renameFix(t('Rename to "{0}"', meant), entry, meant),
+				});
 	}
-	const [first] = entries;
-	for (const key of ['host', 'username', 'backedup_manifest']) {
-		// Misspelled fields were reported above.
-		const isMisspelt = entries.some(entry => !known.includes(entry.key) && nearest(entry.key, [key]) !== undefined);
-		if (first && !isSet(fieldAt(host, key)) && !isMisspelt) {
-			yield problemAt(fieldAt(host, key) ?? first, t('"{0}" is required.', key), {
-				part: 'key',
-				severity: key === 'host' ? 'error' : 'warning',
-			});
-		}
+}
+
+/** One address can lead to several machines, and one machine can run several members. */
+function isSameEtcd(a: HostEntry, b: HostEntry): boolean {
+	const place = ({ ssh, unit, dataDir }: HostEntry): string =>
+		JSON.stringify([ssh?.destination, ssh?.port, ssh?.configFile, unit, dataDir]);
+	return place(a) === place(b);
+}
+
+/** As `JSON.parse` returns it. */
+function plainValue(node: ConfigNode): unknown {
+	if (node.kind === 'map') {
+		return Object.fromEntries(node.entries.map(({ key, value }) => [key, plainValue(value)]));
 	}
+	if (node.kind === 'list') {
+		return node.items.map(plainValue);
+	}
+	const { type, text } = node;
+	return { string: text, bool: isTrue(text), int: Number(text), float: Number(text), null: null }[type];
 }

@@ -1,3 +1,4 @@
+import { automaticIfOnly } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
@@ -19,7 +20,8 @@ export default configCheck({
 			if (mismatch.kind === 'type') {
 				const { site, expected } = mismatch;
 				yield problemAt(site, messageOf(expected), {
-					fix: fixOf(site, expected),
+					// These fixes only add or remove quotes.
+					fix: automaticIfOnly(true, fixOf(site, expected)),
 					severity: componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error',
 				});
 			}

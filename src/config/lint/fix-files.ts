@@ -12,6 +12,8 @@ export interface Fixed {
 	readonly file: ParsedFile;
 	/** Number of applied fixes. */
 	readonly fixed: number;
+	/** Number of findings that still have a fix, which a person must review. */
+	readonly left: number;
 }
 
 interface Candidate {
@@ -66,7 +68,7 @@ export function withTriedFixes(run: LintRun, options: ChangeContext): LintRun {
 	return { ...run, report: { ...run.report, verdicts } };
 }
 
-/** Applies all fixes that add no error to any of the files. The result has the order of `sources`. */
+/** Applies the automatic fixes that add no error to any of the files. The result has the order of `sources`. */
 export function fixFiles(sources: readonly SourceFile[], options: LintOptions): Fixed[] {
 	const files = sources.map(source => parseFile(source));
 	const documents = configDocumentsOf({ files });
@@ -80,30 +82,31 @@ export function fixFiles(sources: readonly SourceFile[], options: LintOptions): 
 	if (changes.length === 0 || addedErrors(changes, { ...options, others }).length === 0) {
 		return alone;
 	}
-	return alone.map(({ before, fixed }, index) => {
-		const result = fixed > 0 ? fixFile(before, { ...options, others: nearestFiles(before, files) }) : undefined;
-		files[index] = result?.file ?? before;
-		return result ?? { file: before, fixed: 0 };
+	return alone.map(({ before, ...first }, index) => {
+		const result = first.fixed > 0 ? fixFile(before, { ...options, others: nearestFiles(before, files) }) : first;
+		files[index] = result.file;
+		return result;
 	});
 }
 
 /** Fixes can enable other fixes. After this number of rounds, the file is left as it is. */
 const mostRounds = 10;
 
-/** Applies all fixes that add no error. */
+/** Applies the automatic fixes that add no error. */
 export function fixFile(start: ParsedFile, options: FixOptions): Fixed {
 	const documents = configDocumentsOf({ files: [start, ...(options.others ?? [])] });
 	const targets = targetsOf(start.configs[0], documents, options.targets);
 	let file = start;
 	let fixed = 0;
-	for (let round = 0; round < mostRounds; round++) {
-		const candidates = findingsOf(lintParsed([file], { ...options, targets }).report).flatMap(finding => {
-			const edits = finding.fix && editsOf(finding.fix, file);
+	for (let round = 0; ; round++) {
+		const findings = findingsOf(lintParsed([file], { ...options, targets }).report).filter(({ fix }) => fix);
+		const candidates = findings.flatMap(finding => {
+			const edits = finding.fix?.automatic && editsOf(finding.fix, file);
 			return edits ? [{ finding, edits }] : [];
 		});
-		const chosen = withHarmless([], candidates, file, options);
+		const chosen = round < mostRounds ? withHarmless([], candidates, file, options) : [];
 		if (chosen.length === 0) {
-			break;
+			return { file, fixed, left: findings.filter(({ fix }) => fix && editsOf(fix, file)).length };
 		}
 		fixed += chosen.length;
 		file = changeOf(
@@ -111,7 +114,6 @@ export function fixFile(start: ParsedFile, options: FixOptions): Fixed {
 			chosen.flatMap(({ edits }) => edits),
 		).after;
 	}
-	return { file, fixed };
 }
 
 /** Adds the candidates that do no harm to `chosen`. Usually all are harmless, so they are tried together, then in halves. */

@@ -13,6 +13,7 @@ import {
 	type ParsedFile,
 	type SourceFile,
 } from '../parse/index.ts';
+import { withDecidedFixes } from './automatic-fixes.ts';
 import { withFormerSeverities } from './former-severities.ts';
 import { lintedWorkspace, placeInWorkspace, uncheckedFilesOf } from './place.ts';
 import { secretsOf, withoutDocumentSecrets } from './secrets.ts';
@@ -59,7 +60,8 @@ export function lintParsed(
 	const notes = isNothing && uncheckedFiles.length === 0 ? [t('No control plane configuration files found.')] : [];
 	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };
 	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
-	const report = withoutDocumentSecrets(withFormerSeverities(judged, options.settings), facts.documents);
+	const decided = withDecidedFixes(judged, files, facts.documents, targets);
+	const report = withoutDocumentSecrets(withFormerSeverities(decided, options.settings), facts.documents);
 	const placed = placeInWorkspace(
 		isNothing ? withoutPassed(report, isUnreadable) : onceInEachFile(report, set),
 		lintedWorkspace(set, skipped),

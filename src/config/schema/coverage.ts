@@ -81,6 +81,16 @@ export function isTypo(name: string, meant: string | undefined): boolean {
 }
 
 /**
+ * Whether a flag can mean only `meant` among `names`, and its correction sets `meant` only once. One letter may differ:
+ * two turn `max` into `min`.
+ */
+export function isOnlyMeaning(flag: string, meant: string, names: readonly string[], { settings }: Component): boolean {
+	const isNear = (name: string): boolean => nearest(name, [meant], 1) !== undefined;
+	const rivals = settings.filter(each => each.flag === meant || (!names.includes(each.flag) && isNear(each.flag)));
+	return isNear(flag) && rivals.length === 1 && !names.some(name => name !== meant && isTypo(flag, name));
+}
+
+/**
  * The problem of a name that the tables do not have. In a gap, the name can be right: it gets a warning and no fix.
  * A typing error keeps its fix, and is an error if only the version is missing.
  */

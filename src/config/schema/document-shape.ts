@@ -124,7 +124,7 @@ const service = Object.fromEntries(
 
 /** Shapes of documents without a complete table, with the described fields. */
 const known: Readonly<Record<string, FieldShape>> = {
-	'recovery-hosts': [textsOf(recoveryFields)],
+	'recovery-hosts': [{ ...textsOf(recoveryFields), port: 'int', lost: 'bool' }],
 	'cluster-api/Cluster': cluster,
 	'etcd-unit': { Service: service },
 	'etcd-config': { 'client-transport-security': 'map', 'peer-transport-security': 'map' },

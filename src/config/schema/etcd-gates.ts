@@ -39,3 +39,12 @@ function mergeFix(title: string, process: Component, setting: Setting, list: Set
 	const whole = flagFix(title, process, list, list.flag, [...pairs, own].join(','));
 	return whole && { title, edits: [...whole.edits, ...removal.edits] };
 }
+
+/**
+ * Whether the successor of a flag has its meaning, and no other setting competes with it. A tool such as kubeadm sets
+ * some of these flags itself, and its feature gates would be replaced.
+ */
+export function isPlainRename(process: Component, { flag }: Setting): boolean {
+	const isOnce = process.settings.filter(each => each.flag === flag).length === 1;
+	return flag.startsWith('experimental-') && etcdFlag(flag)?.replacement !== undefined && isOnce && !process.isPartial;
+}

@@ -56,7 +56,8 @@ export function quickFixesOf(
 			action.disabled = { reason: offer.refusal };
 		} else {
 			action.edit = editOf(document, offer.edits);
-			action.isPreferred = true;
+			// Auto Fix applies a preferred action without showing it.
+			action.isPreferred = finding.fix.automatic !== undefined;
 		}
 		return [action];
 	});

@@ -10,7 +10,7 @@ import { whyUnsafeToSave } from './unsafe-to-save.ts';
 /** Each attempt is for a newer text. */
 const mostAttempts = 3;
 
-/** Applies all fixes to a document, without saving it. `isOnSave`: nothing to fix is not worth a message. */
+/** Applies the automatic fixes to a document, without saving it. `isOnSave`: nothing to fix is not worth a message. */
 export async function fixAllIn(
 	document: TextDocument,
 	{ understood, together, isOnSave }: { understood: Understood; together: Together; isOnSave: boolean },
@@ -29,7 +29,9 @@ export async function fixAllIn(
 				void window.showInformationMessage(
 					invalid
 						? t('Nothing was changed. Fix the YAML syntax in line {0} first.', invalid.line ?? 1)
-						: t('No problem in this file has an automatic fix.'),
+						: result && result.left > 0
+							? t('No fix in this file is automatic. Review the quick fix at each problem.')
+							: t('No problem in this file has an automatic fix.'),
 				);
 			}
 			return;

@@ -91,7 +91,10 @@ export class Fixes implements CodeActionProvider {
 			return [];
 		}
 		const actions = quickFixesOf(document, file, others, here);
-		if (actions.some(({ edit }) => edit) && this.#findings.of(document).filter(({ fix }) => fix).length > 1) {
+		if (
+			actions.some(({ edit }) => edit) &&
+			this.#findings.of(document).filter(({ fix }) => fix?.automatic).length > 1
+		) {
 			actions.push(fixAllAction(document, CodeActionKind.QuickFix, false));
 		}
 		if (isOld) {

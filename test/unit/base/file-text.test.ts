@@ -63,12 +63,12 @@ describe('The text of a file', () => {
 
 	it('is fixed by lint in each form, and keeps all other bytes', async () => {
 		const folder = makeTempDir('text');
-		const config = (field: string) =>
-			`# München\napiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nnetworking:\n  ${field}: a.local\n`;
+		const config = (subnets: string) =>
+			`# München\napiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nnetworking:\n  podSubnet: "${subnets}"\n`;
 		for (const { name, saved } of forms) {
-			writeFileSync(join(folder, 'a.yaml'), saved(config('dnsDoman')));
+			writeFileSync(join(folder, 'a.yaml'), saved(config('10.244.0.0/16, fd00::/56')));
 			await runInProcess(['lint', '--fix', 'a.yaml'], folder);
-			assert.deepEqual(readFileSync(join(folder, 'a.yaml')), saved(config('dnsDomain')), name);
+			assert.deepEqual(readFileSync(join(folder, 'a.yaml')), saved(config('10.244.0.0/16,fd00::/56')), name);
 		}
 	});
 

@@ -88,6 +88,6 @@ describe('fixes in JSON', () => {
 	it('are only offered if the result is valid JSON', () => {
 		const hosts = (key: string) =>
 			`[\n  {\n    "name": "a",\n    "host": "10.0.0.1",\n    "username": "root",\n    "password": "x",\n    "${key}": "/m.yaml"\n  }\n]\n`;
-		assert.equal(afterFix(hosts('backedUpManifest'), 'recovery-hosts-invalid'), hosts('backedup_manifest'));
+		assert.equal(afterFix(hosts('backedup_manifestt'), 'recovery-hosts-invalid'), hosts('backedup_manifest'));
 	});
 });

@@ -1,6 +1,6 @@
 import { sentences } from '../../../base/localize.ts';
 
-/** Fields of `hosts.json` for etcd-recovery. */
+/** Fields of `hosts.json`. */
 export const recoveryFields = sentences({
 	name: 'Name of the host in the output of etcd-recovery',
 	member_name: 'Name of the etcd member on the host, if it differs from the name of the host',
@@ -10,4 +10,10 @@ export const recoveryFields = sentences({
 	private_key: 'Private key file of the SSH user',
 	passphrase: 'Passphrase of the private key, if it is encrypted',
 	backedup_manifest: 'Path on the host of the saved etcd manifest, which is restored at the end',
+	port: 'SSH port, if the SSH configuration does not have it',
+	ssh_config: 'SSH configuration to use instead of ~/.ssh/config',
+	folder: 'Copy of a data directory on this machine, instead of "host"',
+	unit: 'systemd service of this etcd, if the host has several',
+	data_dir: 'Data directory on the host, if Quorum cannot find it',
+	lost: 'Give up the data of this member',
 });

@@ -104,7 +104,8 @@ describe('The findings of a file with a half-typed line', function () {
 			shown(kubeadm, inserted(kubeadm, 8, 'ser')).filter(({ fix }) => fix),
 			[],
 		);
-		const init = '---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistraton: {}\n';
+		const init =
+			'---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistration: {imagePullPolicy: never}\n';
 		assert.equal(fixFile(fileOf(cluster('v1beta4') + init), options).fixed, 1);
 		assert.equal(fixFile(fileOf(cluster('v1beta4', 'ser') + init), options).fixed, 0);
 	});

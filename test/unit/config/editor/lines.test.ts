@@ -133,7 +133,10 @@ describe('In the hosts file of etcd-recovery', () => {
 	it('fields have hovers and completion in JSON', () => {
 		assert.match(hovered(hosts, 'password'), /Password of.*user/);
 		const typed = (key: string) => hosts.replace('"password": "x"', `"password": "x",\n    ${key}`);
-		assert.deepEqual(offered(typed('"pri|"')).labels.toSorted(), ['member_name', 'passphrase', 'private_key']);
+		assert.deepEqual(
+			offered(typed('"pri|"')).labels.toSorted(),
+			'data_dir folder lost member_name passphrase port private_key ssh_config unit'.split(' '),
+		);
 		assert.equal(offered(typed('"pri|"')).after('private_key'), typed('"private_key"'));
 		assert.equal(offered(typed('pri|')).after('private_key'), typed('"private_key": '));
 	});

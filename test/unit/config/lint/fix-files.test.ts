@@ -103,8 +103,8 @@ describe('A fix or migration', function () {
 	});
 
 	it('is left out with the reason, and the others are applied', async () => {
-		const { output, read } = await run({ 'a.yaml': `${badSubnet}  dnsDoman: a.local\n` }, '--fix');
-		assert.equal(String(read('a.yaml')), `${badSubnet}  dnsDomain: a.local\n`);
+		const { output, read } = await run({ 'a.yaml': `${badSubnet}clusterName: 1\n` }, '--fix');
+		assert.equal(String(read('a.yaml')), `${badSubnet}clusterName: "1"\n`);
 		assert.match(output, /podSubnt.*This change alone would add an error: "nonsense" is not/);
 	});
 
@@ -113,7 +113,8 @@ describe('A fix or migration', function () {
 			path: `${name}.service`,
 			text: `[Service]\nExecStart=/usr/bin/etcd --name=${name} --${flag}=${token} --initial-cluster=a=https://10.0.0.1:2380,b=https://10.0.0.2:2380\n`,
 		});
-		const typos = (...files: SourceFile[]) => changed(files).filter(({ text }) => text.includes('tokn')).length;
+		const typos = (...files: SourceFile[]) =>
+			changed(files, { etcd: '3.6.5' }).filter(({ text }) => text.includes('tokn')).length;
 		assert.equal(typos(unit('a', 'initial-cluster-tokn', 'x'), unit('b', 'initial-cluster-tokn', 'x')), 0);
 		assert.equal(typos(unit('a', 'initial-cluster-tokn', 'x'), unit('b', 'snapshot-count', '10000')), 1);
 	});
@@ -197,14 +198,15 @@ describe('The bytes outside of a fix or migration', function () {
 
 	for (const [name, encode] of Object.entries(encodings)) {
 		it(`stay the same on the command line in ${name}`, async () => {
-			const variables = (flag: string) => encode(`# §\r\nETCD_NAME=a\nETCD_DATA_DIR=/a\r\nETCD_SNAPSHOT_${flag}=1`);
+			const variables = (size: string) =>
+				encode(`# §\r\nETCD_NAME=a\nETCD_DATA_DIR=/a\r\nETCD_QUOTA_BACKEND_BYTES=${size}`);
 			const kubeadm = (api: string) => encode(`${cluster(api, 'v1.36.1')}clusterName: a # §\r\n`);
 			const { read } = await run(
-				{ 'etcd.conf': variables('CUONT'), 'a.yaml': kubeadm('v1beta3') },
+				{ 'etcd.conf': variables('2GiB'), 'a.yaml': kubeadm('v1beta3') },
 				'--fix',
 				'--migrate',
 			);
-			assert.deepEqual([read('etcd.conf'), read('a.yaml')], [variables('COUNT'), kubeadm('v1beta4')]);
+			assert.deepEqual([read('etcd.conf'), read('a.yaml')], [variables('2147483648'), kubeadm('v1beta4')]);
 		});
 	}
 

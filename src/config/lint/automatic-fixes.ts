@@ -1,0 +1,112 @@
+import { memoize } from '../../base/memoize.ts';
+import type { Report } from '../../engine/diagnose.ts';
+import type { ConfigDocument, ConfigNode, Targets } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Fix } from '../../model/fix.ts';
+import { targetsOf, type Surroundings } from '../analysis/config-check.ts';
+import { fieldAt, rootOf } from '../analysis/config-tree.ts';
+import { hasOpenVersion } from '../analysis/kubernetes-in.ts';
+import type { ParsedFile } from '../parse/index.ts';
+import { componentsOf } from '../schema/components.ts';
+import { gapOf, schemaGapOf } from '../schema/coverage.ts';
+import { newestMinor } from '../schema/kubernetes-flags.ts';
+import { etcdOf } from '../schema/targets.ts';
+
+/**
+ * Removes `automatic` from each fix whose rule relied on an assumption. Lint ends with this, so `--fix`, Fix All, a fix
+ * on save and the readers of a report all get the same decision.
+ */
+export function withDecidedFixes(
+	report: Report,
+	files: readonly ParsedFile[],
+	documents: readonly ConfigDocument[],
+	targets: Targets,
+): Report {
+	const homes = new Map(
+		files.flatMap(file => file.configs.map(document => [document.id, { file, document }] as const)),
+	);
+	const decide = (finding: Finding): Finding => {
+		if (!finding.fix?.automatic) {
+			return finding;
+		}
+		const home = finding.subject.kind === 'file' ? homes.get(finding.subject.document) : undefined;
+		if (home && isAutomatic(finding.fix, home.document, home.file, documents, targets)) {
+			return finding;
+		}
+		const { automatic: _assumed, ...fix } = finding.fix;
+		return { ...finding, fix };
+	};
+	const verdicts = report.verdicts.map(({ check, verdict }) => ({
+		check,
+		verdict: verdict.kind === 'failed' ? { ...verdict, findings: verdict.findings.map(decide) } : verdict,
+	}));
+	return { ...report, verdicts };
+}
+
+/** A rule judges the text as if a program of a known release read exactly that. This tests whether that is so. */
+function isAutomatic(
+	{ automatic }: Fix,
+	document: ConfigDocument,
+	file: ParsedFile,
+	documents: readonly ConfigDocument[],
+	targets: Targets,
+): boolean {
+	if (!automatic || document.isPart || isTemplate(file) || hasAnchors(file)) {
+		return false;
+	}
+	if (automatic.releaseOf === undefined) {
+		return true;
+	}
+	const bundle = bundlesIn(file).get(document.bundle) ?? [];
+	const around = { bundle, documents, targets: targetsOf(document, documents, targets) };
+	return isReleaseKnown(automatic.releaseOf, document, around);
+}
+
+const bundlesIn = memoize(({ configs }: ParsedFile) => Map.groupBy(configs, ({ bundle }) => bundle));
+
+/** Whether another tool changes the file before its program reads it. */
+const isTemplate = memoize(
+	({ configs, problems }: ParsedFile): boolean =>
+		problems.some(({ kind }) => kind === 'template') ||
+		configs.some(document => hasPlaceholder(document.root) || isForKustomize(document)),
+);
+
+/** Kustomize needs `metadata.name` to match a patch with its base. The programs' own kinds have no such field. */
+function isForKustomize(document: ConfigDocument): boolean {
+	const isOwnKind = /^kube(?:adm|let|proxy|scheduler)\//.test(document.kind);
+	return isOwnKind && !document.isPart && fieldAt(rootOf(document), 'metadata') !== undefined;
+}
+
+/** Also true for directives of a patch, such as `$patch`. */
+function hasPlaceholder(node: ConfigNode): boolean {
+	switch (node.kind) {
+		case 'map':
+			return (
+				node.isOpen === true || node.entries.some(({ key, value }) => key.startsWith('$') || hasPlaceholder(value))
+			);
+		case 'list':
+			return node.items.some(hasPlaceholder);
+		case 'scalar':
+			return node.opaque === true;
+	}
+}
+
+/** The change of a value with a YAML anchor also changes each place that refers to it. */
+const hasAnchors = memoize(({ source }: ParsedFile): boolean =>
+	/[\s[{,]&[^\s&]/.test(source.text.replace(/(?<!\S)#.*/g, '')),
+);
+
+/** Whether a file or the user names the release, and the tables have it. */
+function isReleaseKnown(program: string, document: ConfigDocument, around: Surroundings): boolean {
+	const root = rootOf(document);
+	const isOfKubeadm = document.kind.startsWith('kubeadm/');
+	// kubeadm resolves a label such as `stable-1.30` itself, whatever the user assumes for files without a version.
+	if (around.bundle.some(hasOpenVersion)) {
+		return false;
+	}
+	if (program === 'kubeadm') {
+		return !schemaGapOf(around, newestMinor);
+	}
+	const isAssumed = isOfKubeadm && program === 'etcd' && etcdOf(document, around)?.source === 'newest';
+	return !isAssumed && componentsOf(root, around, program).every(component => !gapOf(component));
+}

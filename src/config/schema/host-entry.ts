@@ -1,0 +1,141 @@
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+
+/** The fields of a host in `hosts.json`, with their other spellings. The README of etcd-recovery uses some of those. */
+const spellings = {
+	name: [],
+	member_name: ['memberName'],
+	host: [],
+	folder: [],
+	lost: [],
+	username: ['user'],
+	password: [],
+	private_key: ['privateKey'],
+	passphrase: [],
+	port: [],
+	ssh_config: [],
+	sudo: [],
+	backedup_manifest: ['backedUpManifest'],
+	unit: [],
+	data_dir: ['dataDir'],
+} as const satisfies Record<string, readonly string[]>;
+
+type HostField = keyof typeof spellings;
+
+/** All keys that are read. */
+export const hostKeys: readonly string[] = Object.entries(spellings).flat(2);
+
+/** A valid host of `hosts.json`. It has `ssh`, has `folder`, or is lost. */
+export interface HostEntry {
+	readonly name: string;
+	readonly memberName?: string;
+	readonly isLost?: true;
+	readonly folder?: string;
+	readonly ssh?: {
+		readonly destination: string;
+		readonly user?: string;
+		readonly identityFile?: string;
+		readonly port?: number;
+		readonly configFile?: string;
+		readonly sudo: boolean;
+	};
+	readonly manifestBackup?: string;
+	readonly unit?: string;
+	readonly dataDir?: string;
+	readonly secrets: { readonly password?: string; readonly passphrase?: string };
+}
+
+export class InvalidHostError extends ExpectedError {
+	/** The key with the invalid value, as written; undefined if the host as a whole is invalid. */
+	readonly key: string | undefined;
+
+	constructor(message: string, key?: string) {
+		super(message);
+		this.key = key;
+	}
+}
+
+/** Reads one host for recovery and for lint. Throws `InvalidHostError`, whose message starts with `where`. */
+export function readHostEntry(value: unknown, where: string): HostEntry {
+	// Each property is validated before use.
+	const entry = Object(value) as Record<string, unknown>;
+	const keyOf = (field: HostField): string | undefined =>
+		[field, ...spellings[field]].find(key => entry[key] !== undefined && entry[key] !== '');
+	const text = (field: HostField): string | undefined => {
+		const found = entry[keyOf(field) ?? field];
+		if (found !== undefined && typeof found !== 'string') {
+			throw new InvalidHostError(t('{0}: "{1}" must be a string.', where, field), keyOf(field));
+		}
+		return found === '' ? undefined : found;
+	};
+	const destination = text('host');
+	const folder = text('folder');
+	const name = text('name') ?? destination ?? folder?.split(/[/\\]+/).findLast(part => part !== '');
+	const isLost = entry['lost'] ?? false;
+	if (typeof isLost !== 'boolean') {
+		throw new InvalidHostError(t('{0}: "{1}" must be true or false.', where, 'lost'), 'lost');
+	}
+	const places = [destination, folder].filter(place => place !== undefined).length;
+	if (name === undefined || places > 1 || (places === 0 && !isLost) || !/^[\w.:@-]+$/.test(name)) {
+		throw new InvalidHostError(t('{0}: a host must have a simple name, and either "host" or "folder".', where));
+	}
+	const memberName = text('member_name');
+	const shared = { name, ...(memberName !== undefined && { memberName }), ...(isLost && { isLost }) };
+	if (destination === undefined) {
+		return { ...shared, ...(folder !== undefined && { folder }), secrets: {} };
+	}
+	for (const field of ['host', 'username'] as const) {
+		const word = text(field) ?? '';
+		// ssh configurations can pass both to a shell.
+		if (/^-|[^\w.:@%/[\]+\\-]/.test(word)) {
+			throw new InvalidHostError(t('{0}: "{1}" is not a valid address or user name.', where, word), keyOf(field));
+		}
+	}
+	const user = text('username');
+	const identityFile = text('private_key');
+	const manifestBackup = text('backedup_manifest');
+	const unit = text('unit')?.replace(/(?:\.service)?$/, '.service');
+	const dataDir = text('data_dir');
+	if (unit !== undefined && !/^\w[\w.:@-]*$/.test(unit)) {
+		throw new InvalidHostError(t('{0}: "unit" must be the name of a systemd service.', where), 'unit');
+	}
+	if (dataDir?.startsWith('/') === false) {
+		throw new InvalidHostError(t('{0}: "data_dir" must be an absolute path.', where), keyOf('data_dir'));
+	}
+	const password = text('password');
+	const passphrase = text('passphrase');
+	const configFile = text('ssh_config');
+	return {
+		...shared,
+		ssh: {
+			destination,
+			...(user !== undefined && { user }),
+			...(identityFile !== undefined && { identityFile }),
+			...(typeof entry['port'] === 'number' && { port: entry['port'] }),
+			...(configFile !== undefined && { configFile }),
+			// The assessment corrects this, once it knows the user.
+			sudo: entry['sudo'] === true || (user !== undefined && user !== 'root'),
+		},
+		...(manifestBackup !== undefined && { manifestBackup }),
+		...(unit !== undefined && { unit }),
+		...(dataDir !== undefined && { dataDir }),
+		secrets: { ...(password !== undefined && { password }), ...(passphrase !== undefined && { passphrase }) },
+	};
+}
+
+/** Throws `InvalidHostError` if an earlier host has the name. */
+export function assertNewName({ name }: HostEntry, earlier: readonly HostEntry[], where: string): void {
+	if (earlier.some(host => host.name === name)) {
+		throw new InvalidHostError(t('{0}: two hosts have the name {1}.', where, name), 'name');
+	}
+}
+
+/** Whether the items of a list, given by their keys, are hosts. Lists of other programs also have `name` and `host`. */
+export function areHosts(items: readonly (readonly string[])[]): boolean {
+	const keys = items.flat();
+	const has = (pattern: RegExp): boolean => keys.some(key => pattern.test(key));
+	const hasOwnKey = has(/^(?:backedup_?manifest|member_name|lost)$/i);
+	const hasLogin = has(/^(?:password|private_?key|username)$/i);
+	const isOwn = keys.every(key => hostKeys.includes(key)) || hasOwnKey || (hasLogin && has(/^name$/));
+	return has(/^(?:host|folder)$/) && isOwn && !has(/^(?:hosts|tasks|roles|apiVersion)$/);
+}
