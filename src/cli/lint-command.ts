@@ -97,6 +97,10 @@ async function fixAll(files: Files, options: Options): Promise<Files> {
 			notify(t('{0}: {1} fixed.', path, fixed));
 		}
 	}
+	const left = results.reduce((sum, result) => sum + result.left, 0);
+	if (left > 0) {
+		notify(t('Fixes left for you to review: {0}. Use the quick fixes in VS Code, or edit the files.', left));
+	}
 	return results.map(({ file }) => file.source);
 }
 

@@ -8,6 +8,7 @@ const keywords = [
 	'listen-(?:client|peer)-urls|initial-cluster|quota-backend-bytes|\\bmachine:',
 	'(?:cluster|service)-cidr|server: *["\']?https:|tls-san|node-(?:label|taint)|\\bcni:|serviceSubnets|admin\\.conf|write-kubeconfig|kubelet-arg|cluster-(?:init|reset)|datastore-endpoint|backedup_?manifest|private_?key',
 	'disable-(?:cloud-|helm-|network-policy)|servicelb|flannel-(?:backend|iface)|rke2-ingress|kube_kubeadm_|kube_feature_gates',
+	'"(?:lost|member_name|ssh_config)" *:',
 	// Pods with user namespaces or devices.
 	'hostUsers|resourceClaims|podFailurePolicy|(?:nvidia|amd|intel|google)\\.com\\/',
 	'quorum-ignore',
@@ -17,7 +18,9 @@ const pattern = new RegExp(keywords.join('|'), 'i');
 
 /** Fast test whether a YAML file is worth parsing: folders contain many others. */
 export function isRelevant(text: string, path = ''): boolean {
-	return pattern.test(text) || isContainerd(text, path) || isRancherConfig(path);
+	return (
+		pattern.test(text) || isContainerd(text, path) || isRancherConfig(path) || /(?:^|[/\\])hosts\.json$/.test(path)
+	);
 }
 
 /** The configuration of K3s or RKE2 in its usual place. Its keys can all be common words. */

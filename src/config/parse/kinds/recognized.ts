@@ -1,5 +1,6 @@
 import { areKubesprayGroups } from '../../analysis/relevance.ts';
 import { argumentPlaces } from '../../schema/argument-places.ts';
+import { areHosts } from '../../schema/host-entry.ts';
 import { isEtcd } from '../etcd-settings.ts';
 import type { YamlValue } from '../yaml-value.ts';
 
@@ -57,7 +58,7 @@ const shapes: readonly {
 		name: 'kubespray',
 		fits: (_root, keys) => new Set(keys.filter(key => kubespray.test(key))).size >= 2 || keys.some(isKubesprayArgument),
 	},
-	{ name: 'recovery-hosts', fits: isListOfHosts },
+	{ name: 'recovery-hosts', fits: root => areHosts(root.items().map(item => item.entries().map(([key]) => key))) },
 	{ name: 'kubespray-inventory', fits: isInventory },
 ];
 
@@ -92,16 +93,6 @@ function isJoining(root: YamlValue, keys: readonly string[]): boolean {
 
 export const kubespray =
 	/^etcd_(?:deployment_type|heartbeat_interval|election_timeout|quota_backend_bytes|compaction_retention|snapshot_count|metrics(?:_port)?|secure_client|peer_client_auth|kubeadm_enabled|data_dir|version|memory_limit|max_request_bytes|listen_metrics_urls|experimental_\w+|extra_vars|events_cluster_enabled|config_dir|cert_dir|backup_\w+|retries|ionice|blkio_weight|script_dir|log_package_levels|log_level|unsupported_arch)$/;
-
-/** `hosts.json` of etcd-recovery. */
-function isListOfHosts(root: YamlValue): boolean {
-	const [first] = root.items();
-	const names = first?.entries().map(([name]) => name) ?? [];
-	const isOther = names.some(name => ['hosts', 'tasks', 'roles', 'apiVersion'].includes(name));
-	const hasManifest = names.some(name => /^(?:backedup_?manifest|member_name)$/i.test(name));
-	const hasWayIn = names.some(name => /^(?:password|private_?key|username)$/i.test(name));
-	return names.includes('host') && !isOther && hasWayIn && (hasManifest || names.includes('name'));
-}
 
 /** An Ansible inventory with current or former group names of Kubespray. */
 function isInventory(root: YamlValue): boolean {

@@ -1,0 +1,31 @@
+import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runInProcess } from '../../../support/run-in-process.ts';
+import { makeTempDir } from '../../../support/temp-dir.ts';
+
+async function lintFile(name: string, text: string, ...args: string[]): Promise<string> {
+	const folder = makeTempDir('fix');
+	writeFileSync(join(folder, name), text);
+	const { stdout, stderr } = await runInProcess(['lint', ...args, name], folder);
+	return stderr + stdout;
+}
+
+describe('quorum lint', () => {
+	it('says how many fixes --fix has left', async () => {
+		const text =
+			'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.34\nclusterName: 1\n';
+		assert.match(await lintFile('a.yaml', text, '--fix'), /a\.yaml: 1 fixed\.\n.*left for you to review: 1\./);
+	});
+
+	it('recognizes the hosts file of the manual', async () => {
+		const manual = readFileSync(new URL('../../../../docs/hosts.md', import.meta.url), 'utf8');
+		const example = /```json\n(.*?)```/s.exec(manual)?.[1] ?? assert.fail();
+		for (const name of ['hosts.json', 'nodes.json']) {
+			assert.match(await lintFile(name, example), /No problems found/);
+			assert.match(await lintFile(name, example.replace('true', '"yes"')), /Host 3: "lost" must be true or false/);
+		}
+		assert.match(await lintFile('hosts.json', '[{ "host": "cp-1" }]'), /No problems found/);
+		assert.doesNotMatch(await lintFile('hosts.json', '[{ "host": "web", "role": "proxy" }]'), /No problems|config\//);
+	});
+});
