@@ -116,7 +116,7 @@ export function nodeOf(facts: HostFacts, hostname: string, namedUnit: string | u
 		const extra = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet', '/etc/sysconfig/kubelet']
 			.map(path => read(path, 'kubelet-flags'))
 			.join('\n');
-		const inFiles = flagValues('kubelet', extra.replace(/#.*|^\s*(?:export\s+)?\w+=|["']/gm, ' ').split(/\s+/));
+		const inFiles = flagValues('kubelet', extra.replace(/#.*|^[ \t]*(?:export[ \t]+)?\w+=|["']/gm, ' ').split(/\s+/));
 		const flag = (name: string): string | undefined => flags[name] ?? inFiles[name];
 		const nodeName = (flag('hostname-override') ?? hostname).toLowerCase();
 		const given = flag('pod-manifest-path') ?? stringOf(field('staticPodPath'));
