@@ -1,6 +1,5 @@
 import { window, type Disposable, type LogOutputChannel } from 'vscode';
 import { ExpectedError } from '../base/errors.ts';
-import { withoutSecretsIn } from '../base/secrets.ts';
 import { onBug } from '../base/bugs.ts';
 
 /** The output channel; secrets are redacted. */
@@ -8,6 +7,8 @@ export class Log implements Disposable {
 	readonly #channel: LogOutputChannel = window.createOutputChannel('Quorum', { log: true });
 	readonly #secrets = new Set<string>();
 	readonly #stopListening = onBug(text => this.bug(text));
+	#redaction: Promise<typeof import('../base/secrets.ts')> | undefined;
+	#isDisposed = false;
 
 	/** Redacts this text from now on. */
 	hide(secret: string | undefined): void {
@@ -17,18 +18,16 @@ export class Log implements Disposable {
 	}
 
 	info(text: string): void {
-		this.#channel.info(withoutSecretsIn(text, this.#secrets));
+		this.#write('info', text);
 	}
 
 	warn(text: string): void {
-		this.#channel.warn(withoutSecretsIn(text, this.#secrets));
+		this.#write('warn', text);
 	}
 
 	/** Logs an unexpected error with its stack. */
 	bug(error: unknown): void {
-		this.#channel.error(
-			withoutSecretsIn(error instanceof Error ? (error.stack ?? error.message) : String(error), this.#secrets),
-		);
+		this.#write('error', error instanceof Error ? (error.stack ?? error.message) : String(error));
 	}
 
 	/** Logs an expected error as a sentence, and any other with its stack. */
@@ -46,6 +45,17 @@ export class Log implements Disposable {
 
 	dispose(): void {
 		this.#stopListening();
+		this.#isDisposed = true;
 		this.#channel.dispose();
+	}
+
+	/** The patterns of secrets are loaded with the first line, to keep activation small. Lines keep their order. */
+	#write(level: 'info' | 'warn' | 'error', text: string): void {
+		this.#redaction ??= import('../base/secrets.ts');
+		void this.#redaction.then(({ withoutSecretsIn }) => {
+			if (!this.#isDisposed) {
+				this.#channel[level](withoutSecretsIn(text, this.#secrets));
+			}
+		});
 	}
 }
