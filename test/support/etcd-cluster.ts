@@ -31,6 +31,8 @@ export interface ClusterOptions {
 	electionMs?: number;
 	/** Whether metrics and health have a separate address without TLS. */
 	metricsUrls?: boolean;
+	/** Whether the client port serves only gRPC, as on K3s, RKE2, Talos and OpenShift. */
+	grpcOnly?: boolean;
 	/** Delay in ms per direction for connections to a peer address, by member index. */
 	peerDelayMs?: Readonly<Record<number, number>>;
 	token?: string;
@@ -77,6 +79,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 	const makeMember: MemberMaker = async (name, index) => {
 		const binaries = await etcdBinaries(options.versions?.[index] ?? version);
 		const clientUrl = await address();
+		const httpUrl = options.grpcOnly ? await address() : undefined;
 		const listenPeer = await address();
 		const delayMs = options.peerDelayMs?.[index];
 		const peerProxy =
@@ -96,13 +99,14 @@ export async function startCluster(options: ClusterOptions = {}): Promise<Cluste
 			// Otherwise etcd rejects new members until the others have been connected for some seconds.
 			'--strict-reconfig-check=false',
 			...(metricsUrl ? [`--listen-metrics-urls=${metricsUrl}`] : []),
+			...(httpUrl ? [`--listen-client-http-urls=${httpUrl}`] : []),
 			// 3.4 has another default, which is not JSON.
 			...(binaries.version.startsWith('3.4.') ? ['--logger=zap'] : []),
 			...(pki ? tlsFlags(pki, options.clientCertAuth ?? true) : []),
 			...settingFlags(options),
 			...(options.memberFlags?.[index] ?? []),
 		];
-		return new Member({ name, binaries, clientUrl, peerUrl, metricsUrl, dataDir, flags, tls, peerProxy });
+		return new Member({ name, binaries, clientUrl, httpUrl, peerUrl, metricsUrl, dataDir, flags, tls, peerProxy });
 	};
 
 	const members: Member[] = [];

@@ -13,6 +13,8 @@ export interface MemberConfig {
 	name: string;
 	binaries: EtcdBinaries;
 	clientUrl: string;
+	/** Of the HTTP pages, if the client URL serves only gRPC. */
+	httpUrl?: string | undefined;
 	peerUrl: string;
 	metricsUrl?: string | undefined;
 	dataDir: string;
@@ -32,6 +34,7 @@ export function cleanEnv(): NodeJS.ProcessEnv {
 export class Member {
 	readonly name: string;
 	readonly clientUrl: string;
+	readonly httpUrl: string;
 	readonly peerUrl: string;
 	readonly metricsUrl: string | undefined;
 	readonly dataDir: string;
@@ -50,6 +53,7 @@ export class Member {
 		this.#config = config;
 		this.name = config.name;
 		this.clientUrl = config.clientUrl;
+		this.httpUrl = config.httpUrl ?? config.clientUrl;
 		this.peerUrl = config.peerUrl;
 		this.metricsUrl = config.metricsUrl;
 		this.dataDir = config.dataDir;
@@ -164,8 +168,8 @@ export class Member {
 			const options = { timeout: 2000, agent: false };
 			const sent =
 				tls === undefined
-					? httpRequest(new URL(path, this.clientUrl), options)
-					: httpsRequest(new URL(path, this.clientUrl), {
+					? httpRequest(new URL(path, this.httpUrl), options)
+					: httpsRequest(new URL(path, this.httpUrl), {
 							...options,
 							cert: readFileSync(tls.cert),
 							key: readFileSync(tls.key),

@@ -2,6 +2,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import { nameOrId } from '../../operations/cluster-state.ts';
+import { knownAlarms } from '../../operations/known-alarms.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
@@ -47,9 +48,9 @@ async function resolveNospace({ quota, manifests, output, ...flags }: ResolveFla
 }
 
 async function printAlarms(flags: OperationFlags): Promise<number> {
-	const { alarms, members } = await queryState(flags);
-	const lines = alarms.map(({ memberId, alarm }) => {
-		const member = members.find(({ id }) => id === memberId);
+	const state = await queryState(flags);
+	const lines = knownAlarms(state).map(({ memberId, alarm }) => {
+		const member = state.members.find(({ id }) => id === memberId);
 		return `${alarm} ${memberId} ${member ? nameOrId(member) : ''}`.trim();
 	});
 	await printLines(lines.length === 0 ? [t('No active alarms.')] : lines);

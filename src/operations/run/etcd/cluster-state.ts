@@ -8,9 +8,10 @@ import { onlyLocalText, type MemberState } from '../../cluster-state.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
-import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
 import { ProbeError } from '../../../net/silence.ts';
+import { compareVersions, minorOf, parseVersion } from '../../../base/version.ts';
+import { ifServed, readQuota } from './optional-pages.ts';
 
 export interface SeenCluster {
 	readonly id: string;
@@ -24,7 +25,8 @@ export interface SeenCluster {
 interface Answered {
 	readonly endpoint: string;
 	readonly status: Status;
-	readonly version: string;
+	/** Undefined if the client port serves only gRPC. */
+	readonly clusterVersion?: string;
 	readonly quotaBytes?: number;
 }
 
@@ -47,7 +49,7 @@ export async function seeCluster(
 	const others = await Promise.all(missing.map(member => lookAt(member, list, outcomes, open)));
 	const all = [...answered, ...others.filter(each => each !== undefined)];
 	const members = list.members.map(member => stateOf(member, all)).sort((a, b) => a.name.localeCompare(b.name));
-	const version = all.flatMap(each => ('version' in each && each.version !== '' ? [each.version] : []))[0];
+	const [version = oldestVersion(members)] = all.flatMap(each => ('status' in each && each.clusterVersion) || []);
 	const createdAt = await creationOf(given);
 	return {
 		id: list.clusterId,
@@ -71,13 +73,19 @@ async function creationOf(clients: readonly MemberClient[]): Promise<string | un
 	}
 }
 
+/** A member that answers Status is alive. Its HTTP pages only add details, and can be on another port. */
 async function look(client: MemberClient): Promise<Outcome> {
 	const { endpoint } = client;
 	try {
 		const status = await client.call(calls.status);
-		const { cluster } = parseVersionPage(await client.front());
-		const quotaBytes = status.quotaBytes ?? (await quotaOf(client));
-		return { endpoint, status, version: cluster, ...(quotaBytes !== undefined && { quotaBytes }) };
+		const clusterVersion = (await ifServed(client.front().then(parseVersionPage)))?.cluster;
+		const quotaBytes = await readQuota(client, status);
+		return {
+			endpoint,
+			status,
+			...(clusterVersion !== undefined && { clusterVersion }),
+			...(quotaBytes !== undefined && { quotaBytes }),
+		};
 	} catch (error) {
 		if (error instanceof ProbeError) {
 			return { endpoint, silence: error.message };
@@ -86,18 +94,11 @@ async function look(client: MemberClient): Promise<Outcome> {
 	}
 }
 
-/** Before etcd 3.6, the quota is only in the metrics; undefined if these are not available. */
-async function quotaOf(client: MemberClient): Promise<number | undefined> {
-	try {
-		const { status, body } = await client.page('/metrics');
-		const name = 'etcd_server_quota_backend_bytes';
-		return status === 200 ? parseMetrics(body, each => each === name)[0]?.value : undefined;
-	} catch (error) {
-		if (error instanceof ProbeError) {
-			return undefined;
-		}
-		throw error;
-	}
+/** The version from which etcd derives the cluster version; undefined unless every member has answered. */
+function oldestVersion(members: readonly MemberState[]): string | undefined {
+	const versions = members.flatMap(({ status }) => parseVersion(status?.version ?? '') ?? []);
+	const [oldest] = versions.sort(compareVersions);
+	return oldest && versions.length === members.length ? `${minorOf(oldest)}.0` : undefined;
 }
 
 /** Learners cannot serve the member list; voters can, even without a quorum. */
