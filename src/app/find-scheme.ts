@@ -1,5 +1,5 @@
 import { normalizeEndpoint } from '../etcd/analysis/connection.ts';
-import { parseVersionPage } from '../etcd/client/front.ts';
+import { assertEtcd } from '../etcd/client/front.ts';
 import { MemberClient } from '../etcd/client/member-client.ts';
 import { ProbeError } from '../net/silence.ts';
 
@@ -26,7 +26,7 @@ async function tryUrl(
 	const budget = { timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
 	const client = new MemberClient(url, {}, budget);
 	try {
-		parseVersionPage(await client.front());
+		await assertEtcd(client);
 		return 'responds';
 	} catch (error) {
 		if (!(error instanceof ProbeError)) {

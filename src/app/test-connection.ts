@@ -1,7 +1,7 @@
 import type { Access } from '../net/access.ts';
 import { calls } from '../etcd/client/calls.ts';
 import { describeCertificate } from '../net/certificates.ts';
-import { ownCertificatesOf, parseVersionPage } from '../etcd/client/front.ts';
+import { assertEtcd, ownCertificatesOf } from '../etcd/client/front.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
 import { ProbeError } from '../net/silence.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
@@ -67,7 +67,7 @@ async function testEndpoint(endpoint: string, access: Access, budget: Budget): P
 
 async function testStages(client: MemberClient): Promise<Pick<EndpointTest, 'stage' | 'message' | 'advice'>> {
 	try {
-		parseVersionPage(await client.front());
+		await assertEtcd(client);
 		const status = await client.call(calls.status);
 		await client.call(calls.read(true));
 		return { stage: 'passed', message: greetingOf(status) };

@@ -1,3 +1,6 @@
+import { Message } from '../base/protobuf.ts';
+import { calls } from '../etcd/client/calls.ts';
+import type { Status } from '../model/facts.ts';
 import { putFunction } from './host-facts.ts';
 import type { EtcdSetup } from './etcd-setup.ts';
 import { hostPathOf } from './paths.ts';
@@ -53,19 +56,33 @@ for n in 1 2 3 4; do
 done
 `;
 
-/** Asks all URLs at once, and prints the lines for `memberStateOf`. Arguments: as for `leaderScript`. */
-export const membersScript = `${putFunction}${pageFunction}
+/** Defines `status URL`, which prints the gRPC response to Status as hexadecimal bytes. The request is an empty message. */
+const statusFunction = `
+status() {
+	printf '\\0\\0\\0\\0\\0' | curl -q -fsg --noproxy '*' -m 5 \${ca:+--cacert "$ca"} \${cert:+--cert "$cert"} \${key:+--key "$key"} \\
+		--http2-prior-knowledge -H 'content-type: application/grpc' --data-binary @- "$1${calls.status.path}" 2>/dev/null | od -An -v -tx1
+}`;
+
+/**
+ * Asks all URLs at once, and prints the lines for `memberStateOf` and `parseStatusDump`: a client port can serve only gRPC,
+ * and authentication can protect Status. Arguments: as for `leaderScript`.
+ */
+export const membersScript = `${putFunction}${pageFunction}${statusFunction}
 for url in "$@"; do
 	echo "$(page "$url" | grep -E '^etcd_server_(id|has_leader|is_learner)[ {]' | put "metrics $url")" &
+	echo "$(status "$url" | put "status $url")" &
 done
 wait
 `;
 
 /** Uses the server certificate of the running etcd, which kubeadm also issues for client authentication. */
 export function leaderArguments(setup: Pick<EtcdSetup, 'flags' | 'mounts'>): string[] {
-	const urls = ['listen-metrics-urls', 'listen-client-urls', 'advertise-client-urls'].flatMap(
-		flag => setup.flags[flag]?.split(',') ?? [],
-	);
+	const urls = [
+		'listen-metrics-urls',
+		'listen-client-http-urls',
+		'listen-client-urls',
+		'advertise-client-urls',
+	].flatMap(flag => setup.flags[flag]?.split(',') ?? []);
 	return [
 		...tlsFilesOf(setup, ['trusted-ca-file', 'cert-file', 'key-file']),
 		...urls.map(url => url.trim().replace('//0.0.0.0:', '//127.0.0.1:').replace('//[::]:', '//[::1]:')),
@@ -90,4 +107,25 @@ export function memberStateOf(metrics: string): MemberState | undefined {
 	return leader === undefined || /^etcd_server_is_learner 1$/m.test(metrics)
 		? undefined
 		: { id, hasLeader: leader === '1' };
+}
+
+/** Undefined for a learner. */
+export function voterState({ memberId, leaderId, isLearner }: Status): MemberState | undefined {
+	return isLearner ? undefined : { id: memberId, hasLeader: leaderId !== '0' };
+}
+
+/** A flag for compression and the length precede a gRPC message. */
+const grpcPrefixBytes = 5;
+
+/** From the output of `status` in `membersScript`; undefined if it is not the status of a voter. */
+export function parseStatusDump(dump: string): MemberState | undefined {
+	const bytes = Uint8Array.from(dump.match(/[\da-f]{2}/g) ?? [], byte => parseInt(byte, 16));
+	try {
+		return voterState(calls.status.read(new Message(bytes.subarray(grpcPrefixBytes))));
+	} catch (error) {
+		if (error instanceof RangeError) {
+			return undefined;
+		}
+		throw error;
+	}
 }

@@ -7,6 +7,7 @@ import type {
 	OwnCertificate,
 	Reply,
 	Silence,
+	Stage,
 	TimedRead,
 	VersionAnswer,
 } from '../../model/facts.ts';
@@ -28,6 +29,24 @@ export function parseVersionPage(page: Page): VersionAnswer {
 		throw new ProbeError('protocol', t('/version did not return an etcd response (HTTP {0}).', page.status));
 	}
 	return { server: plain(answer['etcdserver'], 200), cluster: plain(String(answer['etcdcluster'] ?? ''), 200) };
+}
+
+/** Throws the error of `/version`, unless the port serves only gRPC and etcd responds there, if only to reject the user. */
+export async function assertEtcd(client: MemberClient): Promise<void> {
+	const failedAt = (error: unknown, ...stages: readonly Stage[]): boolean =>
+		error instanceof ProbeError && stages.includes(error.silence.stage);
+	try {
+		parseVersionPage(await client.front());
+	} catch (pageError) {
+		if (!failedAt(pageError, 'tls', 'protocol')) {
+			throw pageError;
+		}
+		await client.call(calls.status).catch((error: unknown) => {
+			if (!failedAt(error, 'authentication', 'permission')) {
+				throw error instanceof ProbeError ? pageError : error;
+			}
+		});
+	}
 }
 
 /** The HTTP `Date` is truncated to whole seconds: half a second is added, and counted as uncertainty. */

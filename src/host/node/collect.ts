@@ -9,6 +9,7 @@ import {
 	leaderScript,
 	membersScript,
 	memberStateOf,
+	parseStatusDump,
 	tlsFilesOf,
 	type MemberState,
 } from '../leader.ts';
@@ -52,10 +53,15 @@ export async function probeMembers(
 			return runScript(shell, membersScript, [...files, ...urls]);
 		}),
 	);
-	return new HostFacts(outputs.join('')).all('metrics').flatMap(({ subject, text }): [string, MemberState][] => {
-		const state = memberStateOf(text);
-		return state ? [[subject, state]] : [];
-	});
+	const facts = new HostFacts(outputs.join(''));
+	const read = (kind: string, parse: (text: string) => MemberState | undefined) =>
+		facts.all(kind).flatMap(({ subject, text }): [string, MemberState][] => {
+			const state = parse(text);
+			return state ? [[subject, state]] : [];
+		});
+	const fromMetrics = read('metrics', memberStateOf);
+	const fromStatus = read('status', parseStatusDump).filter(([url]) => !fromMetrics.some(([other]) => other === url));
+	return [...fromMetrics, ...fromStatus];
 }
 
 /** Files in the data directory, and the member's certificates. */

@@ -1,14 +1,16 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { isHttp, isLoopback } from '../../../base/hosts.ts';
 import { t } from '../../../base/localize.ts';
-import { memberStateOf, type MemberState } from '../../../host/leader.ts';
+import { calls } from '../../../etcd/client/calls.ts';
+import { MemberClient } from '../../../etcd/client/member-client.ts';
+import { memberStateOf, voterState, type MemberState } from '../../../host/leader.ts';
 import { probeMembers } from '../../../host/node/collect.ts';
 import type { HostShell } from '../../../host/node/shell.ts';
-import { secureContextOf, type Access } from '../../../net/access.ts';
-import { PageReader } from '../../../net/http.ts';
+import type { Access } from '../../../net/access.ts';
 import { ProbeError } from '../../../net/silence.ts';
 import { isAssessed, type Assessment, type MemberAnswer } from '../../recovery/assessment.ts';
 import { isHostOf, storedMembersOf } from '../../recovery/stored-members.ts';
+import { ifServed } from '../etcd/optional-pages.ts';
 
 const timeoutMs = 5000;
 
@@ -53,14 +55,15 @@ export async function askMembers(
 
 /** Without a CA, the server is not verified: nothing secret is sent, and an answer can only prevent a recovery. */
 async function askFromHere(url: string, given: Access | undefined, signal: AbortSignal): Promise<MemberState[]> {
-	const access = given?.ca ? given : { ...given, skipVerify: true };
-	const reader = new PageReader(new URL(url), access, url.startsWith('https:') ? secureContextOf(access) : undefined);
+	const { user: _user, password: _password, token: _token, ...access } = given ?? {};
+	const budget = { timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
+	const client = new MemberClient(url, access.ca ? access : { ...access, skipVerify: true }, budget);
 	try {
-		const { body } = await reader.get('/metrics', AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]));
-		const state = memberStateOf(body);
+		const metrics = await ifServed(client.page('/metrics'));
+		const state = memberStateOf(metrics?.body ?? '') ?? voterState(await client.call(calls.status));
 		return state ? [state] : [];
 	} finally {
-		reader.close();
+		client.close();
 	}
 }
 
