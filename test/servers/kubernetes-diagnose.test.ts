@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { parse } from 'yaml';
 import { diagnose, quorum, verdictOf } from '../support/command-line.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
@@ -90,6 +91,17 @@ describe('quorum diagnose --kubeconfig', function () {
 		assert.match(await failed('--kubeconfig', '/nowhere'), /Cannot read/);
 		const etcd = server.kubeconfig({ name: 'etcd', server: server.etcd.member(0).clientUrl });
 		assert.match(await failed('--kubeconfig', etcd), /does not respond like a Kubernetes API server|HTTP 404/);
+	});
+
+	it('does not blame a CA that a kubeconfig with insecure-skip-tls-verify does not have', async () => {
+		const file = server.kubeconfig({ name: 'unverified', user: 'nobody' });
+		const config = parse(readFileSync(file, 'utf8'));
+		const [entry] = config.clusters;
+		entry.cluster = { server: entry.cluster.server, 'insecure-skip-tls-verify': true };
+		writeFileSync(file, JSON.stringify(config));
+		const { report } = await diagnose(['--kubeconfig', file, '--window', '0']);
+		assert.match(verdictOf(report, 'kubernetes/api-server-certificate-mismatch').reason ?? '', /does not verify/);
+		assert.deepEqual(report.causes, []);
 	});
 
 	it('compares a kubeadm file with the ConfigMap of the cluster', async () => {

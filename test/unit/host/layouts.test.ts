@@ -313,3 +313,13 @@ describe('whether this machine is a node', () => {
 		it(`is true with ${path}`, async () => assert.equal(await isNodeWith(path), true));
 	}
 });
+
+describe('The state of a host', () => {
+	it('has no secret of a file when it is read, and keeps the lines', async () => {
+		const path = '/var/lib/kubelet/config.yaml';
+		const text = 'staticPodURL: https://a:planted@b/c\nstaticPodURLHeader:\n  X-Id:\n  - planted\nmaxPods: 50';
+		const state = await read(workerWith({ files: { [path]: text } }));
+		assert.doesNotMatch(JSON.stringify(state), /planted/);
+		assert.equal(state.files.find(file => file.path === path)?.text.split('\n')[4], 'maxPods: 50');
+	});
+});

@@ -64,3 +64,13 @@ describe('Commands for distributions that manage etcd', () => {
 		assert.match(guidance('rke2'), /\/etc\/rancher\/rke2\/config\.yaml/);
 	});
 });
+
+describe('The guide for snapshots', () => {
+	for (const name of ['k3s', 'rke2'] as const) {
+		it(`of ${name} says to keep the server token`, () => {
+			const text = JSON.stringify(guidance(name));
+			assert.match(text, new RegExp(`does not contain the server token.*/var/lib/rancher/${name}/server/token`));
+			assert.doesNotMatch(text, /also saves the other files/);
+		});
+	}
+});

@@ -34,6 +34,7 @@ describe('The plan that renews the certificates of kubeadm', () => {
 		['an expired CA', { 'expired-ca': '/pki/ca.crt' }, /CA \/pki\/ca.crt has expired/],
 		['an external CA', { 'no-key': '/pki/ca.key' }, /ca.key is missing/],
 		['a clock that is ahead', { now: String(now / 1000 + 3600) }, /by 60 min/],
+		['a clock that is behind', { now: String(now / 1000 - 3600) }, /by 60 min/],
 		['a clock that was set back', { notBefore: 'Jun  1 00:00:00 2027 GMT' }, /earlier than the start/],
 		['a kubelet without a certificate', { kubelet: '' }, /current.pem is missing/],
 		['a node of another cluster', { identity: 'b cdcd' }, /another CA than a/],
