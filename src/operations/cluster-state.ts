@@ -2,7 +2,8 @@ import type { Alarm, Member, Status } from '../model/facts.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
-import { quorumOf } from '../model/members.ts';
+import { spareVotes, tallyVotes, type Tally } from '../etcd/analysis/quorum.ts';
+import { tallyInWords } from './tally-in-words.ts';
 
 /** The state of a cluster for which a plan is created. */
 export interface ClusterState {
@@ -45,6 +46,7 @@ export function identityOfState({ id, members, createdAt }: ClusterState): Clust
 
 export type LiveMember = MemberState & { readonly endpoint: string; readonly status: Status };
 
+/** Whether the member responds. That does not mean that it can vote: see `liveVoters`. */
 export function isLive(member: MemberState): member is LiveMember {
 	return member.endpoint !== undefined && member.status !== undefined;
 }
@@ -62,16 +64,31 @@ export function liveMembers({ members }: ClusterState): LiveMember[] {
 	return members.filter(isLive);
 }
 
-export function voters({ members }: ClusterState): MemberState[] {
-	return members.filter(({ isLearner }) => !isLearner);
+/** Judges the members as the diagnosis does. */
+export function tally(state: ClusterState): Tally {
+	return tallyVotes({
+		statuses: liveMembers(state).map(({ id, endpoint, status }) => ({ endpoint, memberId: id, answer: status })),
+		memberLists: [{ endpoint: '', answer: { clusterId: state.id, members: state.members } }],
+	});
 }
 
+export function voters(state: ClusterState): MemberState[] {
+	const all = tally(state).voters;
+	return state.members.filter(member => all.includes(member));
+}
+
+/** The voters that take part in the quorum now. */
 export function liveVoters(state: ClusterState): LiveMember[] {
-	return voters(state).filter(isLive);
+	const { voting } = tally(state);
+	return liveMembers(state).filter(member => voting.includes(member));
 }
 
 export function leaderOf(state: ClusterState): LiveMember | undefined {
 	return liveVoters(state).find(({ id, status }) => status.leaderId === id);
+}
+
+export function hasQuorum(state: ClusterState): boolean {
+	return spareVotes(tally(state)) >= 0 && leaderOf(state) !== undefined;
 }
 
 /** Finds a member by name, ID, or endpoint. Throws if there is none, or if several have the name. */
@@ -102,7 +119,7 @@ export function nameOrId({ name, id }: Pick<Member, 'name' | 'id'>): string {
 /** Members that this machine cannot query are not known to be down. */
 function refuseOnlyLocal(state: ClusterState): void {
 	const local = state.members.filter(isOutOfReach);
-	if (local.length > 0 && liveVoters(state).some(({ status }) => status.leaderId !== '0')) {
+	if (local.length > 0 && liveVoters(state).length > 0) {
 		throw new ExpectedError(
 			t(
 				'Quorum cannot check {0} before this operation: each is reachable only on its own host. Forward the client port of each host to this machine, for example with `ssh -L`, and give all these URLs with --endpoints.',
@@ -114,27 +131,39 @@ function refuseOnlyLocal(state: ClusterState): void {
 
 /** Throws without a leader, because changes would hang or fail midway. */
 export function demandQuorum(state: ClusterState): void {
-	const all = voters(state);
-	const alive = liveVoters(state);
-	if (alive.length < quorumOf(all.length) || !leaderOf(state)) {
-		refuseOnlyLocal(state);
-		const refusal = t(
-			'This operation requires quorum. {0} of {1} voters respond, {2} are required, and {3}.',
-			alive.length,
-			all.length,
-			quorumOf(all.length),
-			leaderOf(state) ? t('one of them is the leader') : t('none of them is the leader'),
-		);
-		const hint = t(
-			'A leader is known, so the others may run but be out of reach. Behind a tunnel, give a URL for each member.',
-		);
-		throw new ExpectedError(alive.some(({ status }) => status.leaderId !== '0') ? `${refusal} ${hint}` : refusal);
+	if (hasQuorum(state)) {
+		return;
 	}
+	refuseOnlyLocal(state);
+	const mayBeOutOfReach = liveVoters(state).length > 0 && !voters(state).every(isLive);
+	const sentences = [
+		t('This operation requires quorum.'),
+		tallyInWords(tally(state)),
+		leaderOf(state) ? '' : t('The leader is not among them.'),
+		mayBeOutOfReach
+			? t('A leader is known, so the others may run but be out of reach. Behind a tunnel, give a URL for each member.')
+			: '',
+	];
+	throw new ExpectedError(sentences.filter(Boolean).join(' '));
+}
+
+/** A sentence for each voter that cannot vote. */
+export function missingVotes(state: ClusterState): string[] {
+	const { voting } = tally(state);
+	return voters(state)
+		.filter(member => !voting.includes(member))
+		.map(member =>
+			isLive(member)
+				? t('{0} responds, but is not connected to the leader.', nameWithId(member))
+				: silenceInWords(member),
+		);
 }
 
 /** Sentences about the members that did not respond. */
 export function silences({ members }: ClusterState): string[] {
-	return members
-		.filter(member => !isLive(member))
-		.map(member => t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started')));
+	return members.filter(member => !isLive(member)).map(silenceInWords);
+}
+
+export function silenceInWords(member: MemberState): string {
+	return t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started'));
 }

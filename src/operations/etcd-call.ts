@@ -64,10 +64,10 @@ export type EtcdQuestion =
 	| { readonly name: 'member-listed'; readonly member: MemberRef; readonly isLearner?: boolean }
 	| { readonly name: 'member-gone'; readonly memberId: string }
 	| { readonly name: 'peer-urls'; readonly memberId: string; readonly peerUrls: readonly string[] }
-	/** The learner has applied at least this share of the leader's entries. */
+	/** The learner has applied at least this share of the leader's entries and, unless the share is 0, receives new ones. */
 	| { readonly name: 'caught-up'; readonly member: MemberRef; readonly ratio: number }
-	/** Without the member, enough voters respond for a quorum. */
-	| { readonly name: 'quorum-without'; readonly memberId: string }
+	/** Without the member, enough voters can vote for a quorum. If it stays a member, the quorum does not shrink. */
+	| { readonly name: 'quorum-without'; readonly memberId: string; readonly staysMember?: boolean }
 	/** The member at each endpoint has at least this quota. */
 	| { readonly name: 'quota-at-least'; readonly bytes: number }
 	/** All endpoints have the same hash at the newest common revision. */

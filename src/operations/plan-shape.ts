@@ -40,7 +40,7 @@ const question = schemaOf<EtcdQuestion>()(
 		v.object({ name: v.literal('member-gone'), memberId: text }),
 		v.object({ name: v.literal('peer-urls'), memberId: text, peerUrls: texts }),
 		v.object({ name: v.literal('caught-up'), member, ratio: number }),
-		v.object({ name: v.literal('quorum-without'), memberId: text }),
+		v.object({ name: v.literal('quorum-without'), memberId: text, staysMember: v.exactOptional(flag) }),
 		v.object({ name: v.literal('quota-at-least'), bytes: number }),
 		v.object({ name: v.literal('same-data') }),
 		v.object({ name: v.literal('no-downgrade') }),

@@ -95,3 +95,40 @@ export function attendanceOf(voters: readonly Voter[]): Attendance {
 		possible: voters.length - having('down') - (isElection ? 0 : having('leaderless')),
 	};
 }
+
+/** The votes that a change of the cluster can rely on. */
+export interface Tally {
+	readonly voters: readonly Member[];
+	/** The voters that respond and have the same leader. */
+	readonly voting: readonly Member[];
+}
+
+/** A deposed leader, or a member that was forced into a new cluster, also has a leader, but not that of the others. */
+export function tallyVotes(facts: Asked): Tally {
+	const voters = votersOf(facts);
+	const led = voters.filter(({ state }) => state === 'answered').map(({ member }) => member);
+	const byLeader = Map.groupBy(
+		led,
+		({ id }) => answersOf(facts.statuses).find(({ answer }) => answer.memberId === id)?.answer.leaderId,
+	);
+	const [voting = []] = [...byLeader.values()].sort((a, b) => b.length - a.length);
+	return { voters: voters.map(({ member }) => member), voting };
+}
+
+/** Negative without quorum. */
+export function spareVotes({ voters, voting }: Tally): number {
+	return voting.length - quorumOf(voters.length);
+}
+
+/** The member does not vote, but still counts for the size of the quorum. */
+export function whileInterrupted({ voters, voting }: Tally, memberId: string): Tally {
+	return { voters, voting: voting.filter(({ id }) => id !== memberId) };
+}
+
+export function afterRemoval(tally: Tally, memberId: string): Tally {
+	return { ...whileInterrupted(tally, memberId), voters: tally.voters.filter(({ id }) => id !== memberId) };
+}
+
+export function afterPromotion({ voters, voting }: Tally, learner: Member): Tally {
+	return { voters: [...voters, learner], voting: [...voting, learner] };
+}

@@ -16,7 +16,7 @@ import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
-import { callMs, clusterCondition, healthy, ofMember, planFor, settleMs } from './parts.ts';
+import { beforeInterruption, callMs, clusterCondition, needsEveryVoter, ofMember, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Disarms active alarms of one kind, optionally of one member only. */
@@ -127,7 +127,7 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 				? []
 				: [t('Not defragmented, because there is little to gain: {0}.', skipped.join(', '))]),
 			...(fragmented.length === 0 ? [] : defragmentationNotes(state, fragmented)),
-			...(quotaBytes !== undefined && members.length < 3
+			...(quotaBytes !== undefined && needsEveryVoter(state)
 				? [t('The cluster tolerates no failure, so it is not available while a member restarts with the new quota.')]
 				: []),
 			...(revision === undefined ? [] : compactionNotes(revision, revision)),
@@ -195,7 +195,7 @@ function quotaStep(state: ClusterState, member: LiveMember, quotaBytes: number, 
 		},
 		command: '',
 		doneWhen: inForce,
-		precheck: healthy(state),
+		precheck: { kind: 'all', conditions: beforeInterruption(state, member) },
 		postcheck: {
 			kind: 'all',
 			conditions: [inForce, ofMember(member, { name: 'healthy', despite: ['NOSPACE'] })],

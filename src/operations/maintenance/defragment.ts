@@ -9,7 +9,7 @@ import {
 	liveVoters,
 	memberNamed,
 	nameOrId,
-	silences,
+	missingVotes,
 	voters,
 	type ClusterState,
 	type LiveMember,
@@ -17,7 +17,7 @@ import {
 import { etcdctl, longTimeout } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { moveLeaderStep } from './move-leader.ts';
-import { healthy, ofMember, planFor, settleMs } from './parts.ts';
+import { beforeInterruption, healthy, ofMember, planFor, settleMs } from './parts.ts';
 
 /** Defragments all or the given members one at a time, the leader last, after it has transferred its leadership. */
 export function defragmentPlan(state: ClusterState, wanted: readonly string[] = []): Plan {
@@ -33,17 +33,17 @@ export function defragmentPlan(state: ClusterState, wanted: readonly string[] = 
 	});
 }
 
-/** The members to defragment. Throws if a voter is down, because another blocked one could cost the quorum. */
+/** The members to defragment. Throws if a voter cannot vote, because another blocked one could cost the quorum. */
 export function membersToDefragment(state: ClusterState, wanted: readonly string[]): LiveMember[] {
 	demandQuorum(state);
 	const named = wanted.map(name => memberNamed(state, name));
 	const all = named.length > 0 ? named : voters(state);
-	const silent = voters(state).filter(member => !isLive(member));
-	if (silent.length > 0) {
+	const missing = missingVotes(state);
+	if (missing.length > 0) {
 		throw new ExpectedError(
 			t(
 				'Cannot defragment while another member is down, because a member does not serve requests during defragmentation. {0}',
-				silences(state).join(' '),
+				missing.join(' '),
 			),
 		);
 	}
@@ -69,13 +69,16 @@ export function defragmentSteps(state: ClusterState, members: readonly LiveMembe
 
 function defragmentStep(state: ClusterState, member: LiveMember): Step {
 	const isAlone = voters(state).length === 1;
-	const precheck = healthy(state);
+	const conditions = beforeInterruption(state, member);
 	return {
 		id: `defragment-${member.id}`,
 		title: t('Defragment {0}', nameOrId(member)),
 		action: { kind: 'etcd', endpoint: member.endpoint, memberId: member.id, call: { name: 'defragment' } },
 		command: etcdctl(state, member.endpoint, 'defrag', longTimeout),
-		precheck: isAlone ? precheck : { kind: 'all', conditions: [precheck, ofMember(member, { name: 'not-leader' })] },
+		precheck: {
+			kind: 'all',
+			conditions: isAlone ? conditions : [...conditions, ofMember(member, { name: 'not-leader' })],
+		},
 		postcheck: healthy(state),
 		undo: t('Nothing to undo: only free pages are released.'),
 		canRepeat: true,

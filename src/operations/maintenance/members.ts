@@ -1,5 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { quorumOf, sameUrl } from '../../model/members.ts';
+import { afterPromotion, afterRemoval, spareVotes, whileInterrupted, type Tally } from '../../etcd/analysis/quorum.ts';
+import type { Member } from '../../model/facts.ts';
+import { sameUrl } from '../../model/members.ts';
 import { t } from '../../base/localize.ts';
 import {
 	demandQuorum,
@@ -8,29 +10,29 @@ import {
 	leaderOf,
 	liveVoters,
 	memberNamed,
+	missingVotes,
 	nameOrId,
-	voters,
+	silenceInWords,
+	tally,
 	type ClusterState,
 	type LiveMember,
 	type MemberState,
 } from '../cluster-state.ts';
 import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
+import { tallyInWords, toleranceInWords } from '../tally-in-words.ts';
 import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
 import { moveLeaderStep } from './move-leader.ts';
-import { callMs, healthy, clusterCondition, planFor, settleMs } from './parts.ts';
+import {
+	callMs,
+	healthy,
+	clusterCondition,
+	needsEveryVoter,
+	planFor,
+	quorumWhileInterrupted,
+	settleMs,
+} from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
-
-/** `3 voters, 2 needed, 1 failure survived`. */
-export function arithmetic(count: number): string {
-	const survived = count - quorumOf(count);
-	if (survived === 1) {
-		return t('{0} voters, quorum {1}, tolerates 1 failure', count, quorumOf(count));
-	}
-	return survived === 0
-		? t('{0} voters, quorum {1}, tolerates no failures', count, quorumOf(count))
-		: t('{0} voters, quorum {1}, tolerates {2} failures', count, quorumOf(count), survived);
-}
 
 export function addMemberPlan(state: ClusterState, name: string, peerUrl: string): Plan {
 	demandQuorum(state);
@@ -42,19 +44,25 @@ export function addMemberPlan(state: ClusterState, name: string, peerUrl: string
 			t('{0} is already a member, with peer URL {1}.', nameWithId(known), known.peerUrls.join(', ')),
 		);
 	}
-	const count = voters(state).length;
+	const now = tally(state);
+	const after = afterPromotion(now, newMember(name, peerUrl));
 	return planFor(state, 'member-add', {
 		title: t('Add member {0}', name),
 		notes: [
-			t('Current: {0}.', arithmetic(count)),
-			t('A learner does not change this. After promotion: {0}.', arithmetic(count + 1)),
-			...((count + 1) % 2 === 0
+			...missingVotes(state),
+			t('Current: {0}.', toleranceInWords(now)),
+			t('A learner does not change this. After promotion: {0}.', toleranceInWords(after)),
+			...(after.voters.length % 2 === 0
 				? [t('An even number of voters tolerates no more failures than one voter fewer.')]
 				: []),
 		],
 		steps: addSteps(state, name, peerUrl, state.members),
 		losses: [],
 	});
+}
+
+function newMember(name: string, peerUrl: string): Member {
+	return { id: '', name, peerUrls: [peerUrl], clientUrls: [], isLearner: true };
 }
 
 export function promotePlan(state: ClusterState, wanted: string): Plan {
@@ -67,7 +75,12 @@ export function promotePlan(state: ClusterState, wanted: string): Plan {
 		title: t('Promote {0} to a voter', nameOrId(member)),
 		notes: [
 			matchNote(state, member),
-			t('Current: {0}. After the change: {1}.', arithmetic(voters(state).length), arithmetic(voters(state).length + 1)),
+			...missingVotes(state),
+			t(
+				'Current: {0}. After the change: {1}.',
+				toleranceInWords(tally(state)),
+				toleranceInWords(afterPromotion(tally(state), member)),
+			),
 		],
 		steps: [promoteStep(state, nameOrId(member), member.peerUrls[0] ?? '', member.id)],
 		losses: [],
@@ -84,7 +97,7 @@ function matchNote(state: ClusterState, member: MemberState): string {
 				Math.floor((member.status.raftAppliedIndex / newest) * 100),
 				readyRatio * 100,
 			)
-		: t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started'));
+		: silenceInWords(member);
 }
 
 export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: readonly string[]): Plan {
@@ -98,6 +111,10 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 		);
 	}
 	const endpoint = endpointToAsk(state, member);
+	const isUnavoidable = needsEveryVoter(state) && !member.isLearner;
+	if (!isUnavoidable) {
+		refuseLosingQuorum(state, member, whileInterrupted(tally(state), member.id));
+	}
 	const isUpdated = clusterCondition(state, { name: 'peer-urls', memberId: member.id, peerUrls });
 	return planFor(state, 'member-update', {
 		title: t('Change the peer URLs of {0}', nameOrId(member)),
@@ -106,8 +123,17 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 			t(
 				'The other members connect to the new URL immediately. {0} must listen on it, or the cluster loses one member ({1}).',
 				nameOrId(member),
-				arithmetic(voters(state).length),
+				toleranceInWords(tally(state)),
 			),
+			...(isUnavoidable
+				? [
+						t(
+							'Quorum needs every voter, so reads and writes can fail until {0} listens on the new URL.',
+							nameOrId(member),
+						),
+					]
+				: []),
+			...missingVotes(state),
 		],
 		steps: [
 			{
@@ -116,7 +142,7 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 				action: { kind: 'etcd', endpoint, call: { name: 'member-update', memberId: member.id, peerUrls } },
 				command: etcdctl(state, endpoint, 'member', 'update', member.id, `--peer-urls=${peerUrls.join(',')}`),
 				doneWhen: isUpdated,
-				precheck: clusterCondition(state, { name: 'quorum-without', memberId: member.id }),
+				precheck: isUnavoidable ? healthy(state) : quorumWhileInterrupted(state, member),
 				postcheck: isUpdated,
 				undo: etcdctl(state, endpoint, 'member', 'update', member.id, `--peer-urls=${member.peerUrls.join(',')}`),
 				canRepeat: true,
@@ -169,17 +195,19 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 			t('{0} is already a member, with peer URL {1}.', nameWithId(known), known.peerUrls.join(', ')),
 		);
 	}
+	const between = afterRemoval(tally(state), member.id);
 	return planFor(state, 'member-replace', {
 		title: t('Replace member {0}', nameOrId(member)),
 		notes: [
-			isLive(member)
-				? t('{0} responds. Replace it only if its data or its host is faulty.', nameWithId(member))
-				: t('{0} does not respond: {1}', nameWithId(member), member.silence ?? t('it has never started')),
+			...(member.isLearner && !isLive(member) ? [silenceInWords(member)] : []),
+			...(isLive(member)
+				? [t('{0} responds. Replace it only if its data or its host is faulty.', nameWithId(member))]
+				: []),
 			...removalNotes(state, member),
 			t(
 				'Until the new member is promoted: {0}. After that: {1}.',
-				arithmetic(others.filter(({ isLearner }) => !isLearner).length),
-				arithmetic(voters(state).length),
+				toleranceInWords(between),
+				toleranceInWords(afterPromotion(between, newMember(name, peerUrl))),
 			),
 		],
 		steps: [
@@ -202,15 +230,19 @@ function without(state: ClusterState, { id }: MemberState): ClusterState {
 }
 
 function removalNotes(state: ClusterState, member: MemberState): string[] {
-	const count = voters(state).length;
-	return member.isLearner
-		? [t('This member is a learner. The quorum does not change ({0}).', arithmetic(count))]
-		: [t('Current: {0}. Without {1}: {2}.', arithmetic(count), nameOrId(member), arithmetic(count - 1))];
+	const now = tally(state);
+	const after = afterRemoval(now, member.id);
+	return [
+		...missingVotes(state),
+		member.isLearner
+			? t('This member is a learner. The quorum does not change ({0}).', toleranceInWords(now))
+			: t('Current: {0}. Without {1}: {2}.', toleranceInWords(now), nameOrId(member), toleranceInWords(after)),
+	];
 }
 
 function removeSteps(state: ClusterState, member: MemberState): Step[] {
 	demandQuorum(state);
-	refuseLosingQuorum(state, member);
+	refuseLosingQuorum(state, member, afterRemoval(tally(state), member.id));
 	const endpoint = endpointToAsk(state, member);
 	const isGone = clusterCondition(without(state, member), { name: 'member-gone', memberId: member.id });
 	const step: Step = {
@@ -230,20 +262,10 @@ function removeSteps(state: ClusterState, member: MemberState): Step[] {
 	return leader && leader.id === member.id && successor ? [moveLeaderStep(state, leader, successor), step] : [step];
 }
 
-/** Throws if the remaining members that respond are not a quorum. */
-function refuseLosingQuorum(state: ClusterState, member: MemberState): void {
-	const staying = voters(without(state, member));
-	const alive = staying.filter(isLive).length;
-	if (staying.length === 0 || alive < quorumOf(staying.length)) {
-		throw new ExpectedError(
-			t(
-				'Without {0}, the cluster has no quorum: {1} of {2} voters respond, and {3} are required.',
-				nameWithId(member),
-				alive,
-				staying.length,
-				quorumOf(staying.length),
-			),
-		);
+function refuseLosingQuorum(state: ClusterState, member: MemberState, after: Tally): void {
+	if (spareVotes(after) < 0) {
+		const refusal = t('Without {0}, the cluster has no quorum.', nameWithId(member));
+		throw new ExpectedError([refusal, tallyInWords(after), ...missingVotes(state)].join(' '));
 	}
 }
 

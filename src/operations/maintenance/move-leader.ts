@@ -2,7 +2,6 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import {
 	demandQuorum,
-	isLive,
 	leaderOf,
 	liveVoters,
 	memberNamed,
@@ -17,9 +16,10 @@ import { callMs, healthy, clusterCondition, ofMember, planFor } from './parts.ts
 export function moveLeaderPlan(state: ClusterState, wanted?: string): Plan {
 	demandQuorum(state);
 	const leader = leaderOf(state);
-	const target = wanted === undefined ? successorOf(state) : memberNamed(state, wanted);
-	if (!leader || !target || !isLive(target) || target.isLearner) {
-		throw new ExpectedError(t('Leadership can be transferred only to another voter that responds.'));
+	const named = wanted === undefined ? successorOf(state) : memberNamed(state, wanted);
+	const target = liveVoters(state).find(member => member === named);
+	if (!leader || !target) {
+		throw new ExpectedError(t('Leadership can be transferred only to another voter that is connected to the leader.'));
 	}
 	if (target.id === leader.id) {
 		throw new ExpectedError(t('{0} is already the leader.', nameOrId(target)));

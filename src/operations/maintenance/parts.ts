@@ -1,4 +1,11 @@
-import { identityOfState, type ClusterState, type LiveMember, liveVoters } from '../cluster-state.ts';
+import {
+	identityOfState,
+	type ClusterState,
+	type LiveMember,
+	type MemberState,
+	voters,
+	liveVoters,
+} from '../cluster-state.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
 import type { EtcdCondition, Plan, Step } from '../plan.ts';
 
@@ -23,7 +30,7 @@ export function planFor(
 	return { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts };
 }
 
-/** A query that any voter can answer; uses the endpoints of those that responded. */
+/** A query that any voter can answer; uses the endpoints of those that vote. */
 export function clusterCondition(state: ClusterState, question: EtcdQuestion): EtcdCondition {
 	return { kind: 'etcd', endpoints: liveVoters(state).map(({ endpoint }) => endpoint), question };
 }
@@ -32,10 +39,25 @@ export function ofMember({ endpoint }: LiveMember, question: EtcdQuestion): Etcd
 	return { kind: 'etcd', endpoints: [endpoint], question };
 }
 
-/** Requires that every voter that responded is healthy; ignores alarms that were already active. */
+/** Requires that every voter that votes now is healthy; ignores alarms that were already active. */
 export function healthy(state: ClusterState): EtcdCondition {
 	const despite = [...new Set(state.alarms.map(({ alarm }) => alarm))];
 	return clusterCondition(state, { name: 'healthy', ...(despite.length > 0 && { despite }) });
+}
+
+/** With one or two voters, no member can be interrupted without the cluster. A plan must say so. */
+export function needsEveryVoter(state: ClusterState): boolean {
+	return voters(state).length <= 2;
+}
+
+/** For a step during which the member may not vote. Counts the voters of that moment, not those of the plan. */
+export function quorumWhileInterrupted(state: ClusterState, { id }: MemberState): EtcdCondition {
+	return clusterCondition(state, { name: 'quorum-without', memberId: id, staysMember: true });
+}
+
+/** The conditions for blocking or restarting a member. */
+export function beforeInterruption(state: ClusterState, member: MemberState): EtcdCondition[] {
+	return needsEveryVoter(state) ? [healthy(state)] : [healthy(state), quorumWhileInterrupted(state, member)];
 }
 
 /** Makes step IDs unique. */

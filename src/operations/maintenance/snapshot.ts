@@ -8,6 +8,7 @@ import {
 	liveMembers,
 	memberNamed,
 	nameOrId,
+	liveVoters,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
@@ -31,6 +32,9 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 		title: t('Save a snapshot of {0}', nameOrId(member)),
 		notes: [
 			t('{0} ({2}): database size {1}.', nameOrId(member), formatBytes(member.status.dbSizeBytes), member.endpoint),
+			...(liveVoters(state).includes(member)
+				? []
+				: [t('{0} does not take part in the quorum, so its data can be outdated.', nameOrId(member))]),
 			...corruptionNotes(state, member),
 			t('The file contains all data of the cluster, including secrets. Only the current user can read it (0600).'),
 			t('The snapshot is added to the catalog only if its SHA-256, structure, members and revision are correct.'),
@@ -105,10 +109,9 @@ export function memberToAsk(state: ClusterState, wanted: string | undefined): Li
 		}
 		return member;
 	}
-	const leader = leaderOf(state);
 	const sound = liveMembers(state).filter(member => !isCorrupt(state, member));
 	const [member] = sound.sort(
-		(a, b) => rankOf(a, leader) - rankOf(b, leader) || b.status.raftAppliedIndex - a.status.raftAppliedIndex,
+		(a, b) => rankOf(state, a) - rankOf(state, b) || b.status.raftAppliedIndex - a.status.raftAppliedIndex,
 	);
 	if (!member) {
 		throw new ExpectedError(
@@ -134,7 +137,10 @@ function isCorrupt({ alarms }: ClusterState, { id }: LiveMember): boolean {
 	return alarms.some(({ alarm, memberId }) => alarm === 'CORRUPT' && memberId === id);
 }
 
-/** Followers first, to avoid load on the leader; learners last. */
-function rankOf({ id, isLearner }: LiveMember, leader: LiveMember | undefined): number {
-	return isLearner ? 2 : id === leader?.id ? 1 : 0;
+/** Followers first, to avoid load on the leader; then voters whose data can be outdated; learners last. */
+function rankOf(state: ClusterState, member: LiveMember): number {
+	if (liveVoters(state).includes(member)) {
+		return member === leaderOf(state) ? 1 : 0;
+	}
+	return member.isLearner ? 3 : 2;
 }

@@ -213,7 +213,9 @@ function waysOf(
 			t('{0} of {1} voters are running, {2} are required.', running.size, voters, needed),
 			isAsked
 				? t('None of them has a leader. Check the connections between them.')
-				: t('Could not check whether they have a leader: this requires curl or wget on the hosts.'),
+				: t(
+						'Could not check whether they have a leader: etcd does not respond, or the hosts have neither curl nor wget.',
+					),
 		],
 		losses: [],
 	};

@@ -8,7 +8,7 @@ import { createdAtOf } from '../../storage/format/cluster-created.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { leaderOf, liveVoters, voters, type ClusterState } from '../cluster-state.ts';
+import { hasQuorum, isLive, voters, type ClusterState } from '../cluster-state.ts';
 import { sleep } from '../../etcd/client/ask.ts';
 import { accessOf, clientsOf, givenUrls, type Secrets } from '../../app/connect.ts';
 import { quorumOf, sameUrl } from '../../model/members.ts';
@@ -25,8 +25,8 @@ export async function readClusterState(
 	const end = Date.now() + timeoutMs;
 	for (;;) {
 		const state = await readStateNow(connection, secrets, timeoutMs, signal);
-		const hasVotes = liveVoters(state).length >= quorumOf(voters(state).length);
-		if (leaderOf(state) || !hasVotes || Date.now() > end) {
+		const canElect = voters(state).filter(isLive).length >= quorumOf(voters(state).length);
+		if (hasQuorum(state) || !canElect || Date.now() > end) {
 			return state;
 		}
 		await sleep(electionPauseMs, signal);

@@ -47,7 +47,7 @@ describe('Maintenance refuses', () => {
 	for (const [name, plan] of Object.entries(plans)) {
 		it(`to ${name} without a majority or a leader`, () => {
 			assert.throws(() => plan(minority), /requires quorum\. 1 of 3/);
-			assert.throws(() => plan(leaderless), /none of them is the leader/);
+			assert.throws(() => plan(leaderless), /The leader is not among them/);
 		});
 	}
 
@@ -92,12 +92,12 @@ function questionsOf(condition: Condition | undefined): string[] {
 
 describe('A maintenance step checks the cluster again before it acts', () => {
 	const downgrading = stateOf({
-		members: [memberOf(0, { status: statusOf(0, { leaderId: '0a', downgradeTarget: '3.5.0' }) })],
+		members: [memberOf(0, { status: statusOf(0, { memberId: '0a', leaderId: '0a', downgradeTarget: '3.5.0' }) })],
 	});
 
 	for (const [plan, call, ...questions] of [
 		['compact', 'compact', 'healthy'],
-		['defragment', 'defragment', 'healthy', 'not-leader'],
+		['defragment', 'defragment', 'healthy', 'quorum-without', 'not-leader'],
 		['put', 'put', 'healthy'],
 		['cancel a downgrade', 'downgrade-cancel', 'healthy'],
 		['add', 'member-add', 'healthy'],

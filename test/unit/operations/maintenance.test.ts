@@ -211,7 +211,7 @@ describe('Maintenance plans', () => {
 
 		it('reject a removal that would lose quorum', () => {
 			const state = stateOf({ members: [memberOf(0), memberOf(1), deadMember(2)] });
-			refused(() => removeMemberPlan(state, 'm1'), /no quorum: 1 of 2 voters respond, and 2 are required/);
+			refused(() => removeMemberPlan(state, 'm1'), /no quorum\. 1 of 2 voters can vote, and quorum requires 2/);
 			assert.equal(removeMemberPlan(state, 'm2').steps.length, 1);
 			refused(() => removeMemberPlan(stateOf({ members: [memberOf(0)] }), 'm0'), /no quorum/);
 		});

@@ -1,12 +1,16 @@
+import { setTimeout } from 'node:timers/promises';
 import { alarmIn } from '../../../etcd/analysis/alarms.ts';
+import { afterRemoval, spareVotes, whileInterrupted } from '../../../etcd/analysis/quorum.ts';
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import type { Member, MemberList, Status } from '../../../model/facts.ts';
-import { quorumOf, sameUrl } from '../../../model/members.ts';
+import { sameUrl } from '../../../model/members.ts';
 import { t } from '../../../base/localize.ts';
 import { memberInWords } from '../../condition-in-words.ts';
 import type { EtcdQuestion, MemberRef } from '../../etcd-call.ts';
 import type { Seen } from '../../executor.ts';
+import { tallyInWords } from '../../tally-in-words.ts';
+import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
@@ -61,7 +65,11 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 		return seen(isSame, t('Peer URLs of member {0}: {1}.', memberId, urls.join(', ') || t('none')));
 	},
 	'caught-up': ({ member, ratio }, clients, around) => matchOf(member, ratio, clients, around),
-	'quorum-without': ({ memberId }, clients, around) => quorumWithout(memberId, clients, around),
+	'quorum-without': async ({ memberId, staysMember }, clients, { open }) => {
+		const now = await countVotes(await listOf(clients), memberId, clients, open);
+		const after = staysMember ? whileInterrupted(now, memberId) : afterRemoval(now, memberId);
+		return seen(spareVotes(after) >= 0, tallyInWords(after));
+	},
 	'quota-at-least': async ({ bytes }, clients) =>
 		firstUnmet(await Promise.all(clients.map(client => quotaAt(client, bytes)))) ??
 		seen(true, t('The space quota is at least {0} on all members.', formatBytes(bytes))),
@@ -202,8 +210,11 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
 	}
 	const learner = around.open(url);
 	try {
-		const [own, newest] = await Promise.all([statusOf(learner), newestIndex(clients)]);
+		const [own, { raftIndex: newest }] = await Promise.all([statusOf(learner), fromAny(clients, statusOf)]);
 		const share = newest === 0 ? 0 : Math.min(1, own.raftAppliedIndex / newest);
+		if (ratio > 0 && share >= ratio && !(await receivesEntries(learner, clients))) {
+			return seen(false, t('{0} does not receive new entries from the leader.', memberInWords(ref)));
+		}
 		return seen(share >= ratio, t('{1} has applied {0} % of the log.', Math.floor(share * 100), memberInWords(ref)));
 	} catch (error) {
 		// With kubeadm, no API server reaches a learner: its kubelet asks the API server on its node for permission, which does
@@ -217,45 +228,19 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
 	}
 }
 
-async function newestIndex(clients: readonly MemberClient[]): Promise<number> {
-	const statuses = await Promise.allSettled(clients.map(statusOf));
-	return Math.max(0, ...statuses.map(each => (each.status === 'fulfilled' ? each.value.raftIndex : 0)));
-}
-
-/** Whether the remaining voters have a quorum; queries each one at its client URL. */
-async function quorumWithout(memberId: string, clients: readonly MemberClient[], around: Around): Promise<Seen> {
-	const { members } = await listOf(clients);
-	const staying = members.filter(member => member.id !== memberId && !member.isLearner);
-	const present = await Promise.all(staying.map(member => isThere(member, clients, around)));
-	const count = present.filter(Boolean).length;
-	const needed = quorumOf(staying.length);
-	return seen(
-		staying.length > 0 && count >= needed,
-		t('Without this member, {0} of {1} voters respond. Quorum requires {2}.', count, staying.length, needed),
-	);
-}
-
-/** Tries the connection's endpoints first, then the member's client URLs. */
-async function isThere(member: Member, clients: readonly MemberClient[], around: Around): Promise<boolean> {
-	const own = await Promise.allSettled(clients.map(statusOf));
-	if (own.some(each => each.status === 'fulfilled' && each.value.memberId === member.id)) {
-		return true;
-	}
-	const [url] = member.clientUrls;
-	if (url === undefined) {
-		return false;
-	}
-	const client = around.open(url);
-	try {
-		return (await statusOf(client)).memberId === member.id;
-	} catch (error) {
-		if (error instanceof ProbeError) {
-			return false;
+/**
+ * A learner that is cut off keeps its leader, and etcd promotes it if it had caught up before. The request for the alarms adds
+ * an entry to the log, also in an idle cluster, and changes no data.
+ */
+async function receivesEntries(learner: MemberClient, clients: readonly MemberClient[]): Promise<boolean> {
+	const { raftIndex } = await fromAny(clients, client => client.call(calls.alarms).then(() => statusOf(client)));
+	for (const pauseMs of [0, 20, 100, 400, 1500]) {
+		await setTimeout(pauseMs);
+		if ((await statusOf(learner)).raftIndex >= raftIndex) {
+			return true;
 		}
-		throw error;
-	} finally {
-		client.close();
 	}
+	return false;
 }
 
 /** From the metrics, which every version has; the status contains it since 3.6. */

@@ -1,0 +1,49 @@
+import { ExpectedError } from '../../../base/errors.ts';
+import { tallyVotes, type Tally } from '../../../etcd/analysis/quorum.ts';
+import { calls } from '../../../etcd/client/calls.ts';
+import type { MemberClient } from '../../../etcd/client/member-client.ts';
+import type { MemberList, Status } from '../../../model/facts.ts';
+import type { Answered } from '../../../model/reply.ts';
+import { ProbeError } from '../../../net/silence.ts';
+
+/**
+ * The votes just before a step. Asks the endpoints of the plan, then the client URLs of the voters that are still missing,
+ * except for the member that the step affects.
+ */
+export async function countVotes(
+	list: MemberList,
+	affectedId: string,
+	clients: readonly MemberClient[],
+	open: (url: string) => MemberClient,
+): Promise<Tally> {
+	const given = (await Promise.all(clients.map(confirmedStatus))).flat();
+	const others = list.members
+		.filter(({ id, isLearner }) => !isLearner && id !== affectedId && !given.some(({ memberId }) => memberId === id))
+		.flatMap(({ clientUrls }) => clientUrls.slice(0, 1))
+		.map(url => open(url));
+	try {
+		const statuses = [...given, ...(await Promise.all(others.map(confirmedStatus))).flat()];
+		return tallyVotes({ statuses, memberLists: [{ endpoint: '', answer: list }] });
+	} finally {
+		others.forEach(client => client.close());
+	}
+}
+
+/**
+ * Empty if the member does not respond, is of another cluster, or names a leader that a linearizable read does not reach: a
+ * member keeps its leader for some seconds after it was cut off, and for as long as its disk hangs.
+ */
+async function confirmedStatus(client: MemberClient): Promise<Answered<Status>[]> {
+	try {
+		const answer = await client.call(calls.status);
+		if (answer.leaderId !== '0') {
+			await client.call(calls.read(false));
+		}
+		return [{ endpoint: client.endpoint, memberId: answer.memberId, answer }];
+	} catch (error) {
+		if (error instanceof ProbeError || error instanceof ExpectedError) {
+			return [];
+		}
+		throw error;
+	}
+}
