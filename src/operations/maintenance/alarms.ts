@@ -13,6 +13,7 @@ import {
 	type LiveMember,
 } from '../cluster-state.ts';
 import { etcdctl } from '../etcdctl.ts';
+import { knownAlarms } from '../known-alarms.ts';
 import type { Plan, Step } from '../plan.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
@@ -103,7 +104,7 @@ export function mustCompact(state: ClusterState): boolean {
 
 /** Resolves NOSPACE: saves a snapshot, compacts if necessary, defragments, and then disarms the alarm. */
 export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan {
-	const raised = state.alarms.filter(({ alarm }) => alarm === 'NOSPACE');
+	const raised = knownAlarms(state).filter(({ alarm }) => alarm === 'NOSPACE');
 	if (raised.length === 0 && options.isEarly !== true) {
 		throw new ExpectedError(t('Alarm {0} is not active.', 'NOSPACE'));
 	}

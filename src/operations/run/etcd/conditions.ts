@@ -13,7 +13,7 @@ import { tallyInWords } from '../../tally-in-words.ts';
 import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
-import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
+import { readQuota } from './optional-pages.ts';
 import { ProbeError } from '../../../net/silence.ts';
 
 interface Around {
@@ -243,20 +243,8 @@ async function receivesEntries(learner: MemberClient, clients: readonly MemberCl
 	return false;
 }
 
-/** From the metrics, which every version has; the status contains it since 3.6. */
 async function quotaAt(client: MemberClient, bytes: number): Promise<Seen> {
-	// Confirms the cluster ID, which metrics do not contain.
-	await statusOf(client);
-	const { status, body } = await client.page('/metrics');
-	const name = 'etcd_server_quota_backend_bytes';
-	const quota =
-		status === 200
-			? parseMetrics(
-					body,
-					each => each === name,
-					() => false,
-				)[0]?.value
-			: undefined;
+	const quota = await readQuota(client, await statusOf(client));
 	if (quota === undefined) {
 		throw new ExpectedError(t('{0} does not report its space quota.', client.endpoint));
 	}

@@ -47,10 +47,12 @@ const cases: readonly (readonly [
 
 /** Asks a double of a client, for errors and metrics, which the double of a member does not serve. */
 function askClient(question: EtcdQuestion, { readError = '', metrics = '' }): Promise<Seen> {
+	// As before etcd 3.6, where the quota is only in the metrics.
+	const status = { ...statusOf(0), quotaBytes: undefined };
 	const client = {
 		endpoint: 'm0',
 		call: async ({ path }: Call<unknown>) =>
-			path.endsWith('/Range') && readError !== '' ? Promise.reject(new ProbeError('etcd', readError)) : statusOf(0),
+			path.endsWith('/Range') && readError !== '' ? Promise.reject(new ProbeError('etcd', readError)) : status,
 		page: async () => ({ status: 200, body: metrics }),
 	};
 	// These questions use nothing else of a client.
