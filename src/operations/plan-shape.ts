@@ -130,7 +130,14 @@ const host = objectOf<SshHost>()({
 export const planShape = objectOf<Plan>()({
 	id: text,
 	title: text,
-	cluster: objectOf<PlanCluster>()({ name: text, id: text, isProduction: flag, identity: v.exactOptional(identity) }),
+	cluster: objectOf<PlanCluster>()({
+		name: text,
+		id: text,
+		isProduction: flag,
+		identity: v.exactOptional(identity),
+		urls: v.exactOptional(texts),
+		createdAt: v.exactOptional(text),
+	}),
 	restoredId: v.exactOptional(text),
 	hosts: v.exactOptional(v.array(host)),
 	access: v.exactOptional(

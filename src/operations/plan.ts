@@ -41,6 +41,10 @@ export interface PlanCluster {
 	readonly isProduction: boolean;
 	/** Undefined in journals of earlier versions. */
 	readonly identity?: ClusterIdentity;
+	/** URLs of its members or its API server, for the lock. */
+	readonly urls?: readonly string[];
+	/** Creation time of kube-system, for the lock of a plan without `identity`. */
+	readonly createdAt?: string;
 }
 
 export interface Step {

@@ -3,6 +3,10 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellCommand } from '../../src/base/shell-command.ts';
 import { fieldOf, itemsOf, textOf, type KubeObject } from '../../src/model/kubernetes.ts';
+import { lockNames } from '../../src/operations/lock-names.ts';
+import { compactPlan } from '../../src/operations/maintenance/compact.ts';
+import { readClusterState } from '../../src/operations/run/cluster-state.ts';
+import { lockCluster } from '../../src/operations/run/plan-lock.ts';
 import { quorum } from '../support/command-line.ts';
 import { startShop, type Shop } from '../support/kube-shop.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
@@ -139,6 +143,16 @@ describe('undelete with a real API server, controller manager and Helm', functio
 		const confirmed = await apply(foreign, 'namespace', 'shop-system', '--other-cluster');
 		assert.equal(confirmed.code, 0, confirmed.stderr);
 		assert.equal(await exists('namespace shop-system'), true);
+	});
+
+	it('is refused while a plan at etcd of the same cluster runs', async () => {
+		const { endpoints, tls } = shop.server.etcd;
+		const connection = { name: '', endpoints, ...(tls && { caFile: tls.ca, certFile: tls.cert, keyFile: tls.key }) };
+		const plan = compactPlan(await readClusterState(connection, {}, 20_000, AbortSignal.timeout(60_000)));
+		const release = await lockCluster(join(state(), 'quorum'), lockNames(plan), plan.id);
+		const { code, stderr } = await apply(snapshot, '--namespace', 'shop').finally(release);
+		assert.deepEqual([code, await exists('namespace shop')], [2, false]);
+		assert.ok(stderr.includes(`Plan ${plan.id} is already running`), stderr);
 	});
 
 	it('restores the namespace after an interruption, and keeps Secrets out of all it writes', async () => {

@@ -27,10 +27,12 @@ export function renewalPlan(nodes: readonly SurveyedNode[], isKubeletOnly: boole
 	}
 	const backup = scripts.backupFile(id);
 	const down = planes.filter(node => !isReady(node) && !kubelets.includes(node));
+	const urls = [...new Set(nodes.flatMap(({ facts }) => facts.get('url') ?? []))];
+	const createdAt = nodes.map(node => factOf(node, 'created')).find(Boolean);
 	return {
 		id,
 		title: t('Renew the certificates of {0}', namesOf(changed.map(({ host }) => host))),
-		cluster: { name: '', id: clusterOf(signer), isProduction: false },
+		cluster: { name: '', id: clusterOf(signer), isProduction: false, urls, ...(createdAt && { createdAt }) },
 		hosts: nodes.map(({ host }) => host),
 		createdAt: now,
 		notes: [t('The backup {0} on each node contains private keys. Only root can read it.', backup), ...notesOn(planes)],

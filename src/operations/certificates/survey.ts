@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { expiredAuthorityAdvice, rancherAdvice, workerAdvice } from '../../host/renewal.ts';
-import { apiIsReady, kubeletCertificate, readCertificate } from '../../host/renewal-scripts.ts';
+import { apiAddress, apiIsReady, kubeletCertificate, readCertificate } from '../../host/renewal-scripts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { sh } from '../recovery/host-script.ts';
 
@@ -17,6 +17,15 @@ export interface SurveyedNode {
 /** Prints the host name and the fingerprint of the cluster's CA. */
 export const printIdentity =
 	'echo "$(uname -n) $(openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f)"';
+
+/** Prints when the namespace kube-system was created. */
+const printCreationTime = `${apiAddress}
+kubectl --kubeconfig=admin.conf --server="https://$api" --tls-server-name=kubernetes --request-timeout=5s get namespace kube-system -o 'jsonpath={.metadata.creationTimestamp}' 2>/dev/null`;
+
+/** Prints the URLs of etcd and of the API server from files, so also while they are down. */
+const printUrls = `${apiAddress}
+echo "https://$api"; sed -n 's/^ *server: *//p' admin.conf
+flag kube-apiserver etcd-servers; flag etcd advertise-client-urls; flag etcd initial-advertise-peer-urls`;
 
 /** Only reads. Prints lines of `name=value`. */
 export const surveyScript = sh(`
@@ -35,7 +44,8 @@ if [ -e manifests/kube-apiserver.yaml ]; then
 		key=$(openssl pkey -in $a.key -passin pass: -pubout 2>/dev/null)
 		[ -n "$key" ] && [ "$key" = "$(openssl x509 -in $a.crt -noout -pubkey)" ] || echo "no-key=$PWD/$a.key"
 	done
-	(${apiIsReady}) >/dev/null 2>&1 && echo "ready=yes"
+	(${apiIsReady}) >/dev/null 2>&1 && echo "ready=yes" && echo "created=$(${printCreationTime})"
+	(${printUrls}) 2>/dev/null | tr , '\\n' | sed 's/^/url=/'
 	grep -ls 'admin\\.conf' manifests/* | sed "s#^#uses-admin=$PWD/#"
 elif [ -e pki/apiserver.crt ]; then echo "role=no-manifest"
 else echo "role=worker"; fi

@@ -26,7 +26,8 @@ export function planFor(
 	parts: Pick<Plan, 'title' | 'notes' | 'steps' | 'losses'>,
 ): Plan {
 	const { name, id, isProduction, takenAt } = state;
-	const cluster = { name, id, isProduction, identity: identityOfState(state) };
+	const urls = state.members.flatMap(member => [...member.peerUrls, ...member.clientUrls]);
+	const cluster = { name, id, isProduction, identity: identityOfState(state), urls };
 	return { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts };
 }
 

@@ -8,6 +8,7 @@ import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
+import { lockNames } from '../lock-names.ts';
 import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';
 import { runbook } from '../runbook.ts';
 import { accessOf, type Secrets } from '../../app/connect.ts';
@@ -126,7 +127,7 @@ function refuseLocked(connection: Connection): void {
 
 async function withLock<T>(plan: Plan, runner: PlanRunner, work: (folder: string) => Promise<T>): Promise<T> {
 	const folder = runner.folder ?? stateFolder();
-	const release = await lockCluster(folder, plan.cluster.id, plan.id);
+	const release = await lockCluster(folder, lockNames(plan), plan.id);
 	try {
 		return await work(folder);
 	} finally {

@@ -1,4 +1,4 @@
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync, readlinkSync } from 'node:fs';
 import { link, open, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
@@ -22,10 +22,37 @@ const expiresMs = 60_000;
 
 /**
  * Allows one plan at a time per cluster: two concurrent defragmentations would block two members at once. Returns a function
- * that releases the lock. Throws `ClusterBusy` if another plan holds it.
+ * that releases the lock. Throws `ClusterBusy` if another plan holds it under one of the cluster's names.
  */
-export async function lockCluster(folder: string, clusterId: string, planId: string): Promise<() => Promise<void>> {
-	const path = join(folder, `${clusterId.replace(/[^\w.-]/g, '_')}.lock`);
+export async function lockCluster(
+	folder: string,
+	names: readonly string[],
+	planId: string,
+): Promise<() => Promise<void>> {
+	const releases: (() => Promise<void>)[] = [];
+	const release = async (): Promise<void> => void (await Promise.all(releases.map(each => each())));
+	try {
+		// In the same order for all plans, so that one of two plans that start together gets all its locks.
+		for (const file of [...new Set(names.map(lockFileName))].sort()) {
+			releases.push(await takeLock(folder, file, planId));
+		}
+	} catch (error) {
+		await release();
+		throw error;
+	}
+	return release;
+}
+
+/** File systems allow 255 bytes, and temporary files add 46 to the name. */
+const maxNameLength = 200;
+
+function lockFileName(name: string): string {
+	const safe = name.replace(/[^\w.-]/g, '_');
+	return `${safe.length > maxNameLength ? createHash('sha256').update(name).digest('hex') : safe}.lock`;
+}
+
+async function takeLock(folder: string, fileName: string, planId: string): Promise<() => Promise<void>> {
+	const path = join(folder, fileName);
 	const own = `${path}.${randomUUID()}`;
 	const text = `${JSON.stringify(withVersion(lockFormat, { planId, host: hostname(), ...holderOf(process.pid) }))}\n`;
 	await makeOwnFolder(folder);

@@ -47,7 +47,8 @@ describe('Maintenance plans', () => {
 		for (const plan of plans) {
 			assert.deepEqual(JSON.parse(JSON.stringify(plan)), plan);
 			const identity = { clusterId: 'c1', memberIds: ['0a', '1a', '2a'], revision: 1000 };
-			assert.deepEqual(plan.cluster, { name: 'prod', id: 'c1', isProduction: false, identity });
+			const urls = [0, 1, 2].flatMap(index => [`https://10.0.0.${index}:2380`, `https://10.0.0.${index}:2379`]);
+			assert.deepEqual(plan.cluster, { name: 'prod', id: 'c1', isProduction: false, identity, urls });
 			assert.equal(new Set(idsOf(plan)).size, plan.steps.length, plan.title);
 			assert.match(plan.id, /^20260102-030405-678-[a-z-]+$/);
 			for (const step of plan.steps.filter(({ action }) => action.kind === 'etcd')) {

@@ -21,7 +21,7 @@ describe('lockCluster', () => {
 	function killHolder(): void {
 		const module = resolve(import.meta.dirname, '../../../src/operations/run/plan-lock.ts');
 		const code = `const { lockCluster } = await import(${JSON.stringify(module)});
-			await lockCluster(${JSON.stringify(folder)}, 'c1', 'old'); process.kill(process.pid, 'SIGKILL');`;
+			await lockCluster(${JSON.stringify(folder)}, ['c1'], 'old'); process.kill(process.pid, 'SIGKILL');`;
 		assert.equal(spawnSync(process.execPath, ['--input-type=module', '--eval', code]).signal, 'SIGKILL');
 	}
 
@@ -30,13 +30,13 @@ describe('lockCluster', () => {
 	}
 
 	async function lockAndRelease(cluster: string, plan: string): Promise<void> {
-		const release = await lockCluster(folder, cluster, plan);
+		const release = await lockCluster(folder, [cluster], plan);
 		await release();
 	}
 
 	it('allows one plan at a time per cluster', async () => {
-		const release = await lockCluster(folder, 'c1', 'first');
-		await assert.rejects(lockCluster(folder, 'c1', 'second'), ClusterBusy);
+		const release = await lockCluster(folder, ['c1'], 'first');
+		await assert.rejects(lockCluster(folder, ['c1'], 'second'), ClusterBusy);
 		await lockAndRelease('c2', 'third');
 		await release();
 		await lockAndRelease('c1', 'second');
@@ -57,14 +57,14 @@ describe('lockCluster', () => {
 	it('keeps the lock of another container while it is renewed', async () => {
 		killHolder();
 		changeLock({ space: 'another boot or container', pid: 1, host: 'pod-1' });
-		await assert.rejects(lockCluster(folder, 'c1', 'new'), /Plan old is already running .* process 1 on pod-1/);
+		await assert.rejects(lockCluster(folder, ['c1'], 'new'), /Plan old is already running .* process 1 on pod-1/);
 		const old = new Date(Date.now() - 61_000);
 		utimesSync(lock, old, old);
 		await lockAndRelease('c1', 'new');
 	});
 
 	it('does not remove a lock that another plan has taken over', async () => {
-		const release = await lockCluster(folder, 'c1', 'first');
+		const release = await lockCluster(folder, ['c1'], 'first');
 		changeLock({ planId: 'second' });
 		await release();
 		assert.match(readFileSync(lock, 'utf8'), /second/);
@@ -75,7 +75,7 @@ describe('lockCluster', () => {
 		mock.method(files, 'link', () => Promise.reject(Object.assign(new Error('exists'), { code: 'EEXIST' })));
 		syncBuiltinESMExports();
 		try {
-			await assert.rejects(lockCluster(folder, 'c1', 'new'), /Another plan for this cluster is starting/);
+			await assert.rejects(lockCluster(folder, ['c1'], 'new'), /Another plan for this cluster is starting/);
 		} finally {
 			mock.restoreAll();
 			syncBuiltinESMExports();

@@ -1,6 +1,11 @@
-import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
+import { readKubernetesIdentity } from '../../../kubernetes/client/cluster-id.ts';
 import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
-import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
+import {
+	openCluster,
+	signInMs,
+	type ClusterChoice,
+	type OpenCluster,
+} from '../../../kubernetes/client/open-cluster.ts';
 import type { PlanCluster } from '../../plan.ts';
 
 /** The cluster of a context, for a plan that its API server executes. */
@@ -10,8 +15,14 @@ export async function readPlanCluster(
 ): Promise<PlanCluster> {
 	const cluster = await openCluster(choice, { ...host, timeoutMs: signInMs, requestMs: timeoutMs });
 	try {
-		return { name: cluster.context.name, id: await readKubernetesClusterId(cluster, host.signal), isProduction: false };
+		return await identifyCluster(cluster, host.signal);
 	} finally {
 		cluster.close();
 	}
+}
+
+export async function identifyCluster(cluster: OpenCluster, signal: AbortSignal): Promise<PlanCluster> {
+	const { origin, pathname } = cluster.client.server;
+	const identity = await readKubernetesIdentity(cluster, signal);
+	return { name: cluster.context.name, ...identity, isProduction: false, urls: [`${origin}${pathname}`] };
 }

@@ -7,7 +7,6 @@ import { labelOf, restorationOf, unusedVolumes, type Restored } from '../../../b
 import { stillDeleting } from '../../../backup/still-deleting.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import { openCluster, signInMs, type ClusterChoice } from '../../../kubernetes/client/open-cluster.ts';
 import type { KubernetesHost } from '../../../app/kubernetes/diagnose.ts';
 import { textOf, type KubeObject } from '../../../model/kubernetes.ts';
@@ -18,6 +17,7 @@ import { keepObject } from './backup-objects.ts';
 import { tryAll, type Rejected } from './dry-run.ts';
 import { readStoppedPlans } from './earlier-plans.ts';
 import { LiveObjects } from './live-objects.ts';
+import { identifyCluster } from './plan-cluster.ts';
 import { readSurroundings, type Reader } from './surroundings.ts';
 
 export interface UndeleteHost extends Pick<KubernetesHost, 'env' | 'onMessage' | 'signal'> {
@@ -56,11 +56,7 @@ export async function prepareUndelete(
 		const live = new LiveObjects(opened.client, host.signal);
 		// An unreachable server must fail here, not count as another cluster.
 		await live.serves({ apiVersion: 'v1', kind: 'Namespace' });
-		const cluster = {
-			name: opened.context.name,
-			id: await readKubernetesClusterId(opened, host.signal),
-			isProduction: false,
-		};
+		const cluster = await identifyCluster(opened, host.signal);
 		const warning = otherClusterWarning(deletions, cluster);
 		if (warning !== undefined && !(await host.confirmOtherCluster(warning, cluster))) {
 			return { outcome: 'refused' };

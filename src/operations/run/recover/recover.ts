@@ -12,6 +12,7 @@ import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
+import { storedMembersOf } from '../../recovery/stored-members.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
 import { unfinishedRecoveryOf, type Unfinished } from '../../recovery/unfinished.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
@@ -160,12 +161,14 @@ function planOfWay(
 	order: Pick<PlanOrder, 'file' | 'deliberate'>,
 ): Plan {
 	const { clusterId = configuredId(assessments), identity } = decision.comparison;
+	const members = assessments.filter(isAssessed).flatMap(storedMembersOf);
+	const urls = [...new Set(members.flatMap(({ peerUrls, clientUrls }) => [...peerUrls, ...clientUrls]))];
 	const plan = recoveryPlan(way, decision, assessments, {
 		...order,
 		id,
 		createdAt: takenAt,
 		restoredId: peerUrl => clusterIdOf([[peerUrl]], restoredToken(id)),
-		cluster: { name, id: clusterId, isProduction: false, ...(identity && { identity }) },
+		cluster: { name, id: clusterId, isProduction: false, urls, ...(identity && { identity }) },
 	});
 	if (typeof plan === 'string') {
 		throw new ExpectedError(plan);
