@@ -20,7 +20,8 @@ export class ActionNode implements TreeNode {
 
 	item(): TreeItem {
 		return treeItem({
-			id: this.#id,
+			// An action can have the name of a section beside it, and VS Code shows only one row for each ID.
+			id: `${this.#id}/action`,
 			label: this.#label,
 			icon: new ThemeIcon(this.#icon),
 			contextValue: 'action',
