@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { errors } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { makePki } from '../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { startWindow } from './workbench.ts';
+import { openFile, startWindow } from './workbench.ts';
 
 const kubeadm = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -85,22 +84,7 @@ describe('A window with etcd and kubeadm files', function () {
 		removeTempDir(dir);
 	});
 
-	/** Retries because the list closes when it loses the focus, for example while the window is still loading. */
-	async function open(name: string): Promise<void> {
-		const { page } = window;
-		const row = page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first();
-		for (const deadline = Date.now() + 40_000; ; await page.keyboard.press('Escape')) {
-			await page.keyboard.press('Control+P');
-			try {
-				await page.locator('.quick-input-widget input[type=text]').first().fill(name, { timeout: 3000 });
-				await row.click({ timeout: 5000 });
-				await page.locator('.tab.active', { hasText: name }).waitFor({ timeout: 5000 });
-				return;
-			} catch (error) {
-				if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
-			}
-		}
-	}
+	const open = (name: string) => openFile(window, name);
 
 	it('shows inlay hints for numbers, and descriptions of fields on hover', async () => {
 		const { page } = window;

@@ -2,8 +2,6 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { errors, type Locator } from 'playwright-core';
-import { run } from '../../scripts/setup/exec.mjs';
-import { root } from '../../scripts/setup/paths.mjs';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { clusterApiObjectOf } from '../support/cluster-api-objects.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -13,7 +11,7 @@ import { freePort } from '../support/ports.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { notification, openView, pointInMenu, rowOf, startWindow } from './workbench.ts';
+import { notification, openView, packageDouble, pointInMenu, rowOf, startWindow } from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
 	let dir: string;
@@ -56,7 +54,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 					...{ 'git.enabled': false, 'window.title': '${rootName}' },
 					...{ 'quorum.route': 'direct', 'quorum.metricsWindow': '0' },
 				},
-				otherVsix: await packageTestExplorer(dir),
+				otherVsix: await packageDouble('kubernetes-explorer', dir),
 				env: {
 					...{ XDG_CONFIG_HOME: join(dir, 'config'), KUBECONFIG: files.join(delimiter) },
 					...{ STANDIN_CONTEXT: 'healthy', STANDIN_KUBECONFIG: healthy },
@@ -205,6 +203,11 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('kubernetes-diagnosed');
 	});
 
+	it('offers to check the nodes beside the one section of nodes', async () => {
+		await rowOf(window, 'Check the Nodes…').waitFor();
+		assert.equal(await window.page.locator('.sidebar .monaco-list-row', { hasText: /^Nodes/ }).count(), 1);
+	});
+
 	it('copies the missing RBAC role', async function () {
 		this.timeout(120_000);
 		await fold(/^healthy/, 'closed');
@@ -300,16 +303,6 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('contexts-filtered');
 	});
 });
-
-/** Creates the VSIX of a test double of the Kubernetes extension. */
-async function packageTestExplorer(dir: string): Promise<string> {
-	const [vsce, vsix] = [join(root, 'node_modules', '@vscode', 'vsce', 'vsce'), join(dir, 'explorer.vsix')];
-	const flags = ['--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', vsix];
-	await run(process.execPath, [vsce, 'package', ...flags], {
-		cwd: join(root, 'test', 'fixtures', 'kubernetes-explorer'),
-	});
-	return vsix;
-}
 
 /** Makes the cluster a management cluster of Cluster API that manages itself, with its etcd CA in a secret. */
 async function manage(cluster: KubeApiServer): Promise<void> {

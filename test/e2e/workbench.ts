@@ -1,5 +1,8 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { errors, type FrameLocator, type Locator } from 'playwright-core';
+import { run } from '../../scripts/setup/exec.mjs';
+import { root } from '../../scripts/setup/paths.mjs';
 import { accessibilityProblems, openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { startVsCodeServer } from '../support/vscode-server.ts';
 
@@ -15,6 +18,30 @@ export async function startWindow(
 	} catch (error) {
 		await server.close();
 		throw error;
+	}
+}
+
+/** Creates in `dir` the VSIX of a test double of another extension, from its folder in `test/fixtures`. */
+export async function packageDouble(name: string, dir: string): Promise<string> {
+	const [vsce, vsix] = [join(root, 'node_modules', '@vscode', 'vsce', 'vsce'), join(dir, `${name}.vsix`)];
+	const flags = ['--no-dependencies', '--skip-license', '--allow-missing-repository', '--out', vsix];
+	await run(process.execPath, [vsce, 'package', ...flags], { cwd: join(root, 'test', 'fixtures', name) });
+	return vsix;
+}
+
+/** Opens a file by its name. Retries because the list closes when it loses the focus, for example while the window is still loading. */
+export async function openFile({ page }: BrowserWindow, name: string): Promise<void> {
+	const row = page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first();
+	for (const deadline = Date.now() + 40_000; ; await page.keyboard.press('Escape')) {
+		await page.keyboard.press('Control+P');
+		try {
+			await page.locator('.quick-input-widget input[type=text]').first().fill(name, { timeout: 3000 });
+			await row.click({ timeout: 5000 });
+			await page.locator('.tab.active', { hasText: name }).waitFor({ timeout: 5000 });
+			return;
+		} catch (error) {
+			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
+		}
 	}
 }
 

@@ -39,7 +39,7 @@ export class Completions implements CompletionItemProvider {
 		const { completionsAt } = await import('../../config/editor/completion.ts');
 		const source = { path: document.uri.toString(), text: document.getText() };
 		const found = completionsAt(source, document.offsetAt(position), readTargets());
-		if (!found || (found.areOfFields && (await this.#yaml.tellsOf(document)))) {
+		if (!found || (found.areOfFields && this.#yaml.provides('completion', document))) {
 			return undefined;
 		}
 		const range = new Range(document.positionAt(found.range.start), document.positionAt(found.range.end));

@@ -30,10 +30,11 @@ export function registerEditing(
 	const together = new Together(log, understood, certificates);
 	const findings = new FileFindings(log, understood, together);
 	const fixes = new Fixes(findings, understood, together);
-	const yamlExtension = new YamlExtension(extensionUri);
+	const yamlExtension = new YamlExtension(log, extensionUri);
 	return Disposable.from(
 		together,
 		findings,
+		yamlExtension,
 		new VersionStatus(understood, log),
 		commands.registerCommand(Fixes.fixAllCommand, (uri: unknown, isOnSave: unknown) =>
 			fixes.applyAll(uri, isOnSave === true),
@@ -75,7 +76,7 @@ class Hovers implements HoverProvider {
 			import('../../config/editor/hover.ts'),
 		]);
 		const hover = file && hoverAt(file, document.offsetAt(position), readTargets());
-		if (!hover || (hover.about === 'field' && (await this.#yaml.tellsOf(document)))) {
+		if (!hover || (hover.about === 'field' && this.#yaml.provides('hover', document))) {
 			return undefined;
 		}
 		return new Hover(

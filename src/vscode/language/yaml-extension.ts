@@ -1,7 +1,8 @@
-import { extensions, Uri, workspace, type TextDocument } from 'vscode';
+import { extensions, Uri, workspace, type Disposable, type TextDocument } from 'vscode';
+import type { Log } from '../log.ts';
 
-const id = 'redhat.vscode-yaml';
-const schema = 'quorum-schema://kubeadm';
+/** Also the scheme of our schema: the YAML extension finds the contributor of a schema by the scheme of its URI. */
+const contributor = 'quorum-schema';
 
 /** The part of the YAML extension's API that is used here. */
 interface YamlApi {
@@ -13,43 +14,59 @@ interface YamlApi {
 }
 
 /**
- * If the YAML extension is installed, it provides hovers and completions for kubeadm files with our schema. To avoid
- * duplicates, we then only provide those for flags, and findings.
+ * If the YAML extension runs, it provides hovers and completions for fields with our schemas. To avoid duplicates, we then
+ * only provide those for flags, and findings.
  */
 export class YamlExtension {
-	readonly #folder: Uri;
-	#hasSchema = false;
+	readonly #log: Log;
+	readonly #schema: Uri;
+	readonly #listener: Disposable;
+	/** The documents whose schema its server has requested. The extension has its API also if that server fails to start. */
+	readonly #served = new WeakSet<TextDocument>();
+	#isRegistered = false;
 
-	constructor(extensionUri: Uri) {
-		this.#folder = Uri.joinPath(extensionUri, 'schemas');
+	constructor(log: Log, extensionUri: Uri) {
+		this.#log = log;
+		this.#schema = Uri.joinPath(extensionUri, 'schemas', 'kubeadm.json');
+		this.#listener = workspace.onDidOpenTextDocument(document => this.#register(document));
+		workspace.textDocuments.forEach(document => this.#register(document));
 	}
 
-	/** Whether it provides hovers for the fields of a document. The first call registers the schema. */
-	async tellsOf(document: TextDocument): Promise<boolean> {
-		if (document.languageId !== 'yaml') {
-			return false;
-		}
-		if (isOfKubeadm(document)) {
-			this.#hasSchema ||= await this.#contribute();
-			return this.#hasSchema;
-		}
+	/** Whether it provides this feature for the fields of a document. */
+	provides(feature: 'hover' | 'completion', document: TextDocument): boolean {
 		// etcd's configuration file gets its schema by name, from the manifest.
-		return extensions.getExtension(id) !== undefined && /\/etcd\.conf(?:ig)?\.ya?ml$/.test(document.uri.path);
+		const hasSchema = isOfKubeadm(document) || /\/etcd\.conf(?:ig)?\.ya?ml$/.test(document.uri.path);
+		return hasSchema && this.#served.has(document) && workspace.getConfiguration('yaml').get(feature) !== false;
 	}
 
-	async #contribute(): Promise<boolean> {
-		const extension = extensions.getExtension<Partial<YamlApi> | undefined>(id);
-		const api = await extension?.activate();
-		return (
-			api?.registerContributor?.(
-				'quorum',
-				resource => {
-					const document = workspace.textDocuments.find(({ uri }) => uri.toString() === Uri.parse(resource).toString());
-					return document && isOfKubeadm(document) ? schema : undefined;
-				},
-				async () => (await import('../read-uri.ts')).textOfUri(Uri.joinPath(this.#folder, 'kubeadm.json')),
-			) === true
+	dispose(): void {
+		this.#listener.dispose();
+	}
+
+	#register({ languageId }: TextDocument): void {
+		const extension = extensions.getExtension<Partial<YamlApi> | undefined>('redhat.vscode-yaml');
+		if (this.#isRegistered || languageId !== 'yaml' || !extension) {
+			return;
+		}
+		this.#isRegistered = true;
+		extension.activate().then(
+			api =>
+				api?.registerContributor?.(
+					contributor,
+					resource => this.#requestSchema(Uri.parse(resource).toString()),
+					async () => (await import('../read-uri.ts')).textOfUri(this.#schema),
+				),
+			(error: unknown) => this.#log.failure(error),
 		);
+	}
+
+	#requestSchema(resource: string): string | undefined {
+		const document = workspace.textDocuments.find(({ uri }) => uri.toString() === resource);
+		if (!document) {
+			return undefined;
+		}
+		this.#served.add(document);
+		return isOfKubeadm(document) ? `${contributor}://kubeadm` : undefined;
 	}
 }
 
