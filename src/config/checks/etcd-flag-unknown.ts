@@ -65,7 +65,10 @@ function fixOf(process: Component, setting: Setting): Fix | undefined {
 		const isOnly = etcdFlag(flag)
 			? meant === replacement && isPlainRename(process, setting)
 			: isOnlyMeaning(flag, meant, etcdFlagNames, process);
-		return automaticIfOnly(isOnly, flagFix(t('Rename to "{0}"', meant), process, setting, meant), 'etcd');
+		// K3s and RKE2 write these flags to etcd's configuration file. etcd ignores an unknown key there, and runs.
+		const isRefused = process.root.document.kind !== 'k3s';
+		const fix = flagFix(t('Rename to "{0}"', meant), process, setting, meant);
+		return automaticIfOnly(isRefused && isOnly, fix, 'etcd');
 	}
 	return etcdFlag(flag) ? removeSetting(t('Remove the flag'), setting) : undefined;
 }

@@ -16,7 +16,10 @@ const pod = (flag: string) => ({
 	apiVersion: 'v1',
 	kind: 'Pod',
 	metadata: { name: 'etcd', namespace: 'kube-system' },
-	spec: { hostNetwork: true, containers: [{ name: 'etcd', command: ['etcd', flag] }] },
+	spec: {
+		hostNetwork: true,
+		containers: [{ name: 'etcd', image: 'registry.k8s.io/etcd:3.6.5-0', command: ['etcd', flag] }],
+	},
 });
 const faultyPod = pod('--quota-backend-bytes=8GB');
 const configMaps = (length: number, bytes: number) =>

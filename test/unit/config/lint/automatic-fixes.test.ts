@@ -143,6 +143,12 @@ describe('lint --fix', () => {
 		assert.equal(fixed(typo('latest')), typo('latest'));
 	});
 
+	it('does not activate an argument of K3s that etcd ignores', () => {
+		const targets = { kubernetes: '1.34.1', etcd: '3.6.5' };
+		const text = 'cluster-init: true\netcd-arg:\n- force-new-clustr=true\nkube-apiserver-arg:\n- profilng=false\n';
+		assert.equal(fixed(text, targets), text.replace('profilng', 'profiling'));
+	});
+
 	const current = cluster('v1.34.3');
 	const twice = 'clusterName: a\nclusterName: b\n';
 	const left: Record<string, string> = {
