@@ -9,7 +9,7 @@ import type { Access } from '../../net/access.ts';
 import type { ExecPlugin } from './exec-plugin.ts';
 import type { OpenIdLogin } from './openid.ts';
 import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
-import { listOf, refuseConflicts, text, textsIn, type Fields } from './kubeconfig-fields.ts';
+import { checkConflicts, listOf, text, textsIn, type Fields } from './kubeconfig-fields.ts';
 import { resolveContext } from './resolve-context.ts';
 
 /** Address and credentials of a context. Contains secrets: never show or store it. */
@@ -21,6 +21,8 @@ export interface KubeAccess {
 	readonly namespace?: string;
 	readonly user: Signature;
 	readonly impersonate?: Readonly<Record<string, string[]>>;
+	/** Warnings about fields that are ignored. */
+	readonly notes?: readonly string[];
 }
 
 export type Signature =
@@ -104,7 +106,7 @@ async function accessOf(
 	if (!server) {
 		throw new ExpectedError(t('Cluster "{0}" has no valid server URL.', context.cluster));
 	}
-	refuseConflicts(context.name, cluster, user);
+	const notes = checkConflicts(context.name, cluster, user);
 	const [ca, cert] = await Promise.all([
 		pem(cluster, 'certificate-authority', clusterFile),
 		pem(user, 'client-certificate', userFile),
@@ -132,6 +134,7 @@ async function accessOf(
 				? (inUrl ?? (await signatureOf(key ? withoutPlugin : user, userFile, context, withAuthority(cluster, ca))))
 				: { kind: 'none' },
 		impersonate: impersonationOf(user),
+		...(notes.length > 0 && { notes }),
 	};
 }
 

@@ -5,7 +5,7 @@ import { accessOfContext, type KubeAccess } from './kube-access.ts';
 import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
 import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig-files.ts';
 import { Lists } from './lists.ts';
-import { notesOnContext } from './resolve-context.ts';
+import { notesOnContext, resolveContext } from './resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 
@@ -38,9 +38,21 @@ export interface ClusterChoice {
 }
 
 export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise<OpenCluster> {
-	const all = await kubeconfigs(choice.file, host.env);
+	const { all, problem } = await kubeconfigs(choice.file, host.env);
+	// The invalid file could define what the earlier ones do not, so a name could mean another cluster without it.
+	if (problem !== undefined && !definesChoice(all, choice)) {
+		throw new ExpectedError(problem);
+	}
 	const context = chooseContext(all, choice);
 	const notes = [
+		...(problem === undefined
+			? []
+			: [
+					t(
+						'A file of KUBECONFIG is invalid, so kubectl does not work. Quorum uses only the files before it. {0}',
+						problem,
+					),
+				]),
 		...(choice.file ? [] : pathsWithTilde(host.env)).map(path =>
 			t(
 				'KUBECONFIG contains {0}, which kubectl ignores. Quorum reads it after the other files. Replace ~ with the path of your home directory.',
@@ -51,7 +63,9 @@ export async function openCluster(choice: ClusterChoice, host: ApiHost): Promise
 	];
 	// At once, because they can be the reason why the connection fails.
 	notes.forEach(note => host.onMessage?.(note));
-	return { ...openWithAccess(await accessOfContext(context, all), context, host), notes };
+	const access = await accessOfContext(context, all);
+	access.notes?.forEach(note => host.onMessage?.(note));
+	return { ...openWithAccess(access, context, host), notes: [...notes, ...(access.notes ?? [])] };
 }
 
 /** `openCluster` with known credentials. */
@@ -67,29 +81,42 @@ export function openWithAccess(access: KubeAccess, context: KubeContext, host: A
 	};
 }
 
-/**
- * A specified file must exist. Like kubectl, fails if one of the default files is unreadable: without it, a name could
- * mean another cluster.
- */
-async function kubeconfigs(file: string | undefined, env: NodeJS.ProcessEnv): Promise<Kubeconfig[]> {
+/** The files up to the first unreadable one, and its problem. A specified file must exist and be readable. */
+async function kubeconfigs(
+	file: string | undefined,
+	env: NodeJS.ProcessEnv,
+): Promise<{ readonly all: Kubeconfig[]; readonly problem?: string }> {
 	if (file) {
-		return [await readKubeconfig(file)];
+		return { all: [await readKubeconfig(file)] };
 	}
 	const paths = kubeconfigPaths(env);
 	const found = await new KubeconfigFiles().read(paths);
 	if (found.length === 0) {
 		throw new ExpectedError(t('No kubeconfig found: {0} does not exist.', paths.join(', ') || 'KUBECONFIG'));
 	}
-	return found.map(each => {
+	const all: Kubeconfig[] = [];
+	for (const each of found) {
 		if ('problem' in each) {
-			throw new ExpectedError(each.problem);
+			return { all, problem: each.problem };
 		}
-		return each;
-	});
+		all.push(each);
+	}
+	return { all };
 }
 
-function chooseContext(all: readonly Kubeconfig[], { context: wanted }: ClusterChoice): KubeContext {
-	const name = wanted || all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
+/** Whether these files define the chosen context, its cluster and its user. */
+function definesChoice(all: readonly Kubeconfig[], choice: ClusterChoice): boolean {
+	const context = all.flatMap(({ contexts }) => contexts).find(({ name }) => name === chosenName(all, choice));
+	const found = context && resolveContext(context, all);
+	return found?.cluster !== undefined && (found.user !== undefined || context?.user === '');
+}
+
+function chosenName(all: readonly Kubeconfig[], { context }: ClusterChoice): string | undefined {
+	return context || all.find(({ currentContext }) => currentContext !== undefined)?.currentContext;
+}
+
+function chooseContext(all: readonly Kubeconfig[], choice: ClusterChoice): KubeContext {
+	const name = chosenName(all, choice);
 	if (name === undefined) {
 		throw new ExpectedError(t('The kubeconfig has no current context. Select one with --context.'));
 	}

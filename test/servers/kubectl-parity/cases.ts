@@ -65,6 +65,13 @@ const merging = {
 		says: /first: Invalid YAML in line 1/,
 		rows: ['*w: B two'],
 	}),
+	'an invalid last file': two(whole(), 'clusters: [', 'fails', {
+		quorum: 'A one',
+		says: /only the files before it.*other: Invalid YAML/,
+	}),
+	'an invalid file that may define the user': two(head() + clusters() + contexts(), 'users: [', 'fails', {
+		says: /^(?!.*only the files).*other: Invalid YAML/,
+	}),
 	'missing, empty and repeated files': listed(':missing::empty:/dev/null:config:./config:', 'A one'),
 	'a directory in the list': listed('.kube:config', 'fails', { says: /not a regular file/ }),
 	'no KUBECONFIG': listed(undefined, 'B two'),
@@ -132,7 +139,9 @@ const credentials = {
 	'a token with a line break': refused(whole('token: "a\\nb"'), /contains a line break/),
 	'basic authentication': user('username: bob\npassword: "pä:ss"', 'A basic:bob:pä:ss'),
 	'a password that looks like a time': user('username: bob\npassword: 12:30', 'A basic:bob:12:30'),
-	'token and password': refused(whole('token: one\nusername: bob\npassword: a'), /both "token" and "username"/),
+	'token and password': refused(whole('token: one\nusername: bob\npassword: a'), /ignores "username"/, {
+		quorum: 'A one',
+	}),
 	'a login in the URL': cluster('https://bob:a%40b@127.0.0.1:6443', ca, 'A basic:bob:a@b'),
 	'an OpenID Connect token': user(
 		`auth-provider: {name: oidc, config: {client-id: a, idp-issuer-url: "${b}", id-token: ${idToken}}}`,
@@ -153,7 +162,8 @@ const credentials = {
 	),
 	'certificate data and file': refused(
 		whole(`${pair('client')}\nclient-certificate-data: $DATA(client.crt)`),
-		/both "client-certificate"/,
+		/ignores "client-certificate"/,
+		{ quorum: 'A cert:alice' },
 	),
 	'a key without a certificate': user('client-key: missing\ntoken: one', 'A one'),
 	'a certificate without a key': refused(whole('client-certificate: $PKI/client.crt'), /must be set together/),
@@ -181,7 +191,10 @@ const servers = {
 		env: { SSL_CERT_FILE: '$PKI/root.crt' },
 	}),
 	'an expired server certificate': cluster('https://127.0.0.1:6445', ca, 'fails', { says: /has expired/ }),
-	'CA data and file': cluster(a, `${ca}\ncertificate-authority-data: $DATA(ca.crt)`, 'fails', { says: /sets both/ }),
+	'CA data and file': cluster(a, `${ca}\ncertificate-authority-data: $DATA(ca.crt)`, 'fails', {
+		says: /ignores "certificate-authority"/,
+		quorum: 'A one',
+	}),
 	'no CA': trusting({}, 'fails', { says: /not trusted/ }),
 	'a CA of the system': cluster('https://127.0.0.1:6446', '', 'public one'),
 	'SSL_CERT_DIR without that CA': cluster('https://127.0.0.1:6446', '', 'fails', {
