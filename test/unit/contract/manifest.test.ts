@@ -46,15 +46,21 @@ describe('The manifest', () => {
 		assert.ok(contributes.commands.every(({ category }) => category === 'Quorum'));
 	});
 
-	it('shows at most 20 commands in the palette, with those that VS Code adds for the views', () => {
-		const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
-		const conditions = contributes.menus['commandPalette']?.map(({ when }) => when) ?? [];
-		// Commands with opposite conditions are never shown together.
-		const opposites = conditions.filter(
-			when => when?.includes(' != ') && conditions.includes(when.replace('!=', '==')),
+	const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
+
+	it('shows at most 20 commands in the palette', () => {
+		const shown = declared.length - hidden.length;
+		assert.ok(shown <= 20, `${shown} commands`);
+	});
+
+	it('keeps the commands that 0.1.0 had in the palette', () => {
+		const released = `addConnection browseKeys diagnoseCluster diagnoseEtcd exportReport migrateKubeadm openBackup
+			openDataDirectory openEtcdDatabase openSample operateCluster recoverCluster resumePlan saveSnapshot showFinding
+			showReport`.split(/\s+/);
+		assert.deepEqual(
+			hidden.filter(({ command }) => released.some(name => command === `quorum.${name}`)),
+			[],
 		);
-		const shown = declared.length - hidden.length - opposites.length;
-		assert.ok(shown + views.length <= 20, `${shown} commands`);
 	});
 
 	it('has one command in each file of the folder', () => {
