@@ -1,9 +1,7 @@
-/** Runs one suite of tests, and gives what failed on real servers a second attempt. */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { seconds } from './setup/exec.mjs';
+/** Runs the jobs of `suites.mjs`, several at a time, and gives what failed on real servers a second attempt. */
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { runWithNode24 } from './setup/node-modules.mjs';
-import { root } from './setup/paths.mjs';
 
 /** Adds up the `Counts` of `test/support/counts.ts`. */
 export function sumOf(counts) {
@@ -15,43 +13,118 @@ export function sumOf(counts) {
 export const plain = ({ passed, failures, skipped }) =>
 	`${passed} passed, ${failures.length} failed, ${skipped} skipped`;
 
-/** `beside`: saves the output instead of printing it. `earlier`: counts of a first attempt that still apply. */
-export async function runSuite({ name, args, needs }, dir, { beside = false, earlier = [] } = {}) {
+export function describeResult(name, result) {
+	const counts = result.passed + result.failures.length > 0 ? ` (${plain(result)})` : '';
+	return `${name}: ${result.failures.length > 0 ? 'FAILED' : 'ok'} in ${result.seconds.toFixed(1)} s${counts}`;
+}
+
+/** A job that runs beside others prints its output in one piece, when it ends. */
+async function runJob(job, { dir, print }) {
 	const since = performance.now();
-	const file = join(dir, `${name}.jsonl`);
-	writeFileSync(file, '');
-	const output = beside ? join(dir, `${name}.txt`) : undefined;
-	if (!beside) console.log(`\n=== ${name}`);
-	const env = { QUORUM_TEST_COUNTS: file, QUORUM_TEST_ETCD: needs?.etcd?.join(',') ?? '' };
-	const code = await runWithNode24('node', args, { env, output });
-	const lines = readFileSync(file, 'utf8').split('\n').filter(Boolean);
-	const own = lines.map(line => JSON.parse(line));
-	const { passed, failures } = sumOf(own);
-	const ran = passed + failures.length > 0;
-	const silent = name !== 'build' && !ran;
-	const problem = silent ? `exit code ${code}, no test ran` : code !== 0 ? `exit code ${code}` : undefined;
-	const counts = [...earlier, ...own];
-	// An error without a failing test, such as a type error or a crash, counts as one failure.
-	if (problem !== undefined && failures.length === 0) {
-		counts.push({ ...sumOf([]), failures: [{ title: `the suite "${name}"`, error: problem }] });
+	const own = mkdtempSync(join(dir, 'job-'));
+	const countsFile = join(own, 'counts.jsonl');
+	writeFileSync(countsFile, '');
+	const output = job.suite.alone ? undefined : join(own, 'output.txt');
+	if (output === undefined) print(`\n=== ${job.name}`);
+	const env = { QUORUM_TEST_COUNTS: countsFile, QUORUM_TEST_ETCD: job.suite.needs?.etcd?.join(',') ?? '' };
+	const grep = job.grep === undefined ? [] : ['--grep', job.grep];
+	const code = await runWithNode24('node', [...job.args, ...grep], { env, output });
+	const lines = readFileSync(countsFile, 'utf8').split('\n').filter(Boolean);
+	const result = { ...sumOf(lines.map(line => JSON.parse(line))), job, seconds: (performance.now() - since) / 1000 };
+	// An error without a failing test, such as a type error or a crash, counts as one failure. So does an early `exit(0)`.
+	const hasReported = lines.length > 0 || job.name === 'build';
+	if (result.failures.length === 0 && (code !== 0 || !hasReported)) {
+		result.failures.push({ title: job.name, error: `exit code ${code}${hasReported ? '' : ', no result'}` });
 	}
-	const note = problem === undefined ? 'ok' : `FAILED, ${problem}`;
-	const line = `${name}: ${note} in ${seconds(since)}${ran ? ` (${plain(sumOf(counts))})` : ''}`;
-	if (!beside) console.log(`=== ${line}`);
-	return { name, counts, failed: problem !== undefined, line, output };
+	if (output !== undefined) print(`\n=== ${job.name}\n${readFileSync(output, 'utf8').trimEnd()}`);
+	print(`=== ${describeResult(job.name, result)}`);
+	return result;
+}
+
+/** Starts jobs in their order, as soon as a lane is free and fewer than `atOnce` of their suite are running. */
+async function runInLanes(jobs, options) {
+	const waiting = [...jobs];
+	const running = new Map();
+	const results = new Map();
+	const hasRoom = ({ suite }) =>
+		running.size < options.lanes &&
+		[...running.keys()].filter(job => job.suite === suite).length < (suite.atOnce ?? options.lanes);
+	while (waiting.length > 0 || running.size > 0) {
+		const next = waiting.findIndex(hasRoom);
+		if (next < 0) {
+			const result = await Promise.race(running.values());
+			running.delete(result.job);
+			results.set(result.job, result);
+		} else {
+			const [job] = waiting.splice(next, 1);
+			running.set(job, runJob(job, options));
+		}
+	}
+	return jobs.map(job => results.get(job));
 }
 
 /**
- * Runs the files that failed or never started again, in a new process: their tests share servers, which a failure leaves in an
- * unknown state. No test gets a third attempt. Returns the final result.
+ * Runs a failed job again in a new process: its tests share servers, which a failure leaves in an unknown state. If they are
+ * `independent`, only the failed ones run. No test gets a third attempt.
  */
-export async function retrySuite(suite, dir, first, options = {}) {
-	const { failures, retried } = sumOf(first.counts);
-	if (!first.failed || suite.needs === undefined || failures.some(({ wasRetried }) => wasRetried)) return first;
-	const hasFiles = first.counts.every(({ file }) => file !== undefined);
-	const passed = hasFiles ? first.counts.filter(each => each.failures.length === 0) : [];
-	const args = [...suite.args, ...passed.flatMap(({ file }) => ['--ignore', relative(root, file)])];
-	const earlier = [{ ...sumOf(passed), retried: [...retried, ...failures] }];
-	const second = await runSuite({ ...suite, args }, dir, { ...options, earlier });
-	return { ...second, line: `${first.line}\n  again, ${second.line}` };
+async function retry(first, options) {
+	const { job, failures } = first;
+	if (failures.length === 0 || job.suite.needs === undefined) return first;
+	const onlyFailed = job.suite.independent && failures.every(({ isTest }) => isTest);
+	const titles = failures.map(({ title }) => title.replace(/\W/g, '\\$&'));
+	const second = await runJob({ ...job, grep: onlyFailed ? `^(?:${titles.join('|')})$` : job.grep }, options);
+	const kept = onlyFailed ? first : { passed: 0, skipped: 0 };
+	return {
+		...second,
+		passed: kept.passed + second.passed,
+		skipped: kept.skipped + second.skipped,
+		retried: failures,
+		seconds: first.seconds + second.seconds,
+	};
+}
+
+/** Consecutive jobs that may run beside each other. */
+function groupJobs(jobs) {
+	const groups = [];
+	for (const [index, job] of jobs.entries()) {
+		if (index === 0 || job.suite.alone || jobs[index - 1].suite.alone) groups.push([]);
+		groups.at(-1).push(job);
+	}
+	return groups;
+}
+
+/** Returns the final result of each job that ran. Second attempts run one at a time, after their group. */
+export async function runJobs(jobs, options) {
+	const results = [];
+	for (const group of groupJobs(jobs)) {
+		for (const first of await runInLanes(group, options)) results.push(await retry(first, options));
+		// Without a new build, later suites would test an old one.
+		if (group[0].name === 'build' && results.at(-1).failures.length > 0) break;
+	}
+	return results;
+}
+
+/** The closing lines repeat what matters, because CI may keep only the end of a log. `strict`: a second attempt fails the run. */
+export function summarize(suites, results, strict) {
+	const total = sumOf(results);
+	const suiteLines = suites.map(({ name }) => {
+		const own = results.filter(({ job }) => job.suite.name === name);
+		if (own.length === 0) return `${name}: not run`;
+		const sum = { ...sumOf(own), seconds: own.reduce((all, { seconds }) => all + seconds, 0) };
+		const isEmpty = name !== 'build' && sum.passed + sum.failures.length === 0;
+		if (isEmpty) sum.failures.push({ title: `the suite "${name}"`, error: 'no test ran' });
+		if (isEmpty) total.failures.push(...sum.failures);
+		return describeResult(name, sum);
+	});
+	const slowest = results.toSorted((a, b) => b.seconds - a.seconds).slice(0, 5);
+	const startOf = error => error.slice(0, 1000).split('\n').slice(0, 8).join('\n').replace(/^/gm, '    ');
+	const lines = [
+		...suiteLines,
+		`Slowest: ${slowest.map(({ job, seconds }) => `${job.name} ${seconds.toFixed(0)} s`).join(', ')}`,
+		...total.retried.map(({ title, error }) => `Retried: ${title}\n${startOf(error)}`),
+		...total.failures.map(({ title, error }) => `Failed: ${title}\n${startOf(error)}`),
+	];
+	const failsByRetry = strict && total.retried.length > 0;
+	if (failsByRetry) lines.push('FAILED: before a release, each test must pass at its first attempt.');
+	return { lines, total, failed: failsByRetry || total.failures.length > 0 };
 }

@@ -1,4 +1,5 @@
-/** The suites of tests, and the three sizes that they belong to. */
+/** The suites of tests, and the sizes that they belong to. */
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { allEtcdVersions, defaultEtcdVersion } from './setup/etcd.mjs';
 import { root } from './setup/paths.mjs';
@@ -11,6 +12,10 @@ export const sizes = {
 	integration: {
 		command: 'npm run test:integration',
 		content: 'all etcd versions, the API server, ssh, the VS Code window, Wine, the packages (root on Debian)',
+	},
+	release: {
+		command: 'npm run test:release',
+		content: 'the slow tests that CI leaves out, and allows no retry (root on Debian)',
 	},
 	lab: {
 		command: 'npm run test:lab',
@@ -30,26 +35,24 @@ function mocha(...args) {
 	];
 }
 
-/** For tests that get a new cluster after a failure, so that one can be retried without the rest of its file. */
-const mochaWithRetry = (...args) => mocha(...args, '--retries', '1');
+const faultMatrix = 'test/servers/fault-matrix';
 
-const faultMatrix = 'test/servers/fault-matrix/**/*.test.ts';
-
-/** These tests need or use all cores, so nothing runs in parallel with them. */
+/** These tests need or use all cores. */
 const busy = 'the machine is busy|1,500 puts';
 
-/** `@integration` in a title marks a test that needs root, a second etcd version, or an idle machine. */
-const quickOnly = ['--grep', '@integration', '--invert'];
-
+/** `npm test` runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
+const quickMatrix = `${faultMatrix}/fault-matrix.test.ts`;
 const etcdFiles = [
-	'operations',
 	'live-keys',
+	'live-members',
+	'operations',
 	'read-only',
 	'deleted-secrets',
-	'live-members',
 	'live-stats',
 	'progress',
 ].map(name => `test/servers/${name}.test.ts`);
+export const quickFiles = [quickMatrix, ...etcdFiles];
+const tagged = '@integration|@release';
 
 const oneEtcd = { etcd: [defaultEtcdVersion] };
 const allEtcd = { etcd: allEtcdVersions };
@@ -57,51 +60,56 @@ const servers = { ...allEtcd, kubernetes: true, sshd: true };
 const window = { ...servers, vscode: true, chromium: true };
 
 /**
- * In order of execution. `args`: those of Node.js; `needs`: options of `setUp`; `beside`: runs in parallel with that suite,
- * which mostly waits. Suites beside the same one run in order.
+ * In order of start, long ones first, so that no lane is left to finish alone.
+ * - `files`: files or their folders. Each runs in a process of its own; otherwise `args` are those of the one process of Node.js.
+ * - `only`, `without`: patterns for titles. `needs`: options of `setUp`.
+ * - `alone`: nothing runs beside it. `atOnce`: how many of its files may run together.
+ * - `independent`: a test gets a new cluster after a failure, so it can be retried without the rest of its file.
  */
 export const suites = {
-	check: { size: 'quick', args: ['--run', 'check'] },
-	build: { args: ['--run', 'build'] },
-	'etcd-faults': {
-		size: 'quick',
-		args: mochaWithRetry(...quickOnly, 'test/servers/fault-matrix/fault-matrix.test.ts'),
-		needs: oneEtcd,
-	},
-	released: { size: 'quick', args: mocha('test/released/*.test.ts'), beside: 'etcd-faults' },
-	etcd: { size: 'quick', args: mocha(...quickOnly, ...etcdFiles), needs: oneEtcd, beside: 'etcd-faults' },
-	busy: { size: 'integration', args: mochaWithRetry('--grep', busy, faultMatrix), needs: allEtcd },
-	servers: {
+	check: { size: 'quick', args: ['--run', 'check'], alone: true },
+	build: { args: ['--run', 'build'], alone: true },
+	'etcd-faults': { size: 'quick', files: [quickMatrix], without: tagged, needs: oneEtcd, independent: true },
+	etcd: { size: 'quick', files: etcdFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
+	released: { size: 'quick', args: mocha('test/released/*.test.ts') },
+	busy: {
 		size: 'integration',
-		args: mocha('--ignore', faultMatrix, 'test/servers/**/*.test.ts'),
-		needs: { ...servers, diskTools: true, namespaces: true },
+		args: mocha(`${faultMatrix}/*.test.ts`),
+		only: busy,
+		needs: allEtcd,
+		independent: true,
+		alone: true,
 	},
 	faults: {
 		size: 'integration',
-		args: mochaWithRetry('--grep', busy, '--invert', faultMatrix),
+		files: [faultMatrix],
+		without: busy,
 		needs: { ...allEtcd, strace: true, namespaces: true },
-		beside: 'servers',
+		independent: true,
+		atOnce: 2,
 	},
-	e2e: {
-		size: 'integration',
-		args: mocha('test/e2e/**/*.test.ts'),
-		needs: { ...window, namespaces: true },
-		beside: 'servers',
-	},
+	e2e: { size: 'integration', files: ['test/e2e'], needs: { ...window, namespaces: true }, atOnce: 1 },
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window },
-	fuzz: { size: 'integration', args: mocha('test/fuzz/**/*.test.ts'), beside: 'extension' },
-	windows: { size: 'integration', args: mocha('test/windows/*.test.ts'), needs: { wine: true }, beside: 'extension' },
-	// Builds again, so nothing runs in parallel with it.
-	package: { size: 'integration', args: mocha('test/package/**/*.test.ts'), needs: window },
+	servers: {
+		size: 'integration',
+		files: ['test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
+		needs: { ...servers, diskTools: true, namespaces: true },
+	},
+	windows: { size: 'integration', files: ['test/windows'], needs: { wine: true } },
+	fuzz: { size: 'integration', files: ['test/fuzz'] },
+	// It builds again.
+	package: { size: 'integration', files: ['test/package'], needs: window, alone: true },
 	cluster: {
 		size: 'lab',
 		args: mocha('test/cluster/**/*.test.ts'),
 		needs: { etcd: [defaultEtcdVersion, '3.7'], cluster: true, strace: true },
+		alone: true,
 	},
 	'cluster-api': {
 		size: 'lab',
 		args: [join('test', 'cluster-api', 'in-own-network.ts'), ...mocha('test/cluster-api/**/*.test.ts')],
 		needs: { ...oneEtcd, namespaces: true, clusterApi: true },
+		alone: true,
 	},
 };
 
@@ -114,14 +122,40 @@ export function selectSuites(size, words) {
 		throw new Error(`No suite ${others.join(', ')}; there are ${names.join(', ')}.`);
 	}
 	if (others.length > 0 && named.length === 0) named.push('cluster');
-	const wanted = named.length > 0 ? named : names.filter(name => suites[name].size === size);
+	const included = size === 'release' ? ['quick', 'integration'] : [size];
+	const wanted = named.length > 0 ? named : names.filter(name => included.includes(suites[name].size));
 	// The other suites test what was built.
 	if (wanted.some(name => name !== 'check')) wanted.push('build');
-	const filter = others.length > 0 ? ['--grep', others.join('|')] : [];
 	return names
 		.filter(name => wanted.includes(name))
-		.map(name => ({ ...suites[name], name }))
-		.map(suite => (suite.size === 'lab' ? { ...suite, args: [...suite.args, ...filter] } : suite));
+		.map(name => ({ ...suites[name], name, isRelease: size === 'release' }))
+		.map(suite => (suite.size === 'lab' && others.length > 0 ? { ...suite, only: others.join('|') } : suite));
+}
+
+/** A folder stands for the test files in it. Node.js 20 has no glob. */
+function listFiles(path) {
+	if (path.endsWith('.test.ts')) return [path];
+	const names = readdirSync(join(root, path)).filter(name => name.endsWith('.test.ts'));
+	return names.sort().map(name => `${path}/${name}`);
+}
+
+/** The pattern for the titles that a suite runs of a file. */
+function titlePattern({ size, only, without, isRelease }, file) {
+	const required = [only, size !== 'quick' && quickFiles.includes(file) && tagged].filter(Boolean);
+	const excluded = [without, !isRelease && '@release'].filter(Boolean);
+	return `^${required.map(each => `(?=.*(?:${each}))`).join('')}${excluded.map(each => `(?!.*(?:${each}))`).join('')}`;
+}
+
+/** The processes that run these suites. */
+export function listJobs(selected) {
+	return selected.flatMap(suite => {
+		if (suite.files === undefined) {
+			const grep = suite.only === undefined ? undefined : titlePattern(suite);
+			return [{ suite, name: suite.name, args: suite.args, grep }];
+		}
+		const files = suite.files.flatMap(listFiles);
+		return files.map(file => ({ suite, name: file, args: mocha(file), grep: titlePattern(suite, file) }));
+	});
 }
 
 /** The options of `setUp` for all of these suites. */

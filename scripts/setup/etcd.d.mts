@@ -10,5 +10,6 @@ export interface EtcdBinaries {
 	source: 'QUORUM_ETCD_BINARIES' | 'PATH' | 'cache' | 'made';
 }
 
+export const defaultEtcdVersion: EtcdVersion;
 export const etcdVersions: readonly EtcdVersion[];
 export function ensureEtcd(version: EtcdVersion): Promise<EtcdBinaries>;

@@ -9,6 +9,7 @@ import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';
 import { freePort } from '../support/ports.ts';
+import { versionTag } from '../support/tags.ts';
 
 describe('The keys of a running cluster', function () {
 	this.timeout(120_000);
@@ -21,7 +22,7 @@ describe('The keys of a running cluster', function () {
 	});
 
 	for (const version of etcdVersions) {
-		it(`include the holder of a lock and those who wait, with etcd ${version}`, async () => {
+		it(`include the holder of a lock and those who wait, with etcd ${version}${versionTag(version, '@integration')}`, async () => {
 			cluster = await startCluster({ version, size: 1 });
 			const leases: string[] = [];
 			while (leases.length < 3) {
@@ -35,7 +36,7 @@ describe('The keys of a running cluster', function () {
 			assert.deepEqual((await keys.leases()).locks, [{ name: '/job', leases }]);
 		});
 
-		it(`are listed and watched with etcd ${version} over TLS, without missing a change while the member restarts`, async () => {
+		it(`are listed and watched with etcd ${version} over TLS, without missing a change while the member restarts${versionTag(version, '@release')}`, async () => {
 			cluster = await startCluster({ version, size: 1, tls: true });
 			const put = (key: string, value: string) => cluster?.etcdctl(['put', key, value]);
 			await put('/app/config', 'v1');

@@ -10,13 +10,14 @@ import { Writer } from '../support/load.ts';
 import { clusterIdOf, contents, planIds, raiseQuota, readPlan, until } from '../support/operations.ts';
 import { freePort } from '../support/ports.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
+import { versionTag } from '../support/tags.ts';
 
 const MiB = 1024 * 1024;
 const quotaBytes = 24 * MiB;
 const largerQuota = 64 * MiB;
 
 for (const version of etcdVersions) {
-	describe(`operations on etcd ${version}`, function () {
+	describe(`operations on etcd ${version}${versionTag(version, '@release')}`, function () {
 		this.timeout(120_000);
 		let cluster: Cluster;
 		let clusterId: string;

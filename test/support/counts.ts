@@ -3,13 +3,11 @@ import { appendFileSync } from 'node:fs';
 interface Failure {
 	title: string;
 	error: string;
-	/** Whether mocha has already run the test a second time. */
-	wasRetried?: boolean;
+	/** False for a hook, which keeps other tests from running. */
+	isTest?: boolean;
 }
 
 export interface Counts {
-	/** The test file; missing for errors outside of one, and for runners that do not know it. */
-	file?: string | undefined;
 	passed: number;
 	skipped: number;
 	failures: Failure[];

@@ -1,21 +1,25 @@
 import assert from 'node:assert/strict';
 import { etcdVersions } from '../../../scripts/setup/etcd.mjs';
 import { diagnose, idsOf } from '../../support/command-line.ts';
+import { versionTag } from '../../support/tags.ts';
 import { always, faults, type Fault, type Scene } from './faults.ts';
 import type { EtcdVersion } from '../../support/etcd-cluster.ts';
 
 /** On a busy machine, the large writes that cause a fault are really slow. */
 const afterLargeWrites = ['etcd/slow-backend-commit', 'etcd/slow-wal-fsync'];
 
+/** The idle cluster shows what each version has `always`. */
+const dependsOnVersion = ({ fault, versions, expectIn, hidesIn = etcdVersions }: Fault): boolean =>
+	fault === 'idle' || versions !== undefined || expectIn !== undefined || hidesIn !== etcdVersions;
+
 /** Causes every fault on a real cluster of every version: the report must contain exactly the expected findings. */
 describe('fault matrix', function () {
 	this.timeout(90_000);
-	// On a busy machine a healthy cluster can have other problems. A retry uses a new cluster.
-	this.retries(1);
 	for (const version of etcdVersions) {
 		describe(`etcd ${version}`, () => {
 			for (const fault of faults.filter(each => !each.early && (each.versions?.includes(version) ?? true))) {
-				it(`${fault.group}: ${fault.fault}`, () => tryFault(fault, version));
+				const tag = versionTag(version, dependsOnVersion(fault) ? '@integration' : '@release');
+				it(`${fault.group}: ${fault.fault}${tag}`, () => tryFault(fault, version));
 			}
 		});
 	}

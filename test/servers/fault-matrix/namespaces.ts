@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { run } from '../../../scripts/setup/exec.mjs';
 import { Cluster, Member, type EtcdVersion } from '../../support/etcd-cluster.ts';
 import { etcdBinaries } from '../../support/etcd-binaries.ts';
+import { reserveBlock } from '../../support/ports.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 /** Unique names and addresses for each cluster, so that parallel test runs do not conflict. */
+let block: number | undefined;
 let clusters = 0;
 let prefix = '';
 let subnet = '';
@@ -18,7 +20,8 @@ export async function startInNamespaces(version: EtcdVersion): Promise<Cluster> 
 	const dir = makeTempDir('namespaces');
 	clusters += 1;
 	prefix = `q${process.pid.toString(36)}${clusters}`;
-	subnet = `10.${100 + (process.pid % 100)}.${clusters}`;
+	block ??= await reserveBlock();
+	subnet = `10.${100 + block}.${clusters}`;
 	const [bridge, namespaces] = [prefix, [0, 1, 2].map(namespaceOf)];
 	const removeNetwork = () => {
 		void Promise.allSettled([...namespaces.map(name => ip('netns', 'del', name)), ip('link', 'del', bridge)]);

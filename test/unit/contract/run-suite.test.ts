@@ -1,68 +1,84 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { retrySuite, runSuite, sumOf } from '../../../scripts/run-suite.mjs';
-import { root } from '../../../scripts/setup/paths.mjs';
-import { suites } from '../../../scripts/suites.mjs';
+import { join } from 'node:path';
+import { runJobs, summarize } from '../../../scripts/run-suite.mjs';
+import { listJobs } from '../../../scripts/suites.mjs';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
-describe('The second attempt of a suite', () => {
+describe('A run of test files', () => {
 	let dir: string;
 	beforeEach(() => (dir = makeTempDir('suite')));
 	afterEach(() => removeTempDir(dir));
 
-	/** Runs one file for each body, in which `attempt` counts the runs of that test. */
-	async function run(bodies: Record<string, string>, ...flags: string[]) {
-		const files = Object.entries(bodies).map(([name, body]) => {
-			const runs = JSON.stringify(join(dir, name));
-			const text = `const fs = require('node:fs');
-				describe('${name}', () => it('works', () => {
-					fs.appendFileSync(${runs}, 'x');
-					const attempt = fs.readFileSync(${runs}).length;
+	/** Each file has one test for each body, in which `attempt` counts the runs of that test. */
+	async function run(files: Record<string, Record<string, string>>, settings = {}) {
+		const log = join(dir, 'log');
+		writeFileSync(log, '');
+		const paths = Object.entries(files).map(([name, bodies]) => {
+			const tests = Object.entries(bodies).map(
+				([title, body]) => `it('${title}', async () => {
+					fs.appendFileSync(log, '${title}\\n');
+					const attempt = started().filter(each => each === '${title}').length;
 					${body}
-				}));`;
-			writeFileSync(join(dir, `${name}.cjs`), text);
-			return relative(root, join(dir, `${name}.cjs`));
+				});`,
+			);
+			const text = `import fs from 'node:fs';
+				const log = ${JSON.stringify(log)};
+				const started = () => fs.readFileSync(log, 'utf8').split('\\n');
+				describe('${name}', () => { ${tests.join('\n')} });`;
+			writeFileSync(join(dir, `${name}.test.ts`), text);
+			return join(dir, `${name}.test.ts`);
 		});
-		const suite = { name: 'sample', args: [...suites.fuzz.args.slice(0, -1), ...flags, ...files], needs: { etcd: [] } };
-		const { failed, counts } = await retrySuite(suite, dir, await runSuite(suite, dir, { beside: true }), {
-			beside: true,
-		});
-		const { passed, failures, retried } = sumOf(counts);
-		const runs = Object.keys(bodies).map(name => readFileSync(join(dir, name)).length);
-		const first = retried.map(({ title, error }) => `${title}: ${error}`);
-		return { failed, passed, failures: failures.map(({ error }) => error), retried: first, runs };
+		const suite = { name: 'sample', files: paths, needs: { etcd: [] }, ...settings };
+		const results = await runJobs(listJobs([suite]), { dir, lanes: 2, print: () => undefined });
+		const { total, failed, lines } = summarize([suite], results, false);
+		return {
+			outcome: {
+				failed,
+				failsRelease: summarize([suite], results, true).failed,
+				passed: total.passed,
+				failures: total.failures.map(({ error }) => error),
+			},
+			text: lines.join('\n'),
+			started: readFileSync(log, 'utf8').trimEnd().split('\n'),
+		};
 	}
 
-	it('runs only the files that failed', async () => {
-		assert.deepEqual(await run({ sound: '', flaky: 'if (attempt === 1) throw new Error("once")' }), {
-			failed: false,
-			passed: 2,
-			failures: [],
-			retried: ['flaky works: Error: once'],
-			runs: [1, 2],
-		});
+	const flaky = 'if (attempt === 1) throw new Error("once")';
+
+	it('repeats only a file that failed, lists the retry, and fails a release for it', async () => {
+		const { outcome, text, started } = await run({ one: { first: '', flaky }, two: { sound: '' } }, { atOnce: 1 });
+		assert.deepEqual(outcome, { failed: false, failsRelease: true, passed: 3, failures: [] });
+		assert.match(text, /^Retried: one flaky\n +Error: once$/m);
+		assert.deepEqual(started, ['first', 'flaky', 'sound', 'first', 'flaky']);
 	});
 
-	for (const flags of [[], ['--retries', '1']]) {
-		it(`is the last one ${flags.join(' ')}`, async () => {
-			assert.deepEqual(await run({ sound: '', broken: 'throw new Error("always")' }, ...flags), {
-				failed: true,
-				passed: 1,
-				failures: ['Error: always'],
-				retried: ['broken works: Error: always'],
-				runs: [1, 2],
-			});
-		});
-	}
+	it('repeats only the failed test if tests are independent', async () => {
+		const { outcome, started } = await run({ one: { first: '', 'flaky (1+1)': flaky } }, { independent: true });
+		assert.deepEqual(outcome, { failed: false, failsRelease: true, passed: 2, failures: [] });
+		assert.deepEqual(started, ['first', 'flaky (1+1)', 'flaky (1+1)']);
+	});
 
-	it('runs the files that a crash left out', async () => {
-		assert.deepEqual(await run({ crashes: 'if (attempt === 1) process.exit(1)', later: '' }), {
-			failed: false,
-			passed: 2,
-			failures: [],
-			retried: ['the suite "sample": exit code 1, no test ran'],
-			runs: [2, 1],
-		});
+	it('has no third attempt', async () => {
+		const { outcome, started } = await run({ one: { broken: 'throw new Error("always")' } });
+		assert.deepEqual(outcome, { failed: true, failsRelease: true, passed: 0, failures: ['Error: always'] });
+		assert.deepEqual(started, ['broken', 'broken']);
+	});
+
+	it('fails if a process exits without a result', async () => {
+		const { outcome } = await run({ one: { exits: 'process.exit(0)' } });
+		assert.deepEqual(outcome.failures, ['exit code 0, no result']);
+	});
+
+	it('fails if a suite has no test left', async () => {
+		const { outcome } = await run({ one: { 'slow @release': '' } });
+		assert.deepEqual(outcome.failures, ['no test ran']);
+	});
+
+	it('runs files beside each other', async () => {
+		const waitFor = (title: string) =>
+			`while (!started().includes('${title}')) await new Promise(resolve => setTimeout(resolve, 20));`;
+		const { outcome } = await run({ one: { left: waitFor('right') }, two: { right: waitFor('left') } });
+		assert.deepEqual(outcome, { failed: false, failsRelease: false, passed: 2, failures: [] });
 	});
 });

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
-import { needsOf, selectSuites, sizes } from '../../../scripts/suites.mjs';
+import { run } from '../../../scripts/setup/exec.mjs';
+import { listJobs, needsOf, quickFiles, selectSuites, sizes } from '../../../scripts/suites.mjs';
+
+const jobsOf = (size: string) => listJobs(selectSuites(size, []));
 
 describe('The suites of tests', () => {
 	it('run every test file in one of the sizes', () => {
-		const args = Object.keys(sizes).flatMap(size => selectSuites(size, []).flatMap(suite => suite.args));
+		const args = Object.keys(sizes).flatMap(size => jobsOf(size).flatMap(job => job.args));
 		// These two folders have runners of their own.
 		const patterns = [
 			'test/unit/**/*.test.ts',
@@ -15,7 +18,7 @@ describe('The suites of tests', () => {
 			patterns.filter(pattern => globSync(pattern).length === 0),
 			[],
 		);
-		assert.deepEqual(globSync(patterns).sort(), globSync('test/**/*.test.ts').sort());
+		assert.deepEqual([...new Set(globSync(patterns))].sort(), globSync('test/**/*.test.ts').sort());
 	});
 
 	it('need nothing but one etcd for npm test', () => {
@@ -33,6 +36,28 @@ describe('The suites of tests', () => {
 	});
 
 	it('select one scenario of the lab', () => {
-		assert.deepEqual(selectSuites('lab', ['kubelet-stopped']).at(-1).args.slice(-2), ['--grep', 'kubelet-stopped']);
+		const pattern = new RegExp(listJobs(selectSuites('lab', ['kubelet-stopped'])).at(-1).grep);
+		assert.match('faults kubelet-stopped', pattern);
+		assert.doesNotMatch('faults disk-full', pattern);
+	});
+
+	it('run each test of the shared files once before a release, and in CI unless it has the tag', async () => {
+		const dryRun = ['node_modules/mocha/bin/mocha.js', '--no-config', '--dry-run', '--reporter', 'json', ...quickFiles];
+		const testsWith = async (versions: string) =>
+			JSON.parse(await run(process.execPath, dryRun, { env: { ...process.env, QUORUM_TEST_ETCD: versions } })).tests;
+		const [quick, all] = await Promise.all([testsWith('3.6'), testsWith('')]);
+		const titlesIn = (size: string) =>
+			jobsOf(size).flatMap(({ suite, name, grep }) =>
+				(suite.size === 'quick' ? quick : all)
+					.filter(({ file }) => (suite.name === 'busy' ? file.includes('fault-matrix') : file.endsWith(`/${name}`)))
+					.map(({ fullTitle }) => fullTitle)
+					.filter(title => new RegExp(grep).test(title)),
+			);
+		const titles = all.map(({ fullTitle }) => fullTitle).sort();
+		assert.deepEqual(titlesIn('release').sort(), titles);
+		assert.deepEqual(
+			[...titlesIn('quick'), ...titlesIn('integration')].sort(),
+			titles.filter(title => !title.includes('@release')),
+		);
 	});
 });
