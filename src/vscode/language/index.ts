@@ -13,10 +13,25 @@ export function registerLanguage(app: App): Disposable {
 	const lens = new ClusterLens(understood, app);
 	return Disposable.from(
 		registerLogFindings(app.log),
+		// VS Code lists the actions of later providers first, and a fix belongs before "Explain".
+		registerForOurLanguages(ours => registerFindingActions(ours, app)),
 		registerEditing(app, understood, readCertificates),
 		lens,
 		registerForOurLanguages(ours => registerProviders(ours, app, understood, lens)),
 	);
+}
+
+function registerFindingActions(ours: DocumentFilter[], app: App): Disposable {
+	return languages.registerCodeActionsProvider(ours, {
+		async provideCodeActions(document, _range, { diagnostics, only }) {
+			const marked = diagnostics.filter(({ source }) => source === 'etcd');
+			if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
+				return [];
+			}
+			const actions = (await import('./actions-at.ts')).actionsAt(app, document, marked);
+			return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
+		},
+	});
 }
 
 function registerProviders(ours: DocumentFilter[], app: App, understood: Understood, lens: ClusterLens): Disposable {
@@ -25,16 +40,6 @@ function registerProviders(ours: DocumentFilter[], app: App, understood: Underst
 			async provideInlayHints(document, range) {
 				const file = workspace.isTrusted ? await understood.of(document) : undefined;
 				return file && (await import('./certificate-hints.ts')).certificateHintsIn(file, document, range);
-			},
-		}),
-		languages.registerCodeActionsProvider(ours, {
-			async provideCodeActions(document, _range, { diagnostics, only }) {
-				const marked = diagnostics.filter(({ source }) => source === 'etcd');
-				if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
-					return [];
-				}
-				const actions = (await import('./actions-at.ts')).actionsAt(app, document, marked);
-				return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
 			},
 		}),
 		languages.registerHoverProvider(ours, {
