@@ -35,6 +35,13 @@ export interface Api {
 	readonly clusters: Pick<Clusters, 'stateOf' | 'onDidChange'>;
 }
 
+let activeClusters: ClusterModels | undefined;
+
+/** VS Code waits a few seconds for this, so a window that reloads right after a change restores the state after it. */
+export async function deactivate(): Promise<void> {
+	await activeClusters?.untilStored();
+}
+
 /** Registers all parts. Reads no files, opens no connections, and starts no programs; large modules are imported on first use. */
 export function activate(context: ExtensionContext): Api {
 	setTranslations(l10n.bundle ?? {});
@@ -54,6 +61,7 @@ export function activate(context: ExtensionContext): Api {
 	});
 	const documents = new VirtualDocuments(session);
 	const clusters: ClusterModels = new ClusterModels(() => app);
+	activeClusters = clusters;
 	const app: App = {
 		extensionUri: context.extensionUri,
 		version: String(context.extension.packageJSON.version),

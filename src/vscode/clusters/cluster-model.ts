@@ -63,6 +63,11 @@ export class ClusterModel {
 		return this.#knowledge.known;
 	}
 
+	/** Resolves when all that is known so far is on disk. */
+	get stored(): Promise<void> {
+		return this.#storing;
+	}
+
 	get cluster(): Cluster | undefined {
 		return this.#cluster;
 	}

@@ -45,6 +45,10 @@ export class ClusterModels implements Clusters {
 		return { dispose: () => [...listening, ...this.#models.values()].forEach(each => each.dispose()) };
 	}
 
+	async untilStored(): Promise<void> {
+		await Promise.all([...this.#models.values()].map(model => model.stored));
+	}
+
 	async all(): Promise<Cluster[]> {
 		const clusters = await this.#list();
 		const stored = new Set(this.#storedKeys());
