@@ -15,3 +15,9 @@ export function memoize<Key extends object, Rest extends unknown[], Value>(
 		return entry.value;
 	};
 }
+
+/** Calls `make` at most once, when its result is first needed. */
+export function once<T>(make: () => T): () => T {
+	let made: { readonly value: T } | undefined;
+	return () => (made ??= { value: make() }).value;
+}

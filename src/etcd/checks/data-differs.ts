@@ -59,8 +59,15 @@ function* judge(comparable: readonly Hashed[], all: readonly Hashed[], voters: n
 	const camps = groupsBy(comparable, ({ answer }) => String(answer.hash)).sort((a, b) => b.length - a.length);
 	const [right, ...wrong] = camps;
 	if (right && wrong.length === 0 && comparable.length === 1 && all.length > 1) {
+		const atRevision = all.filter(({ answer }) => answer.hashRevision === right[0]?.answer.hashRevision);
 		yield {
-			unknown: t('{0} was compacted while the hashes were calculated, so its hash cannot be compared.', namesOf(right)),
+			unknown:
+				atRevision.length > 1
+					? t('{0} was compacted while the hashes were calculated, so its hash cannot be compared.', namesOf(right))
+					: t(
+							'{0} was hashed at another revision than the other members, so its hash cannot be compared.',
+							namesOf(right),
+						),
 			missing: ['hashes'],
 		};
 	} else if (right && wrong.length > 0) {

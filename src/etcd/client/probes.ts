@@ -1,3 +1,4 @@
+import { once } from '../../base/memoize.ts';
 import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAnswer } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -121,11 +122,6 @@ async function peersOf(
 	const peers = peersIn(known);
 	const waiting = clients.filter(({ endpoint }) => known.every(reply => reply.endpoint !== endpoint));
 	return peers.length > 0 ? peers : likelyPeers(waiting.map(({ endpoint }) => endpoint));
-}
-
-function once<T>(make: () => T): () => T {
-	let made: { readonly value: T } | undefined;
-	return () => (made ??= { value: make() }).value;
 }
 
 async function versionAt(client: MemberClient): Promise<VersionAnswer> {

@@ -137,9 +137,11 @@ export const apiCalls = {
 		where: { readonly namespace: string; readonly pod: string; readonly container: string },
 		flags: EtcdctlFlags,
 		command: EtcdctlCommand,
+		revision?: number,
 	): ApiCall => {
 		const timeout = `--command-timeout=${flags.timeoutSeconds}s`;
-		const argv = [...etcdctlWords(flags), timeout, ...etcdctlCommands[command], '--write-out=json'];
+		const at = revision === undefined ? [] : [`--rev=${revision}`];
+		const argv = [...etcdctlWords(flags), timeout, ...etcdctlCommands[command], ...at, '--write-out=json'];
 		const query = new URLSearchParams({ container: where.container, stdout: 'true', stderr: 'true' });
 		argv.forEach(word => query.append('command', word));
 		return {

@@ -1,9 +1,11 @@
 import type { EtcdPod } from '../analysis/etcd-pods.ts';
 import type { Facts, LiveProbes, Reply } from '../../model/facts.ts';
+import { answersOf, isAnswered } from '../../model/reply.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
+import { once } from '../../base/memoize.ts';
 import type { Budget } from '../../etcd/client/member-client.ts';
 import { ProbeError } from '../../net/silence.ts';
 import { readEtcdctl } from '../../etcd/import/etcdctl.ts';
@@ -17,20 +19,37 @@ export interface InPods {
 	readonly client: ApiClient;
 	readonly pods: readonly EtcdPod[];
 	readonly budget: Budget;
+	/** For a command that reads the data at one revision. */
+	readonly revision?: number;
 }
 
 type FromEtcdctl = 'statuses' | 'statusesLater' | 'memberLists' | 'alarms' | 'hashes' | 'linearizableReads';
 
 /** Runs etcdctl in each pod for its own member. If it cannot run, nothing is known of the member. */
 export function etcdctlProbes(where: InPods): Pick<LiveProbes, FromEtcdctl> {
+	const statuses = once(() => ask(where, 'status', 'statuses'));
 	return {
-		statuses: () => ask(where, 'status', 'statuses'),
+		statuses,
 		statusesLater: async () => [],
 		memberLists: () => ask(where, 'members', 'memberLists'),
 		alarms: () => ask(where, 'alarms', 'alarms'),
-		hashes: () => ask(where, 'hash', 'hashes'),
+		hashes: async () => hashAtOneRevision(where, await statuses()),
 		linearizableReads: () => ask(where, 'health', 'linearizableReads'),
 	};
+}
+
+/** Without a revision, each member would hash up to its latest write, and the hashes of a cluster in use could not be compared. */
+async function hashAtOneRevision(where: InPods, statuses: Facts['statuses']): Promise<Facts['hashes']> {
+	const revisions = answersOf(statuses).flatMap(({ answer }) => (answer.isLearner ? [] : [answer.revision]));
+	if (revisions.length === 0) {
+		return statuses.flatMap(reply => (isAnswered(reply) ? [] : [reply]));
+	}
+	const revision = Math.min(...revisions);
+	const replies = await ask({ ...where, revision }, 'hash', 'hashes');
+	// Older versions of etcd do not repeat the revision in their response.
+	return replies.map(reply =>
+		isAnswered(reply) ? { ...reply, answer: { ...reply.answer, hashRevision: revision } } : reply,
+	);
 }
 
 /** A fact with one reply per member. */
@@ -43,14 +62,14 @@ async function ask<K extends FromEtcdctl>(where: InPods, command: EtcdctlCommand
 }
 
 async function askPod(
-	{ client, budget }: InPods,
+	where: InPods,
 	pod: EtcdPod,
 	command: EtcdctlCommand,
 	fact: FromEtcdctl,
 ): Promise<Reply<unknown>> {
 	const from = { endpoint: pod.clientUrl, memberName: pod.memberName };
 	try {
-		const found = await runEtcdctl(client, pod, command, budget);
+		const found = await runEtcdctl(where, pod, command);
 		return { ...firstReply(found, fact), ...from };
 	} catch (error) {
 		if (error instanceof ProbeError && error.silence.stage !== 'protocol') {
@@ -72,11 +91,12 @@ function firstReply(found: Found, fact: FromEtcdctl): Reply<unknown> {
 }
 
 /** etcdctl fails for an unhealthy member, but its output still contains the status. */
-async function runEtcdctl(client: ApiClient, pod: EtcdPod, command: EtcdctlCommand, budget: Budget): Promise<Found> {
+async function runEtcdctl({ client, budget, revision }: InPods, pod: EtcdPod, command: EtcdctlCommand): Promise<Found> {
 	const call = apiCalls.etcdctl(
 		{ namespace: pod.namespace, pod: pod.name, container: pod.container },
 		{ ...etcdctlFlagsOf(pod), timeoutSeconds: Math.max(1, Math.ceil(budget.timeoutMs / 1000) - 1) },
 		command,
+		revision,
 	);
 	const { stdout, stderr, exitCode } = await runInPod(client, call, `${pod.namespace}/${pod.name}`, budget.signal);
 	const found = stdout.trim() === '' ? undefined : readEtcdctl(Json.parse(stdout), pod.clientUrl);

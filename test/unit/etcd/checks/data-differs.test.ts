@@ -52,6 +52,14 @@ describe('etcd/data-differs', () => {
 		);
 	});
 
+	it('does not blame a compaction for a hash at another revision', () => {
+		const other = answering(2, { hash: 2, hashRevision: 1003, compactRevision: 950, revision: 1003 });
+		assert.match(
+			unknownReason(check, factsOf({ hashes: except(hashes(1, 1, 1), 2, other) })),
+			/m2 was hashed at another revision/,
+		);
+	});
+
 	it('reports once that the databases are too large', () => {
 		const hashed = endpoints.map((_, i) => silent(i, 'etcd', 'Too large.', 'too-large'));
 		assert.equal(unknownReason(check, factsOf({ hashes: hashed })), 'Too large.');
