@@ -75,7 +75,9 @@ describe('quorum diagnose --route', function () {
 	});
 
 	it('exec: runs only read-only etcdctl commands, without a shell', async () => {
-		const { report } = await run('exec');
+		// The members are at different revisions while clients write.
+		const load = server.etcd.startLoad(100);
+		const { report } = await run('exec').finally(() => load.stop());
 		assert.deepEqual(
 			report.members.map(({ name, reachable }) => [name, reachable]).sort(),
 			names.map(name => [name, true]),
@@ -130,11 +132,17 @@ describe('quorum diagnose --route', function () {
 			const options = { route: 'exec', timeoutMs: 5000, windowMs: 0, deep: false, settings, only: [] } as const;
 			const host = { signal, progress: () => undefined, bug: assert.ifError };
 			const diagnoseNow = async () => shown(await diagnoseOpen(opened, [], options, host));
-			const stateAfter = async diagnosis => {
+			const stateAfter = async (diagnosis, laterMs = 0) => {
 				const facts = await pollCluster(opened, options, signal);
 				const about = { name: '', skipVerify: false, secrets: [], settings, takenAt: Date.now() };
 				const poll = shown(await judgePoll({ facts, gaps: {} }, about, signal));
-				const state = clusterStateOf({ ...nothingKnown, diagnosis, poll, polledAt: Date.now(), isLive: true });
+				const state = clusterStateOf({
+					...nothingKnown,
+					diagnosis,
+					poll,
+					polledAt: Date.now() + laterMs,
+					isLive: true,
+				});
 				const checks = findingsOf(state.shown.report).map(({ check }) => check);
 				return {
 					short: state.health.short,
@@ -167,6 +175,7 @@ describe('quorum diagnose --route', function () {
 				assert.equal((await stateAfter(undefined)).short, lost.short);
 				outage = await diagnoseNow();
 				assert.deepEqual(await stateAfter(outage), lost);
+				assert.deepEqual(await stateAfter(outage, 60_000), lost);
 			} finally {
 				await member.restart();
 				await member.ready();

@@ -60,7 +60,9 @@ export function withPoll(diagnosis: Report, poll: Report, polledAt = poll.takenA
 	const kubernetes = isRecent && isApiSame(diagnosis, poll) ? diagnosis.kubernetes : poll.kubernetes;
 	if (isSame && isSameAttendance) {
 		// A poll through an API server can lack the members. Those of the diagnosis then hold only while their health does.
-		const holds = isRecent || (poll.members.length === 0 && isDecided(polled.get('etcd/health-failing')));
+		const seesHealth =
+			isDecided(polled.get('etcd/health-failing')) || polled.get('etcd/member-unreachable')?.kind === 'failed';
+		const holds = isRecent || (poll.members.length === 0 && seesHealth);
 		const state = holds ? diagnosis.state : poll.state;
 		const members = holds && poll.members.length === 0 ? diagnosis.members : currentMembers(diagnosis, poll);
 		return { ...lasting, members, ...(state && { state }), ...(kubernetes && { kubernetes }) };
