@@ -37,9 +37,6 @@ function mocha(...args) {
 
 const faultMatrix = 'test/servers/fault-matrix';
 
-/** These tests need or use all cores. */
-const busy = 'the machine is busy|1,500 puts';
-
 /** `npm test` runs these files, except for tests with a tag of `test/support/tags.ts`. Larger sizes run only those. */
 const quickMatrix = `${faultMatrix}/fault-matrix.test.ts`;
 const etcdFiles = [
@@ -74,8 +71,8 @@ export const suites = {
 	released: { size: 'quick', args: mocha('test/released/*.test.ts') },
 	busy: {
 		size: 'integration',
-		args: mocha(`${faultMatrix}/*.test.ts`),
-		only: busy,
+		files: [quickMatrix, `${faultMatrix}/incidents.test.ts`, 'test/servers/metrics.test.ts'],
+		only: '@alone',
 		needs: allEtcd,
 		independent: true,
 		alone: true,
@@ -83,22 +80,29 @@ export const suites = {
 	faults: {
 		size: 'integration',
 		files: [faultMatrix],
-		without: busy,
+		without: '@alone',
 		needs: { ...allEtcd, strace: true, namespaces: true },
 		independent: true,
 		atOnce: 2,
 	},
 	e2e: { size: 'integration', files: ['test/e2e'], needs: { ...window, namespaces: true }, atOnce: 1 },
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window },
+	install: { size: 'integration', files: ['test/package/install.test.ts'], needs: servers },
 	servers: {
 		size: 'integration',
-		files: ['test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
+		files: ['test/servers/recovery.test.ts', 'test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
+		without: '@alone',
 		needs: { ...servers, diskTools: true, namespaces: true },
 	},
 	windows: { size: 'integration', files: ['test/windows'], needs: { wine: true } },
 	fuzz: { size: 'integration', files: ['test/fuzz'] },
-	// It builds again.
-	package: { size: 'integration', files: ['test/package'], needs: window, alone: true },
+	// These build again, in this folder.
+	package: {
+		size: 'integration',
+		files: ['test/package/package.test.ts', 'test/package/executables.test.ts'],
+		needs: window,
+		alone: true,
+	},
 	cluster: {
 		size: 'lab',
 		args: mocha('test/cluster/**/*.test.ts'),
@@ -153,7 +157,7 @@ export function listJobs(selected) {
 			const grep = suite.only === undefined ? undefined : titlePattern(suite);
 			return [{ suite, name: suite.name, args: suite.args, grep }];
 		}
-		const files = suite.files.flatMap(listFiles);
+		const files = [...new Set(suite.files.flatMap(listFiles))];
 		return files.map(file => ({ suite, name: file, args: mocha(file), grep: titlePattern(suite, file) }));
 	});
 }

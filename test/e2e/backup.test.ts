@@ -8,7 +8,7 @@ import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
 import { pointInExplorerMenu, pointInMenu, rowOf, startWindow, widenSideBar } from './workbench.ts';
 
-describe('A window with a backup in which objects were deleted', () => {
+describe('A window with a backup in which objects were deleted @release', () => {
 	let dir: string;
 	let window: BrowserWindow;
 	let server: KubeApiServer;

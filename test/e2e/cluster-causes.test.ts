@@ -22,7 +22,7 @@ async function createRecordedObjects(stage: KubeStage): Promise<void> {
 	await stage.putOthers(facts.clusterApiReferences.objects);
 }
 
-describe('A window on a cluster with a misspelled template and an etcd without pods', function () {
+describe('A window on a cluster with a misspelled template and an etcd without pods @release', function () {
 	this.timeout(180_000);
 	let dir: string;
 	let server: KubeApiServer | undefined;

@@ -12,7 +12,7 @@ import { until } from '../support/operations.ts';
 
 const encoded = Buffer.from(secretCanary).toString('base64');
 
-describe("A window with an API server's etcd files", () => {
+describe("A window with an API server's etcd files @release", () => {
 	let dir: string;
 	let data: string;
 	let window: BrowserWindow;

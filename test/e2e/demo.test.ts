@@ -13,7 +13,7 @@ import { rowOf, webviewOf } from './workbench.ts';
 const MiB = 1024 * 1024;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-describe('The demo of `npm start`', function () {
+describe('The demo of `npm start` @release', function () {
 	this.timeout(180_000);
 	let dir: string;
 	let demo: ChildProcess;

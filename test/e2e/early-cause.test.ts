@@ -6,7 +6,7 @@ import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
-describe('A window on a cluster with a stopped member', () => {
+describe('A window on a cluster with a stopped member @release', () => {
 	let dir: string;
 	let cluster: Cluster;
 	let window: BrowserWindow;

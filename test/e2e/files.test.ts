@@ -33,7 +33,7 @@ spec:
 const kubeadm =
 	'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterName: kubernetes\netcd:\n  local: {}\n';
 
-describe('A window with the files of two clusters', function () {
+describe('A window with the files of two clusters @release', function () {
 	this.timeout(120_000);
 
 	let dir: string;

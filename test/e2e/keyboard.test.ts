@@ -9,7 +9,7 @@ import { planOf } from './plan.ts';
 import { startWindow } from './workbench.ts';
 
 /** Each interaction is one command, choice or key chord. */
-describe('A window that is used by keyboard only', function () {
+describe('A window that is used by keyboard only @release', function () {
 	this.timeout(120_000);
 	let dir: string;
 	let cluster: Cluster;

@@ -24,7 +24,7 @@ const pod = (image: string) =>
 const watchedMs = 30_000;
 
 /** `test/servers/live-keys.test.ts` tests the other versions of etcd. */
-describe('A connection and the keys of its cluster', function () {
+describe('A connection and the keys of its cluster @release', function () {
 	this.timeout(180_000);
 	let dir: string;
 	let window: BrowserWindow;

@@ -9,7 +9,7 @@ import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { assertAccessible, openView, rowOf, startWindow, webviewOf } from './workbench.ts';
 
-describe('A window with nothing but a kubeconfig', function () {
+describe('A window with nothing but a kubeconfig @release', function () {
 	this.timeout(120_000);
 	let dir: string;
 	let server: KubeApiServer;

@@ -8,7 +8,7 @@ import { startWindow, webviewOf } from './workbench.ts';
 
 const inDays = (days: number) => new Date(Date.now() + days * 86_400_000);
 
-describe('A certificate that expires soon', function () {
+describe('A certificate that expires soon @release', function () {
 	this.timeout(120_000);
 	let dir: string;
 	let cluster: Cluster;

@@ -17,7 +17,7 @@ function filesWith(folder: string, text: string): string[] {
 		.filter(file => readFileSync(file).includes(text));
 }
 
-describe('A window of a new user', () => {
+describe('A window of a new user @release', () => {
 	let dir: string;
 	let cluster: Cluster | undefined;
 	let window: BrowserWindow;

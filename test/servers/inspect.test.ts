@@ -12,6 +12,7 @@ import { cleanEnv } from '../support/etcd-member.ts';
 import { password, storeData, type Stored } from '../support/stored-data.ts';
 
 import { compareWithOtherTools } from './disk-oracles.ts';
+import { versionTag } from '../support/tags.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
@@ -72,7 +73,7 @@ async function hashCall(url: string): Promise<number> {
 }
 
 for (const version of etcdVersions as readonly EtcdVersion[]) {
-	describe(`quorum inspect with the files of etcd ${version}`, function () {
+	describe(`quorum inspect with the files of etcd ${version}${versionTag(version, '@release')}`, function () {
 		this.timeout(120_000);
 		let cluster: Cluster;
 		let stored: Stored;

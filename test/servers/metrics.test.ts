@@ -68,7 +68,7 @@ describe('metrics of real members', function () {
 			assert.deepEqual(missing, []);
 		});
 
-		it(`cause no warnings under load with etcd ${version}, and only the peer round-trip time is unknown`, async () => {
+		it(`cause no warnings under load with etcd ${version}, and only the peer round-trip time is unknown @alone @release`, async () => {
 			cluster = await startCluster({ version });
 			const load = cluster.startLoad(1500);
 			await reached(load, 1200);

@@ -236,7 +236,7 @@ describe('Recovery', function () {
 	});
 
 	for (const way of ['force-new-cluster', 'restore-snapshot'] as const) {
-		it(`resumes with the same result after it is killed at each step: ${way}`, async () => {
+		it(`resumes with the same result after it is killed at each step: ${way} @release`, async () => {
 			const isRestore = way === 'restore-snapshot';
 			// The restore uses systemd, so that the steps for both supervisors are killed.
 			cluster = await startStaticPodCluster(

@@ -3,6 +3,7 @@ import { defaultEtcdVersion, type EtcdVersion } from '../../scripts/setup/etcd.m
 /**
  * A tag in a title names the smallest size that runs the test. `@integration`: it is in a file of `npm test`, but needs root, a
  * second etcd version or an idle machine. `@release`: it is slow, and repeats or extends a test that CI runs.
+ * A test that needs or uses all cores also has `@alone`, and its file is listed in the suite `busy`.
  */
 export type Tag = '@integration' | '@release';
 

@@ -124,7 +124,7 @@ export const faults: readonly Fault[] = [
 	{ group: 'none', fault: 'idle', make: healthy(), expect: [] },
 	{
 		group: 'none',
-		fault: 'under 1,500 puts/s during the diagnosis @integration',
+		fault: 'under 1,500 puts/s during the diagnosis @integration @alone',
 		make: after(async cluster => {
 			const load = cluster.startLoad(1500);
 			await reached(load, 1200);

@@ -43,7 +43,7 @@ async function cutOff(cluster: Cluster, follower: Member, others: readonly Membe
 
 const ofOneMember: readonly Incident[] = [
 	{
-		incident: 'the machine is busy, and the cluster healthy',
+		incident: 'the machine is busy, and the cluster healthy @alone',
 		async happens() {
 			const burners = Array.from({ length: 20 }, () =>
 				run('sh', ['-c', 'timeout 12 sh -c "while :; do :; done"; true']),
@@ -214,12 +214,7 @@ const ofOneMember: readonly Incident[] = [
 	},
 ];
 
-export const stories: readonly Story[] = [
-	...dataStories,
-	...spaceStories,
-	...sizeStories,
-	...clientStories,
-	...addressStories,
+export const memberStories: readonly Story[] = [
 	{
 		variants: [
 			['3.6', 0],
@@ -434,3 +429,12 @@ spec:
         - --etcd-servers=${etcd}
 `;
 }
+
+export const stories: readonly Story[] = [
+	...dataStories,
+	...spaceStories,
+	...sizeStories,
+	...clientStories,
+	...addressStories,
+	...memberStories,
+];

@@ -39,7 +39,8 @@ export const spaceStories: readonly Story[] = [
 			{
 				incident: 'old revisions are about to fill the database',
 				async happens(cluster) {
-					await cluster.fill({ bytes: 12.5 * MiB, keys: 20, prefix: 'filled' });
+					// Parallel writes leave free pages, which would take the file to its quota.
+					await cluster.fill({ bytes: 11 * MiB, keys: 20, prefix: 'filled' });
 					await until('the database is nearly full', async () => {
 						await cluster.fill({ bytes: 64 * 1024, keys: 1, prefix: 'filled' });
 						const status = await cluster.etcdctl(['endpoint', 'status'], { json: true });

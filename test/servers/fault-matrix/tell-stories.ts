@@ -1,19 +1,24 @@
 import assert from 'node:assert/strict';
 import { diagnose, idsOf, quorum, type JsonReport } from '../../support/command-line.ts';
 import type { Cluster } from '../../support/etcd-cluster.ts';
+import type { Tag } from '../../support/tags.ts';
 import { Operator } from './follow-action.ts';
 import { acknowledgeKeys, assertKeysAndWrites, type Happened, type Incident, type Story } from './scene.ts';
 
-/** Defines a test for each incident in each variant: it checks the report, follows the actions and sees the cure. */
-export function tellStories(stories: readonly Story[]): void {
+/**
+ * Defines a test for each incident in each variant. The first line of the report must say why, and the actions must cure it
+ * without a loss: with Quorum's plans in the first variant, and with etcdctl in the second, which gets `secondTag`.
+ */
+export function tellStories(stories: readonly Story[], secondTag?: Tag): void {
 	for (const { variants, start, incidents } of stories) {
 		for (const [index, [version, follower]] of variants.entries()) {
-			describe(`etcd ${version}, follower ${follower + 1}`, () => {
+			const tag = index > 0 && secondTag ? ` ${secondTag}` : '';
+			describe(`etcd ${version}, follower ${follower + 1}${tag}`, () => {
 				let cluster: Cluster | undefined;
 
 				after(() => cluster?.close());
 				afterEach(async function () {
-					// After a failure, the state of the cluster is not known. A test that will be retried has no state.
+					// After a failure, the state of the cluster is not known.
 					if (this.currentTest?.state !== 'passed') {
 						await cluster?.close();
 						cluster = undefined;
@@ -45,11 +50,11 @@ function argumentsFor({ endpoints, tls }: Cluster, happened: Happened): string[]
 async function assertReport(incident: Incident, cluster: Cluster, happened: Happened): Promise<JsonReport> {
 	const { cause, causesAfter = [], says, folds, advises = [] } = incident;
 	const args = [...argumentsFor(cluster, happened), '--window', '2s', ...(happened.args ?? [])];
-	// At the same time, because some incidents end by themselves.
-	const [{ report, code }, { stdout }] = await Promise.all([
-		diagnose(args, undefined, happened.env),
-		quorum(['diagnose', ...args], happened.env),
-	]);
+	const asJson = diagnose(args, undefined, happened.env);
+	// Both run at once, because some incidents end by themselves. But as a user with few permissions, each would report the
+	// denied requests of the other.
+	if (happened.rootFlags) await asJson;
+	const [{ report, code }, { stdout }] = await Promise.all([asJson, quorum(['diagnose', ...args], happened.env)]);
 	const shown = `${stdout}\n${JSON.stringify(report.causes)}`;
 	assert.match(report.summary ?? '', says, shown);
 	assert.deepEqual(

@@ -20,7 +20,7 @@ describe('lint compared to kubeadm', function () {
 			assert.equal(found.length, 0, found.join('\n---\n'));
 		});
 
-		it(`reports the same lines as kubeadm ${minor} in randomly changed files`, async () => {
+		it(`reports the same lines as kubeadm ${minor} in randomly changed files @release`, async () => {
 			const bases = basesFor(minor);
 			assert.ok(bases.length >= 3);
 			const found = await differences(minor, [...mutationsOf(bases, 20, 150)], folder);

@@ -49,7 +49,7 @@ describe('The suites of tests', () => {
 		const titlesIn = (size: string) =>
 			jobsOf(size).flatMap(({ suite, name, grep }) =>
 				(suite.size === 'quick' ? quick : all)
-					.filter(({ file }) => (suite.name === 'busy' ? file.includes('fault-matrix') : file.endsWith(`/${name}`)))
+					.filter(({ file }) => file.endsWith(`/${name}`))
 					.map(({ fullTitle }) => fullTitle)
 					.filter(title => new RegExp(grep).test(title)),
 			);

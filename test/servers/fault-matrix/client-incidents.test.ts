@@ -1,0 +1,8 @@
+import { addressStories } from './address-incidents.ts';
+import { clientStories } from './client-incidents.ts';
+import { tellStories } from './tell-stories.ts';
+
+describe('incidents of clients and addresses', function () {
+	this.timeout(180_000);
+	tellStories([...clientStories, ...addressStories], '@release');
+});
