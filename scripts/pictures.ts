@@ -17,7 +17,7 @@ try {
 	const tab = await browser.newPage({ viewport: window });
 	for (const { file, step, clip } of pictures) {
 		const source = join(root, 'out', 'screenshots', `${step}.png`);
-		if (!existsSync(source)) throw new Error(`${source} is missing. Run "npm test -- e2e" first.`);
+		if (!existsSync(source)) throw new Error(`${source} is missing. Run "npm run test:release -- e2e" first.`);
 		await tab.setContent(`<body style="margin:0"><img src="data:image/png;base64,${readFileSync(source, 'base64')}">`);
 		await tab.screenshot({ path: join(root, 'media', file), clip });
 	}
