@@ -1,5 +1,6 @@
 import { messageOf } from '../../base/errors.ts';
 import { whyNotReadable } from '../../base/packed-form.ts';
+import { isLog } from '../../logs/is-log.ts';
 import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit, isWithheld } from '../analysis/relevance.ts';
 import { nothingRead, type Reading } from './document.ts';
 import { readContainerd } from './kinds/containerd.ts';
@@ -39,7 +40,8 @@ export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
 		const reason = whyNotReadable(new TextEncoder().encode(source.text.slice(0, 256)), source.path) ?? '';
 		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'withheld', reason }] };
 	}
-	if (!isRelevant(source.text, source.path)) {
+	// The log of etcd names its settings, too.
+	if (!isRelevant(source.text, source.path) || isLog(source.text)) {
 		return { source, ...nothingRead };
 	}
 	try {

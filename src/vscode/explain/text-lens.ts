@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { mayBeForeign } from '../../etcd/import/read.ts';
+import { isLog } from '../../logs/is-log.ts';
 import { verdictOfText } from '../../report/page/text-page.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
 import { isOurs } from '../language/ours.ts';
@@ -25,7 +26,7 @@ export function lensesOf(document: TextDocument, token: CancellationToken): Code
 	const report = text.length > maxCharacters ? undefined : explainText(text, 'text', lintOptions());
 	// An error or a log in JSON also has the form of YAML.
 	const isConfiguration =
-		report && isOurs(document) && findingsOf(report).every(({ check }) => check.startsWith('config/'));
+		report && isOurs(document) && !isLog(text) && findingsOf(report).every(({ check }) => check.startsWith('config/'));
 	if (isConfiguration || (!isOfKnownProgram && (report?.causes ?? []).length === 0)) {
 		return [];
 	}
