@@ -147,6 +147,10 @@ const boundaries = [
 					selector: 'ImportExpression[source.value=/^(node:fs|yaml$)/]',
 					message: 'Import its functions by name, which lint can check.',
 				},
+				{
+					selector: 'CallExpression[callee.name=/^(read|open)dir(Sync)?$/] Property[key.name="recursive"]',
+					message: 'Walk folders with base/node/walk-folder.ts: Node.js follows links in a circle.',
+				},
 			],
 			'@typescript-eslint/no-restricted-imports': [
 				'error',

@@ -1,4 +1,3 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { textOfFile } from '../base/file-text.ts';
@@ -7,8 +6,9 @@ import { decompressed } from '../base/node/archive/packed-texts.ts';
 import { ByteSource } from '../base/node/archive/byte-source.ts';
 import { packedPathOf, storedPathOf, unpackFiles, type UnpackedFiles } from '../base/node/archive/unpacked-files.ts';
 import { headBytes, type PlainFile, type Walk } from '../base/node/archive/walk.ts';
-import { isInside, ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
+import { ReadError, readHead, streamStandardInput, streamFile } from '../base/node/read-file.ts';
 import { linesIn } from '../base/node/text-lines.ts';
+import { FolderError, resolveLink, walkFolder } from '../base/node/walk-folder.ts';
 import { isText, packingOf } from '../base/packed-form.ts';
 import { parseLogLine } from './log-line.ts';
 import { standardInput } from './log-name.ts';
@@ -74,42 +74,45 @@ async function isCompressedText(path: string, signal: AbortSignal | undefined): 
 }
 
 /** The logs in a folder such as `/var/log/pods/…`; empty for a folder with etcd's own files. Throws `ReadError` for a log that is not a regular file in it. */
-export function logsBelow(folder: string): string[] {
+export async function logsBelow(folder: string, signal: AbortSignal): Promise<string[]> {
 	if (readHead(folder) !== undefined || folder === standardInput) {
 		return [];
 	}
+	const named: string[] = [];
 	try {
-		const names = readdirSync(folder, { recursive: true, encoding: 'utf8' });
-		const isOfEtcd = names.some(name => /(?:^|[/\\])(?:db|[^/\\]+\.wal)$/.test(name));
-		return isOfEtcd
-			? []
-			: names
-					.filter(name => isLogName(name))
-					// Folders, and links to logs of deleted containers, have no lines.
-					.filter(name => statSync(join(folder, name), { throwIfNoEntry: false })?.isDirectory() === false)
-					.map(name => regularFileIn(folder, name))
-					.sort();
+		for await (const { path, entry } of walkFolder(folder, { signal })) {
+			// The folder `member` can be a link to another disk.
+			if (/^(?:db|.+\.wal)$/.test(entry.name) || (entry.name === 'member' && entry.isSymbolicLink())) {
+				return [];
+			}
+			if (isLogName(entry.name)) {
+				named.push(path);
+			}
+		}
 	} catch (error) {
-		if (error instanceof Error && 'code' in error && !(error instanceof ReadError)) {
+		// The caller opens the path itself, and reports why it cannot.
+		if (error instanceof FolderError) {
 			return [];
 		}
 		throw error;
 	}
+	const haveLines = await Promise.all(named.map(path => hasLines(path, folder)));
+	return named.filter((_path, index) => haveLines[index]).sort();
 }
 
-function regularFileIn(folder: string, name: string): string {
-	const path = join(folder, name);
-	if (!statSync(path).isFile()) {
+/** False for links to folders, and to logs of deleted containers. */
+async function hasLines(path: string, folder: string): Promise<boolean> {
+	const target = await resolveLink(path, folder);
+	if (target?.kind === 'other') {
 		throw new ReadError(path, new Error(t('not a regular file')));
 	}
-	const target = realpathSync(path);
-	if (!isInside(target, realpathSync(folder))) {
+	if (target?.kind === 'file' && !target.isInside) {
 		throw new ReadError(
 			path,
-			new Error(t('it is a link to {0}, outside the directory. To read it, name the file itself.', target)),
+			new Error(t('it is a link to {0}, outside the directory. To read it, name the file itself.', target.path)),
 		);
 	}
-	return path;
+	return target?.kind === 'file';
 }
 
 /** Reads a log in batches of lines, with limited memory. */

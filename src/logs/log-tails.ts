@@ -13,7 +13,7 @@ export async function logTailsOf(paths: readonly string[], signal: AbortSignal):
 	const tails: LogTail[] = [];
 	for (const path of paths) {
 		using unpacked = await unpackLogs(path, { signal });
-		const below = unpacked ? logsIn(path, unpacked) : logsBelow(path);
+		const below = unpacked ? logsIn(path, unpacked) : await logsBelow(path, signal);
 		for (const document of below.length > 0 ? below : [path]) {
 			tails.push({ document, lines: await lastLinesOf(document, signal) });
 		}

@@ -1,14 +1,14 @@
-import { readdir } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
 import { Readable } from 'node:stream';
 import { formatBytes, MiB } from '../../base/bytes.ts';
-import { ExpectedError, messageOf } from '../../base/errors.ts';
+import { ExpectedError } from '../../base/errors.ts';
 import { textOfFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import { PackedError } from '../../base/node/archive/member.ts';
 import { leadsTo, packedPathOf } from '../../base/node/archive/unpacked-files.ts';
 import { walkPacked, type Packed } from '../../base/node/archive/walk.ts';
 import { packedFile, readStandardInput, ReadError } from '../../base/node/read-file.ts';
+import { resolveLink, walkFolder } from '../../base/node/walk-folder.ts';
 import { isText } from '../../base/packed-form.ts';
 import { beginsLikeOutput, mayBeForeign } from '../../etcd/import/read.ts';
 import { isLogName } from '../../logs/log-source.ts';
@@ -53,13 +53,13 @@ export async function foreignFilesAt(path: string): Promise<ForeignFiles> {
 }
 
 async function readFolder(folder: string, found: ForeignFiles): Promise<void> {
-	const entries = await readdir(folder, { withFileTypes: true, recursive: true }).catch((error: unknown) =>
-		Promise.reject(new ExpectedError(t('Cannot read {0}: {1}', folder, messageOf(error)))),
-	);
-	for (const entry of entries) {
-		const path = join(entry.parentPath, entry.name);
+	for await (const { path, entry } of walkFolder(folder)) {
 		if (entry.isSymbolicLink() && isNamedLikeOutput(path)) {
-			found.skipped.push(t('{0} is a link. To read it, name the file itself.', path));
+			const target = await resolveLink(path, folder);
+			// The walk reaches a target in the folder by its own name.
+			if (target && !target.isInside) {
+				found.skipped.push(t('{0} is a link. To read it, name the file itself.', path));
+			}
 		} else if (entry.isFile() && !isPackedLog(path)) {
 			try {
 				const file = await packedFile(path);

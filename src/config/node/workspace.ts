@@ -1,5 +1,5 @@
-import { lstat, readdir, stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { lstat, stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
 import { isRelevant, isWithheld } from '../analysis/relevance.ts';
 import { mayStartConfiguration } from '../analysis/size.ts';
@@ -9,6 +9,7 @@ import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import { PackedError } from '../../base/node/archive/member.ts';
 import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base/node/read-file.ts';
+import { walkFolder } from '../../base/node/walk-folder.ts';
 import type { SourceFile } from '../parse/index.ts';
 import { isPacked } from '../../base/packed-form.ts';
 
@@ -56,26 +57,13 @@ async function filesOf(path: string, signal: AbortSignal): Promise<Found[]> {
 	const about = await stat(path).catch((error: unknown) => {
 		throw new ExpectedError(t('Cannot read path {0}: {1}', path, messageOf(error)));
 	});
-	return about.isDirectory() ? (await walk(path, signal)).map(file => ({ path: file, within: path })) : [{ path }];
-}
-
-/** Sorted by name, so that results are reproducible. */
-async function walk(folder: string, signal: AbortSignal, files: string[] = []): Promise<string[]> {
-	signal.throwIfAborted();
-	const entries = await readdir(folder, { withFileTypes: true }).catch((error: unknown) => {
-		throw new ExpectedError(t('Cannot read directory {0}: {1}', folder, messageOf(error)));
-	});
-	for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
-		const path = join(folder, entry.name);
-		if (entry.isDirectory()) {
-			if (!foldersToSkip.has(entry.name)) {
-				await walk(path, signal, files);
-			}
-		} else if (isConsidered(path) || compressedYaml.test(path)) {
-			files.push(path);
-		}
-		if (files.length > mostFiles) {
-			break;
+	if (!about.isDirectory()) {
+		return [{ path }];
+	}
+	const files: Found[] = [];
+	for await (const file of walkFolder(path, { signal, skips: (_path, { name }) => foldersToSkip.has(name) })) {
+		if (isConsidered(file.path) || compressedYaml.test(file.path)) {
+			refuseTooMany(files.push({ path: file.path, within: path }), path);
 		}
 	}
 	return files;

@@ -31,7 +31,7 @@ export async function openInputs(
 				skipped.push(...skippedIn(unpacked));
 				paths.push(...inputsIn(path, unpacked));
 			} else {
-				const logs = logsBelow(path);
+				const logs = await logsBelow(path, signal);
 				paths.push(...(logs.length > 0 ? logs : [path]));
 			}
 		}
