@@ -7,6 +7,9 @@ inputs:
   paths:
     description: Files and folders, separated by spaces
     default: .
+  exclude:
+    description: Patterns of files and folders to leave out, separated by spaces
+    default: ''
   fail-on:
     description: Fail if there are problems of this severity or higher (error, warning or never)
     default: error
@@ -22,8 +25,10 @@ runs:
         LC_ALL: C
         ACTION: ${{ github.action_path }}
         PATHS: ${{ inputs.paths }}
+        EXCLUDE: ${{ inputs.exclude }}
         FAIL_ON: ${{ inputs.fail-on }}
       run: |
         echo "::add-matcher::$ACTION/scripts/github-matcher.json"
         read -r -d '' -a paths <<< "$PATHS" || true
-        "$ACTION/scripts/quorum.sh" lint --fail-on "$FAIL_ON" -- "${paths[@]}"
+        read -r -d '' -a patterns <<< "$EXCLUDE" || true
+        "$ACTION/scripts/quorum.sh" lint --fail-on "$FAIL_ON" "${patterns[@]/#/--exclude=}" -- "${paths[@]}"

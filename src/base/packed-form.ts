@@ -89,17 +89,30 @@ const otherForms: readonly { name: string; hex?: RegExp; text?: RegExp; isEncryp
 	},
 ];
 
+const lfsPointer = 'version https://git-lfs.github.com/spec/';
+
+function otherForm(head: Uint8Array): (typeof otherForms)[number] | undefined {
+	const [hex, text] = [hexOf(head), asciiOf(head.subarray(0, 256))];
+	return otherForms.find(each => each.hex?.test(hex) === true || each.text?.test(text) === true);
+}
+
+/** `whyNotReadable` for a file whose content a repository lacks on purpose: it is encrypted, or a pointer of Git LFS. */
+export function whyWithheld(head: Uint8Array, path: string): string | undefined {
+	const isWithheld = otherForm(head)?.isEncrypted ?? asciiOf(head.subarray(0, 256)).startsWith(lfsPointer);
+	return isWithheld ? whyNotReadable(head, path) : undefined;
+}
+
 /** Names a packed or encrypted form that Quorum does not read, and the command that does. Follows "Cannot read file X: ". */
 export function whyNotReadable(head: Uint8Array, path: string): string | undefined {
 	const [hex, text] = [hexOf(head), asciiOf(head.subarray(0, 256))];
-	const form = otherForms.find(each => each.hex?.test(hex) === true || each.text?.test(text) === true);
+	const form = otherForm(head);
 	if (form) {
 		return (form.isEncrypted ? encryptedWith : packedWith)(form.name, form.command, path);
 	}
 	if (/^(?:fffe0000|0000feff)/.test(hex)) {
 		return t('it is in UTF-32. Convert it first: `{0}`', privately('iconv -f UTF-32 -t UTF-8 FILE >converted', path));
 	}
-	if (text.startsWith('version https://git-lfs.github.com/spec/')) {
+	if (text.startsWith(lfsPointer)) {
 		return t('it is a Git LFS pointer, not the file itself. Run `git lfs pull` in its repository.');
 	}
 	const decoded = /^[A-Za-z\d+/]{60}[A-Za-z\d+/\r\n]{196}/.test(text) ? atob(text.slice(0, 60)) : '';

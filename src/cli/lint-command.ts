@@ -15,6 +15,7 @@ import { notify, print, showStatus } from './print.ts';
 interface LintFlags {
 	readonly kubernetesVersion?: string;
 	readonly etcdVersion?: string;
+	readonly exclude?: readonly string[];
 	readonly fix?: boolean;
 	readonly migrate?: boolean;
 	readonly format: 'text' | 'json' | 'sarif';
@@ -27,6 +28,11 @@ export function lintCommand(exit: (code: number) => void): Command {
 		.argument('<path...>', t('files or folders; - reads from standard input'))
 		.option('--kubernetes-version <version>', t('version to assume for files that do not specify one'))
 		.option('--etcd-version <version>', t('version to assume for files that do not specify one'))
+		.option(
+			'--exclude <pattern>',
+			t('files or folders to leave out, by name or path, with *, ** and ?; can be repeated'),
+			(pattern, earlier: readonly string[] = []) => [...earlier, pattern],
+		)
 		.option('--fix', t('fix problems automatically, preserving comments and formatting'))
 		.option('--migrate', t('migrate kubeadm files to the latest API version, preserving comments and formatting'))
 		.addOption(new Option('--format <format>', t('report format')).choices(['text', 'json', 'sarif']).default('text'))
@@ -51,7 +57,7 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 	if ((flags.fix || flags.migrate) && paths.includes('-')) {
 		throw new ExpectedError(t('--fix and --migrate cannot change standard input. Specify a file.'));
 	}
-	const { files, skipped } = await readFiles(paths);
+	const { files, skipped } = await readFiles(paths, flags.exclude);
 	const packed = flags.fix || flags.migrate ? files.filter(({ isPacked }) => isPacked) : [];
 	packed.forEach(({ path }) => notify(t('{0} is packed and is not changed.', path)));
 	const plain = files.filter(file => !packed.includes(file));
@@ -78,11 +84,14 @@ type Lint = typeof import('../config/lint/lint.ts');
 type Files = Parameters<Lint['lint']>[0];
 type Options = Parameters<Lint['lint']>[1];
 
-async function readFiles(paths: readonly string[]): Promise<{ files: Files; skipped: readonly string[] }> {
+async function readFiles(
+	paths: readonly string[],
+	excluded: LintFlags['exclude'],
+): Promise<{ files: Files; skipped: readonly string[] }> {
 	const { readLintFiles, withinMemory } = await import('../config/lint/lint-files.ts');
 	const named = paths.filter(path => path !== '-');
 	const host = terminalHost();
-	const read = await uninterrupted(host, () => readLintFiles(named, host.signal));
+	const read = await uninterrupted(host, () => readLintFiles(named, host.signal, excluded));
 	const piped = paths.includes('-') ? [{ path: stdin, text: await textOfBytes(await readStandardInput(), stdin) }] : [];
 	return { files: withinMemory([...read.files, ...piped]), skipped: read.skipped };
 }

@@ -11,7 +11,7 @@ export class FolderError extends ExpectedError {}
 export interface FolderWalk {
 	readonly signal?: AbortSignal;
 	/** Whether to leave out an entry, and all below it. */
-	readonly skips?: (path: string, entry: Dirent) => boolean;
+	readonly skips?: (path: string) => boolean;
 }
 
 /**
@@ -28,7 +28,7 @@ export async function* walkFolder(
 	});
 	for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
 		const path = join(folder, entry.name);
-		if (!walk.skips?.(path, entry)) {
+		if (!walk.skips?.(path)) {
 			yield* entry.isDirectory() ? walkFolder(path, walk) : [{ path, entry }];
 		}
 	}

@@ -103,8 +103,3 @@ export function isContainerd(text: string, path = ''): boolean {
 	}
 	return containerdStart.test(first) && !text.startsWith('#!') && containerdSigns.some(sign => sign.test(text));
 }
-
-/** Whether a repository lacks the content on purpose: a file of Ansible Vault, or a pointer of Git LFS. */
-export function isWithheld(text: string): boolean {
-	return /^(?:\$ANSIBLE_VAULT;|version https:\/\/git-lfs\.)/.test(text);
-}

@@ -19,8 +19,12 @@ export { withinMemory } from '../parse/index.ts';
 export { targetVersion } from './target-version.ts';
 
 /** Reads the files in some paths, and lists those that were skipped. Throws `ExpectedError` for a missing path. */
-export function readLintFiles(paths: readonly string[], signal: AbortSignal): Promise<WorkspaceFiles> {
-	return readWorkspace(paths, signal, maxFileBytes.lint);
+export function readLintFiles(
+	paths: readonly string[],
+	signal: AbortSignal,
+	excluded: readonly string[] = [],
+): Promise<WorkspaceFiles> {
+	return readWorkspace(paths, signal, maxFileBytes.lint, excluded);
 }
 
 /** Lints files, and the certificates that they refer to if they are in the same paths. */

@@ -146,6 +146,9 @@ function noteOf({ path, kind, line, reason }: FileProblem): string {
 	if (kind === 'template') {
 		return t('{0} is a template. Render it, and check the result.', path);
 	}
+	if (kind === 'withheld') {
+		return t('Cannot read file {0}: {1}', path, reason ?? '');
+	}
 	return kind === 'invalid'
 		? t('{0} is not valid YAML. Only the readable part was checked.', `${path}:${line ?? 1}`)
 		: t('Cannot parse {0}: {1}', path, reason ?? '');

@@ -1,7 +1,7 @@
 import { lstat, stat } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { foldersToSkip, isConsidered, isOfInterest } from '../analysis/considered.ts';
-import { isRelevant, isWithheld } from '../analysis/relevance.ts';
+import { isRelevant } from '../analysis/relevance.ts';
 import { mayStartConfiguration } from '../analysis/size.ts';
 import { formatBytes, MiB } from '../../base/bytes.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
@@ -9,9 +9,10 @@ import { decodeFile } from '../../base/file-text.ts';
 import { t } from '../../base/localize.ts';
 import { PackedError } from '../../base/node/archive/member.ts';
 import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base/node/read-file.ts';
-import { walkFolder } from '../../base/node/walk-folder.ts';
+import { resolveLink, walkFolder } from '../../base/node/walk-folder.ts';
 import type { SourceFile } from '../parse/index.ts';
-import { isPacked } from '../../base/packed-form.ts';
+import { isPacked, whyWithheld } from '../../base/packed-form.ts';
+import { isExcluded } from './exclusion.ts';
 
 /** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
 export const maxFileBytes = { lint: 64 * MiB, diagnosis: MiB } as const;
@@ -29,31 +30,34 @@ export interface WorkspaceFiles {
 
 /**
  * Reads the files that the user specified, with any name, and those in specified folders by extension. Links to folders
- * are not followed. Throws `ExpectedError` for a path that cannot be read.
+ * are not followed. `excluded` has patterns of paths to leave out. Throws `ExpectedError` for a path that cannot be read.
  */
 export async function readWorkspace(
 	paths: readonly string[],
 	signal: AbortSignal,
 	maxBytes: number = maxFileBytes.diagnosis,
+	excluded: readonly string[] = [],
 ): Promise<WorkspaceFiles> {
 	const found = new Map<string, Found>();
-	for (const path of paths) {
-		for (const file of await filesOf(path, signal)) {
+	for (const path of paths.filter(each => !isExcluded(excluded, each))) {
+		for (const file of await filesOf(path, excluded, signal)) {
 			const known = found.get(resolve(file.path));
 			found.set(resolve(file.path), known && file.within !== undefined ? known : file);
 			refuseTooMany(found.size, path);
 		}
 	}
-	return readAll([...found.values()], { maxBytes, signal });
+	const { files, skipped } = await readAll([...found.values()], { maxBytes, signal });
+	return { files: files.filter(({ path, isPacked }) => !isPacked || !isExcluded(excluded, path)), skipped };
 }
 
 interface Found {
 	readonly path: string;
 	/** The specified folder; undefined for a specified file. */
 	readonly within?: string;
+	readonly isLink?: boolean;
 }
 
-async function filesOf(path: string, signal: AbortSignal): Promise<Found[]> {
+async function filesOf(path: string, excluded: readonly string[], signal: AbortSignal): Promise<Found[]> {
 	const about = await stat(path).catch((error: unknown) => {
 		throw new ExpectedError(t('Cannot read path {0}: {1}', path, messageOf(error)));
 	});
@@ -61,9 +65,10 @@ async function filesOf(path: string, signal: AbortSignal): Promise<Found[]> {
 		return [{ path }];
 	}
 	const files: Found[] = [];
-	for await (const file of walkFolder(path, { signal, skips: (_path, { name }) => foldersToSkip.has(name) })) {
+	const skips = (below: string): boolean => foldersToSkip.has(basename(below)) || isExcluded(excluded, below, path);
+	for await (const file of walkFolder(path, { signal, skips })) {
 		if (isConsidered(file.path) || compressedYaml.test(file.path)) {
-			refuseTooMany(files.push({ path: file.path, within: path }), path);
+			refuseTooMany(files.push({ path: file.path, within: path, isLink: file.entry.isSymbolicLink() }), path);
 		}
 	}
 	return files;
@@ -99,21 +104,26 @@ async function readAll(found: readonly Found[], limits: Limits): Promise<Workspa
 
 async function readOne(found: Found, skipped: string[], limits: Limits): Promise<SourceFile[]> {
 	const { path, within } = found;
+	const unread = (whyNotRead: string): SourceFile[] => [{ path, text: '', whyNotRead }];
+	const reason = await whyLeftUnread(found);
+	if (reason !== undefined) {
+		return unread(reason);
+	}
 	try {
 		// In a folder, only `readWithLimits` may open a file first: it refuses links that lead out.
 		const read = async (): Promise<Buffer> => (await readWithLimits(path, { ...found, ...limits })).bytes;
 		const bytes = within === undefined ? undefined : await read();
 		const head = bytes?.subarray(0, 8192) ?? readHead(path);
 		// A folder `manifests` can also contain charts and keys.
-		const mayUnpack = within === undefined || compressedYaml.test(path) || isOfInterest(path, '');
-		if (head && mayUnpack && isPacked(head, path) && !isWithheld(decodeFile(head).text)) {
+		if (head && (within === undefined || isOfInterest(path, '')) && isPacked(head, path)) {
+			const withheld = whyWithheld(head, path);
+			if (withheld !== undefined) {
+				return unread(withheld);
+			}
 			const { readPackedManifests } = await import('./packed-manifests.ts');
 			return await readPackedManifests(path, skipped, limits);
 		}
 		const { text } = decodeFile(bytes ?? (await read()));
-		if (isWithheld(text)) {
-			return [{ path, text }];
-		}
 		return within === undefined || (isOfInterest(path, text) && isRelevant(text, path)) ? [{ path, text }] : [];
 	} catch (error) {
 		if (!(error instanceof ReadError || error instanceof PackedError)) {
@@ -129,6 +139,25 @@ async function readOne(found: Found, skipped: string[], limits: Limits): Promise
 		skipped.push(error.message);
 		return [];
 	}
+}
+
+/** Repositories have links and archived copies for many reasons, so one that is found in a folder must not fail the run. */
+async function whyLeftUnread({ path, within, isLink }: Found): Promise<string | undefined> {
+	if (within !== undefined && isLink) {
+		const target = await resolveLink(path, within);
+		if (!target) {
+			return t('the target of the link is missing or not accessible.');
+		}
+		if (target.kind === 'folder') {
+			return t('it is a link to a directory, which is not followed.');
+		}
+		if (!target.isInside) {
+			return t('it is a link to {0}, outside the directory. To read it, name the file itself.', target.path);
+		}
+	}
+	return within !== undefined && compressedYaml.test(path)
+		? t('it is compressed, so it counts as an archived copy. To read it, name the file itself.')
+		: undefined;
 }
 
 /** False if the file cannot be read at all, which the caller reports. */

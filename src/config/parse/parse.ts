@@ -1,7 +1,7 @@
 import { messageOf } from '../../base/errors.ts';
-import { whyNotReadable } from '../../base/packed-form.ts';
+import { whyWithheld } from '../../base/packed-form.ts';
 import { isLog } from '../../logs/is-log.ts';
-import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit, isWithheld } from '../analysis/relevance.ts';
+import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../analysis/relevance.ts';
 import { nothingRead, type Reading } from './document.ts';
 import { readContainerd } from './kinds/containerd.ts';
 import { readEnvironment } from './kinds/environment-file.ts';
@@ -36,8 +36,8 @@ export function manifestSetOf(files: readonly ParsedFile[]): ManifestSet {
 
 /** Parses a file; never throws. Can be cached. With the old result as `former`, parses only changed documents again. */
 export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
-	if (isWithheld(source.text)) {
-		const reason = whyNotReadable(new TextEncoder().encode(source.text.slice(0, 256)), source.path) ?? '';
+	const reason = source.whyNotRead ?? whyWithheld(new TextEncoder().encode(source.text.slice(0, 256)), source.path);
+	if (reason !== undefined) {
 		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'withheld', reason }] };
 	}
 	// The log of etcd names its settings, too.

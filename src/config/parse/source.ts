@@ -4,6 +4,8 @@ export interface SourceFile {
 	readonly text: string;
 	/** From a compressed file or an archive, so it cannot be written. */
 	readonly isPacked?: true;
+	/** Why the text is empty, if that is no fault: the file is encrypted, an archived copy, or a link. */
+	readonly whyNotRead?: string;
 	/** Syntax trees are not kept, and are parsed again where a finding needs one. */
 	readonly isLean?: boolean;
 }
@@ -23,8 +25,8 @@ export interface Place extends Range {
 export interface FileProblem {
 	readonly path: string;
 	/**
-	 * `invalid`: YAML with errors, partly used. `template`: not YAML until it is rendered. `withheld`: encrypted or stored
-	 * elsewhere. `unreadable`: too deep or long.
+	 * `invalid`: YAML with errors, partly used. `template`: not YAML until it is rendered. `withheld`: encrypted, archived
+	 * or stored elsewhere. `unreadable`: too deep or long.
 	 */
 	readonly kind: 'invalid' | 'template' | 'withheld' | 'unreadable';
 	/** 1-based, where known. */

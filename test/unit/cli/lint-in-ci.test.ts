@@ -71,6 +71,12 @@ describe('Lint in CI', function () {
 		]);
 	});
 
+	it('passes the action if the files with problems are excluded', () => {
+		const { status, stdout } = runAction({ exclude: 'bad* other' });
+		assert.match(stdout, /^quota\.yaml:8/m);
+		assert.equal(status, 0);
+	});
+
 	it('passes the action if problems should only be shown', () => {
 		assert.equal(runAction({ paths: '.', 'fail-on': 'never' }).status, 0);
 	});

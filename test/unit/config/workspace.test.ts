@@ -22,7 +22,12 @@ describe('readWorkspace', () => {
 		symlinkSync('/dev/zero', join(files, 'device.yaml'));
 		symlinkSync('../secret.yaml', join(files, 'secret.yaml'));
 		symlinkSync('etcd.yaml', join(files, 'link.yaml'));
-		const { files: read, skipped } = await readWorkspace([files], signal);
+		const found = await readWorkspace([files], signal);
+		const read = found.files.filter(({ text }) => text !== '');
+		const skipped = [
+			...found.skipped,
+			...found.files.flatMap(({ path, whyNotRead }) => (whyNotRead ? `${path}: ${whyNotRead}` : [])),
+		];
 		assert.deepEqual(
 			read.map(({ path }) => path),
 			[join(files, 'etcd.yaml'), join(files, 'link.yaml')],
