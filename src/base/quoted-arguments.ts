@@ -5,12 +5,14 @@ const listedParameter =
 const query = /\?(?<=\/[^\s"'<>?/]{0,500}\?)((?:[^\s"'<>\\]|\\{1,8}u00(?:26|3d))+)/g;
 
 /** A variable or a header, as Go prints it: `{Name:A,Value:b,ValueFrom:nil,}` or `{Name:A Value:b}`. */
-const goPair = /(\{Name:[\w.-]{1,200}[, ]Value:)(.*?)(?=[, ]ValueFrom:|,\}|$|\}\](?:[,} ]|$)|\} \{Name:)/gm;
+const goPair =
+	/(\b(?:Name|KeyValue\{Key):[\w.-]{1,200}[, ]Value:)(.*?)(?=[, ]ValueFrom:|,\}|$|\}\](?:[,} ]|$)|\} \{Name:)/gm;
 /** The same in JSON, which can be escaped several times. */
 const jsonPair = /"name(\\{0,7})": ?\1"[\w.-]{1,200}\1", ?\1"value\1": ?\1"/g;
 
 const commandStart = /(?:cmd|command)\\{0,7}"?(?:[=:] ?| )(?:\[\]string)?[[{](\\{0,7}")?/gi;
-const argumentsStart = /\bargs\\{0,7}"?[=:] ?(?:\[\]string)?[[{](\\{0,7}")?/gi;
+const argumentsStart = /\bargs\\{0,7}"?[=:] ?(?:\[\]string|\\{0,7}"(?=\[))?[[{](\\{0,7}")?/gi;
+const variablesStart = /\benv\\{0,7}"?[=:] ?(?:\[\]string)?[[{](\\{0,7}")?(?=\w{1,200}=)/gi;
 const quoteStart = /(?:\b(?:cmd|command)(?: timed out)?(?:=|(?:\\{0,7}")?: ?| )|\bexec: )(\\{0,7})"/gi;
 /** The kubelet and the runtimes print these without escaping. */
 const unescaped = [
@@ -19,8 +21,15 @@ const unescaped = [
 	/(\bExecSync \w{1,64} ')([^]{0,8000}?(?=' from runtime service)|.*)/g,
 	// A command that was written as one word.
 	/(\bexec: .{1,8000}?": stat )(.*?(?=: no such file)|.*)/g,
-	// The output of a probe that repeats its command, as with `set -x`.
-	/(\bprobe (?:failed|errored|warning): (?:\+ |(?=[\w./-]{1,100} (?:[\w./-]{1,100} ){0,3}--?[a-z])))(.*)/g,
+	// The output of a probe that repeats its command.
+	/(\bprobe (?:failed|errored|warning): (?=[\w./-]{1,100} (?:[\w./-]{1,100} ){0,3}--?[a-z]))(.*)/g,
+	// What a shell prints of a command: with `set -x`, if it is not found, and if a signal ends it.
+	/(\b[Pp]robe (?:failed|errored|warning)\b.{0,2000}?\+ (?=[\w./]))(.*)/g,
+	/((?:^|\t|[ :] |\\[nt])\+{1,8} (?=[\w./]))(.*?(?=\\n|(?<!\\)"(?:,"|\}| \w{1,40}=|$)|$))/gm,
+	/(sh: (?:line )?\d{1,6}: )(.{1,2000}?(?=: (?:command )?not found))/g,
+	/(sh: line \d{1,6}: {1,8}\d{1,8} [A-Z][a-z]{1,20}(?: [a-z]{1,20})? {2,40}(?! ))(.*)/g,
+	// sudo, cron and systemd.
+	/(; COMMAND=|\) CMD \(|\bProcess: \d{1,8} Exec[A-Za-z]{1,20}=)(.*?(?= \(code=|$))/gm,
 ];
 const endOfGoList = /\](?=[, ][A-Z]\w{1,40}:|,?\}| and timeout|\\{0,7}"(?:\s|$)|$)|$/gm;
 
@@ -47,6 +56,7 @@ export function withoutArguments(text: string, mask: string): string {
 		rest = rest.replace(pattern, (_, start: string, command: string) => start + maskCommand(command));
 	}
 	rest = replaceAfter(rest, jsonPair, endOfQuoted, value => value && mask);
+	rest = replaceAfter(rest, variablesStart, endOfList, () => mask);
 	rest = replaceAfter(rest, quoteStart, endOfQuoted, maskCommand);
 	rest = replaceAfter(rest, commandStart, endOfList, maskCommand);
 	return replaceAfter(rest, argumentsStart, endOfList, words =>

@@ -65,7 +65,7 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
-	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value/i;
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
 
 /** Removes passwords, tokens, keys, the arguments of commands, and the logins and queries of URLs from a text. `known` are further secrets of this run. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {

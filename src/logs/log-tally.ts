@@ -2,6 +2,7 @@ import { parseDuration } from '../base/duration.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { plain } from '../base/plain.ts';
+import { withoutSecretsIn } from '../base/secrets.ts';
 import { commandIn } from '../base/shell-prompt.ts';
 import { withoutTerminalCodes } from '../base/terminal-codes.ts';
 import { withoutPrefix, type Unprefixed } from './line-prefix.ts';
@@ -247,7 +248,12 @@ export class LogTally {
 	#openErrors(): LogGroup[] {
 		const persists = (tally: Tally) =>
 			tally.count >= persistentCount && (tally.lastLineNumber ?? 0) >= 0.9 * this.#lines;
-		return groupsOf(new Map([...this.#retried].filter(([, tally]) => !this.#hasStart || persists(tally))));
+		const groups = groupsOf(new Map([...this.#retried].filter(([, tally]) => !this.#hasStart || persists(tally))));
+		// Without its numbers, the text around a secret is no longer recognized.
+		return groups.map(group => {
+			const text = withoutSecretsIn(group.text ?? '');
+			return group.line === '…' || text === group.text ? group : { ...group, line: withoutNumbers(text) };
+		});
 	}
 
 	/** The last line before a failed exit: most components log it like an error that they tolerate. */

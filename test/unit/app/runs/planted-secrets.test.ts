@@ -102,6 +102,13 @@ const messages = [
 	'Liveness probe failed: command "redis-cli -a § ping" timed out',
 	'Readiness probe failed: command timed out: "sh -c mysqladmin ping -uroot -p§ \\"a\\" §" timed out after 1s',
 	'Liveness probe failed: + ¤ §',
+	'Liveness probe failed: ++ timeout 5 ¤ §',
+	'Startup probe failed: starting\n+ ¥=§\n+ ¤ -a §',
+	'Liveness probe failed: /bin/sh: 1: ¤ -a §: not found',
+	'Liveness probe failed: bash: line 1:    12 Killed      ¤ -a § ping',
+	'variable Name:¥,Value:§',
+	'config Envs:[]*KeyValue{&KeyValue{Key:¥,Value:§,},}',
+	'process Env:[¥=§ ¥=§]',
 	'Liveness probe failed: mysqladmin ping -uroot -p§',
 	"Exec lifecycle hook ([/bin/sh -c ¤ §]) for Container \"a\" failed - error: command '/bin/sh -c ¤ 'a' §' exited with 1: ",
 	'exec: "¤ §": stat ¤ §: no such file or directory',
@@ -115,6 +122,11 @@ const logLines = [
 	...messages,
 	'"ExecSync cmd from runtime service failed" err="timeout" cmd=["redis-cli","-a","§","ping"]',
 	'"Probe errored" execCommand=[¤ §]',
+	'"Probe failed" probeType="Liveness" output="+ ¤ -a §"',
+	'"Exec failed" args="[¤ -a §]" env=["¥=§","¥=§"]',
+	'sudo: bob : USER=root ; COMMAND=/usr/bin/¤ alias set §',
+	'(root) CMD (¤ § backup)',
+	'Process: 12 ExecStartPre=/bin/¤ login § (code=exited, status=1/FAILURE)',
 ].map((text, index) => `E0102 03:04:05.${String(index).padStart(6, '0')}     100 prober.go:${index}] ${text}`);
 
 const letters = (pattern: RegExp, seed: number) =>
@@ -209,6 +221,8 @@ describe('Secrets with unknown names', function () {
 			'"args":["etcd","--data-dir=/var/lib/etcd"]',
 			'exec: "kube-apiservre": executable file not found in $PATH',
 			'Liveness probe failed: HTTP probe failed with statuscode: 500',
+			'Process: 12 ExecStart=/usr/bin/kubelet --v=2 (code=exited, status=1/FAILURE)',
+			'/bin/sh: 1: curl: not found',
 			...[...messages, ...logLines].map(each => withoutSecretsIn(plant(each))),
 		]) {
 			assert.equal(withoutSecretsIn(text), text);
