@@ -9,7 +9,7 @@ import { answersOf } from '../../src/operations/recovery/assessment.ts';
 import { askMembers } from '../../src/operations/run/recover/ask-members.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
-import { clusterIdOf, planIds, until } from '../support/operations.ts';
+import { clusterIdOf, planIds, raiseQuota, until } from '../support/operations.ts';
 
 const MiB = 1024 ** 2;
 const signal = () => AbortSignal.timeout(30_000);
@@ -147,6 +147,28 @@ describe('Plans on client ports that serve only gRPC', () => {
 		const second = peerUrl.replace('127.0.0.1', 'localhost');
 		await apply('member', 'update', 'm2', peerUrl, second);
 		assert.ok((await members()).includes(second));
+	});
+});
+
+describe('On etcd 3.5, whose quota is only in the metrics, a client port that serves only gRPC @integration', () => {
+	it('allows to resolve NOSPACE with a larger quota, without a claim that it is in effect', async () => {
+		const cluster = await startCluster({ version: '3.5', size: 1, grpcOnly: true, quotaBytes: 4 * MiB });
+		try {
+			await assert.rejects(cluster.fill({ bytes: 16 * MiB }), /space exceeded/);
+			const state = join(cluster.dir, 'state');
+			const flags = ['--endpoints', cluster.endpoints.join(), '--unlock', '--yes', '--cluster'];
+			const id = await clusterIdOf(cluster);
+			const run = (...args: string[]) => quorum([...args, ...flags, id], { XDG_STATE_HOME: state });
+			const begun = await run('alarm', 'resolve', '--quota', String(64 * MiB));
+			assert.match(begun.stderr, /m0 does not report its space quota, so the plan cannot check/);
+			await raiseQuota(cluster, 64 * MiB);
+			const { code, stderr } = await run('plan', 'resume', planIds(state).at(-1) ?? '', '--by-hand-done');
+			assert.equal(code, 0, stderr);
+			assert.doesNotMatch(stderr, /quota is at least/);
+			await cluster.etcdctl(['put', 'after', 'alarm']);
+		} finally {
+			await cluster.close();
+		}
 	});
 });
 

@@ -169,10 +169,12 @@ function demandLarger(members: readonly LiveMember[], quotaBytes: number): void 
 	}
 }
 
-/** A manual step, because the file is on the member's host. The postcheck detects when the quota is active. */
+/** A manual step, because the file is on the member's host. The postcheck detects when the quota is active, if etcd reports it. */
 function quotaStep(state: ClusterState, member: LiveMember, quotaBytes: number, { placeOf }: NospaceOptions): Step {
 	const place = placeOf(member);
-	const inForce = ofMember(member, { name: 'quota-at-least', bytes: quotaBytes });
+	const inForce =
+		member.quotaBytes === undefined ? undefined : ofMember(member, { name: 'quota-at-least', bytes: quotaBytes });
+	const isHealthy = ofMember(member, { name: 'healthy', despite: ['NOSPACE'] });
 	const flag = `--quota-backend-bytes=${quotaBytes}`;
 	return {
 		id: `quota-${member.id}`,
@@ -192,15 +194,20 @@ function quotaStep(state: ClusterState, member: LiveMember, quotaBytes: number, 
 					nameOrId(member),
 				),
 				t('All members must have the same space quota.'),
+				...(inForce
+					? []
+					: [
+							t(
+								'{0} does not report its space quota, so the plan cannot check the change. If its quota is already larger, keep it.',
+								nameOrId(member),
+							),
+						]),
 			],
 		},
 		command: '',
-		doneWhen: inForce,
+		...(inForce && { doneWhen: inForce }),
 		precheck: { kind: 'all', conditions: beforeInterruption(state, member) },
-		postcheck: {
-			kind: 'all',
-			conditions: [inForce, ofMember(member, { name: 'healthy', despite: ['NOSPACE'] })],
-		},
+		postcheck: inForce ? { kind: 'all', conditions: [inForce, isHealthy] } : isHealthy,
 		undo: t('Restore the previous quota in the same file.'),
 		canRepeat: true,
 		timeoutMs: settleMs,
