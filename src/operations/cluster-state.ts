@@ -31,6 +31,8 @@ export interface MemberState extends Member {
 	readonly status?: Status;
 	/** Why the member did not respond. */
 	readonly silence?: string;
+	/** The status names a leader that the member does not reach. */
+	readonly isStale?: boolean;
 	readonly quotaBytes?: number;
 }
 
@@ -67,7 +69,9 @@ export function liveMembers({ members }: ClusterState): LiveMember[] {
 /** Judges the members as the diagnosis does. */
 export function tally(state: ClusterState): Tally {
 	return tallyVotes({
-		statuses: liveMembers(state).map(({ id, endpoint, status }) => ({ endpoint, memberId: id, answer: status })),
+		statuses: liveMembers(state)
+			.filter(({ isStale }) => !isStale)
+			.map(({ id, endpoint, status }) => ({ endpoint, memberId: id, answer: status })),
 		memberLists: [{ endpoint: '', answer: { clusterId: state.id, members: state.members } }],
 	});
 }

@@ -46,7 +46,11 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 		case 'caught-up':
 			return question.ratio === 0
 				? t('{0} has started', memberInWords(question.member))
-				: t('{0} has applied {1} % of the entries of the leader', memberInWords(question.member), question.ratio * 100);
+				: t(
+						'{0} has applied {1} % of the entries of the leader and receives new ones',
+						memberInWords(question.member),
+						question.ratio * 100,
+					);
 		case 'quorum-without':
 			return t('the cluster has quorum without member {0}', question.memberId);
 		case 'quota-at-least':

@@ -11,6 +11,7 @@ import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
 import { ProbeError } from '../../../net/silence.ts';
 import { compareVersions, minorOf, parseVersion } from '../../../base/version.ts';
+import { hasStaleLeader } from './count-votes.ts';
 import { ifServed, readQuota } from './optional-pages.ts';
 
 export interface SeenCluster {
@@ -28,6 +29,8 @@ interface Answered {
 	/** Undefined if the client port serves only gRPC. */
 	readonly clusterVersion?: string;
 	readonly quotaBytes?: number;
+	/** Awaited last, because a stale member uses the whole time limit. */
+	readonly isStale: Promise<boolean>;
 }
 
 type Outcome = Answered | { readonly endpoint: string; readonly silence: string };
@@ -48,9 +51,12 @@ export async function seeCluster(
 	const missing = list.members.filter(member => !answered.some(({ status }) => status.memberId === member.id));
 	const others = await Promise.all(missing.map(member => lookAt(member, list, outcomes, open)));
 	const all = [...answered, ...others.filter(each => each !== undefined)];
-	const members = list.members.map(member => stateOf(member, all)).sort((a, b) => a.name.localeCompare(b.name));
+	const [members, createdAt] = await Promise.all([
+		Promise.all(list.members.map(member => stateOf(member, all))),
+		creationOf(given),
+	]);
+	members.sort((a, b) => a.name.localeCompare(b.name));
 	const [version = oldestVersion(members)] = all.flatMap(each => ('status' in each && each.clusterVersion) || []);
-	const createdAt = await creationOf(given);
 	return {
 		id: list.clusterId,
 		members,
@@ -78,11 +84,15 @@ async function look(client: MemberClient): Promise<Outcome> {
 	const { endpoint } = client;
 	try {
 		const status = await client.call(calls.status);
+		const isStale = hasStaleLeader(client, status);
+		// If the state is refused first, nothing awaits it.
+		void Promise.allSettled([isStale]);
 		const clusterVersion = (await ifServed(client.front().then(parseVersionPage)))?.cluster;
 		const quotaBytes = await readQuota(client, status);
 		return {
 			endpoint,
 			status,
+			isStale,
 			...(clusterVersion !== undefined && { clusterVersion }),
 			...(quotaBytes !== undefined && { quotaBytes }),
 		};
@@ -158,13 +168,17 @@ async function lookAt(
 		: { ...outcome, id: member.id };
 }
 
-function stateOf(member: Member, outcomes: readonly (Outcome & { readonly id?: string })[]): MemberState {
+async function stateOf(
+	member: Member,
+	outcomes: readonly (Outcome & { readonly id?: string })[],
+): Promise<MemberState> {
 	const own = outcomes.find(each => ('status' in each ? each.status.memberId : each.id) === member.id);
 	const endpoint = own?.endpoint ?? member.clientUrls[0];
 	return {
 		...member,
 		...(endpoint !== undefined && { endpoint }),
 		...(own && 'status' in own && { status: own.status }),
+		...(own && 'status' in own && (await own.isStale) && { isStale: true }),
 		...(own && 'silence' in own && { silence: own.silence }),
 		...(own && 'quotaBytes' in own && own.quotaBytes !== undefined && { quotaBytes: own.quotaBytes }),
 	};

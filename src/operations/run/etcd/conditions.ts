@@ -13,7 +13,7 @@ import { tallyInWords } from '../../tally-in-words.ts';
 import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
-import { readQuota } from './optional-pages.ts';
+import { readQuota, reportsPeer } from './optional-pages.ts';
 import { ProbeError } from '../../../net/silence.ts';
 
 interface Around {
@@ -209,6 +209,8 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
 		return seen(false, t('{0} has not started yet.', memberInWords(ref)));
 	}
 	const learner = around.open(url);
+	// Asked now, because a learner that is not reachable can use the whole time limit.
+	const peerReports = Promise.allSettled(ratio > 0 ? clients.map(client => reportsPeer(client, member.id)) : []);
 	try {
 		const [own, { raftIndex: newest }] = await Promise.all([statusOf(learner), fromAny(clients, statusOf)]);
 		const share = newest === 0 ? 0 : Math.min(1, own.raftAppliedIndex / newest);
@@ -218,9 +220,11 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
 		return seen(share >= ratio, t('{1} has applied {0} % of the log.', Math.floor(share * 100), memberInWords(ref)));
 	} catch (error) {
 		// With kubeadm, no API server reaches a learner: its kubelet asks the API server on its node for permission, which does
-		// not start before etcd is a voter. etcd itself refuses to promote a learner that has not caught up.
+		// not start before etcd is a voter. etcd itself checks its progress, but not that it still runs.
 		if (error instanceof ProbeError && error.silence.cause === 'omitted') {
-			return seen(true, t('{0} has started. etcd checks its progress before the promotion.', memberInWords(ref)));
+			return ratio === 0 || (await peerReports).some(each => each.status === 'fulfilled' && each.value)
+				? seen(true, t('{0} has started. etcd checks its progress before the promotion.', memberInWords(ref)))
+				: seen(false, t('{0} is not reachable, and no voter reports a connection to it.', memberInWords(ref)));
 		}
 		throw error;
 	} finally {

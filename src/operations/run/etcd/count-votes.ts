@@ -29,20 +29,35 @@ export async function countVotes(
 	}
 }
 
-/**
- * Empty if the member does not respond, is of another cluster, or names a leader that a linearizable read does not reach: a
- * member keeps its leader for some seconds after it was cut off, and for as long as its disk hangs.
- */
+/** Empty if the member does not respond, is of another cluster, or does not reach its leader. */
 async function confirmedStatus(client: MemberClient): Promise<Answered<Status>[]> {
 	try {
 		const answer = await client.call(calls.status);
-		if (answer.leaderId !== '0') {
-			await client.call(calls.read(false));
-		}
-		return [{ endpoint: client.endpoint, memberId: answer.memberId, answer }];
+		const isStale = await hasStaleLeader(client, answer);
+		return isStale ? [] : [{ endpoint: client.endpoint, memberId: answer.memberId, answer }];
 	} catch (error) {
-		if (error instanceof ProbeError || error instanceof ExpectedError) {
+		if (error instanceof ExpectedError) {
 			return [];
+		}
+		throw error;
+	}
+}
+
+/**
+ * Whether a voter names a leader that a linearizable read does not reach. A member keeps its leader for some seconds after it was
+ * cut off, and for as long as its disk hangs.
+ */
+export async function hasStaleLeader(client: MemberClient, { leaderId, isLearner }: Status): Promise<boolean> {
+	if (leaderId === '0' || isLearner) {
+		return false;
+	}
+	try {
+		await client.call(calls.read(false));
+		return false;
+	} catch (error) {
+		if (error instanceof ProbeError) {
+			// etcd checks the user only after the leader has answered.
+			return !['permission', 'authentication'].includes(error.silence.stage);
 		}
 		throw error;
 	}

@@ -1,6 +1,7 @@
+import { hasPeer } from '../../../etcd/analysis/counters.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
-import type { Status } from '../../../model/facts.ts';
+import type { Sample, Status } from '../../../model/facts.ts';
 import { ProbeError } from '../../../net/silence.ts';
 
 /** Undefined if the page is not available: with `--listen-client-http-urls`, the client port serves only gRPC. */
@@ -17,10 +18,15 @@ export async function ifServed<T>(page: Promise<T>): Promise<T | undefined> {
 
 /** Before etcd 3.6.6, the quota is only in the metrics; undefined if these are not available. */
 export async function readQuota(client: MemberClient, { quotaBytes }: Status): Promise<number | undefined> {
-	if (quotaBytes !== undefined) {
-		return quotaBytes;
-	}
+	return quotaBytes ?? (await readMetric(client, 'etcd_server_quota_backend_bytes'))[0]?.value;
+}
+
+/** False also if the metrics are not available. */
+export async function reportsPeer(client: MemberClient, peerId: string): Promise<boolean> {
+	return hasPeer(await readMetric(client, 'etcd_network_active_peers'), peerId);
+}
+
+async function readMetric(client: MemberClient, name: string): Promise<Sample[]> {
 	const page = await ifServed(client.page('/metrics'));
-	const name = 'etcd_server_quota_backend_bytes';
-	return page?.status === 200 ? parseMetrics(page.body, each => each === name)[0]?.value : undefined;
+	return page?.status === 200 ? parseMetrics(page.body, each => each === name) : [];
 }
