@@ -27,7 +27,7 @@ function isClusterWide(url: string): boolean {
 /** With the path, which distinguishes the clusters behind one proxy. */
 function addressName(url: string): string {
 	const { host, pathname } = new URL(url);
-	return `address-${host}${pathname.replace(/\/+$/, '')}`;
+	return `address-${host}${pathname.replace(/(?<!\/)\/+$/, '')}`;
 }
 
 /** With the ssh configuration, because two files can give one alias to different hosts. */
