@@ -1,11 +1,21 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync, existsSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseFile } from '../../../../src/config/parse/index.ts';
+import { runInProcess } from '../../../support/run-in-process.ts';
+import { makeTempDir } from '../../../support/temp-dir.ts';
 
 const cases = new URL('../../../cases/', import.meta.url);
-const log = readFileSync(new URL('healthy-restart/input/member.log', cases), 'utf8');
+const captured: Record<string, { line: string }[]> = JSON.parse(
+	readFileSync('test/fixtures/etcd-log-lines.json', 'utf8'),
+);
+/** As etcd wrote it, with all settings. */
+const start =
+	Object.values(captured)
+		.flat()
+		.find(({ line }) => line.includes('"starting an etcd server"'))?.line ?? assert.fail();
+const log = `${start}\n${readFileSync(new URL('healthy-restart/input/member.log', cases), 'utf8')}`;
 const lines = log.trim().split('\n');
-const start = lines.find(line => line.includes('"starting an etcd server"')) ?? assert.fail();
 const records = lines.filter(line => line.startsWith('{')).map(line => JSON.parse(line));
 const prefixed = (prefix: string) => lines.map(line => prefix + line).join('\n');
 const klog = 'W0101 10:00:00.000000   17 common.go:101] your configuration file uses a deprecated API spec';
@@ -23,7 +33,7 @@ describe('A log is not configuration', () => {
 		'with the start of etcd': log,
 		'that has only that line': start,
 		'after a prompt': `$ kubectl logs etcd-cp-1\nDefaulted container "etcd"\n${log}`,
-		'that begins inside a line': log.slice(30),
+		'that begins inside a line': `${start.slice(30)}\n${log}`,
 		'with a panic': `${start}\npanic: no\n\ngoroutine 1 [running]:\n${'main.main()\n\tmain.go:1\n'.repeat(9)}`,
 		'that is indented': prefixed('    '),
 		'of the journal': prefixed('Jan 01 10:00:00 cp-1 etcd[7]: '),
@@ -37,6 +47,16 @@ describe('A log is not configuration', () => {
 	})) {
 		it(name, () => assertNoConfiguration(text));
 	}
+
+	it('for quorum lint', async () => {
+		const folder = makeTempDir('log');
+		writeFileSync(join(folder, 'etcd.json'), log);
+		for (const path of ['.', 'etcd.json']) {
+			const { code, stdout } = await runInProcess(['lint', path], folder);
+			assert.match(stdout, /No control plane configuration files found/);
+			assert.equal(code, 0);
+		}
+	});
 
 	it('in any case with the log of a member', () => {
 		const logs = readdirSync(cases).map(name => new URL(`${name}/input/member.log`, cases));
