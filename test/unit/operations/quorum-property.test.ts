@@ -198,6 +198,19 @@ describe('In simulated clusters of one to five voters with faults', () => {
 			fuzzRuns(500),
 		));
 
+	it('a new member that is listed but does not respond yet is waited for', async () => {
+		const { open } = new SimulatedCluster({
+			voters: ['healthy'],
+			learners: ['hanging'],
+			isElecting: false,
+			areLearnersHidden: false,
+		});
+		const seen = await seenOf({ name: 'caught-up', member: { id: 'a1' }, ratio: 0 }, [open('http://m0:2379')], {
+			open,
+		});
+		assert.deepEqual(seen, { holds: false, reported: 'Could not check the progress of member a1: No response.' });
+	});
+
 	it('a recovery is offered only without a leader', () => {
 		let offered = 0;
 		fc.assert(

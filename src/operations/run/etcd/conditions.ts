@@ -219,14 +219,18 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
 		}
 		return seen(share >= ratio, t('{1} has applied {0} % of the log.', Math.floor(share * 100), memberInWords(ref)));
 	} catch (error) {
+		if (!(error instanceof ProbeError)) {
+			throw error;
+		}
+		if (error.silence.cause !== 'omitted') {
+			// A new member is listed with its client URL some seconds before it serves requests.
+			return seen(false, t('Could not check the progress of {0}: {1}', memberInWords(ref), error.message));
+		}
 		// With kubeadm, no API server reaches a learner: its kubelet asks the API server on its node for permission, which does
 		// not start before etcd is a voter. etcd itself checks its progress, but not that it still runs.
-		if (error instanceof ProbeError && error.silence.cause === 'omitted') {
-			return ratio === 0 || (await peerReports).some(each => each.status === 'fulfilled' && each.value)
-				? seen(true, t('{0} has started. etcd checks its progress before the promotion.', memberInWords(ref)))
-				: seen(false, t('{0} is not reachable, and no voter reports a connection to it.', memberInWords(ref)));
-		}
-		throw error;
+		return ratio === 0 || (await peerReports).some(each => each.status === 'fulfilled' && each.value)
+			? seen(true, t('{0} has started. etcd checks its progress before the promotion.', memberInWords(ref)))
+			: seen(false, t('{0} is not reachable, and no voter reports a connection to it.', memberInWords(ref)));
 	} finally {
 		learner.close();
 	}
