@@ -145,7 +145,7 @@ describe('lint --fix', () => {
 
 	it('does not activate an argument of K3s that etcd ignores', () => {
 		const targets = { kubernetes: '1.34.1', etcd: '3.6.5' };
-		const text = 'cluster-init: true\netcd-arg:\n- force-new-clustr=true\nkube-apiserver-arg:\n- profilng=false\n';
+		const text = 'cluster-init: true\netcd-arg:\n- snapshot-cuont=10000\nkube-apiserver-arg:\n- profilng=false\n';
 		assert.equal(fixed(text, targets), text.replace('profilng', 'profiling'));
 	});
 
