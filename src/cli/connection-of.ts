@@ -1,8 +1,7 @@
-import { existsSync } from 'node:fs';
-import { isAbsolute, resolve } from 'node:path';
 import type { Secrets } from '../app/connect.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { caFromVariable } from './ca-from-variable.ts';
 import { readText } from '../base/node/read-file.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { askPassword } from './ask-password.ts';
@@ -34,7 +33,7 @@ export function withoutVariables<F extends ConnectionFlags>(flags: F, kept: read
 
 /**
  * A saved connection of the user or the repository; options override it. Its password is only in the editor. Variables can
- * say who the user is, but not where the cluster is, and they cannot loosen the verification of its certificates.
+ * say who the user is, but not where the cluster is, and they cannot turn off the verification of its certificates.
  */
 async function savedConnection(name: string, given: ThroughFlags): Promise<Entered> {
 	const { findConnection } = await import('../app/connections.ts');
@@ -44,7 +43,7 @@ async function savedConnection(name: string, given: ThroughFlags): Promise<Enter
 	}
 	const flags = withoutVariables(given, [
 		...['cert', 'key', 'user', 'password'],
-		...(takesCaFromVariable(saved, given) ? ['cacert'] : []),
+		...(saved.caFile === undefined ? ['cacert'] : []),
 		...(saved.user === undefined ? ['authJwtToken'] : []),
 	]);
 	const used = flags.fromVariables?.filter(option => option !== 'password') ?? [];
@@ -56,33 +55,10 @@ async function savedConnection(name: string, given: ThroughFlags): Promise<Enter
 		throw new ExpectedError(t('The connection "{0}" requires a password. Use --password-file FILE.', name));
 	}
 	const { user: _user, ...anonymous } = saved;
-	return { connection: { ...anonymous, ...accessFlags(flags), ...(user !== undefined && { user }) }, secrets };
-}
-
-/** `ETCDCTL_CACERT` stands in for a saved CA that this machine does not have. Warns if the two differ. */
-function takesCaFromVariable({ name, caFile }: Connection, { cacert, fromVariables }: ThroughFlags): boolean {
-	if (
-		caFile === undefined ||
-		cacert === undefined ||
-		!fromVariables?.includes('cacert') ||
-		resolve(cacert) === caFile
-	) {
-		return caFile === undefined;
-	}
-	const isMissing = isAbsolute(caFile) && !existsSync(caFile);
-	notify(
-		isMissing
-			? t(
-					'Warning: {0} does not exist, so ETCDCTL_CACERT is used. Correct the connection "{1}", or use --cacert.',
-					caFile,
-					name,
-				)
-			: t(
-					'Warning: ETCDCTL_CACERT is ignored because the connection "{0}" has its own CA. To replace it, use --cacert.',
-					name,
-				),
-	);
-	return isMissing;
+	const variable = given.fromVariables?.includes('cacert') ? given.cacert : undefined;
+	const sendsSecret = user !== undefined || secrets.token !== undefined;
+	const ca = variable === undefined ? {} : await caFromVariable(saved, variable, sendsSecret);
+	return { connection: { ...anonymous, ...ca, ...accessFlags(flags), ...(user !== undefined && { user }) }, secrets };
 }
 
 async function typedConnection(flags: ThroughFlags): Promise<Entered> {

@@ -265,6 +265,24 @@ describe('The flags and variables of etcdctl', () => {
 		assert.ok(idsOf(report).includes('etcd/tls-refused'));
 	});
 
+	it('add their CA to that of a saved connection without a password, with a warning', async () => {
+		const config = makeTempDir('saved-ca');
+		mkdirSync(join(config, 'quorum'));
+		const ownCa = pkiOf(mutual).ca.cert;
+		for (const [caFile, variable, warning] of [
+			[at.loginCa, ownCa, /trusted in addition/],
+			[ownCa, at.loginCa, /trusted in addition/],
+			[ownCa, join(config, 'missing.crt'), /ETCDCTL_CACERT is ignored/],
+		] as const) {
+			const saved = [{ name: 'lab', endpoints: [at.mutual], caFile }];
+			writeFileSync(join(config, 'quorum', 'connections.json'), JSON.stringify(saved));
+			const env = { ...variablesOf(carol), ETCDCTL_CACERT: variable, XDG_CONFIG_HOME: config };
+			const { stdout, stderr } = await quorum(['keys', 'get', 'carol', '--connection=lab'], env);
+			assert.equal(stdout, 'mutual\n', stderr);
+			assert.match(stderr, warning);
+		}
+	});
+
 	it('are named if they choose the cluster of a change, whose --cluster keeps its meaning', async () => {
 		const env = { ETCDCTL_ENDPOINTS: at.open, ETCDCTL_CLUSTER: 'true', XDG_STATE_HOME: join(folder, 'state') };
 		const { code, stderr } = await quorum(['keys', 'put', 'k', 'v', '--yes', '--unlock', '--cluster', 'other'], env);

@@ -35,6 +35,8 @@ export interface Connection extends CommandLineFields {
 
 /** From the flags of etcdctl. Never read from a file. */
 export interface CommandLineFields {
+	/** Trusted in addition to `caFile`. */
+	readonly extraCaFile?: string;
 	/** Suffix of the service in the SRV records. */
 	readonly discoverySrvName?: string;
 	/** SRV records of endpoints without TLS are ignored. */
