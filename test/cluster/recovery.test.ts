@@ -148,7 +148,7 @@ describe('The recovery of a real kubeadm cluster while a client writes', functio
 		const causes: { because: string; action: string; steps: ActionStep[] }[] = JSON.parse(diagnosis).causes;
 		const cause = causes.find(({ because }) => /^cp1 and cp2 .* no longer members/.test(because));
 		assert.ok(cause, JSON.stringify(causes));
-		assert.doesNotMatch(causes.map(({ action }) => action).join(), /systemctl (re)?start|Start .*cp[12]/);
+		assert.doesNotMatch(causes.map(({ action }) => action).join('\n'), /systemctl (re)?start|Start .*cp[12]/);
 
 		const commandWith = (word: string, node?: string) =>
 			cause.steps
