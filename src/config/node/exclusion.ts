@@ -7,7 +7,7 @@ import { isInside } from '../../base/node/read-file.ts';
  */
 export function isExcluded(patterns: readonly string[], path: string, folder?: string): boolean {
 	return patterns.some(pattern => {
-		const plain = pattern.replaceAll(sep, '/').replace(/(?<=.)\/+$/, '');
+		const plain = pattern.replaceAll(sep, '/').replace(/(?<=[^/])\/+$/, '');
 		if (!plain.includes('/')) {
 			// The folders that lead to a path elsewhere are not meant.
 			const base = folder ?? '.';
