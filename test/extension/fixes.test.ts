@@ -14,7 +14,7 @@ import {
 } from 'vscode';
 import { fixAll } from './fix-all.ts';
 import { SlowDisk } from './slow-disk.ts';
-import { activate, diagnosticsOf, eventually, workspaceUri } from './window.ts';
+import { activate, diagnosticsOf, eventually, pause, workspaceUri } from './window.ts';
 
 const head = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\n';
 const networking = (key: string, value: string) => `${head}networking:\n  ${key}: "${value}"`;
@@ -154,8 +154,12 @@ describe('Fixes in the editor', () => {
 			await problemIn(document);
 			await eventually('the first request', () => requests || undefined);
 			disk.hold();
-			await commands.executeCommand('editor.action.fixAll');
-			await eventually('the read', () => disk.waiting || undefined);
+			// VS Code drops the command if a request of its own starts before even an immediate answer has arrived.
+			for (let attempt = 0; disk.waiting === 0; attempt++) {
+				assert.ok(attempt < 10, 'Fix All does not read the file.');
+				await commands.executeCommand('editor.action.fixAll');
+				await pause(1000);
+			}
 			// Each marker causes a request after 250 ms, and the first request replaces that of Fix All after 500 ms.
 			for (const message of ['a', 'b', 'c', 'd']) {
 				const before = requests;

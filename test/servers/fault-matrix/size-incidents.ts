@@ -7,6 +7,11 @@ const MiB = 1024 * 1024;
 async function killFirst(cluster: Cluster): Promise<Member> {
 	await cluster.member(1).ready();
 	await cluster.member(0).kill();
+	// Until it steps down, a leader sends heartbeats, which make a member with a shorter log panic.
+	await until('the other member has no leader', async () => {
+		const page = await cluster.member(1).get('/metrics');
+		return page?.body.includes('\netcd_server_has_leader 0\n') === true;
+	});
 	return cluster.member(0);
 }
 
@@ -28,10 +33,6 @@ export const sizeStories: readonly Story[] = [
 				incident: 'one of two members has lost its data',
 				async happens(cluster) {
 					await wipeFirst(cluster);
-					await until('the other member has no leader', async () => {
-						const page = await cluster.member(1).get('/metrics');
-						return page?.body.includes('\netcd_server_has_leader 0\n') === true;
-					});
 					return { args: ['--timeout', '3s'] };
 				},
 				cause: 'etcd/own-cluster',
