@@ -3,15 +3,11 @@ import { join } from 'node:path';
 
 /** Fast checks before a commit: types, lint, format, generated files, and unit tests. */
 const bin = (name: string) => join('node_modules', ...name.split('/'));
+const mocha = bin('mocha/bin/mocha.js');
+const reporter = ['--reporter', join('test', 'support', 'reporter.ts'), '--reporter-option', 'style=dot'];
 const steps: readonly (readonly [name: string, script: string, ...args: string[]])[] = [
-	[
-		'unit tests',
-		bin('mocha/bin/mocha.js'),
-		'--reporter',
-		join('test', 'support', 'reporter.ts'),
-		'--reporter-option',
-		'style=dot',
-	],
+	['unit tests', mocha, ...reporter, '--ignore', 'test/unit/config/**'],
+	['unit tests of lint', mocha, ...reporter, 'test/unit/config/**/*.test.ts'],
 	['types', bin('typescript/bin/tsc'), '-p', '.'],
 	['types of webviews', bin('typescript/bin/tsc'), '-p', join('src', 'webview')],
 	['lint', bin('eslint/bin/eslint.js'), '.', '--cache', '--cache-location', 'node_modules/.cache/eslint'],

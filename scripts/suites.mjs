@@ -11,11 +11,11 @@ export const sizes = {
 	},
 	integration: {
 		command: 'npm run test:integration',
-		content: 'all etcd versions, the API server, ssh, the VS Code window, Wine, the packages (root on Debian)',
+		content: 'all etcd versions, the API server, ssh, the VS Code window, the extension package (root on Debian)',
 	},
 	release: {
 		command: 'npm run test:release',
-		content: 'the slow tests that CI leaves out, and allows no retry (root on Debian)',
+		content: 'the slow tests that CI leaves out, Wine and the npm package, and allows no retry (root on Debian)',
 	},
 	lab: {
 		command: 'npm run test:lab',
@@ -87,15 +87,15 @@ export const suites = {
 	},
 	e2e: { size: 'integration', files: ['test/e2e'], needs: { ...window, namespaces: true }, atOnce: 1 },
 	extension: { size: 'integration', args: [join('test', 'harness', 'run-extension.ts')], needs: window },
-	install: { size: 'integration', files: ['test/package/install.test.ts'], needs: servers },
+	install: { size: 'release', files: ['test/package/install.test.ts'], needs: servers },
 	servers: {
 		size: 'integration',
 		files: ['test/servers/recovery.test.ts', 'test/servers/kubeadm', 'test/servers/kubectl-parity', 'test/servers'],
 		without: '@alone',
 		needs: { ...servers, diskTools: true, namespaces: true },
 	},
-	windows: { size: 'integration', files: ['test/windows'], needs: { wine: true } },
-	fuzz: { size: 'integration', files: ['test/fuzz'] },
+	windows: { size: 'release', files: ['test/windows'], needs: { wine: true } },
+	fuzz: { size: 'release', files: ['test/fuzz'] },
 	// These build again, in this folder.
 	package: {
 		size: 'integration',
@@ -126,7 +126,7 @@ export function selectSuites(size, words) {
 		throw new Error(`No suite ${others.join(', ')}; there are ${names.join(', ')}.`);
 	}
 	if (others.length > 0 && named.length === 0) named.push('cluster');
-	const included = size === 'release' ? ['quick', 'integration'] : [size];
+	const included = size === 'release' ? ['quick', 'integration', 'release'] : [size];
 	const wanted = named.length > 0 ? named : names.filter(name => included.includes(suites[name].size));
 	// The other suites test what was built.
 	if (wanted.some(name => name !== 'check')) wanted.push('build');

@@ -7,7 +7,7 @@ import { openView, rowOf, startWindow, webviewOf } from './workbench.ts';
 
 const chinese = /\p{Script=Han}/u;
 
-describe('A window in Simplified Chinese', () => {
+describe('A window in Simplified Chinese @release', () => {
 	let dir: string;
 	let window: BrowserWindow;
 

@@ -13,7 +13,7 @@ const slow =
 const breakUnit = `systemctl stop kubelet etcd; cd /etc/systemd/system; rm -r kubelet.service /var/lib/kubelet /etc/kubernetes
 sed -i 's/.DAEMON_ARGS/--data-dirr=x &/' etcd.service; systemctl daemon-reload; systemctl start etcd; grep -n data-dirr etcd.service`;
 
-describe('A window during an outage', () => {
+describe('A window during an outage @release', () => {
 	let brokenLine: number;
 	let dir: string;
 	let cluster: StaticPodCluster;

@@ -7,7 +7,7 @@ import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { assertAccessible, openView, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
-describe('A window on a cluster that loses quorum', () => {
+describe('A window on a cluster that loses quorum @release', () => {
 	let dir: string;
 	let cluster: Cluster;
 	let window: BrowserWindow;

@@ -40,7 +40,7 @@ const pages = {
 /** Colors that VS Code sets for code in pages, in its light high contrast theme. */
 const codeColors = '<style>code { color: #fff; background-color: #09345f; }</style>';
 
-describe('The exported page in a browser', () => {
+describe('The exported page in a browser @release', () => {
 	let browser: Browser;
 
 	before(async () => {

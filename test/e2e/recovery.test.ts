@@ -9,7 +9,7 @@ import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
 import { startWindow } from './workbench.ts';
 
 /** Runs the wizard by keyboard for three hosts, of which two have lost etcd and its data. */
-describe('A window with a cluster that has lost quorum', function () {
+describe('A window with a cluster that has lost quorum @release', function () {
 	this.timeout(240_000);
 	let dir: string;
 	let cluster: StaticPodCluster | undefined;

@@ -72,7 +72,7 @@ const mutated = fc
 		return mark + changed.replaceAll('\n', eol);
 	});
 
-describe('lint with randomly edited files @release', () => {
+describe('lint with randomly edited files', () => {
 	it('never throws, locates every finding, and removes it with its fix', () => {
 		fc.assert(fc.property(mutated, checkFindings), fuzzRuns(100_000));
 	}).timeout(3_600_000);

@@ -10,7 +10,7 @@ const recording = join(root, 'test', 'recordings', 'one-member-down-3.6.json');
 const out = join(root, 'dist', 'executables');
 const isLinuxX64 = process.platform === 'linux' && process.arch === 'x64';
 
-describe('The command line without VS Code', function () {
+describe('The command line without VS Code @release', function () {
 	this.timeout(300_000);
 	const folder = makeTempDir('executables');
 	before(() =>

@@ -132,12 +132,10 @@ describe('Installed with npm, without root', function () {
 
 		it('diagnoses and lints as a global package', () => assertWorks(quorum));
 
-		it('diagnoses and lints as a local package @release', async () =>
-			assertWorks(await install('24', file, 'file-local')));
+		it('diagnoses and lints as a local package', async () => assertWorks(await install('24', file, 'file-local')));
 
 		for (const version of versions) {
-			const tag = version === oldest ? '' : ' @release';
-			it(`uses its libraries, workers and texts on Node.js ${version}${tag}`, async () => {
+			it(`uses its libraries, workers and texts on Node.js ${version}`, async () => {
 				const output = (args: readonly string[], options?: Options) => runOn(version, [quorum, ...args], options);
 				assert.match(await output(['keys', 'get', '/a', ...endpoints]), /the value/);
 				const diagnose = ['diagnose', ...endpoints, '--window', '0', '--format', 'json', '--fail-on', 'never'];
@@ -197,7 +195,7 @@ describe('Installed with npm, without root', function () {
 		});
 	});
 
-	describe('a Git URL @release', () => {
+	describe('a Git URL', () => {
 		const url = (): string => `git+${pathToFileURL(at('checkout')).href}`;
 
 		it('diagnoses and lints as a local package', async () => assertWorks(await install(oldest, url(), 'git-local')));

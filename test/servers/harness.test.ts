@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import { statSync } from 'node:fs';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { startCluster, type Cluster, type ClusterOptions } from '../support/etcd-cluster.ts';
-import { versionTag } from '../support/tags.ts';
 
-describe('the etcd harness', function () {
+describe('the etcd harness @release', function () {
 	this.timeout(60_000);
 	let cluster: Cluster | undefined;
 
@@ -19,7 +18,7 @@ describe('the etcd harness', function () {
 	});
 
 	for (const version of etcdVersions) {
-		it(`starts three healthy members of etcd ${version}, kills one, and restarts it${versionTag(version, '@release')}`, async () => {
+		it(`starts three healthy members of etcd ${version}, kills one, and restarts it`, async () => {
 			const three = await open({ version });
 			await three.etcdctl(['endpoint', 'health', '--cluster']);
 			assert.equal((await three.etcdctl(['member', 'list'])).match(/, started, /g)?.length, 3);

@@ -10,7 +10,7 @@ import { headlineOf } from '../../src/report/headline.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 
-describe('Clusters in the sidebar', function () {
+describe('Clusters in the sidebar @release', function () {
 	this.timeout(120_000);
 	let server: KubeApiServer;
 

@@ -58,7 +58,7 @@ describe('Recovery', function () {
 		await assertRecovered(cluster);
 	});
 
-	it('recovers rebooted nodes whose kubelet does not act, with a copy of the manifest and moved data: etcd 3.4', async () => {
+	it('recovers rebooted nodes whose kubelet does not act, with a copy of the manifest and moved data: etcd 3.4 @release', async () => {
 		cluster = await startStaticPodCluster({ version: '3.4' });
 		const { hosts } = cluster;
 		await cluster.stop('cp-1');
@@ -117,7 +117,7 @@ describe('Recovery', function () {
 		assert.deepEqual(await keysOf(cluster), [...written, 'late']);
 	});
 
-	it('restores a snapshot with the tools of the hosts if all data is lost: etcd 3.4 in static pods', async () => {
+	it('restores a snapshot with the tools of the hosts if all data is lost: etcd 3.4 in static pods @release', async () => {
 		cluster = await startStaticPodCluster({ version: '3.4', hasTools: true });
 		const { saved, snapshot } = await saveBetweenWrites(cluster);
 		const id = await clusterIdOf(cluster);
@@ -288,7 +288,7 @@ describe('Recovery', function () {
 		});
 	}
 
-	it('stops if a host fails, and resumes when the host is back: password authentication', async () => {
+	it('stops if a host fails, and resumes when the host is back: password authentication @release', async () => {
 		cluster = await startStaticPodCluster();
 		const written = await write(cluster, 5);
 		await cluster.etcdctl(['user', 'add', 'root:secret']);

@@ -11,7 +11,7 @@ import {
 	type Slip,
 } from '../support/yaml-slips.ts';
 
-describe('syntax errors compared to the YAML parser of Kubernetes', function () {
+describe('syntax errors compared to the YAML parser of Kubernetes @release', function () {
 	this.timeout(300_000);
 	let refuses: (texts: readonly string[]) => boolean[];
 	let refused: Slip[];

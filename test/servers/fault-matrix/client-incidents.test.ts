@@ -4,5 +4,6 @@ import { tellStories } from './tell-stories.ts';
 
 describe('incidents of clients and addresses', function () {
 	this.timeout(180_000);
-	tellStories([...clientStories, ...addressStories], '@release');
+	describe('@release', () => tellStories(clientStories));
+	tellStories(addressStories, '@release');
 });

@@ -5,7 +5,7 @@ import { foreverMs, killed, slowDisk } from './harms.ts';
 import { assertBothNamed, pairsFor, titleOf } from './pairs.ts';
 
 /** The other grades are replayed in test/unit/etcd/causes/grades.test.ts, and all pairs run in the lab. */
-describe('severe faults', function () {
+describe('severe faults @release', function () {
 	this.timeout(120_000);
 
 	it('names a disk that takes seconds', async () => {

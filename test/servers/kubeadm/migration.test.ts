@@ -47,7 +47,7 @@ function timeoutIn(text: string): number | undefined {
 	return goDuration(timeout.exec(text)?.[1] ?? '4m0s') || 240_000;
 }
 
-describe('migrateFile compared to kubeadm', function () {
+describe('migrateFile compared to kubeadm @release', function () {
 	this.timeout(600_000);
 	let folder: string;
 

@@ -5,7 +5,7 @@ import { ensureKubernetes } from '../../../scripts/setup/kubernetes.mjs';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 import { cases } from './cases.ts';
 
-describe('Quorum and real kubectl reach the same server as the same user', () => {
+describe('Quorum and real kubectl reach the same server as the same user @release', () => {
 	let dir;
 	let results;
 
