@@ -44,6 +44,9 @@ describe('A window that is used by keyboard only @release', function () {
 		await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: 'Diagnose etcd in' }).waitFor();
 		await page.keyboard.press('Enter');
 		await page.locator('.statusbar', { hasText: /127\.0\.0\.1: .*1 warning/ }).waitFor({ timeout: 60_000 });
+		const connections = join(dir, 'config', 'quorum', 'connections.json');
+		const [saved] = JSON.parse(readFileSync(connections, 'utf8')) as object[];
+		writeFileSync(connections, JSON.stringify([{ ...saved, access: 'operations' }]));
 		await window.runCommand('Quorum: Show Most Urgent Finding');
 		await page.locator('.editor-instance .view-line', { hasText: '--initial-cluster' }).first().waitFor();
 		// Name and extension are in separate elements.
@@ -56,9 +59,11 @@ describe('A window that is used by keyboard only @release', function () {
 
 	it('needs three interactions from there to an approved plan', async () => {
 		const { page } = window;
-		const connections = join(dir, 'config', 'quorum', 'connections.json');
-		const [saved] = JSON.parse(readFileSync(connections, 'utf8')) as object[];
-		writeFileSync(connections, JSON.stringify([{ ...saved, access: 'operations' }]));
+		// VS Code drops the request for the menu if the markers change before the answer.
+		await page
+			.locator('.editor-instance [class*="light-bulb"], .editor-instance [class*="lightbulb"]')
+			.first()
+			.waitFor();
 		await page.keyboard.press('Control+.');
 		await page.locator('.action-widget .monaco-list-row', { hasText: 'Promote to Voter' }).waitFor();
 		await page.keyboard.press('Enter');

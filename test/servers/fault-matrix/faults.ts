@@ -150,7 +150,7 @@ export const faults: readonly Fault[] = [
 		fault: `endpoint ${index + 1} of 3 killed`,
 		make: after(async cluster => {
 			await cluster.member(index).kill();
-			await settle();
+			await untilElected(cluster, index);
 		}),
 		expect: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	})),
@@ -159,7 +159,7 @@ export const faults: readonly Fault[] = [
 		fault: 'hung (SIGSTOP)',
 		make: after(async cluster => {
 			cluster.member(1).pause();
-			await settle();
+			await untilElected(cluster, 1);
 			return { args: ['--timeout', '2s'], close: () => cluster.member(1).resume() };
 		}),
 		expect: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
@@ -415,3 +415,9 @@ export const faults: readonly Fault[] = [
 		expect: ['etcd/slow-peer-round-trip'],
 	},
 ];
+
+/** After a split vote, an election takes longer than `settle`. */
+async function untilElected(cluster: Cluster, lost: number): Promise<void> {
+	await settle();
+	await Promise.all(cluster.members.filter((_, index) => index !== lost).map(member => member.ready()));
+}
