@@ -18,6 +18,7 @@ interface LintFlags {
 	readonly exclude?: readonly string[];
 	readonly fix?: boolean;
 	readonly migrate?: boolean;
+	readonly render?: boolean;
 	readonly format: 'text' | 'json' | 'sarif';
 	readonly failOn: Severity | 'never';
 }
@@ -35,13 +36,16 @@ export function lintCommand(exit: (code: number) => void): Command {
 		)
 		.option('--fix', t('fix problems automatically, preserving comments and formatting'))
 		.option('--migrate', t('migrate kubeadm files to the latest API version, preserving comments and formatting'))
+		.option('--render', t('print the commands and volumes of the control plane that kubeadm makes of one file'))
 		.addOption(new Option('--format <format>', t('report format')).choices(['text', 'json', 'sarif']).default('text'))
 		.addOption(
 			new Option('--fail-on <severity>', t('exit with code 1 if there are problems of this severity or higher'))
 				.choices(['error', 'warning', 'never'])
 				.default('error'),
 		)
-		.action(async (paths: readonly string[], flags: LintFlags) => exit(await lintFromTerminal(paths, flags)));
+		.action(async (paths: readonly string[], flags: LintFlags) =>
+			exit(await (flags.render ? renderFromTerminal : lintFromTerminal)(paths, flags)),
+		);
 }
 
 /** File name for standard input. */
@@ -78,6 +82,23 @@ async function lintFromTerminal(paths: readonly string[], flags: LintFlags): Pro
 		return 2;
 	}
 	return failsOn(run.report, flags.failOn) || (run.isUnreadable && flags.failOn !== 'never' ? 2 : 0);
+}
+
+async function renderFromTerminal(paths: readonly string[], flags: LintFlags): Promise<number> {
+	if (flags.fix || flags.migrate) {
+		throw new ExpectedError(t('--render changes no file. Run --fix or --migrate separately.'));
+	}
+	if (flags.format === 'sarif') {
+		throw new ExpectedError(t('--render has the formats text and json.'));
+	}
+	const { renderFile } = await import('../config/lint/render-file.ts');
+	const { files, skipped } = await readFiles(paths, flags.exclude);
+	const [file] = files;
+	if (!file || files.length + skipped.length > 1) {
+		throw new ExpectedError((!file && skipped[0]) || t('--render needs exactly one kubeadm file.'));
+	}
+	await print(renderFile(file, flags.kubernetesVersion, flags.format));
+	return 0;
 }
 
 type Lint = typeof import('../config/lint/lint.ts');

@@ -1,0 +1,55 @@
+import { fieldAt, type Site } from '../analysis/config-tree.ts';
+import { argumentsAt, type Setting } from '../schema/settings.ts';
+import { byDefault, readScalar, type Value } from './value.ts';
+
+/** A flag on the command line that kubeadm writes. */
+export interface Flag {
+	/** Without the dashes that kubeadm adds. */
+	readonly name: string;
+	readonly value: Value;
+	/** The item of `extraArgs`; missing if kubeadm sets the flag itself. */
+	readonly setting?: Setting;
+}
+
+/** Since this minor version, kubeadm keeps the order of `extraArgs`, and puts them after its own flags. */
+const keepsOrderSince = 35;
+
+export function readExtraArgs(root: Site | undefined, path: string): Flag[] {
+	const site = root && fieldAt(root, ...path.split('.'));
+	const flags = argumentsAt(site).map(setting => ({ name: setting.written, value: readArgument(setting), setting }));
+	// A map has each key once, and no order.
+	return site?.node.kind === 'map' ? sorted([...new Map(flags.map(flag => [flag.name, flag])).values()]) : flags;
+}
+
+function readArgument({ site, text }: Setting): Value {
+	return text === undefined ? { ...readScalar(site), isUnknown: true } : { text, sites: [site] };
+}
+
+/** The value that kubeadm reads for its own decisions: the last one. */
+export function findArgument(flags: readonly Flag[], name: string): Value | undefined {
+	return flags.findLast(flag => flag.name === name)?.value;
+}
+
+/** The whole command line: an argument replaces kubeadm's flag of the same name. */
+export function mergeFlags(
+	defaults: Readonly<Record<string, string | Value | undefined>>,
+	extraArgs: readonly Flag[],
+	minor: number,
+): Flag[] {
+	const replaced = new Set(extraArgs.map(({ name }) => name));
+	const kept = Object.entries(defaults).flatMap(([name, value]) =>
+		value === undefined || replaced.has(name)
+			? []
+			: [{ name, value: typeof value === 'string' ? byDefault(value) : value }],
+	);
+	return minor >= keepsOrderSince ? [...sorted(kept), ...extraArgs] : sorted([...kept, ...extraArgs]);
+}
+
+function sorted(flags: readonly Flag[]): Flag[] {
+	return flags.toSorted((a, b) => compareTexts(a.name, b.name) || compareTexts(a.value.text, b.value.text));
+}
+
+/** The order of Go, which does not depend on the language. */
+export function compareTexts(a: string, b: string): number {
+	return a < b ? -1 : Number(a > b);
+}

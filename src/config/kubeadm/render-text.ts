@@ -1,0 +1,82 @@
+import { t } from '../../base/localize.ts';
+import type { Change, NodeChanges, RenderedComponent, RenderedControlPlane, RenderedVolume } from './rendered.ts';
+
+/** Comments start in this column, unless the line is longer. */
+const commentColumn = 72;
+
+/** The components as YAML, one document each. A comment names the lines that a value comes from. */
+export function formatControlPlanes(controlPlanes: readonly RenderedControlPlane[]): string {
+	const documents = controlPlanes.flatMap(({ line, kubeadm, notes, components }) => {
+		const head = [t('Static pods that kubeadm {0} writes for the configuration at line {1}.', kubeadm, line), ...notes];
+		return components.map((each, index) => [...(index === 0 ? head.map(comment) : []), ...formatComponent(each)]);
+	});
+	return `${documents.map(lines => lines.join('\n')).join('\n---\n')}\n`;
+}
+
+function formatComponent({ name, image, flags, environment, probes, volumes }: RenderedComponent): string[] {
+	const section = (title: string, rows: readonly string[]) => (rows.length > 0 ? [`${title}:`, ...rows] : []);
+	return [
+		`name: ${name}`,
+		row(`image: ${scalar(image.value)}`, image.lines),
+		...section('command', [
+			`  - ${name}`,
+			...flags.map(flag => row(`  - ${scalar(`--${flag.name}=${flag.value}`)}`, flag.lines)),
+		]),
+		...section(
+			'env',
+			environment.map(variable => row(`  - ${scalar(`${variable.name}=${variable.value}`)}`, variable.lines)),
+		),
+		...section(
+			'probes',
+			probes.map(probe => row(`  ${probe.name}: ${scalar(probe.value)}`, probe.lines)),
+		),
+		...section('volumes', volumes.map(formatVolume)),
+	];
+}
+
+function formatVolume(volume: RenderedVolume): string {
+	const text = `  ${scalar(volume.name)}: ${scalar(describeVolume(volume))}`;
+	return volume.isOptional ? withComment(text, t('if the node has this folder')) : row(text, volume.lines);
+}
+
+/** `HOST_PATH`, or `HOST_PATH -> MOUNT_PATH` if they differ. */
+export function describeVolume(volume: Pick<RenderedVolume, 'hostPath' | 'mountPath' | 'isReadOnly'>): string {
+	const { hostPath, mountPath, isReadOnly } = volume;
+	return `${hostPath}${mountPath === hostPath ? '' : ` -> ${mountPath}`}${isReadOnly ? ' (readOnly)' : ''}`;
+}
+
+/** What would change on each node, as YAML comments. Nodes with the same changes are listed together. */
+export function formatChanges(nodes: readonly NodeChanges[]): string {
+	const groups = Map.groupBy(nodes, ({ changes }) => changes.flatMap(formatChange).join('\n'));
+	const parts = [...groups].flatMap(([changes, same]) => {
+		const names = same.map(({ node }) => node).join(', ');
+		return changes === '' ? comment(t('No changes on {0}.', names)) : [comment(t('Changes on {0}:', names)), changes];
+	});
+	return `${(nodes.length > 0 ? parts : [comment(t('No control plane pods found to compare with.'))]).join('\n')}\n`;
+}
+
+function formatChange({ component, kind, name, from, to, lines }: Change): string[] {
+	const label = { flag: `--${name}=`, image: 'image: ', volume: `volume ${name}: ` }[kind];
+	return [
+		...(from === undefined ? [] : [comment(`  - ${component} ${label}${from}`)]),
+		...(to === undefined ? [] : [row(comment(`  + ${component} ${label}${to}`), lines)]),
+	];
+}
+
+function row(text: string, lines: readonly number[]): string {
+	const origin = lines.length === 1 ? t('line {0}', lines.join()) : t('lines {0}', lines.join(', '));
+	return lines.length === 0 ? text : withComment(text, origin);
+}
+
+function withComment(text: string, remark: string): string {
+	return `${text.padEnd(commentColumn)} ${comment(remark)}`;
+}
+
+function comment(text: string): string {
+	return `# ${text.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}`;
+}
+
+/** Quotes a text that YAML would read as something else, or that has several lines. */
+function scalar(text: string): string {
+	return /^$|^[^\w/<$-]|^-(?!-)|: | #|[:\s]$|[\p{Cc}\u2028\u2029]/u.test(text) ? JSON.stringify(text) : text;
+}

@@ -1,0 +1,133 @@
+import { t } from '../../base/localize.ts';
+import { isSecretName, removed, withoutSecretsIn } from '../../base/secrets.ts';
+import { minorOf } from '../../base/version.ts';
+import type { ConfigDocument, Targets } from '../../model/facts.ts';
+import type { Site } from '../analysis/config-tree.ts';
+import { secretsOf } from '../lint/secrets.ts';
+import { positionIn } from '../parse/location.ts';
+import type { ParsedFile } from '../parse/manifest-set.ts';
+import { newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
+import { readConfiguration, urlWith, type Configuration } from './configuration.ts';
+import type { RenderedComponent, RenderedControlPlane, RenderedValue, Rendering } from './rendered.ts';
+import { buildStaticPods, type StaticPod } from './static-pods.ts';
+import { concat, knownText, unknown, type Value } from './value.ts';
+
+/** The control plane that kubeadm makes of a file. `targets` apply if the file has no version. */
+export function renderControlPlanes(file: ParsedFile, targets: Targets): Rendering {
+	const bundles = [...Map.groupBy(file.configs, ({ bundle }) => bundle).values()].filter(hasControlPlane);
+	const problem = findProblem(file, bundles);
+	return problem === undefined
+		? { controlPlanes: bundles.map(bundle => renderBundle(file, bundle, targets)) }
+		: { problem };
+}
+
+/** Whether documents configure a control plane. A joining node reads its settings from the cluster. */
+export function hasControlPlane(documents: readonly ConfigDocument[]): boolean {
+	return documents.some(
+		({ kind, isPart }) => kind === 'kubeadm/ClusterConfiguration' || (kind === 'kubeadm/InitConfiguration' && !isPart),
+	);
+}
+
+function findProblem(file: ParsedFile, bundles: readonly (readonly ConfigDocument[])[]): string | undefined {
+	const { source, problems, documents, configs } = file;
+	const [syntax] = documents.flatMap(document => document.syntax);
+	const reason = problems.find(each => each.reason !== undefined)?.reason;
+	if (reason !== undefined) {
+		return reason;
+	}
+	if (problems.some(({ kind }) => kind === 'template')) {
+		return t('The file is a template. Render it with its own tool first.');
+	}
+	if (syntax) {
+		return t('The file is not valid YAML at line {0}.', positionIn(source, syntax.start).line);
+	}
+	if (bundles.length > 0) {
+		return undefined;
+	}
+	return configs.some(({ kind }) => kind === 'kubeadm/JoinConfiguration')
+		? t('A joining node reads the settings of the control plane from the cluster. Use the ClusterConfiguration.')
+		: t('The file has no ClusterConfiguration or InitConfiguration of kubeadm.');
+}
+
+function renderBundle(file: ParsedFile, bundle: readonly ConfigDocument[], targets: Targets): RenderedControlPlane {
+	const configuration = readConfiguration(bundle, targets);
+	const { cluster, node, release, isPart, patches } = configuration;
+	const [name, address] = [knownText(configuration.nodeName), knownText(configuration.address)];
+	const secrets = bundle.flatMap(secretsOf);
+	const mask = (text: string) => withoutSecretsIn(text, secrets);
+	const lines = (sites: readonly Site[]) => findLines(file, sites);
+	return {
+		line: lines([cluster, node].flatMap(root => root ?? []))[0] ?? 1,
+		kubeadm: minorOf(release.version),
+		node: { ...(name !== undefined && { name }), ...(address !== undefined && { address }) },
+		isFinal: !isPart && !patches,
+		notes: listNotes(configuration).map(mask),
+		components: buildStaticPods(configuration).map(pod => renderPod(pod, lines, mask)),
+	};
+}
+
+function findLines({ source, documents }: ParsedFile, sites: readonly Site[]): number[] {
+	const lines = sites.flatMap(({ document, path, occurrence }) => {
+		const range = documents.find(({ id }) => id === document.id)?.find(path, 'value', occurrence);
+		return range ? [positionIn(source, range.start).line] : [];
+	});
+	return [...new Set(lines)].sort((a, b) => a - b);
+}
+
+function renderPod(
+	{ name, image, flags, environment, probes, volumes }: StaticPod,
+	lines: (sites: readonly Site[]) => number[],
+	mask: (text: string) => string,
+): RenderedComponent {
+	const render = ({ text, sites, isUnknown, onOtherNodes }: Value): RenderedValue => ({
+		value: mask(text),
+		lines: lines(sites),
+		...(isUnknown && { isUnknown }),
+		...(onOtherNodes !== undefined && { onOtherNodes: mask(onOtherNodes) }),
+	});
+	const renderSetting = (each: { readonly name: string; readonly value: Value }) => ({
+		name: mask(each.name),
+		...render(isSecretValue(each.name, each.value.text) ? { ...each.value, text: removed } : each.value),
+	});
+	const host = probes.host.text === '' ? unknown('node address', probes.host.sites) : probes.host;
+	const url = urlWith(probes.scheme, host, probes.port);
+	return {
+		name,
+		image: render(image),
+		flags: flags.map(renderSetting),
+		environment: environment.map(renderSetting),
+		probes: Object.entries(probes.paths).map(([probe, path]) => ({ name: probe, ...render(concat(url, path)) })),
+		volumes: volumes.map(({ name, hostPath, mountPath, site, ...rest }) => ({
+			name: mask(name),
+			hostPath: mask(hostPath.text),
+			mountPath: mask(mountPath.text),
+			...rest,
+			lines: lines(site ? [site] : hostPath.sites),
+		})),
+	};
+}
+
+/** A switch such as `use-service-account-credentials` only has the name of a secret. */
+export function isSecretValue(name: string, value: string): boolean {
+	return isSecretName(name) && !['true', 'false', ''].includes(value);
+}
+
+function listNotes({ release, isPart, patches, externalEtcd }: Configuration): string[] {
+	const { version, source } = release;
+	const isInTables = version.major === 1 && version.minor >= oldestMinor && version.minor <= newestMinor;
+	return [
+		source === 'newest' && t('The file has no exact Kubernetes version, so {0} is assumed.', minorOf(version)),
+		!isInTables &&
+			t(
+				'Quorum knows kubeadm 1.{0} to 1.{1}. The manifests of {2} can differ.',
+				oldestMinor,
+				newestMinor,
+				minorOf(version),
+			),
+		isPart && t('Another program completes this configuration, and can add or change any value.'),
+		patches &&
+			t('kubeadm then applies the patches in {0}. They are not shown, and can change any value.', patches.text),
+		externalEtcd && t('etcd is external, so kubeadm writes no manifest for it.'),
+		t('Values in angle brackets are known only when kubeadm runs. It also passes on its own proxy variables.'),
+	].filter(note => typeof note === 'string');
+}

@@ -1,0 +1,70 @@
+/** A value that results from a kubeadm file. Secrets are masked. */
+export interface RenderedValue {
+	/** A part that is not known is a placeholder of the file, or a name in angle brackets. */
+	readonly value: string;
+	/** The 1-based lines that it comes from; empty for a default. */
+	readonly lines: readonly number[];
+	readonly isUnknown?: true;
+	/** The value on the other control plane nodes, if it is made from a setting of one node. */
+	readonly onOtherNodes?: string;
+}
+
+export interface RenderedSetting extends RenderedValue {
+	readonly name: string;
+}
+
+export interface RenderedVolume {
+	readonly name: string;
+	readonly hostPath: string;
+	readonly mountPath: string;
+	readonly isReadOnly: boolean;
+	/** Mounted only if the node has this folder. */
+	readonly isOptional?: true;
+	readonly lines: readonly number[];
+}
+
+export interface RenderedComponent {
+	readonly name: string;
+	readonly image: RenderedValue;
+	/** In the order of the command line. */
+	readonly flags: readonly RenderedSetting[];
+	readonly environment: readonly RenderedSetting[];
+	/** The URLs of the `startup`, `liveness` and `readiness` probes. */
+	readonly probes: readonly RenderedSetting[];
+	readonly volumes: readonly RenderedVolume[];
+}
+
+export interface RenderedControlPlane {
+	/** The line where its configuration starts. */
+	readonly line: number;
+	/** The minor version of kubeadm whose manifests these are, such as `1.36`. */
+	readonly kubeadm: string;
+	/** The node that the file is for, as far as the file says. */
+	readonly node: { readonly name?: string; readonly address?: string };
+	/** False if patches or another program can change any value. */
+	readonly isFinal: boolean;
+	/** Sentences on what is assumed or not known. */
+	readonly notes: readonly string[];
+	readonly components: readonly RenderedComponent[];
+}
+
+/** The control planes of a file, usually one, or a sentence that says why it has none. */
+export type Rendering = { readonly controlPlanes: readonly RenderedControlPlane[] } | { readonly problem: string };
+
+/** `from` is missing for something that would be added, and `to` for something that would be removed. */
+export interface Change {
+	readonly component: string;
+	readonly kind: 'flag' | 'image' | 'volume';
+	/** Of the flag or the volume; empty for the image. */
+	readonly name: string;
+	readonly from?: string;
+	readonly to?: string;
+	readonly lines: readonly number[];
+}
+
+export interface NodeChanges {
+	readonly node: string;
+	/** The components that were compared. */
+	readonly components: readonly string[];
+	readonly changes: readonly Change[];
+}
