@@ -304,6 +304,10 @@ export interface ConfigDocument {
 	readonly errors: readonly string[];
 	/** `errors` are those of the document that contains this one. */
 	readonly isInInvalid?: true;
+	/** The cause of the first error, if it is a line that does not belong in the file. */
+	readonly stray?: 'fence' | 'comment';
+	/** The `---` before it is missing: programs read it and the previous one as one document. */
+	readonly lacksSeparator?: true;
 	/** Embedded in a document of another program, which sets the kind and missing fields. */
 	readonly isPart?: true;
 	/** Kubernetes version that the surrounding documents specify. */

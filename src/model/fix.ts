@@ -38,12 +38,25 @@ export type FixEdit = { readonly document: DocumentId } & (
 			readonly into: DocumentId | NewDocument;
 			readonly to: YamlPath;
 			readonly key: string;
+			/** Number of fields directly after it that move with it. */
+			readonly following?: number;
 	  }
+	/** Replaces a value of any type. */
+	| { readonly kind: 'replace'; readonly path: YamlPath; readonly value: PlainValue }
+	/** Starts a list item at the entry with this index in the map at `path`. */
+	| { readonly kind: 'insertDash'; readonly path: YamlPath; readonly entry: number }
+	/** Adds the `---` that is missing before the document. */
+	| { readonly kind: 'insertSeparator' }
+	/** Repairs all such lines of the file. The only edit for a file with syntax errors. */
+	| { readonly kind: 'repairLines'; readonly stray: StrayText }
 	/** Converts a map of names to a list of `{name, value}`, or back. */
 	| { readonly kind: 'reshape'; readonly path: YamlPath; readonly to: 'map' | 'list' }
 	/** Deletes the document and its separator; its comments stay. */
 	| { readonly kind: 'deleteDocument' }
 );
+
+/** Lines that cause a syntax error: a Markdown code fence, or a comment with `//`. */
+export type StrayText = 'fence' | 'comment';
 
 export interface NewDocument {
 	readonly apiVersion: string;

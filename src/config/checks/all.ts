@@ -155,6 +155,7 @@ export { default as recoveryHostsInvalid } from './recovery-hosts-invalid.ts';
 export { default as registryFrozen } from './registry-frozen.ts';
 export { default as rke2ProfileUnknown } from './rke2-profile-unknown.ts';
 export { default as secretInClear } from './secret-in-clear.ts';
+export { default as separatorMissing } from './separator-missing.ts';
 export { default as serviceSubnetInvalid } from './service-subnet-invalid.ts';
 export { default as staticPodAnnotationDiffers } from './static-pod-annotation-differs.ts';
 export { default as staticPodCopied } from './static-pod-copied.ts';

@@ -1,4 +1,5 @@
 import { check } from '../../engine/check.ts';
+import { adviseOnStrayLines } from '../analysis/stray-advice.ts';
 import { t } from '../../base/localize.ts';
 
 /** containerd does not start with a file that it cannot parse. A common cause is a table that was added a second time. */
@@ -13,12 +14,14 @@ export default check({
 		if (judged.length === 0) {
 			yield { notApplicable: t('No files of this kind found.') };
 		}
-		for (const { id, errors } of judged) {
+		for (const document of judged) {
+			const { id, errors } = document;
 			for (const [index, error] of errors.entries()) {
 				yield {
-					message: t('Invalid TOML: {0}.', error),
+					message: t('Invalid TOML: {0}.', error.replace(/[.。]$/, '')),
 					subject: { kind: 'file', document: id },
 					anchor: { kind: 'syntax', document: id, index },
+					...adviseOnStrayLines(document),
 				};
 			}
 		}

@@ -1,6 +1,7 @@
 import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { deleteFix, entriesOf, isInsideObject, itemSites, problemAt, type Site } from '../analysis/config-tree.ts';
+import { findJoinedItems, missingDashProblem } from '../analysis/missing-dash.ts';
 import type { ConfigNode } from '../../model/facts.ts';
 import type { Outcome, Problem, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
@@ -52,6 +53,12 @@ function hasDuplicates(node: ConfigNode): boolean {
 }
 
 function* duplicatesIn(site: Site, isStrict: () => boolean): Generator<Outcome> {
+	const starts = findJoinedItems(site);
+	if (starts.length > 0) {
+		const severity = isStrict() ? 'error' : 'warning';
+		yield* starts.map((entry): Problem => ({ ...missingDashProblem(site, entry), severity }));
+		return;
+	}
 	const written = site.node.kind === 'map' ? site.node.entries : [];
 	const latest = new Map<string, Site>();
 	for (const [index, entry] of entriesOf(site).entries()) {

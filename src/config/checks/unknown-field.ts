@@ -1,10 +1,13 @@
-import { configCheck } from '../analysis/config-check.ts';
-import { problemAt, renameFix } from '../analysis/config-tree.ts';
+import { configCheck, type Surroundings } from '../analysis/config-check.ts';
+import { fieldAt, problemAt, renameFix, rootOf } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
+import type { Fix } from '../../model/fix.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
-import { moveToOwner, ownerAmong, ownersOf } from '../schema/owning-kind.ts';
-import { unknownFieldsOf } from '../schema/unknown-fields.ts';
+import { shapeOf } from '../schema/config-fields.ts';
+import { findMisplacement } from '../schema/misplaced-field.ts';
+import { findOwner, moveToOwner, nameSection } from '../schema/owning-kind.ts';
+import { unknownFieldsOf, type UnknownField } from '../schema/unknown-fields.ts';
 import { asUnknown, isTypo, schemaGapOf, unversioned } from '../schema/coverage.ts';
 
 /**
@@ -22,50 +25,68 @@ export default configCheck({
 	severity: 'error',
 	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/', 'talos'],
 	*each(root, around) {
-		const kind = root.document.kind.split('/')[1] ?? '';
 		const isTalos = root.document.kind === 'talos';
-		for (const { site, name, known, elsewhere } of unknownFieldsOf(root)) {
-			if (elsewhere) {
+		const explained = new Set<string>();
+		for (const field of unknownFieldsOf(root)) {
+			const { site, elsewhere } = field;
+			if (elsewhere || explained.has(site.path.join())) {
 				continue;
 			}
-			const owner = ownersOf(site).length > 0 ? ownerAmong(site, around.bundle) : undefined;
-			const meant = owner === undefined ? nearest(name, Object.keys(known)) : undefined;
-			const isTaken = site.document.root.kind === 'map' && meant !== undefined && takenNames(site).has(meant);
-			const message =
-				owner !== undefined
-					? t('"{0}" belongs in {1}, not in {2}.', name, owner, kind)
-					: meant !== undefined
-						? t('Unknown field "{0}". Did you mean "{1}"?', name, meant)
-						: t('Unknown field "{0}".', name);
-			const fix =
-				owner !== undefined
-					? moveToOwner(site, owner, around.bundle)
-					: meant !== undefined && !isTaken
-						? renameFix(t('Rename to "{0}"', meant), site, meant)
-						: undefined;
+			const { message, fix, following = [], isKnownName, isMistyped } = explain(field, around);
+			following.forEach(key => explained.add([...site.path.slice(0, -1), key].join()));
 			// The kubelet of a Talos node can be newer than the tables.
 			const isMild =
 				site.path[2] === 'extraConfig' ||
 				lenient.test(root.document.kind) ||
 				componentReaderOf(root.document, around) !== 'kubeadm';
 			const problem = problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
-			const gap = isMild || owner !== undefined ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
+			const gap = isMild || isKnownName ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
 			// The API version selects the table. Those of kubeadm are complete for old releases, too.
 			const isCovered =
 				(gap?.kind === 'unversioned' && !isTalos) ||
 				(gap?.kind === 'older' && root.document.kind.startsWith('kubeadm/'));
-			yield asUnknown(problem, isCovered ? undefined : gap, isTypo(name, meant));
-		}
-
-		function takenNames(site: Parameters<typeof problemAt>[0]): ReadonlySet<string> {
-			const parent = site.path.slice(0, -1).reduce<typeof root.node | undefined>((node, step) => {
-				return node?.kind === 'map'
-					? node.entries.findLast(entry => entry.key === step)?.value
-					: node?.kind === 'list'
-						? node.items[Number(step)]
-						: undefined;
-			}, root.node);
-			return new Set(parent?.kind === 'map' ? parent.entries.map(({ key }) => key) : []);
+			yield asUnknown(problem, isCovered ? undefined : gap, isMistyped);
 		}
 	},
 });
+
+interface Explanation {
+	readonly message: string;
+	readonly fix?: Fix | undefined;
+	readonly following?: readonly string[];
+	/** Another kind has the field, so it is not one of a newer release. */
+	readonly isKnownName?: boolean;
+	readonly isMistyped?: boolean;
+}
+
+/** The most probable mistake: a typing error, the wrong section, the wrong document, or a similar name. */
+function explain({ site, name, known }: UnknownField, around: Surroundings): Explanation {
+	const { document, path } = site;
+	const kind = document.kind.split('/')[1] ?? '';
+	const names = Object.keys(known);
+	// `extraArgs` for `kubeletExtraArgs`.
+	const longer = names.filter(each => name.length > 5 && each.toLowerCase().endsWith(name.toLowerCase()));
+	const meant = nearest(name, names) ?? longer[0];
+	const isTaken = meant !== undefined && fieldAt(rootOf(document), ...path.slice(0, -1), meant) !== undefined;
+	const renamed = meant !== undefined && {
+		message: t('Unknown field "{0}". Did you mean "{1}"?', name, meant),
+		fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), site, meant),
+		isMistyped: isTypo(name, meant),
+	};
+	if (renamed && !isTaken && (renamed.isMistyped || longer.length > 0)) {
+		return renamed;
+	}
+	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
+	if (misplaced) {
+		return { ...misplaced, isMistyped: true };
+	}
+	const owner = findOwner(site, around);
+	if (owner) {
+		const message =
+			owner.section.join() === path.slice(0, -1).join() || owner.section.length === 0
+				? t('"{0}" belongs in {1}, not in {2}.', name, owner.kind, kind)
+				: t('"{0}" belongs in {1} of {2}, not in {3}.', name, nameSection(owner.section), owner.kind, kind);
+		return { message, fix: moveToOwner(site, owner, around.bundle), isKnownName: true };
+	}
+	return renamed || { message: t('Unknown field "{0}".', name) };
+}

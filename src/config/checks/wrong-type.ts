@@ -4,8 +4,9 @@ import { problemAt, setFix, type Site } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
-import { shapeOf } from '../schema/config-fields.ts';
+import { shapeAt, shapeOf } from '../schema/config-fields.ts';
 import { mismatchesOf } from '../schema/decode.ts';
+import { findCollectionProblem } from '../schema/type-fixes.ts';
 
 /** A program rejects its file if a field has the wrong type, such as a number instead of a string. */
 export default configCheck({
@@ -19,11 +20,11 @@ export default configCheck({
 		for (const mismatch of shape ? mismatchesOf(root, shape) : []) {
 			if (mismatch.kind === 'type') {
 				const { site, expected } = mismatch;
-				yield problemAt(site, messageOf(expected), {
+				const problem =
+					findCollectionProblem(site, shapeAt(shape, site.path)) ??
 					// These fixes only add or remove quotes.
-					fix: automaticIfOnly(true, fixOf(site, expected)),
-					severity: componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error',
-				});
+					problemAt(site, messageOf(expected), { fix: automaticIfOnly(true, fixOf(site, expected)) });
+				yield { ...problem, severity: componentReaderOf(root.document, around) === 'nobody' ? 'warning' : 'error' };
 			}
 		}
 	},

@@ -1,4 +1,5 @@
 import { check } from '../../engine/check.ts';
+import { adviseOnStrayLines } from '../analysis/stray-advice.ts';
 import { t } from '../../base/localize.ts';
 
 /** A program rejects the whole file if it is not valid YAML. */
@@ -14,13 +15,20 @@ export default check({
 		if (judged.length === 0) {
 			yield { notApplicable: t('No files of this kind found.') };
 		}
-		for (const { id, errors } of documents.filter(({ bundle, isInInvalid }) => bundles.has(bundle) && !isInInvalid)) {
+		const fenced = new Set<string>();
+		for (const document of documents.filter(({ bundle, isInInvalid }) => bundles.has(bundle) && !isInInvalid)) {
+			const { id, errors, bundle, stray } = document;
+			// The fence that closes a block is part of the same mistake.
+			if (stray === 'fence' && fenced.size === fenced.add(bundle).size) {
+				continue;
+			}
 			// Only the first error: others are often caused by it.
 			for (const [index, error] of errors.slice(0, 1).entries()) {
 				yield {
 					message: t('Invalid YAML: {0}', error.replace(/\.?$/, '.')),
 					subject: { kind: 'file', document: id },
 					anchor: { kind: 'syntax', document: id, index },
+					...adviseOnStrayLines(document),
 				};
 			}
 		}

@@ -31,7 +31,8 @@ export function offeredFix(
 	if (!edits) {
 		return undefined;
 	}
-	const errors = addedErrors([changeOf(file, edits)], context, [finding]);
+	// The errors that a syntax error was hiding are not new.
+	const errors = finding.anchor?.kind === 'syntax' ? [] : addedErrors([changeOf(file, edits)], context, [finding]);
 	return errors.length > 0 ? { refusal: addedErrorsInWords(errors) } : { edits };
 }
 

@@ -13,12 +13,14 @@ import {
 	type YAMLSeq,
 } from 'yaml';
 import { t } from '../../base/localize.ts';
+import type { StrayText } from '../../model/fix.ts';
 import { anchorsOf, type Anchors } from './anchors.ts';
 import type { Range } from './source.ts';
 import { lastFrom, spansOf, startOfLine, type Span } from './yaml-spans.ts';
 
 export interface SyntaxError extends Range {
 	readonly message: string;
+	readonly stray?: StrayText;
 }
 
 export function errorAt(start: number, message: string, length = 1): SyntaxError {

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { errorAt, type SyntaxError } from './go-yaml-errors.ts';
+import { findCommentError, findFenceError } from './stray-lines.ts';
 import { endOfLine, quotesIn, spanAt, spansOf, type Span } from './yaml-spans.ts';
 
 /** A line of the block structure. */
@@ -27,6 +28,10 @@ const otherSpace = /^[ -]*(?:[\w./"'][\w./"'-]*:)?[\u00a0\u2000-\u200b\u202f\u30
 export function mistakeBehind(error: SyntaxError, text: string): SyntaxError {
 	if (text.charCodeAt(error.start) < 0x20 && !/[\r\n]/.test(text.charAt(error.start))) {
 		return error;
+	}
+	const stray = findFenceError(text) ?? findCommentError(text);
+	if (stray && stray.start <= endOfLine(text, error.end)) {
+		return stray;
 	}
 	const spans = spansOf(text);
 	const lineEnd = endOfLine(text, error.start);

@@ -10,6 +10,7 @@ import { shiftedDescription, type Description } from './description.ts';
 import { documentIdOf, folderOf, nothingRead, type ManifestDocument, type Reading } from './document.ts';
 import { describeComponents } from './describe-components.ts';
 import { describeFields } from './kinds/kubeadm-fields.ts';
+import { splitJoinedDocuments } from './joined-documents.ts';
 import { strictJsonError } from './json-error.ts';
 import { isOtherFormat, mayHaveRules } from './kinds/by-text.ts';
 import { LeanDocument } from './lean.ts';
@@ -39,6 +40,7 @@ interface ParsedDocument {
 	readonly errors: readonly SyntaxError[];
 	/** It is not valid YAML, and its text has signs of a kind with rules. */
 	readonly isOursByText: boolean;
+	readonly lacksSeparator: boolean;
 	/** Cached result for the document at its position. */
 	understood?: Understood;
 }
@@ -59,6 +61,7 @@ interface Root {
 	readonly part?: { readonly kind?: string; readonly kubernetes?: string };
 	/** The document that contains it has the syntax error. */
 	readonly isInInvalid?: true;
+	readonly lacksSeparator?: true;
 	/** For a top-level document. */
 	readonly parsed?: ParsedDocument;
 	readonly start: number;
@@ -193,7 +196,12 @@ function understand(document: ManifestDocument, root: Root, { path, text }: Sour
 			? former
 			: { ...former, descriptions: former.descriptions.map(each => shiftedDescription(each, by)) };
 	}
-	const config = configDocumentOf(id, value, context);
+	const stray = errors[0]?.stray;
+	const config = {
+		...configDocumentOf(id, value, context),
+		...(stray && { stray }),
+		...(root.lacksSeparator && { lacksSeparator: root.lacksSeparator }),
+	};
 	const isCluster = config.kind === 'kubeadm/ClusterConfiguration';
 	const descriptions = [
 		...describeComponents(config, document, text),
@@ -228,13 +236,16 @@ function skippedDocument(file: SourceFile, { start }: Piece): ReturnType<typeof 
 function parseDocuments(text: string): ParsedDocument[] | undefined {
 	const documents = parseWithPlaceholders(text);
 	const isOurs = documents?.some(({ errors }) => errors.length > 0) === true && mayHaveRules(text);
-	return documents?.map(({ document, errors }) => ({
-		text,
-		contents: document.contents,
-		anchors: anchorsOf(document),
-		errors,
-		isOursByText: isOurs && errors.length > 0,
-	}));
+	return documents?.flatMap(({ document, errors }) =>
+		(errors.length > 0 ? [document.contents] : splitJoinedDocuments(document.contents)).map((contents, index) => ({
+			text,
+			contents,
+			anchors: anchorsOf(document),
+			errors,
+			isOursByText: isOurs && errors.length > 0,
+			lacksSeparator: index > 0,
+		})),
+	);
 }
 
 function rootOf(parsed: ParsedDocument, toFile: YamlSource['toFile'], bundle: number, start?: number): Root {
@@ -242,7 +253,8 @@ function rootOf(parsed: ParsedDocument, toFile: YamlSource['toFile'], bundle: nu
 	return {
 		value: new YamlValue({ text, anchors, toFile, isEmbedded: start === undefined }, contents),
 		bundle,
-		errors: errors.map(({ message, ...range }) => ({ message, ...toFile(range) })),
+		errors: errors.map(error => ({ ...error, ...toFile(error) })),
+		...(parsed.lacksSeparator && { lacksSeparator: true }),
 		start: start ?? 0,
 		...(start !== undefined && { parsed }),
 	};
@@ -328,7 +340,7 @@ function embeddedRoots(text: string, value: YamlValue, bundle: number): Root[] {
 }
 
 /** The parsed result of a List does not apply to its items. */
-function withoutParsed({ parsed: _whole, ...root }: Root): Root {
+function withoutParsed({ parsed: _whole, lacksSeparator: _first, ...root }: Root): Root {
 	return root;
 }
 

@@ -20,7 +20,7 @@ export function mismatchesOf(root: Site, shape: FieldShape): readonly Mismatch[]
 }
 
 /** Placeholders and empty fields match every type. Only the last of duplicate keys is used. */
-export function* decode(site: Site, shape: FieldShape): Generator<Mismatch> {
+export function* decode(site: Site, shape: FieldShape, outer: FieldShapes = {}): Generator<Mismatch> {
 	const { node } = site;
 	if (shape === 'any' || (node.kind === 'scalar' && (node.opaque || node.type === 'null'))) {
 		return;
@@ -32,7 +32,7 @@ export function* decode(site: Site, shape: FieldShape): Generator<Mismatch> {
 	} else if (isListShape(shape)) {
 		yield* decodeList(site, shape);
 	} else {
-		yield* decodeMap(site, shape);
+		yield* decodeMap(site, shape, outer);
 	}
 }
 
@@ -41,14 +41,24 @@ function* decodeList(site: Site, shape: readonly [FieldShape]): Generator<Mismat
 		for (const item of itemSites(site)) {
 			yield* decode(item, shape[0]);
 		}
-	} else if (site.node.kind === 'map' && isArgumentsShape(shape) && !site.document.kind.startsWith('kubelet/')) {
+	} else if (
+		site.node.kind === 'map' &&
+		isArgumentsShape(shape) &&
+		!isOneArgument(site) &&
+		!site.document.kind.startsWith('kubelet/')
+	) {
 		yield { kind: 'arguments', site, expected: 'list' };
 	} else {
 		yield { kind: 'type', site, expected: 'list' };
 	}
 }
 
-function* decodeMap(site: Site, shape: FieldShapes): Generator<Mismatch> {
+/** `name` and `value` without the dash before them. */
+function isOneArgument(site: Site): boolean {
+	return [...new Set(entriesOf(site).map(({ key }) => key))].sort().join() === 'name,value';
+}
+
+function* decodeMap(site: Site, shape: FieldShapes, outer: FieldShapes): Generator<Mismatch> {
 	if (site.node.kind !== 'map') {
 		// In kubeadm documents, a map of strings contains arguments.
 		const isList =
@@ -59,10 +69,16 @@ function* decodeMap(site: Site, shape: FieldShapes): Generator<Mismatch> {
 	const entries = entriesOf(site);
 	for (const [index, entry] of entries.entries()) {
 		const inner = fieldShape(shape, entry.key);
-		if (inner === undefined) {
+		// A section or list of the outer map that is indented too far, below arguments or feature gates.
+		const isStray =
+			typeof shape['*'] === 'string' &&
+			shape['*'] !== 'any' &&
+			entry.node.kind !== 'scalar' &&
+			Object.hasOwn(outer, entry.key);
+		if (inner === undefined || (isStray && !Object.hasOwn(shape, entry.key))) {
 			yield { kind: 'unknown', site: entry, name: entry.key, known: shape };
 		} else if (entries.findLastIndex(other => other.key === entry.key) === index) {
-			yield* decode(entry, inner);
+			yield* decode(entry, inner, shape);
 		}
 	}
 }

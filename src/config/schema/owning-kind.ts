@@ -1,16 +1,11 @@
+import type { Surroundings } from '../analysis/config-check.ts';
 import { entriesOf, fieldAt, isOpaque, rootOf, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
+import type { YamlPath } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
 import { kindsOf, shapeAt, shapeOf } from './config-fields.ts';
-
-/** Other kinds of the same API version with a field of this name at this path. */
-export function ownersOf({ document, path }: Site): readonly string[] {
-	const kind = document.kind.split('/')[1] ?? '';
-	return kindsOf(document.apiVersion).filter(
-		other => other !== kind && shapeAt(shapeOf(document.apiVersion, other), path) !== undefined,
-	);
-}
+import { findHomes } from './field-home.ts';
 
 /** A document that kubeadm reads in the same command and that can be added. */
 const companions: Readonly<Record<string, string>> = {
@@ -18,23 +13,48 @@ const companions: Readonly<Record<string, string>> = {
 	InitConfiguration: 'ClusterConfiguration',
 };
 
-/** The kind with this field whose document exists or can be added. */
-export function ownerAmong(site: Site, bundle: readonly ConfigDocument[]): string | undefined {
-	const owners = ownersOf(site);
-	const companion = companions[site.document.kind.split('/')[1] ?? ''];
-	return (
-		owners.find(owner => documentOf(owner, site, bundle)) ?? owners.find(owner => owner === companion) ?? owners[0]
+/** Another kind of the same API version that has a field, and the section for it. */
+export interface Owner {
+	readonly kind: string;
+	readonly section: YamlPath;
+}
+
+/**
+ * Prefers a kind that has the field at the same path, and whose document exists or can be added. Only the kind that
+ * kubeadm reads in the same command can have it in another section.
+ */
+export function findOwner(site: Site, around: Surroundings): Owner | undefined {
+	const { document, path } = site;
+	const own = document.kind.split('/')[1] ?? '';
+	const companion = companions[own];
+	const kinds = kindsOf(document.apiVersion).filter(
+		other => other !== own && shapeAt(shapeOf(document.apiVersion, other), path) !== undefined,
 	);
+	const present = kinds.find(each => documentOf(each, site, around.bundle)) ?? kinds.find(each => each === companion);
+	const [section, ...others] = findHomes(site, shapeOf(document.apiVersion, companion ?? '') ?? {});
+	if (present === undefined && companion !== undefined && section && others.length === 0) {
+		return { kind: companion, section };
+	}
+	const kind = present ?? kinds[0];
+	return kind === undefined ? undefined : { kind, section: path.slice(0, -1) };
+}
+
+/** Such as `etcd.local`, without the indexes of lists. */
+export function nameSection(path: YamlPath): string {
+	return path.filter(step => typeof step === 'string').join('.');
 }
 
 /** Moves a field to the kind that has it: to its only document, or to a new one if kubeadm reads both. */
-export function moveToOwner(site: Site, owner: string, bundle: readonly ConfigDocument[]): Fix | undefined {
+export function moveToOwner(
+	site: Site,
+	{ kind: owner, section: to }: Owner,
+	bundle: readonly ConfigDocument[],
+): Fix | undefined {
 	const { document, path } = site;
 	const kind = document.kind.split('/')[1] ?? '';
 	const target = documentOf(owner, site, bundle);
 	const isThere = bundle.some(other => other.kind.split('/')[1] === owner);
 	const key = path.at(-1);
-	const to = path.slice(0, -1);
 	const isPlain = typeof key === 'string' && to.every(step => typeof step === 'string');
 	if (!document.kind.startsWith('kubeadm/') || site.occurrence !== undefined || !isPlain) {
 		return undefined;
@@ -57,11 +77,14 @@ function documentOf(owner: string, { document }: Site, bundle: readonly ConfigDo
 }
 
 /** Whether a field can be added at a path: it does not exist, and its parents are maps. */
-function isFree(root: Site, path: readonly string[]): boolean {
+export function isFree(root: Site, path: YamlPath): boolean {
 	const steps = path.map((_step, depth) => fieldAt(root, ...path.slice(0, depth)));
 	return (
 		fieldAt(root, ...path) === undefined &&
-		steps.every(step => !step || (step.node.kind === 'map' && !hasDuplicates(step)) || isEmpty(step))
+		steps.every(
+			(step, depth) =>
+				!step || typeof path[depth] === 'number' || (step.node.kind === 'map' && !hasDuplicates(step)) || isEmpty(step),
+		)
 	);
 }
 
@@ -69,6 +92,6 @@ function hasDuplicates(site: Site): boolean {
 	return entriesOf(site).some(({ occurrence }) => occurrence !== undefined);
 }
 
-function isEmpty(site: Site): boolean {
+export function isEmpty(site: Site): boolean {
 	return site.node.kind === 'scalar' && site.node.type === 'null' && !isOpaque(site);
 }

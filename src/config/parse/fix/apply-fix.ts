@@ -13,11 +13,18 @@ import { insertItem } from './insert-item.ts';
 import { keepingLineEnds } from './line-ends.ts';
 import { commentsInLines, editsInLines } from './lines.ts';
 import { take } from './move.ts';
+import { insertDash, insertSeparator, repairStrayLines } from './punctuation.ts';
+import { replaceValue } from './replace.ts';
 import { reshape } from './reshape.ts';
 import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
 
 /** Converts a fix to text edits; undefined if the file is not valid YAML, or the result would lose a comment or be invalid. */
 export function editsOf(fix: Fix, file: ParsedFile): readonly TextEdit[] | undefined {
+	const [first] = fix.edits;
+	if (first?.kind === 'repairLines') {
+		const edits = repairStrayLines(first.stray, /\.json$/i.test(file.source.path), file.source.text);
+		return edits.length > 0 ? edits : undefined;
+	}
 	// Also for its valid documents: their Kubernetes version can be in the invalid one.
 	if (file.problems.some(({ kind }) => kind === 'invalid')) {
 		return undefined;
@@ -116,16 +123,24 @@ function editOf(edit: FixEdit, document: ManifestDocument, file: ParsedFile): re
 			return move(edit, root, file);
 		case 'reshape':
 			return reshape(root.at(...edit.path), edit.to, text);
+		case 'replace':
+			return replaceValue(root, edit.path, edit.value, text);
+		case 'insertDash':
+			return insertDash(root, edit.path, edit.entry, text);
+		case 'insertSeparator':
+			return insertSeparator(root, text);
+		case 'repairLines':
+			return undefined;
 	}
 }
 
 function move(
-	{ path, into, to, key }: Extract<FixEdit, { kind: 'move' }>,
+	{ document, path, into, to, key, following = 0 }: Extract<FixEdit, { kind: 'move' }>,
 	root: YamlValue,
 	file: ParsedFile,
 ): readonly TextEdit[] | undefined {
 	const { text } = file.source;
-	const taken = take(root, path, key, text);
+	const taken = take(root, { path, key, following, kept: into === document ? to : [] }, text);
 	if (!taken) {
 		return undefined;
 	}

@@ -45,7 +45,7 @@ function within({ lines, inFlow }: WrittenField, name: string): WrittenField {
 
 function insertInto(map: YamlValue, field: WrittenField, text: string): readonly TextEdit[] | undefined {
 	if (isMap(map.node) && isFlow(map)) {
-		return insertInFlow(map, field, text);
+		return fillEmptyMap(map, field, text) ?? insertInFlow(map, field, text);
 	}
 	const last = map.entries().at(-1)?.[1];
 	const first = map.entries()[0]?.[1];
@@ -59,6 +59,21 @@ function insertInto(map: YamlValue, field: WrittenField, text: string): readonly
 		return linesBehind(lineEnd(text, afterColon(text, map)), column, field, text);
 	}
 	return undefined;
+}
+
+/** `apiServer: {}`, as kubeadm prints it, becomes a block for a field that does not fit in one line. */
+function fillEmptyMap(map: YamlValue, field: WrittenField, text: string): readonly TextEdit[] | undefined {
+	if (!map.hasKey || (field.inFlow && field.lines.length === 1) || /^\s*[{[]/.test(map.source.text)) {
+		return undefined;
+	}
+	const { start } = map.keyRange();
+	const indent = text.slice(lineStart(text, start), start);
+	const from = afterColon(text, map);
+	const end = lineEnd(text, from);
+	const [braces] = /^ *\{ *\}(?= *$| +#)/.exec(text.slice(from, end)) ?? [];
+	return braces !== undefined && /^ *$/.test(indent)
+		? [{ start: from, end: from + braces.length, text: '' }, ...linesBehind(end, indent.length + 2, field, text)]
+		: undefined;
 }
 
 function linesBehind(at: number, column: number, { lines }: WrittenField, text: string): readonly TextEdit[] {

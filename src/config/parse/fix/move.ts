@@ -12,8 +12,19 @@ export interface Taken {
 	readonly edits: readonly TextEdit[];
 }
 
+export interface Moved {
+	readonly path: YamlPath;
+	/** Its new name. */
+	readonly key: string;
+	/** Number of fields after it that are taken, too. */
+	readonly following: number;
+	/** The maps on this path stay, even if they become empty. */
+	readonly kept: YamlPath;
+}
+
 /** Takes a field with its comments above and after it, optionally with a new name. */
-export function take(root: YamlValue, path: YamlPath, to: string, text: string): Taken | undefined {
+export function take(root: YamlValue, moved: Moved, text: string): Taken | undefined {
+	const { path, key: to, following } = moved;
 	const value = root.at(...path);
 	const parent = root.at(...path.slice(0, -1));
 	if (!value?.hasKey || !parent) {
@@ -21,9 +32,10 @@ export function take(root: YamlValue, path: YamlPath, to: string, text: string):
 	}
 	const key = value.keyRange();
 	const from = lineStart(text, key.start);
-	return !isFlow(parent) && /^ *$/.test(text.slice(from, key.start))
-		? takeLines(root, path, value, to, text)
-		: takeScalar(root, path, value, to, text);
+	if (!isFlow(parent) && /^ *$/.test(text.slice(from, key.start))) {
+		return takeLines(root, moved, value, text);
+	}
+	return following === 0 ? takeScalar(root, path, value, to, text) : undefined;
 }
 
 /** In flow style or after a dash, only a scalar can be moved. */
@@ -42,11 +54,14 @@ function takeScalar(root: YamlValue, path: YamlPath, value: YamlValue, to: strin
 		: undefined;
 }
 
-function takeLines(root: YamlValue, path: YamlPath, value: YamlValue, to: string, text: string): Taken | undefined {
+function takeLines(root: YamlValue, what: Moved, value: YamlValue, text: string): Taken | undefined {
+	const { path, key: to, following } = what;
+	const siblings = root.at(...path.slice(0, -1))?.entries() ?? [];
+	const last = siblings[siblings.findIndex(([, each]) => each.key === value.key) + following]?.[1] ?? value;
 	const key = value.keyRange();
 	const from = lineStart(text, key.start);
 	const column = key.start - from;
-	const end = lineEnd(text, endOf(value, text));
+	const end = lineEnd(text, endOf(last, text));
 	const first = commentsAbove(from, column, text);
 	const renamed = text.slice(first, key.start) + scalarText(to) + text.slice(key.end, end);
 	const lines = renamed.split(/\r?\n/);
@@ -54,7 +69,8 @@ function takeLines(root: YamlValue, path: YamlPath, value: YamlValue, to: string
 	if (lines.some(line => line.trim() !== '' && line.slice(0, column).trim() !== '')) {
 		return undefined;
 	}
-	const outer = root.at(...emptied(root, path));
+	const shared = path.findIndex((step, depth) => step !== what.kept[depth]);
+	const outer = root.at(...path.slice(0, Math.max(emptied(root, path).length, shared + 1)));
 	const outerKey = outer?.keyRange().start ?? key.start;
 	const outerFrom = lineStart(text, outerKey);
 	const isPruned = outerKey !== key.start && /^ *$/.test(text.slice(outerFrom, outerKey));
@@ -62,7 +78,8 @@ function takeLines(root: YamlValue, path: YamlPath, value: YamlValue, to: string
 		? commentsOf(text.slice(outerFrom, first)).map(comment => text.slice(outerFrom, outerKey) + comment)
 		: [];
 	const moved = lines.map(line => line.slice(column).trimEnd());
-	const raw = isScalar(value.node) && !/[\r\n]/.test(sliceOf(value, text)) ? sliceOf(value, text) : undefined;
+	const raw =
+		following === 0 && isScalar(value.node) && !/[\r\n]/.test(sliceOf(value, text)) ? sliceOf(value, text) : undefined;
 	return {
 		edits: [linesInPlace(isPruned ? outerFrom : first, end, kept, text)],
 		field: {
@@ -78,7 +95,7 @@ function sliceOf(value: YamlValue, text: string): string {
 }
 
 /** Start of the comment lines directly above a line, with the same indentation. */
-function commentsAbove(from: number, column: number, text: string): number {
+export function commentsAbove(from: number, column: number, text: string): number {
 	if (from === 0) {
 		return from;
 	}

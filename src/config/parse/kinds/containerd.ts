@@ -3,6 +3,7 @@ import { fieldAt, rootOf, scalarOf, textAt, type Site } from '../../analysis/con
 import { configVersionOf, criDisablerOf, criTableOf, fullNameInVersion1, stringsOf } from '../../schema/containerd.ts';
 import { nothingRead, textConfig, type Reading } from '../document.ts';
 import type { SourceFile } from '../source.ts';
+import { findFenceError } from '../stray-lines.ts';
 import { mayBeTemplate } from '../template.ts';
 import { parseToml, type Toml } from '../toml.ts';
 import type { ConfigDocument, ConfigNode } from '../../../model/facts.ts';
@@ -10,11 +11,17 @@ import { isRegistryHosts } from '../../analysis/relevance.ts';
 
 /** Reads containerd's `config.toml`, a file that it imports, or a `hosts.toml`. The document has no YAML and no lines, so no fix edits it. */
 export function readContainerd(file: SourceFile): Reading {
-	const { root, error, find } = parseToml(file.text);
+	const { root, error: first, find } = parseToml(file.text);
+	const fence = first && findFenceError(file.text);
+	const error = fence ?? first;
 	if (error && mayBeTemplate(file.text, error.start)) {
 		return { ...nothingRead, problems: [{ path: file.path, kind: 'template' }] };
 	}
-	const config = { ...containerdDocumentOf(file, root), errors: error ? [error.message] : [] };
+	const config = {
+		...containerdDocumentOf(file, root),
+		errors: error ? [error.message] : [],
+		...(fence && { stray: 'fence' as const }),
+	};
 	return { ...nothingRead, documents: [{ id: config.id, syntax: error ? [error] : [], find }], configs: [config] };
 }
 

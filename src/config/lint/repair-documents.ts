@@ -1,0 +1,98 @@
+import type { ConfigDocument, ConfigEntry, ConfigNode } from '../../model/facts.ts';
+import type { Finding, YamlPath } from '../../model/finding.ts';
+import type { FixEdit } from '../../model/fix.ts';
+
+const structureChecks = new Set(['config/unknown-field', 'config/field-of-another-version', 'config/wrong-type']);
+
+/** Whether a finding is about a name, place or type, so that other rules do not see the value that was meant. */
+export function isStructureMistake({ check, fix }: Finding): boolean {
+	return structureChecks.has(check) || fix?.edits[0]?.kind === 'insertDash';
+}
+
+const unknownValue: ConfigNode = { kind: 'scalar', type: 'string', text: '', opaque: true };
+
+/**
+ * The documents as they were probably meant: fields have the name and place that their fixes give them, and a value of
+ * the wrong type is unknown. Only the trees change, so the result has no positions.
+ */
+export function repairDocuments(documents: readonly ConfigDocument[], mistakes: readonly Finding[]): ConfigDocument[] {
+	const roots = new Map(documents.map(({ id, root }) => [id, root]));
+	const change: Change = (id, path, to) => {
+		const root = roots.get(id);
+		if (root) {
+			roots.set(id, changeNode(root, path, to));
+		}
+	};
+	for (const { check, anchor, fix } of mistakes) {
+		if (anchor?.kind !== 'field') {
+			continue;
+		}
+		const edits = fix?.edits ?? [];
+		if (edits[0]?.kind === 'insertDash') {
+			change(anchor.document, edits[0].path, () => unknownValue);
+		} else if (check === 'config/wrong-type') {
+			change(anchor.document, anchor.path, () => unknownValue);
+		} else if (edits.length > 0) {
+			edits.forEach(edit => applyEdit(edit, change));
+		} else if (anchor.path.length > 1) {
+			// The unknown field can be meant as any that its section lacks.
+			change(anchor.document, anchor.path.slice(0, -1), node =>
+				node.kind === 'map' ? { ...node, isOpen: true } : node,
+			);
+		}
+	}
+	return documents.map(document => {
+		const root = roots.get(document.id) ?? document.root;
+		return root === document.root ? document : { ...document, root };
+	});
+}
+
+type Change = (document: string, path: YamlPath, to: (node: ConfigNode) => ConfigNode) => void;
+
+function applyEdit(edit: FixEdit, change: Change): void {
+	if (edit.kind !== 'rename' && edit.kind !== 'move') {
+		return;
+	}
+	const parent = edit.path.slice(0, -1);
+	const {
+		into,
+		to,
+		key,
+		following = 0,
+	} = edit.kind === 'move' ? edit : { into: edit.document, to: parent, key: edit.to };
+	let taken: ConfigEntry[] = [];
+	change(edit.document, parent, node => {
+		const entries = node.kind === 'map' ? [...node.entries] : [];
+		const index = entries.findIndex(entry => entry.key === edit.path.at(-1));
+		taken =
+			index < 0 ? [] : entries.splice(index, following + 1).map((entry, at) => (at === 0 ? { ...entry, key } : entry));
+		return node.kind === 'map' ? { ...node, entries } : node;
+	});
+	if (typeof into === 'string') {
+		change(into, to, node => withEntries(node, entries => [...entries, ...taken]));
+	}
+}
+
+/** Copies a tree with one changed node. Missing maps on the path are created. */
+function changeNode(node: ConfigNode, [step, ...rest]: YamlPath, to: (node: ConfigNode) => ConfigNode): ConfigNode {
+	if (step === undefined) {
+		return to(node);
+	}
+	if (typeof step === 'number') {
+		return node.kind === 'list'
+			? { ...node, items: node.items.map((item, index) => (index === step ? changeNode(item, rest, to) : item)) }
+			: node;
+	}
+	return withEntries(node, entries => {
+		const index = entries.findLastIndex(({ key }) => key === step);
+		const value = changeNode(entries[index]?.value ?? { kind: 'map', entries: [] }, rest, to);
+		return index < 0 ? [...entries, { key: step, value }] : entries.with(index, { key: step, value });
+	});
+}
+
+function withEntries(node: ConfigNode, to: (entries: readonly ConfigEntry[]) => ConfigEntry[]): ConfigNode {
+	if (node.kind === 'map') {
+		return { ...node, entries: to(node.entries) };
+	}
+	return node.kind === 'scalar' && node.type === 'null' ? { kind: 'map', entries: to([]) } : node;
+}

@@ -1,0 +1,35 @@
+import { isAlias, isMap } from 'yaml';
+import type { YamlPath } from '../../../model/finding.ts';
+import type { PlainValue, TextEdit } from '../../../model/fix.ts';
+import type { YamlValue } from '../yaml-value.ts';
+import { flowText, writtenField } from './insert.ts';
+import { afterColon, commentsOf, endOf, eolOf, isFlow, lineEnd, lineStart } from './written.ts';
+
+/** Replaces the value of a field with one of any type. Its comments move to the end of the key's line. */
+export function replaceValue(
+	root: YamlValue,
+	path: YamlPath,
+	value: PlainValue,
+	text: string,
+): readonly TextEdit[] | undefined {
+	const field = root.at(...path);
+	const parent = root.at(...path.slice(0, -1));
+	// The value of an alias is written somewhere else.
+	const isAliased =
+		isMap(parent?.node) && parent.node.items.some(pair => pair.key === field?.key && isAlias(pair.value));
+	if (!field?.hasKey || !parent || isAliased) {
+		return undefined;
+	}
+	const key = field.keyRange().start;
+	const start = afterColon(text, field);
+	if (isFlow(parent)) {
+		const written = text[key] === '"' ? JSON.stringify(value) : flowText(value);
+		return [{ start, end: endOf(field, text), text: ` ${written}` }];
+	}
+	const end = lineEnd(text, endOf(field, text));
+	const indent = eolOf(text) + ' '.repeat(key - lineStart(text, key));
+	const [head = '', ...items] = writtenField('key', value).lines;
+	const [first, ...comments] = commentsOf(text.slice(key, end));
+	const lines = [head.slice('key:'.length) + (first === undefined ? '' : ` ${first}`), ...comments, ...items];
+	return [{ start, end, text: lines.join(indent) }];
+}
