@@ -1,5 +1,6 @@
 import type { KubernetesFact, KubernetesFacts } from './kubernetes.ts';
 import type { MemberDisk } from './disk-facts.ts';
+import type { Doubt } from './doubt.ts';
 import type { HostReply } from './host.ts';
 import type { LogDigest, LogTail } from './log-facts.ts';
 import type { Member, Sample, Handshake, Certificate, DocumentId } from './values.ts';
@@ -310,6 +311,8 @@ export interface ConfigDocument {
 	readonly lacksSeparator?: true;
 	/** Embedded in a document of another program, which sets the kind and missing fields. */
 	readonly isPart?: true;
+	/** Signs that its program does not read exactly this text. Missing if there are none. */
+	readonly doubts?: readonly Doubt[];
 	/** Kubernetes version that the surrounding documents specify. */
 	readonly kubernetes?: string;
 	/** Equal for files in one folder; opaque. */

@@ -4,6 +4,7 @@ import { readComponents } from '../schema/read-components.ts';
 import type { ManifestSet } from './manifest-set.ts';
 import type { Range } from './source.ts';
 import { configNodeOf } from './config-node.ts';
+import { findMeantApi } from './kinds/meant-api.ts';
 import { recognize } from './kinds/recognized.ts';
 import type { YamlValue } from './yaml-value.ts';
 import { isRancherConfig } from '../analysis/relevance.ts';
@@ -43,8 +44,9 @@ export function configDocumentOf(
 	root: YamlValue,
 	{ bundle, folder, errors, part, isOursByText, isInInvalid }: Standing,
 ): ConfigDocument {
-	const apiVersion = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
+	const written = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
 	const name = root.get('kind')?.text() ?? '';
+	const apiVersion = findMeantApi(written, name) ?? written;
 	const document = (kind: string, node: ConfigNode): ConfigDocument => ({
 		id,
 		kind,

@@ -5,6 +5,7 @@ import type { Problem } from '../../model/finding.ts';
 import type { Surroundings } from '../analysis/config-check.ts';
 import { scalarOf } from '../analysis/config-tree.ts';
 import { etcdMinors, isNewerEtcd } from './etcd-flags.ts';
+import { findForeignImage } from './foreign-image.ts';
 import { newestMinor, oldestMinor } from './kubernetes-flags.ts';
 import { newestKubernetes } from './kubernetes-versions.ts';
 import type { Component } from './settings.ts';
@@ -70,8 +71,7 @@ const upstreamSuffix =
 function isFork({ name, versionSite }: Component): boolean {
 	const [text = ''] = (scalarOf(versionSite)?.text ?? '').split('@');
 	const [, suffix = ''] = /(?:^|:)v?\d+\.\d+\.\d+([^:/]*)$/.exec(text) ?? [];
-	const [image = ''] = versionSite?.path.at(-1) === 'image' ? (text.split('/').at(-1) ?? '').split(':') : [];
-	const isOtherImage = image !== '' && ![name, 'hyperkube', 'kubernetes'].some(each => image.includes(each));
+	const isOtherImage = findForeignImage({ name, ...(versionSite && { versionSite }) }) !== undefined;
 	return name === 'cloud-controller-manager' || isOtherImage || !upstreamSuffix.test(suffix);
 }
 
