@@ -1,7 +1,8 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { booleanOf, fieldAt, problemAt, sitesAt, textAt } from '../analysis/config-tree.ts';
+import { booleanOf, fieldAt, isOpaque, isSet, problemAt, sitesAt, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf, settingOf } from '../schema/components.ts';
+import { addExtraVolumeFix } from '../schema/extra-volume-fix.ts';
 import { mountOf } from '../schema/volumes.ts';
 
 /** Flags with a file whose names do not end in "file". */
@@ -35,6 +36,14 @@ export default configCheck({
 			const mounts = server.container
 				? sitesAt(server.container, ['volumeMounts', '*'])
 				: sitesAt(root, [sections[server.name] ?? '', 'extraVolumes', '*']);
+			const section = server.container ? undefined : sections[server.name];
+			// A volume that is a placeholder or has no path yet can be meant for any file.
+			if (
+				isOpaque(section ? fieldAt(root, section, 'extraVolumes') : undefined) ||
+				mounts.some(mount => !isSet(fieldAt(mount, 'mountPath')))
+			) {
+				continue;
+			}
 			const log = settingOf(server, 'audit-log-path');
 			const holder = log?.text?.startsWith('/') ? mountOf(log.text, mounts) : undefined;
 			const readOnly = holder && fieldAt(holder, 'readOnly');
@@ -53,6 +62,16 @@ export default configCheck({
 				(path.startsWith(certificates) ||
 					ofKubeadm.test(path) ||
 					path === `/etc/kubernetes/${server.name.replace('kube-', '')}.conf`);
+			if (section && log?.text?.startsWith('/') && !holder && !log.text.startsWith('/dev/')) {
+				yield problemAt(
+					log.site,
+					t('{0} is not in a mounted volume, so the audit log is lost with the container.', log.text),
+					{
+						severity: 'info',
+						fix: addExtraVolumeFix(root, section, log.flag, log.text),
+					},
+				);
+			}
 			for (const { flag, text, site } of server.settings) {
 				const isFile =
 					(server.container && others.includes(flag)) ||
@@ -65,6 +84,7 @@ export default configCheck({
 					yield problemAt(
 						site,
 						t('"{0}": {1} is not in a mounted volume, so {2} cannot find it.', flag, text, server.name),
+						{ fix: section ? addExtraVolumeFix(root, section, flag, text) : undefined },
 					);
 				}
 			}

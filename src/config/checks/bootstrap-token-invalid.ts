@@ -1,7 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
 import {
 	fieldAt,
-	isOpaque,
 	isSet,
 	itemSites,
 	problemAt,
@@ -57,7 +56,8 @@ function* judge(token: Site): Generator<Outcome> {
 		}
 	}
 	const uses = usages ? itemSites(usages) : [];
-	const isForLogin = uses.some(use => isOpaque(use) || scalarOf(use)?.text === 'authentication');
+	// An invalid usage has its own finding, and can be meant as this one.
+	const isForLogin = uses.some(use => scalarOf(use)?.text !== 'signing');
 	// Without groups, the default is the group of nodes, which also needs this usage.
 	if (usages && isSet(usages) && !isForLogin) {
 		const site = groups && isSet(groups) ? groups : usages;

@@ -3,6 +3,10 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt, setFix, textsAt, type Site } from '../analysis/config-tree.ts';
 import { parseUrl } from '../../base/formats/url.ts';
 import { t } from '../../base/localize.ts';
+import type { Problem, Severity } from '../../model/finding.ts';
+import type { Fix } from '../../model/fix.ts';
+import { flagFix } from '../schema/setting-fix.ts';
+import type { Component, Setting } from '../schema/settings.ts';
 import { kubernetesOf } from '../schema/targets.ts';
 import { componentKinds, componentsOf, minorVersionOf, settingOf } from '../schema/components.ts';
 
@@ -22,6 +26,8 @@ export default configCheck({
 					// The runtime of the node is not known, and its running pods depend on it: no fix.
 					const { fix: _fix, ...problem } = dockershim(setting.site);
 					yield problem;
+				} else if (setting?.text && !setting.site.path.includes('criSocket')) {
+					yield* judgeEndpoint(kubelet, setting, setting.text);
 				}
 			}
 		}
@@ -39,7 +45,7 @@ export default configCheck({
 			}
 			if (site.text.startsWith('unix://')) {
 				yield* parseUrl(site.text)
-					? []
+					? findLostFolder(site, site.text, meant => setFix(t('Use "{0}"', meant), site, meant), 'error')
 					: [problemAt(site, t('"{0}" is not a valid URL.', site.text), { severity: 'error' })];
 				continue;
 			}
@@ -56,6 +62,35 @@ export default configCheck({
 		}
 	},
 });
+
+/** Source: `GetAddressAndDialer` of k8s.io/cri-client. Windows also has `npipe` and `tcp`. */
+function judgeEndpoint(kubelet: Component, setting: Setting, text: string): Problem[] {
+	if (!/^["']?(?:\/|\\|unix:|npipe:|tcp:)/.test(text)) {
+		return [problemAt(setting.site, t('"{0}" is not the path or URL of a socket.', text))];
+	}
+	// kubeadm can replace the endpoint of a file with that of the node.
+	const fixTo = (meant: string): Fix | undefined =>
+		flagFix(t('Use "{0}"', meant), kubelet, setting, setting.flag, meant);
+	return findLostFolder(setting.site, text, fixTo, 'warning');
+}
+
+/** With two slashes, the first folder is read as a host and ignored. That does no harm to `/var/run`, which is `/run`. */
+function findLostFolder(
+	site: Site,
+	text: string,
+	fixTo: (meant: string) => Fix | undefined,
+	severity: Severity,
+): Problem[] {
+	const [, folder, path = ''] = /^unix:\/\/([^/]+)(.*)$/.exec(text) ?? [];
+	if (folder === undefined || (folder === 'var' && path.startsWith('/run/'))) {
+		return [];
+	}
+	const message = t(
+		'A slash is missing: "{0}" is read as a host, not as a part of the path. Start with unix:///.',
+		folder,
+	);
+	return [problemAt(site, message, { fix: fixTo(`unix:///${folder}${path}`), severity })];
+}
 
 function dockershim(site: Site) {
 	const value = 'unix:///run/containerd/containerd.sock';

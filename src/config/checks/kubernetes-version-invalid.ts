@@ -14,9 +14,12 @@ export default configCheck({
 	title: 'kubernetesVersion is invalid',
 	remedy: 'Use a version with all three numbers, such as v1.36.2, or a label such as stable-1.36.',
 	severity: 'error',
-	kinds: ['kubeadm/ClusterConfiguration'],
+	kinds: ['kubeadm/ClusterConfiguration', 'kubeadm/UpgradeConfiguration'],
 	*each(root) {
-		for (const site of textsAt(root, 'kubernetesVersion')) {
+		for (const site of textsAt(
+			root,
+			...['', 'apply.', 'diff.', 'plan.'].map(section => `${section}kubernetesVersion`),
+		)) {
 			const { text } = site;
 			if (!release.test(text) && !label.test(text) && !build.test(text)) {
 				const minor = /^v?(\d+\.\d+)$/.exec(text.trim())?.[1];

@@ -2,11 +2,11 @@ import type { ConfigDocument, ConfigEntry, ConfigNode } from '../../model/facts.
 import type { Finding, YamlPath } from '../../model/finding.ts';
 import type { FixEdit } from '../../model/fix.ts';
 
-const structureChecks = new Set(['config/unknown-field', 'config/field-of-another-version', 'config/wrong-type']);
+const nameChecks = new Set(['config/unknown-field', 'config/field-of-another-version']);
 
 /** Whether a finding is about a name, place or type, so that other rules do not see the value that was meant. */
 export function isStructureMistake({ check, fix }: Finding): boolean {
-	return structureChecks.has(check) || fix?.edits[0]?.kind === 'insertDash';
+	return nameChecks.has(check) || check === 'config/wrong-type' || fix?.edits[0]?.kind === 'insertDash';
 }
 
 const unknownValue: ConfigNode = { kind: 'scalar', type: 'string', text: '', opaque: true };

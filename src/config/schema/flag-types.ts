@@ -2,6 +2,7 @@ import { goDuration } from '../../base/formats/go-duration.ts';
 import { parseAddress, parseSubnet } from '../../base/formats/ip.ts';
 import { t } from '../../base/localize.ts';
 import { nearest } from '../../base/nearest.ts';
+import { isPlaceholder } from '../../base/placeholder.ts';
 import type { KubernetesFlag } from './kubernetes-flags.ts';
 import { goBoolean, goInteger, goNumber } from '../../base/formats/go-values.ts';
 
@@ -143,9 +144,8 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 		return undefined;
 	}
 	const problemOf = (pair: string) => {
-		// Placeholders of templates have other characters.
-		const [, key, value = ''] = /^([\w.-]+)[<=](\d[\w.]*%?)$/.exec(pair.trim()) ?? [];
-		if (key === undefined) {
+		const [, key, value = ''] = /^([\w. -]+)[<=]([^"'$\\]+)$/.exec(pair.trim()) ?? [];
+		if (key === undefined || isPlaceholder(key) || isPlaceholder(value)) {
 			return undefined;
 		}
 		if (!keys.includes(key)) {
@@ -155,7 +155,11 @@ export function resourceProblem(flag: string, text: string): string | undefined 
 				nearest(key, keys) ?? keys.join('", "'),
 			);
 		}
-		return typeProblem(type, keys === evictionSignals ? value.replace(/%$/, '') : value);
+		if (keys !== evictionSignals || type !== 'quantity' || !value.endsWith('%')) {
+			return typeProblem(type, value.trim());
+		}
+		const percent = Number(value.slice(0, -1));
+		return percent >= 0 && percent <= 100 ? undefined : t('{0} is not between 0 and 100.', value);
 	};
 	return text
 		.split(',')

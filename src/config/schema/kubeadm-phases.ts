@@ -1,3 +1,6 @@
+const uploads = within('upload-config', ['kubeadm', 'kubelet']);
+const addons = within('addon', ['coredns', 'kube-proxy']);
+
 /** Phases by kind of document; subphases have a slash. For `upgrade`, by the section with `skipPhases`. */
 const phases: Readonly<Record<string, readonly string[]>> = {
 	InitConfiguration: [
@@ -20,12 +23,12 @@ const phases: Readonly<Record<string, readonly string[]>> = {
 		...within('control-plane', ['apiserver', 'controller-manager', 'scheduler']),
 		'kubelet-start',
 		'wait-control-plane',
-		...within('upload-config', ['kubeadm', 'kubelet']),
+		...uploads,
 		'upload-certs',
 		'mark-control-plane',
 		'bootstrap-token',
 		...within('kubelet-finalize', ['enable-client-cert-rotation']),
-		...within('addon', ['coredns', 'kube-proxy']),
+		...addons,
 		'show-join-command',
 	],
 	JoinConfiguration: [
@@ -38,9 +41,35 @@ const phases: Readonly<Record<string, readonly string[]>> = {
 		'wait-control-plane',
 	],
 	ResetConfiguration: ['preflight', 'remove-etcd-member', 'cleanup-node'],
-	apply: ['preflight', 'control-plane', 'upload-config', 'kubelet-config', 'bootstrap-token', 'addon', 'post-upgrade'],
-	node: ['preflight', 'control-plane', 'kubelet-config', 'addon', 'post-upgrade'],
+	apply: ['preflight', 'control-plane', ...uploads, 'kubelet-config', 'bootstrap-token', ...addons, 'post-upgrade'],
+	node: ['preflight', 'control-plane', 'kubelet-config', ...addons, 'post-upgrade'],
 };
+
+/** Phases that the help of kubeadm does not list, by a listed one of the same command. */
+const hiddenPhases: Readonly<Record<string, string>> = { 'check-etcd': 'etcd-join', kubeconfig: 'post-upgrade' };
+
+/** kubeadm 1.30 has these, and 1.36 does not. */
+const formerPhases = [
+	'kubelet-finalize/experimental-cert-rotation',
+	'control-plane-join/etcd',
+	'control-plane-join/update-status',
+];
+
+/** kubeadm 1.36 has these, and 1.30 does not. */
+const laterPhases = ['kubelet-finalize/enable-client-cert-rotation', 'etcd-join', 'kubelet-wait-bootstrap'];
+
+/** Whether the command with the phases `listed` may accept a name in this release of Kubernetes 1.x. */
+export function isPhase(name: string, listed: readonly string[], minor: number | undefined): boolean {
+	const [parent = '', inner] = name.split('/');
+	if (formerPhases.includes(name)) {
+		return listed.includes(parent) && (minor ?? 0) < 36;
+	}
+	if (inner === 'all') {
+		return listed.some(each => each.startsWith(`${parent}/`));
+	}
+	const isTooNew = laterPhases.includes(name) && (minor ?? Infinity) <= 30;
+	return !isTooNew && (listed.includes(name) || listed.includes(hiddenPhases[name] ?? ''));
+}
 
 function within(phase: string, inner: readonly string[]): string[] {
 	return [phase, ...inner.map(name => `${phase}/${name}`)];
