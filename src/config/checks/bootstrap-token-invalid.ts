@@ -59,7 +59,7 @@ function* judge(token: Site): Generator<Outcome> {
 	// An invalid usage has its own finding, and can be meant as this one.
 	const isForLogin = uses.some(use => scalarOf(use)?.text !== 'signing');
 	// Without groups, the default is the group of nodes, which also needs this usage.
-	if (usages && isSet(usages) && !isForLogin) {
+	if (usages && uses.length > 0 && !isForLogin) {
 		const site = groups && isSet(groups) ? groups : usages;
 		yield problemAt(site, t('Groups require the usage "authentication".'), { part: 'key' });
 	}

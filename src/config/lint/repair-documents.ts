@@ -63,7 +63,7 @@ function applyEdit(edit: FixEdit, change: Change): void {
 	let taken: ConfigEntry[] = [];
 	change(edit.document, parent, node => {
 		const entries = node.kind === 'map' ? [...node.entries] : [];
-		const index = entries.findIndex(entry => entry.key === edit.path.at(-1));
+		const index = entries.findLastIndex(entry => entry.key === edit.path.at(-1));
 		taken =
 			index < 0 ? [] : entries.splice(index, following + 1).map((entry, at) => (at === 0 ? { ...entry, key } : entry));
 		return node.kind === 'map' ? { ...node, entries } : node;
@@ -86,7 +86,9 @@ function changeNode(node: ConfigNode, [step, ...rest]: YamlPath, to: (node: Conf
 	return withEntries(node, entries => {
 		const index = entries.findLastIndex(({ key }) => key === step);
 		const value = changeNode(entries[index]?.value ?? { kind: 'map', entries: [] }, rest, to);
-		return index < 0 ? [...entries, { key: step, value }] : entries.with(index, { key: step, value });
+		// A value of the wrong type under a repeated key is a line of another section.
+		const others = entries.filter((entry, at) => at !== index && (entry.key !== step || value !== unknownValue));
+		return others.toSpliced(index < 0 ? others.length : index, 0, { key: step, value });
 	});
 }
 

@@ -69,18 +69,23 @@ function* decodeMap(site: Site, shape: FieldShapes, outer: FieldShapes): Generat
 	const entries = entriesOf(site);
 	for (const [index, entry] of entries.entries()) {
 		const inner = fieldShape(shape, entry.key);
-		// A section or list of the outer map that is indented too far, below arguments or feature gates.
-		const isStray =
-			typeof shape['*'] === 'string' &&
-			shape['*'] !== 'any' &&
-			entry.node.kind !== 'scalar' &&
-			Object.hasOwn(outer, entry.key);
-		if (inner === undefined || (isStray && !Object.hasOwn(shape, entry.key))) {
+		if (inner === undefined || isIndentedTooFar(entry, shape, outer)) {
 			yield { kind: 'unknown', site: entry, name: entry.key, known: shape };
 		} else if (entries.findLastIndex(other => other.key === entry.key) === index) {
 			yield* decode(entry, inner, shape);
 		}
 	}
+}
+
+/** A section or list of the outer map among scalars with free names, such as arguments or feature gates. */
+function isIndentedTooFar(
+	{ key, node }: Site & { readonly key: string },
+	shape: FieldShapes,
+	outer: FieldShapes,
+): boolean {
+	const isFree = typeof shape['*'] === 'string' && shape['*'] !== 'any' && !Object.hasOwn(shape, key);
+	const isSection = isFree && Object.hasOwn(outer, key) && typeof outer[key] !== 'string';
+	return isSection && (node.kind !== 'scalar' || node.type === 'null');
 }
 
 const integers: Readonly<Record<string, number>> = { uint32: 2 ** 32, int32: 2 ** 31, int64: 2 ** 63, int: 2 ** 63 };

@@ -54,7 +54,7 @@ export function findMisplacement(site: Site, shape: FieldShapes): Misplacement |
 	return { message, fix: isMovable ? { title, edits } : undefined, following };
 }
 
-/** The keys directly after a field that are not known where they are, but in `section`. */
+/** The keys directly after a field that `section` has. After another field than its key, only those that are not known where they are. */
 function findFollowing(site: Site, shape: FieldShapes, section: YamlPath): string[] {
 	const here = site.path.slice(0, -1);
 	const has = (path: YamlPath, key: string): boolean => {
@@ -63,6 +63,6 @@ function findFollowing(site: Site, shape: FieldShapes, section: YamlPath): strin
 	};
 	const keys = entriesOf(fieldAt(rootOf(site.document), ...here) ?? site).map(({ key }) => key);
 	const after = keys.slice(keys.indexOf(String(site.path.at(-1))) + 1);
-	const end = after.findIndex(key => has(here, key) || !has(section, key));
+	const end = after.findIndex(key => !has(section, key) || (section.at(-1) !== site.path.at(-1) && has(here, key)));
 	return end < 0 ? after : after.slice(0, end);
 }

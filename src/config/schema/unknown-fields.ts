@@ -26,7 +26,7 @@ export function* unknownFieldsOf(root: Site): Generator<UnknownField> {
 				continue;
 			}
 			const elsewhere = knownApiVersions.filter(version => shapeAt(shapeOf(version, kind), site.path) !== undefined);
-			yield { site, name, known, ...(elsewhere.length > 0 && { elsewhere }) };
+			yield { site, name, known, ...(elsewhere.length > 0 && !elsewhere.includes(apiVersion) && { elsewhere }) };
 		}
 	}
 }

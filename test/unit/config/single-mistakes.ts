@@ -1,3 +1,4 @@
+import { parseAllDocuments } from 'yaml';
 import { Random } from '../../fuzz/random.ts';
 
 export interface Mistake {
@@ -64,6 +65,10 @@ const changes: Readonly<Record<string, Change>> = {
 		/^ *[\w.-]+: \w/.test(lines[at] ?? '') ? lines.toSpliced(at, 0, lines[at] ?? '') : undefined,
 };
 
+function toData(text: string): string {
+	return JSON.stringify(parseAllDocuments(text).map(document => [document.errors.length, document.toJS()]));
+}
+
 /** Each kind of mistake in each line where it is possible. The seed selects the typing errors. */
 export function makeMistakes(text: string, seed: number): Mistake[] {
 	const lines = text.split('\n');
@@ -75,5 +80,7 @@ export function makeMistakes(text: string, seed: number): Mistake[] {
 			return changed ? [{ how, line: at + 1, text: changed.join('\n') }] : [];
 		}),
 	);
-	return [...new Map(all.map(mistake => [mistake.text, mistake])).values()];
+	// The only field of a section can have any indentation.
+	const isHarmless = ({ how, text: changed }: Mistake) => how.endsWith('right') && toData(changed) === toData(text);
+	return [...new Map(all.map(mistake => [mistake.text, mistake])).values()].filter(mistake => !isHarmless(mistake));
 }
