@@ -32,7 +32,7 @@ export default configCheck({
 function fixOf(root: Site, site: Site, { bundle }: Surroundings): Fix | undefined {
 	const path = site.path.join('.');
 	if (path === 'dns.type' || path === 'useHyperKubeImage') {
-		return deleteFix(t('Remove the field'), site);
+		return deleteFix(t('Remove "{0}"', path), site);
 	}
 	const init = bundle.find(({ kind }) => kind === 'kubeadm/InitConfiguration');
 	const { apiVersion, kind } = root.document;

@@ -14,7 +14,7 @@ export default configCheck({
 		if (site && booleanOf(site)) {
 			yield problemAt(site, t('At its next start, this server becomes the only member of a new cluster.'), {
 				part: 'key',
-				fix: deleteFix(t('Remove the field'), site),
+				fix: deleteFix(t('Remove "{0}"', 'cluster-reset'), site),
 			});
 		}
 	},

@@ -40,7 +40,7 @@ export default configCheck({
 		const written = writtenFor(parseVersion(kubernetes ?? targets.kubernetes ?? ''));
 		if (site && apiVersion.startsWith('kubeadm.k8s.io/') && !written.includes(apiVersion)) {
 			yield problemAt(site, t('For this Kubernetes version, kind generates {0}.', written.join(', ')), {
-				fix: deleteFix(t('Remove the field'), site),
+				fix: deleteFix(t('Remove "{0}"', 'apiVersion'), site),
 			});
 		}
 	},

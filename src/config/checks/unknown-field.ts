@@ -1,5 +1,6 @@
 import { configCheck, type Surroundings } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, renameFix, rootOf } from '../analysis/config-tree.ts';
+import { adviseOnStrayLines } from '../analysis/stray-advice.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import type { Fix } from '../../model/fix.ts';
@@ -62,6 +63,14 @@ interface Explanation {
 /** The most probable mistake: a typing error, the wrong section, the wrong document, or a similar name. */
 function explain({ site, name, known }: UnknownField, around: Surroundings): Explanation {
 	const { document, path } = site;
+	if (name.startsWith('//')) {
+		const { fix } = adviseOnStrayLines({ ...document, stray: 'comment' });
+		return {
+			message: t('This line is read as a field. A comment starts with "#", not with "//".'),
+			fix,
+			isKnownName: true,
+		};
+	}
 	const kind = document.kind.split('/')[1] ?? '';
 	const names = Object.keys(known);
 	// `extraArgs` for `kubeletExtraArgs`.
