@@ -160,6 +160,7 @@ export { default as sampleValueKept } from './sample-value-kept.ts';
 export { default as secretInClear } from './secret-in-clear.ts';
 export { default as separatorMissing } from './separator-missing.ts';
 export { default as serviceSubnetInvalid } from './service-subnet-invalid.ts';
+export { default as settingBreaksKubeadm } from './setting-breaks-kubeadm.ts';
 export { default as staticPodAnnotationDiffers } from './static-pod-annotation-differs.ts';
 export { default as staticPodCopied } from './static-pod-copied.ts';
 export { default as staticPodFlagLost } from './static-pod-flag-lost.ts';

@@ -2,8 +2,9 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Outcome } from '../../model/finding.ts';
 import { parseUrl } from '../../base/formats/url.ts';
+import { effectiveComponents } from '../kubeadm/effective-components.ts';
 import { t } from '../../base/localize.ts';
-import { apiServerKinds, apiServersOf, type Component, settingOf } from '../schema/components.ts';
+import { apiServerKinds, type Component, settingOf } from '../schema/components.ts';
 import { flagFix } from '../schema/setting-fix.ts';
 import type { Setting } from '../schema/settings.ts';
 import { completedUrls } from '../schema/etcd-values.ts';
@@ -19,9 +20,10 @@ export default configCheck({
 	severity: 'error',
 	kinds: apiServerKinds,
 	*each(root, around) {
-		for (const server of apiServersOf(root, around)) {
+		for (const server of effectiveComponents(root, around, 'kube-apiserver')) {
 			const servers = settingOf(server, 'etcd-servers');
-			if (servers?.text !== undefined) {
+			// Other rules judge the fields that kubeadm derives it from.
+			if (servers?.text !== undefined && !servers.source) {
 				yield* judge(server, servers, servers.text);
 			} else if (!servers && server.container && !server.isPartial && server.settings.length > 0) {
 				yield problemAt(server.container, t('The API server does not start without "etcd-servers".'), {

@@ -1,7 +1,11 @@
-import { configCheck } from '../analysis/config-check.ts';
-import { problemAt, rootOf, textsAt } from '../analysis/config-tree.ts';
-import { contains, parseAddress } from '../../base/formats/ip.ts';
+import { configCheck, type Surroundings } from '../analysis/config-check.ts';
+import { fieldAt, problemAt, scalarOf, textsAt } from '../analysis/config-tree.ts';
+import { contains, parseAddress, type Subnet } from '../../base/formats/ip.ts';
 import { subnetListOf } from '../analysis/subnets.ts';
+import { findConfiguration } from '../kubeadm/effective-components.ts';
+import { knownSubnets } from '../kubeadm/value.ts';
+import { settingOf } from '../schema/components.ts';
+import { argumentsAt } from '../schema/settings.ts';
 import { t } from '../../base/localize.ts';
 
 /** Pods send DNS queries to this address. It belongs to a Service, so it must be in the Service subnet. */
@@ -10,14 +14,21 @@ export default configCheck({
 	title: 'Cluster DNS address is outside the Service subnet',
 	remedy: 'Use the tenth address of the Service subnet.',
 	severity: 'warning',
-	kinds: ['kubelet/KubeletConfiguration', 'k3s'],
-	*each(root, { bundle }) {
-		const cluster = bundle.find(({ kind }) => kind === 'kubeadm/ClusterConfiguration');
-		const subnets = cluster
-			? textsAt(rootOf(cluster), 'networking.serviceSubnet')
-			: textsAt(root, 'service-cidr', 'service-cidr.*');
-		const services = subnets.flatMap(site => subnetListOf(site).subnets);
-		for (const site of services.length > 0 ? textsAt(root, 'clusterDNS.*', 'cluster-dns', 'cluster-dns.*') : []) {
+	kinds: ['kubelet/KubeletConfiguration', 'kubeadm/InitConfiguration', 'k3s'],
+	*each(root, around) {
+		const services =
+			root.document.kind === 'k3s'
+				? textsAt(root, 'service-cidr', 'service-cidr.*').flatMap(site => subnetListOf(site).subnets)
+				: readServiceSubnets(around);
+		const flag = settingOf(
+			{ settings: argumentsAt(fieldAt(root, 'nodeRegistration', 'kubeletExtraArgs')) },
+			'cluster-dns',
+		);
+		const sites = [
+			...textsAt(root, 'clusterDNS.*', 'cluster-dns', 'cluster-dns.*'),
+			...[scalarOf(flag?.site)].filter(each => each !== undefined),
+		];
+		for (const site of services.length > 0 ? sites : []) {
 			const address = parseAddress(site.text);
 			// NodeLocal DNSCache uses a link-local address.
 			const isLocal = site.text.startsWith('169.254.') || /^fe80:/i.test(site.text);
@@ -27,3 +38,8 @@ export default configCheck({
 		}
 	},
 });
+
+function readServiceSubnets(around: Surroundings): Subnet[] {
+	const { cluster, serviceSubnet } = findConfiguration(around);
+	return cluster ? knownSubnets(serviceSubnet) : [];
+}

@@ -1,16 +1,6 @@
 import { configCheck } from '../analysis/config-check.ts';
-import {
-	booleanOf,
-	fieldAt,
-	problemAt,
-	scalarOf,
-	setFix,
-	sitesAt,
-	textsAt,
-	type Site,
-} from '../analysis/config-tree.ts';
+import { fieldAt, problemAt, scalarOf, setFix, sitesAt, textsAt, type Site } from '../analysis/config-tree.ts';
 import { notOneOf } from '../analysis/not-one-of.ts';
-import { goDuration } from '../../base/formats/go-duration.ts';
 import { typeProblem } from '../schema/flag-types.ts';
 import { nearest } from '../../base/nearest.ts';
 import type { Outcome } from '../../model/finding.ts';
@@ -96,18 +86,6 @@ function* judgeRules(root: Site): Generator<Outcome> {
 
 /** Rules that the tables of flags do not have. */
 function* judgeKubelet(root: Site): Generator<Outcome> {
-	const field = (name: string) => scalarOf(fieldAt(root, name));
-	const [whole, critical] = [field('shutdownGracePeriod'), field('shutdownGracePeriodCriticalPods')];
-	if (whole && critical && (goDuration(whole.text) ?? Infinity) < (goDuration(critical.text) ?? 0)) {
-		yield problemAt(
-			whole,
-			t('"{0}" must not be less than "{1}".', 'shutdownGracePeriod', 'shutdownGracePeriodCriticalPods'),
-		);
-	}
-	const pulls = field('maxParallelImagePulls');
-	if (pulls && Number(pulls.text) > 1 && booleanOf(field('serializeImagePulls'))) {
-		yield problemAt(pulls, t('"{0}" requires "{1}".', 'maxParallelImagePulls', 'serializeImagePulls: false'));
-	}
 	for (const size of textsAt(root, 'containerLogMaxSize')) {
 		const problem = typeProblem('quantity', size.text);
 		if (problem !== undefined) {

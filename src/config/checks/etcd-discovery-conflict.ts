@@ -1,7 +1,8 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { problemAt } from '../analysis/config-tree.ts';
+import { effectiveComponents } from '../kubeadm/effective-components.ts';
+import { problemAtSettings } from '../schema/setting-problem.ts';
 import { t } from '../../base/localize.ts';
-import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { etcdKinds, settingOf } from '../schema/components.ts';
 
 const methods = ['initial-cluster', 'discovery', 'discovery-endpoints', 'discovery-srv'];
 
@@ -13,15 +14,17 @@ export default configCheck({
 	severity: 'error',
 	kinds: etcdKinds,
 	*each(root, around) {
-		for (const process of etcdProcessesOf(root, around)) {
+		for (const process of effectiveComponents(root, around, 'etcd')) {
 			const given = methods
 				.map(way => settingOf(process, way))
 				.filter(setting => setting !== undefined && setting.text !== '');
 			const [first, second] = given;
-			if (first && second) {
-				yield problemAt(second.nameSite, t('"{0}" and "{1}" cannot be used together.', first.flag, second.flag), {
-					part: second.namePart,
-				});
+			const problem =
+				first &&
+				second &&
+				problemAtSettings([second, first], t('"{0}" and "{1}" cannot be used together.', first.flag, second.flag));
+			if (problem) {
+				yield problem;
 			}
 		}
 	},

@@ -6,6 +6,8 @@ import { t } from '../../base/localize.ts';
 import { etcdFlag, flagStatus, newerEtcd } from '../schema/etcd-flags.ts';
 import { gateFix, isPlainRename } from '../schema/etcd-gates.ts';
 import { etcdProcessesOf, flagKinds, settingOf } from '../schema/components.ts';
+import { findBothNames } from '../schema/etcd-renames.ts';
+import type { Setting } from '../schema/settings.ts';
 import { flagFix } from '../schema/setting-fix.ts';
 
 /** etcd 3.7, which Kubernetes 1.37 uses, does not start with a flag that begins with "experimental". */
@@ -16,11 +18,14 @@ export default configCheck({
 	severity: 'warning',
 	kinds: [...flagKinds, 'etcd-config'],
 	*each(root, around) {
+		// Another rule reports a flag that conflicts with one of kubeadm.
+		const isRefused = (setting: Setting) =>
+			findBothNames(root, around).some(({ old, heir }) => old === setting && heir.source);
 		for (const process of etcdProcessesOf(root, around)) {
 			yield* newerEtcd(process.version);
 			for (const setting of process.settings) {
 				const { version } = process;
-				if (!version || flagStatus(setting.flag, version) !== 'deprecated') {
+				if (!version || flagStatus(setting.flag, version) !== 'deprecated' || isRefused(setting)) {
 					continue;
 				}
 				const replacement = etcdFlag(setting.flag)?.replacement?.replace(/^--/, '');

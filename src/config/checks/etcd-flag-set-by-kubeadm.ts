@@ -1,7 +1,12 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
-import { etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { parseAddress } from '../../base/formats/ip.ts';
+import { parseUrl, type Url } from '../../base/formats/url.ts';
+import { effectiveComponents } from '../kubeadm/effective-components.ts';
+import { settingOf } from '../schema/components.ts';
+import { findUnmountedPaths } from '../schema/etcd-mounts.ts';
+import { findMemberListProblems } from '../schema/initial-cluster.ts';
 
 const own = new Set([
 	'name',
@@ -26,28 +31,44 @@ export default configCheck({
 	severity: 'warning',
 	kinds: ['kubeadm/ClusterConfiguration'],
 	*each(root, around) {
-		for (const process of etcdProcessesOf(root, around)) {
+		const components = effectiveComponents(root, around);
+		const server = components.find(({ name }) => name === 'kube-apiserver');
+		for (const process of components.filter(({ name }) => name === 'etcd')) {
+			const settings = process.settings.filter(({ source }) => !source);
 			// A file for one host, as in kubeadm's guide for a highly available etcd cluster.
-			if (settingOf(process, 'name') && settingOf(process, 'initial-cluster')) {
+			if (['name', 'initial-cluster'].every(flag => settingOf({ settings }, flag))) {
 				continue;
 			}
-			const { settings } = process;
-			for (const { flag, text, nameSite, namePart, site } of settings) {
-				if (own.has(flag)) {
+			// Other rules report these as errors.
+			const marked = [...findMemberListProblems(process), ...findUnmountedPaths(process)].map(({ anchor }) =>
+				anchor?.kind === 'field' ? anchor.path.join() : '',
+			);
+			for (const { flag, nameSite, namePart, site } of settings) {
+				if (own.has(flag) && !marked.includes(site.path.join())) {
 					yield problemAt(nameSite, t('kubeadm sets "{0}" itself, with a different value for each member.', flag), {
 						part: namePart,
 					});
 				}
-				const isReachable = /https:\/\/(?:127\.0\.0\.1|localhost|0\.0\.0\.0|\[::\]):2379/.test(text ?? '');
-				if (flag === 'listen-client-urls' && text !== undefined && !isReachable) {
-					yield problemAt(
-						site,
-						t(
-							'kubeadm and the API server connect to https://127.0.0.1:2379, but etcd does not listen on that address.',
-						),
-					);
-				}
+			}
+			const listen = settingOf({ settings }, 'listen-client-urls');
+			const urls = server?.pod?.flags.find(({ name, setting }) => name === 'etcd-servers' && !setting)?.value.text;
+			if (listen?.text !== undefined && urls?.split(',').every(url => isUnserved(url, listen.text ?? ''))) {
+				yield problemAt(
+					listen.site,
+					t('The API server connects to {0}, but etcd does not listen on that address.', urls),
+				);
 			}
 		}
 	},
 });
+
+/** Whether a URL has an IP address or the loopback address, and none of `listenUrls` serves it. */
+function isUnserved(url: string, listenUrls: string): boolean {
+	const parse = (text: string) => parseUrl(text.trim().replace(/<loopback address>|localhost|\[::1\]/, '127.0.0.1'));
+	const wanted = parse(url);
+	const serves = (own: Url | undefined) =>
+		own?.scheme === wanted?.scheme &&
+		own?.port === wanted?.port &&
+		[wanted?.hostname, '0.0.0.0', '::'].includes(own?.hostname);
+	return parseAddress(wanted?.hostname ?? '') !== undefined && !listenUrls.split(',').map(parse).some(serves);
+}

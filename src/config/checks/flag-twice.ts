@@ -3,7 +3,8 @@ import { configCheck } from '../analysis/config-check.ts';
 import { isInsideObject, problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { componentKinds, componentsOf, etcdKinds } from '../schema/components.ts';
-import { etcdFlag } from '../schema/etcd-flags.ts';
+import { findBothNames } from '../schema/etcd-renames.ts';
+import { problemAtSettings } from '../schema/setting-problem.ts';
 import { typeOfFlag } from '../schema/kubernetes-flags.ts';
 import { removeSetting } from '../schema/setting-fix.ts';
 import type { Component, Setting } from '../schema/settings.ts';
@@ -34,7 +35,7 @@ export default configCheck({
 		// Cluster API rejects duplicate arguments, even of flags that can be repeated.
 		const isRejected = isInsideObject(root);
 		for (const component of componentsOf(root, around)) {
-			const { name, settings, origin } = component;
+			const { name, settings } = component;
 			const seen = new Map<string, Setting>();
 			for (const setting of settings) {
 				const { flag, nameSite, namePart, whole, isVariable } = setting;
@@ -57,15 +58,19 @@ export default configCheck({
 				if (!isVariable) {
 					seen.set(flag, setting);
 				}
-				const heir = name === 'etcd' ? etcdFlag(flag)?.replacement?.replace(/^--/, '') : undefined;
-				if (heir !== undefined && origin !== 'etcd-config' && settings.some(other => other.flag === heir)) {
-					const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', flag, heir);
-					yield problemAt(nameSite, message, {
-						part: namePart,
-						severity: 'error',
-						fix: removeSetting(t('Remove the old name'), setting),
-					});
-				}
+			}
+		}
+		for (const { old, heir, name } of findBothNames(root, around)) {
+			const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
+			const problem = problemAtSettings([old, heir], message);
+			const fix = removeSetting(t('Remove the old name'), old);
+			if (problem) {
+				yield {
+					...problem,
+					severity: 'error',
+					...(fix && { fix }),
+					...(heir.source && { formerCheck: 'config/etcd-flag-deprecated' }),
+				};
 			}
 		}
 	},

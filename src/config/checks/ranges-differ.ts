@@ -3,6 +3,8 @@ import { besides, configCheck, type Surroundings } from '../analysis/config-chec
 import { problemAt, rootOf, textsAt, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
+import type { Problem } from '../../model/finding.ts';
+import { findConfiguration } from '../kubeadm/effective-components.ts';
 import { settingOf } from '../schema/components.ts';
 import { readComponents } from '../schema/read-components.ts';
 
@@ -37,10 +39,22 @@ export default configCheck({
 			const other = own.find(({ text }) => first && text !== first.text);
 			if (first && other) {
 				yield problemAt(other.site, t('{0} is {1}, but {2} is {3}.', other.name, other.text, first.name, first.text));
+			} else if (own[0] && source === root.document) {
+				yield* judgeDefault(own[0], setting, around);
 			}
 		}
 	},
 });
+
+/** kubeadm uses its default for other components, such as the DNS server, if only one component has another value. */
+function* judgeDefault({ site, name, text }: Value, setting: number, around: Surroundings): Generator<Problem> {
+	const field = shared[setting]?.find(place => place.startsWith('networking.')) ?? '';
+	const { cluster, serviceSubnet, dnsDomain, isFinal } = findConfiguration(around);
+	const value = { 'networking.serviceSubnet': serviceSubnet, 'networking.dnsDomain': dnsDomain }[field];
+	if (cluster && isFinal && value?.sites.length === 0 && !value.isUnknown && value.text !== text) {
+		yield problemAt(site, t('{0} is {1}, but the default of {2} is {3}.', name, text, field, value.text));
+	}
+}
 
 /** The documents of the same cluster: static pods and units in one folder, or documents that kubeadm reads together. */
 function together({ document }: Site, around: Surroundings): readonly ConfigDocument[] {

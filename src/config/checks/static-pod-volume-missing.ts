@@ -11,8 +11,10 @@ import {
 	textAt,
 	type Site,
 } from '../analysis/config-tree.ts';
+import { effectiveComponents } from '../kubeadm/effective-components.ts';
+import { findUnmountedPaths } from '../schema/etcd-mounts.ts';
 import { t } from '../../base/localize.ts';
-import { etcdProcessesOf, settingOf, type Component } from '../schema/components.ts';
+import { settingOf, type Component } from '../schema/components.ts';
 import { containerSites } from '../schema/settings.ts';
 import { mountOf } from '../schema/volumes.ts';
 import type { Problem } from '../../model/finding.ts';
@@ -24,10 +26,10 @@ export default configCheck({
 	remedy:
 		'Mount the host directory, or correct the path. The flag, volumeMount and volume must use the same directory.',
 	severity: 'error',
-	kinds: ['static-pod', 'workload'],
+	kinds: ['static-pod', 'workload', 'kubeadm/ClusterConfiguration'],
 	*each(root, around) {
 		yield* unknownVolumes(root);
-		for (const process of etcdProcessesOf(root, around)) {
+		for (const process of effectiveComponents(root, around, 'etcd')) {
 			const mounts = process.container ? sitesAt(process.container, ['volumeMounts', '*']) : [];
 			const data = settingOf(process, 'data-dir');
 			const first = process.container && fieldAt(process.container, 'command', 0);
@@ -40,25 +42,27 @@ export default configCheck({
 					),
 				);
 			}
-			if (data?.text !== undefined) {
-				const mount = mountOf(data.text, mounts);
-				if (!mount && mounts.length === 0 && root.document.kind === 'workload') {
-					continue;
-				}
-				if (!mount) {
-					yield problemAt(data.site, t('{0} is not on a volume: the data is lost when the pod is deleted.', data.text));
-				} else if (isInEmptyDir(root, mount)) {
-					yield problemAt(
-						data.site,
-						t('{0} is on an emptyDir volume: the data is lost when the pod is deleted.', data.text),
-					);
-				}
+			if (data?.text !== undefined && mounts.length === 0 && root.document.kind === 'workload') {
+				continue;
+			}
+			const mount = data?.text === undefined ? undefined : mountOf(data.text, mounts);
+			if (data?.text !== undefined && mount && isInEmptyDir(root, mount)) {
+				yield problemAt(
+					data.site,
+					t('{0} is on an emptyDir volume: the data is lost when the pod is deleted.', data.text),
+				);
 			}
 			yield* readOnlyMounts(process, mounts);
-			for (const { flag, text, site } of process.settings.filter(setting => /-file$/.test(setting.flag))) {
-				if (text !== undefined && text.startsWith('/') && !mountOf(text, mounts)) {
-					yield problemAt(site, t('"{0}": {1} is not on a volume, so etcd cannot find it.', flag, text));
-				}
+			for (const problem of findUnmountedPaths(process)) {
+				yield process.pod
+					? {
+							...problem,
+							formerCheck: 'config/etcd-flag-set-by-kubeadm',
+							remedy: t(
+								'kubeadm mounts only dataDir and the folder etcd in certificatesDir. Use a path in one of them, or set dataDir.',
+							),
+						}
+					: problem;
 			}
 		}
 	},

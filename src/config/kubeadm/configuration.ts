@@ -1,4 +1,5 @@
 import { parseAddress } from '../../base/formats/ip.ts';
+import { isIncomplete } from '../../model/doubt.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { fieldAt, isSet, rootOf, type Site } from '../analysis/config-tree.ts';
 import { kubernetesOf, type Target } from '../schema/targets.ts';
@@ -11,9 +12,12 @@ export interface Configuration {
 	readonly cluster: Site | undefined;
 	/** The InitConfiguration, or else the JoinConfiguration. */
 	readonly node: Site | undefined;
+	readonly kubelet: Site | undefined;
 	readonly isJoin: boolean;
-	/** Another program completes the documents, such as Cluster API or kind. */
+	/** Another program completes the documents, such as Cluster API, kind or Kustomize. */
 	readonly isPart: boolean;
+	/** False if patches can change any value. */
+	readonly isFinal: boolean;
 	readonly patches: Value | undefined;
 	readonly externalEtcd: Site | undefined;
 	readonly address: Value;
@@ -36,25 +40,33 @@ export function findDocument(bundle: readonly ConfigDocument[], kind: string): S
 	return document && rootOf(document);
 }
 
+/** Whether another tool completes a document, so that a missing field need not have its default. */
+export function isPartOfAnother({ isPart, doubts = [] }: ConfigDocument): boolean {
+	return isPart === true || doubts.some(isIncomplete);
+}
+
 export function readConfiguration(bundle: readonly ConfigDocument[], targets: Targets): Configuration {
 	const cluster = findDocument(bundle, 'kubeadm/ClusterConfiguration');
 	const init = findDocument(bundle, 'kubeadm/InitConfiguration');
 	const node = init ?? findDocument(bundle, 'kubeadm/JoinConfiguration');
-	const isPart = (cluster ?? node)?.document.isPart === true;
+	const isPart = bundle.some(document => /^kube(?:adm|let|proxy)\//.test(document.kind) && isPartOfAnother(document));
 	// The ConfigMap of a cluster has no settings of nodes.
 	const isNodeElsewhere = isPart || (!node && cluster?.document.bundle.endsWith('|0') === false);
 	const release = kubernetesOf(bundle, targets);
 	const field = (path: string, text: string) => readField(cluster, path) ?? byDefault(text);
 	// Cluster API and kind take these from other objects.
 	const shared = (path: string, name: string) => readField(cluster, path) ?? (isPart ? unknown(name) : undefined);
+	const patches = readField(node, 'patches.directory');
 	const external = cluster && fieldAt(cluster, 'etcd', 'external');
 	return {
 		release,
 		cluster,
 		node,
+		kubelet: findDocument(bundle, 'kubelet/KubeletConfiguration'),
 		isJoin: node !== init,
 		isPart,
-		patches: readField(node, 'patches.directory'),
+		isFinal: !patches,
+		patches,
 		externalEtcd: isSet(external) ? external : undefined,
 		...readNode(node, init ? 'localAPIEndpoint' : 'controlPlane.localAPIEndpoint', isNodeElsewhere),
 		imageTag: readImageTag(cluster, release),

@@ -1,6 +1,6 @@
-import { fieldAt, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, itemSites, sitesAt, type Site } from '../analysis/config-tree.ts';
 import { argumentsAt, type Setting } from '../schema/settings.ts';
-import { byDefault, readScalar, type Value } from './value.ts';
+import { byDefault, canHideFields, readField, readScalar, type Value } from './value.ts';
 
 /** A flag on the command line that kubeadm writes. */
 export interface Flag {
@@ -19,6 +19,16 @@ export function readExtraArgs(root: Site | undefined, path: string): Flag[] {
 	const flags = argumentsAt(site).map(setting => ({ name: setting.written, value: readArgument(setting), setting }));
 	// A map has each key once, and no order.
 	return site?.node.kind === 'map' ? sorted([...new Map(flags.map(flag => [flag.name, flag])).values()]) : flags;
+}
+
+/** Whether a placeholder can stand for further arguments. */
+export function canHideArguments(root: Site | undefined, path: string): boolean {
+	const site = root && fieldAt(root, ...path.split('.'));
+	if (!site) {
+		return readField(root, path) !== undefined;
+	}
+	const names = [...itemSites(site), ...sitesAt(site, ['*', 'name'])];
+	return [site, ...names].some(canHideFields);
 }
 
 function readArgument({ site, text }: Setting): Value {

@@ -4,7 +4,7 @@ import { etcdTagFor } from '../schema/kubernetes-versions.ts';
 import type { Configuration } from './configuration.ts';
 import { apiServerFlags, controllerManagerFlags, etcdFlags, schedulerFlags } from './default-flags.ts';
 import type { DefaultFlags } from './default-flags.ts';
-import { compareTexts, mergeFlags, readExtraArgs, type Flag } from './extra-args.ts';
+import { canHideArguments, compareTexts, mergeFlags, readExtraArgs, type Flag } from './extra-args.ts';
 import { apiServerProbes, controllerManagerProbes, etcdProbes, schedulerProbes, type Probes } from './probes.ts';
 import { concat, readField, unknown, type Value } from './value.ts';
 import { apiServerVolumes, controllerManagerVolumes, etcdVolumes, schedulerVolumes, type Volume } from './volumes.ts';
@@ -15,6 +15,8 @@ export interface StaticPod {
 	readonly image: Value;
 	/** In the order of the command line. */
 	readonly flags: readonly Flag[];
+	/** A placeholder can stand for further flags, and replace those of kubeadm. */
+	readonly isOpen: boolean;
 	readonly environment: readonly { readonly name: string; readonly value: Value }[];
 	readonly probes: Probes;
 	readonly volumes: readonly Volume[];
@@ -40,6 +42,7 @@ export const buildStaticPods = memoize((configuration: Configuration): readonly 
 		name,
 		image: concat(imageRepository, `/${name}:`, imageTag),
 		flags: mergeFlags(defaults, own, release.version.minor),
+		isOpen: canHideArguments(cluster, `${sections[name]}.extraArgs`),
 		environment: readEnvironment(configuration, name),
 	});
 	const etcdTag = readField(cluster, 'etcd.local.imageTag') ?? defaultEtcdTag(configuration);

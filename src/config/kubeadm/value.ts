@@ -1,3 +1,4 @@
+import { parseSubnet, type Subnet } from '../../base/formats/ip.ts';
 import { fieldAt, isOpaque, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
 
 /** A value that kubeadm writes, and where it comes from. */
@@ -35,6 +36,12 @@ export function concat(...parts: readonly (string | Value)[]): Value {
 /** The text, if all of it is known. */
 export function knownText(value: Value | undefined): string | undefined {
 	return value?.isUnknown ? undefined : value?.text;
+}
+
+/** The subnets in a list; empty if one is unknown or not valid. */
+export function knownSubnets(value: Value | undefined): Subnet[] {
+	const subnets = (knownText(value) ?? '').split(',').map(parseSubnet);
+	return subnets.every(subnet => subnet !== undefined) ? subnets : [];
 }
 
 /** The value of a scalar. A placeholder, a list or a map is unknown. */

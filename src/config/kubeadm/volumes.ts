@@ -79,3 +79,11 @@ function withExtraVolumes({ cluster }: Configuration, section: string, own: read
 	const byName = new Map([...own, ...extra].map(volume => [volume.name, volume]));
 	return [...byName.values()].sort((a, b) => compareTexts(a.name, b.name));
 }
+
+/** Whether a path of the container is on one of the volumes. A placeholder can be any folder. */
+export function isOnVolume(path: string, volumes: readonly Volume[]): boolean {
+	return volumes.some(({ mountPath: { text, isUnknown } }) => {
+		const folder = cleanPath(text).replace(/\/$/, '');
+		return isUnknown ?? `${cleanPath(path)}/`.startsWith(`${folder}/`);
+	});
+}

@@ -2,6 +2,7 @@ import { memoize } from '../../base/memoize.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
 import type { Surroundings } from '../analysis/config-check.ts';
 import { scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { findForeignImage } from './foreign-image.ts';
 import { readComponents } from './read-components.ts';
 import type { Setting, Component } from './settings.ts';
 import { etcdOf, kubernetesOf } from './targets.ts';
@@ -93,7 +94,7 @@ function versionOf(
 	if (name === 'etcd' && origin === 'kubeadm') {
 		return etcdOf(root.document, around)?.version;
 	}
-	const own = versionSite && versionAt(versionSite);
+	const own = versionSite && findForeignImage({ name, versionSite }) === undefined ? versionAt(versionSite) : undefined;
 	if (own || name === 'etcd') {
 		return own ?? parseVersion(around.targets.etcd ?? '');
 	}

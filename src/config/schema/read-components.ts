@@ -8,7 +8,7 @@ import {
 	commandOf,
 	containerSites,
 	type Setting,
-	valueOfField,
+	fieldSetting,
 	wordsAfter,
 	wordsOf,
 } from './settings.ts';
@@ -271,14 +271,6 @@ function fileSettings(component: string, root: Site): Setting[] {
 		const site = fieldAt(root, ...path);
 		return site ? [fieldSetting(flag, field, site)] : [];
 	});
-}
-
-function fieldSetting(flag: string, written: string, site: Site): Setting {
-	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? valueOfField(node) : ''}`);
-	const items = itemSites(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
-	const text = scalarOf(site)?.text ?? (pairs.length + items.length > 0 ? [...pairs, ...items].join(',') : undefined);
-	const place = { nameSite: site, namePart: 'key', site, whole: site } as const;
-	return { flag, written, ...(text !== undefined && { text }), isField: true, ...place };
 }
 
 /** kind passes these settings to all components. */

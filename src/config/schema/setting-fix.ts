@@ -2,9 +2,9 @@ import type { Fix } from '../../model/fix.ts';
 import type { Site } from '../analysis/config-tree.ts';
 import type { Setting } from './settings.ts';
 
-/** Removes a setting, unless its value is a separate word or it is in a script. */
-export function removeSetting(title: string, { whole, isApart, isInScript }: Setting): Fix | undefined {
-	if (isApart || isInScript) {
+/** Removes a setting, unless its value is a separate word, it is in a script, or kubeadm sets it. */
+export function removeSetting(title: string, { whole, isApart, isInScript, source }: Setting): Fix | undefined {
+	if (isApart || isInScript || source) {
 		return undefined;
 	}
 	const own = whole.occurrence === undefined ? {} : { occurrence: whole.occurrence };
@@ -13,6 +13,9 @@ export function removeSetting(title: string, { whole, isApart, isInScript }: Set
 
 /** Adds a setting after another one in the same form, with the same exceptions. */
 export function addSetting(title: string, beside: Setting, flag: string, value: string): Fix | undefined {
+	if (beside.source) {
+		return undefined;
+	}
 	const { whole, written, namePart } = beside;
 	const document = whole.document.id;
 	// In a separate section, a key can omit the prefix of its flag.
@@ -49,6 +52,9 @@ export function flagFix(
 	flag: string,
 	value?: string,
 ): Fix | undefined {
+	if (setting.source) {
+		return undefined;
+	}
 	const document = process.root.document.id;
 	const { nameSite, namePart, site, text } = setting;
 	const own = nameSite.occurrence === undefined ? {} : { occurrence: nameSite.occurrence };

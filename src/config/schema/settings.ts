@@ -46,6 +46,8 @@ export interface Setting {
 	readonly isVariable?: true;
 	/** A key of the program's configuration file. */
 	readonly isField?: true;
+	/** Set by kubeadm. Its sites are the field that it is derived from, or the document for a default. */
+	readonly source?: 'derived' | 'default';
 	readonly nameSite: Site;
 	readonly namePart: 'key' | 'value';
 	readonly site: Site;
@@ -168,6 +170,15 @@ export function itemSetting(item: Site): Setting[] {
 				},
 			]
 		: [];
+}
+
+/** A field of a configuration file, with its value as the flag would have it. */
+export function fieldSetting(flag: string, written: string, site: Site): Setting {
+	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? valueOfField(node) : ''}`);
+	const items = itemSites(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
+	const text = scalarOf(site)?.text ?? (pairs.length + items.length > 0 ? [...pairs, ...items].join(',') : undefined);
+	const place = { nameSite: site, namePart: 'key', site, whole: site } as const;
+	return { flag, written, ...(text !== undefined && { text }), isField: true, ...place };
 }
 
 /** Whether a value starts and ends with the same quote. */

@@ -4,6 +4,7 @@ import flags from '../../../../src/config/schema/data/kubernetes-flags.json' wit
 import rules from '../../../../src/config/schema/data/kubernetes-flag-rules.json' with { type: 'json' };
 import values from '../../../../src/config/schema/data/kubernetes-values.json' with { type: 'json' };
 import { newestMinor } from '../../../../src/config/schema/kubernetes-flags.ts';
+import { findFlagOrField } from '../../../../src/config/schema/rule-fields.ts';
 
 type Entry = Readonly<Record<string, unknown>>;
 
@@ -64,11 +65,10 @@ describe('Kubernetes tables', () => {
 			);
 		}
 		for (const [component, own] of Object.entries(rules as Readonly<Record<string, readonly Entry[]>>)) {
-			const known: object = (flags as Readonly<Record<string, object>>)[component] ?? {};
 			for (const rule of own) {
 				const names = rule['flags'] as readonly string[];
-				check(names.join(), rule, ['kind', 'flags', 'since', 'last', 'any', 'read']);
-				assert.ok(Object.hasOwn(known, names[0]?.split(/[=:]/)[0] ?? ''), `${component} ${names.join()}`);
+				check(names.join(), rule, ['kind', 'flags', 'since', 'last', 'any', 'read', 'when', 'unless', 'formerCheck']);
+				assert.ok(findFlagOrField(component, names[0]?.split(/[=:]/)[0] ?? ''), `${component} ${names.join()}`);
 			}
 		}
 	});
