@@ -11,6 +11,7 @@ export const doubtSigns = [
 	'patch-directive',
 	'kubeadm-patch',
 	'template',
+	'template-folder',
 	'notes',
 	'test-data',
 	'foreign-image',

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
+import { doubtSigns } from './doubt.ts';
 import type * as F from './facts.ts';
 import { kubernetesShapes } from './kubernetes-shape.ts';
 import { diskShape } from './disk-shape.ts';
@@ -142,7 +143,18 @@ export const factShapes = {
 			root: node,
 			errors: texts,
 			isInInvalid: v.exactOptional(v.literal(true)),
+			stray: v.exactOptional(v.picklist(['fence', 'comment'])),
+			lacksSeparator: v.exactOptional(v.literal(true)),
 			isPart: v.exactOptional(v.literal(true)),
+			doubts: v.exactOptional(
+				v.array(
+					v.object({
+						sign: v.picklist(doubtSigns),
+						evidence: text,
+						within: v.exactOptional(v.array(v.union([text, number]))),
+					}),
+				),
+			),
 			kubernetes: v.exactOptional(text),
 			folder: v.exactOptional(text),
 			distribution: v.exactOptional(v.picklist(['k3s', 'rke2'])),

@@ -1,6 +1,8 @@
 import { memoize } from '../../base/memoize.ts';
 import { check, type Check } from '../../engine/check.ts';
+import { finalAmong } from './belonging-together.ts';
 import { fieldAt, rootOf, type Site } from './config-tree.ts';
+import { isIncomplete } from '../../model/doubt.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
@@ -12,7 +14,7 @@ export interface Surroundings {
 	readonly targets: Targets;
 	/** Documents that a program reads together with this one, which is included. */
 	readonly bundle: readonly ConfigDocument[];
-	/** All documents of the workspace. */
+	/** The documents of the workspace. For a final document, those with doubts have the kind `skippedKind`. */
 	readonly documents: readonly ConfigDocument[];
 }
 
@@ -23,7 +25,7 @@ export interface ConfigRule {
 	readonly severity: Severity;
 	/** Kinds of documents that the rule applies to; a slash at the end matches all kinds of a group. */
 	readonly kinds: readonly string[];
-	/** Skip documents that are part of another one, where required fields can be missing. */
+	/** Skip documents that another tool completes, where required fields can be missing. */
 	readonly wholes?: true;
 	readonly comparesFiles?: true;
 	each(root: Site, around: Surroundings): Iterable<Outcome>;
@@ -37,7 +39,7 @@ export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Chec
 		*run({ documents, targets }) {
 			const meant = inputsOf(documents)(targets)
 				.ofKinds(kinds)
-				.filter(({ root }) => !(wholes && root.document.isPart));
+				.filter(({ root }) => !wholes || isWhole(root.document));
 			if (meant.length === 0) {
 				yield { notApplicable: t('No files of this kind found.') };
 			}
@@ -56,6 +58,11 @@ export function configCheck({ kinds, wholes, each, ...about }: ConfigRule): Chec
 			}
 		},
 	});
+}
+
+/** False for a part of another document, and for a patch or its base. */
+export function isWhole({ isPart, doubts }: ConfigDocument): boolean {
+	return !isPart && !doubts?.some(isIncomplete);
 }
 
 type Documents = readonly ConfigDocument[];
@@ -88,7 +95,8 @@ const inputsOf = memoize((documents: Documents) =>
 			const targets = targetsIn(besides(document, documents));
 			const nothing = { targets, bundle: undefined, documents: undefined, outcomes: [] };
 			const bundle = bundles.get(document.bundle) ?? [];
-			return { root: rootOf(document), targets, bundle, documents, results: resultsOf(document), nothing };
+			const others = document.doubts ? documents : finalAmong(documents);
+			return { root: rootOf(document), targets, bundle, documents: others, results: resultsOf(document), nothing };
 		});
 		const kinds = documents.map(({ kind }) => kind);
 		const present = [...new Set(kinds)];

@@ -1,8 +1,8 @@
 const keywords = [
 	// Programs and API groups of their configurations.
 	'etcd|kube[-_](?:apiserver|controller[-_]manager|scheduler|proxy)|cloud-controller-manager|KUBELET_|bin/kubelet|extraArgs',
-	'(?:kubeadm|audit|config)\\.k8s\\.io\\/|(?:kind|cluster)\\.x-k8s\\.io\\/',
-	`kind["']?: *["']?(?:Init|Cluster|Join|Reset|Upgrade)Configuration|EncryptionConfig`,
+	'(?:kubeadm|audit)\\.k\\w*\\.io\\/|config\\.k8s\\.io\\/|(?:kind|cluster)\\.x-k8s\\.io\\/',
+	`kind["']?: *["']?(?:Init|Cluster|Join|Reset|Upgrade|Kubelet|KubeProxy|KubeScheduler)Configuration|EncryptionConfig`,
 	'kind: (?:PodDisruptionBudget|(?:Validating|Mutating)WebhookConfiguration)',
 	// Keys of files without a kind.
 	'listen-(?:client|peer)-urls|initial-cluster|quota-backend-bytes|\\bmachine:',
@@ -77,13 +77,15 @@ const containerdSigns = [
 const hostsStart = /^(?:(?:server|capabilities|ca|skip_verify)[ \t]*=|\[host[.\]])/;
 const hostsSign = /^[ \t]*(?:\[host\.["']https?:|capabilities[ \t]*=[^\n]{0,80}["'](?:pull|resolve|push)["'])/m;
 
-function firstLineOf(text: string): string {
-	return /^[ \t\uFEFF]*([^\s#].{0,80})/m.exec(text)?.[1] ?? '';
+/** In a `.toml` file, a Markdown fence is a mistake to report. In others, it marks a quotation. */
+function firstLineOf(text: string, path: string): string {
+	const content = path.endsWith('.toml') ? text.replace(/^\s*(?:```|~~~)\w*/, '') : text;
+	return /^[ \t\uFEFF]*([^\s#].{0,80})/m.exec(content)?.[1] ?? '';
 }
 
 /** Whether the file is the `hosts.toml` of a registry. */
 export function isRegistryHosts(text: string, path = ''): boolean {
-	const isStart = hostsStart.test(firstLineOf(text));
+	const isStart = hostsStart.test(firstLineOf(text, path));
 	return (
 		/certs\.d[/\\][^/\\]+[/\\]hosts\.toml$/.test(path) ||
 		(isStart &&
@@ -96,7 +98,7 @@ export function isRegistryHosts(text: string, path = ''): boolean {
  * place, a file needs no further sign, so that a new one gets completion.
  */
 export function isContainerd(text: string, path = ''): boolean {
-	const first = firstLineOf(text);
+	const first = firstLineOf(text, path);
 	const isInPlace = /containerd[/\\](?:config|conf\.d[/\\][^/\\]+)\.toml$/.test(path);
 	if (isRegistryHosts(text, path) || (isInPlace && (containerdStart.test(first) || !text.includes('=')))) {
 		return true;

@@ -30,3 +30,21 @@ export function isYamlShaped(lines: Iterable<string>): boolean {
 	}
 	return margin !== undefined;
 }
+
+/** A key, also with a forgotten space after the colon. */
+const keyLine = /^["']?[\w./+-]+["']?[ \t]*:(?!\/\/)/;
+/** A command with an option, or an option that continues one. */
+const commandLine = /^(?:[\w./$-]+[ \t]+){0,4}--?[a-z]/;
+
+/** False if a text has more commands and prose than lines of YAML. The lines of a value or of a mistake are neither. */
+export function isMostlyYaml(text: string): boolean {
+	const lines = text.split('\n', 10_000).filter(line => !/^\s*(?:#|$)/.test(line));
+	const keys = lines.map(line => line.trimStart()).filter(line => yamlLine.test(line) || keyLine.test(line));
+	const others = lines.filter(
+		line =>
+			/^[\w$./]/.test(line) &&
+			!keyLine.test(line) &&
+			(commandLine.test(line) || line.trim().split(/\s+/, 3).length > 2),
+	);
+	return others.length <= keys.length;
+}

@@ -1,7 +1,7 @@
 import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck, type Surroundings } from '../analysis/config-check.ts';
-import { fieldAt, problemAt, rootOf, setFix, type Site } from '../analysis/config-tree.ts';
-import type { Problem } from '../../model/finding.ts';
+import { fieldAt, isOpaque, problemAt, rootOf, setFix, textAt, type Site } from '../analysis/config-tree.ts';
+import type { Problem, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { apiVersionsOf } from '../schema/config-fields.ts';
 import { migrationOf, newestApi } from '../schema/kubeadm-migration.ts';
@@ -29,7 +29,7 @@ export default configCheck({
 	remedy: 'Migrate the file to an API version that this kubeadm supports. The newest is kubeadm.k8s.io/v1beta4.',
 	// Source: kubeadm's validateSupportedVersion; pull request 136016 of Kubernetes for v1beta3.
 	severity: 'error',
-	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/'],
+	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'kind/'],
 	wholes: true,
 	*each(root, around) {
 		const { bundle, targets } = around;
@@ -40,7 +40,16 @@ export default configCheck({
 		const api = kubeadmApis[apiVersion];
 		const { version } = kubernetesOf(bundle, targets);
 		const minor = version.major === 1 ? version.minor : newestKubernetes.minor;
-		if (!site) {
+		if (!site || isOpaque(site)) {
+			return;
+		}
+		// Recognition has corrected the group, so that the other rules apply.
+		const written = textAt(root, 'apiVersion') ?? apiVersion;
+		if (written !== apiVersion) {
+			yield problemAt(site, t('{0} does not exist. Did you mean "{1}"?', written, apiVersion), {
+				fix: setFix(t('Use "{0}"', apiVersion), site, apiVersion),
+				remedy: t('Use "{0}".', apiVersion),
+			});
 			return;
 		}
 		if (!kind.startsWith('kubeadm/') || !api) {
@@ -98,16 +107,16 @@ export default configCheck({
 				`1.${api.deprecated}`,
 				`1.${api.refused ?? 0}`,
 			);
-			yield migrating(site, message, minor, bundle, 'warning');
+			yield gap?.kind === 'unversioned'
+				? migrating(site, `${message} ${gap.note}`, minor, bundle, 'info')
+				: migrating(site, message, minor, bundle, 'warning');
 		}
 	},
 });
 
 /** The removals of API versions are known for all releases. Without a version, the migration is still offered. */
 function withoutVersion(problem: Problem, gap: Gap | undefined, apiVersion: string, removed: number): Problem {
-	return gap?.kind === 'unversioned'
-		? { ...problem, message: asRemoved(problem, gap, apiVersion, removed).message, severity: 'warning' }
-		: problem;
+	return gap?.kind === 'unversioned' ? { ...problem, ...asRemoved(problem, gap, apiVersion, removed) } : problem;
 }
 
 /** Migrates the whole file at once, because mixed versions are also a problem. */
@@ -116,7 +125,7 @@ function migrating(
 	message: string,
 	minor: number,
 	bundle: Surroundings['bundle'],
-	severity: 'error' | 'warning',
+	severity: Severity,
 ): Problem {
 	const to = newestApi(minor);
 	const migration = to === undefined ? undefined : migrationOf(bundle, to);

@@ -1,3 +1,4 @@
+import { appliedWith } from '../analysis/belonging-together.ts';
 import { besides, configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf, sitesAt, skippedKind, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
@@ -38,11 +39,13 @@ export default configCheck({
 			if (kind === undefined || !name) {
 				continue;
 			}
-			// If the files contain no object of the kind, it is managed elsewhere.
-			const kinds = objectsByKind(besides(root.document, around.documents));
+			const near = besides(root.document, around.documents);
+			const kinds = objectsByKind(near);
 			const objects = kinds.has(skippedKind) ? undefined : kinds.get(`cluster-api/${kind}`);
-			if (objects && !objects.has(undefined) && !objects.has(name.text)) {
-				const names = [...objects.keys()];
+			// If the files of this cluster contain no object of the kind, it is managed elsewhere.
+			const own = objectsByKind(appliedWith(root.document, near)).get(`cluster-api/${kind}`);
+			if (own && objects && !objects.has(undefined) && !objects.has(name.text)) {
+				const names = [...own.keys()];
 				yield problemAt(name, t('No {0} is called "{1}". The files have: {2}.', kind, name.text, names.join(', ')));
 			}
 		}

@@ -1,3 +1,4 @@
+import { appliedWith } from '../analysis/belonging-together.ts';
 import { besides, configCheck } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, textAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
@@ -18,7 +19,7 @@ export default configCheck({
 		if (!/(?:Machine|ControlPlane|Cluster)Template$/.test(kind) || name === undefined) {
 			return;
 		}
-		const first = objectsByKind(besides(root.document, documents))
+		const first = objectsByKind(appliedWith(root.document, besides(root.document, documents)))
 			.get(kind)
 			?.get(name)
 			?.find(other => textAt(other, 'metadata', 'namespace') === textAt(root, 'metadata', 'namespace'));

@@ -1,6 +1,7 @@
 import { configCheck } from '../analysis/config-check.ts';
 import { entriesOf, fieldAt, fieldsOf, problemAt, renameFix, type Site } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
+import { unversioned } from '../schema/coverage.ts';
 
 /** Source: roles/validate_inventory of Kubespray, and its release notes 2.16 and 2.28. */
 const renamed: Readonly<Record<string, string>> = {
@@ -27,8 +28,11 @@ export default configCheck({
 		for (const [old, places] of Map.groupBy(named, ({ key }) => key)) {
 			const name = renamed[old];
 			if (name !== undefined && places[0]) {
-				yield problemAt(places[0], t('Kubespray ignores the hosts of "{0}". The group is called "{1}".', old, name), {
+				const message = t('Kubespray 2.28 and later ignore the hosts of "{0}". The group is called "{1}".', old, name);
+				// An inventory does not name its release, and the older ones need or accept the old name.
+				yield problemAt(places[0], `${message} ${unversioned('Kubespray').note}`, {
 					part: 'key',
+					severity: 'warning',
 					fix: {
 						title: t('Rename to "{0}"', name),
 						edits: places.flatMap(place => renameFix('', place, name).edits),

@@ -22,6 +22,8 @@ export default configCheck({
 			if (/^k8s\.gcr\.io(?:\/|$)/.test(site.text)) {
 				const moved = site.text.replace('k8s.gcr.io', 'registry.k8s.io');
 				yield problemAt(site, t('k8s.gcr.io has been frozen since April 2023 and gets no new images.'), {
+					// An image that a pod names is still there; kubeadm needs new ones for each upgrade.
+					...(site.path.at(-1) === 'image' && { severity: 'info' }),
 					fix: setFix(t('Use "{0}"', moved), site, moved),
 				});
 			}

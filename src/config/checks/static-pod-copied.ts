@@ -1,3 +1,4 @@
+import { fileOf } from '../analysis/belonging-together.ts';
 import { besides, configCheck, type Surroundings } from '../analysis/config-check.ts';
 import { fieldAt, problemAt, rootOf, textAt, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
@@ -24,6 +25,7 @@ export default configCheck({
 			other =>
 				other.kind === 'static-pod' &&
 				other.bundle !== bundle &&
+				[other, root.document].some(isWhereKubeletReads) &&
 				!isLive(rootOf(other)) &&
 				identityOf(rootOf(other), around) === own,
 		);
@@ -32,6 +34,12 @@ export default configCheck({
 		}
 	},
 });
+
+/** In a folder of a kubelet, or with the name that kubeadm gives it. Variants of a pod in other folders are examples. */
+function isWhereKubeletReads(document: ConfigDocument): boolean {
+	const [name, folder = ''] = fileOf(document).split(/[/\\]/).reverse();
+	return /manifests$|^kubelet\.d$/.test(folder) || name === `${textAt(rootOf(document), 'metadata', 'name')}.yaml`;
+}
 
 const identifyOnce = memoize((_document: ConfigDocument, root: Site, around: Surroundings) => identityIn(root, around));
 

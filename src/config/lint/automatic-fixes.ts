@@ -4,7 +4,7 @@ import type { ConfigDocument, ConfigNode, Targets } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Fix } from '../../model/fix.ts';
 import { targetsOf, type Surroundings } from '../analysis/config-check.ts';
-import { fieldAt, rootOf } from '../analysis/config-tree.ts';
+import { rootOf } from '../analysis/config-tree.ts';
 import { hasOpenVersion } from '../analysis/kubernetes-in.ts';
 import type { ParsedFile } from '../parse/index.ts';
 import { componentsOf } from '../schema/components.ts';
@@ -51,7 +51,7 @@ function isAutomatic(
 	documents: readonly ConfigDocument[],
 	targets: Targets,
 ): boolean {
-	if (!automatic || document.isPart || isTemplate(file) || hasAnchors(file)) {
+	if (!automatic || document.isPart || document.doubts || isTemplate(file) || hasAnchors(file)) {
 		return false;
 	}
 	if (automatic.releaseOf === undefined) {
@@ -67,15 +67,8 @@ const bundlesIn = memoize(({ configs }: ParsedFile) => Map.groupBy(configs, ({ b
 /** Whether another tool changes the file before its program reads it. */
 const isTemplate = memoize(
 	({ configs, problems }: ParsedFile): boolean =>
-		problems.some(({ kind }) => kind === 'template') ||
-		configs.some(document => hasPlaceholder(document.root) || isForKustomize(document)),
+		problems.some(({ kind }) => kind === 'template') || configs.some(document => hasPlaceholder(document.root)),
 );
-
-/** Kustomize needs `metadata.name` to match a patch with its base. The programs' own kinds have no such field. */
-function isForKustomize(document: ConfigDocument): boolean {
-	const isOwnKind = /^kube(?:adm|let|proxy|scheduler)\//.test(document.kind);
-	return isOwnKind && !document.isPart && fieldAt(rootOf(document), 'metadata') !== undefined;
-}
 
 /** Also true for directives of a patch, such as `$patch`. */
 function hasPlaceholder(node: ConfigNode): boolean {

@@ -3,7 +3,7 @@ import { diagnose, findingsOf } from '../../engine/diagnose.ts';
 import type { Finding } from '../../model/finding.ts';
 import { configDocumentsOf, manifestSetOf, type ParsedFile } from '../parse/index.ts';
 import { processKinds } from '../schema/components.ts';
-import type { LintOptions } from './lint.ts';
+import { weighFindings, type LintOptions } from './lint.ts';
 import { placeAnew } from './place.ts';
 import { secretsOf } from './secrets.ts';
 
@@ -35,6 +35,6 @@ export function* lintTogether(
 	const about = { name: '', takenAt: now, secrets: () => facts.documents.flatMap(secretsOf) };
 	for (const check of checksOfSeveral) {
 		const report = diagnose([check], { facts, gaps: {} }, settings, about);
-		yield placeAnew(findingsOf(report), set);
+		yield placeAnew(findingsOf(weighFindings(report, set)), set);
 	}
 }

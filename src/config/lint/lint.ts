@@ -2,7 +2,7 @@ import { configChecks } from '../checks/index.ts';
 import type { CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
 import type { CertificateFile, Facts, Targets } from '../../model/facts.ts';
-import type { Finding, Verdict } from '../../model/finding.ts';
+import { severities, type Finding, type Verdict } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import {
 	configDocumentsOf,
@@ -14,7 +14,10 @@ import {
 	type SourceFile,
 } from '../parse/index.ts';
 import { withDecidedFixes } from './automatic-fixes.ts';
+import { capFinding } from './cap-findings.ts';
+import { withoutFollowUps } from './follow-ups.ts';
 import { withFormerSeverities } from './former-severities.ts';
+import { onceInFile } from './once-in-file.ts';
 import { lintedWorkspace, placeInWorkspace, uncheckedFilesOf } from './place.ts';
 import { secretsOf, withoutDocumentSecrets } from './secrets.ts';
 
@@ -59,33 +62,34 @@ export function lintParsed(
 	const uncheckedFiles = uncheckedFilesOf(set, skipped);
 	const notes = isNothing && uncheckedFiles.length === 0 ? [t('No control plane configuration files found.')] : [];
 	const about = { name: '', takenAt: options.now, notes, secrets: () => facts.documents.flatMap(secretsOf) };
-	const judged = diagnose(configChecks, { facts, gaps: {} }, options.settings, about);
+	const judged = withoutFollowUps(
+		diagnose(configChecks, { facts, gaps: {} }, options.settings, about),
+		facts,
+		options.settings,
+	);
 	const decided = withDecidedFixes(judged, files, facts.documents, targets);
 	const report = withoutDocumentSecrets(withFormerSeverities(decided, options.settings), facts.documents);
 	const placed = placeInWorkspace(
-		isNothing ? withoutPassed(report, isUnreadable) : onceInEachFile(report, set),
+		isNothing ? withoutPassed(report, isUnreadable) : weighFindings(report, set),
 		lintedWorkspace(set, skipped),
 	);
 	return { report: uncheckedFiles.length > 0 ? { ...placed, uncheckedFiles } : placed, facts, set, isUnreadable };
 }
 
-/** If all documents of a file have the same version, one finding is enough. */
-const aboutVersions = new Set(['config/cluster-api-version-old', 'config/etcd-version-with-known-bug']);
-
-function onceInEachFile(report: Report, { files }: ManifestSet): Report {
-	const fileOfDocument = new Map(files.flatMap(file => file.configs.map(({ id }) => [id, file] as const)));
-	const fileOf = (finding: Finding): Finding | ParsedFile => {
-		const { severity, fix, subject } = finding;
-		return (severity === 'info' && !fix && subject.kind === 'file' && fileOfDocument.get(subject.document)) || finding;
-	};
-	const firstOfEach = (findings: readonly Finding[]): Finding[] =>
-		[...Map.groupBy(findings, fileOf).values()].flatMap(same => same.slice(0, 1));
+/** What rules cannot know from one document: whether its findings are certain, and whether the file already has them. */
+export function weighFindings(report: Report, { files }: ManifestSet): Report {
+	const homes = new Map(
+		files.flatMap(file => file.configs.map(document => [document.id, { path: file.source.path, document }] as const)),
+	);
+	const homeOf = ({ subject }: Finding) => (subject.kind === 'file' ? homes.get(subject.document) : undefined);
+	const weigh = (findings: readonly Finding[]): Finding[] =>
+		onceInFile(
+			findings.map(finding => capFinding(finding, homeOf(finding)?.document)),
+			finding => homeOf(finding)?.path,
+		).sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
 	const verdicts = report.verdicts.map(({ check, verdict }) => ({
 		check,
-		verdict:
-			verdict.kind === 'failed' && aboutVersions.has(check)
-				? { ...verdict, findings: firstOfEach(verdict.findings) }
-				: verdict,
+		verdict: verdict.kind === 'failed' ? { ...verdict, findings: weigh(verdict.findings) } : verdict,
 	}));
 	return { ...report, verdicts };
 }

@@ -12,7 +12,9 @@ import { ReadError, readHead, readWithLimits, type ReadLimits } from '../../base
 import { resolveLink, walkFolder } from '../../base/node/walk-folder.ts';
 import type { SourceFile } from '../parse/index.ts';
 import { isPacked, whyWithheld } from '../../base/packed-form.ts';
+import { kustomizationNames } from '../parse/kustomizations.ts';
 import { isExcluded } from './exclusion.ts';
+import { withSurroundings } from './surroundings.ts';
 
 /** Parsing takes about a second per MiB, and a diagnosis must not wait for it. */
 export const maxFileBytes = { lint: 64 * MiB, diagnosis: MiB } as const;
@@ -47,7 +49,11 @@ export async function readWorkspace(
 		}
 	}
 	const { files, skipped } = await readAll([...found.values()], { maxBytes, signal });
-	return { files: files.filter(({ path, isPacked }) => !isPacked || !isExcluded(excluded, path)), skipped };
+	const kept = files.filter(({ path, isPacked }) => !isPacked || !isExcluded(excluded, path));
+	const kustomizations = [...found.values()]
+		.map(({ path }) => path)
+		.filter(path => kustomizationNames.includes(basename(path)));
+	return { files: await withSurroundings(kept, paths, kustomizations, signal), skipped };
 }
 
 interface Found {

@@ -3,6 +3,7 @@ import { whyWithheld } from '../../base/packed-form.ts';
 import { isLog } from '../../logs/is-log.ts';
 import { isContainerd, isEnvironment, isIniInventory, isRelevant, isUnit } from '../analysis/relevance.ts';
 import { nothingRead, type Reading } from './document.ts';
+import { addDoubts } from './doubts.ts';
 import { readContainerd } from './kinds/containerd.ts';
 import { readEnvironment } from './kinds/environment-file.ts';
 import { readIniInventory } from './kinds/ini-inventory.ts';
@@ -49,7 +50,8 @@ export function parseFile(source: SourceFile, former?: ParsedFile): ParsedFile {
 		if (format?.read !== readYaml && isTemplate(source.text)) {
 			return { source, ...nothingRead, problems: [{ path: source.path, kind: 'template' }] };
 		}
-		return { source, ...(format?.read(source, former) ?? nothingRead) };
+		const reading = format?.read(source, former) ?? nothingRead;
+		return { source, ...reading, configs: addDoubts(source, reading.configs) };
 	} catch (error) {
 		// A limit was exceeded, or the YAML library has a bug: the other files must still be read.
 		return { source, ...nothingRead, problems: [{ path: source.path, kind: 'unreadable', reason: messageOf(error) }] };

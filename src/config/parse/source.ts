@@ -1,3 +1,5 @@
+import type { Doubt } from '../../model/doubt.ts';
+
 /** A file with the path from the command line, or the URI from the editor. */
 export interface SourceFile {
 	readonly path: string;
@@ -6,6 +8,8 @@ export interface SourceFile {
 	readonly isPacked?: true;
 	/** Why the text is empty, if that is no fault: the file is encrypted, an archived copy, or a link. */
 	readonly whyNotRead?: string;
+	/** What its surroundings say against its being final, such as a kustomization that names it. */
+	readonly doubt?: Doubt;
 	/** Syntax trees are not kept, and are parsed again where a finding needs one. */
 	readonly isLean?: boolean;
 }

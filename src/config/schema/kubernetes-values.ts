@@ -26,6 +26,10 @@ export function allowedValues(
 	flag: string,
 	minor: number | undefined,
 ): readonly string[] | undefined {
+	// Each cloud provider has its own controllers.
+	if (component === 'cloud-controller-manager' && flag === 'controllers') {
+		return undefined;
+	}
 	const list = lists[listOf[flag] ?? ''];
 	if (list && kubernetesFlag(component, flag)) {
 		return Object.entries(list)

@@ -1,5 +1,5 @@
 import { areKubesprayGroups } from '../../analysis/relevance.ts';
-import { isYamlShaped } from '../../analysis/yaml-shape.ts';
+import { isMostlyYaml, isYamlShaped } from '../../analysis/yaml-shape.ts';
 import { isEtcd } from '../etcd-settings.ts';
 import type { SourceFile } from '../source.ts';
 import { distinctiveKeys, groups, kubespray } from './recognized.ts';
@@ -71,10 +71,10 @@ function hasOwnKeys(top: ReadonlySet<string>, all: ReadonlySet<string>, text: st
  * configuration of another program, such as BIND or WireGuard, or a script or note that quotes YAML.
  */
 export function isOtherFormat({ path, text }: SourceFile, kinds: readonly string[]): boolean {
-	if (/\.(?:ya?ml|json)$/i.test(path)) {
-		return false;
-	}
 	const own = kinds.filter(kind => kind !== 'other/');
+	if (/\.(?:ya?ml|json)$/i.test(path)) {
+		return !isMostlyYaml(text);
+	}
 	const isDoubtful = own.every(kind => kind === 'invalid') || /^(?:#!|```|\w.{0,200}<<-? ?["']?\w)/m.test(text);
 	return own.length === 0 || (isDoubtful && !isYamlShaped(text.split('\n')));
 }

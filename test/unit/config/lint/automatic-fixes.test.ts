@@ -157,7 +157,7 @@ describe('lint --fix', () => {
 		'a misspelled key that is ignored': etcdFile('initial-cluster: a=http://127.0.0.1:2380', 'data-dri: /srv/etcd'),
 		'quotes in a value': `${current}apiServer:\n  extraArgs:\n  - name: profiling\n    value: '"false"'\n`,
 		'a flag with the opposite meaning': pod('kube-apiserver', 'v1.34.3', '--max-request-timeout=60'),
-		'a patch for Kustomize': `${cluster('v1.34.3', 'v1beta3')}metadata:\n  name: a\n`,
+		'a patch for Kustomize': `${current}${twice}metadata:\n  name: a\n`,
 		'a template': `${current}${twice}controlPlaneEndpoint: $ADDRESS\n`,
 		'a value with an anchor': `${current}clusterName: &name 1\nimageRepository: *name\n`,
 		'a field that a migration would activate': `${cluster('v1.34.3', 'v1beta3')}proxy:\n  disabled: true\n`,

@@ -21,7 +21,7 @@ describe('an Ansible inventory', () => {
 			assert.deepEqual(found(write(['etcd', 'kube-master', 'kube-node']), path), []);
 			assert.deepEqual(found(write(['etcd', 'kube_master', 'kube_node']), path), []);
 			assert.deepEqual(found(write(['etcd', 'masters', 'k8s_cluster']), path), []);
-			assert.equal(errors(write(['etcd', 'kube-master', 'k8s-cluster']), path).length, 3);
+			assert.equal(found(write(['etcd', 'kube-master', 'k8s-cluster']), path).length, 3);
 		});
 	}
 });

@@ -35,7 +35,7 @@ describe('a name that the tables do not have', () => {
 		const of = image => severityOf('flag-unknown', pod(image, '--frobnicate-widgets=1', 'kube-scheduler'));
 		assert.equal(of('mirror.example.com:5000/k8s/kube-scheduler-amd64:v1.34.0-rc.1'), 'error');
 		assert.equal(of('rancher/hardened-kubernetes:v1.34.2-rke2r1-build20251112'), 'error');
-		assert.equal(of('example.com/gpu-placer:v1.34.2'), 'warning');
+		assert.equal(of('example.com/gpu-placer:v1.34.2'), 'info');
 	});
 
 	it('is judged by the version of etcd', () => {
