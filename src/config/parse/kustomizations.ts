@@ -1,4 +1,3 @@
-import { posix } from 'node:path';
 import { ExpectedError } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Doubt } from '../../model/doubt.ts';
@@ -30,7 +29,7 @@ export class Kustomizations {
 	readonly #bases = new Map<string, Kustomization[]>();
 
 	constructor(files: readonly KustomizationFile[]) {
-		const byFolder = new Map(files.map(file => [posix.dirname(file.path), readKustomization(file)]));
+		const byFolder = new Map(files.map(file => [resolveFrom(file.path, '.'), readKustomization(file)]));
 		for (const each of byFolder.values()) {
 			each.patchFiles.forEach(path => this.#patches.set(path, each));
 			// The loop also visits what it adds.
@@ -55,6 +54,19 @@ export class Kustomizations {
 	}
 }
 
+/** The path that a name means in a file. */
+function resolveFrom(file: string, name: string): string {
+	const steps = file.split('/').slice(0, -1);
+	for (const step of name.split('/').filter(each => each !== '' && each !== '.')) {
+		if (step === '..') {
+			steps.pop();
+		} else {
+			steps.push(step);
+		}
+	}
+	return steps.join('/');
+}
+
 function kindsIn(text: string): string[] {
 	return [...text.matchAll(/^[ \t-]{0,200}kind:[ \t]*["']?(\w+)/gm)].map(([, kind = '']) => kind);
 }
@@ -62,8 +74,7 @@ function kindsIn(text: string): string[] {
 function readKustomization({ path, label, text }: KustomizationFile): Kustomization {
 	const fields = readFields(text);
 	const items = (...keys: string[]): unknown[] => keys.flatMap(key => (Array.isArray(fields[key]) ? fields[key] : []));
-	const resolve = (name: unknown): string[] =>
-		typeof name === 'string' ? [posix.join(posix.dirname(path), name).replace(/\/$/, '')] : [];
+	const resolve = (name: unknown): string[] => (typeof name === 'string' ? [resolveFrom(path, name)] : []);
 	const patches = items('patches', 'patchesStrategicMerge', 'patchesJson6902');
 	return {
 		label,
