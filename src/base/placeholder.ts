@@ -10,8 +10,8 @@ const gaps = [
 	/(?:^|[^a-z])x{1,3}(?:\.x{1,3})+|^(?:\d+\.){3}x{1,3}(?:$|[:/])|^\.\.\.|\.\.\.$|…|xxxx/i,
 	/__\w+__|^_\w+_$|@@|#\{|%\(\w+\)s|\(\(|\[\[|^\{[\w.-]+\}$/,
 	/\bREPLACE\b/,
-	// `K8SVERSION`, `NODE_IP`, `https://HOST_IP:2379`: a variable name in capitals.
-	/(?:^|\/\/)(?=[A-Z0-9_-]*(?:NAME|HOST|IP|DNS|SERVER|BALANCER|ADDR|VERSION|ENDPOINT|TOKEN|CLUSTER|NODE|DOMAIN|CIDR|SUBNET|PORT|REGION|USER|PASS|SECRET|URL))[A-Z][A-Z0-9_-]+(?:$|[:/])/,
+	// `K8SVERSION`, `NODE_IP`, `https://HOST_IP:2379`: a variable name in capitals. Not a mode of kube-proxy.
+	/(?:^|\/\/)(?!IP(?:VS|TABLES)$)(?=[A-Z0-9_-]*(?:NAME|HOST|IP|DNS|SERVER|BALANCER|ADDR|VERSION|ENDPOINT|TOKEN|CLUSTER|NODE|DOMAIN|CIDR|SUBNET|PORT|REGION|USER|PASS|SECRET|URL))[A-Z][A-Z0-9_-]+(?:$|[:/])/,
 ];
 
 /** Whether a scalar is a placeholder that a person or a program replaces later. */

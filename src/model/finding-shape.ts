@@ -58,6 +58,7 @@ const edit = schemaOf<FixEdit>()(
 		v.object({ kind: v.literal('move'), ...site, into, to: path, key: text, following: v.exactOptional(number) }),
 		v.object({ kind: v.literal('replace'), ...site, value }),
 		v.object({ kind: v.literal('insertDash'), ...site, entry: number }),
+		v.object({ kind: v.literal('removeDash'), ...site }),
 		v.object({ kind: v.literal('insertSeparator'), document: text }),
 		v.object({ kind: v.literal('repairLines'), document: text, stray: v.picklist(['fence', 'comment']) }),
 		v.object({ kind: v.literal('reshape'), ...site, to: v.picklist(['map', 'list']) }),

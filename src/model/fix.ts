@@ -45,6 +45,8 @@ export type FixEdit = { readonly document: DocumentId } & (
 	| { readonly kind: 'replace'; readonly path: YamlPath; readonly value: PlainValue }
 	/** Starts a list item at the entry with this index in the map at `path`. */
 	| { readonly kind: 'insertDash'; readonly path: YamlPath; readonly entry: number }
+	/** Removes the dash of the list item at `path`, so that its fields belong to the item or key above. */
+	| { readonly kind: 'removeDash'; readonly path: YamlPath }
 	/** Adds the `---` that is missing before the document. */
 	| { readonly kind: 'insertSeparator' }
 	/** Repairs all such lines of the file. The only edit for a file with syntax errors. */

@@ -57,7 +57,7 @@ export default configCheck({
 			const isReadable = parseUrl(whole) !== undefined;
 			yield problemAt(site, message, {
 				fix: automaticIfSame(isReadable, fix),
-				severity: isReadable ? 'warning' : 'error',
+				severity: isReadable ? (fix ? 'info' : 'warning') : 'error',
 			});
 		}
 	},
@@ -70,7 +70,9 @@ function judgeEndpoint(kubelet: Component, setting: Setting, text: string): Prob
 	}
 	// kubeadm can replace the endpoint of a file with that of the node.
 	const fixTo = (meant: string): Fix | undefined =>
-		flagFix(t('Use "{0}"', meant), kubelet, setting, setting.flag, meant);
+		setting.isField
+			? setFix(t('Use "{0}"', meant), setting.site, meant)
+			: flagFix(t('Use "{0}"', meant), kubelet, setting, setting.flag, meant);
 	return findLostFolder(setting.site, text, fixTo, 'warning');
 }
 

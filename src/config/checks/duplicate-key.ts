@@ -1,7 +1,7 @@
 import { automaticIfSame } from '../analysis/automatic-fix.ts';
 import { configCheck } from '../analysis/config-check.ts';
 import { deleteFix, entriesOf, isInsideObject, itemSites, problemAt, type Site } from '../analysis/config-tree.ts';
-import { findJoinedItems, missingDashProblem } from '../analysis/missing-dash.ts';
+import { findJoinedItems, missingDashProblem } from '../analysis/dashes.ts';
 import type { ConfigNode } from '../../model/facts.ts';
 import type { Outcome, Problem, Severity } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';

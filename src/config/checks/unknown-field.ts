@@ -4,6 +4,7 @@ import { adviseOnStrayLines } from '../analysis/stray-advice.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
 import type { Fix } from '../../model/fix.ts';
+import { explainArgumentItem } from '../schema/argument-item.ts';
 import { componentReaderOf } from '../schema/component-readers.ts';
 import { shapeOf } from '../schema/config-fields.ts';
 import { findMisplacement } from '../schema/misplaced-field.ts';
@@ -74,7 +75,7 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 	const kind = document.kind.split('/')[1] ?? '';
 	const names = Object.keys(known);
 	// `extraArgs` for `kubeletExtraArgs`.
-	const longer = names.filter(each => name.length > 5 && each.toLowerCase().endsWith(name.toLowerCase()));
+	const longer = names.filter(each => name.length > 3 && each.toLowerCase().endsWith(name.toLowerCase()));
 	const meant = nearest(name, names) ?? longer[0];
 	const isTaken = meant !== undefined && fieldAt(rootOf(document), ...path.slice(0, -1), meant) !== undefined;
 	const renamed = meant !== undefined && {
@@ -82,8 +83,12 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 		fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), site, meant),
 		isMistyped: isTypo(name, meant),
 	};
-	if (renamed && !isTaken && (renamed.isMistyped || longer.length > 0)) {
+	if (renamed && !isTaken && (renamed.isMistyped || (longer.length > 0 && name.length > 5))) {
 		return renamed;
+	}
+	const argument = renamed ? undefined : explainArgumentItem(fieldAt(rootOf(document), ...path.slice(0, -1)) ?? site);
+	if (argument) {
+		return { ...argument, isKnownName: true };
 	}
 	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
 	if (misplaced) {

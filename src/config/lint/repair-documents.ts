@@ -6,7 +6,11 @@ const nameChecks = new Set(['config/unknown-field', 'config/field-of-another-ver
 
 /** Whether a finding is about a name, place or type, so that other rules do not see the value that was meant. */
 export function isStructureMistake({ check, fix }: Finding): boolean {
-	return nameChecks.has(check) || check === 'config/wrong-type' || fix?.edits[0]?.kind === 'insertDash';
+	return (
+		nameChecks.has(check) ||
+		check === 'config/wrong-type' ||
+		['insertDash', 'removeDash'].includes(fix?.edits[0]?.kind ?? '')
+	);
 }
 
 const unknownValue: ConfigNode = { kind: 'scalar', type: 'string', text: '', opaque: true };
@@ -28,8 +32,11 @@ export function repairDocuments(documents: readonly ConfigDocument[], mistakes: 
 			continue;
 		}
 		const edits = fix?.edits ?? [];
-		if (edits[0]?.kind === 'insertDash') {
-			change(anchor.document, edits[0].path, () => unknownValue);
+		const [first] = edits;
+		if (first?.kind === 'insertDash' || first?.kind === 'replace') {
+			change(anchor.document, first.path, () => unknownValue);
+		} else if (first?.kind === 'removeDash') {
+			change(anchor.document, first.path.slice(0, -1), () => unknownValue);
 		} else if (check === 'config/wrong-type') {
 			change(anchor.document, anchor.path, () => unknownValue);
 		} else if (edits.length > 0) {

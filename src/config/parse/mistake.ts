@@ -82,7 +82,7 @@ function openBracket(spans: readonly Span[], before: number): SyntaxError | unde
 }
 
 function linesOf(text: string, spans: readonly Span[]): Line[] {
-	return [...text.matchAll(/^( *)(?!---(?:\s|$))((?:- +)*)[^ \r\n#].*/gm)]
+	return [...text.matchAll(/^(?!---(?:\s|$))( *)((?:- +)*)[^ \r\n#].*/gm)]
 		.map(({ 0: whole, 1: indent = '', 2: dashes = '', index }) => ({
 			start: index + indent.length,
 			column: indent.length,
@@ -113,6 +113,9 @@ function withoutKey(lines: readonly Line[], index: number): SyntaxError[] {
 	const isOwnMap = below !== undefined && below.column >= keyColumn && hasKey.test(below.text);
 	const isValue = isItem.test(text) || (above !== undefined && opens.test(above.text) && column > above.keyColumn);
 	const isInList = [above, below].some(each => each?.column === column && isItem.test(each.text));
+	if (/^-{2,}$/.test(text) && !isInList) {
+		return at(t('a separator is exactly three dashes at the start of a line.'));
+	}
 	if (/^-[^-\s]/.test(text) && (hasKey.test(text) || isInList)) {
 		return at(t('a space is missing after the dash.'));
 	}

@@ -1,20 +1,42 @@
 import { t } from '../../base/localize.ts';
 import type { Problem } from '../../model/finding.ts';
 import type { Fix, PlainValue } from '../../model/fix.ts';
-import { entriesOf, itemSites, problemAt, scalarOf, type Site } from '../analysis/config-tree.ts';
-import { missingDashProblem } from '../analysis/missing-dash.ts';
-import { isListShape } from './config-fields.ts';
-import type { FieldShape } from './field-shape.ts';
+import { entriesOf, itemSites, problemAt, rootOf, scalarOf, textAt, type Site } from '../analysis/config-tree.ts';
+import { extraDashProblem, missingDashProblem } from '../analysis/dashes.ts';
+import { explainArgumentItem } from './argument-item.ts';
+import { fieldShape, isListShape } from './config-fields.ts';
+import type { FieldShape, FieldShapes } from './field-shape.ts';
+import { typeOfFlag } from './kubernetes-flags.ts';
 
 /** Fields and flags whose one string has several items. */
 const commaSeparated = /(?:^|\.)(?:podSubnet|serviceSubnet|clusterCIDR|reservedSystemCPUs)$|[eE]xtraArgs\./;
 
-/** The problem of a list or map in place of a string, or of something else in place of a list; undefined for others. */
+/** The problem of a list or map in place of a string, or of something else in place of a list or map; undefined for others. */
 export function findCollectionProblem(site: Site, shape: FieldShape | undefined): Problem | undefined {
 	if (shape === 'string') {
 		return findStringProblem(site);
 	}
-	return shape !== undefined && isListShape(shape) ? findListProblem(site, shape[0]) : undefined;
+	if (typeof shape !== 'object') {
+		return undefined;
+	}
+	return isListShape(shape) ? findListProblem(site, shape[0]) : findMapProblem(site, shape);
+}
+
+function findMapProblem(site: Site, shape: FieldShapes): Problem | undefined {
+	const argument = explainArgumentItem(site);
+	if (argument) {
+		return problemAt(site, argument.message, {
+			fix: argument.fix,
+			remedy: t('Write the flag without dashes as "name", and its value as "value".'),
+		});
+	}
+	const [first, ...others] = itemSites(site);
+	const keys = itemSites(site).flatMap(item =>
+		item.node.kind === 'map' ? item.node.entries.map(({ key }) => key) : [''],
+	);
+	const isOneMap =
+		new Set(keys).size === keys.length && keys.every(key => key !== '' && fieldShape(shape, key) !== undefined);
+	return first && isOneMap ? extraDashProblem(first, others) : undefined;
 }
 
 function findStringProblem(site: Site): Problem | undefined {
@@ -29,7 +51,10 @@ function findStringProblem(site: Site): Problem | undefined {
 	];
 	const joined = items.length > 0 && !items.includes(undefined) ? items.join(',') : undefined;
 	const remedy = t('Write the value in the line of its key.');
-	if (commaSeparated.test(path.join('.')) && items.length > (node.kind === 'list' ? 1 : 0)) {
+	const flag = path.at(-1) === 'value' ? textAt(rootOf(site.document), ...path.slice(0, -1), 'name') : path.at(-1);
+	// Such a flag takes each value as an argument of its own.
+	const isRepeated = ['repeated', 'namedCertKey'].includes(typeOfFlag('kube-apiserver', String(flag)) ?? '');
+	if (commaSeparated.test(path.join('.')) && !isRepeated && items.length > (node.kind === 'list' ? 1 : 0)) {
 		const fix = joined === undefined ? undefined : replaceFix(t('Join the items with commas'), site, joined);
 		return problemAt(site, t('Must be one string. Join the items with commas.'), { fix, remedy });
 	}

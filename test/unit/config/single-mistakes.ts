@@ -57,6 +57,7 @@ const changes: Readonly<Record<string, Change>> = {
 	'section to the left': indent(-2, true),
 	'no separator': (lines, at) => (lines[at] === '---' ? lines.toSpliced(at, 1) : undefined),
 	'no dash': inLine(line => line.replace(/^( *)- /, '$1  ')),
+	'extra dash': inLine(line => line.replace(/^( *)  (?=(?:value|mountPath|readOnly|effect|dataDir):)/, '$1- ')),
 	'no colon': inLine(line => line.replace(/^( *(?:- )?[\w.-]+):(?= |$)/, '$1')),
 	'no quotes': withValue(value => /^"(\d+)"$/.exec(value)?.[1]),
 	'needless quotes': withValue(value => (/^(?:\d+|true|false)$/.test(value) ? `"${value}"` : undefined)),

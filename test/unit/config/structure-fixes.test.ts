@@ -60,6 +60,12 @@ describe('a forgotten separator', () => {
 		assert.deepEqual(found.map(({ location }) => location.line).sort(), [3, 4, 7]);
 	});
 
+	it('is named if it is malformed', () => {
+		for (const separator of ['--', '----', 'timeouts:\n  discovery: 1m\n ---']) {
+			assert.match(fixOnly(`${init}${separator}\n${cluster}`).message, /a separator is exactly three dashes/);
+		}
+	});
+
 	it('is not claimed for a repeated kind', () => {
 		const { found } = check(`${init}kind: InitConfiguration\n`);
 		assert.deepEqual(
@@ -137,7 +143,19 @@ describe('a field in the wrong section', () => {
 describe('a value of the wrong form', () => {
 	const old = head('Cluster', 'v1beta3');
 	const args = 'apiServer:\n  extraArgs:\n';
+	const item = `${cluster}${args}  - name: v\n    value: "2"\n`;
+	const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
 	const cases = [
+		[`${cluster}${args}  - v: 2\n`, 'Convert to name and value', item],
+		[`${cluster}${args}  - --v=2\n`, 'Convert to name and value', item],
+		[`${cluster}${args}  - name: v\n  - value: "2"\n`, 'Remove the dash', item],
+		[`${cluster}networking:\n- dnsDomain: a\n`, 'Remove the dash', `${cluster}networking:\n  dnsDomain: a\n`],
+		[`${cluster}maxPods: 50\n`, 'Move to KubeletConfiguration', `${cluster}---\n${kubelet}maxPods: 50\n`],
+		[
+			`${kubelet}containerRuntimeEndpoint: unix://run/a.sock\n`,
+			'Use "unix:///run/a.sock"',
+			`${kubelet}containerRuntimeEndpoint: unix:///run/a.sock\n`,
+		],
 		[
 			`${old}${args}    authorization-mode: ['Node', 'RBAC']\n`,
 			'Join the items with commas',

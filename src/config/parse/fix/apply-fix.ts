@@ -13,7 +13,7 @@ import { insertItem } from './insert-item.ts';
 import { keepingLineEnds } from './line-ends.ts';
 import { commentsInLines, editsInLines } from './lines.ts';
 import { take } from './move.ts';
-import { insertDash, insertSeparator, repairStrayLines } from './punctuation.ts';
+import { insertDash, insertSeparator, removeDash, repairStrayLines } from './punctuation.ts';
 import { replaceValue } from './replace.ts';
 import { reshape } from './reshape.ts';
 import { afterColon, commentsOf, isFlow, scalarText, styleAt, eolOf, lineEnd } from './written.ts';
@@ -127,6 +127,8 @@ function editOf(edit: FixEdit, document: ManifestDocument, file: ParsedFile): re
 			return replaceValue(root, edit.path, edit.value, text);
 		case 'insertDash':
 			return insertDash(root, edit.path, edit.entry, text);
+		case 'removeDash':
+			return removeDash(root, edit.path, text);
 		case 'insertSeparator':
 			return insertSeparator(root, text);
 		case 'repairLines':

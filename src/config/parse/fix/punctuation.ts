@@ -46,6 +46,18 @@ export function insertDash(
 	return [{ start: key, end: key + lines.length, text: `- ${lines.replace(/\n(?=[^\r\n])/g, '\n  ')}` }];
 }
 
+/** Replaces the dash of an item with a space, so that its fields keep their column. */
+export function removeDash(root: YamlValue, path: YamlPath, text: string): readonly TextEdit[] | undefined {
+	const key =
+		root
+			.at(...path)
+			?.entries()[0]?.[1]
+			.keyRange().start ?? 0;
+	const from = lineStart(text, key);
+	const indent = /^( *)- +$/.exec(text.slice(from, key))?.[1];
+	return indent === undefined ? undefined : [{ start: from + indent.length, end: from + indent.length + 1, text: ' ' }];
+}
+
 /** Removes all fences. A comment gets `#`, or is removed from JSON. */
 export function repairStrayLines(stray: StrayText, isJson: boolean, text: string): readonly TextEdit[] {
 	return findStrayLines(text, stray).map(({ start, end }) => {

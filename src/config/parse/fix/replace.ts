@@ -3,9 +3,9 @@ import type { YamlPath } from '../../../model/finding.ts';
 import type { PlainValue, TextEdit } from '../../../model/fix.ts';
 import type { YamlValue } from '../yaml-value.ts';
 import { flowText, writtenField } from './insert.ts';
-import { afterColon, commentsOf, endOf, eolOf, isFlow, lineEnd, lineStart } from './written.ts';
+import { afterColon, commentsOf, endOf, eolOf, isFlow, lineEnd, lineStart, whole } from './written.ts';
 
-/** Replaces the value of a field with one of any type. Its comments move to the end of the key's line. */
+/** Replaces the value of a field or an item with one of any type. Its comments move to the end of the key's line. */
 export function replaceValue(
 	root: YamlValue,
 	path: YamlPath,
@@ -17,8 +17,11 @@ export function replaceValue(
 	// The value of an alias is written somewhere else.
 	const isAliased =
 		isMap(parent?.node) && parent.node.items.some(pair => pair.key === field?.key && isAlias(pair.value));
-	if (!field?.hasKey || !parent || isAliased) {
+	if (!field || !parent || isAliased) {
 		return undefined;
+	}
+	if (!field.hasKey) {
+		return replaceItem(field, isFlow(parent) || isFlow(field), value, text);
 	}
 	const key = field.keyRange().start;
 	const start = afterColon(text, field);
@@ -32,4 +35,14 @@ export function replaceValue(
 	const [first, ...comments] = commentsOf(text.slice(key, end));
 	const lines = [head.slice('key:'.length) + (first === undefined ? '' : ` ${first}`), ...comments, ...items];
 	return [{ start, end, text: lines.join(indent) }];
+}
+
+function replaceItem(item: YamlValue, isInFlow: boolean, value: PlainValue, text: string): readonly TextEdit[] {
+	const range = whole(item, text);
+	const indent = eolOf(text) + ' '.repeat(range.start - lineStart(text, range.start));
+	const isBlock = !isInFlow && typeof value === 'object' && !Array.isArray(value);
+	const lines = isBlock
+		? Object.entries(value).flatMap(([key, inner]) => writtenField(key, inner).lines)
+		: [flowText(value)];
+	return [{ ...range, text: lines.join(indent) }];
 }

@@ -12,6 +12,18 @@ export function missingDashProblem(map: Site, entry: number): Problem {
 	});
 }
 
+/** The problem of items whose fields belong to the item or key above them. */
+export function extraDashProblem(first: Site, others: readonly Site[]): Problem {
+	const edits = [first, ...others].map(
+		({ document, path }) => ({ document: document.id, kind: 'removeDash', path }) as const,
+	);
+	return problemAt(first, t('This dash starts a list item, but its fields belong to the lines above.'), {
+		part: 'key',
+		fix: { title: others.length === 0 ? t('Remove the dash') : t('Remove the dashes'), edits },
+		remedy: t('Replace the dash with a space.'),
+	});
+}
+
 /** The indexes of the entries where the keys of a list item start again. One repeated key is only a duplicate. */
 export function findJoinedItems({ node, path }: Site): number[] {
 	if (node.kind !== 'map' || typeof path.at(-1) !== 'number') {
