@@ -107,9 +107,9 @@ export default configCheck({
 				`1.${api.deprecated}`,
 				`1.${api.refused ?? 0}`,
 			);
-			yield gap?.kind === 'unversioned'
-				? migrating(site, `${message} ${gap.note}`, minor, bundle, 'info')
-				: migrating(site, message, minor, bundle, 'warning');
+			// With a gap, the release is not known, or so old that the file is only history.
+			const note = gap?.kind === 'unversioned' ? ` ${gap.note}` : '';
+			yield migrating(site, message + note, minor, bundle, gap ? 'info' : 'warning');
 		}
 	},
 });

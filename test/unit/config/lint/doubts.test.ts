@@ -226,6 +226,15 @@ describe('a deprecation', () => {
 		);
 	});
 
+	it('is only info for what an old release or a pinned image still uses', () => {
+		const severityIn = text => findings(text).find(({ check }) => check === 'config/registry-frozen').severity;
+		const frozen = `${cluster}imageRepository: k8s.gcr.io\n`;
+		assert.equal(severityIn(frozen), 'warning');
+		assert.equal(severityIn(frozen.replace('1.34', '1.23')), 'info');
+		assert.equal(severityIn(deployment(['k8s.gcr.io/etcd:3.5.6-0', 'etcd'])), 'info');
+		assert.deepEqual(severities(findings(old.replaceAll('beta3', 'beta1'), { kubernetes: '1.18' })), ['info']);
+	});
+
 	it('has one fix for all its places', () => {
 		const text = `${cluster}imageRepository: k8s.gcr.io\ndns:\n  imageRepository: k8s.gcr.io\n`;
 		assert.deepEqual(
