@@ -87,7 +87,7 @@ function readNode(node: Site | undefined, endpoint: string, isElsewhere: boolean
 		...(value ?? unknown(name)),
 		onOtherNodes: unknown(name).text,
 	});
-	const written = readField(node, `${endpoint}.advertiseAddress`);
+	const written = withShortAddress(readField(node, `${endpoint}.advertiseAddress`));
 	// kubeadm replaces these with the address of an interface.
 	const address = /^(?:0\.0\.0\.0|127\..*|::1?)$/.test(written?.text ?? '') ? undefined : written;
 	const width = parseAddress(address?.text ?? '')?.width;
@@ -99,6 +99,12 @@ function readNode(node: Site | undefined, endpoint: string, isElsewhere: boolean
 		bindPort: ofNode('bind port', port && port.text !== '0' ? port : isElsewhere ? undefined : byDefault('6443')),
 		nodeName: ofNode('node name', name && !name.isUnknown ? { ...name, text: name.text.trim().toLowerCase() } : name),
 	};
+}
+
+/** kubeadm writes an IPv6 address in its shortest form, as URLs do. */
+function withShortAddress(value: Value | undefined): Value | undefined {
+	const url = `http://[${value?.text}]`;
+	return value && URL.canParse(url) ? { ...value, text: new URL(url).hostname.slice(1, -1) } : value;
 }
 
 function readImageTag(cluster: Site | undefined, { version, source }: Target): Value {

@@ -53,7 +53,7 @@ export function apiServerFlags(
 	ofEtcd: readonly Flag[],
 ): DefaultFlags {
 	const file = (name: string) => joinPath(configuration.certificatesDir, name);
-	const hasAuthorizationFile = configuration.release.version.minor >= 29 && findArgument(own, 'authorization-config');
+	const hasAuthorizationFile = configuration.release.version.minor >= 30 && findArgument(own, 'authorization-config');
 	return {
 		'advertise-address': configuration.address,
 		'secure-port': configuration.bindPort,

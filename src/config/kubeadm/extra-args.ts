@@ -12,7 +12,7 @@ export interface Flag {
 }
 
 /** Since this minor version, kubeadm keeps the order of `extraArgs`, and puts them after its own flags. */
-const keepsOrderSince = 35;
+const keepsOrderSince = 32;
 
 export function readExtraArgs(root: Site | undefined, path: string): Flag[] {
 	const site = root && fieldAt(root, ...path.split('.'));

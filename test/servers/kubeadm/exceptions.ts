@@ -11,7 +11,7 @@ export const beyondKubeadm: Readonly<Record<string, string>> = {
 	'config/etcd-external-incomplete':
 		'without endpoints, which kubeadm 1.30 accepts: the API server exits with "--etcd-servers must be specified"',
 	'config/etcd-feature-gate-unknown': 'etcd exits with "unrecognized feature gate"',
-	'config/etcd-flag-twice': 'etcd 3.6 exits with "cannot set both flags" for an old and a new name',
+	'config/flag-twice': 'etcd 3.6 exits with "cannot set both flags" for an old and a new name',
 	'config/etcd-flag-unknown': 'etcd exits with "flag provided but not defined"',
 	'config/etcd-image-too-old':
 		'kubeadm 1.36 writes --feature-gates, and etcd 3.5 exits with "flag provided but not defined"',
@@ -19,9 +19,15 @@ export const beyondKubeadm: Readonly<Record<string, string>> = {
 	'config/etcd-timeouts': 'etcd exits with "should be at least as 5 times as --heartbeat-interval"',
 	'config/etcd-tls-versions': 'etcd exits with "unexpected TLS version"',
 	'config/etcd-value-invalid': 'etcd exits with "invalid value"',
+	'config/etcd-initial-cluster-invalid': 'etcd exits with "couldn\'t find local name"',
+	'config/field-value-invalid': 'kubeadm init exits with "invalid phase name", or a component refuses the value',
 	'config/flag-unknown': 'the component exits with "unknown flag"',
 	'config/flag-value-invalid': 'the component exits with "invalid argument"',
 	'config/flags-conflict': 'the component rejects the combination',
+	'config/list-item-invalid': 'the static pod or the node is refused with "Required value"',
+	'config/setting-breaks-kubeadm': 'the kubelet may not register its node',
+	'config/static-pod-probe-elsewhere': 'the kubelet restarts the component, because its probes fail',
+	'config/static-pod-volume-missing': 'etcd does not find its file, or loses its data',
 };
 
 /** Errors that do not depend on the file: network problems, or a Kubernetes version that this kubeadm does not support. */
