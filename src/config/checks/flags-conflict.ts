@@ -1,7 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
-import { configCheck } from '../analysis/config-check.ts';
+import { configCheck, isWhole } from '../analysis/config-check.ts';
 import type { Problem } from '../../model/finding.ts';
-import { isPartOfAnother } from '../kubeadm/configuration.ts';
 import { effectiveComponents } from '../kubeadm/effective-components.ts';
 import { componentKinds, minorVersionOf, settingOf, type Component } from '../schema/components.ts';
 import { asUnknown, gapOf } from '../schema/coverage.ts';
@@ -62,7 +61,7 @@ function isOpen(component: Component, term: string): boolean {
 
 function judge(component: Component, rule: FlagRule): Problem | undefined {
 	const problem = findConflict(component, rule);
-	if (!problem || (restsOnDefault(component, rule) && isPartOfAnother(component.root.document))) {
+	if (!problem || (restsOnDefault(component, rule) && !isWhole(component.root.document))) {
 		return undefined;
 	}
 	const minor = minorVersionOf(component);

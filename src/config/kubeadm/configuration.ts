@@ -1,6 +1,6 @@
 import { parseAddress } from '../../base/formats/ip.ts';
-import { isIncomplete } from '../../model/doubt.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
+import { isWhole } from '../analysis/config-check.ts';
 import { fieldAt, isSet, rootOf, type Site } from '../analysis/config-tree.ts';
 import { kubernetesOf, type Target } from '../schema/targets.ts';
 import { byDefault, concat, readField, unknown, type Value } from './value.ts';
@@ -40,16 +40,11 @@ export function findDocument(bundle: readonly ConfigDocument[], kind: string): S
 	return document && rootOf(document);
 }
 
-/** Whether another tool completes a document, so that a missing field need not have its default. */
-export function isPartOfAnother({ isPart, doubts = [] }: ConfigDocument): boolean {
-	return isPart === true || doubts.some(isIncomplete);
-}
-
 export function readConfiguration(bundle: readonly ConfigDocument[], targets: Targets): Configuration {
 	const cluster = findDocument(bundle, 'kubeadm/ClusterConfiguration');
 	const init = findDocument(bundle, 'kubeadm/InitConfiguration');
 	const node = init ?? findDocument(bundle, 'kubeadm/JoinConfiguration');
-	const isPart = bundle.some(document => /^kube(?:adm|let|proxy)\//.test(document.kind) && isPartOfAnother(document));
+	const isPart = bundle.some(document => /^kube(?:adm|let|proxy)\//.test(document.kind) && !isWhole(document));
 	// The ConfigMap of a cluster has no settings of nodes.
 	const isNodeElsewhere = isPart || (!node && cluster?.document.bundle.endsWith('|0') === false);
 	const release = kubernetesOf(bundle, targets);

@@ -3,6 +3,7 @@ import { isSecretName, removed, withoutSecretsIn } from '../../base/secrets.ts';
 import { minorOf } from '../../base/version.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Site } from '../analysis/config-tree.ts';
+import { describeDoubt } from '../lint/cap-findings.ts';
 import { secretsOf } from '../lint/secrets.ts';
 import { positionIn } from '../parse/location.ts';
 import type { ParsedFile } from '../parse/manifest-set.ts';
@@ -53,6 +54,7 @@ function renderBundle(file: ParsedFile, bundle: readonly ConfigDocument[], targe
 	const configuration = readConfiguration(bundle, targets);
 	const { cluster, node, release, isPart, patches } = configuration;
 	const [name, address] = [knownText(configuration.nodeName), knownText(configuration.address)];
+	const doubts = [cluster, node].flatMap(root => root?.document.doubts ?? []);
 	const secrets = bundle.flatMap(secretsOf);
 	const mask = (text: string) => withoutSecretsIn(text, secrets);
 	const lines = (sites: readonly Site[]) => findLines(file, sites);
@@ -61,7 +63,7 @@ function renderBundle(file: ParsedFile, bundle: readonly ConfigDocument[], targe
 		kubeadm: minorOf(release.version),
 		node: { ...(name !== undefined && { name }), ...(address !== undefined && { address }) },
 		isFinal: !isPart && !patches,
-		notes: listNotes(configuration).map(mask),
+		notes: [...new Set([...doubts.map(describeDoubt), ...listNotes(configuration)])].map(mask),
 		components: buildStaticPods(configuration).map(pod => renderPod(pod, lines, mask)),
 	};
 }

@@ -82,7 +82,10 @@ function matches({ name }: Component, term: string, text: string | undefined): b
 
 /** The IP family of each address or subnet in a list; empty if one is invalid. */
 export function readFamilies(text: string | undefined): string[] {
-	const widths = (text ?? '').split(',').map(item => parseAddress(item.trim().replace(/\/\d+$/, ''))?.width);
+	// The API server replaces an unspecified address with that of an interface.
+	const widths = /^(?:::|0\.0\.0\.0)$/.test(text ?? '')
+		? []
+		: (text ?? '').split(',').map(item => parseAddress(item.trim().replace(/\/\d+$/, ''))?.width);
 	return widths.includes(undefined) ? [] : widths.map(width => (width === 32 ? 'IPv4' : 'IPv6'));
 }
 

@@ -1,6 +1,17 @@
 import { memoize } from '../../base/memoize.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
-import { entriesOf, fieldAt, itemSites, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
+import {
+	entriesOf,
+	fieldAt,
+	isOpaque,
+	itemSites,
+	scalarOf,
+	sitesAt,
+	textAt,
+	type Site,
+} from '../analysis/config-tree.ts';
+import { isShell } from '../../base/shell-words.ts';
+import { readCommandLine } from '../parse/command-line.ts';
 import { argumentPlaces } from './argument-places.ts';
 import {
 	type Component,
@@ -21,7 +32,12 @@ type Read = Omit<Component, 'version'> & { readonly isWrapped?: true };
 
 const componentNames = ['etcd', ...kubernetesComponents];
 
-const readOnce = memoize((_document: ConfigDocument, root: Site) => read(root));
+const readOnce = memoize((_document: ConfigDocument, root: Site) => read(root).filter(each => !isProxy(each)));
+
+/** `etcd grpc-proxy` and `etcd gateway` are programs with other flags. */
+function isProxy({ name, others }: Read): boolean {
+	return name === 'etcd' && ['grpc-proxy', 'gateway'].includes(scalarOf(others[0])?.text ?? '');
+}
 
 /**
  * The components that a document starts or sets arguments for. With `wrapped`, also those that another program in a
@@ -124,10 +140,25 @@ function ofContainer(name: string, container: Site, items: readonly Site[], isNa
 		// Flags take precedence over variables.
 		settings: [...(name === 'etcd' ? etcdVariables(fieldAt(container, 'env')) : []), ...settings],
 		others,
-		isPartial: items.length === 0 || fieldAt(container, 'envFrom') !== undefined || settings.some(isConfigFile),
+		isPartial: items.length === 0 || settings.some(isConfigFile) || hasHiddenSettings(name, container, items),
 		home: items[0]?.path ?? [...container.path, image ? 'image' : 'name'],
 		...(isWrapped && { isWrapped: true as const }),
 	};
+}
+
+/** Whether variables, a start script or a placeholder can add settings that are not in the text. */
+function hasHiddenSettings(name: string, container: Site, items: readonly Site[]): boolean {
+	const texts = (sites: readonly Site[]) => sites.map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
+	const words = wordsAfter(items, name) ?? items;
+	const variables = name === 'etcd' ? [fieldAt(container, 'env'), ...sitesAt(container, ['env', '*'])] : [];
+	return (
+		fieldAt(container, 'envFrom') !== undefined ||
+		variables.some(isOpaque) ||
+		readCommandLine(name, texts(words)).others.some(index => isOpaque(words[index])) ||
+		(name === 'etcd' &&
+			isShell(texts(items)) &&
+			/(?:^|[;&])[ \t]*(?:source |\. |export ETCD_)/m.test(texts(items)[2] ?? ''))
+	);
 }
 
 /** A configuration file with further settings. */

@@ -1,3 +1,8 @@
+import assert from 'node:assert/strict';
+import { renderControlPlanes } from '../../../../src/config/kubeadm/render.ts';
+import type { RenderedControlPlane } from '../../../../src/config/kubeadm/rendered.ts';
+import { parseFile } from '../../../../src/config/parse/index.ts';
+
 /** Small kubeadm files for tests. Each field is on a line of its own, in flow style. */
 
 export function args(flags: Record<string, string>): string {
@@ -24,6 +29,12 @@ export const manager = (flags: Record<string, string>) => `controllerManager: {e
 export const scheduler = (flags: Record<string, string>) => `scheduler: {extraArgs: ${args(flags)}}`;
 export const etcd = (flags: Record<string, string>) => `etcd: {local: {extraArgs: ${args(flags)}}}`;
 export const kubeletArgs = (flags: Record<string, string>) => `nodeRegistration: {kubeletExtraArgs: ${args(flags)}}`;
+
+export function render(text: string): RenderedControlPlane {
+	const rendering = renderControlPlanes(parseFile({ path: 'f.yaml', text }), {});
+	assert.ok('controlPlanes' in rendering && rendering.controlPlanes[0], JSON.stringify(rendering));
+	return rendering.controlPlanes[0];
+}
 
 export function file(...documents: string[]): string {
 	return documents.join('---\n');

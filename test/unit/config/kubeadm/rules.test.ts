@@ -28,6 +28,7 @@ const pods = subnet => `networking: {podSubnet: "${subnet}"}`;
 const services = subnet => `networking: {serviceSubnet: "${subnet}"}`;
 const v134 = clusterOfVersion('v1.34.3');
 const conflict = 'error flags-conflict: ';
+const unmounted = 'error apiserver-file-unmounted: ';
 const probe = 'error static-pod-probe-elsewhere: ';
 
 /** What each file has, its documents, and the start of its only finding. */
@@ -79,7 +80,11 @@ const cases: [string, string[], string?][] = [
 	],
 	['a certificate without a key', [cluster(scheduler({ 'tls-cert-file': 'a.crt' }))], `${conflict}scheduler`],
 	['a certificate with the key of kubeadm', [cluster(apiServer({ 'tls-cert-file': '/etc/kubernetes/pki/a.crt' }))]],
-	['a long retry period', [cluster(scheduler({ 'leader-elect-retry-period': '20s' }))], `${conflict}scheduler`],
+	[
+		'a long retry period',
+		[cluster(scheduler({ 'leader-elect-retry-period': '20s' }))],
+		'warning flags-conflict: scheduler',
+	],
 	['another name of etcd', [four, cluster(etcd({ name: 'a' }))], 'error etcd-initial-cluster-invalid: etcd'],
 	['another name of etcd on an unknown node', [cluster(etcd({ name: 'a' }))], 'warning etcd-flag-set-by-kubeadm: etcd'],
 	[
@@ -171,6 +176,35 @@ const cases: [string, string[], string?][] = [
 	],
 	['flags of a node that joins', [join(kubeletArgs({ 'enforce-node-allocatable': 'pods,system-reserved' }))]],
 	['a kubelet that can have flags', [kubelet('cgroupsPerQOS: false')], 'warning flags-conflict: cgroupsPerQOS'],
+	[
+		'a file below /etc/pki since 1.31',
+		[cluster(apiServer({ 'oidc-ca-file': '/etc/pki/a.crt', 'oidc-issuer-url': 'https://a', 'oidc-client-id': 'a' }))],
+		`${unmounted}apiServer`,
+	],
+	[
+		'a file of a flag that does not end in "file"',
+		[cluster(apiServer({ 'authentication-config': '/etc/a.yaml' }))],
+		`${unmounted}apiServer`,
+	],
+	[
+		'a folder of etcd that kubeadm takes for mounted',
+		[cluster('etcd: {external: {endpoints: ["https://a:2379"], caFile: /etc/kubernetes/pki-etcd/ca.crt}}')],
+		`${unmounted}etcd`,
+	],
+	[
+		'a folder of etcd that kubeadm mounts',
+		[cluster('etcd: {external: {endpoints: ["https://a:2379"], caFile: /etc/etcd/ca.crt}}')],
+	],
+	[
+		'a volume with a name of kubeadm',
+		[cluster('scheduler: {extraVolumes: [{name: kubeconfig, hostPath: /a, mountPath: /a}]}')],
+		`${unmounted}scheduler`,
+	],
+	[
+		'a volume with a path of kubeadm',
+		[cluster('apiServer: {extraVolumes: [{name: a, hostPath: /a, mountPath: /etc/ssl/certs}]}')],
+		`${unmounted}apiServer`,
+	],
 	['a long minimum period of kube-proxy', [proxy('iptables: {minSyncPeriod: 1m}')], `${conflict}iptables`],
 	[
 		'a long minimum period of its mode',

@@ -99,7 +99,7 @@ describe('values in other spellings', () => {
 			);
 			assert.deepEqual(findings(kubelet(`featureGates: {RotateKubeletServerCertificate: ${yes}}`)), []);
 			const pulls = kubelet(`maxParallelImagePulls: 2\nserializeImagePulls: ${yes}`);
-			assert.equal(severityOf('component-config-invalid', pulls), 'error');
+			assert.equal(severityOf('flags-conflict', pulls), 'error');
 			const audit = `apiServer:\n  extraArgs: [{name: audit-log-path, value: /a/b}]\n  extraVolumes: [{mountPath: /a, readOnly: ${yes}}]`;
 			assert.equal(severityOf('apiserver-file-unmounted', cluster(audit)), 'error');
 		});
