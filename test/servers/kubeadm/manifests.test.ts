@@ -5,6 +5,7 @@ import { parse } from 'yaml';
 import { hasControlPlane, renderControlPlanes } from '../../../src/config/kubeadm/render.ts';
 import type { RenderedComponent } from '../../../src/config/kubeadm/rendered.ts';
 import { parseFile } from '../../../src/config/parse/index.ts';
+import { compareWithPods } from '../../../src/kubernetes/analysis/compare-with-pods.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 import { basesFor, kubeadmOf } from './oracle.ts';
 import { runPhases } from './run-phases.ts';
@@ -65,6 +66,9 @@ async function compare(kubeadm: string, text: string, root: string, hasCaFolders
 		readdirSync(manifests).sort(),
 		text,
 	);
+	const pods = readdirSync(manifests).map(name => parse(readFileSync(join(manifests, name), 'utf8')));
+	const changes = rendering.controlPlanes.flatMap(each => compareWithPods(each, pods)).map(node => node.changes);
+	assert.deepEqual({ changes, text }, { changes: [[]], text });
 	for (const component of components) {
 		const real = linesOfManifest(readFileSync(join(manifests, `${component.name}.yaml`), 'utf8'));
 		const model = linesOfModel(component, root).map((line, index) => {
