@@ -8,7 +8,7 @@ const gaps = [
 	/REPLACE(?:[_-]|ME|WITH|THIS)|CHANGE_?ME|PLACEHOLDER|YOUR[-_]|TODO|FIXME|_HERE\b/i,
 	// `x.x.x.x`, `10.0.0.x`, `...`; not `v1.36.x`, which users mistake for a valid version.
 	/(?:^|[^a-z])x{1,3}(?:\.x{1,3})+|^(?:\d+\.){3}x{1,3}(?:$|[:/])|^\.\.\.|\.\.\.$|…|xxxx/i,
-	/__\w+__|^_\w+_$|@@|#\{|%\(\w+\)s|\(\(|\[\[|^\{[\w.-]+\}$/,
+	/__\w+__|(?:^|[./:])_\w+_(?:$|[./:])|@@|#\{|%\(\w+\)s|\(\(|\[\[|^\{[\w.-]+\}$/,
 	/\bREPLACE\b/,
 	// `K8SVERSION`, `NODE_IP`, `https://HOST_IP:2379`: a variable name in capitals. Not a mode of kube-proxy.
 	/(?:^|\/\/)(?!IP(?:VS|TABLES)$)(?=[A-Z0-9_-]*(?:NAME|HOST|IP|DNS|SERVER|BALANCER|ADDR|VERSION|ENDPOINT|TOKEN|CLUSTER|NODE|DOMAIN|CIDR|SUBNET|PORT|REGION|USER|PASS|SECRET|URL))[A-Z][A-Z0-9_-]+(?:$|[:/])/,

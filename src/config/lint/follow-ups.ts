@@ -4,7 +4,7 @@ import type { ConfigDocument, Facts } from '../../model/facts.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { configChecks } from '../checks/index.ts';
-import { isStructureMistake, repairDocuments } from './repair-documents.ts';
+import { findStructureMistakes, repairDocuments } from './repair-documents.ts';
 
 /**
  * Removes the findings that only follow from a mistake of structure, such as "token is required" beside the unknown
@@ -16,7 +16,7 @@ export function withoutFollowUps(
 	settings: CheckSettings,
 ): Report {
 	const findings = findingsOf(report);
-	const mistakes = new Set(findings.filter(isStructureMistake));
+	const mistakes = new Set(findStructureMistakes(findings));
 	if (mistakes.size === 0 || mistakes.size === findings.length) {
 		return report;
 	}

@@ -4,13 +4,22 @@ import type { FixEdit } from '../../model/fix.ts';
 
 const nameChecks = new Set(['config/unknown-field', 'config/field-of-another-version']);
 
-/** Whether a finding is about a name, place or type, so that other rules do not see the value that was meant. */
-export function isStructureMistake({ check, fix }: Finding): boolean {
-	return (
-		nameChecks.has(check) ||
-		check === 'config/wrong-type' ||
-		['insertDash', 'removeDash'].includes(fix?.edits[0]?.kind ?? '')
-	);
+/** The findings about a name, place or type, because of which other rules do not see the value that was meant. */
+export function findStructureMistakes(findings: readonly Finding[]): Finding[] {
+	const toKey = (document: string, path: YamlPath): string => JSON.stringify([document, path]);
+	const edits = findings.flatMap(({ fix }) => fix?.edits ?? []);
+	const moved = new Set(edits.flatMap(edit => (edit.kind === 'move' ? [toKey(edit.document, edit.path)] : [])));
+	return findings.filter(({ check, anchor, fix }) => {
+		if (anchor?.kind !== 'field') {
+			return false;
+		}
+		// A field has the wrong type only for the section that it is not meant to be in.
+		const isMistyped = check === 'config/wrong-type' && !moved.has(toKey(anchor.document, anchor.path));
+		// The keys of a map such as `evictionSoft` are judged as a part of its flag.
+		const isWholeField = check === 'config/flag-value-invalid' && anchor.path.length === 1;
+		const isDash = ['insertDash', 'removeDash'].includes(fix?.edits[0]?.kind ?? '');
+		return nameChecks.has(check) || isMistyped || isWholeField || isDash;
+	});
 }
 
 const unknownValue: ConfigNode = { kind: 'scalar', type: 'string', text: '', opaque: true };
@@ -37,7 +46,7 @@ export function repairDocuments(documents: readonly ConfigDocument[], mistakes: 
 			change(anchor.document, first.path, () => unknownValue);
 		} else if (first?.kind === 'removeDash') {
 			change(anchor.document, first.path.slice(0, -1), () => unknownValue);
-		} else if (check === 'config/wrong-type') {
+		} else if (!nameChecks.has(check)) {
 			change(anchor.document, anchor.path, () => unknownValue);
 		} else if (edits.length > 0) {
 			edits.forEach(edit => applyEdit(edit, change));

@@ -1,7 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import { entriesOf, fieldAt, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
-import { isListShape } from './config-fields.ts';
+import { isListShape, shapeAt } from './config-fields.ts';
 import type { FieldShape, FieldShapes } from './field-shape.ts';
 
 interface Place {
@@ -45,6 +45,13 @@ export function findHomes(site: Site, shape: FieldShapes): YamlPath[] {
 			const isNear = path !== undefined && (isAbove || path.length + here.length - 2 * shared <= maxSteps);
 			return isNear ? [{ path, rank: isAbove ? Infinity : 2 * shared + Number(path.length === shared) }] : [];
 		});
+	// A flag or signal directly below a map with free names, such as `extraArgs` or `evictionHard`.
+	const previous = above.slice(0, here.length + 1);
+	const names = previous.length > here.length ? shapeAt(shape, previous) : undefined;
+	const isFreeName = site.node.kind === 'scalar' && /^[a-z]+[.-]/.test(String(site.path.at(-1)));
+	if (homes.length === 0 && isFreeName && typeof names === 'object' && '*' in names) {
+		return [previous];
+	}
 	const best = Math.max(...homes.map(({ rank }) => rank));
 	return homes.filter(({ rank }) => rank === best).map(({ path }) => path);
 }

@@ -134,6 +134,11 @@ describe('a field in the wrong section', () => {
 		);
 	});
 
+	it('moves into the map of arguments above it', () => {
+		const before = `${head('Cluster', 'v1beta3')}scheduler:\n  extraArgs:\n    v: "2"\n`;
+		assert.equal(fixOnly(`${before}  bind-address: 127.0.0.1\n`).after, `${before}    bind-address: 127.0.0.1\n`);
+	});
+
 	it('does not hide another mistake', () => {
 		const { found } = check(`${join}nodeRegistration:\n  nme: a\n`);
 		assert.deepEqual(found.map(each => each.check).sort(), ['config/discovery-invalid', 'config/unknown-field']);

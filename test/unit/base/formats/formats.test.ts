@@ -153,7 +153,17 @@ describe('parsing formats like Go and Kubernetes', () => {
 		]) {
 			assert.ok(isPlaceholder(text), text);
 		}
-		for (const text of ['10.0.0.1', 'https://a:1', 'system:bootstrappers:x', 'max.example.org', 'a=b', '/etc/x.crt']) {
+		assert.ok(isPlaceholder('api._MasterDomain_'));
+		for (const text of [
+			'10.0.0.1',
+			'https://a:1',
+			'system:bootstrappers:x',
+			'max.example.org',
+			'a=b',
+			'/etc/x.crt',
+			'_etcd._tcp.example.com',
+			'IPVS',
+		]) {
 			assert.ok(!isPlaceholder(text), text);
 		}
 	});

@@ -174,7 +174,7 @@ describe('lint --fix', () => {
 
 	it('does not drop the value of an argument that is one word', () => {
 		const text = `${current}scheduler:\n  extraArgs:\n  - --bind-address=0.0.0.0\n`;
-		assert.equal(afterFix(text, 'argument-name-malformed'), undefined);
+		assert.equal(afterFix(text, 'wrong-type'), text.replace('--bind-address=', 'name: bind-address\n    value: '));
 		assert.equal(fixed(text), text);
 	});
 

@@ -68,6 +68,7 @@ function findContext(kind, pattern) {
 	const contexts = {
 		evictionSoft: { evictionSoftGracePeriod: { 'memory.available': '1m', 'Bad value': '${LATER}' } },
 		cpuManagerPolicyOptions: { cpuManagerPolicy: 'static', reservedSystemCPUs: '0' },
+		preloadedImagesVerificationAllowlist: { imagePullCredentialsVerificationPolicy: 'NeverVerifyAllowlistedImages' },
 		systemCgroups: { cgroupRoot: '/' },
 		tlsCertFile: { tlsPrivateKeyFile: '/a.key' },
 		tlsPrivateKeyFile: { tlsCertFile: '/a.crt' },
