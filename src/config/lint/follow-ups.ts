@@ -6,6 +6,9 @@ import { t } from '../../base/localize.ts';
 import { configChecks } from '../checks/index.ts';
 import { findStructureMistakes, repairDocuments } from './repair-documents.ts';
 
+/** Each repair copies a part of a tree. */
+const maxMistakes = 500;
+
 /**
  * Removes the findings that only follow from a mistake of structure, such as "token is required" beside the unknown
  * field "tokne". The failed checks run again on the documents as they were meant; what they no longer find is removed.
@@ -17,7 +20,7 @@ export function withoutFollowUps(
 ): Report {
 	const findings = findingsOf(report);
 	const mistakes = new Set(findStructureMistakes(findings));
-	if (mistakes.size === 0 || mistakes.size === findings.length) {
+	if (mistakes.size === 0 || mistakes.size > maxMistakes || mistakes.size === findings.length) {
 		return report;
 	}
 	const bundles = new Map(facts.documents.map(({ id, bundle }) => [id, bundle]));

@@ -1,6 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
+import type { ConfigNode } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
-import { entriesOf, fieldAt, itemSites, rootOf, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, rootOf, type Site } from '../analysis/config-tree.ts';
 import { isListShape, shapeAt } from './config-fields.ts';
 import type { FieldShape, FieldShapes } from './field-shape.ts';
 
@@ -62,13 +63,27 @@ function mayHold(shape: FieldShape, { node }: Site): boolean {
 	return isUnknown || (typeof shape === 'string') === (node.kind === 'scalar');
 }
 
-/** The path of the last value above a field: that of the previous known place to which its line could belong. */
+/** The entry before each value of a map. Cached, because a map can have thousands of unknown fields. */
+const previousEntries = memoize((node: ConfigNode) => {
+	const entries = node.kind === 'map' ? node.entries : [];
+	return new Map(entries.map(({ value }, index) => [value, entries[index - 1]]));
+});
+
+function findLastChild(site: Site): Site | undefined {
+	const { node } = site;
+	const step =
+		node.kind === 'map' ? node.entries.at(-1)?.key : node.kind === 'list' ? node.items.length - 1 : undefined;
+	return step === undefined ? undefined : fieldAt(site, step);
+}
+
+/** The path of the last value above a field. Its line can belong to each map on that path. */
 function findPathAbove(site: Site): YamlPath {
 	const parent = fieldAt(rootOf(site.document), ...site.path.slice(0, -1));
-	const siblings = parent ? entriesOf(parent) : [];
-	let last: Site | undefined = siblings[siblings.findIndex(({ key }) => key === site.path.at(-1)) - 1];
+	const previous = parent && previousEntries(parent.node).get(site.node);
+	let last: Site | undefined = parent &&
+		previous && { ...parent, path: [...parent.path, previous.key], node: previous.value };
 	let path: YamlPath = [];
-	for (; last; last = entriesOf(last).at(-1) ?? itemSites(last).at(-1)) {
+	for (; last; last = findLastChild(last)) {
 		path = last.path;
 	}
 	return path;
