@@ -1,13 +1,12 @@
-import { Diagnostic, DiagnosticRelatedInformation, type Range, type Uri } from 'vscode';
+import { DiagnosticRelatedInformation, type Diagnostic, type Uri } from 'vscode';
 import { t } from '../base/localize.ts';
 import { stepText } from '../engine/action-text.ts';
 import { causeOfFinding } from '../engine/cause-of-finding.ts';
 import { findingsOf } from '../engine/report.ts';
 import type { Finding } from '../model/finding.ts';
-import { checkLink } from './check-page.ts';
 import { statusDocumentOf } from './documents/status-document.ts';
 import { finderOf, statusLocation } from './finding-location.ts';
-import { levels } from './language/finding-diagnostics.ts';
+import { createMarker } from './language/marker.ts';
 import type { SessionRun } from './session.ts';
 import { dayAndTime } from './time.ts';
 
@@ -20,7 +19,7 @@ export function markersOf(run: SessionRun): Marker[] {
 	const find = finderOf(run);
 	return findingsOf(run.report).map(finding => {
 		const { uri, range } = find(finding);
-		const diagnostic = diagnosticOf(run, finding, range);
+		const diagnostic = createMarker(range, liveMessageOf(run, finding), finding.severity, finding.check);
 		if (finding.subject.kind === 'member') {
 			const { name, endpoint } = finding.subject;
 			const where = statusLocation(run, statusDocumentOf(run).lineOf(finding.subject));
@@ -40,11 +39,4 @@ export function liveMessageOf({ source, report }: SessionRun, finding: Finding):
 	}
 	const time = dayAndTime(Math.max(report.takenAt, finding.firstSeenAt ?? 0));
 	return `${t('{0}: {1} ({2})', source.name, finding.message, time)}\n${advice.join('\n')}`;
-}
-
-function diagnosticOf(run: SessionRun, finding: Finding, range: Range): Diagnostic {
-	const diagnostic = new Diagnostic(range, liveMessageOf(run, finding), levels[finding.severity]);
-	diagnostic.source = 'etcd';
-	diagnostic.code = { value: finding.check, target: checkLink(finding.check) };
-	return diagnostic;
 }

@@ -37,7 +37,7 @@ async function until<T>(what: string, look: () => T | undefined): Promise<T> {
 }
 
 function ours(document: TextDocument) {
-	return languages.getDiagnostics(document.uri).filter(({ source }) => source === 'etcd');
+	return languages.getDiagnostics(document.uri).filter(({ source }) => source === 'Quorum');
 }
 
 describe('An edited file', () => {

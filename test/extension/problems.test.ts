@@ -27,7 +27,7 @@ describe('Diagnostics of a run', () => {
 		assert.equal(diagnosticsOf(manifest, check).length, 1);
 		assert.equal(document.getText(diagnostic.range), flag);
 		assert.equal(diagnostic.range.start.line, document.getText().split('\n').indexOf(`    - ${flag}`));
-		assert.equal(diagnostic.source, 'etcd');
+		assert.equal(diagnostic.source, 'Quorum');
 		assert.match(diagnostic.message, /^team: m0 .*16 MiB.* \(\d\d?:\d\d:\d\d/);
 	});
 

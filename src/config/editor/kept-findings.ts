@@ -1,5 +1,6 @@
 import type { Finding } from '../../model/finding.ts';
 import type { ParsedFile } from '../parse/index.ts';
+import { changeBetween, shiftOf, type Change } from './line-change.ts';
 
 /** One version of a text, and what the rules found in it. */
 export interface Linted {
@@ -24,6 +25,10 @@ const structural = new Set(
 		...['etcd-key-unknown', 'etcd-key-type', 'etcd-unit-line-lost', 'k3s-key-unknown'],
 	].map(name => `config/${name}`),
 );
+
+export function isStructural({ check }: Finding): boolean {
+	return structural.has(check);
+}
 
 const nothing: Reading = { findings: [], documents: 0 };
 
@@ -77,20 +82,19 @@ function readingOf({ file, findings }: Linted): Reading {
 
 function isMisread(now: Reading, before: Reading): boolean {
 	const known = new Set(before.findings.map(placeOf));
-	return (
-		now.documents < before.documents ||
-		now.findings.some(each => structural.has(each.check) && !known.has(placeOf(each)))
-	);
+	return now.documents < before.documents || now.findings.some(each => isStructural(each) && !known.has(placeOf(each)));
 }
 
 function placeOf({ check, location }: Finding): string {
 	return `${check} ${location?.line}`;
 }
 
-/** Kept findings lose their fix, which is for another text. */
+/** Kept findings lose their fix, which is for another text. A missing kind may be what the line adds. */
 function merged(fresh: readonly Finding[], kept: readonly Finding[]): Finding[] {
 	const shown = new Set(fresh.map(placeOf));
-	const hidden = kept.filter(each => !shown.has(placeOf(each)) && each.check !== 'config/yaml-invalid');
+	const hidden = kept.filter(
+		each => !shown.has(placeOf(each)) && !/^config\/(?:yaml-invalid|kind-missing)$/.test(each.check),
+	);
 	return [...fresh, ...hidden.map(({ fix: _fix, ...finding }) => finding)];
 }
 
@@ -101,28 +105,6 @@ function withoutStrayWord(text: string, line: number): string | undefined {
 	const next = lines.slice(line).find(each => /^\s*[^\s#]/.test(each)) ?? '';
 	const isStray = /^\s*[\w.-]+\s*$/.test(own) && next.search(/[^\s-]|$/) <= own.search(/\S/);
 	return isStray ? lines.with(line - 1, '').join('\n') : undefined;
-}
-
-/** The lines between the common start and the common end of two texts. */
-interface Change {
-	readonly start: number;
-	readonly removed: readonly string[];
-	readonly added: readonly string[];
-}
-
-function changeBetween(before: readonly string[], after: readonly string[]): Change {
-	const most = Math.min(before.length, after.length);
-	// The last line gets its CR only with the line after it.
-	const isSame = (a = '', b = ''): boolean => a.trimEnd() === b.trimEnd();
-	let start = 0;
-	while (start < most && isSame(before[start], after[start])) {
-		start++;
-	}
-	let tail = 0;
-	while (tail < most - start && isSame(before.at(-1 - tail), after.at(-1 - tail))) {
-		tail++;
-	}
-	return { start, removed: before.slice(start, before.length - tail), added: after.slice(start, after.length - tail) };
 }
 
 /** The only line with text that a change wrote. */
@@ -142,15 +124,4 @@ function moved({ findings, documents }: Reading, change: Change): Reading {
 			: [];
 	});
 	return { findings: kept, documents };
-}
-
-function shiftOf(line: number, { start, removed, added }: Change): number | undefined {
-	const text = removed[line - start];
-	if (text === undefined) {
-		return line < start ? 0 : added.length - removed.length;
-	}
-	// Between two edits, such as those of two cursors.
-	const at = added.indexOf(text);
-	const isUnique = at >= 0 && at === added.lastIndexOf(text) && removed.indexOf(text) === removed.lastIndexOf(text);
-	return isUnique ? start + at - line : undefined;
 }

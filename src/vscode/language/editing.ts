@@ -16,6 +16,7 @@ import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';
 import { registerForOurLanguages } from './ours.ts';
 import { Together } from './together.ts';
+import { TypingWatch } from './typing-watch.ts';
 import { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';
 import { YamlExtension } from './yaml-extension.ts';
@@ -27,11 +28,14 @@ export function registerEditing(
 	understood = new Understood(),
 	certificates?: ReadCertificates,
 ): Disposable {
-	const together = new Together(log, understood, certificates);
-	const findings = new FileFindings(log, understood, together);
+	// First, so that it knows of a key before the others do.
+	const typing = new TypingWatch();
+	const together = new Together(log, understood, typing, certificates);
+	const findings = new FileFindings(log, understood, together, typing);
 	const fixes = new Fixes(findings, understood, together);
 	const yamlExtension = new YamlExtension(log, extensionUri);
 	return Disposable.from(
+		typing,
 		together,
 		findings,
 		yamlExtension,

@@ -1,9 +1,10 @@
 import { Disposable, languages, workspace, type TextDocument } from 'vscode';
 import type { Finding } from '../../model/finding.ts';
-import type { KeptFindings } from '../../config/editor/kept-findings.ts';
+import type { ShownFindings } from '../../config/editor/shown-findings.ts';
 import type { Log } from '../log.ts';
-import { diagnosticOf } from './finding-diagnostics.ts';
+import { diagnosticOf, lintOptions } from './finding-diagnostics.ts';
 import type { Together } from './together.ts';
+import type { TypingWatch } from './typing-watch.ts';
 import type { Understood } from './understood.ts';
 
 /** Delay between the last keystroke and the checks. */
@@ -22,19 +23,25 @@ export class FileFindings {
 	readonly #log: Log;
 	readonly #understood: Understood;
 	readonly #together: Together;
+	readonly #typing: TypingWatch;
 	readonly #collection = languages.createDiagnosticCollection('quorum-files');
 	readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 	readonly #judged = new Map<string, Judged>();
-	readonly #kept = new WeakMap<TextDocument, KeptFindings>();
+	readonly #shown = new WeakMap<TextDocument, ShownFindings>();
 	readonly #listeners: Disposable;
 
-	constructor(log: Log, understood: Understood, together: Together) {
+	constructor(log: Log, understood: Understood, together: Together, typing: TypingWatch) {
 		this.#log = log;
 		this.#understood = understood;
 		this.#together = together;
+		this.#typing = typing;
 		this.#listeners = Disposable.from(
 			workspace.onDidOpenTextDocument(document => this.#soon(document, 0)),
-			workspace.onDidChangeTextDocument(({ document }) => this.#soon(document, settleMs)),
+			// A finished line is checked before the next key.
+			workspace.onDidChangeTextDocument(({ document }) =>
+				this.#soon(document, typing.in(document)?.isNewLine ? 0 : settleMs),
+			),
+			typing.onDidEnd(document => this.#soon(document, 0)),
 			workspace.onDidCloseTextDocument(document => this.#forget(document)),
 			workspace.onDidChangeConfiguration(event => {
 				if (governing.some(setting => event.affectsConfiguration(setting))) {
@@ -74,16 +81,20 @@ export class FileFindings {
 	async #judge(document: TextDocument): Promise<void> {
 		const { version, uri } = document;
 		const file = await this.#understood.of(document);
-		if (!file && !this.#kept.has(document)) {
+		if (!file && !this.#shown.has(document)) {
 			return;
 		}
-		const rules = await import('./lint-document.ts');
+		const rules = await import('../../config/editor/shown-findings.ts');
 		if (document.isClosed || document.version !== version) {
 			return;
 		}
-		const kept = this.#kept.get(document) ?? new rules.KeptFindings();
-		this.#kept.set(document, kept);
-		const findings = rules.findingsIn(document, file, this.#together.of(document), kept);
+		const shown = this.#shown.get(document) ?? new rules.ShownFindings();
+		this.#shown.set(document, shown);
+		const findings = shown.next({ path: uri.toString(), text: document.getText() }, file, {
+			options: lintOptions(),
+			compared: this.#together.of(document),
+			typing: this.#typing.in(document),
+		});
 		const former = this.#judged.get(uri.toString());
 		// New markers make VS Code cancel a slow request for quick fixes, even if they are the same as before.
 		if (former?.version === version && JSON.stringify(former.findings) === JSON.stringify(findings)) {

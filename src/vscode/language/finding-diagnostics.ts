@@ -1,13 +1,7 @@
-import { Diagnostic, DiagnosticSeverity, DiagnosticTag, Range } from 'vscode';
-import type { Finding, Severity } from '../../model/finding.ts';
-import { checkLink } from '../check-page.ts';
+import { DiagnosticTag, Range, type Diagnostic } from 'vscode';
+import type { Finding } from '../../model/finding.ts';
 import { readRunSettings, readTargets } from '../settings.ts';
-
-export const levels: Readonly<Record<Severity, DiagnosticSeverity>> = {
-	error: DiagnosticSeverity.Error,
-	warning: DiagnosticSeverity.Warning,
-	info: DiagnosticSeverity.Information,
-};
+import { createMarker } from './marker.ts';
 
 /** The editor strikes through what is deprecated, and fades what has no effect. */
 const tags: Readonly<Record<string, DiagnosticTag[]>> = {
@@ -29,9 +23,7 @@ export function diagnosticOf(finding: Finding): Diagnostic | undefined {
 	}
 	const { line, column, endLine, endColumn } = location;
 	const range = new Range(line - 1, column - 1, endLine - 1, endColumn - 1);
-	const diagnostic = new Diagnostic(range, `${message}\n${remedy}`, levels[severity]);
-	diagnostic.source = 'etcd';
-	diagnostic.code = { value: check, target: checkLink(check) };
+	const diagnostic = createMarker(range, `${message}\n${remedy}`, severity, check);
 	diagnostic.tags = tags[check] ?? [];
 	return diagnostic;
 }

@@ -4,6 +4,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { ClusterLens } from './cluster-lens.ts';
 import { registerEditing } from './editing.ts';
 import { registerLogFindings } from './log-findings.ts';
+import { isOwnMarker } from './marker.ts';
 import { registerForOurLanguages } from './ours.ts';
 import { Understood } from './understood.ts';
 
@@ -24,7 +25,7 @@ export function registerLanguage(app: App): Disposable {
 function registerFindingActions(ours: DocumentFilter[], app: App): Disposable {
 	return languages.registerCodeActionsProvider(ours, {
 		async provideCodeActions(document, _range, { diagnostics, only }) {
-			const marked = diagnostics.filter(({ source }) => source === 'etcd');
+			const marked = diagnostics.filter(isOwnMarker);
 			if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
 				return [];
 			}
@@ -44,9 +45,7 @@ function registerProviders(ours: DocumentFilter[], app: App, understood: Underst
 		}),
 		languages.registerHoverProvider(ours, {
 			async provideHover({ uri }, position) {
-				const marked = languages
-					.getDiagnostics(uri)
-					.filter(({ source, range }) => source === 'etcd' && range.contains(position));
+				const marked = languages.getDiagnostics(uri).filter(each => isOwnMarker(each) && each.range.contains(position));
 				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(app, marked);
 			},
 		}),

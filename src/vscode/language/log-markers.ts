@@ -1,15 +1,8 @@
-import {
-	Diagnostic,
-	DiagnosticRelatedInformation,
-	Location,
-	type DiagnosticCollection,
-	type TextDocument,
-} from 'vscode';
+import { DiagnosticRelatedInformation, Location, type DiagnosticCollection, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { logMarks } from '../../logs/log-marks.ts';
-import { checkLink } from '../check-page.ts';
 import { readRunSettings } from '../settings.ts';
-import { levels } from './finding-diagnostics.ts';
+import { createMarker } from './marker.ts';
 
 /** Longer logs need the command line, which reads them in parts. */
 const maxCharacters = 20 * 1024 * 1024;
@@ -26,9 +19,7 @@ export function markLog(document: TextDocument, collection: DiagnosticCollection
 			if (level === 'off') {
 				return [];
 			}
-			const diagnostic = new Diagnostic(document.lineAt(line).range, message, levels[level]);
-			diagnostic.source = 'etcd';
-			diagnostic.code = { value: check, target: checkLink(check) };
+			const diagnostic = createMarker(document.lineAt(line).range, message, level, check);
 			diagnostic.relatedInformation = repeats.map(
 				repeat =>
 					new DiagnosticRelatedInformation(

@@ -6,6 +6,7 @@ import type { ReadCertificates } from './certificates-beside.ts';
 import { diagnosticOf } from './finding-diagnostics.ts';
 import type { FindTogether } from './find-together.ts';
 import { isNear, isOurs } from './ours.ts';
+import type { TypingWatch } from './typing-watch.ts';
 import type { Understood } from './understood.ts';
 
 /** Delay after the last change; longer than the check of a single file. */
@@ -20,6 +21,7 @@ const noCertificates: ReadCertificates = () => Promise.resolve([]);
 export class Together {
 	readonly #log: Log;
 	readonly #understood: Understood;
+	readonly #typing: TypingWatch;
 	readonly #certificates: ReadCertificates;
 	readonly #collection = languages.createDiagnosticCollection('quorum-files-beside');
 	readonly #changed = new EventEmitter<void>();
@@ -30,9 +32,10 @@ export class Together {
 	#timer: ReturnType<typeof setTimeout> | undefined;
 	#run = new AbortController();
 
-	constructor(log: Log, understood: Understood, certificates = noCertificates) {
+	constructor(log: Log, understood: Understood, typing: TypingWatch, certificates = noCertificates) {
 		this.#log = log;
 		this.#understood = understood;
+		this.#typing = typing;
 		this.#certificates = certificates;
 		this.#listeners = Disposable.from(
 			this.#collection,
@@ -43,6 +46,7 @@ export class Together {
 			}),
 			workspace.onDidChangeTextDocument(({ document }) => this.#soonFor(document)),
 			workspace.onDidCloseTextDocument(document => this.#soonFor(document)),
+			typing.onDidEnd(document => this.#soonFor(document, 0)),
 			workspace.onDidChangeConfiguration(event => event.affectsConfiguration('quorum') && this.#soon()),
 			workspace.onDidGrantWorkspaceTrust(() => this.#soon()),
 		);
@@ -66,27 +70,31 @@ export class Together {
 		this.#finder?.dispose();
 	}
 
-	#soonFor(document: TextDocument): void {
+	#soonFor(document: TextDocument, delayMs = settleMs): void {
 		if (isNear(document.uri) && (isOurs(document) || this.#found.has(document.uri.toString()))) {
-			this.#soon();
+			this.#soon(delayMs);
 		}
 	}
 
 	/** Cancels the current run, because its text is outdated. */
-	#soon(): void {
+	#soon(delayMs = settleMs): void {
 		this.#run.abort();
 		clearTimeout(this.#timer);
 		this.#run = new AbortController();
 		const { signal } = this.#run;
-		this.#timer = setTimeout(() => void this.#look(signal), settleMs);
+		this.#timer = setTimeout(() => void this.#look(signal), delayMs);
 	}
 
 	async #look(signal: AbortSignal): Promise<void> {
 		try {
 			const near = workspace.textDocuments.filter(document => isNear(document.uri) && isOurs(document));
 			const found = near.length > 0 ? await (await this.#loaded()).in(near, signal) : new Map<string, Finding[]>();
+			const typed = near.some(document => this.#typing.in(document));
+			const shown = typed
+				? (await import('../../config/editor/held-findings.ts')).holdNewComparisons(this.#found, found)
+				: found;
 			signal.throwIfAborted();
-			this.#show(found);
+			this.#show(shown);
 		} catch (error) {
 			if (!signal.aborted) {
 				this.#log.bug(error);

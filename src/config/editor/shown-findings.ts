@@ -1,0 +1,41 @@
+import { findingsOf } from '../../engine/report.ts';
+import type { Finding } from '../../model/finding.ts';
+import { idsOfSeveral } from '../lint/lint-together.ts';
+import { lintParsed, type LintOptions } from '../lint/lint.ts';
+import { placeAnew } from '../lint/place.ts';
+import { parseFile, type ParsedFile, type SourceFile } from '../parse/index.ts';
+import { holdNewFindings, type Shown } from './held-findings.ts';
+import { KeptFindings } from './kept-findings.ts';
+import type { Typing } from './typing.ts';
+
+export interface EditorState {
+	readonly options: LintOptions;
+	/** The findings of the last comparison with other files. */
+	readonly compared?: readonly Finding[] | undefined;
+	readonly typing?: Typing | undefined;
+}
+
+/** The findings that an editor shows in one document, from version to version. */
+export class ShownFindings {
+	readonly #kept = new KeptFindings();
+	#shown: Shown | undefined;
+
+	/** `file` is undefined if the text is not a supported file. */
+	next({ path, text }: SourceFile, file: ParsedFile | undefined, state: EditorState): readonly Finding[] {
+		const found = this.#kept.next({ text, file, findings: file ? lintFile(file, state) : [] }, other => {
+			const parsed = parseFile({ path, text: other });
+			return { text: other, file: parsed, findings: lintFile(parsed, { options: state.options }) };
+		});
+		this.#shown = holdNewFindings(this.#shown, text, found, state.typing);
+		return this.#shown.findings;
+	}
+}
+
+/** Findings from the comparison are slightly older; their positions are adjusted until the next one, if the file can be read. */
+function lintFile(file: ParsedFile, { options, compared }: EditorState): readonly Finding[] {
+	const { report, set } = lintParsed([file], options);
+	const alone = findingsOf(report);
+	return compared && file.problems.length === 0
+		? [...alone.filter(({ check }) => !idsOfSeveral.has(check)), ...placeAnew(compared, set)]
+		: alone;
+}
