@@ -3,6 +3,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import { t } from '../../base/localize.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../schema/components.ts';
+import { setEdits } from '../schema/set-edits.ts';
 import { goNumber } from '../../base/formats/go-values.ts';
 
 /** The quota stops a client that writes too much before the disk is full. Above 8 GiB, members start and sync slowly. */
@@ -25,9 +26,11 @@ export default configCheck({
 			} else if (bytes > 8 * GiB) {
 				yield problemAt(setting.site, t('{0} is more than the recommended maximum of 8 GiB.', formatBytes(bytes)));
 			} else if (bytes < GiB / 2) {
+				const edits = setEdits(process, setting, String(2 * GiB));
 				yield problemAt(
 					setting.site,
 					t('A quota of {0} is reached quickly, and etcd then rejects writes.', formatBytes(bytes)),
+					{ fix: edits && { title: t('Raise Quota to {0}', formatBytes(2 * GiB)), edits } },
 				);
 			}
 		}

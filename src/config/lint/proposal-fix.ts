@@ -1,14 +1,15 @@
 import { t } from '../../base/localize.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import type { Proposal } from '../../model/finding.ts';
-import type { Fix, FixEdit, PlainScalar } from '../../model/fix.ts';
+import type { Fix, FixEdit } from '../../model/fix.ts';
 import { fieldAt, scalarOf } from '../analysis/config-tree.ts';
 import { imageVersion } from '../parse/description.ts';
 import type { ParsedFile } from '../parse/index.ts';
 import { settingOf } from '../schema/components.ts';
-import { etcdFlag, etcdFlagNames, flagStatus } from '../schema/etcd-flags.ts';
+import { etcdFlagNames, flagStatus } from '../schema/etcd-flags.ts';
 import { gateOf } from '../schema/etcd-gates.ts';
-import { addSetting, flagFix, removeSetting } from '../schema/setting-fix.ts';
+import { lastPathOf, setEdits, typed } from '../schema/set-edits.ts';
+import { addSetting, removeSetting } from '../schema/setting-fix.ts';
 import type { Component, Setting } from '../schema/settings.ts';
 import { switchOf } from '../analysis/go-scalar.ts';
 import { goDuration } from '../../base/formats/go-duration.ts';
@@ -105,33 +106,6 @@ function gatePairs(component: Component, wanted: string): Pair[] {
 		}
 	}
 	return [...pairs, ['feature-gates', list.join(',')]];
-}
-
-/** A placeholder is not replaced. */
-function setEdits(component: Component, own: Setting, value: string): Edits {
-	const document = component.root.document.id;
-	if (own.text === undefined || own.isInScript) {
-		return undefined;
-	}
-	if (own.isWord && !own.isApart) {
-		return own.isVariable
-			? [{ document, kind: 'set', path: own.site.path, value: `${own.written}=${value}` }]
-			: flagFix('', component, own, own.flag, value)?.edits;
-	}
-	return own.isField || own.isApart
-		? [{ document, kind: 'set', path: lastPathOf(own), value: typed(component, own.flag, value) }]
-		: flagFix('', component, own, own.flag, value)?.edits;
-}
-
-/** The path of the value, which can be the word after the flag. */
-function lastPathOf({ site: { path }, isApart }: Setting): Setting['site']['path'] {
-	return isApart ? [...path.slice(0, -1), Number(path.at(-1)) + 1] : path;
-}
-
-/** etcd's configuration file has numbers and booleans without quotes. */
-function typed({ origin }: Component, flag: string, value: string): PlainScalar {
-	const type = origin === 'etcd-config' ? (etcdFlag(flag)?.type ?? '') : '';
-	return type === 'bool' ? value === 'true' : /^u?int/.test(type) ? Number(value) : value;
 }
 
 function addEdits({ component, file }: Concerned, pairs: readonly Pair[]): Edits {

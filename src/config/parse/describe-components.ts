@@ -17,7 +17,8 @@ type Read = Omit<Component, 'version'>;
 export function describeComponents(config: ConfigDocument, document: ManifestDocument, text: string): Description[] {
 	const root = rootOf(config);
 	return readComponents(root, { wrapped: true }).flatMap((component): Description[] => {
-		const home = homeOf(component, document);
+		const home = homeOf(component, document, text);
+		const program = typeof component.home.at(-1) === 'number' && rangeAt(document, component.home, 'value');
 		const settings = [
 			...kubeadmFields(component, document, text),
 			...component.settings.map(setting => describeSetting(component, setting, document, text)),
@@ -39,7 +40,8 @@ export function describeComponents(config: ConfigDocument, document: ManifestDoc
 						settings,
 						...(mounts && { mounts }),
 						...(image && { image: rangeAt(document, image.path, 'value') }),
-						home: component.origin === 'environment' && settings[0] ? settings[0].range : home,
+						home,
+						...(program && { program }),
 					},
 				]
 			: [];
@@ -125,14 +127,20 @@ function entryRange(document: ManifestDocument, { path, occurrence, node }: Site
 const ofServer = /^(?:cluster-init|cluster-reset|etcd-[a-z0-9-]+)\+?$/;
 
 /** Where to add a flag; undefined for a document that does not run the component. */
-function homeOf({ root, home, settings }: Read, document: ManifestDocument): Range | undefined {
+function homeOf({ root, home, origin, settings }: Read, document: ManifestDocument, text: string): Range | undefined {
+	const last = settings.at(-1);
+	if (last && (origin === 'etcd-config' || (origin === 'environment' && home.length === 0))) {
+		// Each key of these files is a setting, so the place is the line after the last one.
+		const start = text.indexOf('\n', rangeAt(document, last.site.path, 'value').end) + 1 || text.length;
+		return { start, end: start };
+	}
 	const fallback = root.document.kind === 'k3s' ? entriesOf(root).find(({ key }) => ofServer.test(key))?.key : 'kind';
 	if (root.document.kind === 'k3s' && fallback === undefined && settings.length === 0) {
 		return undefined;
 	}
 	const isThere = home[0] !== undefined && fieldAt(root, home[0]) !== undefined;
 	const path = isThere ? home : [fallback ?? 'kind'];
-	return rangeAt(document, path, typeof path.at(-1) === 'number' ? 'value' : 'key');
+	return rangeAt(document, path.slice(0, path.findLastIndex(step => typeof step === 'string') + 1), 'key');
 }
 
 /** Fields of ClusterConfiguration that set a flag, or the content of a flag's file. */

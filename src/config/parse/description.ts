@@ -40,6 +40,8 @@ export interface Description {
 	readonly image?: Range;
 	/** The deepest existing key on the path of a new flag. */
 	readonly home: Range;
+	/** The first word of a command line. */
+	readonly program?: Range;
 }
 
 /** The value in effect. */
@@ -60,11 +62,12 @@ export function imageVersion(image: string): string | undefined {
 
 export function shiftedDescription(description: Description, by: number): Description {
 	const shift = shiftBy(by);
-	const { settings, image, home } = description;
+	const { settings, image, home, program } = description;
 	return {
 		...description,
 		settings: settings.map(setting => ({ ...setting, range: shift(setting.range) })),
 		...(image && { image: shift(image) }),
 		home: shift(home),
+		...(program && { program: shift(program) }),
 	};
 }

@@ -2,7 +2,7 @@ import { memoize } from '../../base/memoize.ts';
 import { idsOf } from '../../model/former-check-ids.ts';
 import { lineStartsOf, positionIn, sourceFileOf } from './location.ts';
 import type { ManifestSet } from './parse.ts';
-import type { Place, SourceFile } from './source.ts';
+import type { Place, Range, SourceFile } from './source.ts';
 
 /** Whether a comment in the file suppresses the check at a place. */
 export function isSuppressed(check: string, place: Place, set: ManifestSet, message?: string): boolean {
@@ -31,13 +31,26 @@ export function suppressionOf(
 	const ids = formerCheck === undefined ? idsOf(check) : [...idsOf(check), ...idsOf(formerCheck)];
 	const names = (index: number, comment: RegExp) =>
 		index >= 0 && idsIn(lineAt(index), comment).some(id => ids.includes(id));
-	const line = positionIn(source, place.start).line - 1;
-	const found = names(line, behind)
-		? line
-		: names(line - 1, ofNextLine) || isDisabled(lineAt(line - 1), `${ids.join(' ')} ${message}`)
-			? line - 1
-			: (fileCommentLines(source).find(index => names(index, ofFile)) ?? -1);
-	return found === -1 ? undefined : found + 1;
+	const lineOf = (offset: number) => positionIn(source, offset).line - 1;
+	const commentFor = (line: number) =>
+		names(line, behind) ? line : names(line - 1, ofNextLine) ? line - 1 : undefined;
+	const line = lineOf(place.start);
+	const found =
+		commentFor(line) ??
+		(isDisabled(lineAt(line - 1), `${ids.join(' ')} ${message}`) ? line - 1 : undefined) ??
+		findCommandWords(place, set)
+			.map(({ start }) => commentFor(lineOf(start)))
+			.find(index => index !== undefined) ??
+		fileCommentLines(source).find(index => names(index, ofFile));
+	return found === undefined ? undefined : found + 1;
+}
+
+/** A missing flag concerns the whole command, so the comment can be at any of its words. */
+function findCommandWords({ path, start, isExact }: Place, { files }: ManifestSet): Range[] {
+	const descriptions = isExact ? [] : (files.find(({ source }) => source.path === path)?.descriptions ?? []);
+	return descriptions
+		.filter(({ home }) => home.start === start)
+		.flatMap(({ program, settings }) => [...(program ? [program] : []), ...settings.map(({ range }) => range)]);
 }
 
 /** Fast test whether the file has such a comment, because every finding needs it. */

@@ -22,7 +22,7 @@ export default check({
 					id === '0' ? t('A member') : labelOf(who) || id,
 				),
 				subject: id === '0' ? { kind: 'cluster' } : subjectOf(who),
-				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], who),
+				anchor: etcdFlagAnchor(['quota-backend-bytes'], who),
 			};
 		}
 	},

@@ -29,7 +29,7 @@ export default check({
 			yield {
 				message: t('The authentication state differs: {0}.', each.join('; ')),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlagAnchor(['auth-token', 'data-dir']),
+				anchor: etcdFlagAnchor(['auth-token']),
 			};
 		}
 	},

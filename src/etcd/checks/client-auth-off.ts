@@ -34,7 +34,7 @@ export default check({
 					: t('Any client that can reach {0} can read its data, without a certificate or password.', labelOf(reply)),
 				severity: isLocal ? 'info' : 'error',
 				subject: subjectOf(reply),
-				anchor: etcdFlagAnchor(['client-cert-auth', 'trusted-ca-file', 'listen-client-urls'], reply),
+				anchor: etcdFlagAnchor(['client-cert-auth', 'trusted-ca-file'], reply),
 			};
 		}
 		if (open.length > 0 && open.every(reply => isLocalOnly(reply, memberLists) && isPlain(reply.endpoint))) {

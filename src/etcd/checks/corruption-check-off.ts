@@ -75,10 +75,7 @@ function problemOf(off: readonly Answered<Status>[], message: string): Problem {
 	return {
 		message,
 		subject: { kind: 'cluster' },
-		anchor: etcdFlagAnchor(
-			['feature-gates', 'experimental-initial-corrupt-check', 'data-dir'],
-			off.length === 1 ? off[0] : {},
-		),
+		anchor: etcdFlagAnchor(['feature-gates', 'experimental-initial-corrupt-check'], off.length === 1 ? off[0] : {}),
 		proposal: { component: 'etcd', members: memberNames(off), flags: flagsFor(running), running },
 	};
 }

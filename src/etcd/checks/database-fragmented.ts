@@ -60,7 +60,7 @@ export default check({
 					),
 					severity: dbSizeInUseBytes > minInUseBytes || freeBytes > minFreeBytes ? 'warning' : 'info',
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['auto-compaction-retention', 'auto-compaction-mode', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['auto-compaction-retention', 'auto-compaction-mode'], reply),
 				};
 			}
 		}

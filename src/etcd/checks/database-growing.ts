@@ -55,7 +55,7 @@ export default check({
 			const quota = status && quotaOf(status, metrics);
 			const about = {
 				subject: subjectOf(reply),
-				anchor: etcdFlagAnchor(['quota-backend-bytes', 'auto-compaction-retention', 'data-dir'], reply),
+				anchor: etcdFlagAnchor(['quota-backend-bytes', 'auto-compaction-retention'], reply),
 				...(quota !== undefined && raisedQuotaOf({ statuses, metrics }, quota)),
 			};
 			const sizes = status && isAnswered(status) ? sizesOf(status.answer, earlierSizes, now) : [];

@@ -39,7 +39,7 @@ export default check({
 				message: t('The cluster has {0} keys.', most),
 				severity: most > errorCount ? 'error' : 'warning',
 				subject: { kind: 'cluster' },
-				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir']),
+				anchor: etcdFlagAnchor(['quota-backend-bytes']),
 			};
 		}
 	},

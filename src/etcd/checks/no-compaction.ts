@@ -42,7 +42,7 @@ export default check({
 		const sinceMs = facts.manifests.some(spec => spec.component === 'kube-apiserver') ? sinceCompactionMs(facts) : 0;
 		const found = {
 			subject: { kind: 'cluster' },
-			anchor: etcdFlagAnchor(['auto-compaction-retention', 'data-dir']),
+			anchor: etcdFlagAnchor(['auto-compaction-retention']),
 		} as const;
 		if (sinceMs > kubernetesMinutes * 60_000) {
 			yield {

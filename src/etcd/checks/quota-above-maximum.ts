@@ -37,7 +37,7 @@ export default check({
 						formatBytes(maximumBytes),
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
 					...lowering(facts, maximumBytes),
 				};
 			}

@@ -38,7 +38,7 @@ export default check({
 						formatBytes(quota),
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
 					...raisedQuotaOf(facts, quota),
 				};
 			}

@@ -22,7 +22,7 @@ export default check({
 				yield {
 					message: t('{0} has no space quota.', labelOf(reply)),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
 					...raisedQuotaOf(facts, quota),
 				};
 			}

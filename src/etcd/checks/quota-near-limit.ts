@@ -43,7 +43,7 @@ export default check({
 						percent,
 					),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
 				};
 			}
 		}
@@ -69,7 +69,7 @@ export default check({
 						: raisedQuotaOf(facts, quota)),
 					severity: percent > errorPercent ? 'error' : 'warning',
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
 				};
 			}
 		}

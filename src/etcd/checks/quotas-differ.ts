@@ -24,7 +24,7 @@ export default check({
 			yield {
 				message: t('The space quotas differ: {0}.', each.join(', ')),
 				subject: { kind: 'cluster' },
-				anchor: etcdFlagAnchor(['quota-backend-bytes', 'data-dir'], smallest[0]),
+				anchor: etcdFlagAnchor(['quota-backend-bytes'], smallest[0]),
 				...raisedQuotaOf(facts, smallest[1]),
 			};
 		}

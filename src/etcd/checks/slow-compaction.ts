@@ -36,7 +36,7 @@ export default check({
 				yield {
 					message: t('{0}: {1} of {2} compactions were slow {3}.', labelOf(reply), slow, count, since),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['auto-compaction-retention', 'data-dir'], reply),
+					anchor: etcdFlagAnchor(['auto-compaction-retention'], reply),
 				};
 			}
 		}

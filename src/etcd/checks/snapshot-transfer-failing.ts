@@ -26,7 +26,7 @@ export default check({
 						windowWords(watch.seconds * 1000),
 					),
 					subject: subjectOf(watch.reply),
-					anchor: etcdFlagAnchor(['snapshot-catchup-entries', 'data-dir'], watch.reply),
+					anchor: etcdFlagAnchor(['snapshot-catchup-entries'], watch.reply),
 				};
 			}
 		}

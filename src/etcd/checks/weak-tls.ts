@@ -25,7 +25,7 @@ export default check({
 				yield {
 					message: t('{0} uses {1}.', labelOf(reply), reply.answer.protocol),
 					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['tls-min-version', 'cipher-suites', 'cert-file'], reply),
+					anchor: etcdFlagAnchor(['tls-min-version', 'cipher-suites'], reply),
 				};
 			}
 		}

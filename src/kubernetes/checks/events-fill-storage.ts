@@ -41,7 +41,7 @@ export default check({
 			yield {
 				message: t('{0} stored objects are events ({1} %).', events, Math.floor(percent)),
 				subject: { kind: 'cluster' },
-				anchor: flagAnchor('kube-apiserver', 'event-ttl', 'etcd-servers-overrides', 'etcd-servers'),
+				anchor: flagAnchor('kube-apiserver', 'event-ttl', 'etcd-servers-overrides'),
 			};
 		}
 	},

@@ -17,7 +17,7 @@ export default check({
 		yield* metricsThere(apiServerMetrics);
 		const where = {
 			subject: { kind: 'cluster' },
-			anchor: flagAnchor('kube-apiserver', 'encryption-provider-config', 'etcd-servers'),
+			anchor: flagAnchor('kube-apiserver', 'encryption-provider-config'),
 		} as const;
 		for (const { resource, error } of unreadableIn(storageReads, apiServerMetrics)) {
 			yield { message: t('A stored object makes the list of {0} fail. {1}', resource, error), ...where };

@@ -68,7 +68,7 @@ export default check({
 				}
 				yield {
 					...problem,
-					anchor: flagAnchor('etcd', 'quota-backend-bytes', 'data-dir'),
+					anchor: flagAnchor('etcd', 'quota-backend-bytes'),
 					...raisedQuota(quotasOfPods(pods.objects), quota, Math.max(...sizes.map(size => size.value))),
 				};
 			}

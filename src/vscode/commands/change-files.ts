@@ -1,13 +1,14 @@
 import { Range, Uri, window, workspace, WorkspaceEdit, type TextDocument } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { isLiveManifest } from '../../config/editor/live-manifest.ts';
 import type { App } from '../app.ts';
 import { findFinding } from '../find-finding.ts';
 import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /**
- * Shows the changes that fix a finding in VS Code's preview, and returns the files that the user chose there. Without the
- * preview, Auto Save would write all files at once, and in a live manifest folder restart all members.
+ * Makes the changes that fix a finding, and returns the changed files. Several files, or one whose saving restarts a pod, go
+ * through VS Code's preview: otherwise Auto Save would write them at once, and in a live manifest folder restart all members.
  */
 export default async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
 	const { run, finding, files } = await findFinding(app, from, key);
@@ -27,9 +28,15 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	}
 	// Offsets must be those of the editor, which can use another encoding.
 	const texts = files.map(({ path, text }) => ({ path, text: documents.get(path)?.getText() ?? text }));
+	const set = ownSetOf(run, parseFiles(texts));
+	const changes = proposedChanges(finding, set);
+	const restartsPod = set.files.some(file => {
+		const uri = documents.get(file.source.path)?.uri;
+		return uri && isLiveManifest(uri.path, file);
+	});
+	const preview = restartsPod || changes.length > 1 ? { needsConfirmation: true, label: finding.title } : undefined;
 	const edit = new WorkspaceEdit();
-	const preview = { needsConfirmation: true, label: finding.title };
-	for (const { path, edits } of proposedChanges(finding, ownSetOf(run, parseFiles(texts)))) {
+	for (const { path, edits } of changes) {
 		const document = documents.get(path);
 		for (const { start, end, text } of edits) {
 			if (document) {
@@ -40,17 +47,26 @@ export default async function changeFiles(app: App, from?: unknown, key?: unknow
 	if (edit.size === 0) {
 		throw new ExpectedError(t('The files have changed, and the fix does not apply any more.'));
 	}
-	// The preview shows no label unless the user groups it by type.
-	void window.showWarningMessage(
-		t(
-			'In the preview, select the box of one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
-		),
-	);
+	if (restartsPod) {
+		// The preview shows no label unless the user groups it by type.
+		void window.showWarningMessage(
+			t(
+				'In the preview, select the box of one member at a time. Saving a live manifest restarts its pod, and Auto Save saves at once.',
+			),
+		);
+	}
 	await workspace.applyEdit(edit);
 	const changed = texts
 		.filter(({ path, text }) => (documents.get(path)?.getText() ?? text) !== text)
 		.map(({ path }) => path);
-	if (changed.length > 0) {
+	if (!preview) {
+		const document = documents.get(changed[0] ?? '');
+		if (!document) {
+			throw new ExpectedError(t('The fixes were not applied: the file is read-only or keeps changing.'));
+		}
+		const start = document.positionAt(changes[0]?.edits[0]?.start ?? 0);
+		await window.showTextDocument(document, { selection: new Range(start, start) });
+	} else if (changed.length > 0) {
 		void window.showInformationMessage(
 			t(
 				'Changed: {0}. Wait until a member is healthy again before you apply the file of the next one.',

@@ -1,66 +1,89 @@
 import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
-import { findingsOf } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
-import type { App } from '../app.ts';
+import { describeProposal } from '../../config/editor/proposal-title.ts';
+import { commandLink, pageCommands } from '../command-link.ts';
 import { actionsOf, type FindingAction } from '../finding-actions.ts';
+import { findMarked } from '../live-markers.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
-import { liveMessageOf } from '../live-markers.ts';
-import { commandLink } from '../command-link.ts';
 
-/** The actions of the cluster page for the findings at a line, and those that fit every problem of a file. */
-export function actionsAt(app: App, document: TextDocument, diagnostics: readonly Diagnostic[]): CodeAction[] {
-	return diagnostics.flatMap(diagnostic => {
-		const check = checkOf(diagnostic);
-		const found = liveActions(app, check, diagnostic.message) ?? [
-			{ title: t('Explain'), command: 'quorum.showCheck', args: [check] },
-		];
-		const isReadOnly = document.uri.scheme === 'quorum';
-		const ignoring = isReadOnly ? undefined : ignoringEdit(document, diagnostic.range.start.line, check);
-		return [
-			...found
-				.filter(({ command }) => command !== 'quorum.ignoreFinding')
-				.map(action => ({
-					...codeAction(`${action.title} (${check})`, diagnostic),
-					command: commandOf(action),
-					isPreferred: action.isMain ?? false,
-				})),
-			...(ignoring ? [{ ...codeAction(t('Ignore {0} here', check), diagnostic), edit: ignoring }] : []),
-		];
-	});
+/** The hover has these, too. */
+const notAtLightbulb = new Set<string>([pageCommands.ignore, pageCommands.copy, pageCommands.check]);
+
+/** For the markers at the cursor: what changes the files, what repairs the cluster, one explanation, and comments to ignore them. */
+export function actionsAt(document: TextDocument, diagnostics: readonly Diagnostic[]): CodeAction[] {
+	const sorted = diagnostics.toSorted((a, b) => a.severity - b.severity);
+	const repairs = sorted.flatMap(diagnostic =>
+		listLiveActions(diagnostic)
+			.filter(({ command }) => !notAtLightbulb.has(command))
+			.map(action => commandAction(action, diagnostic)),
+	);
+	const explain = sorted
+		.slice(0, 1)
+		.map(first => commandAction({ title: t('Explain'), command: pageCommands.check, args: [checkOf(first)] }, first));
+	const ignoring = document.uri.scheme === 'quorum' ? [] : sorted.flatMap(each => ignoreAction(document, each) ?? []);
+	return withoutRepeated([...repairs, ...explain, ...ignoring]);
 }
 
-/** The actions for findings of a cluster as links, one line for each finding. */
-export function actionsHover(app: App, diagnostics: readonly Diagnostic[]): Hover | undefined {
-	const lines = diagnostics.flatMap(diagnostic => {
-		const actions = liveActions(app, checkOf(diagnostic), diagnostic.message) ?? [];
-		const links = actions.map(({ title, command, args }) => `[${title}](<${commandLink(command, ...args)}>)`);
-		const line = new MarkdownString(`${links.join(' · ')} (${checkOf(diagnostic)})`);
+/** The actions for findings of a cluster as links, one line for each marker. */
+export function actionsHover(diagnostics: readonly Diagnostic[]): Hover | undefined {
+	const live = diagnostics.filter(findMarked);
+	const lines = live.map(diagnostic => {
+		const actions = listLiveActions(diagnostic);
+		const line = new MarkdownString();
+		for (const [index, { title, command, args }] of actions.entries()) {
+			line.appendMarkdown(index > 0 ? ' · [' : '[').appendText(title);
+			line.appendMarkdown(`](<${commandLink(command, ...args)}>)`);
+		}
 		line.isTrusted = { enabledCommands: actions.map(({ command }) => command) };
-		return actions.length > 0 ? [line] : [];
+		return live.length > 1 ? line.appendMarkdown(` (${checkOf(diagnostic)})`) : line;
 	});
 	return lines.length > 0 ? new Hover(lines) : undefined;
+}
+
+/** The actions of the cluster page. Here, the change of the files is first, and says what it does. */
+function listLiveActions(diagnostic: Diagnostic): FindingAction[] {
+	const marked = findMarked(diagnostic);
+	if (!marked) {
+		return [];
+	}
+	const actions = marked.findings.flatMap(finding => {
+		const { proposal, change } = finding;
+		return actionsOf(marked.run, finding).map(action =>
+			isChange(action) && proposal && change
+				? { ...action, title: describeProposal(proposal, change.files.length) }
+				: action,
+		);
+	});
+	return withoutRepeated(actions).sort((a, b) => Number(isChange(b)) - Number(isChange(a)));
+}
+
+function isChange({ command }: FindingAction): boolean {
+	return command === pageCommands.change;
+}
+
+function withoutRepeated<T extends { readonly title: string }>(actions: readonly T[]): T[] {
+	return actions.filter(({ title }, index) => actions.findIndex(each => each.title === title) === index);
 }
 
 function checkOf({ code }: Diagnostic): string {
 	return String(typeof code === 'object' ? code.value : code);
 }
 
-function liveActions(app: App, check: string, message: string): readonly FindingAction[] | undefined {
-	for (const run of app.clusters.runs()) {
-		const finding = findingsOf(run.report).find(each => each.check === check && message === liveMessageOf(run, each));
-		if (finding) {
-			return actionsOf(run, finding);
-		}
-	}
-	return undefined;
+function commandAction(from: FindingAction, diagnostic: Diagnostic): CodeAction {
+	const action = codeAction(from.title, diagnostic);
+	action.command = { title: from.title, command: from.command, arguments: [...from.args] };
+	action.isPreferred = isChange(from);
+	return action;
+}
+
+function ignoreAction(document: TextDocument, diagnostic: Diagnostic): CodeAction | undefined {
+	const checks = new Set(findMarked(diagnostic)?.findings.map(({ check }) => check) ?? [checkOf(diagnostic)]);
+	const edit = ignoringEdit(document, diagnostic.range.start.line, [...checks].join(', '));
+	return edit && { ...codeAction(t('Ignore {0} here', checkOf(diagnostic)), diagnostic), edit };
 }
 
 function codeAction(title: string, diagnostic: Diagnostic): CodeAction {
 	const action = new CodeAction(title, CodeActionKind.QuickFix);
 	action.diagnostics = [diagnostic];
 	return action;
-}
-
-function commandOf({ title, command, args }: FindingAction) {
-	return { title, command, arguments: [...args] };
 }

@@ -15,27 +15,27 @@ export function registerLanguage(app: App): Disposable {
 	return Disposable.from(
 		registerLogFindings(app.log),
 		// VS Code lists the actions of later providers first, and a fix belongs before "Explain".
-		registerForOurLanguages(ours => registerFindingActions(ours, app)),
+		registerForOurLanguages(registerFindingActions),
 		registerEditing(app, understood, readCertificates),
 		lens,
-		registerForOurLanguages(ours => registerProviders(ours, app, understood, lens)),
+		registerForOurLanguages(ours => registerProviders(ours, understood, lens)),
 	);
 }
 
-function registerFindingActions(ours: DocumentFilter[], app: App): Disposable {
+function registerFindingActions(ours: DocumentFilter[]): Disposable {
 	return languages.registerCodeActionsProvider(ours, {
 		async provideCodeActions(document, _range, { diagnostics, only }) {
 			const marked = diagnostics.filter(isOwnMarker);
 			if (marked.length === 0 || (only && !only.contains(CodeActionKind.QuickFix))) {
 				return [];
 			}
-			const actions = (await import('./actions-at.ts')).actionsAt(app, document, marked);
+			const actions = (await import('./actions-at.ts')).actionsAt(document, marked);
 			return (await import('./code-actions.ts')).disabledIfUnsafe(document, actions);
 		},
 	});
 }
 
-function registerProviders(ours: DocumentFilter[], app: App, understood: Understood, lens: ClusterLens): Disposable {
+function registerProviders(ours: DocumentFilter[], understood: Understood, lens: ClusterLens): Disposable {
 	return Disposable.from(
 		languages.registerInlayHintsProvider(ours, {
 			async provideInlayHints(document, range) {
@@ -46,7 +46,7 @@ function registerProviders(ours: DocumentFilter[], app: App, understood: Underst
 		languages.registerHoverProvider(ours, {
 			async provideHover({ uri }, position) {
 				const marked = languages.getDiagnostics(uri).filter(each => isOwnMarker(each) && each.range.contains(position));
-				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(app, marked);
+				return marked.length === 0 ? undefined : (await import('./actions-at.ts')).actionsHover(marked);
 			},
 		}),
 		languages.registerCodeLensProvider(ours, lens),

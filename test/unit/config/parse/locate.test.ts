@@ -9,7 +9,7 @@ const cp2 = etcdPod('--name=cp-2', '--quota-backend-bytes=2');
 describe('locate', () => {
 	it("prefers the member's own file, even if another file sets the flag", () => {
 		assert.equal(found(flag('quota-backend-bytes', 'cp-2'), { cp1, cp2 }), 'cp2:11:7-30 --quota-backend-bytes=2');
-		assert.equal(found(flag('quota-backend-bytes', 'cp-1'), { cp1, cp2 }), 'cp1:9:7-11 etcd?');
+		assert.equal(found(flag('quota-backend-bytes', 'cp-1'), { cp1, cp2 }), 'cp1:8:5-12 command?');
 	});
 
 	it('uses the preferred flags only in the best file', () => {

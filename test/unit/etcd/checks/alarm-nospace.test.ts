@@ -33,7 +33,7 @@ describe('etcd/alarm-nospace', () => {
 		assert.deepEqual(finding.anchor, {
 			kind: 'flag',
 			component: 'etcd',
-			flags: ['quota-backend-bytes', 'data-dir'],
+			flags: ['quota-backend-bytes'],
 			member: 'm1',
 		});
 	});

@@ -38,7 +38,7 @@ describe('etcd/quota-near-limit', () => {
 		assert.deepEqual(finding.anchor, {
 			kind: 'flag',
 			component: 'etcd',
-			flags: ['quota-backend-bytes', 'data-dir'],
+			flags: ['quota-backend-bytes'],
 			member: 'm1',
 		});
 		assert.equal(onlyFinding(check, using(0.951)).severity, 'error');
