@@ -19,10 +19,24 @@ const options = { settings: defaultSettings, targets: {}, now: 0 };
 
 // Measures the code as it is shipped.
 const { entryPoints: _entries, outdir: _folder, ...bundling } = bundleOptions('cli');
-const contents = `export * from './lint/lint.ts'; export * from './parse/index.ts';`;
+const modules = [
+	'lint/lint',
+	'parse/index',
+	'kubeadm/render',
+	'editor/shown-findings',
+	'editor/control-plane-starts',
+	'editor/preview-text',
+];
+const contents = modules.map(name => `export * from './${name}.ts';`).join('\n');
 await build({ ...bundling, stdin: { contents, resolveDir: 'src/config' }, outfile: 'out/bench/lint.js' });
-type Engine = typeof import('../src/config/lint/lint.ts') & typeof import('../src/config/parse/index.ts');
-const { lintParsed, parseFile }: Engine = await import(import.meta.resolve('../out/bench/lint.js'));
+type Engine = typeof import('../src/config/lint/lint.ts') &
+	typeof import('../src/config/parse/index.ts') &
+	typeof import('../src/config/kubeadm/render.ts') &
+	typeof import('../src/config/editor/shown-findings.ts') &
+	typeof import('../src/config/editor/control-plane-starts.ts') &
+	typeof import('../src/config/editor/preview-text.ts');
+const engine: Engine = await import(import.meta.resolve('../out/bench/lint.js'));
+const { lintParsed, parseFile } = engine;
 
 const service = getLanguageService({
 	schemaRequestService: () => Promise.reject(new Error('No schema is fetched.')),
@@ -91,15 +105,40 @@ for (const [what, a, b] of [
 }
 
 const small = kubeadmFileOf(300);
-const keys: number[] = [];
+const smallLines = small.split('\n');
+const keys = { 'a key': [] as number[], 'a key, with the preview,': [] as number[] };
+const shown = new engine.ShownFindings();
+// Types an argument of the API server again and again. Some versions are not valid YAML.
+const at = smallLines.findLastIndex(line => line.includes('name: event-ttl-'));
+const indent = /^ */.exec(smallLines[at] ?? '')?.[0] ?? '';
+const typed = `${indent}- name: request-timeout\n${indent}  value: "90s"`;
 ours(small);
 for (let round = 0; round < 300; round++) {
-	const text = edited(small, round);
-	keys.push(await timed(() => ours(text, before)));
+	const part = typed.slice(0, 1 + (round % typed.length));
+	const line = at + part.split('\n').length - 1;
+	const typing = { first: line, last: line, isNewLine: part.endsWith('\n') };
+	const source = { path: 'file:///bench.yaml', text: smallLines.toSpliced(at, 0, part).join('\n') };
+	const markers = await timed(() => {
+		before = parseFile(source, before);
+		shown.next(source, before, { options, typing });
+		engine.findControlPlaneStarts(before);
+	});
+	const preview = await timed(() => {
+		const rendering = before && engine.renderControlPlanes(before, {});
+		return (
+			rendering &&
+			'controlPlanes' in rendering &&
+			engine.findLineLinks(engine.formatPreview('', rendering.controlPlanes, []))
+		);
+	});
+	keys['a key'].push(markers);
+	keys['a key, with the preview,'].push(markers + preview);
 }
-console.log(
-	`a key in ${small.split('\n').length} lines: p50 ${quantile(keys, 0.5).toFixed(1)} ms, p95 ${quantile(keys, 0.95).toFixed(1)} ms`,
-);
+for (const [what, ms] of Object.entries(keys)) {
+	console.log(
+		`${what} in ${smallLines.length} lines: p50 ${quantile(ms, 0.5).toFixed(1)} ms, p95 ${quantile(ms, 0.95).toFixed(1)} ms`,
+	);
+}
 
 const files = Array.from({ length: 1000 }, (_each, index) => ({
 	path: `${index}.yaml`,

@@ -15,6 +15,7 @@ import { Backups } from './vscode/kubernetes/backups.ts';
 import { OpenKeys } from './vscode/keys/open-keys.ts';
 import { KubeHub } from './vscode/kubernetes/kube-hub.ts';
 import { registerOtherExplorer } from './vscode/kubernetes/other-explorer.ts';
+import { EditorState } from './vscode/language/editor-state.ts';
 import { registerLanguage } from './vscode/language/index.ts';
 import { registerLanguageModelTools } from './vscode/language-model-tools.ts';
 import { registerLiveDiagnostics } from './vscode/live-diagnostics.ts';
@@ -77,6 +78,7 @@ export function activate(context: ExtensionContext): Api {
 		kubernetes: new KubeHub(log, context.globalState),
 		backups: new Backups(),
 		openKeys: new OpenKeys(),
+		editing: new EditorState(),
 		log,
 	};
 	registerDocuments(app);
@@ -87,6 +89,7 @@ export function activate(context: ExtensionContext): Api {
 		{ dispose: () => watching?.dispose() },
 		clusters.start(),
 		app.openKeys,
+		app.editing,
 		documents,
 		registerCommands(app),
 		registerViews(app),

@@ -4,6 +4,7 @@ import { setTranslations } from './base/localize.ts';
 import migrateKubeadm from './vscode/commands/migrate-kubeadm.ts';
 import { openWith } from './vscode/editors/open-with.ts';
 import { registerEditing } from './vscode/language/editing.ts';
+import { EditorState } from './vscode/language/editor-state.ts';
 import { Log } from './vscode/log.ts';
 
 /** The extension in a browser, where Node.js is not available: checks files during editing, but cannot connect to clusters. */
@@ -26,5 +27,12 @@ export function activate(context: ExtensionContext): void {
 			await openWith(uri, 'default');
 		},
 	});
-	context.subscriptions.push(log, migrate, recordings, registerEditing({ log, extensionUri: context.extensionUri }));
+	const editing = new EditorState();
+	context.subscriptions.push(
+		log,
+		migrate,
+		recordings,
+		editing,
+		registerEditing({ log, editing, extensionUri: context.extensionUri }),
+	);
 }

@@ -10,9 +10,7 @@ import { formatLocation } from './text.ts';
 export function toLintText(report: Report): string {
 	const findings = findingsOf(report).toSorted(byPlace);
 	const lines = findings.map(lineOf);
-	return [...report.notes.map(note => `! ${note}`), ...lines, summaryOf(report, findings), '']
-		.map(escapeLine)
-		.join('\n');
+	return [...report.notes.map(note => `! ${note}`), ...lines, summarizeLint(report), ''].map(escapeLine).join('\n');
 }
 
 function lineOf({ location, severity, message, remedy, check }: Finding): string {
@@ -27,7 +25,8 @@ function byPlace({ location: a }: Finding, { location: b }: Finding): number {
 	return (a.file < b.file ? -1 : a.file > b.file ? 1 : 0) || a.line - b.line || a.column - b.column;
 }
 
-function summaryOf(report: Report, findings: readonly Finding[]): string {
+export function summarizeLint(report: Report): string {
+	const findings = findingsOf(report);
 	const count = (severity: Finding['severity']) => findings.filter(finding => finding.severity === severity).length;
 	if (findings.length === 0) {
 		return nothingFound(report);

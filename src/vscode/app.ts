@@ -7,6 +7,7 @@ import type { FindingsView } from './findings-view.ts';
 import type { Backups } from './kubernetes/backups.ts';
 import type { KubeHub } from './kubernetes/kube-hub.ts';
 import type { OpenKeys } from './keys/open-keys.ts';
+import type { EditorState } from './language/editor-state.ts';
 import type { Log } from './log.ts';
 import type { Session } from './session.ts';
 
@@ -27,6 +28,7 @@ export interface App {
 	readonly kubernetes: KubeHub;
 	readonly backups: Backups;
 	readonly openKeys: OpenKeys;
+	readonly editing: EditorState;
 	readonly log: Log;
 }
 

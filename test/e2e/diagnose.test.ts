@@ -99,6 +99,17 @@ describe('A window with a faulty cluster', () => {
 		await window.page.keyboard.press('Escape');
 	});
 
+	it('has the change of the files first at the lightbulb', async () => {
+		const { page } = window;
+		await page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().getByText('--quota').click();
+		await page.keyboard.press('Control+.');
+		const actions = page.locator('.action-widget .monaco-list-row.action');
+		await actions.first().waitFor();
+		await window.screenshot('lightbulb');
+		assert.match(await actions.first().innerText(), /^Raise Quota to \d+ MiB/);
+		await page.keyboard.press('Escape');
+	});
+
 	it('shows the report with a diagram and links to the manifests', async () => {
 		await window.runCommand('Quorum: Show Report');
 		const page = webviewOf(window);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { errors, type Locator } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
@@ -11,7 +11,7 @@ import { freePort } from '../support/ports.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { notification, openView, packageDouble, pointInMenu, rowOf, startWindow } from './workbench.ts';
+import { notification, openFile, openView, packageDouble, pointInMenu, rowOf, startWindow } from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
 	let dir: string;
@@ -274,6 +274,24 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await open(/^etcd members/);
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 60_000 });
 		await window.screenshot('other-explorer');
+	});
+
+	it('shows in the preview of a kubeadm file what would change in its cluster', async function () {
+		this.timeout(120_000);
+		const file = join(dir, 'work', 'kubeadm.yaml');
+		const head = (kind: string) => `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ${kind}Configuration\n`;
+		writeFileSync(
+			file,
+			`${head('Init')}localAPIEndpoint:\n  advertiseAddress: 127.0.0.1\n---\n${head('Cluster')}kubernetesVersion: v1.36.3\n`,
+		);
+		await openFile(window, 'kubeadm.yaml');
+		await window.page.locator('.codelens-decoration a', { hasText: 'Preview Control Plane' }).first().click();
+		for (const line of [/Compared\swith\sthe\spods\sof\shealthy/, /\+\setcd\simage:/, /\+\setcd\s--data-dir=/]) {
+			await window.page.locator('.view-line', { hasText: line }).first().waitFor();
+		}
+		await window.screenshot('preview-changes');
+		await window.runCommand('View: Close All Editors');
+		rmSync(file);
 	});
 
 	it('shows that the API server has stopped', async function () {

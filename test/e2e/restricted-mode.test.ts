@@ -19,6 +19,7 @@ describe('A window with an untrusted workspace', function () {
 		const sshConfig = join(workspace, 'ssh.conf');
 		write('ssh.conf', `Host *\n  ProxyCommand touch ${started()}\n`);
 		write('hosts.json', JSON.stringify([{ host: '10.0.0.1', name: 'cp-1', ssh_config: sshConfig }]));
+		write('kubeadm.yaml', 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterNam: a\n');
 		const cluster = { server: 'https://127.0.0.1:1' };
 		const user = { exec: { apiVersion: 'client.authentication.k8s.io/v1', command: 'touch', args: [started()] } };
 		write(
@@ -49,6 +50,14 @@ describe('A window with an untrusted workspace', function () {
 	it('does not use the hosts and the SSH configuration of the workspace', async () => {
 		await window.runCommand('Quorum: Recover from Quorum Loss…');
 		await notification(window, 'Trust this workspace');
+		assert.ok(!existsSync(started()));
+	});
+
+	it('lints the workspace', async () => {
+		await window.runCommand('Quorum: Lint Workspace');
+		await window.page.locator('.markers-panel', { hasText: 'clusterNam' }).waitFor();
+		await notification(window, /Lint Workspace: Errors: \d/);
+		await window.screenshot('lint-workspace');
 		assert.ok(!existsSync(started()));
 	});
 

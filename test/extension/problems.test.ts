@@ -1,6 +1,15 @@
 import assert from 'node:assert/strict';
 import type { Uri } from 'vscode';
-import { DiagnosticSeverity, languages, Range, workspace, WorkspaceEdit, type Diagnostic } from 'vscode';
+import {
+	commands,
+	DiagnosticSeverity,
+	languages,
+	Range,
+	workspace,
+	WorkspaceEdit,
+	type CodeAction,
+	type Diagnostic,
+} from 'vscode';
 import { activate, codeOf, diagnose, diagnosticsOf, eventually, scene, workspaceUri } from './window.ts';
 
 const check = 'etcd/quota-near-limit';
@@ -97,5 +106,57 @@ describe('Diagnostics of a run', () => {
 		}
 		await diagnose('team');
 		assert.equal((await eventually('the diagnostic again', only)).severity, DiagnosticSeverity.Warning);
+	});
+});
+
+describe('A finding of a run in one plain file', () => {
+	const file = workspaceUri('plain/etcd.conf.yml');
+	const settings = () => workspace.getConfiguration('quorum');
+	const live = () => languages.getDiagnostics(file).filter(each => codeOf(each).startsWith('etcd/'));
+	let connections: unknown[];
+
+	before(async () => {
+		await activate();
+		await workspace.fs.writeFile(
+			file,
+			Buffer.from('name: m0\ndata-dir: /var/lib/etcd\nquota-backend-bytes: 16777216\n'),
+		);
+		connections = settings().get('connections', []);
+		await settings().update('connections', [
+			...connections,
+			{ name: 'plain', endpoints: scene.endpoints, paths: ['plain'] },
+		]);
+		await diagnose('plain');
+	});
+
+	after(async () => {
+		await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+		await settings().update('connections', connections);
+		await workspace.fs.delete(workspaceUri('plain'), { recursive: true });
+	});
+
+	it('is not at another flag if its own is missing', async () => {
+		const { range } = await eventually('the marker', () => diagnosticsOf(file, 'etcd/corruption-check-off')[0]);
+		assert.equal(range.start.line, 3);
+		assert.ok(live().every(({ message }) => !message.includes('`')));
+	});
+
+	it('has its fix first at the lightbulb, which changes the text at once', async () => {
+		const document = await workspace.openTextDocument(file);
+		await eventually('the marker of lint', () => diagnosticsOf(file, 'config/etcd-quota-doubtful')[0]);
+		const actions = await commands.executeCommand<CodeAction[]>(
+			'vscode.executeCodeActionProvider',
+			file,
+			document.lineAt(2).range,
+			'quickfix',
+		);
+		const titles = actions.map(({ title }) => title);
+		assert.ok(titles.length <= 6 && titles.includes('Raise Quota to 2 GiB'), titles.join());
+		// VS Code lists preferred actions first.
+		const [first, ...others] = actions.filter(({ isPreferred }) => isPreferred);
+		assert.deepEqual([first?.title, others], ['Raise Quota to 32 MiB', []]);
+		assert.ok(first?.command);
+		await commands.executeCommand(first.command.command, ...(first.command.arguments ?? []));
+		assert.equal(document.lineAt(2).text, 'quota-backend-bytes: 33554432');
 	});
 });

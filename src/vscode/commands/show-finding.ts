@@ -1,4 +1,4 @@
-import { Range, Uri, window, workspace } from 'vscode';
+import { Range, Uri, ViewColumn, window, workspace } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { findingsOf } from '../../engine/report.ts';
@@ -69,6 +69,7 @@ function mostUrgent({ clusters }: App): Found | undefined {
 }
 
 async function show(uri: Uri, selection: Range): Promise<Uri> {
-	await window.showTextDocument(uri, { selection });
+	const shown = window.visibleTextEditors.find(({ document }) => document.uri.toString() === uri.toString());
+	await window.showTextDocument(uri, { selection, viewColumn: shown?.viewColumn ?? ViewColumn.Active });
 	return uri;
 }

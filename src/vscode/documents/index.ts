@@ -10,6 +10,9 @@ export function registerDocuments(app: App): void {
 	documents.register('host', async key => (await import('../nodes/host-document.ts')).renderHostFile(app, key));
 	documents.register('key', async key => (await import('../keys/key-document.ts')).renderKey(app, key));
 	documents.register('watch', async key => (await import('../keys/key-document.ts')).renderWatch(key));
+	documents.register('control-plane', async key =>
+		(await import('../language/control-plane-preview.ts')).startPreviews(app).render(key),
+	);
 	documents.register('report', async key => {
 		const run = session.latest(key);
 		return run && renderRun(run, 'markdown', version);

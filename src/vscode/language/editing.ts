@@ -16,26 +16,22 @@ import { FileFindings } from './file-findings.ts';
 import { Fixes } from './fixes.ts';
 import { registerForOurLanguages } from './ours.ts';
 import { Together } from './together.ts';
-import { TypingWatch } from './typing-watch.ts';
-import { Understood } from './understood.ts';
+import type { Understood } from './understood.ts';
 import { VersionStatus } from './version-status.ts';
 import { YamlExtension } from './yaml-extension.ts';
 import { readTargets } from '../settings.ts';
 
 /** Features that need neither Node.js nor a cluster, and so also work in a browser. */
 export function registerEditing(
-	{ log, extensionUri }: Pick<App, 'log' | 'extensionUri'>,
-	understood = new Understood(),
+	{ log, extensionUri, editing }: Pick<App, 'log' | 'extensionUri' | 'editing'>,
 	certificates?: ReadCertificates,
 ): Disposable {
-	// First, so that it knows of a key before the others do.
-	const typing = new TypingWatch();
-	const together = new Together(log, understood, typing, certificates);
-	const findings = new FileFindings(log, understood, together, typing);
+	const { understood } = editing;
+	const together = new Together(log, editing, certificates);
+	const findings = new FileFindings(log, editing, together);
 	const fixes = new Fixes(findings, understood, together);
 	const yamlExtension = new YamlExtension(log, extensionUri);
 	return Disposable.from(
-		typing,
 		together,
 		findings,
 		yamlExtension,

@@ -1,8 +1,10 @@
-import { Disposable, languages, workspace, type TextDocument } from 'vscode';
+import { Disposable, workspace, type TextDocument } from 'vscode';
 import type { Finding } from '../../model/finding.ts';
 import type { ShownFindings } from '../../config/editor/shown-findings.ts';
 import type { Log } from '../log.ts';
-import { diagnosticOf, lintOptions } from './finding-diagnostics.ts';
+import type { EditorState } from './editor-state.ts';
+import type { FileMarkers } from './file-markers.ts';
+import { lintOptions } from './finding-diagnostics.ts';
 import type { Together } from './together.ts';
 import type { TypingWatch } from './typing-watch.ts';
 import type { Understood } from './understood.ts';
@@ -24,17 +26,18 @@ export class FileFindings {
 	readonly #understood: Understood;
 	readonly #together: Together;
 	readonly #typing: TypingWatch;
-	readonly #collection = languages.createDiagnosticCollection('quorum-files');
+	readonly #markers: FileMarkers;
 	readonly #timers = new Map<string, ReturnType<typeof setTimeout>>();
 	readonly #judged = new Map<string, Judged>();
 	readonly #shown = new WeakMap<TextDocument, ShownFindings>();
 	readonly #listeners: Disposable;
 
-	constructor(log: Log, understood: Understood, together: Together, typing: TypingWatch) {
+	constructor(log: Log, { understood, typing, markers }: EditorState, together: Together) {
 		this.#log = log;
 		this.#understood = understood;
 		this.#together = together;
 		this.#typing = typing;
+		this.#markers = markers;
 		this.#listeners = Disposable.from(
 			workspace.onDidOpenTextDocument(document => this.#soon(document, 0)),
 			// A finished line is checked before the next key.
@@ -62,7 +65,6 @@ export class FileFindings {
 	dispose(): void {
 		this.#timers.forEach(timer => clearTimeout(timer));
 		this.#listeners.dispose();
-		this.#collection.dispose();
 	}
 
 	#allSoon(): void {
@@ -101,16 +103,13 @@ export class FileFindings {
 			return;
 		}
 		this.#judged.set(uri.toString(), { version, findings });
-		this.#collection.set(
-			uri,
-			findings.flatMap(finding => diagnosticOf(finding) ?? []),
-		);
+		this.#markers.setOpen(uri.toString(), findings);
 	}
 
 	#forget({ uri }: TextDocument): void {
 		clearTimeout(this.#timers.get(uri.toString()));
 		this.#timers.delete(uri.toString());
 		this.#judged.delete(uri.toString());
-		this.#collection.delete(uri);
+		this.#markers.setOpen(uri.toString());
 	}
 }

@@ -6,17 +6,17 @@ import { registerEditing } from './editing.ts';
 import { registerLogFindings } from './log-findings.ts';
 import { isOwnMarker } from './marker.ts';
 import { registerForOurLanguages } from './ours.ts';
-import { Understood } from './understood.ts';
+import type { Understood } from './understood.ts';
 
 /** Language features for open files. Rules are loaded on first use. */
 export function registerLanguage(app: App): Disposable {
-	const understood = new Understood();
+	const { understood } = app.editing;
 	const lens = new ClusterLens(understood, app);
 	return Disposable.from(
 		registerLogFindings(app.log),
 		// VS Code lists the actions of later providers first, and a fix belongs before "Explain".
 		registerForOurLanguages(registerFindingActions),
-		registerEditing(app, understood, readCertificates),
+		registerEditing(app, readCertificates),
 		lens,
 		registerForOurLanguages(ours => registerProviders(ours, understood, lens)),
 	);
@@ -50,6 +50,12 @@ function registerProviders(ours: DocumentFilter[], understood: Understood, lens:
 			},
 		}),
 		languages.registerCodeLensProvider(ours, lens),
+		languages.registerCodeLensProvider(ours, {
+			async provideCodeLenses(document) {
+				const file = await understood.of(document);
+				return file && (await import('./preview-lens.ts')).listPreviewLenses(document, file);
+			},
+		}),
 	);
 }
 

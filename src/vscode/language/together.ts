@@ -1,9 +1,10 @@
-import { Disposable, EventEmitter, languages, Uri, workspace, type TextDocument } from 'vscode';
+import { Disposable, EventEmitter, workspace, type TextDocument } from 'vscode';
 import type { ParsedFile } from '../../config/parse/index.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { Log } from '../log.ts';
 import type { ReadCertificates } from './certificates-beside.ts';
-import { diagnosticOf } from './finding-diagnostics.ts';
+import type { EditorState } from './editor-state.ts';
+import type { FileMarkers, FindingsByFile } from './file-markers.ts';
 import type { FindTogether } from './find-together.ts';
 import { isNear, isOurs } from './ours.ts';
 import type { TypingWatch } from './typing-watch.ts';
@@ -23,27 +24,24 @@ export class Together {
 	readonly #understood: Understood;
 	readonly #typing: TypingWatch;
 	readonly #certificates: ReadCertificates;
-	readonly #collection = languages.createDiagnosticCollection('quorum-files-beside');
+	readonly #markers: FileMarkers;
 	readonly #changed = new EventEmitter<void>();
 	readonly onDidChange = this.#changed.event;
 	readonly #listeners: Disposable;
 	#finder: FindTogether | undefined;
-	#found: ReadonlyMap<string, readonly Finding[]> = new Map();
+	#found: FindingsByFile = new Map();
 	#timer: ReturnType<typeof setTimeout> | undefined;
 	#run = new AbortController();
 
-	constructor(log: Log, understood: Understood, typing: TypingWatch, certificates = noCertificates) {
+	constructor(log: Log, { understood, typing, markers }: EditorState, certificates = noCertificates) {
 		this.#log = log;
 		this.#understood = understood;
 		this.#typing = typing;
+		this.#markers = markers;
 		this.#certificates = certificates;
 		this.#listeners = Disposable.from(
-			this.#collection,
 			this.#changed,
-			workspace.onDidOpenTextDocument(document => {
-				this.#collection.delete(document.uri);
-				this.#soonFor(document);
-			}),
+			workspace.onDidOpenTextDocument(document => this.#soonFor(document)),
 			workspace.onDidChangeTextDocument(({ document }) => this.#soonFor(document)),
 			workspace.onDidCloseTextDocument(document => this.#soonFor(document)),
 			typing.onDidEnd(document => this.#soonFor(document, 0)),
@@ -107,18 +105,9 @@ export class Together {
 		return (this.#finder ??= new FindTogether(this.#log, this.#understood, this.#certificates, () => this.#soon()));
 	}
 
-	#show(found: ReadonlyMap<string, readonly Finding[]>): void {
-		const open = new Set(workspace.textDocuments.map(({ uri }) => uri.toString()));
+	#show(found: FindingsByFile): void {
 		this.#found = found;
-		this.#collection.clear();
-		for (const [path, findings] of found) {
-			if (!open.has(path)) {
-				this.#collection.set(
-					Uri.parse(path),
-					findings.flatMap(finding => diagnosticOf(finding) ?? []),
-				);
-			}
-		}
+		this.#markers.replace('compared', found);
 		this.#changed.fire();
 	}
 }

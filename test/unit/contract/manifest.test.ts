@@ -48,9 +48,9 @@ describe('The manifest', () => {
 
 	const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
 
-	it('shows at most 20 commands in the palette', () => {
+	it('shows at most 22 commands in the palette', () => {
 		const shown = declared.length - hidden.length;
-		assert.ok(shown <= 20, `${shown} commands`);
+		assert.ok(shown <= 22, `${shown} commands`);
 	});
 
 	it('keeps the commands that 0.1.0 had in the palette', () => {

@@ -1,0 +1,50 @@
+import { t } from '../../base/localize.ts';
+import { formatControlPlanes } from '../kubeadm/render-text.ts';
+import type { RenderedControlPlane } from '../kubeadm/rendered.ts';
+import type { Range } from '../parse/index.ts';
+
+export interface Comparison {
+	readonly title: string;
+	/** YAML comments. */
+	readonly changes: string;
+}
+
+/**
+ * The text of a preview. With a `problem`, the control planes are those of the last valid text. It replaces the first line, so
+ * that the others do not move while the user types.
+ */
+export function formatPreview(
+	name: string,
+	controlPlanes: readonly RenderedControlPlane[],
+	comparisons: readonly Comparison[],
+	problem?: string,
+): string {
+	if (controlPlanes.length === 0) {
+		return comment(problem ?? '');
+	}
+	const state = problem === undefined ? t('Preview of {0}.', name) : t('This is the last valid result. {0}', problem);
+	const compared = comparisons.map(({ title, changes }) => `\n${comment(title)}${changes}`);
+	return [comment(state), ...compared, '\n', formatControlPlanes(controlPlanes)].join('');
+}
+
+function comment(text: string): string {
+	return `# ${text.replace(/[\p{Cc}\u2028\u2029]/gu, ' ')}\n`;
+}
+
+export interface LineLink extends Range {
+	/** In the file, from 1. */
+	readonly line: number;
+}
+
+/** A comment after a value has the numbers of its lines, and no other digits. The value links to the first of them. */
+export function findLineLinks(preview: string): LineLink[] {
+	return [...preview.matchAll(/^#? *(?:[+-] )?([^\n]*?[^ #\n]) +# [^#"\n]*$/dgm)].flatMap(row => {
+		const [start = 0, end = 0] = row.indices?.[1] ?? [];
+		const numbers = [...preview.slice(end, row.index + row[0].length).matchAll(/\d+/g)].map(({ 0: digits, index }) => ({
+			start: end + index,
+			end: end + index + digits.length,
+			line: Number(digits),
+		}));
+		return numbers[0] ? [{ start, end, line: numbers[0].line }, ...numbers] : [];
+	});
+}

@@ -1,0 +1,46 @@
+import { languages, Uri } from 'vscode';
+import type { Finding } from '../../model/finding.ts';
+import { diagnosticOf } from './finding-diagnostics.ts';
+
+/** By the URI of a file. */
+export type FindingsByFile = ReadonlyMap<string, readonly Finding[]>;
+
+/** The markers of lint. A file gets those of one source: its editor, else Lint Workspace, else the comparison with open files. */
+export class FileMarkers {
+	readonly #collection = languages.createDiagnosticCollection('quorum-files');
+	readonly #open = new Map<string, readonly Finding[]>();
+	readonly #saved: Record<'workspace' | 'compared', FindingsByFile> = { workspace: new Map(), compared: new Map() };
+
+	/** Without findings, the document is closed. */
+	setOpen(uri: string, findings?: readonly Finding[]): void {
+		if (findings) {
+			this.#open.set(uri, findings);
+		} else {
+			this.#open.delete(uri);
+		}
+		this.#show(uri);
+	}
+
+	replace(source: 'workspace' | 'compared', findings: FindingsByFile): void {
+		const uris = new Set([...this.#saved[source].keys(), ...findings.keys()]);
+		this.#saved[source] = findings;
+		[...uris].filter(uri => !this.#open.has(uri)).forEach(uri => this.#show(uri));
+	}
+
+	dispose(): void {
+		this.#collection.dispose();
+	}
+
+	#show(key: string): void {
+		const findings = this.#open.get(key) ?? this.#saved.workspace.get(key) ?? this.#saved.compared.get(key) ?? [];
+		const uri = Uri.parse(key);
+		if (findings.length > 0) {
+			this.#collection.set(
+				uri,
+				findings.flatMap(finding => diagnosticOf(finding) ?? []),
+			);
+		} else if (this.#collection.has(uri)) {
+			this.#collection.delete(uri);
+		}
+	}
+}

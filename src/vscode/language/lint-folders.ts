@@ -1,0 +1,67 @@
+import { join } from 'node:path';
+import { Uri, workspace, type WorkspaceFolder } from 'vscode';
+import { isConsidered } from '../../config/analysis/considered.ts';
+import { expandGlob } from '../../config/editor/expand-glob.ts';
+import { lintFiles, readLintFiles } from '../../config/lint/lint-files.ts';
+import { isExcluded } from '../../config/node/exclusion.ts';
+import type { WorkspaceFiles } from '../../config/node/workspace.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
+import type { FindingsByFile } from './file-markers.ts';
+import { lintOptions } from './finding-diagnostics.ts';
+import { isOurs } from './ours.ts';
+
+/** The files of the workspace as they are on disk. */
+export interface SavedFiles extends WorkspaceFiles {
+	readonly folders: readonly string[];
+	readonly excluded: readonly string[];
+}
+
+export interface LintedFolders {
+	readonly report: Report;
+	/** Also has the files without findings. */
+	readonly findings: FindingsByFile;
+}
+
+export function listLocalFolders(): WorkspaceFolder[] {
+	return (workspace.workspaceFolders ?? []).filter(({ uri }) => uri.scheme === 'file');
+}
+
+export async function readFolders(signal: AbortSignal): Promise<SavedFiles> {
+	const folders = listLocalFolders().map(({ uri }) => uri.fsPath);
+	const excluded = listLocalFolders().flatMap(({ uri }) =>
+		Object.entries(workspace.getConfiguration('files', uri).get<Record<string, unknown>>('exclude') ?? {})
+			.flatMap(([glob, isOn]) => (isOn === true ? expandGlob(glob) : []))
+			.map(pattern => join(uri.fsPath, pattern)),
+	);
+	return { folders, excluded, ...(await readLintFiles(folders, signal, excluded)) };
+}
+
+/** Does what `quorum lint` does, with the settings of the window and the unsaved text of its editors. */
+export async function lintFolders(
+	{ files, skipped, folders, excluded }: SavedFiles,
+	signal: AbortSignal,
+	onFile?: (path: string, total: number) => void,
+): Promise<LintedFolders> {
+	const sources = new Map(files.map(file => [file.path, file]));
+	for (const document of workspace.textDocuments.filter(({ isDirty, uri }) => isDirty && uri.scheme === 'file')) {
+		const path = document.uri.fsPath;
+		const isInside = workspace.getWorkspaceFolder(document.uri) && isConsidered(path) && !isExcluded(excluded, path);
+		if (sources.has(path) || (isInside && isOurs(document))) {
+			sources.set(path, { path, text: document.getText() });
+		}
+	}
+	const withCertificates = workspace.isTrusted ? folders : [];
+	const { report } = await lintFiles(
+		[...sources.values()],
+		withCertificates,
+		lintOptions(),
+		skipped,
+		signal,
+		({ path }) => onFile?.(path, sources.size),
+	);
+	const found = Map.groupBy(findingsOf(report), ({ location }) => location?.file);
+	return {
+		report,
+		findings: new Map([...sources.keys()].map(path => [Uri.file(path).toString(), found.get(path) ?? []])),
+	};
+}

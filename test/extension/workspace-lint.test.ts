@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { commands, languages, window, workspace } from 'vscode';
+import { activate, codeOf, eventually, workspaceUri } from './window.ts';
+
+const kubeadm = (line: string) =>
+	`apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\n${line}\n`;
+const [faulty, correct] = [kubeadm('clusterNam: a'), kubeadm('clusterName: a')];
+const typo = ['config/unknown-field'];
+
+describe('Lint Workspace', () => {
+	const uriOf = (name: string) => workspaceUri(`linted/${name}`);
+	const write = (name: string, text: string) => workspace.fs.writeFile(uriOf(name), Buffer.from(text));
+	const checksIn = (name: string) => languages.getDiagnostics(uriOf(name)).map(codeOf);
+	const has = (name: string, checks: readonly string[]) =>
+		eventually(`[${checks.join()}] in ${name}`, () => checksIn(name).join() === checks.join() || undefined);
+	const lint = () => commands.executeCommand<string>('quorum.lintWorkspace');
+
+	before(async () => {
+		await activate();
+		await Promise.all(['a', 'b', 'c', 'd'].map(name => write(`${name}/kubeadm.yaml`, faulty)));
+		await write('a/kubeadm.old.yaml', faulty);
+		await write('a/template.yaml', kubeadm('{{ if .a }}\nclusterName: a\n{{ end }}'));
+		await workspace.getConfiguration('files').update('exclude', { '**/*.{old,bak}.yaml': true }, true);
+	});
+
+	after(async () => {
+		await commands.executeCommand('workbench.action.closeAllEditors');
+		await workspace.getConfiguration('files').update('exclude', undefined, true);
+		await workspace.fs.delete(uriOf(''), { recursive: true });
+	});
+
+	it('marks files that are not open, except excluded ones, and counts those that it could not check', async () => {
+		assert.deepEqual(checksIn('a/kubeadm.yaml'), []);
+		assert.match(await lint(), /^Errors: \d+, warnings: \d+, info: \d+\. Could not check \d+ files?\.$/);
+		assert.deepEqual(
+			['a', 'b', 'c', 'd'].flatMap(name => checksIn(`${name}/kubeadm.yaml`)),
+			[...typo, ...typo, ...typo, ...typo],
+		);
+		assert.deepEqual(checksIn('a/kubeadm.old.yaml'), []);
+	});
+
+	it('counts the unsaved text, and has each marker once while a file is opened and closed', async () => {
+		const errors = async () => Number(/\d+/.exec(await lint())?.[0]);
+		const before = await errors();
+		const editor = await window.showTextDocument(uriOf('b/kubeadm.yaml'));
+		await editor.edit(edit => edit.insert(editor.document.positionAt(faulty.length), 'dnss: {}\n'));
+		await has('b/kubeadm.yaml', [...typo, ...typo]);
+		assert.equal(await errors(), before + 1);
+		assert.deepEqual(checksIn('b/kubeadm.yaml'), [...typo, ...typo]);
+		await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
+		await eventually('the end of the document', () => editor.document.isClosed || undefined);
+		await has('b/kubeadm.yaml', typo);
+	});
+
+	it('follows files that are changed, created and deleted', async () => {
+		await write('c/kubeadm.yaml', correct);
+		await write('a/new.yaml', faulty);
+		await workspace.fs.delete(uriOf('d'), { recursive: true });
+		await Promise.all([has('c/kubeadm.yaml', []), has('a/new.yaml', typo), has('d/kubeadm.yaml', [])]);
+	});
+});
