@@ -17,7 +17,8 @@ describe('manifest fixtures', () => {
 			// kubeadm's own fields are compared with the cluster and have separate tests.
 			const ofComponents = file.descriptions.filter(({ component }) => component !== 'kubeadm');
 			const understood = ofComponents.flatMap(({ component, settings, image, home }): Mark[] => [
-				{ component, what: 'home', ...home },
+				// A mark cannot be empty.
+				...(home.start < home.end ? [{ component, what: 'home', ...home }] : []),
 				...(image ? [{ component, what: 'image', ...image }] : []),
 				...[...new Map(settings.map(setting => [setting.flag, setting.range]))].map(([what, range]) => ({
 					component,
