@@ -11,9 +11,10 @@ import { Log } from './vscode/log.ts';
 export function activate(context: ExtensionContext): void {
 	setTranslations(l10n.bundle ?? {});
 	const log = new Log();
+	const editing = new EditorState();
 	const migrate = commands.registerCommand('quorum.migrateKubeadm', async () => {
 		try {
-			await migrateKubeadm({ log });
+			await migrateKubeadm({ log, editing });
 		} catch (error) {
 			log.failure(error);
 			void window.showErrorMessage(messageOf(error));
@@ -27,7 +28,6 @@ export function activate(context: ExtensionContext): void {
 			await openWith(uri, 'default');
 		},
 	});
-	const editing = new EditorState();
 	context.subscriptions.push(
 		log,
 		migrate,

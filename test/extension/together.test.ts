@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { window, workspace, WorkspaceEdit, type Range, type Uri } from 'vscode';
+import { DiagnosticSeverity, window, workspace, WorkspaceEdit, type Range, type Uri } from 'vscode';
 import { makePki } from '../support/pki.ts';
 import { activate, diagnosticsOf, eventually, workspaceUri } from './window.ts';
 
@@ -97,5 +97,23 @@ describe('Workspace files near an edited file', () => {
 		);
 		assert.match(document.getText(found.range), /server\.crt/);
 		assert.ok(diagnosticsOf(own, 'config/certificate-file-names').length === 1);
+	});
+});
+
+describe('A file that a kustomization uses as a patch', () => {
+	const [patch, kustomization] = [workspaceUri('patched/kubeadm.yaml'), workspaceUri('patched/kustomization.yaml')];
+	const marker = () => diagnosticsOf(patch, 'config/unknown-field')[0];
+
+	after(() => workspace.fs.delete(workspaceUri('patched'), { recursive: true }));
+
+	it('has only info, until the kustomization no longer names it', async () => {
+		await write(kustomization, 'patches:\n  - path: kubeadm.yaml\n');
+		await write(patch, 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterNam: a\n');
+		await window.showTextDocument(patch);
+		const { severity, message } = await eventually('the marker', marker);
+		assert.equal(severity, DiagnosticSeverity.Information);
+		assert.match(message, /patched\/kustomization\.yaml uses this file as a patch/);
+		await write(kustomization, 'patches: []\n');
+		await eventually('an error', () => marker()?.severity === DiagnosticSeverity.Error || undefined);
 	});
 });

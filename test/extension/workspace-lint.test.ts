@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { commands, languages, window, workspace } from 'vscode';
+import { commands, DiagnosticSeverity, languages, window, workspace, type Diagnostic } from 'vscode';
 import { activate, codeOf, eventually, workspaceUri } from './window.ts';
 
 const kubeadm = (line: string) =>
@@ -50,6 +50,19 @@ describe('Lint Workspace', () => {
 		await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
 		await eventually('the end of the document', () => editor.document.isClosed || undefined);
 		await has('b/kubeadm.yaml', typo);
+	});
+
+	it('gives an open file the Kubernetes version of its folder, like the command line', async () => {
+		await write('a/init.yaml', 'apiVersion: kubeadm.k8s.io/v1beta2\nkind: InitConfiguration\n');
+		await lint();
+		const editor = await window.showTextDocument(uriOf('a/init.yaml'));
+		await editor.edit(edit => edit.insert(editor.document.positionAt(0), '# one\n'));
+		const isMoved = ({ range }: Diagnostic) => range.start.line === 1;
+		const marker = await eventually('the marker of the editor', () =>
+			languages.getDiagnostics(uriOf('a/init.yaml')).find(isMoved),
+		);
+		assert.equal(marker.severity, DiagnosticSeverity.Error);
+		await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
 	});
 
 	it('follows files that are changed, created and deleted', async () => {

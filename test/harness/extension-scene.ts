@@ -39,6 +39,7 @@ const otherFiles: Readonly<Record<string, string>> = {
 	'together/cp-1/etc/kubernetes/manifests/.keep': '',
 	'together/cp-2/etc/kubernetes/manifests/.keep': '',
 	...Object.fromEntries(['a', 'b', 'c', 'd'].map(name => [`linted/${name}/.keep`, ''])),
+	'patched/.keep': '',
 	'other/external.yaml':
 		'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\netcd:\n  external:\n    endpoints:\n    - https://127.0.0.1:9\n',
 };

@@ -8,7 +8,7 @@ import { holdNewFindings, type Shown } from './held-findings.ts';
 import { KeptFindings } from './kept-findings.ts';
 import type { Typing } from './typing.ts';
 
-export interface Surroundings {
+export interface EditorContext {
 	readonly options: LintOptions;
 	/** The findings of the last comparison with other files. */
 	readonly compared?: readonly Finding[] | undefined;
@@ -21,9 +21,10 @@ export class ShownFindings {
 	#shown: Shown | undefined;
 
 	/** `file` is undefined if the text is not a supported file. */
-	next({ path, text }: SourceFile, file: ParsedFile | undefined, state: Surroundings): readonly Finding[] {
+	next(source: SourceFile, file: ParsedFile | undefined, state: EditorContext): readonly Finding[] {
+		const { text } = source;
 		const found = this.#kept.next({ text, file, findings: file ? lintFile(file, state) : [] }, other => {
-			const parsed = parseFile({ path, text: other });
+			const parsed = parseFile({ ...source, text: other });
 			return { text: other, file: parsed, findings: lintFile(parsed, { options: state.options }) };
 		});
 		this.#shown = holdNewFindings(this.#shown, text, found, state.typing);
@@ -32,7 +33,7 @@ export class ShownFindings {
 }
 
 /** Findings from the comparison are slightly older; their positions are adjusted until the next one, if the file can be read. */
-function lintFile(file: ParsedFile, { options, compared }: Surroundings): readonly Finding[] {
+function lintFile(file: ParsedFile, { options, compared }: EditorContext): readonly Finding[] {
 	const { report, set } = lintParsed([file], options);
 	const alone = findingsOf(report);
 	return compared && file.problems.length === 0

@@ -4,13 +4,13 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
 /** Migrates the file in the active editor without saving it. */
-export default async function migrateKubeadm({ log }: Pick<App, 'log'>): Promise<void> {
+export default async function migrateKubeadm({ log, editing }: Pick<App, 'log' | 'editing'>): Promise<void> {
 	const document = window.activeTextEditor?.document;
 	if (!document) {
 		throw new ExpectedError(t('Open the file that you want to migrate.'));
 	}
 	const { migrateDocument } = await import('../language/migration.ts');
-	const { isChanged, refusals, to } = await migrateDocument(document, log);
+	const { isChanged, refusals, to } = await migrateDocument(document, log, editing.understood);
 	if (refusals.length > 0) {
 		const reasons = refusals.join(' ');
 		throw new ExpectedError(

@@ -8,7 +8,7 @@ export class EditorState {
 	readonly understood = new Understood();
 	readonly typing = new TypingWatch();
 	readonly markers = new FileMarkers();
-	readonly #owned: Disposable[] = [this.typing, this.markers];
+	readonly #owned: Disposable[] = [this.understood, this.typing, this.markers];
 
 	/** For a feature that starts on first use, and ends with the extension. */
 	own<T extends Disposable>(feature: T): T {

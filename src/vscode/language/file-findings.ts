@@ -51,6 +51,8 @@ export class FileFindings {
 					this.#allSoon();
 				}
 			}),
+			understood.onDidChange(() => this.#allSoon()),
+			markers.onDidChangeVersions(() => this.#allSoon()),
 			together.onDidChange(() => this.#allSoon()),
 		);
 		this.#allSoon();
@@ -92,8 +94,9 @@ export class FileFindings {
 		}
 		const shown = this.#shown.get(document) ?? new rules.ShownFindings();
 		this.#shown.set(document, shown);
-		const findings = shown.next({ path: uri.toString(), text: document.getText() }, file, {
-			options: lintOptions(),
+		const options = lintOptions();
+		const findings = shown.next(file?.source ?? { path: uri.toString(), text: document.getText() }, file, {
+			options: { ...options, targets: { ...this.#markers.versionsFor(uri.toString()), ...options.targets } },
 			compared: this.#together.of(document),
 			typing: this.#typing.in(document),
 		});

@@ -1,4 +1,5 @@
-import { languages, Uri } from 'vscode';
+import { EventEmitter, languages, Uri } from 'vscode';
+import type { Targets } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { diagnosticOf } from './finding-diagnostics.ts';
 
@@ -10,6 +11,19 @@ export class FileMarkers {
 	readonly #collection = languages.createDiagnosticCollection('quorum-files');
 	readonly #open = new Map<string, readonly Finding[]>();
 	readonly #saved: Record<'workspace' | 'compared', FindingsByFile> = { workspace: new Map(), compared: new Map() };
+	readonly #versionsChanged = new EventEmitter<void>();
+	readonly onDidChangeVersions = this.#versionsChanged.event;
+	#versions: ReadonlyMap<string, Targets> = new Map();
+
+	/** The versions that Lint Workspace took from the folder of a file. Its editor uses them, so that opening it changes no marker. */
+	versionsFor(uri: string): Targets | undefined {
+		return this.#versions.get(uri);
+	}
+
+	setVersions(versions: ReadonlyMap<string, Targets>): void {
+		this.#versions = versions;
+		this.#versionsChanged.fire();
+	}
 
 	/** Without findings, the document is closed. */
 	setOpen(uri: string, findings?: readonly Finding[]): void {
@@ -28,6 +42,7 @@ export class FileMarkers {
 	}
 
 	dispose(): void {
+		this.#versionsChanged.dispose();
 		this.#collection.dispose();
 	}
 

@@ -21,7 +21,7 @@ export class FindTogether {
 	constructor(log: Log, understood: Understood, certificates: ReadCertificates, changed: () => void) {
 		this.#understood = understood;
 		this.#certificates = certificates;
-		this.#neighbours = new Neighbours(log);
+		this.#neighbours = new Neighbours(log, understood);
 		this.#listening = this.#neighbours.onDidChange(changed);
 	}
 

@@ -1,11 +1,14 @@
 import { join } from 'node:path';
 import { Uri, workspace, type WorkspaceFolder } from 'vscode';
+import { targetsOf } from '../../config/analysis/config-check.ts';
 import { isConsidered } from '../../config/analysis/considered.ts';
 import { expandGlob } from '../../config/editor/expand-glob.ts';
 import { lintFiles, readLintFiles } from '../../config/lint/lint-files.ts';
 import { isExcluded } from '../../config/node/exclusion.ts';
 import type { WorkspaceFiles } from '../../config/node/workspace.ts';
+import { configDocumentsOf } from '../../config/parse/index.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
+import type { Targets } from '../../model/facts.ts';
 import type { FindingsByFile } from './file-markers.ts';
 import { lintOptions } from './finding-diagnostics.ts';
 import { isOurs } from './ours.ts';
@@ -20,6 +23,8 @@ export interface LintedFolders {
 	readonly report: Report;
 	/** Also has the files without findings. */
 	readonly findings: FindingsByFile;
+	/** By URI, for the files that take their Kubernetes version from their folder. */
+	readonly versions: ReadonlyMap<string, Targets>;
 }
 
 export function listLocalFolders(): WorkspaceFolder[] {
@@ -47,11 +52,11 @@ export async function lintFolders(
 		const path = document.uri.fsPath;
 		const isInside = workspace.getWorkspaceFolder(document.uri) && isConsidered(path) && !isExcluded(excluded, path);
 		if (sources.has(path) || (isInside && isOurs(document))) {
-			sources.set(path, { path, text: document.getText() });
+			sources.set(path, { ...sources.get(path), path, text: document.getText() });
 		}
 	}
 	const withCertificates = workspace.isTrusted ? folders : [];
-	const { report } = await lintFiles(
+	const { report, set } = await lintFiles(
 		[...sources.values()],
 		withCertificates,
 		lintOptions(),
@@ -59,9 +64,15 @@ export async function lintFolders(
 		signal,
 		({ path }) => onFile?.(path, sources.size),
 	);
+	const documents = configDocumentsOf(set);
+	const versions = set.files.flatMap(({ source, configs }) => {
+		const [own, ofFolder] = [targetsOf(configs[0], configs, {}), targetsOf(configs[0], documents, {})];
+		return !own.kubernetes && ofFolder.kubernetes ? [[Uri.file(source.path).toString(), ofFolder] as const] : [];
+	});
 	const found = Map.groupBy(findingsOf(report), ({ location }) => location?.file);
 	return {
 		report,
+		versions: new Map(versions),
 		findings: new Map([...sources.keys()].map(path => [Uri.file(path).toString(), found.get(path) ?? []])),
 	};
 }

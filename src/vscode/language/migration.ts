@@ -6,18 +6,19 @@ import type { Log } from '../log.ts';
 import { replacement } from './code-actions.ts';
 import { FindTogether } from './find-together.ts';
 import { lintOptions } from './finding-diagnostics.ts';
-import { Understood } from './understood.ts';
+import type { Understood } from './understood.ts';
 import { whyUnsafeToSave } from './unsafe-to-save.ts';
 
 /** Migrates a document as far as possible, without saving it. */
 export async function migrateDocument(
 	document: TextDocument,
 	log: Log,
+	understood: Understood,
 ): Promise<Migrated & { readonly isChanged: boolean }> {
 	const sourceNow = () => ({ path: document.uri.toString(), text: document.getText() });
 	const finder = new FindTogether(
 		log,
-		new Understood(),
+		understood,
 		() => Promise.resolve([]),
 		() => undefined,
 	);

@@ -1,4 +1,4 @@
-import { Disposable, EventEmitter, FileType, Uri, workspace, type TextDocument } from 'vscode';
+import { Disposable, EventEmitter, Uri, workspace, type TextDocument } from 'vscode';
 import { isHeldAgainstOthers } from '../../config/lint/lint-together.ts';
 import { foldersToSkip, isConsidered, isOfInterest } from '../../config/analysis/considered.ts';
 import { isRelevant } from '../../config/analysis/relevance.ts';
@@ -6,11 +6,10 @@ import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
 import type { Log } from '../log.ts';
 import { textIfReadable } from '../read-uri.ts';
 import type { YieldToEventLoop } from './event-loop.ts';
+import { filesFrom, mostFiles } from './list-files.ts';
 import { isNear } from './ours.ts';
+import type { Understood } from './understood.ts';
 
-/** Maximum number of folders to search, the nearest first. */
-const mostFolders = 2000;
-const mostFiles = 2000;
 /** Limits the rules' run time, which grows with the square of the number of files. */
 const mostHeld = 300;
 /** Larger files would block the editor during parsing. */
@@ -23,6 +22,7 @@ const atOnce = 16;
  */
 export class Neighbours {
 	readonly #log: Log;
+	readonly #understood: Understood;
 	readonly #changed = new EventEmitter<void>();
 	readonly onDidChange = this.#changed.event;
 	readonly #listeners: Disposable;
@@ -30,7 +30,8 @@ export class Neighbours {
 	/** Includes undefined for other files, so that they are not read again. */
 	readonly #read = new Map<string, ParsedFile | undefined>();
 
-	constructor(log: Log) {
+	constructor(log: Log, understood: Understood) {
+		this.#understood = understood;
 		this.#log = log;
 		const watcher = workspace.createFileSystemWatcher('**/*');
 		this.#listeners = Disposable.from(
@@ -39,6 +40,10 @@ export class Neighbours {
 			watcher.onDidCreate(uri => this.#forget(uri, true)),
 			watcher.onDidDelete(uri => this.#forget(uri, true)),
 			watcher.onDidChange(uri => this.#forget(uri, false)),
+			understood.onDidChange(() => {
+				this.#read.clear();
+				this.#changed.fire();
+			}),
 			workspace.onDidChangeWorkspaceFolders(() => this.#listed.clear()),
 		);
 	}
@@ -88,7 +93,7 @@ export class Neighbours {
 		if (known) {
 			return known;
 		}
-		const { files, isWhole } = await filesFrom(folder, top, yieldToEventLoop);
+		const { files, isWhole } = await filesFrom(folder, top, isConsidered, yieldToEventLoop);
 		// Changes during this run are not included, but they trigger a new run.
 		await yieldToEventLoop();
 		this.#listed.set(key, files);
@@ -106,55 +111,12 @@ export class Neighbours {
 				await yieldToEventLoop();
 				const path = uri.toString();
 				const text = texts[index] ?? '';
-				const file = isRelevant(text, path) && isOfInterest(path, text) ? parseFile({ path, text }) : undefined;
+				const file =
+					isRelevant(text, path) && isOfInterest(path, text)
+						? parseFile(await this.#understood.createSource(uri, text))
+						: undefined;
 				this.#read.set(path, file && isHeldAgainstOthers(file) ? file : undefined);
 			}
 		}
-	}
-}
-
-/** Searches the file's folder first, then each parent folder and its subfolders. */
-async function filesFrom(
-	folder: Uri,
-	top: Uri | undefined,
-	yieldToEventLoop: YieldToEventLoop,
-): Promise<{ files: Uri[]; isWhole: boolean }> {
-	const files: Uri[] = [];
-	const queue = top ? foldersUpTo(folder, top) : [folder];
-	const seen = new Set(queue.map(uri => uri.toString()));
-	let looked = 0;
-	for (const at of queue) {
-		if (looked++ === mostFolders || files.length >= mostFiles) {
-			return { files: files.slice(0, mostFiles), isWhole: false };
-		}
-		await yieldToEventLoop();
-		for (const [name, type] of await entriesOf(at)) {
-			const uri = Uri.joinPath(at, name);
-			if (type === FileType.File && isConsidered(uri.path)) {
-				files.push(uri);
-			} else if (type === FileType.Directory && top && !foldersToSkip.has(name) && !seen.has(uri.toString())) {
-				seen.add(uri.toString());
-				queue.push(uri);
-			}
-		}
-	}
-	return { files, isWhole: true };
-}
-
-function foldersUpTo(folder: Uri, top: Uri): Uri[] {
-	const folders = [folder];
-	for (let at = folder; at.path.length > top.path.length;) {
-		at = Uri.joinPath(at, '..');
-		folders.push(at);
-	}
-	return folders;
-}
-
-async function entriesOf(folder: Uri): Promise<readonly [string, FileType][]> {
-	try {
-		return await workspace.fs.readDirectory(folder);
-	} catch {
-		// Deleted or not accessible.
-		return [];
 	}
 }

@@ -59,6 +59,7 @@ export class WorkspaceLint {
 		this.#lastMs = performance.now() - started;
 		this.#saved = update.signal.aborted ? undefined : saved;
 		this.#show(linted.findings);
+		this.#markers.setVersions(linted.versions);
 		return linted;
 	}
 
