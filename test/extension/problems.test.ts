@@ -143,20 +143,20 @@ describe('A finding of a run in one plain file', () => {
 
 	it('has its fix first at the lightbulb, which changes the text at once', async () => {
 		const document = await workspace.openTextDocument(file);
+		const actionsAt = (line: number) =>
+			commands.executeCommand<CodeAction[]>(
+				'vscode.executeCodeActionProvider',
+				file,
+				document.lineAt(line).range,
+				'quickfix',
+			);
 		await eventually('the marker of lint', () => diagnosticsOf(file, 'config/etcd-quota-doubtful')[0]);
-		const actions = await commands.executeCommand<CodeAction[]>(
-			'vscode.executeCodeActionProvider',
-			file,
-			document.lineAt(2).range,
-			'quickfix',
-		);
-		const titles = actions.map(({ title }) => title);
-		assert.ok(titles.length <= 6 && titles.includes('Raise Quota to 2 GiB'), titles.join());
-		// VS Code lists preferred actions first.
-		const [first, ...others] = actions.filter(({ isPreferred }) => isPreferred);
-		assert.deepEqual([first?.title, others], ['Raise Quota to 32 MiB', []]);
-		assert.ok(first?.command);
+		const titles = (await actionsAt(2)).map(({ title }) => title);
+		assert.ok(titles.length <= 6 && titles[0] === 'Raise Quota to 2 GiB', titles.join());
+		const [first] = await actionsAt(3);
+		assert.ok(first?.command && first.isPreferred);
+		assert.equal(first.title, 'Enable InitialCorruptCheck, CompactHashCheck');
 		await commands.executeCommand(first.command.command, ...(first.command.arguments ?? []));
-		assert.equal(document.lineAt(2).text, 'quota-backend-bytes: 33554432');
+		assert.match(document.lineAt(3).text, /^feature-gates: .*InitialCorruptCheck=true/);
 	});
 });

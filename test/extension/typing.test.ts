@@ -34,7 +34,7 @@ describe('Markers while typing', () => {
 			const sent = Date.now();
 			await type(key);
 			// Long enough for a check.
-			await pause(index % 4 === 0 || key === '\n' ? 160 : 0);
+			await pause(index % 6 === 0 || key === '\n' ? 160 : 0);
 			// A slow machine can pause like a user who rests. The markers of that rest prove nothing.
 			hasRested = Date.now() - last > 900 || (hasRested && markers().length > 0);
 			last = sent;

@@ -42,7 +42,11 @@ describe('Lint Workspace', () => {
 	it('counts the unsaved text, and has each marker once while a file is opened and closed', async () => {
 		const errors = async () => Number(/\d+/.exec(await lint())?.[0]);
 		const before = await errors();
-		const editor = await window.showTextDocument(uriOf('b/kubeadm.yaml'));
+		// Unlike the API, the command does not keep the document after its editor.
+		await commands.executeCommand('vscode.open', uriOf('b/kubeadm.yaml'));
+		const editor = await eventually('the editor', () =>
+			window.visibleTextEditors.find(({ document }) => document.uri.path.endsWith('b/kubeadm.yaml')),
+		);
 		await editor.edit(edit => edit.insert(editor.document.positionAt(faulty.length), 'dnss: {}\n'));
 		await has('b/kubeadm.yaml', [...typo, ...typo]);
 		assert.equal(await errors(), before + 1);
