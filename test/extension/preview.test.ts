@@ -3,6 +3,7 @@ import {
 	commands,
 	languages,
 	Range,
+	Selection,
 	window,
 	workspace,
 	type CodeLens,
@@ -57,6 +58,16 @@ describe('Preview Control Plane', () => {
 		await shows('This is the last valid result.');
 		await shows('--service-cluster-ip-range=10.200.0.0/16');
 		assert.deepEqual(languages.getDiagnostics(preview.uri), []);
+	});
+
+	it('scrolls to what the line of the cursor sets', async () => {
+		editor.selection = new Selection(4, 0, 4, 0);
+		const isVisible = () =>
+			window.visibleTextEditors
+				.find(({ document }) => document === preview)
+				?.visibleRanges.some(range => preview.getText(range).includes('10.200.0.0/16'));
+		await eventually('the flag', () => isVisible() || undefined);
+		editor.selection = new Selection(0, 0, 0, 0);
 	});
 
 	it('links a value to its line', async () => {

@@ -1,4 +1,14 @@
-import { Disposable, DocumentLink, languages, Range, Uri, workspace, type TextDocument } from 'vscode';
+import {
+	Disposable,
+	DocumentLink,
+	languages,
+	Range,
+	TextEditorRevealType,
+	Uri,
+	window,
+	workspace,
+	type TextDocument,
+} from 'vscode';
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
 import { findLineLinks, formatPreview } from '../../config/editor/preview-text.ts';
@@ -31,7 +41,7 @@ function nameOf({ path }: Uri): string {
 	return path.slice(path.lastIndexOf('/') + 1);
 }
 
-/** Starts to update the previews on first use, also for those that a window restores. */
+/** Listens to changes from the first preview on. */
 export const startPreviews = memoize((app: App) => app.editing.own(new ControlPlanePreviews(app)));
 
 /** Read-only documents with what kubeadm makes of a file. The query of their URI is the URI of that file. */
@@ -45,6 +55,8 @@ class ControlPlanePreviews {
 		this.#app = app;
 		this.#listeners = Disposable.from(
 			workspace.onDidChangeTextDocument(({ document }) => this.#soon(document.uri)),
+			workspace.onDidChangeTextDocument(({ document }) => isPreview(document) && revealCursorLine()),
+			window.onDidChangeTextEditorSelection(revealCursorLine),
 			workspace.onDidCloseTextDocument(document => isPreview(document) && this.#lastValid.delete(document.uri.query)),
 			workspace.onDidChangeConfiguration(event => event.affectsConfiguration('quorum') && this.#soon()),
 			app.clusters.onDidChange(() => this.#soon()),
@@ -113,6 +125,22 @@ async function findDocument(uri: Uri): Promise<TextDocument | undefined> {
 	return (
 		open ?? (uri.scheme === 'untitled' ? undefined : workspace.openTextDocument(uri).then(undefined, () => undefined))
 	);
+}
+
+/** Scrolls the preview of the active file to what the line of its cursor sets. */
+function revealCursorLine(): void {
+	const source = window.activeTextEditor;
+	const editor = window.visibleTextEditors.find(
+		({ document }) => isPreview(document) && document.uri.query === source?.document.uri.toString(),
+	);
+	const link =
+		editor &&
+		source &&
+		findLineLinks(editor.document.getText()).find(({ line }) => line === source.selection.active.line + 1);
+	if (link) {
+		const position = editor.document.positionAt(link.start).with({ character: 0 });
+		editor.revealRange(new Range(position, position), TextEditorRevealType.InCenterIfOutsideViewport);
+	}
 }
 
 function provideDocumentLinks(document: TextDocument): DocumentLink[] {
