@@ -552,7 +552,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 				pods,
 				apiServerMetrics: [metric('apiserver_storage_size_bytes', 2.1e9, { storage_cluster_id: 'etcd-0' })],
 			},
-			findings: [{ severity: 'error', message: /9\d % of its/, anchor: 'etcd --quota-backend-bytes --data-dir' }],
+			findings: [{ severity: 'error', message: /9\d % of its/, anchor: 'etcd --quota-backend-bytes' }],
 		},
 		{
 			name: 'most of the quota is used',
@@ -564,7 +564,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 				{
 					severity: 'warning',
 					message: /etcd-0.*79 % of its.*quota.*of 2/,
-					anchor: 'etcd --quota-backend-bytes --data-dir',
+					anchor: 'etcd --quota-backend-bytes',
 				},
 			],
 		},
@@ -608,7 +608,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 			{
 				severity: 'warning',
 				message: /60000 stored objects are events/,
-				anchor: 'kube-apiserver --event-ttl --etcd-servers-overrides --etcd-servers',
+				anchor: 'kube-apiserver --event-ttl --etcd-servers-overrides',
 			},
 		],
 	}),
@@ -631,7 +631,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 				{
 					severity: 'error',
 					message: /2 times.*objects of.*secrets/,
-					anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
+					anchor: 'kube-apiserver --encryption-provider-config',
 				},
 			],
 		},
@@ -647,7 +647,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 				{
 					severity: 'error',
 					message: /list of secrets fail.*no matching prefix/,
-					anchor: 'kube-apiserver --encryption-provider-config --etcd-servers',
+					anchor: 'kube-apiserver --encryption-provider-config',
 				},
 			],
 		},

@@ -42,7 +42,7 @@ describe('A finding without a file', () => {
 
 	it('is at the flag in the pod of its member, or where the flag would be', () => {
 		assert.match(placeOf(ofFlag('data-dir', 'cp2')), /^Pod\/etcd-cp2 .*\| - --data-dir=/);
-		assert.match(placeOf(ofFlag('max-txn-ops', 'cp2')), /^Pod\/etcd-cp2 command: \| - etcd$/);
+		assert.match(placeOf(ofFlag('max-txn-ops', 'cp2')), /^Pod\/etcd-cp2 .* \| command:$/);
 		assert.match(
 			placeOf({ message: '', subject: { kind: 'member', name: 'cp3', endpoint: '' } }),
 			/^Pod\/etcd-cp3 .*\| - --name=cp3/,

@@ -36,7 +36,7 @@ describe('etcd/client-auth-off', () => {
 		assert.deepEqual(finding.anchor, {
 			kind: 'flag',
 			component: 'etcd',
-			flags: ['client-cert-auth', 'trusted-ca-file', 'listen-client-urls'],
+			flags: ['client-cert-auth', 'trusted-ca-file'],
 			member: 'm1',
 		});
 	});
