@@ -150,6 +150,7 @@ export { default as podSubnetInvalid } from './pod-subnet-invalid.ts';
 export { default as podUserNamespaceConflict } from './pod-user-namespace-conflict.ts';
 export { default as podUserNamespaceVolume } from './pod-user-namespace-volume.ts';
 export { default as portInvalid } from './port-invalid.ts';
+export { default as portUsedTwice } from './port-used-twice.ts';
 export { default as preflightErrorsAll } from './preflight-errors-all.ts';
 export { default as pullPolicyInvalid } from './pull-policy-invalid.ts';
 export { default as rangesDiffer } from './ranges-differ.ts';

@@ -33,8 +33,12 @@ export default configCheck({
 				continue;
 			}
 			yield* judgeAuditLog(server, mounts, server.container ? undefined : section);
+			// A pod without any mount is one mistake.
+			const limit = mounts.length === 0 ? 1 : undefined;
 			yield* server.container
-				? findUnmounted(server, path => mountOf(path, mounts) !== undefined).map(each => describe(server, each))
+				? findUnmounted(server, path => mountOf(path, mounts) !== undefined)
+						.slice(0, limit)
+						.map(each => describe(server, each))
 				: judgeKubeadm(server, mounts, section, around);
 		}
 	},
@@ -98,7 +102,7 @@ function* judgeKubeadm(
 	for (const setting of unmounted.filter(({ source }) => !source || (source === 'derived' && !isLost))) {
 		const fix = addExtraVolumeFix(server.root, section, setting.flag, setting.text ?? '');
 		// A patch can add the volume.
-		yield { ...describe(server, setting), ...(fix && { fix }), ...(!configuration.isFinal && { severity: 'warning' }) };
+		yield { ...describe(server, setting), ...(fix && { fix }), ...(configuration.patches && { severity: 'warning' }) };
 	}
 	yield* findSecondMounts(volumes);
 }

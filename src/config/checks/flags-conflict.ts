@@ -12,7 +12,7 @@ import { kubernetesFlag, newestMinor, oldestMinor } from '../schema/kubernetes-f
 export default configCheck({
 	id: 'config/flags-conflict',
 	title: 'Flags of a Kubernetes component do not fit together',
-	remedy: 'Change one of the flags.',
+	remedy: 'Change one of the settings.',
 	// Source: the validation of options in each component.
 	severity: 'error',
 	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/'],

@@ -49,9 +49,9 @@ export default configCheck({
 /** kubeadm uses its default for other components, such as the DNS server, if only one component has another value. */
 function* judgeDefault({ site, name, text }: Value, setting: number, around: Surroundings): Generator<Problem> {
 	const field = shared[setting]?.find(place => place.startsWith('networking.')) ?? '';
-	const { cluster, serviceSubnet, dnsDomain, isFinal } = findConfiguration(around);
+	const { cluster, serviceSubnet, dnsDomain, isCertain } = findConfiguration(around);
 	const value = { 'networking.serviceSubnet': serviceSubnet, 'networking.dnsDomain': dnsDomain }[field];
-	if (cluster && isFinal && value?.sites.length === 0 && !value.isUnknown && value.text !== text) {
+	if (cluster && isCertain && value?.sites.length === 0 && !value.isUnknown && value.text !== text) {
 		yield problemAt(site, t('{0} is {1}, but the default of {2} is {3}.', name, text, field, value.text));
 	}
 }

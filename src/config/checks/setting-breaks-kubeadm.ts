@@ -7,7 +7,6 @@ import { effectiveComponents, findConfiguration } from '../kubeadm/effective-com
 import { cleanPath, knownText } from '../kubeadm/value.ts';
 import { settingOf, type Component } from '../schema/components.ts';
 import { holds, mayHold } from '../schema/flag-rules.ts';
-import { oldestMinor } from '../schema/kubernetes-flags.ts';
 
 const manifests = '/etc/kubernetes/manifests';
 
@@ -20,8 +19,7 @@ export default configCheck({
 	kinds: ['kubeadm/ClusterConfiguration', 'kubeadm/InitConfiguration', 'kubelet/KubeletConfiguration'],
 	*each(root, around) {
 		const configuration = findConfiguration(around);
-		// Older releases added their own values to some of these.
-		const components = configuration.release.version.minor < oldestMinor ? [] : effectiveComponents(root, around);
+		const components = configuration.isCertain ? effectiveComponents(root, around) : [];
 		for (const component of components.filter(({ origin }) => origin === 'kubeadm')) {
 			const problems = component.name === 'kubelet' ? judgeKubelet(component, configuration) : judgeLists(component);
 			yield* [...problems].filter(({ anchor }) => anchor?.kind === 'field' && anchor.document === root.document.id);

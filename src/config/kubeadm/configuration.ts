@@ -2,6 +2,7 @@ import { parseAddress } from '../../base/formats/ip.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { isWhole } from '../analysis/config-check.ts';
 import { fieldAt, isSet, rootOf, type Site } from '../analysis/config-tree.ts';
+import { oldestMinor } from '../schema/kubernetes-flags.ts';
 import { kubernetesOf, type Target } from '../schema/targets.ts';
 import { byDefault, concat, readField, unknown, type Value } from './value.ts';
 
@@ -16,8 +17,8 @@ export interface Configuration {
 	readonly isJoin: boolean;
 	/** Another program completes the documents, such as Cluster API, kind or Kustomize. */
 	readonly isPart: boolean;
-	/** False if patches can change any value. */
-	readonly isFinal: boolean;
+	/** False if patches can change any value, or the release is older than the model. */
+	readonly isCertain: boolean;
 	readonly patches: Value | undefined;
 	readonly externalEtcd: Site | undefined;
 	readonly address: Value;
@@ -51,6 +52,8 @@ export function readConfiguration(bundle: readonly ConfigDocument[], targets: Ta
 	const field = (path: string, text: string) => readField(cluster, path) ?? byDefault(text);
 	// Cluster API and kind take these from other objects.
 	const shared = (path: string, name: string) => readField(cluster, path) ?? (isPart ? unknown(name) : undefined);
+	const isOld =
+		release.version.minor < oldestMinor || /alpha|v1beta[12]$/.test((cluster ?? node)?.document.apiVersion ?? '');
 	const patches = readField(node, 'patches.directory');
 	const external = cluster && fieldAt(cluster, 'etcd', 'external');
 	return {
@@ -60,7 +63,7 @@ export function readConfiguration(bundle: readonly ConfigDocument[], targets: Ta
 		kubelet: findDocument(bundle, 'kubelet/KubeletConfiguration'),
 		isJoin: node !== init,
 		isPart,
-		isFinal: !patches,
+		isCertain: !patches && !isOld,
 		patches,
 		externalEtcd: isSet(external) ? external : undefined,
 		...readNode(node, init ? 'localAPIEndpoint' : 'controlPlane.localAPIEndpoint', isNodeElsewhere),

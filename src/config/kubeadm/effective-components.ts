@@ -49,7 +49,7 @@ export function effectiveComponents(root: Site, around: Surroundings, name?: str
 function completeStaticPod(component: Component, configuration: Configuration): EffectiveComponent {
 	const { root, name } = component;
 	const pod = buildStaticPods(configuration).find(each => each.name === name);
-	if (!pod || pod.isOpen || !configuration.isFinal || root.document !== configuration.cluster?.document) {
+	if (!pod || pod.isOpen || !configuration.isCertain || root.document !== configuration.cluster?.document) {
 		return component;
 	}
 	return {

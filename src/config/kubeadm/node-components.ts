@@ -15,7 +15,7 @@ const otherFiles = ['config', 'config-dir'];
  */
 export function completeKubelet(component: Component, configuration: Configuration): Component {
 	const { root } = component;
-	const { kubelet, isJoin, isPart, isFinal } = configuration;
+	const { kubelet, isJoin, isPart, isCertain } = configuration;
 	const init = isJoin ? undefined : configuration.node;
 	const isOfInit = (init ?? configuration.cluster) && [init?.document, kubelet?.document].includes(root.document);
 	if (!isOfInit) {
@@ -26,13 +26,13 @@ export function completeKubelet(component: Component, configuration: Configurati
 		(kubelet !== undefined && canHideFields(kubelet)) ||
 		canHideArguments(init, 'nodeRegistration.kubeletExtraArgs') ||
 		settings.some(({ flag }) => otherFiles.includes(flag));
-	return { ...component, origin: 'kubeadm', settings, isPartial: isPart || !isFinal || isOpen };
+	return { ...component, origin: 'kubeadm', settings, isPartial: isPart || !isCertain || isOpen };
 }
 
 /** kube-proxy ignores most flags if it has a configuration file. */
-export function completeProxy(component: Component, { isFinal, isPart }: Configuration): Component {
+export function completeProxy(component: Component, { isCertain, isPart }: Configuration): Component {
 	const { root } = component;
-	const isPartial = isPart || !isFinal || canHideFields(root);
+	const isPartial = isPart || !isCertain || canHideFields(root);
 	return { ...component, settings: readInEffect('kube-proxy', root), isPartial };
 }
 

@@ -30,7 +30,10 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 	const one = countsIfEmpty ? settingOf(component, first) : holds(component, first);
 	const other = holds(component, second);
 	const isOfFile = [first, second].some(term => settingOf(component, flagIn(term))?.isField);
-	const name = (term: string) => (isOfFile ? fieldOf(component, term) : term);
+	const name = (term: string) => {
+		const setting = settingOf(component, flagIn(term));
+		return (setting ? setting.isField : isOfFile) ? fieldOf(component, term) : term;
+	};
 	/** Marks the first setting that the file has. Names the values that the user cannot see. */
 	const at = (settings: readonly (Setting | undefined)[], message: string) => {
 		const defaults = [first, second].flatMap(term => describeDefault(component, flagIn(term), name));
@@ -90,9 +93,16 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 		}
 		case 'same-family': {
 			const [[a], [b]] = [readFamilies(one?.text), readFamilies(other?.text)];
-			return a !== undefined && b !== undefined && a !== b
-				? at([one, other], t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b))
-				: undefined;
+			if (a === undefined || b === undefined || a === b) {
+				return undefined;
+			}
+			const problem = at(
+				[one, other],
+				t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b),
+			);
+			return (
+				problem && { ...problem, remedy: t('Put an {0} subnet first for Services, or advertise an {1} address.', b, a) }
+			);
 		}
 		case 'no-common-value': {
 			const items = (setting: Setting | undefined) => itemsOfValue(component.name, first, setting?.text ?? '');

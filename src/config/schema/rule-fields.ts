@@ -1,4 +1,4 @@
-import { fieldAt, isSet, type Site } from '../analysis/config-tree.ts';
+import { fieldAt, type Site } from '../analysis/config-tree.ts';
 import { kubernetesFlag, type KubernetesFlag } from './kubernetes-flags.ts';
 import { fieldSetting, type Setting } from './settings.ts';
 
@@ -39,11 +39,6 @@ export function findFlagOrField(component: string, name: string): KubernetesFlag
 export function readRuleFields(component: string, root: Site): Setting[] {
 	return Object.keys(fields[component] ?? {}).flatMap(name => {
 		const site = fieldAt(root, ...name.split('.'));
-		if (!site) {
-			return [];
-		}
-		const { text, ...setting } = fieldSetting(name, name, site);
-		// A list of maps has no text.
-		return text === undefined || (text === '' && isSet(site)) ? setting : { ...setting, text };
+		return site ? fieldSetting(name, name, site) : [];
 	});
 }

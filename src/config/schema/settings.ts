@@ -176,7 +176,9 @@ export function itemSetting(item: Site): Setting[] {
 export function fieldSetting(flag: string, written: string, site: Site): Setting {
 	const pairs = entriesOf(site).map(({ key, node }) => `${key}=${node.kind === 'scalar' ? valueOfField(node) : ''}`);
 	const items = itemSites(site).map(({ node }) => (node.kind === 'scalar' ? node.text : ''));
-	const text = scalarOf(site)?.text ?? (pairs.length + items.length > 0 ? [...pairs, ...items].join(',') : undefined);
+	const hasMaps = itemSites(site).some(({ node }) => node.kind === 'map');
+	const text =
+		scalarOf(site)?.text ?? (pairs.length + items.length > 0 && !hasMaps ? [...pairs, ...items].join(',') : undefined);
 	const place = { nameSite: site, namePart: 'key', site, whole: site } as const;
 	return { flag, written, ...(text !== undefined && { text }), isField: true, ...place };
 }

@@ -47,21 +47,26 @@ interface Wanted {
 
 function compareComponent(component: RenderedComponent, pod: KubeObject, isOfFile: boolean): Change[] {
 	const onNode = ({ value, onOtherNodes }: RenderedValue) => (isOfFile ? value : (onOtherNodes ?? value));
+	const running = readFlags(pod);
 	const flags = new Map<string, Wanted>();
 	for (const [name, same] of Map.groupBy(component.flags, flag => flag.name.replaceAll('_', '-'))) {
 		const values = same.map(flag => normalizedValue(component.name, name, onNode(flag)));
-		flags.set(name, { values, lines: same.flatMap(({ lines }) => lines) });
+		const lines = same.flatMap(flag => flag.lines);
+		// kubeadm empties these flags on a node without the key of the CA.
+		const isOfCa = lines.length === 0 && name.startsWith('cluster-signing-') && running.get(name)?.join() === '';
+		const isOptional = lines.length === 0 && same.every(({ isUnknown }) => isUnknown);
+		flags.set(name, { values: isOfCa ? [''] : values, lines, isOptional });
 	}
 	const volumes = component.volumes.map(
 		each =>
 			[each.name, { values: [describeVolume(each)], lines: each.lines, isOptional: each.isOptional === true }] as const,
 	);
 	const image = { values: [component.image.value], lines: component.image.lines };
-	const compare = (kind: Change['kind'], wanted: ReadonlyMap<string, Wanted>, running: Running) =>
-		findDifferences(wanted, running).map(difference => ({ component: component.name, kind, ...difference }));
+	const compare = (kind: Change['kind'], wanted: ReadonlyMap<string, Wanted>, actual: Running) =>
+		findDifferences(wanted, actual).map(difference => ({ component: component.name, kind, ...difference }));
 	return [
 		...compare('image', new Map([['', image]]), new Map([['', [imageOf(pod)]]])),
-		...compare('flag', flags, readFlags(pod)).filter(({ name }) => !firstStartFlags.includes(name)),
+		...compare('flag', flags, running).filter(({ name }) => !firstStartFlags.includes(name)),
 		...compare('volume', new Map(volumes), readVolumes(pod)),
 	];
 }

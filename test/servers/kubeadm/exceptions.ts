@@ -25,6 +25,7 @@ export const beyondKubeadm: Readonly<Record<string, string>> = {
 	'config/flag-value-invalid': 'the component exits with "invalid argument"',
 	'config/flags-conflict': 'the component rejects the combination',
 	'config/list-item-invalid': 'the static pod or the node is refused with "Required value"',
+	'config/port-used-twice': 'the second component exits with "address already in use"',
 	'config/setting-breaks-kubeadm': 'the kubelet may not register its node',
 	'config/static-pod-probe-elsewhere': 'the kubelet restarts the component, because its probes fail',
 	'config/static-pod-volume-missing': 'etcd does not find its file, or loses its data',

@@ -174,6 +174,17 @@ const cases: [string, string[], string?][] = [
 		],
 		`${conflict}evictionSoftGracePeriod`,
 	],
+	['static CPUs without a reserve', [cluster(), kubelet('cpuManagerPolicy: static')], `${conflict}cpuManagerPolicy`],
+	[
+		'static CPUs with a reserve as a flag',
+		[init(kubeletArgs({ 'kube-reserved': 'memory=1Gi,cpu=1' })), cluster(), kubelet('cpuManagerPolicy: static')],
+	],
+	[
+		'static memory with its reserve',
+		[cluster(), kubelet('memoryManagerPolicy: Static', 'reservedMemory: [{numaNode: 0, limits: {memory: 100Mi}}]')],
+	],
+	['a port of the kubelet twice', [cluster(), kubelet('healthzPort: 10250')], 'error port-used-twice: healthzPort'],
+	['one port on two addresses', [four, cluster(etcd({ 'listen-metrics-urls': 'http://127.0.0.1:2380' }))]],
 	['flags of a node that joins', [join(kubeletArgs({ 'enforce-node-allocatable': 'pods,system-reserved' }))]],
 	['a kubelet that can have flags', [kubelet('cgroupsPerQOS: false')], 'warning flags-conflict: cgroupsPerQOS'],
 	[
@@ -223,6 +234,17 @@ describe('rules on what kubeadm makes of a file', () => {
 		for (const [fields, flags, marked] of kubeletCases) {
 			assertOnly(file(init(kubeletArgs(flags)), cluster(), kubelet(...fields)), marked && conflict + marked);
 		}
+	});
+
+	it('conclude nothing from the probes of a release before 1.24', () => {
+		const text = clusterOfVersion('v1.16.3', 'scheduler: {extraArgs: {secure-port: "10260"}}').replace(
+			'beta4',
+			'beta2',
+		);
+		assert.deepEqual(
+			found(text).filter(each => each.startsWith('error')),
+			[],
+		);
 	});
 
 	it('name the value that the user did not write', () => {

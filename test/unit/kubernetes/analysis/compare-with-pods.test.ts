@@ -1,7 +1,17 @@
 import assert from 'node:assert/strict';
 import { formatChanges } from '../../../../src/config/kubeadm/render-text.ts';
 import { compareWithPods } from '../../../../src/kubernetes/analysis/compare-with-pods.ts';
-import { address, apiServer, cluster, clusterOfVersion, etcd, file, init, render } from '../../config/kubeadm/files.ts';
+import {
+	address,
+	apiServer,
+	cluster,
+	clusterOfVersion,
+	etcd,
+	file,
+	init,
+	manager,
+	render,
+} from '../../config/kubeadm/files.ts';
 
 /** Doubles of mirror pods, made from the model. `test/servers/kubeadm` compares with the manifests of real kubeadm. */
 function podsOn(nodeName: string, ip: string, text = cluster()) {
@@ -36,6 +46,10 @@ describe('a kubeadm file compared to running pods', () => {
 		assert.deepEqual(changes(cluster()), [[], []]);
 		assert.deepEqual(changes(file(init(address('192.0.2.1'), 'nodeRegistration: {name: cp-1}'), cluster())), [[], []]);
 		assert.deepEqual(changes(cluster('certificatesDir: ${PKI}')), [[], []]);
+	});
+
+	it('keeps the empty flags of a node with an external CA', () => {
+		assert.deepEqual(changes(cluster(), twoNodes(cluster(manager({ 'cluster-signing-key-file': '' })))), [[], []]);
 	});
 
 	it('changes a setting of a node only on that node', () => {
