@@ -25,7 +25,9 @@ export default configCheck({
 				const minor = /^v?(\d+\.\d+)$/.exec(text.trim())?.[1];
 				const whole = minor === undefined ? undefined : `v${minor}.0`;
 				const fix = whole === undefined ? undefined : setFix(t('Use "{0}"', whole), site, whole);
-				yield problemAt(site, t('"{0}" is not a valid version or label.', text), { fix });
+				// An argument of `kubeadm upgrade` takes precedence over its file.
+				const severity = site.path.length > 1 ? 'warning' : 'error';
+				yield problemAt(site, t('"{0}" is not a valid version or label.', text), { fix, severity });
 			}
 		}
 	},
