@@ -9,6 +9,7 @@ import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import {
 	assertAccessible,
 	notification,
+	openLightbulb,
 	openView,
 	rowOf,
 	startWindow,
@@ -102,11 +103,10 @@ describe('A window with a faulty cluster', () => {
 	it('has the change of the files first at the lightbulb', async () => {
 		const { page } = window;
 		await page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().getByText('--quota').click();
-		await page.keyboard.press('Control+.');
-		const actions = page.locator('.action-widget .monaco-list-row.action');
-		await actions.first().waitFor();
+		const actions = await openLightbulb(window, 'Raise Quota');
 		await window.screenshot('lightbulb');
-		assert.match(await actions.first().innerText(), /^Raise Quota to \d+ MiB/);
+		assert.match(await actions.first().innerText(), /^Raise Quota to 2 GiB/);
+		assert.ok((await actions.count()) <= 6);
 		await page.keyboard.press('Escape');
 	});
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { makePki } from '../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openFile, startWindow } from './workbench.ts';
+import { openFile, openLightbulb, startWindow } from './workbench.ts';
 
 const kubeadm = `apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
@@ -124,10 +124,7 @@ describe('A window with etcd and kubeadm files', function () {
 		await page.locator('.view-line', { hasText: '8 GiB' }).waitFor({ timeout: 60_000 });
 		await page.locator('.view-line', { hasText: 'Type=simple' }).first().click();
 		await page.locator('.squiggly-info').first().waitFor({ timeout: 60_000 });
-		await page.keyboard.press('Control+.');
-		await page
-			.locator('.action-widget .monaco-list-row', { hasText: 'Use "Type=notify"' })
-			.waitFor({ timeout: 60_000 });
+		await openLightbulb(window, 'Use "Type=notify"');
 		await window.screenshot('unit');
 		await page.keyboard.press('Enter');
 		await page.locator('.view-line', { hasText: 'Type=notify' }).waitFor();

@@ -279,11 +279,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('shows in the preview of a kubeadm file what would change in its cluster', async function () {
 		this.timeout(120_000);
 		const file = join(dir, 'work', 'kubeadm.yaml');
-		const head = (kind: string) => `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ${kind}Configuration\n`;
-		writeFileSync(
-			file,
-			`${head('Init')}localAPIEndpoint:\n  advertiseAddress: 127.0.0.1\n---\n${head('Cluster')}kubernetesVersion: v1.36.3\n`,
-		);
+		const head = 'apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.3\n';
+		writeFileSync(file, `${head}controlPlaneEndpoint: ${new URL(cluster?.url ?? '').host}\n`);
 		await openFile(window, 'kubeadm.yaml');
 		await window.page.locator('.codelens-decoration a', { hasText: 'Preview Control Plane' }).first().click();
 		for (const line of [/Compared\swith\sthe\spods\sof\shealthy/, /\+\setcd\simage:/, /\+\setcd\s--data-dir=/]) {

@@ -45,6 +45,23 @@ export async function openFile({ page }: BrowserWindow, name: string): Promise<v
 	}
 }
 
+/**
+ * Opens the menu of the lightbulb at the cursor, and returns its actions once one has this text. Retries because VS Code asks again
+ * 250 ms after a change of the cursor or a marker, and drops the request for the menu if that is still waiting.
+ */
+export async function openLightbulb({ page }: BrowserWindow, text: string): Promise<Locator> {
+	const actions = page.locator('.action-widget .monaco-list-row.action');
+	for (const deadline = Date.now() + 50_000; ; await page.keyboard.press('Escape')) {
+		await page.keyboard.press('Control+.');
+		try {
+			await actions.filter({ hasText: text }).first().waitFor({ timeout: 2000 });
+			return actions;
+		} catch (error) {
+			if (!(error instanceof errors.TimeoutError) || Date.now() > deadline) throw error;
+		}
+	}
+}
+
 const timedChecks = [
 	'heartbeats-late',
 	'leader-changes',
