@@ -3,7 +3,7 @@ import { configCheck } from '../analysis/config-check.ts';
 import { problemAt } from '../analysis/config-tree.ts';
 import type { Fix } from '../../model/fix.ts';
 import type { Problem } from '../../model/finding.ts';
-import { nearest } from '../../base/nearest.ts';
+import { guessFlag } from '../schema/flag-guess.ts';
 import { t } from '../../base/localize.ts';
 import { componentKinds, componentsOf, minorVersionOf, type Component } from '../schema/components.ts';
 import { isIn, kubernetesFlag, isForWindows, kubernetesFlagNames, oldestMinor } from '../schema/kubernetes-flags.ts';
@@ -64,7 +64,7 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 	}
 	// Cloud providers add flags to their controller manager.
 	const isExtended = component.name === 'cloud-controller-manager';
-	const meant = nearest(flag, kubernetesFlagNames(component.name, minor), isExtended ? 1 : undefined);
+	const meant = guessFlag(component.name, minor, flag, isExtended ? 1 : undefined);
 	if (isExtended && meant === undefined) {
 		return undefined;
 	}
@@ -74,7 +74,7 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 			: at(
 					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
 					automaticIfOnly(
-						isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
+						isTypo(flag, meant) && isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
 						flagFix(t('Rename to "{0}"', meant), component, setting, meant),
 						component.name,
 					),
