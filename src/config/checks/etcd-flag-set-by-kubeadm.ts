@@ -56,6 +56,7 @@ export default configCheck({
 				yield problemAt(
 					listen.site,
 					t('The API server connects to {0}, but etcd does not listen on that address.', urls),
+					{ remedy: t('Add that URL to listen-client-urls, or remove the argument.') },
 				);
 			}
 		}

@@ -64,7 +64,8 @@ function* judgeAsManager(manager: Component, podSubnet: Site | undefined): Gener
 		const nodeMask = given && given.text !== '0' ? goNumber(given.text) : defaultMask(width);
 		const message = nodeMask === undefined ? undefined : describeMasks(mask, nodeMask, width === 128);
 		if (message !== undefined) {
-			yield problemAt(given?.site ?? site, message);
+			const remedy = t('Set {0} to a mask that fits the pod subnet, or change the pod subnet.', given?.flag ?? '');
+			yield given ? problemAt(given.site, message, { remedy }) : problemAt(site, message);
 		} else if (mask === nodeMask) {
 			const one = t(
 				'The pod subnet /{0} is large enough for only one node, because each node gets a /{1}.',

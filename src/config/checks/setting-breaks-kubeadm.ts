@@ -38,6 +38,10 @@ function* judgeLists(component: Component): Generator<Problem> {
 		const message = t('Without the mode {0}, the API server denies requests of the other components.', missing);
 		yield problemAt(modes.site, message, { remedy: t('Use "{0}".', 'Node,RBAC') });
 	}
+	const tokens = holds(component, 'enable-bootstrap-token-auth=false');
+	if (tokens) {
+		yield problemAt(tokens.site, t('Without this authentication, nodes cannot join with a token.'));
+	}
 	const controllers = settingOf(component, 'controllers');
 	const signer = ['bootstrapsigner', 'bootstrap-signer-controller'];
 	if (controllers && lacks('controllers', ...signer, ...signer.map(name => `-${name}`))) {

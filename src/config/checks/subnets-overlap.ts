@@ -5,6 +5,7 @@ import { subnetListOf } from '../analysis/subnets.ts';
 import { t } from '../../base/localize.ts';
 import type { Problem } from '../../model/finding.ts';
 import { findConfiguration } from '../kubeadm/effective-components.ts';
+import { findArgument, readExtraArgs } from '../kubeadm/extra-args.ts';
 import { knownSubnets, knownText, readField } from '../kubeadm/value.ts';
 
 /** Fields with the subnets of Services and pods, by kind of document. Another rule judges Cluster API. */
@@ -38,13 +39,15 @@ export default configCheck({
 });
 
 function* judgeKubeadm(root: Site, around: Surroundings): Generator<Problem> {
-	const { cluster, podSubnet, serviceSubnet, address } = findConfiguration(around);
+	const { cluster, node, podSubnet, serviceSubnet, address } = findConfiguration(around);
 	if (root.document !== cluster?.document) {
 		return;
 	}
 	const endpoint = readField(cluster, 'controlPlaneEndpoint');
+	const nodeIp = findArgument(readExtraArgs(node, 'nodeRegistration.kubeletExtraArgs'), 'node-ip');
 	const hosts = [
 		address,
+		...(nodeIp?.text.split(',').map(text => ({ ...nodeIp, text })) ?? []),
 		endpoint && { ...endpoint, text: endpoint.text.replace(/^\[(.*)\].*|^([^:]*):\d+$/, '$1$2') },
 	];
 	const findHost = (subnets: readonly Subnet[]) =>

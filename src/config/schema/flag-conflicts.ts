@@ -35,9 +35,10 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 		return (setting ? setting.isField : isOfFile) ? fieldOf(component, term) : term;
 	};
 	/** Marks the first setting that the file has. Names the values that the user cannot see. */
-	const at = (settings: readonly (Setting | undefined)[], message: string) => {
+	const at = (settings: readonly (Setting | undefined)[], message: string, remedy?: string) => {
 		const defaults = [first, second].flatMap(term => describeDefault(component, flagIn(term), name));
-		return problemAtSettings(settings, [message, ...defaults].join(' '));
+		const problem = problemAtSettings(settings, [message, ...defaults].join(' '));
+		return problem && remedy !== undefined ? { ...problem, remedy } : problem;
 	};
 	const requires = (a: string, b: string) => t('"{0}" requires "{1}".', name(a), name(b));
 	switch (rule.kind) {
@@ -51,8 +52,10 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 			const opposite = settingOf(component, flagIn(second));
 			const isWanted = one ?? holdsByDefault(component, first);
 			const isMissing = opposite ?? (one?.isField || !isSetElsewhere(component, second));
+			const isOfQos = second === 'cgroups-per-qos';
+			const remedy = isOfQos ? t('Enable {0}, or set {1} to "none".', name(second), name(flagIn(first))) : undefined;
 			return isWanted && isMissing && !mayHold(component, second) && !holdsByDefault(component, second)
-				? at([one, opposite], requires(first, second))
+				? at([one, opposite], requires(first, second), remedy)
 				: undefined;
 		}
 		case 'requires-one':
@@ -96,13 +99,8 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 			if (a === undefined || b === undefined || a === b) {
 				return undefined;
 			}
-			const problem = at(
-				[one, other],
-				t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b),
-			);
-			return (
-				problem && { ...problem, remedy: t('Put an {0} subnet first for Services, or advertise an {1} address.', b, a) }
-			);
+			const message = t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b);
+			return at([one, other], message, t('Put an {0} subnet first for Services, or advertise an {1} address.', b, a));
 		}
 		case 'no-common-value': {
 			const items = (setting: Setting | undefined) => itemsOfValue(component.name, first, setting?.text ?? '');
@@ -117,7 +115,11 @@ export function findConflict(component: Component, rule: FlagRule): Problem | un
 			// The gates of a joining node are in the cluster.
 			const isElsewhere = component.name === 'kubelet' && component.isPartial && !one?.isField;
 			return one && !isUnused && !isElsewhere && !isGateOn(component, second)
-				? at([one], t('"{0}" requires the feature gate "{1}".', name(first), second))
+				? at(
+						[one],
+						t('"{0}" requires the feature gate "{1}".', name(first), second),
+						t('Enable the feature gate, or remove the setting.'),
+					)
 				: undefined;
 		}
 		case 'required':

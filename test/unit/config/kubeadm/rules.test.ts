@@ -185,6 +185,16 @@ const cases: [string, string[], string?][] = [
 	],
 	['a port of the kubelet twice', [cluster(), kubelet('healthzPort: 10250')], 'error port-used-twice: healthzPort'],
 	['one port on two addresses', [four, cluster(etcd({ 'listen-metrics-urls': 'http://127.0.0.1:2380' }))]],
+	[
+		'an address of the kubelet in the pod subnet',
+		[init(kubeletArgs({ 'node-ip': '10.244.1.5' })), cluster(pods('10.244.0.0/16'))],
+		'warning subnets-overlap: networking',
+	],
+	[
+		'an API server without bootstrap tokens',
+		[cluster(apiServer({ 'enable-bootstrap-token-auth': 'false' }))],
+		'warning setting-breaks-kubeadm: apiServer',
+	],
 	['flags of a node that joins', [join(kubeletArgs({ 'enforce-node-allocatable': 'pods,system-reserved' }))]],
 	['a kubelet that can have flags', [kubelet('cgroupsPerQOS: false')], 'warning flags-conflict: cgroupsPerQOS'],
 	[
