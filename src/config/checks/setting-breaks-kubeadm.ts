@@ -72,6 +72,6 @@ function* judgeKubelet(kubelet: Component, { nodeName }: Configuration): Generat
 	const enforced = settingOf(kubelet, 'enforce-node-allocatable');
 	if (enforced?.isField && enforced.text === '' && holds(kubelet, 'cgroups-per-qos=false')) {
 		const message = t('kubeadm drops an empty list. The kubelet then enforces "pods", which requires cgroupsPerQOS.');
-		yield problemAt(enforced.site, message, { severity: 'info', remedy: t('Use "{0}".', '[none]') });
+		yield problemAt(enforced.site, message, { severity: 'error', remedy: t('Use "{0}".', '[none]') });
 	}
 }

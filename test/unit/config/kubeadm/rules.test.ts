@@ -151,7 +151,7 @@ const cases: [string, string[], string?][] = [
 	[
 		'a list that kubeadm drops',
 		[cluster(), kubelet('cgroupsPerQOS: false', 'enforceNodeAllocatable: []')],
-		'info setting-breaks-kubeadm: enforce',
+		'error setting-breaks-kubeadm: enforce',
 	],
 	['a CFS period without its gate', [v134, kubelet('cpuCFSQuotaPeriod: 10ms')], `${conflict}cpuCFS`],
 	['the default CFS period', [v134, kubelet('cpuCFSQuotaPeriod: 100ms')]],
