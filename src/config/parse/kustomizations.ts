@@ -1,6 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Doubt } from '../../model/doubt.ts';
+import { cleanPath } from '../kubeadm/value.ts';
 import { readPlainYaml } from './plain-yaml.ts';
 
 export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -56,15 +57,7 @@ export class Kustomizations {
 
 /** The path that a name means in a file. */
 function resolveFrom(file: string, name: string): string {
-	const steps = file.split('/').slice(0, -1);
-	for (const step of name.split('/').filter(each => each !== '' && each !== '.')) {
-		if (step === '..') {
-			steps.pop();
-		} else {
-			steps.push(step);
-		}
-	}
-	return steps.join('/');
+	return cleanPath(`${file}/../${name}`);
 }
 
 function kindsIn(text: string): string[] {

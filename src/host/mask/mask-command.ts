@@ -1,5 +1,5 @@
 import { programOf, splitWords } from '../../base/shell-words.ts';
-import { componentOfVariable } from '../../config/schema/read-components.ts';
+import { componentOfVariable } from '../../config/schema/read-processes.ts';
 import { flagIn, flagValue, isTrivial, knownPrograms, maskArgument, masked } from './listed.ts';
 
 const shellWord =

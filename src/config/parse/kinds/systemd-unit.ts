@@ -1,6 +1,7 @@
 import { splitWords } from '../../../base/shell-words.ts';
 import { rootOf } from '../../analysis/config-tree.ts';
-import { componentOfVariable, readComponents } from '../../schema/read-components.ts';
+import { readComponents } from '../../schema/read-components.ts';
+import { componentOfVariable } from '../../schema/read-processes.ts';
 import { describeComponents } from '../describe-components.ts';
 import { documentIdOf, nothingRead, textConfig, type Reading } from '../document.ts';
 import type { Range, SourceFile } from '../source.ts';
