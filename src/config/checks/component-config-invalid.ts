@@ -63,6 +63,12 @@ export default configCheck({
 				}
 			}
 		}
+		for (const site of textsAt(root, 'memorySwap.swapBehavior').filter(({ text }) => text === 'UnlimitedSwap')) {
+			const problem = problemAt(site, t('"{0}" was removed in Kubernetes {1}.', site.text, '1.30'));
+			yield* kubernetesOf(around.bundle, around.targets).version.minor < 30
+				? []
+				: [asRemoved(problem, gap, site.text, 30)];
+		}
 		yield* judgeRules(root);
 		yield* judgeScheduler(root, gap, kubernetesOf(around.bundle, around.targets).version.minor);
 		yield* judgeKubelet(root);

@@ -1,7 +1,8 @@
 import { configCheck } from '../analysis/config-check.ts';
-import { problemAt } from '../analysis/config-tree.ts';
+import { fieldsOf, problemAt, scalarOf } from '../analysis/config-tree.ts';
 import { nearest } from '../../base/nearest.ts';
 import { t } from '../../base/localize.ts';
+import type { Problem } from '../../model/finding.ts';
 import { componentKinds, componentsOf, minorVersionOf, type Component } from '../schema/components.ts';
 import {
 	emptyProblem,
@@ -33,6 +34,10 @@ export default configCheck({
 				if (!flag || text === undefined || isQuoted(text) || setting.flag === 'feature-gates') {
 					continue;
 				}
+				if (isField && site.node.kind === 'map') {
+					yield* judgeEntries(setting);
+					continue;
+				}
 				// Other rules check the types of fields in configuration files, where 0 is the default.
 				const form = isField
 					? undefined
@@ -52,6 +57,17 @@ export default configCheck({
 		}
 	},
 });
+
+/** Marks each entry of a map such as `evictionHard` in its own line. */
+function* judgeEntries({ flag, site }: Setting): Generator<Problem> {
+	for (const entry of fieldsOf(site).filter(each => scalarOf(each))) {
+		const ofKey = resourceProblem(flag, `${entry.key}=0`);
+		const message = ofKey ?? resourceProblem(flag, `${entry.key}=${scalarOf(entry)?.text ?? '0'}`);
+		if (message !== undefined) {
+			yield problemAt(entry, message, { part: ofKey === undefined ? 'value' : 'key' });
+		}
+	}
+}
 
 /** Completion shows longer lists. */
 const mostListed = 8;

@@ -34,14 +34,19 @@ export default configCheck({
 			if (elsewhere || explained.has(site.path.join())) {
 				continue;
 			}
-			const { message, fix, following = [], isKnownName, isMistyped } = explain(field, around);
+			const { message, fix, remedy, following = [], isKnownName, isMistyped } = explain(field, around);
 			following.forEach(key => explained.add([...site.path.slice(0, -1), key].join()));
 			// The kubelet of a Talos node can be newer than the tables.
 			const isMild =
 				site.path[2] === 'extraConfig' ||
 				lenient.test(root.document.kind) ||
 				componentReaderOf(root.document, around) !== 'kubeadm';
-			const problem = problemAt(site, message, { part: 'key', fix, severity: isMild ? 'warning' : 'error' });
+			const problem = problemAt(site, message, {
+				part: 'key',
+				fix,
+				severity: isMild ? 'warning' : 'error',
+				...(remedy && { remedy }),
+			});
 			const gap = isMild || isKnownName ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
 			// The API version selects the table. Those of kubeadm are complete for old releases, too.
 			const isCovered =
@@ -55,6 +60,7 @@ export default configCheck({
 interface Explanation {
 	readonly message: string;
 	readonly fix?: Fix | undefined;
+	readonly remedy?: string;
 	readonly following?: readonly string[];
 	/** Another kind has the field, so it is not one of a newer release. */
 	readonly isKnownName?: boolean;
@@ -92,7 +98,7 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 	}
 	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
 	if (misplaced) {
-		return { ...misplaced, isMistyped: true };
+		return { ...misplaced, remedy: t('Move it there. It has no effect here.'), isMistyped: true };
 	}
 	const owner = findOwner(site, around);
 	if (owner) {
@@ -100,7 +106,12 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 			owner.section.join() === path.slice(0, -1).join() || owner.section.length === 0
 				? t('"{0}" belongs in {1}, not in {2}.', name, owner.kind, kind)
 				: t('"{0}" belongs in {1} of {2}, not in {3}.', name, nameSection(owner.section), owner.kind, kind);
-		return { message, fix: moveToOwner(site, owner, around.bundle), isKnownName: true };
+		return {
+			message,
+			fix: moveToOwner(site, owner, around.bundle),
+			remedy: t('Move it there. It has no effect here.'),
+			isKnownName: true,
+		};
 	}
 	return renamed || { message: t('Unknown field "{0}".', name) };
 }

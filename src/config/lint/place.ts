@@ -14,6 +14,7 @@ import {
 	type Place,
 } from '../parse/index.ts';
 import { withProposedChange } from './not-applied.ts';
+import { findResourceMap } from './resource-entry.ts';
 
 /** The files of a workspace that describe a cluster. */
 export interface Workspace {
@@ -91,7 +92,10 @@ function placeFinding(
 	if (place === undefined) {
 		return { finding };
 	}
-	const line = suppressionOf(finding.check, place, set, finding.message, finding.formerCheck);
+	const map = findResourceMap(finding);
+	const line = [place, map && locate(map, set)]
+		.map(each => each && suppressionOf(finding.check, each, set, finding.message, finding.formerCheck))
+		.find(each => each !== undefined);
 	return {
 		finding: { ...finding, location: locationOf(place, set) },
 		...(line !== undefined && { suppressedAt: `${place.path}:${line}` }),

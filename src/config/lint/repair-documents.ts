@@ -1,6 +1,7 @@
 import type { ConfigDocument, ConfigEntry, ConfigNode } from '../../model/facts.ts';
 import type { Finding, YamlPath } from '../../model/finding.ts';
 import type { FixEdit } from '../../model/fix.ts';
+import { findResourceMap } from './resource-entry.ts';
 
 const nameChecks = new Set(['config/unknown-field', 'config/field-of-another-version']);
 
@@ -9,16 +10,15 @@ export function findStructureMistakes(findings: readonly Finding[]): Finding[] {
 	const toKey = (document: string, path: YamlPath): string => JSON.stringify([document, path]);
 	const edits = findings.flatMap(({ fix }) => fix?.edits ?? []);
 	const moved = new Set(edits.flatMap(edit => (edit.kind === 'move' ? [toKey(edit.document, edit.path)] : [])));
-	return findings.filter(({ check, anchor, fix }) => {
+	return findings.filter(finding => {
+		const { check, anchor, fix } = finding;
 		if (anchor?.kind !== 'field') {
 			return false;
 		}
 		// A field has the wrong type only for the section that it is not meant to be in.
 		const isMistyped = check === 'config/wrong-type' && !moved.has(toKey(anchor.document, anchor.path));
-		// The keys of a map such as `evictionSoft` are judged as a part of its flag.
-		const isWholeField = check === 'config/flag-value-invalid' && anchor.path.length === 1;
 		const isDash = ['insertDash', 'removeDash'].includes(fix?.edits[0]?.kind ?? '');
-		return nameChecks.has(check) || isMistyped || isWholeField || isDash;
+		return nameChecks.has(check) || isMistyped || isDash || findResourceMap(finding) !== undefined;
 	});
 }
 
@@ -36,7 +36,9 @@ export function repairDocuments(documents: readonly ConfigDocument[], mistakes: 
 			roots.set(id, changeNode(root, path, to));
 		}
 	};
-	for (const { check, anchor, fix } of mistakes) {
+	for (const mistake of mistakes) {
+		const { check, fix } = mistake;
+		const anchor = findResourceMap(mistake) ?? mistake.anchor;
 		if (anchor?.kind !== 'field') {
 			continue;
 		}

@@ -67,7 +67,9 @@ const changes: Readonly<Record<string, Change>> = {
 };
 
 function toData(text: string): string {
-	return JSON.stringify(parseAllDocuments(text).map(document => [document.errors.length, document.toJS()]));
+	return JSON.stringify(
+		parseAllDocuments(text, { logLevel: 'error' }).map(document => [document.errors.length, document.toJS()]),
+	);
 }
 
 /** Each kind of mistake in each line where it is possible. The seed selects the typing errors. */

@@ -268,3 +268,23 @@ describe('lines that are not configuration', () => {
 		}
 	});
 });
+
+describe('a value of the kubelet', () => {
+	const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\n';
+
+	it('is marked in its own line of a map, and can be suppressed at the map', () => {
+		const entries = '\n  nodefs.available: 10%\n  memory.available: 150%\n';
+		assert.equal(fixOnly(`${kubelet}evictionHard:${entries}`).line, 5);
+		assert.deepEqual(check(`${kubelet}evictionHard: # quorum-ignore: config/flag-value-invalid${entries}`).found, []);
+	});
+
+	it('is an error only from the release that removed it', () => {
+		const findSeverities = version =>
+			check(
+				`${head('Cluster', 'v1beta3')}kubernetesVersion: ${version}\n---\n${kubelet}memorySwap: {swapBehavior: UnlimitedSwap}\n`,
+			)
+				.found.filter(({ message }) => message.includes('UnlimitedSwap'))
+				.map(({ severity }) => severity);
+		assert.deepEqual([findSeverities('v1.29.3'), findSeverities('v1.30.3')], [[], ['error']]);
+	});
+});
