@@ -69,6 +69,13 @@ async function timed(work: () => unknown): Promise<number> {
 	return (user + system) / 1000;
 }
 
+/** Milliseconds that a user waits. Linux counts processor time in steps of up to 4 ms, which is too coarse for one key. */
+function elapsed(work: () => unknown): number {
+	const started = performance.now();
+	work();
+	return performance.now() - started;
+}
+
 function quantile(values: readonly number[], part: number): number {
 	const sorted = [...values].sort((a, b) => a - b);
 	return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * part))] ?? NaN;
@@ -118,12 +125,12 @@ for (let round = 0; round < 300; round++) {
 	const line = at + part.split('\n').length - 1;
 	const typing = { first: line, last: line, isNewLine: part.endsWith('\n') };
 	const source = { path: 'file:///bench.yaml', text: smallLines.toSpliced(at, 0, part).join('\n') };
-	const markers = await timed(() => {
+	const markers = elapsed(() => {
 		before = parseFile(source, before);
 		shown.next(source, before, { options, typing });
 		engine.findControlPlaneStarts(before);
 	});
-	const preview = await timed(() => {
+	const preview = elapsed(() => {
 		const rendering = before && engine.renderControlPlanes(before, {});
 		return (
 			rendering &&

@@ -23,7 +23,10 @@ export function formatPreview(
 		return comment(problem ?? '');
 	}
 	const state = problem === undefined ? t('Preview of {0}.', name) : t('This is the last valid result. {0}', problem);
-	const compared = comparisons.map(({ title, changes }) => `\n${comment(title)}${changes}`);
+	// Several contexts can lead to one cluster.
+	const compared = [...Map.groupBy(comparisons, ({ changes }) => changes)].map(
+		([changes, same]) => `\n${same.map(({ title }) => comment(title)).join('')}${changes}`,
+	);
 	return [comment(state), ...compared, '\n', formatControlPlanes(controlPlanes)].join('');
 }
 

@@ -26,6 +26,13 @@ describe('The preview of a control plane', () => {
 		assert.deepEqual(others, preview().split('\n').slice(1));
 	});
 
+	it('has equal changes once for all contexts of a cluster', () => {
+		const rendering = renderControlPlanes(fileOf(text), {});
+		assert.ok('controlPlanes' in rendering);
+		const comparisons = ['a', 'b'].map(title => ({ title, changes: '# none\n' }));
+		assert.match(formatPreview('f', rendering.controlPlanes, comparisons), /^.*\n\n# a\n# b\n# none\n\n# Static/);
+	});
+
 	it('links the values of the file to their lines, and nothing else', () => {
 		const shown = preview();
 		const links = findLineLinks(shown).map(({ start, end, line }) => `${line} ${shown.slice(start, end)}`);
