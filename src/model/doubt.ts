@@ -12,6 +12,7 @@ export const doubtSigns = [
 	'kubeadm-patch',
 	'template',
 	'template-folder',
+	'here-document',
 	'notes',
 	'test-data',
 	'foreign-image',

@@ -35,6 +35,11 @@ export function describeDoubt({ sign, evidence }: Doubt): string {
 			return t('This may not apply: "{0}" has a variable, so the document is a template.', evidence);
 		case 'template-folder':
 			return t('This may not apply: the file is in a folder "{0}", so a tool may change it first.', evidence);
+		case 'here-document':
+			return t(
+				'This may not apply: lines end with "{0}" and have variables, like the text of a here-document.',
+				evidence,
+			);
 		case 'notes':
 			return t('This may not apply: the file has a command ("{0}"), like notes or a script.', evidence);
 		case 'test-data':

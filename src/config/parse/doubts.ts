@@ -12,6 +12,7 @@ export function addDoubts(source: SourceFile, documents: readonly ConfigDocument
 		source.doubt ??
 		findInName(source) ??
 		findInCommands(source, documents) ??
+		findInLineEnds(source, documents) ??
 		documents.filter(isValid).map(findMerging).find(Boolean);
 	return documents.map(document => {
 		const doubts = ofFile ? [ofFile] : isValid(document) ? findOwn(document) : [];
@@ -54,8 +55,8 @@ export function findInFolders(below: string, text: string): Doubt | undefined {
 		return { sign: 'test-data', evidence: folder };
 	}
 	// With variables, it is known which values a tool replaces.
-	const isTemplate = /(?:^|\/)templates\//.test(below) && !/\$\{|\{\{|\{%|<%/.test(text);
-	return isTemplate ? { sign: 'template-folder', evidence: 'templates' } : undefined;
+	const templates = /\$\{|\{\{|\{%|<%/.test(text) ? undefined : /(?:^|\/)(templates?)\//.exec(below)?.[1];
+	return templates === undefined ? undefined : { sign: 'template-folder', evidence: templates };
 }
 
 /** The start of a script or a here-document, or a usual command at the margin. */
@@ -66,6 +67,12 @@ const command =
 function findInCommands({ text }: SourceFile, documents: readonly ConfigDocument[]): Doubt | undefined {
 	const [found] = documents.every(isValid) ? [] : (command.exec(text) ?? []);
 	return found === undefined ? undefined : { sign: 'notes', evidence: found };
+}
+
+/** The shell that fills in the variables of a here-document also makes one backslash of two. */
+function findInLineEnds({ text }: SourceFile, [first]: readonly ConfigDocument[]): Doubt | undefined {
+	const isForShell = first?.kind.endsWith('-unit') && / \\\\\r?$/m.test(text) && text.includes('${');
+	return isForShell ? { sign: 'here-document', evidence: '\\\\' } : undefined;
 }
 
 /** A sign in one document that the whole file is input of Kustomize. */

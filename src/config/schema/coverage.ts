@@ -6,8 +6,8 @@ import type { Surroundings } from '../analysis/config-check.ts';
 import { scalarOf } from '../analysis/config-tree.ts';
 import { etcdMinors, isNewerEtcd } from './etcd-flags.ts';
 import { findForeignImage } from './foreign-image.ts';
-import { newestMinor, oldestMinor } from './kubernetes-flags.ts';
-import { newestKubernetes } from './kubernetes-versions.ts';
+import { kubernetesFlag, newestMinor, oldestMinor } from './kubernetes-flags.ts';
+import { kubeadmApis, newestKubernetes } from './kubernetes-versions.ts';
 import type { Component } from './settings.ts';
 import { kubernetesOf } from './targets.ts';
 
@@ -16,6 +16,8 @@ export interface Gap {
 	readonly kind: 'older' | 'newer' | 'unversioned' | 'fork';
 	/** The reason, as a sentence. */
 	readonly note: string;
+	/** The version is not known, and the file looks older than the tables. */
+	readonly isOld?: true;
 }
 
 /** The gap in the tables of flags, feature gates and values. */
@@ -24,7 +26,27 @@ export function gapOf(component: Component): Gap | undefined {
 	const gap = name === 'etcd' ? etcdGap(version) : kubernetesGap(version, newestMinor);
 	return gap?.kind !== 'older' && isFork(component)
 		? { kind: 'fork', note: t('This build of {0} can differ from the upstream release.', name) }
-		: gap;
+		: gap?.kind === 'unversioned'
+			? (findOldRelease(component) ?? gap)
+			: gap;
+}
+
+/** A flag that no release in the tables has is a sign of an older one, unless the API version of kubeadm is too new for that. */
+function findOldRelease({ name, origin, root, settings }: Component): Gap | undefined {
+	const isRecent =
+		origin === 'kubeadm' && (kubeadmApis[root.document.apiVersion]?.refused ?? Infinity) > newestKubernetes.minor;
+	const old = settings.find(
+		({ flag, isField }) => !isField && (kubernetesFlag(name, flag)?.last ?? Infinity) < oldestMinor,
+	);
+	if (isRecent || !old) {
+		return undefined;
+	}
+	const note = t(
+		'The Kubernetes version is not known, and "{0}" suggests one before {1}.',
+		old.flag,
+		`1.${oldestMinor}`,
+	);
+	return { kind: 'unversioned', note, isOld: true };
 }
 
 /** The gap in the tables of kinds, API versions and fields. */
@@ -99,7 +121,8 @@ export function asUnknown(problem: Problem, gap: Gap | undefined, isMistyped = f
 		return problem;
 	}
 	const { fix, ...rest } = problem;
-	return { ...rest, ...(isMistyped && fix && { fix }), message: `${problem.message} ${gap.note}`, severity: 'warning' };
+	const severity = gap.isOld ? 'info' : 'warning';
+	return { ...rest, ...(isMistyped && fix && { fix }), message: `${problem.message} ${gap.note}`, severity };
 }
 
 /**
@@ -113,6 +136,6 @@ export function asRemoved(problem: Problem, gap: Gap | undefined, name: string, 
 	return {
 		...asUnknown(problem, gap),
 		message: `${t('"{0}" fails from Kubernetes {1}, which removed it.', name, `1.${removed}`)} ${gap.note}`,
-		severity: removed > oldestMinor ? 'info' : 'warning',
+		severity: removed > oldestMinor || gap.isOld ? 'info' : 'warning',
 	};
 }

@@ -42,7 +42,7 @@ function assertSameSettings(text: string, after: string, targets: Targets, about
 	const minor = Number(/^v?1\.(\d+)/.exec(release)?.[1]);
 	const added = [...now.keys()].filter(path => !old.has(path));
 	for (const [path, value] of old) {
-		const isFlag = /^Exec|ARGS\/|^Environment\/|\/(?:command|args|\w*[eE]xtraArgs|[\w-]+-arg)\//.test(path);
+		const isFlag = /^Exec|(?:ARGS|OPTS)\/|^Environment\/|\/(?:command|args|\w*[eE]xtraArgs|[\w-]+-arg)\//.test(path);
 		const index = isFlag && !now.has(path) ? added.findIndex(other => isSlip(path, other)) : -1;
 		const result = now.get(index < 0 ? path : (added.splice(index, 1)[0] ?? ''));
 		const isMigrated = path.endsWith('/apiVersion') && minor >= (readSince[result ?? ''] ?? Infinity);

@@ -86,6 +86,10 @@ describe('a document that its program does not read as it is', () => {
 		],
 		'a here-document': [{ 'k.yaml': `cat <<EOF > kubeadm.yaml\n${faulty}EOF\n` }, /notes or a script/],
 		'a command after it': [{ 'k.yaml': `${faulty}\nkubeadm init --config k.yaml\n` }, /"kubeadm"/],
+		'the text of a here-document': [
+			{ 'etcd.service': '[Service]\nExecStart=/usr/bin/etcd \\\\\n  --name ${NAME} \\\\\n  --data-dir=/srv\n' },
+			/here-document/,
+		],
 		'a folder of test data': [{ 'pkg/testdata/k.yaml': faulty }, /"testdata"/],
 		'a folder of a test': [{ 'test/e2e/k.yaml': faulty }, /"test"/],
 		'a folder of templates': [{ 'templates/k.yaml': faulty }, /"templates"/],
@@ -211,6 +215,26 @@ describe('the program that reads a document', () => {
 			assert.deepEqual(findings(`apiVersion: ${apiVersion}\nkind: ${kind}\nspec: { etcd: 1 }\n`), []);
 		});
 	}
+});
+
+describe('a file without a version, with a flag that Kubernetes removed long ago', () => {
+	it('is taken for one of an old release, unless that is set', () => {
+		const unit = '[Service]\nExecStart=/usr/bin/kubelet --network-plugin=cni --allow-privileged=true\n';
+		assert.deepEqual(
+			findings(unit).map(({ severity, message }) => [severity, message.includes('"network-plugin" suggests')]),
+			[
+				['info', true],
+				['info', true],
+			],
+		);
+		assert.deepEqual(severities(findings(unit, { kubernetes: '1.34' })), ['error']);
+	});
+
+	it('is not, with a current API version of kubeadm', () => {
+		const text =
+			'apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\nnodeRegistration:\n  kubeletExtraArgs: [{ name: network-plugin, value: cni }]\n';
+		assert.deepEqual(severities(findings(text)), ['warning']);
+	});
 });
 
 describe('a deprecation', () => {

@@ -20,7 +20,7 @@ describe('a name that the tables do not have', () => {
 		['flag-unknown', '--frobnicate-widgets=1', 'none error warning warning warning'],
 		['flag-unknown', '--etcd-servres=x', 'none error warning error warning'],
 		['flag-unknown', '--cloud-provider=aws', 'none error warning info warning'],
-		['flag-unknown', '--insecure-port=0', 'none error warning warning warning'],
+		['flag-unknown', '--insecure-port=0', 'none error warning info warning'],
 		['component-gate-invalid', '--feature-gates=FrobnicateWidgets=true', 'none error warning warning warning'],
 		['component-gate-invalid', '--feature-gates=TTLAfterFinished=true', 'none error warning info warning'],
 		['flag-value-invalid', '--admission-control=Initializers', 'none error warning warning warning'],
