@@ -46,7 +46,7 @@ export default configCheck({
 		// Recognition has corrected the group, so that the other rules apply.
 		const written = textAt(root, 'apiVersion') ?? apiVersion;
 		if (written !== apiVersion) {
-			yield problemAt(site, t('{0} does not exist. Did you mean "{1}"?', written, apiVersion), {
+			yield problemAt(site, t('"{0}" does not exist. Did you mean "{1}"?', written, apiVersion), {
 				fix: setFix(t('Use "{0}"', apiVersion), site, apiVersion),
 				remedy: t('Use "{0}".', apiVersion),
 			});
