@@ -57,7 +57,11 @@ export class WorkspaceLint {
 		const linted = await lintFolders(saved, signal, onFile);
 		signal.throwIfAborted();
 		this.#lastMs = performance.now() - started;
-		this.#saved = update.signal.aborted ? undefined : saved;
+		this.#saved = saved;
+		// A file has changed during a run that the user started.
+		if (update.signal.aborted) {
+			this.#readSoon();
+		}
 		this.#show(linted.findings);
 		this.#markers.setVersions(linted.versions);
 		return linted;

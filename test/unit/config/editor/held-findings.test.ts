@@ -65,9 +65,11 @@ describe('The markers while a line is typed', function () {
 	});
 
 	it('do not include what a half-typed version causes on other lines', () => {
-		const editor = open(`${head.replace('6.2', '|')}${quota}"4294967296"\n`.replace('v1.3', 'v1.'));
-		assert.notDeepEqual(editor.opened, []);
-		assert.deepEqual(editor.type('36.2'), []);
+		const start = `${head.replace('v1.36.2', 'v1.36.2|')}apiServer:\n  extraArgs:\n    - { name: emulated-version, value: "1.36" }\n`;
+		const [typing, resting] = [open(start), open(start)];
+		assert.deepEqual([typing.edit('0.2', 3), typing.edit('6.2', 3)], [[], []]);
+		resting.edit('0.2', 3);
+		assert.ok(resting.rest().includes('6 flag-unknown'));
 	});
 
 	it('lose a fixed one with the key that fixes it, and keep those of other lines', () => {
