@@ -30,6 +30,14 @@ export function kubeadmFileOf(count: number): string {
 	return `${[...base.slice(0, at), ...more.flat(), ...base.slice(at)].join('\n')}\n`;
 }
 
+/** The same without findings: the made-up arguments are variables of the API server instead. */
+export function correctKubeadmFileOf(count: number): string {
+	const made = /(?:^ *- name: event-ttl-.*\n.*\n)+/m;
+	const text = kubeadmFileOf(count);
+	const variables = made.exec(text)?.[0].replaceAll('event-ttl-', 'VARIABLE_') ?? '';
+	return text.replace(made, '').replace('extraEnvs:\n', `extraEnvs:\n${variables}`);
+}
+
 type Schema = { readonly [key: string]: unknown };
 
 /** A JSON schema with the fields and types of our tables, strict and selected by apiVersion and kind. */

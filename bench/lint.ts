@@ -6,7 +6,7 @@ import { bundleOptions } from '../scripts/bundles.ts';
 import { defaultSettings } from '../src/engine/check.ts';
 import { findingsOf } from '../src/engine/diagnose.ts';
 import type { ParsedFile } from '../src/config/parse/index.ts';
-import { equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
+import { correctKubeadmFileOf, equivalentSchema, kubeadmFileOf, linesOf } from './lint-corpus.ts';
 import '../test/support/fail-on-bugs.ts';
 
 /**
@@ -111,40 +111,42 @@ for (const [what, a, b] of [
 	);
 }
 
-const small = kubeadmFileOf(300);
-const smallLines = small.split('\n');
-const keys = { 'a key': [] as number[], 'a key, with the preview,': [] as number[] };
-const shown = new engine.ShownFindings();
-// Types an argument of the API server again and again. Some versions are not valid YAML.
-const at = smallLines.findLastIndex(line => line.includes('name: event-ttl-'));
-const indent = /^ */.exec(smallLines[at] ?? '')?.[0] ?? '';
-const typed = `${indent}- name: request-timeout\n${indent}  value: "90s"`;
-ours(small);
-for (let round = 0; round < 300; round++) {
-	const part = typed.slice(0, 1 + (round % typed.length));
-	const line = at + part.split('\n').length - 1;
-	const typing = { first: line, last: line, isNewLine: part.endsWith('\n') };
-	const source = { path: 'file:///bench.yaml', text: smallLines.toSpliced(at, 0, part).join('\n') };
-	const markers = elapsed(() => {
-		before = parseFile(source, before);
-		shown.next(source, before, { options, typing });
-		engine.findControlPlaneStarts(before);
-	});
-	const preview = elapsed(() => {
-		const rendering = before && engine.renderControlPlanes(before, {});
-		return (
-			rendering &&
-			'controlPlanes' in rendering &&
-			engine.findLineLinks(engine.formatPreview('', rendering.controlPlanes, []))
+for (const small of [correctKubeadmFileOf(300), kubeadmFileOf(300)]) {
+	const smallLines = small.split('\n');
+	const keys = { 'a key': [] as number[], 'a key, with the preview,': [] as number[] };
+	const shown = new engine.ShownFindings();
+	// Types an argument of the API server again and again. Some versions are not valid YAML.
+	const at = smallLines.findLastIndex(line => line.endsWith('name: event-ttl'));
+	const indent = /^ */.exec(smallLines[at] ?? '')?.[0] ?? '';
+	const typed = `${indent}- name: request-timeout\n${indent}  value: "90s"`;
+	const markerCount = ours(small);
+	shown.next({ path: 'file:///bench.yaml', text: small }, before, { options });
+	for (let round = 0; round < 300; round++) {
+		const part = typed.slice(0, 1 + (round % typed.length));
+		const line = at + part.split('\n').length - 1;
+		const typing = { first: line, last: line, isNewLine: part.endsWith('\n') };
+		const source = { path: 'file:///bench.yaml', text: smallLines.toSpliced(at, 0, part).join('\n') };
+		const markers = elapsed(() => {
+			before = parseFile(source, before);
+			shown.next(source, before, { options, typing });
+			engine.findControlPlaneStarts(before);
+		});
+		const preview = elapsed(() => {
+			const rendering = before && engine.renderControlPlanes(before, {});
+			return (
+				rendering &&
+				'controlPlanes' in rendering &&
+				engine.findLineLinks(engine.formatPreview('', rendering.controlPlanes, []))
+			);
+		});
+		keys['a key'].push(markers);
+		keys['a key, with the preview,'].push(markers + preview);
+	}
+	for (const [what, ms] of Object.entries(keys)) {
+		console.log(
+			`${what} in ${smallLines.length} lines with ${markerCount} markers: p50 ${quantile(ms, 0.5).toFixed(1)} ms, p95 ${quantile(ms, 0.95).toFixed(1)} ms`,
 		);
-	});
-	keys['a key'].push(markers);
-	keys['a key, with the preview,'].push(markers + preview);
-}
-for (const [what, ms] of Object.entries(keys)) {
-	console.log(
-		`${what} in ${smallLines.length} lines: p50 ${quantile(ms, 0.5).toFixed(1)} ms, p95 ${quantile(ms, 0.95).toFixed(1)} ms`,
-	);
+	}
 }
 
 const files = Array.from({ length: 1000 }, (_each, index) => ({

@@ -22,6 +22,10 @@ export class ShownFindings {
 
 	/** `file` is undefined if the text is not a supported file. */
 	next(source: SourceFile, file: ParsedFile | undefined, state: EditorContext): readonly Finding[] {
+		// New findings would wait, and there is none that the key could fix.
+		if (state.typing && !state.typing.isNewLine && this.#shown?.marks.length === 0) {
+			return [];
+		}
 		const { text } = source;
 		const found = this.#kept.next({ text, file, findings: file ? lintFile(file, state) : [] }, other => {
 			const parsed = parseFile({ ...source, text: other });
