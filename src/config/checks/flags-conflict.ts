@@ -6,7 +6,7 @@ import { componentKinds, minorVersionOf, settingOf, type Component } from '../sc
 import { asUnknown, gapOf } from '../schema/coverage.ts';
 import { findConflict } from '../schema/flag-conflicts.ts';
 import { flagIn, holds, holdsByDefault, mayHold, rulesOf, type FlagRule } from '../schema/flag-rules.ts';
-import { kubernetesFlag, newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
+import { newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
 
 /** A component validates its flags together at startup, and exits if they conflict. */
 export default configCheck({
@@ -66,12 +66,14 @@ function judge(component: Component, rule: FlagRule): Problem | undefined {
 	}
 	const minor = minorVersionOf(component);
 	const isOfValue = rule.kind === 'refused-value' && minor !== undefined;
-	const gap = isOfValue || (minor === undefined && mayPredate(component, rule)) ? gapOf(component) : undefined;
+	const gap = gapOf(component);
+	// Releases before the tables required fewer flags, and had other rules.
+	const mayPredate = gap?.isOld ?? (minor === undefined && rule.kind === 'required');
 	const isUnsure =
 		rule.read || (rule.when !== undefined && isOpen(component, rule.when)) || restsOnDefault(component, rule);
 	return {
-		...asUnknown(problem, gap),
 		...(isUnsure && { severity: 'warning' }),
+		...asUnknown(problem, isOfValue || mayPredate ? gap : undefined),
 		...(rule.formerCheck !== undefined && { formerCheck: rule.formerCheck }),
 	};
 }
@@ -81,12 +83,4 @@ function restsOnDefault(component: Component, { kind, flags }: FlagRule): boolea
 	const isOfFile = flags.some(term => settingOf(component, flagIn(term))?.isField);
 	const terms = kind === 'requires' ? flags.slice(0, 1) : kind === 'greater' && !isOfFile ? flags : [];
 	return component.name === 'kubelet' && component.isPartial && terms.some(term => holdsByDefault(component, term));
-}
-
-/** Whether the file can be for a release before the tables, which required fewer flags and had other rules. */
-function mayPredate({ name, settings }: Component, rule: FlagRule): boolean {
-	return (
-		rule.kind === 'required' ||
-		settings.some(({ flag }) => (kubernetesFlag(name, flag)?.last ?? Infinity) < oldestMinor)
-	);
 }

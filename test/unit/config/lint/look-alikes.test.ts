@@ -51,10 +51,10 @@ describe('an API server of unknown version', () => {
 		assert.deepEqual(conflicts('--service-account-key-file=/a'), Array(2).fill('warning flags-conflict'));
 	});
 
-	it('gets a warning for a conflict if its flags are those of a release before the tables', () => {
+	it('gets only info for a conflict if its flags are those of a release before the tables', () => {
 		const conflict = `${keys} --enable-admission-plugins=NodeRestriction --disable-admission-plugins=NodeRestriction`;
 		assert.deepEqual(conflicts(conflict), ['error flags-conflict']);
-		assert.deepEqual(conflicts(`${conflict} --kubelet-https`), ['warning flags-conflict']);
+		assert.deepEqual(conflicts(`${conflict} --kubelet-https`), ['info flags-conflict']);
 	});
 });
 
