@@ -41,13 +41,16 @@ export interface LineLink extends Range {
 
 /** A comment after a value has the numbers of its lines, and no other digits. The value links to the first of them. */
 export function findLineLinks(preview: string): LineLink[] {
-	return [...preview.matchAll(/^#? *(?:[+-] )?([^\n]*?[^ #\n]) +# [^#"\n]*$/dgm)].flatMap(row => {
-		const [start = 0, end = 0] = row.indices?.[1] ?? [];
-		const numbers = [...preview.slice(end, row.index + row[0].length).matchAll(/\d+/g)].map(({ 0: digits, index }) => ({
-			start: end + index,
-			end: end + index + digits.length,
+	return [...preview.matchAll(/[^\n]+/g)].flatMap(({ 0: row, index: offset }) => {
+		const hash = row.lastIndexOf('#');
+		const start = /^#? *(?:[+-] )?/.exec(row)?.[0].length ?? 0;
+		const end = row.slice(0, Math.max(hash, 0)).trimEnd().length;
+		const isComment = start < end && row.startsWith(' # ', hash - 1) && !row.includes('"', hash);
+		const numbers = [...(isComment ? row.slice(hash) : '').matchAll(/\d+/g)].map(({ 0: digits, index }) => ({
+			start: offset + hash + index,
+			end: offset + hash + index + digits.length,
 			line: Number(digits),
 		}));
-		return numbers[0] ? [{ start, end, line: numbers[0].line }, ...numbers] : [];
+		return numbers[0] ? [{ start: offset + start, end: offset + end, line: numbers[0].line }, ...numbers] : [];
 	});
 }
