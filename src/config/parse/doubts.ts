@@ -13,16 +13,16 @@ export function addDoubts(source: SourceFile, documents: readonly ConfigDocument
 		findInName(source) ??
 		findInCommands(source, documents) ??
 		findInLineEnds(source, documents) ??
-		documents.filter(isValid).map(findMerging).find(Boolean);
+		documents.filter(canShowSigns).map(findMerging).find(Boolean);
 	return documents.map(document => {
-		const doubts = ofFile ? [ofFile] : isValid(document) ? findOwn(document) : [];
+		const doubts = ofFile ? [ofFile] : canShowSigns(document) ? findOwn(document) : [];
 		return doubts.length === 0 ? document : copyWith(document, doubts);
 	});
 }
 
-/** One syntax error can change the whole tree, so that it shows nothing. */
-function isValid({ errors }: ConfigDocument): boolean {
-	return errors.length === 0;
+/** One syntax error can change the whole tree. The documents of other programs have none, and can be many. */
+function canShowSigns({ errors, kind }: ConfigDocument): boolean {
+	return errors.length === 0 && !kind.startsWith('other/');
 }
 
 /** Results of rules are cached by document, so an unchanged document must stay the same object. */
@@ -65,7 +65,7 @@ const command =
 
 /** Commands make a file invalid YAML, so a valid one is not searched. */
 function findInCommands({ text }: SourceFile, documents: readonly ConfigDocument[]): Doubt | undefined {
-	const [found] = documents.every(isValid) ? [] : (command.exec(text) ?? []);
+	const [found] = documents.every(({ errors }) => errors.length === 0) ? [] : (command.exec(text) ?? []);
 	return found === undefined ? undefined : { sign: 'notes', evidence: found };
 }
 
