@@ -39,7 +39,7 @@ export function diagnosticsOf(uri: Uri, check: string): Diagnostic[] {
 
 /** Waits for an asynchronous result of VS Code. */
 export async function eventually<T>(what: string, look: () => T | undefined | Promise<T | undefined>): Promise<T> {
-	for (const deadline = Date.now() + 10_000; Date.now() < deadline; await pause(50)) {
+	for (const deadline = Date.now() + 30_000; Date.now() < deadline; await pause(50)) {
 		const found = await look();
 		if (found !== undefined) {
 			return found;

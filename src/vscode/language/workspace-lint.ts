@@ -75,7 +75,7 @@ export class WorkspaceLint {
 	#listen(): Disposable {
 		this.#update = new AbortController();
 		const watcher = workspace.createFileSystemWatcher('**/*');
-		const onEditor = ({ uri }: TextDocument) => this.#findings.has(uri.toString()) && this.#soon();
+		const isLinted = ({ uri }: TextDocument) => this.#findings.has(uri.toString());
 		return Disposable.from(
 			watcher,
 			// A path that is created or deleted can be a folder.
@@ -84,9 +84,9 @@ export class WorkspaceLint {
 			watcher.onDidChange(
 				uri => (isConsidered(uri.path) || /\.(?:crt|cer|pem)$/.test(uri.path)) && this.#readSoon(uri),
 			),
-			workspace.onDidChangeTextDocument(({ document }) => onEditor(document)),
-			// Unsaved changes end with their editor.
-			workspace.onDidCloseTextDocument(onEditor),
+			workspace.onDidChangeTextDocument(({ document }) => isLinted(document) && this.#soon()),
+			// Unsaved changes end with their editor, so their markers must not wait for the pause.
+			workspace.onDidCloseTextDocument(document => isLinted(document) && document.version > 1 && this.#soon(0)),
 			workspace.onDidChangeWorkspaceFolders(() => this.#readSoon()),
 			workspace.onDidGrantWorkspaceTrust(() => this.#soon()),
 			workspace.onDidChangeConfiguration(
@@ -112,7 +112,7 @@ export class WorkspaceLint {
 	}
 
 	/** Cancels an update that is running, because its text is outdated. */
-	#soon(): void {
+	#soon(pauseMs = pauseFactor * this.#lastMs): void {
 		this.#update.abort();
 		this.#update = new AbortController();
 		const { signal } = this.#update;
@@ -125,7 +125,7 @@ export class WorkspaceLint {
 				}
 				this.#lint(signal).catch((error: unknown) => signal.aborted || this.#log.failure(error));
 			},
-			Math.max(settleMs, pauseFactor * this.#lastMs),
+			Math.max(settleMs, pauseMs),
 		);
 	}
 }
