@@ -52,8 +52,9 @@ export function readConfiguration(bundle: readonly ConfigDocument[], targets: Ta
 	const field = (path: string, text: string) => readField(cluster, path) ?? byDefault(text);
 	// Cluster API and kind take these from other objects.
 	const shared = (path: string, name: string) => readField(cluster, path) ?? (isPart ? unknown(name) : undefined);
-	const isOld =
-		release.version.minor < oldestMinor || /alpha|v1beta[12]$/.test((cluster ?? node)?.document.apiVersion ?? '');
+	// Without a version, an old API version is the sign of an old release.
+	const oldApi = release.source === 'newest' ? /alpha|v1beta[12]$/ : /alpha/;
+	const isOld = release.version.minor < oldestMinor || oldApi.test((cluster ?? node)?.document.apiVersion ?? '');
 	const patches = readField(node, 'patches.directory');
 	const external = cluster && fieldAt(cluster, 'etcd', 'external');
 	return {
