@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { commands, DiagnosticSeverity, languages, window, workspace, type Diagnostic } from 'vscode';
-import { activate, codeOf, eventually, workspaceUri } from './window.ts';
+import { activate, codeOf, eventually, pause, workspaceUri } from './window.ts';
 
 const kubeadm = (line: string) =>
 	`apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nkubernetesVersion: v1.36.2\n${line}\n`;
@@ -21,11 +21,14 @@ describe('Lint Workspace', () => {
 		await write('a/kubeadm.old.yaml', faulty);
 		await write('a/template.yaml', kubeadm('{{ if .a }}\nclusterName: a\n{{ end }}'));
 		await workspace.getConfiguration('files').update('exclude', { '**/*.{old,bak}.yaml': true }, true);
+		// In a browser it is on, and would save the text that must stay unsaved.
+		await workspace.getConfiguration('files').update('autoSave', 'off', true);
 	});
 
 	after(async () => {
 		await commands.executeCommand('workbench.action.closeAllEditors');
 		await workspace.getConfiguration('files').update('exclude', undefined, true);
+		await workspace.getConfiguration('files').update('autoSave', undefined, true);
 		await workspace.fs.delete(uriOf(''), { recursive: true });
 	});
 
@@ -51,6 +54,8 @@ describe('Lint Workspace', () => {
 		await has('b/kubeadm.yaml', [...typo, ...typo]);
 		assert.equal(await errors(), before + 1);
 		assert.deepEqual(checksIn('b/kubeadm.yaml'), [...typo, ...typo]);
+		await pause(1500);
+		assert.ok(editor.document.isDirty);
 		await commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
 		await eventually('the end of the document', () => editor.document.isClosed || undefined);
 		await has('b/kubeadm.yaml', typo);
