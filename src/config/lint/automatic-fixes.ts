@@ -11,6 +11,7 @@ import { componentsOf } from '../schema/components.ts';
 import { gapOf, schemaGapOf } from '../schema/coverage.ts';
 import { newestMinor } from '../schema/kubernetes-flags.ts';
 import { etcdOf } from '../schema/targets.ts';
+import { findHome } from './document-homes.ts';
 
 /**
  * Removes `automatic` from each fix whose rule relied on an assumption. Lint ends with this, so `--fix`, Fix All, a fix
@@ -22,14 +23,11 @@ export function withDecidedFixes(
 	documents: readonly ConfigDocument[],
 	targets: Targets,
 ): Report {
-	const homes = new Map(
-		files.flatMap(file => file.configs.map(document => [document.id, { file, document }] as const)),
-	);
 	const decide = (finding: Finding): Finding => {
 		if (!finding.fix?.automatic) {
 			return finding;
 		}
-		const home = finding.subject.kind === 'file' ? homes.get(finding.subject.document) : undefined;
+		const home = findHome(finding, files);
 		if (home && isAutomatic(finding.fix, home.document, home.file, documents, targets)) {
 			return finding;
 		}

@@ -15,6 +15,7 @@ import {
 } from '../parse/index.ts';
 import { withDecidedFixes } from './automatic-fixes.ts';
 import { capFinding } from './cap-findings.ts';
+import { findHome } from './document-homes.ts';
 import { withoutFollowUps } from './follow-ups.ts';
 import { withFormerSeverities } from './former-severities.ts';
 import { onceInFile } from './once-in-file.ts';
@@ -78,14 +79,10 @@ export function lintParsed(
 
 /** What rules cannot know from one document: whether its findings are certain, and whether the file already has them. */
 export function weighFindings(report: Report, { files }: ManifestSet): Report {
-	const homes = new Map(
-		files.flatMap(file => file.configs.map(document => [document.id, { path: file.source.path, document }] as const)),
-	);
-	const homeOf = ({ subject }: Finding) => (subject.kind === 'file' ? homes.get(subject.document) : undefined);
 	const weigh = (findings: readonly Finding[]): Finding[] =>
 		onceInFile(
-			findings.map(finding => capFinding(finding, homeOf(finding)?.document)),
-			finding => homeOf(finding)?.path,
+			findings.map(finding => capFinding(finding, findHome(finding, files)?.document)),
+			finding => findHome(finding, files)?.file.source.path,
 		).sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
 	const verdicts = report.verdicts.map(({ check, verdict }) => ({
 		check,
