@@ -18,6 +18,7 @@ const layers = [
 	{ name: 'report', packages: [], node: [] },
 	{ name: 'config', packages: ['yaml', 'jsonc-parser', 'toml-eslint-parser'], node: ['config/node'] },
 	{ name: 'storage', packages: ['hash-wasm'], node: ['storage/node', 'storage/inspect'] },
+	{ name: 'keys', packages: [], node: ['keys'] },
 	{ name: 'host', packages: [], node: ['host/node'] },
 	{ name: 'kubernetes', packages: ['ws'], node: ['kubernetes/client'], not: ['storage'] },
 	{ name: 'backup', packages: ['@noble/ciphers/salsa\\.js'], node: ['backup/node'] },

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { KubeconfigFiles } from '../src/kubernetes/client/kubeconfig-files.ts';
+import { KubeconfigFiles } from '../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import { startKubeApiServer } from '../test/support/kube-apiserver.ts';
 import { Writer } from '../test/support/load.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';

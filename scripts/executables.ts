@@ -23,7 +23,7 @@ const targets = [
 		packages: ['binutils-aarch64-linux-gnu', 'libstdc++6-arm64-cross', 'qemu-user-static'],
 	},
 ] as const;
-const [mostPackedBytes, mostBytes] = [40_000_000, 120_000_000];
+const [maxPackedBytes, maxBytes] = [40_000_000, 120_000_000];
 /** In the binaries of Node.js, this text marks the place that says whether they contain a program. */
 const sentinelFuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
@@ -110,9 +110,9 @@ async function executable({ name, strip, emulator, packages }: (typeof targets)[
 	const packed = `${folder}.tar.xz`;
 	await run('tar', ['-cJf', packed, '-C', out, basename(folder)], { env: { XZ_OPT: '-T0', ...process.env } });
 	const [unpackedBytes, packedBytes] = [(await stat(program)).size, (await stat(packed)).size];
-	if (unpackedBytes > mostBytes || packedBytes > mostPackedBytes) {
+	if (unpackedBytes > maxBytes || packedBytes > maxPackedBytes) {
 		throw new Error(
-			`${name}: ${unpackedBytes} bytes, packed ${packedBytes}; the limits are ${mostBytes} and ${mostPackedBytes}.`,
+			`${name}: ${unpackedBytes} bytes, packed ${packedBytes}; the limits are ${maxBytes} and ${maxPackedBytes}.`,
 		);
 	}
 	return packed;

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { format, resolveConfig } from 'prettier';
-import type { EtcdFlag } from '../src/config/schema/etcd-flags.ts';
+import type { EtcdFlag } from '../src/config/schema/etcd/etcd-flags.ts';
 import { newestReleases } from '../src/etcd/analysis/known-bugs.ts';
 import { compareVersions, minorOf, parseVersion, type Version } from '../src/base/version.ts';
 

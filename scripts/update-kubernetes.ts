@@ -6,7 +6,7 @@ import { mergeRelease, type Tables } from './kubefacts/merge.ts';
 import { components, releaseSources } from './kubefacts/release.ts';
 import { readRules, toCase } from './kubefacts/rules.ts';
 import { root } from './setup/paths.mjs';
-import { newestMinor } from '../src/config/schema/kubernetes-flags.ts';
+import { newestMinor } from '../src/config/schema/flags/kubernetes-flags.ts';
 
 if (Number(process.argv[2]?.split('.')[1]) < newestMinor) {
 	throw new Error(`The tables already contain 1.${newestMinor}. An older release would overwrite newer facts.`);
@@ -31,5 +31,5 @@ for (const name of names) {
 }
 console.log(notes.length === 0 ? 'Nothing changed.' : notes.join('\n'));
 console.log(
-	`\nSet newestMinor in src/config/schema/kubernetes-flags.ts to ${minor} if it is lower, and read the release notes.`,
+	`\nSet newestMinor in src/config/schema/flags/kubernetes-flags.ts to ${minor} if it is lower, and read the release notes.`,
 );

@@ -1,6 +1,6 @@
-import { allowedValues } from '../../src/config/schema/kubernetes-values.ts';
-import { kubernetesFlag, kubernetesFlagNames, typeOfFlag } from '../../src/config/schema/kubernetes-flags.ts';
-import { kubernetesGateNames } from '../../src/config/schema/kubernetes-gates.ts';
+import { allowedValues } from '../../src/config/schema/flags/kubernetes-values.ts';
+import { kubernetesFlag, kubernetesFlagNames, typeOfFlag } from '../../src/config/schema/flags/kubernetes-flags.ts';
+import { kubernetesGateNames } from '../../src/config/schema/flags/kubernetes-gates.ts';
 import { needed } from './rules.ts';
 
 type Random = () => number;

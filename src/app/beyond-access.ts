@@ -1,6 +1,6 @@
 import type { Collected } from '../engine/collect.ts';
 import type { CheckVerdict, Report } from '../engine/report.ts';
-import { routeFor, unreachableIn } from '../kubernetes/analysis/etcd-route-facts.ts';
+import { routeFor, unreachableIn } from '../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import type { FactName } from '../model/facts.ts';
 import { kubernetesFacts } from '../model/kubernetes.ts';
 

@@ -3,7 +3,7 @@ import { causes as etcdCauses } from '../etcd/causes/index.ts';
 import { clusterCauses } from '../kubernetes/causes/index.ts';
 import { clusterChecks } from '../kubernetes/checks/index.ts';
 import etcdPodFails from '../kubernetes/causes/etcd-pod-fails.ts';
-import etcdPodDown from '../kubernetes/checks/etcd-pod-down.ts';
+import etcdPodDown from '../kubernetes/checks/etcd/etcd-pod-down.ts';
 import { causeInSet } from './stateful-set/set-advice.ts';
 import { hostChecks } from '../host/checks/index.ts';
 import type { Cause } from '../engine/cause.ts';

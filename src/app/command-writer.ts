@@ -1,11 +1,11 @@
 import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
-import { etcdPodsIn, type EtcdPod } from '../kubernetes/analysis/etcd-pods.ts';
+import { etcdPodsIn, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { Call, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
-import { answersOf, silencesOf } from '../model/reply.ts';
+import { answersOf, failedReplies } from '../model/reply.ts';
 import { withoutFailedHosts } from './nodes/failed-hosts.ts';
 import { placeOfCommands, type CommandHost, type CommandPlace } from './nodes/place-of-commands.ts';
 import { writerInSet } from './stateful-set/set-advice.ts';
@@ -143,7 +143,7 @@ function userFor(
 	if (own !== undefined) {
 		return answersOf(hashes).length > 0 ? own : 'root';
 	}
-	const isDenied = silencesOf<unknown>([...hashes, ...statuses] as Reply<unknown>[]).some(
+	const isDenied = failedReplies<unknown>([...hashes, ...statuses] as Reply<unknown>[]).some(
 		({ silence }) => silence.stage === 'permission' || silence.stage === 'authentication',
 	);
 	return isDenied || (answersOf(hashes).length === 0 && answersOf(authentication).some(({ answer }) => answer.enabled))

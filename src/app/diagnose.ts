@@ -7,7 +7,7 @@ import { atOnce } from '../base/at-once.ts';
 import { isEnabled, paramsOf, type Check, type CheckSettings } from '../engine/check.ts';
 import { collect, type Collected } from '../engine/collect.ts';
 import { kubernetesStateOf } from '../kubernetes/analysis/state.ts';
-import { notesOnSets } from '../kubernetes/analysis/etcd-stateful-sets.ts';
+import { notesOnSets } from '../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
 import { reportInSet } from './stateful-set/set-advice.ts';
 import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
@@ -16,7 +16,7 @@ import type { Connection } from '../etcd/analysis/connection.ts';
 import { diagnosing, factsNeeded, type CheckVerdict, type Report } from '../engine/diagnose.ts';
 import { readingEvents } from '../kubernetes/events/events.ts';
 import { ExpectedError } from '../base/errors.ts';
-import { notesOn, unreachableIn } from '../kubernetes/analysis/etcd-route-facts.ts';
+import { notesOn, unreachableIn } from '../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import type { ComponentSpec, FactName, Facts, LiveProbes, Probes } from '../model/facts.ts';
 import { presentIdOf } from '../model/former-check-ids.ts';
 import { removingSecrets } from '../engine/redact.ts';
@@ -30,10 +30,17 @@ import { recentChangesOf } from './recent-changes.ts';
 import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { KeptRun } from '../report/kept-run.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
-import { type Secrets, accessOf, clientsOf, endpointsOf, givenMetricsUrls, metricsUrls } from './connect.ts';
+import {
+	type Secrets,
+	accessOf,
+	clientsOf,
+	endpointsOf,
+	givenMetricsUrls,
+	metricsUrls,
+} from '../etcd/client/connect.ts';
 import { votesOf } from '../etcd/analysis/votes.ts';
 import { commandWriter, type CommandAccess } from './command-writer.ts';
-import { quorum, respondingVoters } from '../etcd/causes/steps.ts';
+import { quorum, respondingVoters } from '../etcd/steps/steps.ts';
 
 export interface DiagnoseOptions {
 	/** Time limit per member in milliseconds, without the metrics window. */
@@ -252,7 +259,7 @@ interface Asking {
 }
 
 /** With less time left, the complete report follows at once. Quorum default. */
-const leastGainMs = 2000;
+const minGainMs = 2000;
 
 /** Runs the probes that the checks and causes need, and reports the progress. */
 export async function askFor(
@@ -268,7 +275,7 @@ export async function askFor(
 	const windowEnd = Date.now() + windowMs;
 	let showing: Promise<void> | undefined;
 	const onInterim = (soFar: Collected): void => {
-		if (judgeEarly && host.showEarly && windowEnd - Date.now() >= leastGainMs) {
+		if (judgeEarly && host.showEarly && windowEnd - Date.now() >= minGainMs) {
 			showing = showProved(judgeEarly(soFar), host);
 		}
 	};

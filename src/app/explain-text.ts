@@ -1,7 +1,7 @@
 import { formatBytes, MiB } from '../base/bytes.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { withoutTerminalCodes } from '../base/terminal-codes.ts';
+import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import { lint } from '../config/lint/lint.ts';
 import type { Report } from '../engine/report.ts';
 import { joinWrapped, partsOf, unquotedLines, type CopiedLine, type CopiedPart } from '../logs/copied-text.ts';

@@ -1,7 +1,7 @@
 import { normalizeEndpoint } from '../etcd/analysis/connection.ts';
 import { assertEtcd } from '../etcd/client/front.ts';
 import { MemberClient } from '../etcd/client/member-client.ts';
-import { ProbeError } from '../net/silence.ts';
+import { ProbeError } from '../net/request-failure.ts';
 
 /**
  * The URL of a typed endpoint, found without sending credentials. An endpoint without a scheme gets `http` only if etcd

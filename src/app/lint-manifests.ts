@@ -5,7 +5,7 @@ import { readCertificateFiles } from '../config/node/certificate-files.ts';
 import { certificatePathsOf, nodeOf } from '../config/parse/index.ts';
 import { defaultSettings } from '../engine/check.ts';
 import { crashNotesOf, findingsOf, type CheckVerdict, type Report } from '../engine/diagnose.ts';
-import memberDown from '../etcd/causes/member-down.ts';
+import memberDown from '../etcd/causes/members/member-down.ts';
 import { containerStatusesOf, controlPlanePods } from '../kubernetes/analysis/pods.ts';
 import { componentSpecsOf } from '../kubernetes/analysis/component-specs.ts';
 import type { FoundCause } from '../model/cause.ts';

@@ -3,11 +3,11 @@ import { calls } from '../etcd/client/calls.ts';
 import { describeCertificate } from '../net/certificates.ts';
 import { assertEtcd, ownCertificatesOf } from '../etcd/client/front.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
-import { ProbeError } from '../net/silence.ts';
+import { ProbeError } from '../net/request-failure.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import type { Stage, Status } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
-import { accessOf, givenUrls, type Secrets } from './connect.ts';
+import { accessOf, givenUrls, type Secrets } from '../etcd/client/connect.ts';
 
 export interface EndpointTest {
 	readonly endpoint: string;

@@ -1,6 +1,6 @@
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { fieldOf, textOf } from '../model/kubernetes.ts';
 import { applicable } from './applicable.ts';
 import { releaseArguments } from './claim-volume.ts';

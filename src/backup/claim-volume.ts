@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { fieldOf, jsonEntriesOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { isRetained } from './left-out.ts';
 

@@ -110,11 +110,11 @@ export function reasonsInWords(): Readonly<Record<Reason, string>> {
 	};
 }
 
-const mostListed = 30;
+const maxListed = 30;
 
 export function listOf(labels: readonly string[]): string {
-	const listed = labels.slice(0, mostListed).join(', ');
-	return labels.length > mostListed ? t('{0} and {1} more', listed, labels.length - mostListed) : listed;
+	const listed = labels.slice(0, maxListed).join(', ');
+	return labels.length > maxListed ? t('{0} and {1} more', listed, labels.length - maxListed) : listed;
 }
 
 /** One sentence for each reason, the most serious first. What controllers create again is counted by kind. */

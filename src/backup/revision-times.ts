@@ -8,10 +8,10 @@ interface Renewal {
 }
 
 /** With this many Leases, one is renewed several times per second. */
-const mostLeases = 300;
+const maxLeases = 300;
 /** Uses the median of this many renewals, because single nodes can have a wrong clock. */
 const neighbors = 9;
-const mostSkewMs = 60_000;
+const maxSkewMs = 60_000;
 
 /** Determines when revisions were written, from the timestamps of Lease renewals. */
 export class RevisionTimes {
@@ -20,7 +20,7 @@ export class RevisionTimes {
 
 	constructor(history: KeptHistory, root: string) {
 		this.#history = history;
-		const leases = [...history.range(`${root}leases/`)].slice(0, mostLeases);
+		const leases = [...history.range(`${root}leases/`)].slice(0, maxLeases);
 		this.#renewals = leases
 			.flatMap(name => history.changes(name).map(change => ({ name, change })))
 			.filter(({ change }) => !change.isTombstone && !change.isLost)
@@ -59,7 +59,7 @@ export class RevisionTimes {
 	#timeAt(at: number): number | undefined {
 		const near = this.#renewals.slice(Math.max(0, at + 1 - neighbors), at + 1).flatMap(each => this.#read(each));
 		const median = near.toSorted((a, b) => a - b)[near.length >>> 1];
-		return median === undefined ? undefined : Math.max(...near.filter(time => Math.abs(time - median) < mostSkewMs));
+		return median === undefined ? undefined : Math.max(...near.filter(time => Math.abs(time - median) < maxSkewMs));
 	}
 
 	#read({ name, change }: Renewal): number[] {

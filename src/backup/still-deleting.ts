@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { conditionsOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { claimOfVolume } from './claim-volume.ts';
 import { isRetained } from './left-out.ts';

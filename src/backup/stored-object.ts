@@ -1,4 +1,4 @@
-import { parseExactJson } from '../base/exact-json.ts';
+import { parseExactJson } from '../base/formats/exact-json.ts';
 import { t } from '../base/localize.ts';
 import { isObject } from '../base/shapes.ts';
 import type { KubeObject } from '../model/kubernetes.ts';

@@ -1,4 +1,4 @@
-import { exactJsonText } from '../base/exact-json.ts';
+import { exactJsonText } from '../base/formats/exact-json.ts';
 import { fieldOf, textOf, type Json, type KubeObject } from '../model/kubernetes.ts';
 import { kubectlAge } from './kubectl-age.ts';
 import { ageColumn, column, nameColumn, type AgeOf, type Column, type Columns } from './columns/column.ts';

@@ -83,10 +83,10 @@ function decodeUtf16(bytes: Uint8Array, mark: Uint8Array, isLittleEndian: boolea
 }
 
 function textOfUnits(units: Uint16Array): string {
-	const mostArguments = 8192;
+	const maxArguments = 8192;
 	let text = '';
-	for (let at = 0; at < units.length; at += mostArguments) {
-		text += String.fromCharCode(...units.subarray(at, at + mostArguments));
+	for (let at = 0; at < units.length; at += maxArguments) {
+		text += String.fromCharCode(...units.subarray(at, at + maxArguments));
 	}
 	return text;
 }

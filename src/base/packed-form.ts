@@ -1,5 +1,5 @@
 import { t } from './localize.ts';
-import { shellCommand } from './shell-command.ts';
+import { shellCommand } from './shell/shell-command.ts';
 import { unicodeOf } from './text-encoding.ts';
 
 export type Packing = 'gzip' | 'zstd' | 'zip' | 'tar';

@@ -1,4 +1,4 @@
-import { withoutArguments } from './quoted-arguments.ts';
+import { withoutArguments } from './shell/quoted-arguments.ts';
 
 export const removed = '(removed)';
 

@@ -1,7 +1,7 @@
 import { Command, Option } from 'commander';
 import type { TreeFormat } from '../app/kubernetes/describe-cluster.ts';
 import type { ClusterApiRow, Tone } from '../kubernetes/cluster-api/row.ts';
-import { etcdRoutes } from '../kubernetes/analysis/etcd-routes.ts';
+import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { t } from '../base/localize.ts';
 import { choiceOf, kubernetesHost, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';

@@ -4,7 +4,7 @@ import { formatBytes } from '../base/bytes.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import type { Report } from '../engine/diagnose.ts';
 import { explain } from '../engine/explain.ts';
 import { headlineOf } from '../report/headline.ts';

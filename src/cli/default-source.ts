@@ -2,7 +2,7 @@ import { hostname } from 'node:os';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isNodeHere } from '../host/node/read-state.ts';
-import { KubeconfigFiles, kubeconfigPaths } from '../kubernetes/client/kubeconfig-files.ts';
+import { KubeconfigFiles, kubeconfigPaths } from '../kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import type { Flags } from './flags.ts';
 import { notify } from './print.ts';
 

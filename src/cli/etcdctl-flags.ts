@@ -2,7 +2,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseDuration } from '../base/duration.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { booleanArgument } from './go-forms.ts';
 import { notify } from './print.ts';
 

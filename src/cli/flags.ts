@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseDuration } from '../base/duration.ts';
-import { etcdRoutes } from '../kubernetes/analysis/etcd-routes.ts';
+import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';
 import type { Severity } from '../model/finding.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { formats, type Format } from '../report/index.ts';

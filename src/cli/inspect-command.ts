@@ -36,7 +36,7 @@ interface InspectFlags {
 }
 
 /** Maximum number of lines about damage; the total is always shown. */
-const mostDamageLines = 100;
+const maxDamageLines = 100;
 
 export function inspectCommand(exit: (code: number) => void): Command {
 	return new Command('inspect')
@@ -232,12 +232,12 @@ async function flush(): Promise<void> {
 
 function printDamages(inspection: Inspection): number {
 	const { count, kept } = inspection.damages();
-	for (const { file, page, offset, message } of kept.slice(0, mostDamageLines)) {
+	for (const { file, page, offset, message } of kept.slice(0, maxDamageLines)) {
 		const place =
 			page === undefined ? t('{0}, offset {1}', file, offset) : t('{0}, page {1}, offset {2}', file, page, offset);
 		notify(`${place}: ${message}`);
 	}
-	if (count > mostDamageLines) {
+	if (count > maxDamageLines) {
 		notify(t('{0} problems in total.', count));
 	}
 	if (inspection.isMixed()) {

@@ -31,7 +31,7 @@ export function liveStatsCommand(exit: (code: number) => void): Command {
 
 async function printStatistics({ limit, format, ...flags }: LiveStatsFlags): Promise<void> {
 	const [{ liveStatistics, liveColumns }, { headText, jsonLine, rowText }, { enterOf }] = await Promise.all([
-		import('../app/keys/live-statistics.ts'),
+		import('../keys/live-statistics.ts'),
 		import('../storage/inspect/inspect-text.ts'),
 		import('./sources.ts'),
 	]);

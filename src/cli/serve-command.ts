@@ -4,7 +4,7 @@ import { rm } from 'node:fs/promises';
 import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { encryptionOption } from './encryption-option.ts';
@@ -49,7 +49,7 @@ export function serveCommand(exit: (code: number) => void): Command {
 				// The file can be the user's own kubeconfig.
 				throw new ExpectedError(t('{0} already exists. Choose another file.', output));
 			}
-			const { serveBackup } = await import('../app/kubernetes/serve-backup.ts');
+			const { serveBackup } = await import('../backup/node/serve-backup.ts');
 			const { signal } = terminalHost(['SIGINT', 'SIGTERM']);
 			const served = await serveBackup(path, at, signal, reading);
 			try {

@@ -1,5 +1,5 @@
 import { diagnoseCluster, type DiagnoseOptions, type Host, type SelectSpecs } from '../app/diagnose.ts';
-import type { Secrets } from '../app/connect.ts';
+import type { Secrets } from '../etcd/client/connect.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { defaultSettings } from '../engine/check.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';

@@ -1,5 +1,5 @@
 import type { DiagnoseOptions, Host } from '../app/diagnose.ts';
-import { accessOf, type Secrets } from '../app/connect.ts';
+import { accessOf, type Secrets } from '../etcd/client/connect.ts';
 import { answering, openChosen, type KubernetesRun } from '../app/kubernetes/diagnose.ts';
 import { accessNeedsOf, diagnoseStatefulSet } from '../app/stateful-set/diagnose-stateful-set.ts';
 import { findStatefulSet } from '../app/stateful-set/find-stateful-set.ts';
@@ -7,7 +7,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { findingsOf } from '../engine/report.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
-import type { EtcdSet } from '../kubernetes/analysis/etcd-stateful-sets.ts';
+import type { EtcdSet } from '../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { workloadNameOf } from '../kubernetes/client/open-workload.ts';
 import type { Flags } from './flags.ts';
 import { choiceOf, userOfTerminal } from './kubernetes-flags.ts';

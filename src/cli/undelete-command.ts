@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import type { Deletions } from '../backup/node/undelete.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { encryptionOption } from './encryption-option.ts';
 import { withKubernetesFlags } from './kubernetes-flags.ts';

@@ -4,7 +4,7 @@ import { BackOff } from '../base/back-off.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
-import { sleep } from '../etcd/client/ask.ts';
+import { sleep } from '../base/node/wait.ts';
 import { ChangeLog } from '../report/change-log.ts';
 import { failedToPrometheus, toPrometheus } from '../report/prometheus.ts';
 import { toText } from '../report/text.ts';

@@ -45,6 +45,18 @@ export function manualCause<const Need extends FactName, const Use extends FactN
 	return cause({ ...value, isManual: true });
 }
 
+/**
+ * Of causes that explain the same findings equally well, the first is shown. `ids` goes from specific to general. A cause
+ * that it does not list counts as the most specific.
+ */
+export function inOrder(causes: readonly Cause[], ids: readonly string[]): Cause[] {
+	const unknownId = ids.find(id => !causes.some(each => each.id === id));
+	if (unknownId !== undefined) {
+		throw new Error(`No cause has the ID ${unknownId}.`);
+	}
+	return causes.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
+}
+
 /** Yields every cause that explains at least one finding. */
 export function* findCauses(
 	causes: readonly Cause[],

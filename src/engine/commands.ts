@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import type { ActionStep, Call, Step, Word } from '../model/action.ts';
 
 /** Adds what a connection needs to the commands of Quorum and etcdctl. */

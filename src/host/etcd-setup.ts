@@ -2,7 +2,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { isObject } from '../base/shapes.ts';
 import { flagsInEtcdConfig, flagValues, type Start } from '../config/parse/command-line.ts';
-import { readPlainYaml } from '../config/parse/plain-yaml.ts';
+import { readPlainYaml } from '../config/parse/yaml/plain-yaml.ts';
 import { mayForceNewCluster, type Flags } from '../model/flags.ts';
 import type { HostFacts } from './host-facts.ts';
 import { absolutePath, hostPathOf, isInside, type Mount } from './paths.ts';

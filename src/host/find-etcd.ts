@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { programOf } from '../base/shell-words.ts';
+import { programOf } from '../base/shell/shell-words.ts';
 import { isMember, setupOf, variablesIn, type EtcdSetup } from './etcd-setup.ts';
 import type { HostFacts } from './host-facts.ts';
 import { absolutePath, isInside } from './paths.ts';

@@ -1,4 +1,4 @@
-import { Message } from '../base/protobuf.ts';
+import { Message } from '../base/formats/protobuf.ts';
 import { calls } from '../etcd/client/calls.ts';
 import type { Status } from '../model/facts.ts';
 import { putFunction } from './host-facts.ts';

@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
-import { allNamesOf } from '../etcd/analysis/names.ts';
-import { dataDirWords } from '../etcd/causes/member-folders.ts';
-import { stampOf } from '../etcd/causes/steps.ts';
+import { allNamesOf } from '../base/name-list.ts';
+import { dataDirWords } from '../etcd/steps/member-folders.ts';
+import { stampOf } from '../etcd/steps/steps.ts';
 import { kubectl, manual, onHost, type Step } from '../model/action.ts';
 
 /** A host that had a member of etcd, and is not in the member list any more. */

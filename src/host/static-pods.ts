@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { t } from '../base/localize.ts';
-import { programOf } from '../base/shell-words.ts';
+import { programOf } from '../base/shell/shell-words.ts';
 import { containerStart, flagValues } from '../config/parse/command-line.ts';
 import { isMember, setupOf, yamlObjectOf, type EtcdSetup } from './etcd-setup.ts';
 import type { Entry, HostFacts } from './host-facts.ts';

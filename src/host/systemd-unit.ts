@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { programOf, splitWords } from '../base/shell-words.ts';
+import { programOf, splitWords } from '../base/shell/shell-words.ts';
 import { textEntriesOf } from '../config/parse/text-document.ts';
 import { isMember, setupOf, variablesIn, type EtcdSetup, type Invocation } from './etcd-setup.ts';
 import type { HostFacts } from './host-facts.ts';

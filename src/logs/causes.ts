@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import { manualCause, type Cause } from '../engine/cause.ts';
-import { namesOf } from '../etcd/analysis/names.ts';
+import { namesOf } from '../base/name-list.ts';
 import { manual } from '../model/action.ts';
 import type { Finding } from '../model/finding.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';

@@ -1,5 +1,5 @@
-import { commandIn } from '../base/shell-prompt.ts';
-import { withoutTerminalCodes } from '../base/terminal-codes.ts';
+import { commandIn } from '../base/shell/shell-prompt.ts';
+import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import { withoutPrefix } from './line-prefix.ts';
 import { parseLogLine } from './log-line.ts';
 

@@ -1,4 +1,4 @@
-import { commandIn } from '../base/shell-prompt.ts';
+import { commandIn } from '../base/shell/shell-prompt.ts';
 
 /** A row of `kubectl get nodes` or `kubectl get pods`. */
 export interface KubectlRow {

@@ -1,4 +1,4 @@
-import { withoutTerminalCodes } from '../base/terminal-codes.ts';
+import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import { orderOf, withoutPrefix, type Unprefixed } from './line-prefix.ts';
 import { programInName } from './programs.ts';
 

@@ -11,8 +11,8 @@ export interface Kept {
 	readonly phase: LogMessage['phase'];
 }
 
-const mostKinds = 300;
-const mostErrors = 3;
+const maxKinds = 300;
+const maxErrors = 3;
 const longestMessage = 3000;
 /** Without a year, a line that seems to be this much later is from the year before. */
 export const turnOfYearMs = 180 * 86_400_000;
@@ -36,10 +36,10 @@ export class LogMessages {
 		kept.count++;
 		if (kind === undefined) {
 			this.#recent.push(kept);
-		} else if (!known && kinds.size < (phase || isEnd(line) ? 1.2 * mostKinds : mostKinds)) {
+		} else if (!known && kinds.size < (phase || isEnd(line) ? 1.2 * maxKinds : maxKinds)) {
 			kinds.set(detached(kind), kept);
 		}
-		if (phase === 'ready' && this.#ready.size < mostKinds) {
+		if (phase === 'ready' && this.#ready.size < maxKinds) {
 			this.#ready.set(originOf(line), kept);
 		}
 		return kept;
@@ -55,7 +55,7 @@ export class LogMessages {
 			.map(({ message }) => message)
 			.filter(({ isBeforeStart }) => !isBeforeStart);
 		const distinct = errors.filter(({ text }, index) => text !== errors[index + 1]?.text);
-		return { tail: all.map(({ message }) => message), lastErrors: distinct.slice(-mostErrors) };
+		return { tail: all.map(({ message }) => message), lastErrors: distinct.slice(-maxErrors) };
 	}
 
 	#messageOf({ line, lineNumber, count, phase }: Kept, clean: (text: string) => string): LogMessage {

@@ -6,7 +6,7 @@ import type { LogTail } from '../model/log-facts.ts';
 import { isLogName, logLines, logsBelow, unpackLogs, type UnpackedLogs } from './log-source.ts';
 
 /** Lines per log, so that the file can be attached to an issue. */
-const mostLines = 5000;
+const maxLines = 5000;
 
 /** The end of each log, without secrets. A path can be a file, a folder or archive with logs, or `-` for standard input. */
 export async function logTailsOf(paths: readonly string[], signal: AbortSignal): Promise<LogTail[]> {
@@ -32,13 +32,13 @@ function logsIn(path: string, { logs, texts, skipped }: UnpackedLogs): readonly 
 
 async function lastLinesOf(path: string, signal: AbortSignal): Promise<string[]> {
 	// The first line can be a part of a secret that began before it.
-	const read = mostLines + longestSecretLines;
+	const read = maxLines + longestSecretLines;
 	let last: string[] = [];
 	for await (const lines of logLines(path, signal, () => undefined)) {
 		last = [...last, ...lines.slice(-read)].slice(-read);
 	}
 	return withoutSecretsIn(last.join('\n'))
 		.split('\n')
-		.slice(-mostLines)
+		.slice(-maxLines)
 		.map(line => withoutMiddle(line));
 }

@@ -3,8 +3,8 @@ import { wholeMessage } from '../base/whole-message.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { plain } from '../base/plain.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
-import { commandIn } from '../base/shell-prompt.ts';
-import { withoutTerminalCodes } from '../base/terminal-codes.ts';
+import { commandIn } from '../base/shell/shell-prompt.ts';
+import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import { withoutPrefix, type Unprefixed } from './line-prefix.ts';
 import { isOfSystem, parseUnprefixed, plainLine, programOf, type LogLine } from './log-line.ts';
 import { detached, isEnd, LogMessages, turnOfYearMs, type Kept } from './log-messages.ts';
@@ -22,11 +22,11 @@ export interface KnownLine {
 export type Recognize = (msg: string, error: string | undefined) => KnownLine | undefined;
 
 /** Maximum number of groups per kind, to limit memory. */
-const mostGroups = 1000;
-const mostOthers = 200;
-const mostValues = 50;
-const mostDetails = 5;
-const mostCompactions = 500;
+const maxGroups = 1000;
+const maxOthers = 200;
+const maxValues = 50;
+const maxDetails = 5;
+const maxCompactions = 500;
 const longestText = 500;
 
 /** A retried error persists if it is logged this often, and also in the last tenth of the log. Quorum default. */
@@ -37,7 +37,7 @@ const noOrigin = { name: '', order: 0 };
 /** A text with at most this many lines is kept whole; of a longer one, the last lines. */
 export const shortText = 1000;
 const lastLines = 200;
-const mostRemembered = 1000;
+const maxRemembered = 1000;
 /** An info line of klog with a constant message, or a long constant beginning. */
 const klogInfo = /^[^"]{0,200}?\bI\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] ("[^"\\]{1,200}"|"[^"\\]{40,200}\\)/;
 
@@ -143,7 +143,7 @@ export class LogTally {
 			phase === 'transient' ? undefined : phase,
 			isLast ? undefined : kind,
 		);
-		if (constant !== undefined && !known && (state ?? 'running') === 'running' && this.#routine.size < mostOthers) {
+		if (constant !== undefined && !known && (state ?? 'running') === 'running' && this.#routine.size < maxOthers) {
 			// The fields are of one line only.
 			kept.line = { ...line, msg: detached(constant.slice(1, -1)), pairs: '' };
 			this.#routine.set(detached(constant), kept);
@@ -198,7 +198,7 @@ export class LogTally {
 		const key = text.slice(0, 4 * longestText).replace(/\d[\da-f]{5,}|\d{5}/g, '0');
 		let found = this.#remembered.get(key);
 		if (!found) {
-			if (this.#remembered.size >= mostRemembered) {
+			if (this.#remembered.size >= maxRemembered) {
 				this.#remembered.clear();
 			}
 			const known = this.#recognize(line.msg, textField(line, 'error'));
@@ -231,13 +231,13 @@ export class LogTally {
 			this.#follow(known, line);
 			const isTransient = known.phase === 'transient' && !isEnd(line);
 			const groups = isTransient && this.#isStarting ? this.#starting : this.#groups;
-			const tally = tallyOf(groups, known.id, mostGroups, this.#lines);
+			const tally = tallyOf(groups, known.id, maxGroups, this.#lines);
 			count(tally, line, known.fields ?? []);
 			tally.text = line.msg === known.id ? undefined : line.msg;
 		} else if (line.level === 'error' || isEnd(line)) {
-			count(tallyOf(this.#others, wholeMessage(line.msg), mostOthers, this.#lines), line, ['error']);
+			count(tallyOf(this.#others, wholeMessage(line.msg), maxOthers, this.#lines), line, ['error']);
 		} else if (line.isRetried) {
-			const tally = tallyOf(this.#retried, withoutNumbers(line.msg), mostOthers, this.#lines);
+			const tally = tallyOf(this.#retried, withoutNumbers(line.msg), maxOthers, this.#lines);
 			count(tally, line, ['error']);
 			tally.text = line.msg;
 			tally.lastLineNumber = this.#lines;
@@ -264,7 +264,7 @@ export class LogTally {
 		}
 		kept.line = { ...line, level: 'fatal' };
 		if (!this.#classify(line).known) {
-			const tally = tallyOf(this.#others, wholeMessage(line.msg), mostOthers, kept.lineNumber);
+			const tally = tallyOf(this.#others, wholeMessage(line.msg), maxOthers, kept.lineNumber);
 			if (tally.count === 0) {
 				count(tally, line, ['error']);
 			}
@@ -310,7 +310,7 @@ export class LogTally {
 		if (msg === 'finished scheduled compaction' && typeof revision === 'number' && typeof hash === 'number') {
 			this.#compactions.delete(revision);
 			this.#compactions.set(revision, String(hash));
-			const [oldest] = this.#compactions.size > mostCompactions ? this.#compactions.keys() : [];
+			const [oldest] = this.#compactions.size > maxCompactions ? this.#compactions.keys() : [];
 			if (oldest !== undefined) {
 				this.#compactions.delete(oldest);
 			}
@@ -378,7 +378,7 @@ function count(tally: Tally, line: LogLine, fields: readonly string[]): void {
 	tally.count++;
 	tally.isFatal ||= isEnd(line);
 	const { name: program, order } = line.origin ?? noOrigin;
-	if (tally.open.size < mostOthers) {
+	if (tally.open.size < maxOthers) {
 		tally.open.set(program, order);
 	}
 	tally.first = least(tally.first, line.time);
@@ -394,7 +394,7 @@ function count(tally: Tally, line: LogLine, fields: readonly string[]): void {
 		const known = tally.values.get(key);
 		if (known) {
 			known.count++;
-		} else if (value !== undefined && tally.values.size < mostValues) {
+		} else if (value !== undefined && tally.values.size < maxValues) {
 			tally.values.set(detached(key), { field, value: detached(value), count: 1 });
 		}
 	}
@@ -436,7 +436,7 @@ function groupsOf(tallies: ReadonlyMap<string, Tally>): LogGroup[] {
 			...(isFatal && { isFatal }),
 			...(open.size === 0 && { isBeforeStart: true as const }),
 			details: [...Map.groupBy(values.values(), ({ field }) => field).values()]
-				.flatMap(each => each.sort((a, b) => b.count - a.count).slice(0, mostDetails))
+				.flatMap(each => each.sort((a, b) => b.count - a.count).slice(0, maxDetails))
 				.sort((a, b) => b.count - a.count),
 		}))
 		.sort((a, b) => b.count - a.count);

@@ -1,11 +1,11 @@
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { manual } from '../model/action.ts';
 import type { LogMessage } from '../model/log-facts.ts';
 import type { FoundReason } from './find-reasons.ts';
 import { kubectlRowIn, type KubectlRow } from './kubectl-rows.ts';
 
-const mostNamed = 5;
+const maxNamed = 5;
 
 /** The nodes and pods that tables of kubectl show as unhealthy. Of several rows for one object, the last counts. */
 export function rowReasons(messages: readonly LogMessage[]): FoundReason[] {
@@ -37,8 +37,8 @@ function labelOf({ namespace, name }: KubectlRow): string {
 }
 
 function becauseOf(kind: KubectlRow['kind'], rows: readonly KubectlRow[]): string {
-	const named = rows.slice(0, mostNamed).map(row => (kind === 'node' ? row.name : `${labelOf(row)} (${row.state})`));
-	const list = [...named, ...(rows.length > mostNamed ? ['…'] : [])].join(', ');
+	const named = rows.slice(0, maxNamed).map(row => (kind === 'node' ? row.name : `${labelOf(row)} (${row.state})`));
+	const list = [...named, ...(rows.length > maxNamed ? ['…'] : [])].join(', ');
 	if (rows.length === 1) {
 		return kind === 'node'
 			? t('the node {0} is not ready, and this output does not show why', list)

@@ -5,8 +5,8 @@ import { isObject } from '../base/shapes.ts';
 export type Answer = Readonly<Record<string, unknown>>;
 
 /** About 10,000 tokens. Source: Claude Code warns about larger tool outputs. */
-const mostCharacters = 40_000;
-const mostInText = 4_000;
+const maxCharacters = 40_000;
+const maxInText = 4_000;
 
 /**
  * Removes secrets and shortens the answer to a size that is suitable for an assistant. All lists are cut at the same length;
@@ -15,7 +15,7 @@ const mostInText = 4_000;
 export function bounded(answer: Answer): Answer {
 	for (const most of [Infinity, 100, 50, 25, 10, 5, 2]) {
 		const short = shortened(answer, most);
-		if (JSON.stringify(short).length <= mostCharacters) {
+		if (JSON.stringify(short).length <= maxCharacters) {
 			return short;
 		}
 	}
@@ -26,7 +26,7 @@ function shortened(answer: Answer, most: number): Answer {
 	const omitted: Record<string, number> = {};
 	const shorten = (value: unknown, path: string): unknown => {
 		if (typeof value === 'string') {
-			return withoutMiddle(withoutSecretsIn(value), mostInText);
+			return withoutMiddle(withoutSecretsIn(value), maxInText);
 		}
 		if (Array.isArray(value)) {
 			if (value.length > most) {

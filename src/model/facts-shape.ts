@@ -12,7 +12,7 @@ import { isObject } from '../base/shapes.ts';
 
 const from = objectOf<F.From>()({ endpoint: text, memberId: v.exactOptional(text), memberName: v.exactOptional(text) });
 const stage = v.picklist(['dns', 'tcp', 'tls', 'protocol', 'authentication', 'permission', 'deadline', 'etcd']);
-const silence = objectOf<F.Silence>()({
+const silence = objectOf<F.RequestFailure>()({
 	stage,
 	message: text,
 	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted', 'no-tls'])),

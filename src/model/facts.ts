@@ -90,7 +90,7 @@ export type LiveProbes = Omit<Probes, FileFact | DiskFact | KubernetesFact | 'ea
 export type KubernetesProbes = Pick<Probes, KubernetesFact>;
 
 /** The response of one endpoint when all were queried. No response is a fact, not an error. */
-export type Reply<T> = From & ({ readonly answer: T } | { readonly silence: Silence });
+export type Reply<T> = From & ({ readonly answer: T } | { readonly silence: RequestFailure });
 
 /** The endpoint that was queried. */
 export interface From {
@@ -101,7 +101,7 @@ export interface From {
 }
 
 /** Why there was no answer: checks use the stage, users read the message. */
-export interface Silence {
+export interface RequestFailure {
 	readonly stage: Stage;
 	readonly message: string;
 	/**

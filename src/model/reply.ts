@@ -1,9 +1,9 @@
-import type { FactName, From, Reply, Silence } from './facts.ts';
+import type { FactName, From, Reply, RequestFailure } from './facts.ts';
 import type { Outcome, Subject } from './finding.ts';
 import { t } from '../base/localize.ts';
 
 export type Answered<T> = From & { readonly answer: T };
-export type Silent = From & { readonly silence: Silence };
+export type FailedReply = From & { readonly silence: RequestFailure };
 
 export function isAnswered<T>(reply: Reply<T>): reply is Answered<T> {
 	return 'answer' in reply;
@@ -13,8 +13,8 @@ export function answersOf<T>(replies: readonly Reply<T>[]): Answered<T>[] {
 	return replies.filter(isAnswered);
 }
 
-export function silencesOf<T>(replies: readonly Reply<T>[]): Silent[] {
-	return replies.filter((reply): reply is Silent => !isAnswered(reply));
+export function failedReplies<T>(replies: readonly Reply<T>[]): FailedReply[] {
+	return replies.filter((reply): reply is FailedReply => !isAnswered(reply));
 }
 
 /** Whether it is unknown if the endpoint was queried, because an imported file omits it. */
@@ -24,11 +24,11 @@ export function isOmitted(reply: Reply<unknown>): boolean {
 
 /** Yields unknown for these endpoints, in a check that judges how members fail to respond. */
 export function* omitted(replies: readonly Reply<unknown>[], fact: FactName): Generator<Outcome> {
-	yield* unknownFor(silencesOf(replies).filter(isOmitted), fact);
+	yield* unknownFor(failedReplies(replies).filter(isOmitted), fact);
 }
 
 /** One sentence for all endpoints that failed for the same reason. */
-function* unknownFor(silent: readonly Silent[], fact: FactName): Generator<Outcome> {
+function* unknownFor(silent: readonly FailedReply[], fact: FactName): Generator<Outcome> {
 	for (const [message, alike] of Map.groupBy(silent, ({ silence }) => silence.message)) {
 		yield { unknown: t('{0}: {1}', alike.map(labelOf).join(', '), message), missing: [fact] };
 	}
@@ -43,7 +43,7 @@ export function* answered<T>(replies: readonly Reply<T>[], fact: FactName): Gene
 	if (replies.length === 0) {
 		yield { unknown: t('No member was queried.'), missing: [fact] };
 	}
-	const silent = silencesOf(replies);
+	const silent = failedReplies(replies);
 	yield* unknownFor(
 		silent.filter(({ silence }) => silence.cause !== 'unsupported'),
 		fact,

@@ -2,7 +2,7 @@ import { connect, type ClientHttp2Session, type ClientHttp2Stream } from 'node:h
 import type { TLSSocket } from 'node:tls';
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from './request-failure.ts';
 import type { Opened } from './socket.ts';
 import { grpcCodes, GrpcError } from './grpc-codes.ts';
 

@@ -6,7 +6,7 @@ import { t } from '../base/localize.ts';
 import { detailsOf } from '../base/node/errors.ts';
 import { orAborted } from '../base/or-aborted.ts';
 import type { Access } from './access.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from './request-failure.ts';
 import { openSocket, silenceOfTls } from './socket.ts';
 import { stagedAgent } from './staged-agent.ts';
 

@@ -7,7 +7,7 @@ import { t } from '../base/localize.ts';
 import { detailsOf } from '../base/node/errors.ts';
 import { removed } from '../base/secrets.ts';
 import { secureContextOf, type Access, type Dial } from './access.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from './request-failure.ts';
 import { systemAuthorities } from './system-trust.ts';
 
 /** The proxy for a server: from the kubeconfig, else from the environment variables that kubectl reads. */

@@ -7,7 +7,7 @@ import { t } from '../base/localize.ts';
 import { detailsOf, opensslReason } from '../base/node/errors.ts';
 import type { Access } from './access.ts';
 import { certificateOf, describeCertificate, parsePem } from './certificates.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from './request-failure.ts';
 
 export interface Opened {
 	readonly socket: Duplex;

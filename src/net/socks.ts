@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { SocksClient } from 'socks';
 import { messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { ProbeError } from './silence.ts';
+import { ProbeError } from './request-failure.ts';
 
 /** Asks the SOCKS5 proxy at the other end of `socket` for a tunnel. The proxy resolves the host name. */
 export async function socksConnect(socket: Socket, url: URL, host: string, port: number): Promise<void> {

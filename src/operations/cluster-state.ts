@@ -134,7 +134,7 @@ function refuseOnlyLocal(state: ClusterState): void {
 }
 
 /** Throws without a leader, because changes would hang or fail midway. */
-export function demandQuorum(state: ClusterState): void {
+export function assertQuorum(state: ClusterState): void {
 	if (hasQuorum(state)) {
 		return;
 	}

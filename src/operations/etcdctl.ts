@@ -1,4 +1,4 @@
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import type { ClusterState } from './cluster-state.ts';
 
 /** For calls that take longer the larger the database is. By default, etcdctl gives up after 5 s. */

@@ -37,7 +37,7 @@ export interface PlanButton {
 }
 
 /** Longer commands are scripts for hosts, which would hide the other steps. */
-const mostLines = 6;
+const maxLines = 6;
 
 const style = `
 .plan { margin-bottom: 20px; scroll-margin-top: 12px; } .plan h2 { font-size: 1.15em; padding: 2px 0; } .plan h3 { display: block; font-size: .95em; margin-top: 10px; }
@@ -141,7 +141,7 @@ function instructionsOf({ action }: Step): Html[] {
 function commandOf({ command }: Step): Html | undefined {
 	const lines = command.split('\n').length;
 	const text = html`<pre class="command">${command}</pre>`;
-	if (lines > mostLines) {
+	if (lines > maxLines) {
 		return html`<details>
 			<summary>${t('Script with {0} lines', lines)}</summary>
 			${text}

@@ -2,8 +2,8 @@ import { t } from '../base/localize.ts';
 import { clusterLabel, type Plan } from './plan.ts';
 
 /** Keeps the plan and its question within 40 lines. */
-const mostNotes = 9;
-const mostLosses = 9;
+const maxNotes = 9;
+const maxLosses = 9;
 
 /** The plan for approval, on one screen. Possible losses are last, directly above the question. */
 export function planSummary({ title, cluster, notes, steps, losses }: Plan, runbookFile?: string): string {
@@ -12,14 +12,14 @@ export function planSummary({ title, cluster, notes, steps, losses }: Plan, runb
 		title,
 		t('Cluster: {0}', clusterLabel(cluster)),
 		'',
-		...clipped(notes, mostNotes),
+		...clipped(notes, maxNotes),
 		'',
 		t('Steps'),
 		...parts.filter((part, index) => part !== parts[index - 1]).map((part, index) => `${index + 1}. ${part}`),
 		...(runbookFile === undefined ? [] : ['', t('All steps, commands and details: {0}', runbookFile)]),
 		'',
 		t('Possible data loss'),
-		...(losses.length === 0 ? [`- ${t('None.')}`] : clipped(losses, mostLosses)),
+		...(losses.length === 0 ? [`- ${t('None.')}`] : clipped(losses, maxLosses)),
 	].join('\n');
 }
 

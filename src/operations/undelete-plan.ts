@@ -3,7 +3,7 @@ import { releaseArguments, type Release } from '../backup/claim-volume.ts';
 import { groupKindOf } from '../backup/recreated.ts';
 import { labelOf, type Restored } from '../backup/restoration.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell-command.ts';
+import { shellCommand } from '../base/shell/shell-command.ts';
 import { referenceOf, type KubeObject, type KubeOwner, type ObjectReference } from '../model/kubernetes.ts';
 import type { BackupFiles, Owner, RestoreAction } from './kubernetes-step.ts';
 import { callMs, planId } from './maintenance/parts.ts';

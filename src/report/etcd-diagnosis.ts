@@ -1,7 +1,7 @@
 import type { FactName, MemberList, Reply, Status, TimedRead } from '../model/facts.ts';
 import { factsOf } from '../engine/check.ts';
 import { findingsOf } from '../engine/diagnose.ts';
-import { isAnswered, silencesOf, type Silent } from '../model/reply.ts';
+import { isAnswered, failedReplies, type FailedReply } from '../model/reply.ts';
 import { metricsOf } from './etcd-diagnosis-metrics.ts';
 import type { ReportedRun } from './run.ts';
 import { nothing, printWideJson, wideId, type WideJson } from './wide-json.ts';
@@ -99,7 +99,7 @@ function endpointStatus(
 	{ report, checks }: ReportedRun,
 ): { readonly [key: string]: WideJson } {
 	const reading = new Set(checks.filter(check => factsOf(check).includes('statuses')).map(({ id }) => id));
-	const silent = silencesOf(replies);
+	const silent = failedReplies(replies);
 	const unresponsive = new Set(silent.map(({ endpoint }) => endpoint));
 	const found = findingsOf(report)
 		.filter(finding => finding.severity !== 'info' && reading.has(finding.check))
@@ -156,10 +156,10 @@ export function formatGoDuration(ms: number): string {
 }
 
 function failuresOf(lead: string, replies: readonly Reply<unknown>[]): string[] {
-	const failures = silencesOf(replies).map(failureOf(lead));
+	const failures = failedReplies(replies).map(failureOf(lead));
 	return failures.length === 0 ? ['Successful'] : failures;
 }
 
-function failureOf(lead: string): (silent: Silent) => string {
+function failureOf(lead: string): (silent: FailedReply) => string {
 	return ({ endpoint, silence }) => `${lead} "${endpoint}": ${silence.message}`;
 }

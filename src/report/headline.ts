@@ -4,11 +4,11 @@ import type { ClusterState, KubernetesState } from '../model/cause.ts';
 import { briefProblem } from './problem-words.ts';
 import { t } from '../base/localize.ts';
 
-type Known = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed' | 'isPartial' | 'hostSummary'> &
+type HeadlineInput = Pick<Explained, 'state' | 'kubernetes' | 'causes' | 'crashed' | 'isPartial' | 'hostSummary'> &
 	Partial<Pick<Explained, 'risks' | 'hygiene' | 'members'>>;
 
 /** State and main cause, or else the worst finding. Undefined for files without a cause, which have no state. */
-export function headlineOf(known: Known): string | undefined {
+export function headlineOf(known: HeadlineInput): string | undefined {
 	const { causes, risks = [], hygiene = [], members = [] } = known;
 	const sentence = stateAndCause(known);
 	const error = [...risks, ...hygiene].find(({ severity }) => severity === 'error');
@@ -24,7 +24,7 @@ export function headlineOf(known: Known): string | undefined {
 }
 
 /** Otherwise, the sentence about the state sounds healthy. */
-function showsTrouble({ state, kubernetes, causes, crashed, hostSummary }: Known): boolean {
+function showsTrouble({ state, kubernetes, causes, crashed, hostSummary }: HeadlineInput): boolean {
 	const isFailing = kubernetes?.isReady === false || state?.reads === 'fail' || state?.writes === 'fail';
 	const hasLostPod = kubernetes?.etcdPods !== undefined && (state === undefined || state.reads === 'unknown');
 	return isFailing || hasLostPod || causes.length > 0 || crashed !== undefined || hostSummary !== undefined;
@@ -40,7 +40,7 @@ export function sentencesOf(cause: ExplainedCause, known: Pick<Explained, 'cause
 	return cause === mainCauseOf(known) ? cause.evidence : [causeSentence(cause), ...cause.evidence];
 }
 
-function stateAndCause(known: Known): string | undefined {
+function stateAndCause(known: HeadlineInput): string | undefined {
 	const { state, kubernetes, causes, crashed, isPartial, hostSummary } = known;
 	const first = mainCauseOf({ causes, ...(state && { state }) });
 	const isFailing = state?.reads === 'fail' || state?.writes === 'fail' || kubernetes?.isReady === false;
@@ -80,7 +80,11 @@ function stateAndCause(known: Known): string | undefined {
 const refusals = ['etcd/authentication-required', 'etcd/permission-denied', 'etcd/tls-refused', 'etcd/not-etcd'];
 
 /** Only a cause that keeps Quorum from the members is a reason for this. Metrics can show others without access. */
-function uncheckedSentence(state: ClusterState, first: ExplainedCause, { causes, members = [] }: Known): string {
+function uncheckedSentence(
+	state: ClusterState,
+	first: ExplainedCause,
+	{ causes, members = [] }: HeadlineInput,
+): string {
 	const explaining = (checks: readonly string[]) =>
 		[first, ...causes].find(({ findings }) => findings.some(({ check }) => checks.includes(check)));
 	const access =

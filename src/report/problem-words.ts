@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
 import type { ProblemGroup } from '../engine/explain.ts';
-import { namesOf } from '../etcd/analysis/names.ts';
+import { namesOf } from '../base/name-list.ts';
 import type { Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { subjectName } from './subject.ts';

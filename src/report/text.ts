@@ -22,7 +22,7 @@ export interface TextOptions {
 
 const width = 100;
 /** What is shown without `details`: causes, sentences of each, and other problems. Each is shown whole. */
-const [mostCauses, mostSentences, mostProblems] = [5, 12, 5];
+const [maxCauses, maxSentences, maxProblems] = [5, 12, 5];
 
 /** The report for a terminal: state and cause first, then what to do, then everything else. */
 export function toText(report: Report, options: TextOptions = {}): string {
@@ -49,7 +49,7 @@ function noteLines({ notes }: Report): string[] {
 
 function causeSections(report: Report, explained: Explained, options: TextOptions): string[][] {
 	const { causes } = explained;
-	const shown = options.details || causes.length <= mostCauses + 1 ? causes : causes.slice(0, mostCauses);
+	const shown = options.details || causes.length <= maxCauses + 1 ? causes : causes.slice(0, maxCauses);
 	const more = causes.length - shown.length;
 	return [
 		shown.flatMap((each, index) => [
@@ -146,10 +146,10 @@ function whenOf(each: ExplainedCause, report: Report, explained: Explained): str
 function causeLines(each: ExplainedCause, sentences: readonly string[], { details }: TextOptions): string[] {
 	const { steps, location, findings, alternatives, verify } = each;
 	const indent = '   ';
-	const more = details ? 0 : sentences.length - mostSentences;
+	const more = details ? 0 : sentences.length - maxSentences;
 	const seen =
 		more > 1
-			? [...sentences.slice(0, mostSentences), t('{0} more facts. Use --details to list them.', more)]
+			? [...sentences.slice(0, maxSentences), t('{0} more facts. Use --details to list them.', more)]
 			: sentences;
 	const checks = [...new Set(findings.map(({ check }) => check))].join(', ');
 	return [
@@ -194,8 +194,8 @@ function groupLines(groups: readonly ProblemGroup[], report: Report, { details }
 	if (details) {
 		return groups.flatMap(({ findings }) => findings.flatMap(finding => findingLines(finding, report)));
 	}
-	const rest = groups.length - mostProblems;
-	const shown = rest > 1 ? groups.slice(0, mostProblems) : groups;
+	const rest = groups.length - maxProblems;
+	const shown = rest > 1 ? groups.slice(0, maxProblems) : groups;
 	return [
 		...shown.flatMap(group => [...groupLine(group, report), ...remedyLines(group, report)]),
 		...(rest > 1 ? [t('{0} more problems. Use --details to list them.', rest)] : []),

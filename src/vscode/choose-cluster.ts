@@ -1,7 +1,7 @@
 import { QuickPickItemKind, ThemeIcon, window, type QuickPickItem } from 'vscode';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import type { ContextEntry } from '../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from './app.ts';
 import { addConnectionItem, addItems, clusterKeyOf, connectionItem, type CommandItem } from './choose.ts';
 import type { SavedConnection } from './connection/saved-connection.ts';

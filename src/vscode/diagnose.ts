@@ -1,6 +1,6 @@
 import { ProgressLocation, window, type CancellationToken, type Progress } from 'vscode';
 import type { DiagnoseOptions, Host, Run } from '../app/diagnose.ts';
-import type { Secrets } from '../app/connect.ts';
+import type { Secrets } from '../etcd/client/connect.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
 import type { App } from './app.ts';

@@ -6,7 +6,7 @@ import type { Candidate, PlacedRun } from './own-files.ts';
 const command = 'quorum.chooseClusterFiles';
 
 /** More files than this are chosen in a list. */
-const mostAsked = 3;
+const maxAsked = 3;
 
 /** For the cluster page: asks about the files without evidence, or else says how many files are used. */
 export function filesPart({ source, candidates = [], isOfOtherFiles }: PlacedRun): Html | undefined {
@@ -24,7 +24,7 @@ export function filesPart({ source, candidates = [], isOfOtherFiles }: PlacedRun
 			<a href="${commandLink(command, source.key, uri, false)}">${t('No')}</a>
 		</p>`;
 	const questions =
-		unknown.length > mostAsked
+		unknown.length > maxAsked
 			? [
 					html`<p class="note">
 						${t('{0} files may belong to this cluster. They get no findings until you choose them.', unknown.length)}
@@ -36,6 +36,6 @@ export function filesPart({ source, candidates = [], isOfOtherFiles }: PlacedRun
 	return html`${questions}
 		<p class="dim">
 			${t('Files of this cluster: {0} of {1}.', own.length, candidates.length)} ${pending}
-			${unknown.length > mostAsked ? undefined : choose}
+			${unknown.length > maxAsked ? undefined : choose}
 		</p>`;
 }

@@ -12,7 +12,7 @@ import type { SessionRun } from './session.ts';
 import { fileUriOf } from './nodes/host-document.ts';
 
 /** Objects that are parsed although they are not open. The markers of the others get their line when they are opened. */
-const mostParsed = 100;
+const maxParsed = 100;
 
 type Locator = ReturnType<typeof locatorOf>;
 
@@ -25,7 +25,7 @@ export function finderOf(run: SessionRun): (finding: Finding) => Location {
 	const inObject = (object: KubeObject, finding: Finding): Location => {
 		const uri = objectUri({ cluster: run.source.key, object: referenceOf(object) });
 		const text = open.get(uri.toString())?.getText();
-		if (!locators.has(object) && (text !== undefined || locators.size < mostParsed)) {
+		if (!locators.has(object) && (text !== undefined || locators.size < maxParsed)) {
 			locators.set(object, text === undefined ? locatorOfSeen(object) : locatorOf(text));
 		}
 		const location = locators.get(object)?.(finding);

@@ -12,14 +12,14 @@ export interface FoundCluster {
 
 /** Files of etcd by their usual names; others are found by a saved connection. */
 const likely = '**/*etcd*.{yaml,yml,conf,env}';
-const mostFiles = 100;
+const maxFiles = 100;
 
 /** The largest etcd cluster in the files of a trusted workspace. Connects to nothing. */
 export async function findCluster(): Promise<FoundCluster | undefined> {
 	if (!workspace.isTrusted) {
 		return undefined;
 	}
-	const files = await readTexts(await workspace.findFiles(likely, '**/{node_modules,.git}/**', mostFiles));
+	const files = await readTexts(await workspace.findFiles(likely, '**/{node_modules,.git}/**', maxFiles));
 	const { parseFiles, specsOf } = await import('../config/parse/index.ts');
 	const found = files.flatMap(file =>
 		specsOf(parseFiles([file]))

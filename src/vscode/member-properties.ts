@@ -1,7 +1,7 @@
 import type { Facts } from '../model/facts.ts';
 import type { Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
-import { answersOf, silencesOf } from '../model/reply.ts';
+import { answersOf, failedReplies } from '../model/reply.ts';
 import { quotaPercent, roleWord, sizeOf } from '../report/report-words.ts';
 import { t } from '../base/localize.ts';
 
@@ -11,7 +11,7 @@ const highPercent = 80;
 /** Properties of a member, the most important first: `alarm NOSPACE`, `89 % of quota`, `leader`, `3.6.16`. */
 export function memberProperties(member: MemberSummary, facts: Partial<Facts>, word = roleWord(member)): string[] {
 	const percent = quotaPercent(member);
-	const silence = silencesOf(facts.statuses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.silence;
+	const silence = failedReplies(facts.statuses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.silence;
 	const usage = percent === undefined ? [] : [t('{0} % of quota', percent)];
 	const role = silence && !member.reachable ? `${word}: ${silence.message}` : word;
 	const isRoleFirst = member.isLeaderless || member.role === 'learner' || (percent ?? 0) < highPercent;

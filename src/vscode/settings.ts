@@ -3,7 +3,7 @@ import type { CheckSettings } from '../engine/check.ts';
 import type { EtcdFiles } from '../etcd/analysis/connection.ts';
 import { parseDuration } from '../base/duration.ts';
 import { ExpectedError } from '../base/errors.ts';
-import { etcdRoutes } from '../kubernetes/analysis/etcd-routes.ts';
+import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';
 import type { Targets } from '../model/facts.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { severities, type Severity } from '../model/finding.ts';
@@ -90,13 +90,13 @@ export function readSnapshotSchedule(): SnapshotSettings {
 	const entries = Object.entries(Object(valueOf('quorum.snapshotSchedule')));
 	const scheduled = entries.flatMap(([name, text]) => {
 		const everyMs = typeof text === 'string' ? parseDuration(text) : undefined;
-		return everyMs === undefined || everyMs < leastIntervalMs ? [] : [{ name, everyMs }];
+		return everyMs === undefined || everyMs < minIntervalMs ? [] : [{ name, everyMs }];
 	});
 	return { scheduled, keep: Math.max(1, Math.trunc(Number(valueOf('quorum.snapshotsKept'))) || usualKept) };
 }
 
 /** A snapshot reads the whole database of a member. */
-const leastIntervalMs = 10 * 60_000;
+const minIntervalMs = 10 * 60_000;
 const usualKept = 14;
 
 /** Default versions for files that do not specify them; invalid ones are ignored. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { encodeFields } from '../../src/base/protobuf.ts';
+import { encodeFields } from '../../src/base/formats/protobuf.ts';
 import { loadsOf } from '../../src/etcd/analysis/client-load.ts';
 import { sampleValue } from '../../src/etcd/analysis/counters.ts';
 import { isZeroSilent, readsMetric } from '../../src/etcd/analysis/metrics.ts';

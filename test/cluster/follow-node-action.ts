@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { endChild, start } from '../../scripts/setup/exec.mjs';
-import { shellCommand } from '../../src/base/shell-command.ts';
+import { shellCommand } from '../../src/base/shell/shell-command.ts';
 import type { ActionStep } from '../../src/model/action.ts';
 import type { NodeName } from '../support/kubeadm-cluster.ts';
 import { allNodes, labScript, nodesOf, onNode } from './lab-node.ts';

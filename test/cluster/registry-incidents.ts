@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
 import { run } from '../../scripts/setup/exec.mjs';
-import { shellCommand } from '../../src/base/shell-command.ts';
+import { shellCommand } from '../../src/base/shell/shell-command.ts';
 import type { KubeObject } from '../../src/model/kubernetes.ts';
 import { cluster } from '../support/kubeadm-cluster.ts';
 import { makeTempDir } from '../support/temp-dir.ts';

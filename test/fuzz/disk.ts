@@ -1,5 +1,5 @@
-import { checkStructure } from '../../src/storage/format/bbolt-check.ts';
-import { pageMap } from '../../src/storage/format/bbolt-page-map.ts';
+import { checkStructure } from '../../src/storage/format/bbolt/bbolt-check.ts';
+import { pageMap } from '../../src/storage/format/bbolt/bbolt-page-map.ts';
 import { storedAlarms, authOf, clusterOf, leasesOf, membersOf } from '../../src/storage/format/cluster-buckets.ts';
 import { crc32c } from '../../src/storage/format/crc32c.ts';
 import { DamageLog } from '../../src/storage/format/damage.ts';
@@ -13,8 +13,8 @@ import { metaOf } from '../../src/storage/format/meta-bucket.ts';
 import { readerOf, type Digest, type Reader } from '../../src/storage/format/reader.ts';
 import { readSnap } from '../../src/storage/format/snap-file.ts';
 import { valueKindOf } from '../../src/storage/format/value-kind.ts';
-import { walItems } from '../../src/storage/format/wal-log.ts';
-import { WalSummary } from '../../src/storage/format/wal-summary.ts';
+import { walItems } from '../../src/storage/format/wal/wal-log.ts';
+import { WalSummary } from '../../src/storage/format/wal/wal-summary.ts';
 import { nameOfRule, recognizeLogLine } from '../../src/logs/rules/lookup.ts';
 import { diskFixture } from '../support/disk-fixture.ts';
 import { damageDatabase, damageLog } from './damage-bytes.ts';

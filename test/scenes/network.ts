@@ -1,14 +1,14 @@
-import apiEndpointsDiffer from '../../src/kubernetes/checks/api-endpoints-differ.ts';
-import clusterDnsDown from '../../src/kubernetes/checks/cluster-dns-down.ts';
-import gatewayNotProgrammed from '../../src/kubernetes/checks/gateway-not-programmed.ts';
-import ingressBackendMissing from '../../src/kubernetes/checks/ingress-backend-missing.ts';
-import kubeProxySkew from '../../src/kubernetes/checks/kube-proxy-skew.ts';
-import loadBalancerPending from '../../src/kubernetes/checks/load-balancer-pending.ts';
-import networkPolicyBlocksDns from '../../src/kubernetes/checks/network-policy-blocks-dns.ts';
-import nodeAgentDown from '../../src/kubernetes/checks/node-agent-down.ts';
-import sandboxCreationFails from '../../src/kubernetes/checks/sandbox-creation-fails.ts';
-import servicePortMismatch from '../../src/kubernetes/checks/service-port-mismatch.ts';
-import serviceWithoutEndpoints from '../../src/kubernetes/checks/service-without-endpoints.ts';
+import apiEndpointsDiffer from '../../src/kubernetes/checks/control-plane/api-endpoints-differ.ts';
+import clusterDnsDown from '../../src/kubernetes/checks/network/cluster-dns-down.ts';
+import gatewayNotProgrammed from '../../src/kubernetes/checks/network/gateway-not-programmed.ts';
+import ingressBackendMissing from '../../src/kubernetes/checks/network/ingress-backend-missing.ts';
+import kubeProxySkew from '../../src/kubernetes/checks/nodes/kube-proxy-skew.ts';
+import loadBalancerPending from '../../src/kubernetes/checks/network/load-balancer-pending.ts';
+import networkPolicyBlocksDns from '../../src/kubernetes/checks/network/network-policy-blocks-dns.ts';
+import nodeAgentDown from '../../src/kubernetes/checks/nodes/node-agent-down.ts';
+import sandboxCreationFails from '../../src/kubernetes/checks/workloads/sandbox-creation-fails.ts';
+import servicePortMismatch from '../../src/kubernetes/checks/network/service-port-mismatch.ts';
+import serviceWithoutEndpoints from '../../src/kubernetes/checks/network/service-without-endpoints.ts';
 import type { Json, KubeObject } from '../../src/model/kubernetes.ts';
 import {
 	ago,

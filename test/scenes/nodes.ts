@@ -1,21 +1,21 @@
 import { notServed } from '../support/kubernetes-facts.ts';
-import controlPlaneUntainted from '../../src/kubernetes/checks/control-plane-untainted.ts';
-import etcdVoterState from '../../src/kubernetes/checks/etcd-voter-state.ts';
-import kubeletSkew from '../../src/kubernetes/checks/kubelet-skew.ts';
-import nodeCordoned from '../../src/kubernetes/checks/node-cordoned.ts';
-import nodeFull from '../../src/kubernetes/checks/node-full.ts';
-import nodeLeaseStale from '../../src/kubernetes/checks/node-lease-stale.ts';
-import nodeNetworkUnavailable from '../../src/kubernetes/checks/node-network-unavailable.ts';
-import nodeNotReady from '../../src/kubernetes/checks/node-not-ready.ts';
-import nodeProblem from '../../src/kubernetes/checks/node-problem.ts';
-import nodeProblemEvents from '../../src/kubernetes/checks/node-problem-events.ts';
-import nodeTooSmall from '../../src/kubernetes/checks/node-too-small.ts';
-import nodeUnderPressure from '../../src/kubernetes/checks/node-under-pressure.ts';
-import nodeUninitialized from '../../src/kubernetes/checks/node-uninitialized.ts';
-import nodeUsageHigh from '../../src/kubernetes/checks/node-usage-high.ts';
-import podCidrMissing from '../../src/kubernetes/checks/pod-cidr-missing.ts';
-import rke1InUse from '../../src/kubernetes/checks/rke1-in-use.ts';
-import tooManyOpenFiles from '../../src/kubernetes/checks/too-many-open-files.ts';
+import controlPlaneUntainted from '../../src/kubernetes/checks/control-plane/control-plane-untainted.ts';
+import etcdVoterState from '../../src/kubernetes/checks/etcd/etcd-voter-state.ts';
+import kubeletSkew from '../../src/kubernetes/checks/nodes/kubelet-skew.ts';
+import nodeCordoned from '../../src/kubernetes/checks/nodes/node-cordoned.ts';
+import nodeFull from '../../src/kubernetes/checks/nodes/node-full.ts';
+import nodeLeaseStale from '../../src/kubernetes/checks/nodes/node-lease-stale.ts';
+import nodeNetworkUnavailable from '../../src/kubernetes/checks/nodes/node-network-unavailable.ts';
+import nodeNotReady from '../../src/kubernetes/checks/nodes/node-not-ready.ts';
+import nodeProblem from '../../src/kubernetes/checks/nodes/node-problem.ts';
+import nodeProblemEvents from '../../src/kubernetes/checks/nodes/node-problem-events.ts';
+import nodeTooSmall from '../../src/kubernetes/checks/nodes/node-too-small.ts';
+import nodeUnderPressure from '../../src/kubernetes/checks/nodes/node-under-pressure.ts';
+import nodeUninitialized from '../../src/kubernetes/checks/nodes/node-uninitialized.ts';
+import nodeUsageHigh from '../../src/kubernetes/checks/nodes/node-usage-high.ts';
+import podCidrMissing from '../../src/kubernetes/checks/network/pod-cidr-missing.ts';
+import rke1InUse from '../../src/kubernetes/checks/control-plane/rke1-in-use.ts';
+import tooManyOpenFiles from '../../src/kubernetes/checks/nodes/too-many-open-files.ts';
 import type { KubeObject } from '../../src/model/kubernetes.ts';
 import {
 	ago,

@@ -1,10 +1,10 @@
-import claimNotBound from '../../src/kubernetes/checks/claim-not-bound.ts';
-import csiDriverMissing from '../../src/kubernetes/checks/csi-driver-missing.ts';
-import defaultStorageClass from '../../src/kubernetes/checks/default-storage-class.ts';
-import storageClassMissing from '../../src/kubernetes/checks/storage-class-missing.ts';
-import volumeAttachFails from '../../src/kubernetes/checks/volume-attach-fails.ts';
-import volumeNotReclaimed from '../../src/kubernetes/checks/volume-not-reclaimed.ts';
-import volumeResizeStuck from '../../src/kubernetes/checks/volume-resize-stuck.ts';
+import claimNotBound from '../../src/kubernetes/checks/storage/claim-not-bound.ts';
+import csiDriverMissing from '../../src/kubernetes/checks/storage/csi-driver-missing.ts';
+import defaultStorageClass from '../../src/kubernetes/checks/storage/default-storage-class.ts';
+import storageClassMissing from '../../src/kubernetes/checks/storage/storage-class-missing.ts';
+import volumeAttachFails from '../../src/kubernetes/checks/storage/volume-attach-fails.ts';
+import volumeNotReclaimed from '../../src/kubernetes/checks/storage/volume-not-reclaimed.ts';
+import volumeResizeStuck from '../../src/kubernetes/checks/storage/volume-resize-stuck.ts';
 import type { Json, KubeObject } from '../../src/model/kubernetes.ts';
 import { ago, conditionsAs, kubeEventOf, namespacedOf, nodeOf, objectOf } from '../support/kubernetes-objects.ts';
 import { scene, type Scene } from './scene.ts';

@@ -1,11 +1,11 @@
 import { notServed } from '../support/kubernetes-facts.ts';
-import controlPlaneSkew from '../../src/kubernetes/checks/control-plane-skew.ts';
-import etcdOlderThanKubeadm from '../../src/kubernetes/checks/etcd-older-than-kubeadm.ts';
-import etcdOperatorDegraded from '../../src/kubernetes/checks/etcd-operator-degraded.ts';
-import etcdSnapshotFailed from '../../src/kubernetes/checks/etcd-snapshot-failed.ts';
-import etcdSnapshotTokenDiffers from '../../src/kubernetes/checks/etcd-snapshot-token-differs.ts';
-import eventStorm from '../../src/kubernetes/checks/event-storm.ts';
-import k3kClusterUnready from '../../src/kubernetes/checks/k3k-cluster-unready.ts';
+import controlPlaneSkew from '../../src/kubernetes/checks/control-plane/control-plane-skew.ts';
+import etcdOlderThanKubeadm from '../../src/kubernetes/checks/etcd/etcd-older-than-kubeadm.ts';
+import etcdOperatorDegraded from '../../src/kubernetes/checks/etcd/etcd-operator-degraded.ts';
+import etcdSnapshotFailed from '../../src/kubernetes/checks/etcd/etcd-snapshot-failed.ts';
+import etcdSnapshotTokenDiffers from '../../src/kubernetes/checks/etcd/etcd-snapshot-token-differs.ts';
+import eventStorm from '../../src/kubernetes/checks/control-plane/event-storm.ts';
+import k3kClusterUnready from '../../src/kubernetes/checks/control-plane/k3k-cluster-unready.ts';
 import type { Json, KubeObject } from '../../src/model/kubernetes.ts';
 import {
 	ago,

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
-import { serveBackup } from '../../src/app/kubernetes/serve-backup.ts';
+import { serveBackup } from '../../src/backup/node/serve-backup.ts';
 import { startKubeApiServer } from '../support/kube-apiserver.ts';
 import { runInProcess } from '../support/run-in-process.ts';
 

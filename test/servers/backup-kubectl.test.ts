@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
-import { serveBackup, type ServedBackup } from '../../src/app/kubernetes/serve-backup.ts';
+import { serveBackup, type ServedBackup } from '../../src/backup/node/serve-backup.ts';
 import { manifestsOf } from '../../src/backup/node/manifests.ts';
 import { openBackup } from '../../src/backup/node/open-backup.ts';
 import { findDeletions } from '../../src/backup/node/undelete.ts';

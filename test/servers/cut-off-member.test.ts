@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { Access } from '../../src/net/access.ts';
-import { ProbeError } from '../../src/net/silence.ts';
+import { ProbeError } from '../../src/net/request-failure.ts';
 import { etcdExecutor } from '../../src/operations/run/etcd/executor.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster, type Member } from '../support/etcd-cluster.ts';

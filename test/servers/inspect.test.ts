@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Client, credentials } from '@grpc/grpc-js';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { run } from '../../scripts/setup/exec.mjs';
-import { Message } from '../../src/base/protobuf.ts';
+import { Message } from '../../src/base/formats/protobuf.ts';
 import { quorum, type JsonReport } from '../support/command-line.ts';
 import { startCluster, type Cluster, type EtcdVersion } from '../support/etcd-cluster.ts';
 import { cleanEnv } from '../support/etcd-member.ts';

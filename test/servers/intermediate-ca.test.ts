@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { ensureNode } from '../../scripts/setup/node-versions.mjs';
-import { LiveKeys } from '../../src/app/keys/live-keys.ts';
+import { LiveKeys } from '../../src/keys/live-keys.ts';
 import { diagnose, verdictOf } from '../support/command-line.ts';
 import { startKubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet } from '../support/kubelet-double.ts';

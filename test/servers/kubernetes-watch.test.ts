@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { ApiClient } from '../../src/kubernetes/client/api-client.ts';
 import { Discovery } from '../../src/kubernetes/client/discovery.ts';
 import { accessOfContext } from '../../src/kubernetes/client/kube-access.ts';
-import { readKubeconfig } from '../../src/kubernetes/client/kubeconfig.ts';
+import { readKubeconfig } from '../../src/kubernetes/client/kubeconfig/kubeconfig.ts';
 import { Lists } from '../../src/kubernetes/client/lists.ts';
 import { Watch } from '../../src/kubernetes/client/watch.ts';
 import { kubernetesResources } from '../../src/model/kubernetes-resources.ts';

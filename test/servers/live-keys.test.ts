@@ -4,7 +4,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { run } from '../../scripts/setup/exec.mjs';
-import { LiveKeys, type LiveChange } from '../../src/app/keys/live-keys.ts';
+import { LiveKeys, type LiveChange } from '../../src/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { until } from '../support/odd-api-server.ts';

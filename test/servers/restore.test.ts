@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { splitWords } from '../../src/base/shell-words.ts';
+import { splitWords } from '../../src/base/shell/shell-words.ts';
 import { etcdExecutor } from '../../src/operations/run/etcd/executor.ts';
 import { quorum } from '../support/command-line.ts';
 import { etcdBinaries } from '../support/etcd-binaries.ts';

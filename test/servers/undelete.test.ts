@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellCommand } from '../../src/base/shell-command.ts';
+import { shellCommand } from '../../src/base/shell/shell-command.ts';
 import { fieldOf, itemsOf, textOf, type KubeObject } from '../../src/model/kubernetes.ts';
 import { lockNames } from '../../src/operations/lock-names.ts';
 import { compactPlan } from '../../src/operations/maintenance/compact.ts';

@@ -13,7 +13,7 @@ export interface Help {
 	readonly lists?: readonly string[];
 	/** The ways to call it; none if it only prints help. */
 	readonly forms: readonly { readonly flags: readonly string[]; readonly leastArguments: number }[];
-	readonly mostArguments: number;
+	readonly maxArguments: number;
 }
 
 /** `path` are the names of commands below the program. */
@@ -71,7 +71,7 @@ export function problemOf({ words, isMention }: PrintedCommand, readHelp: ReadHe
 	if (help.forms.length === 0) {
 		return 'only prints help';
 	}
-	if (operands.length > help.mostArguments) {
+	if (operands.length > help.maxArguments) {
 		return 'too many arguments';
 	}
 	// kubectl reads TYPE/NAME as two arguments.
@@ -103,7 +103,7 @@ export function helpOfQuorum(): ReadHelp {
 			),
 			lists: command.options.flatMap(({ variadic, long }) => (variadic && long ? [long] : [])),
 			forms: commands.length > 0 ? [] : [form],
-			mostArguments: operands.some(({ variadic }) => variadic) ? Infinity : operands.length,
+			maxArguments: operands.some(({ variadic }) => variadic) ? Infinity : operands.length,
 		};
 	};
 }
@@ -152,7 +152,7 @@ function parseHelp(text: string, path: readonly string[]): Help {
 	if (flags.has('--raw')) {
 		forms.push({ flags: ['--raw'], leastArguments: 0 });
 	}
-	return { commands, flags, forms: isGroup ? [] : forms, mostArguments: Infinity };
+	return { commands, flags, forms: isGroup ? [] : forms, maxArguments: Infinity };
 }
 
 /** `logs [-f] (POD | TYPE/NAME)` → `logs POD`, `logs TYPE/NAME`. */

@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { Client, credentials, Metadata, type ClientDuplexStream } from '@grpc/grpc-js';
-import { encodeFields } from '../../src/base/protobuf.ts';
+import { encodeFields } from '../../src/base/formats/protobuf.ts';
 
 type Fields = Parameters<typeof encodeFields>[0];
 

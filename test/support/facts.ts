@@ -11,7 +11,7 @@ import type {
 	MetricsWindow,
 	Reply,
 	Sample,
-	Silence,
+	RequestFailure,
 	Stage,
 	Status,
 } from '../../src/model/facts.ts';
@@ -105,7 +105,7 @@ export function silent(
 	index: number,
 	stage: Stage = 'tcp',
 	message = 'No TCP connection: refused',
-	cause?: NonNullable<Silence['cause']>,
+	cause?: NonNullable<RequestFailure['cause']>,
 ): Reply<never> {
 	return { endpoint: endpoints[index] ?? '', silence: { stage, message, ...(cause && { cause }) } };
 }

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { ensureHelm } from '../../scripts/setup/helm.mjs';
 import { ensureKubernetes } from '../../scripts/setup/kubernetes.mjs';
-import { parseExactJson } from '../../src/base/exact-json.ts';
+import { parseExactJson } from '../../src/base/formats/exact-json.ts';
 import type { KubeObject } from '../../src/model/kubernetes.ts';
 import { startKubeApiServer, type KubeApiServer } from './kube-apiserver.ts';
 import { ServerProcess } from './server-process.ts';

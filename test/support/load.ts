@@ -78,7 +78,7 @@ export class Writer {
 }
 
 /** Maximum number of pending puts. */
-const mostUnderWay = 512;
+const maxUnderWay = 512;
 
 /** Writes small values at up to the given rate. Skips delayed writes, because a burst would be another fault. */
 export function startLoad(writers: readonly Writer[], putsPerSecond: number, valueBytes = 100): Load {
@@ -104,9 +104,9 @@ export function startLoad(writers: readonly Writer[], putsPerSecond: number, val
 	};
 	const tick = (): void => {
 		const now = performance.now();
-		due = Math.min(due + ((now - last) / 1000) * putsPerSecond, mostUnderWay);
+		due = Math.min(due + ((now - last) / 1000) * putsPerSecond, maxUnderWay);
 		last = now;
-		for (; due >= 1 && underWay.size < mostUnderWay; due -= 1) send();
+		for (; due >= 1 && underWay.size < maxUnderWay; due -= 1) send();
 	};
 	const timer = setInterval(tick, 5);
 	return {

@@ -1,4 +1,4 @@
-import { encodeFields } from '../../src/base/protobuf.ts';
+import { encodeFields } from '../../src/base/formats/protobuf.ts';
 import type { StepRun } from '../../src/operations/executor.ts';
 import { startOddMember, type OddMember } from './odd-member.ts';
 

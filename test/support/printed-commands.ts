@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs';
-import { splitWords } from '../../src/base/shell-words.ts';
+import { splitWords } from '../../src/base/shell/shell-words.ts';
 import { programs, type SourceText, type SourceTexts } from './source-texts.ts';
 
 export interface PrintedCommand {

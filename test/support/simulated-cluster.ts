@@ -4,7 +4,7 @@ import { ExpectedError } from '../../src/base/errors.ts';
 import { calls, type Call } from '../../src/etcd/client/calls.ts';
 import type { MemberClient } from '../../src/etcd/client/member-client.ts';
 import type { Member, Status } from '../../src/model/facts.ts';
-import { ProbeError } from '../../src/net/silence.ts';
+import { ProbeError } from '../../src/net/request-failure.ts';
 import type { Step } from '../../src/operations/plan.ts';
 
 /**

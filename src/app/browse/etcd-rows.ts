@@ -1,4 +1,4 @@
-import { etcdPlaces } from '../../kubernetes/analysis/etcd-pods.ts';
+import { etcdPlaces } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';

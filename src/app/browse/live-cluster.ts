@@ -1,8 +1,8 @@
-import { betweenSignInsMs, SignInError } from '../../kubernetes/client/exec-plugin.ts';
+import { betweenSignInsMs, SignInError } from '../../kubernetes/client/kubeconfig/exec-plugin.ts';
 import { ApiError, type ApiHost } from '../../kubernetes/client/api-client.ts';
 import { isAllowed } from '../../kubernetes/client/reviews.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
-import { shellPath } from '../../kubernetes/client/shell-path.ts';
+import { shellPath } from '../../kubernetes/client/kubeconfig/shell-path.ts';
 import { Watch, type Watched } from '../../kubernetes/client/watch.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
@@ -21,13 +21,13 @@ import {
 	type KubernetesRun,
 } from '../kubernetes/diagnose.ts';
 import { pollCluster, pollMs, type PollOptions } from '../kubernetes/poll-cluster.ts';
-import { waitAtMost } from '../../etcd/client/ask.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
 import { silentHealth } from '../../kubernetes/client/own-facts.ts';
 import type { Host } from '../diagnose.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { factsOfOpen } from '../kubernetes/facts-of.ts';
 import { EventHistory } from '../kubernetes/keep-events.ts';
-import type { ContextChoice } from '../../kubernetes/client/contexts.ts';
+import type { ContextChoice } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
@@ -78,7 +78,7 @@ export interface ShownCluster {
 }
 
 /** Limits the number of events, so that grouping them does not block the editor. */
-const mostHeld = 2000;
+const maxHeld = 2000;
 
 /** Refresh interval: a dozen lists each time, which change slowly. */
 const betweenAsksMs = 30_000;
@@ -172,7 +172,7 @@ export class LiveCluster implements ShownCluster {
 				lists,
 				resource: kubernetesResources[name],
 				...(keep && { keep }),
-				most: mostHeld,
+				most: maxHeld,
 				onChange: () => this.#host.onChange(),
 				onSignIn: error => void this.#signInAgain(error),
 			});

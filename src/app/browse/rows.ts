@@ -1,12 +1,12 @@
 import { finish } from '../../base/node/yielding.ts';
-import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
+import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import {
 	etcdSetsIn,
 	isOfEtcdSet,
 	labelOfSet,
 	podsOfSet,
 	type EtcdSet,
-} from '../../kubernetes/analysis/etcd-stateful-sets.ts';
+} from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { reportingEvents } from '../../kubernetes/events/report.ts';
 import type { EventLink } from '../../kubernetes/events/correlation.ts';
 import type { EventGroup } from '../../kubernetes/events/groups.ts';
@@ -298,7 +298,7 @@ function linkRow({ words, finding, cause }: EventLink, id: string): Row {
 }
 
 /** Limit for readability; a filter finds the other rows. */
-const mostRows = 200;
+const maxRows = 200;
 
 async function eventRows(
 	objects: readonly KubeObject[],
@@ -308,7 +308,7 @@ async function eventRows(
 	const { groups, links } = await finish(
 		reportingEvents({ now, kubeEvents: listing }, { cluster, findings, kept, filter }),
 	);
-	const rows = groups.slice(0, mostRows).map((group): Row => {
+	const rows = groups.slice(0, maxRows).map((group): Row => {
 		const about = group.object ?? group.objects[0];
 		const words = [
 			`${group.isLowerBound ? '≥' : '×'}${group.count}`,

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { exactJsonText } from '../../base/exact-json.ts';
+import { exactJsonText } from '../../base/formats/exact-json.ts';
 import { t } from '../../base/localize.ts';
 import { answerRead, RequestError } from '../../backup/answer.ts';
 import type { StoredResource } from '../../backup/resources.ts';

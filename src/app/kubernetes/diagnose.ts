@@ -19,12 +19,12 @@ import { kubernetesProbes, listProbes } from '../../kubernetes/client/probes.ts'
 import { onceForRun } from '../../etcd/client/ask.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
-import { routeInWords } from '../../kubernetes/analysis/etcd-route-facts.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { routeInWords } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import { factsNeeded, type Report } from '../../engine/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';
-import type { DistributionSigns } from '../../kubernetes/analysis/etcd-pods.ts';
+import type { DistributionSigns } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { ComponentSpec, Facts, KubernetesProbes, LiveProbes } from '../../model/facts.ts';
 import type { ApiServerHealth, EtcdRoute, Listing, ThrottledRequests } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
@@ -40,7 +40,7 @@ import {
 	type Host,
 	type Run,
 } from '../diagnose.ts';
-import { accessOf } from '../connect.ts';
+import { accessOf } from '../../etcd/client/connect.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
 import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';

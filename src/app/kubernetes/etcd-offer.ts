@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
-import { etcdPodsIn, etcdUrlsIn } from '../../kubernetes/analysis/etcd-pods.ts';
-import { routeInWords } from '../../kubernetes/analysis/etcd-route-facts.ts';
+import { etcdPodsIn, etcdUrlsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import { routeInWords } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { PollOptions } from './poll-cluster.ts';
 

@@ -4,7 +4,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { lineCleaner } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
-import { sleep } from '../../etcd/client/ask.ts';
+import { sleep } from '../../base/node/wait.ts';
 import { apiCalls } from '../../kubernetes/client/calls.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';

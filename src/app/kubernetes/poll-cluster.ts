@@ -1,23 +1,24 @@
 import { withDeadline } from '../../base/node/with-deadline.ts';
-import { askAll, waitAtMost } from '../../etcd/client/ask.ts';
+import { askAll } from '../../etcd/client/ask.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
 import { healthOf } from '../../etcd/client/front.ts';
 import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';
 import { withoutExtras } from '../../etcd/client/questions.ts';
-import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
-import { reaches } from '../../kubernetes/analysis/etcd-route-facts.ts';
+import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import { reaches } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import { controlPlanePods, staticComponents } from '../../kubernetes/analysis/pods.ts';
 import { hasLostEtcd } from '../../kubernetes/analysis/state.ts';
 import { memberClientOf, metricsClientOf, ofPod } from '../../kubernetes/client/etcd-routes.ts';
-import { SignInError } from '../../kubernetes/client/exec-plugin.ts';
+import { SignInError } from '../../kubernetes/client/kubeconfig/exec-plugin.ts';
 import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { healthOfApiServer } from '../../kubernetes/client/own-facts.ts';
 import type { Facts, Reply } from '../../model/facts.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { identify, quorumOf } from '../../model/members.ts';
 import { answersOf, isAnswered, isOmitted } from '../../model/reply.ts';
-import { deadlineSilence } from '../../net/silence.ts';
-import { accessOf } from '../connect.ts';
+import { deadlineError } from '../../net/request-failure.ts';
+import { accessOf } from '../../etcd/client/connect.ts';
 import { orUnknown, type KubernetesOptions } from './diagnose.ts';
 
 export type PollOptions = Pick<KubernetesOptions, 'route' | 'etcd' | 'etcdUrls'>;
@@ -124,7 +125,7 @@ async function askHealth(
  * theirs, this member hangs.
  */
 function withHanging<T>(replies: readonly Reply<T>[]): Reply<T>[] {
-	const { silence } = deadlineSilence(pollMs, true);
+	const { silence } = deadlineError(pollMs, true);
 	const doOthersWork = answersOf(replies).length >= quorumOf(replies.length);
 	return replies.map(reply =>
 		doOthersWork && !isAnswered(reply) && reply.silence.message === silence.message ? { ...reply, silence } : reply,

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { etcdPlaces, etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
+import { etcdPlaces, etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { demandStream } from '../../kubernetes/client/etcd-routes.ts';
 import type { OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { ownName } from '../../kubernetes/client/reviews.ts';

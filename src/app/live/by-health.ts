@@ -3,7 +3,7 @@ import type { Vote } from '../../model/action.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts, From, Health, Reply } from '../../model/facts.ts';
 import { sameUrl, type MemberSummary } from '../../model/members.ts';
-import { answersOf, isAnswered, isOmitted, silencesOf } from '../../model/reply.ts';
+import { answersOf, isAnswered, isOmitted, failedReplies } from '../../model/reply.ts';
 
 /** What a diagnosis saw. */
 export interface Diagnosed {
@@ -24,7 +24,7 @@ export function byHealth(poll: Report, { health = [] }: Partial<Facts>, diagnose
 	}
 	// The page has its own port: it does not show that a member serves clients again if it worked all along.
 	const failsClients = (member: MemberSummary) =>
-		silencesOf(facts.statuses ?? []).some(reply => isOf(reply, member) && reply.silence.stage === 'tls') ||
+		failedReplies(facts.statuses ?? []).some(reply => isOf(reply, member) && reply.silence.stage === 'tls') ||
 		(member.asked && !member.reachable && answersOf(facts.health ?? []).some(reply => isOf(reply, member)));
 	const failing = diagnosis.members.filter(failsClients);
 	const seen = diagnosis.members.map(member =>

@@ -1,9 +1,9 @@
 import type { CheckSettings } from '../../engine/check.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { diagnose, type CheckVerdict } from '../../engine/diagnose.ts';
-import memberUnreachable from '../../etcd/checks/member-unreachable.ts';
+import memberUnreachable from '../../etcd/checks/membership/member-unreachable.ts';
 import type { FoundCause } from '../../model/cause.ts';
-import { isOmitted, silencesOf } from '../../model/reply.ts';
+import { isOmitted, failedReplies } from '../../model/reply.ts';
 import { confirmCause } from '../../report/unconfirmed-cause.ts';
 import { judgeAsked, type Run } from '../diagnose.ts';
 import { stateByHealth } from './by-health.ts';
@@ -49,6 +49,6 @@ function judgeHealthPages({ facts }: Collected, { name, takenAt, settings }: Pol
 	if (facts.statuses || !facts.health) {
 		return undefined;
 	}
-	const silent = { facts: { statuses: silencesOf(facts.health) }, gaps: {} };
+	const silent = { facts: { statuses: failedReplies(facts.health) }, gaps: {} };
 	return diagnose([memberUnreachable], silent, settings, { name, takenAt }).verdicts[0];
 }

@@ -7,9 +7,9 @@ import { etcdProbes } from '../../etcd/client/probes.ts';
 import { withoutExtras } from '../../etcd/client/questions.ts';
 import type { Endpoint, FactName, Facts } from '../../model/facts.ts';
 import { identify, soleClusterIdOf } from '../../model/members.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf, failedReplies } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
-import { accessOf, endpointsOf, givenUrls, type Secrets } from '../connect.ts';
+import { accessOf, endpointsOf, givenUrls, type Secrets } from '../../etcd/client/connect.ts';
 
 /** Three small requests to each member; the status is repeated during an election. */
 const polledFacts: readonly FactName[] = ['endpoints', 'statuses', 'statusesLater', 'memberLists', 'linearizableReads'];
@@ -112,8 +112,10 @@ export class MemberPoller {
 
 	/** A client remembers a failed sign-in, so it is not used again. */
 	#dropFailed({ statuses = [], memberLists = [], linearizableReads = [] }: Partial<Facts>): string[] {
-		const rejected = silencesOf(linearizableReads).filter(({ silence }) => silence.stage === 'authentication');
-		const failed = [...silencesOf(statuses), ...silencesOf(memberLists), ...rejected].map(({ endpoint }) => endpoint);
+		const rejected = failedReplies(linearizableReads).filter(({ silence }) => silence.stage === 'authentication');
+		const failed = [...failedReplies(statuses), ...failedReplies(memberLists), ...rejected].map(
+			({ endpoint }) => endpoint,
+		);
 		this.#drop(failed);
 		return failed;
 	}

@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { onceForRun } from '../../etcd/client/ask.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
-import { distributionOf } from '../../kubernetes/analysis/etcd-pods.ts';
+import { distributionOf } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { ApiClient } from '../../kubernetes/client/api-client.ts';
 import { openCluster, openWithAccess, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { certificatesOfApiServer, healthOfApiServer } from '../../kubernetes/client/own-facts.ts';

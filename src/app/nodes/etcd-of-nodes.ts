@@ -1,7 +1,8 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { hostOf, isHttp, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { askAll, waitAtMost } from '../../etcd/client/ask.ts';
+import { askAll } from '../../etcd/client/ask.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
 import { calls } from '../../etcd/client/calls.ts';
 import { discoverByMemberList } from '../../etcd/client/discover.ts';
 import { ownCertificatesOf } from '../../etcd/client/front.ts';
@@ -12,7 +13,7 @@ import type { Endpoint, Probes, Reply, TimedRead } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { asStranger, secureContextOf, type Access, type Dial } from '../../net/access.ts';
-import { accessOf, clientsOf } from '../connect.ts';
+import { accessOf, clientsOf } from '../../etcd/client/connect.ts';
 import { hashLimitOf, type DiagnoseOptions } from '../diagnose.ts';
 import { etcdOfHost, type EtcdOfHost } from './cluster-of-host.ts';
 import { readCertificates, type OpenNode } from './open-node.ts';

@@ -1,6 +1,6 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { allNamesOf } from '../../etcd/analysis/names.ts';
+import { allNamesOf } from '../../base/name-list.ts';
 import { onHost, type Call, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';

@@ -5,7 +5,7 @@ import { manifestSetOf, parseFile, type ParsedFile } from '../../config/parse/in
 import type { CheckSettings } from '../../engine/check.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { crashNotesOf, findingsOf, type CheckVerdict, type Report } from '../../engine/report.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { conditionOf } from '../../host/analysis/condition.ts';
 import { rootAdvice } from '../../host/analysis/fault.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';

@@ -1,6 +1,6 @@
 import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
-import { certificatesOf, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
+import { certificatesOf, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { HostReply } from '../../model/host.ts';
 import { sameUrl } from '../../model/members.ts';
 import { adminOfHost, etcdOfHost } from './cluster-of-host.ts';

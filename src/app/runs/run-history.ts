@@ -14,7 +14,7 @@ import { isRunOfCluster, keptRunOf, type KeptRun } from '../../report/kept-run.t
 import { withHistory } from '../../report/since.ts';
 
 /** Limit for all runs of a cluster. */
-const mostBytes = 20_000_000;
+const maxBytes = 20_000_000;
 
 /** The stored runs of one cluster, oldest first. */
 export interface RunHistory {
@@ -130,7 +130,7 @@ async function store(folder: string, run: KeptRun, keep: number, unreadable: Rea
 	const paths = (await pathsIn(folder)).filter(path => !unreadable.has(path));
 	for (const [index, path] of paths.reverse().entries()) {
 		bytes += (await stat(path).catch(ignoreMissing))?.size ?? 0;
-		if (index >= keep || (bytes > mostBytes && index > 0)) {
+		if (index >= keep || (bytes > maxBytes && index > 0)) {
 			// Throws if another version has stored the file in the meantime.
 			await readRun(path);
 			await rm(path, { force: true });

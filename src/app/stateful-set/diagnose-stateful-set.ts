@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
-import { failingContainerOf } from '../../kubernetes/analysis/etcd-pod-states.ts';
+import { failingContainerOf } from '../../kubernetes/analysis/etcd/etcd-pod-states.ts';
 import {
 	describePod,
 	labelOfSet,
@@ -11,7 +11,7 @@ import {
 	replicasOf,
 	type EtcdSet,
 	type SetPod,
-} from '../../kubernetes/analysis/etcd-stateful-sets.ts';
+} from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { containerStatusesOf } from '../../kubernetes/analysis/pods.ts';
 import { etcdctlWords } from '../../kubernetes/client/calls.ts';
 import { etcdctlFlagsOf } from '../../kubernetes/client/etcdctl-probes.ts';
@@ -24,7 +24,7 @@ import type { ComponentSpec, Facts, Probes } from '../../model/facts.ts';
 import type { EtcdAccess, EtcdRoute, Listing, StatefulSetMember } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { identify } from '../../model/members.ts';
-import { silencesOf } from '../../model/reply.ts';
+import { failedReplies } from '../../model/reply.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { statefulSetChecks } from '../checks-for.ts';
 import {
@@ -173,7 +173,7 @@ function withScaledAway(collected: Collected, set: EtcdSet, sample: SetPod): Col
 	const listed = currentMembers({ statuses, memberLists }).map(({ name }) => name);
 	// Members that start without quorum do not respond. Then only their flags name the others.
 	const areWaiting =
-		own.members.length === silencesOf(statuses).filter(({ silence }) => silence.stage === 'deadline').length;
+		own.members.length === failedReplies(statuses).filter(({ silence }) => silence.stage === 'deadline').length;
 	const initial = (sample.flags['initial-cluster'] ?? sample.name)
 		.split(',')
 		.map(each => each.replace(/=.*/s, '').trim());

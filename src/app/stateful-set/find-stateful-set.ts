@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { etcdSetsIn, optionsOfSet, type EtcdSet } from '../../kubernetes/analysis/etcd-stateful-sets.ts';
+import { etcdSetsIn, optionsOfSet, type EtcdSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { ApiError } from '../../kubernetes/client/api-client.ts';
 import type { ListQuery } from '../../kubernetes/client/calls.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';

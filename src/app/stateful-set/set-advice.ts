@@ -2,15 +2,15 @@ import { t } from '../../base/localize.ts';
 import type { Cause } from '../../engine/cause.ts';
 import { commandOf, type CommandWriter } from '../../engine/commands.ts';
 import type { CheckVerdict, Report } from '../../engine/report.ts';
-import { longTimeout, respondingVoters } from '../../etcd/causes/steps.ts';
-import { labelOfSet } from '../../kubernetes/analysis/etcd-stateful-sets.ts';
+import { longTimeout, respondingVoters } from '../../etcd/steps/steps.ts';
+import { labelOfSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import {
 	applicablePart,
 	editStep,
 	logStep,
 	noPlanText,
 	volumeWarning,
-} from '../../kubernetes/analysis/stateful-set-advice.ts';
+} from '../../kubernetes/analysis/etcd/stateful-set-advice.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';

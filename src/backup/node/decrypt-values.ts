@@ -3,7 +3,7 @@ import { xsalsa20poly1305 } from '@noble/ciphers/salsa.js';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
-import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
+import { readPlainYaml } from '../../config/parse/yaml/plain-yaml.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import type { Decrypt } from '../../storage/format/kept-history.ts';
 

@@ -58,7 +58,7 @@ function deletedDefinition({ history, root }: OpenBackup, word: string): StoredR
 		.find(resource => isNamed(resource, word));
 }
 
-const mostCharacters = 60;
+const maxCharacters = 60;
 
 /** The versions as lines of text, and sentences about what is missing. */
 export function historyLines(
@@ -93,5 +93,5 @@ function linesOf({ revision, source, what, managers, changes }: ObjectVersion, t
 	};
 	const by = managers.length > 0 ? t('{0}, written by {1}', words[what], managers.join(t(' or '))) : words[what];
 	const from = { database: by, wal: t('{0} (from the WAL)', by), 'free page': t('{0} (from a free page)', by) }[source];
-	return [`${utcTime(time)}  ${t('revision {0}', revision)}  ${from}`, ...fieldLines(changes, mostCharacters)];
+	return [`${utcTime(time)}  ${t('revision {0}', revision)}  ${from}`, ...fieldLines(changes, maxCharacters)];
 }

@@ -1,7 +1,7 @@
 import { pathToFileURL } from 'node:url';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { registryPrefixOf } from '../stored-cluster.ts';
 import { RevisionTimes } from '../revision-times.ts';

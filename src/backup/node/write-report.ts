@@ -7,7 +7,7 @@ import { writeGroups, writeTally, type WriteGroup, type Writes } from '../write-
 import type { OpenBackup } from './open-backup.ts';
 
 /** Rows per group: those with the most writes, and those with the most bytes. */
-const mostRows = 5;
+const maxRows = 5;
 
 /** Who wrote most in the time that the backup covers, as lines of text. */
 export async function writeReport({ history, root, times }: OpenBackup, signal: AbortSignal): Promise<string[]> {
@@ -24,7 +24,7 @@ export async function writeReport({ history, root, times }: OpenBackup, signal: 
 
 function tableOf(title: string, tallies: ReadonlyMap<string, Writes>, peak: number): string[] {
 	const known = new Map([...tallies].map(([name, writes]) => [name || t('(unknown)'), writes]));
-	const most = new Map([...top(known, ({ count }) => count, mostRows), ...top(known, ({ bytes }) => bytes, mostRows)]);
+	const most = new Map([...top(known, ({ count }) => count, maxRows), ...top(known, ({ bytes }) => bytes, maxRows)]);
 	const rows = top(most, ({ count }) => count, Infinity).map(([name, { count, bytes, failed, minutes }]) => [
 		...[String(count), String(minutes.get(peak) ?? 0), String(failed), formatBytes(bytes), name],
 	]);

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { batchCommand } from '../batch-command.ts';
+import { batchCommand } from '../shell/batch-command.ts';
 import type { Readable } from 'node:stream';
 import { detailsOf } from './errors.ts';
 import { startProgram } from './start-program.ts';

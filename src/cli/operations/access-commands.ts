@@ -21,7 +21,7 @@ export function leaseCommand(exit: (code: number) => void): Command {
 	return withConnectionFlags(new Command('lease'))
 		.description(t('List leases and their remaining TTL, and locks with their holders'))
 		.action(async (flags: ConnectionFlags) => {
-			const { leasesInWords } = await import('../../app/keys/live-keys-in-words.ts');
+			const { leasesInWords } = await import('../../keys/live-keys-in-words.ts');
 			const leases = await withKeys(flags, keys => keys.leases());
 			const lines = leasesInWords(leases).map(([label, description]) => `${label}: ${description}`);
 			await printLines([t('{0} leases', leases.count), ...lines]);

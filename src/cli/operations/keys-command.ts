@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import type { LiveKeys, WatchHost } from '../../app/keys/live-keys.ts';
+import type { LiveKeys, WatchHost } from '../../keys/live-keys.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { KeyEdit } from '../../operations/run/edit-keys.ts';
@@ -11,7 +11,7 @@ import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { operate } from './operate.ts';
 
 const words = async () => ({
-	...(await import('../../app/keys/live-keys-in-words.ts')),
+	...(await import('../../keys/live-keys-in-words.ts')),
 	...(await import('../../storage/format/live-keys.ts')),
 });
 
@@ -57,7 +57,7 @@ export function keysCommand(exit: (code: number) => void): Command {
 }
 
 export async function withKeys<T>(flags: ConnectionFlags, work: (keys: LiveKeys) => Promise<T>): Promise<T> {
-	const { LiveKeys } = await import('../../app/keys/live-keys.ts');
+	const { LiveKeys } = await import('../../keys/live-keys.ts');
 	const { connection, secrets } = await enterOf(flags);
 	const keys = await LiveKeys.open(connection, secrets, flags.timeout);
 	try {

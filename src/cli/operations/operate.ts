@@ -6,7 +6,7 @@ import type { ClusterState } from '../../operations/cluster-state.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints } from '../sources.ts';
 import { terminalHost } from '../terminal.ts';

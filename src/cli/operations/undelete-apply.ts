@@ -1,6 +1,6 @@
 import type { Deletions } from '../../backup/node/undelete.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { choiceOf, kubernetesHost, type KubernetesFlags } from '../kubernetes-flags.ts';
 import { notify, showStatus } from '../print.ts';
 import type { OperationFlags } from './flags.ts';

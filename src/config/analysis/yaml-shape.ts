@@ -3,7 +3,7 @@ const yamlLine = /^(?:["']?[\w./+-]+["']?[ \t]*:(?:\s|$)|-(?:\s|$)|---|\.\.\.|%Y
 /** A code block of Markdown, or a here-document of a script. */
 const quotation = /^(?:```|~~~)|<<-?[ \t]*["']?\w/;
 /** One line that is being typed, and one mistake. */
-const mostOtherLines = 2;
+const maxOtherLines = 2;
 
 /**
  * Whether a text as a whole has the form of YAML or JSON, unlike a note, script or program that only quotes some. For most
@@ -24,7 +24,7 @@ export function isYamlShaped(lines: Iterable<string>): boolean {
 			continue;
 		}
 		const isHalfTyped = /^[\w.-]+\s*$/.test(content);
-		if ((isFirst && !isHalfTyped) || quotation.test(content) || ++others > mostOtherLines) {
+		if ((isFirst && !isHalfTyped) || quotation.test(content) || ++others > maxOtherLines) {
 			return false;
 		}
 	}

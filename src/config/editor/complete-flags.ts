@@ -3,17 +3,17 @@ import { entriesOf, fieldAt, itemSites, rootOf, scalarOf, type Site } from '../a
 import { minorOf, parseVersion, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { componentsOf } from '../schema/components.ts';
-import { variableOf } from '../schema/setting-fix.ts';
+import { variableOf } from '../schema/fixes/setting-fix.ts';
 import { describeFlag } from '../schema/describe.ts';
-import { etcdConfigKeys, etcdConfigMinors, type KeyType } from '../schema/etcd-config-keys.ts';
-import { etcdFlag, etcdFlagNames, etcdMinors, flagStatus } from '../schema/etcd-flags.ts';
+import { etcdConfigKeys, etcdConfigMinors, type KeyType } from '../schema/etcd/etcd-config-keys.ts';
+import { etcdFlag, etcdFlagNames, etcdMinors, flagStatus } from '../schema/etcd/etcd-flags.ts';
 import {
 	kubernetesComponents,
 	kubernetesFlag,
 	kubernetesFlagNames,
 	newestMinor,
 	typeOfFlag,
-} from '../schema/kubernetes-flags.ts';
+} from '../schema/flags/kubernetes-flags.ts';
 import { factsOfFlag } from '../schema/setting-facts.ts';
 import type { Completion, Completions } from './completion-item.ts';
 import type { Cursor } from './cursor.ts';

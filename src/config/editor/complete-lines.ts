@@ -6,7 +6,7 @@ import { shapeAt } from '../schema/config-fields.ts';
 import { describeField } from '../schema/describe.ts';
 import { shapeOfDocument } from '../schema/document-shape.ts';
 import { flagOfVariable } from '../../model/flags.ts';
-import { variableOf } from '../schema/setting-fix.ts';
+import { variableOf } from '../schema/fixes/setting-fix.ts';
 import { factsOfField } from '../schema/setting-facts.ts';
 import { completionOf, availableFlags, hasValues, newest, tail, valuesOf } from './complete-flags.ts';
 import { valueCompletion, type Completions } from './completion-item.ts';

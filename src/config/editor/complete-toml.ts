@@ -5,7 +5,7 @@ import { containerdDocumentOf } from '../parse/kinds/containerd.ts';
 import type { Range, SourceFile } from '../parse/source.ts';
 import { parseToml } from '../parse/toml.ts';
 import { isListShape, shapeAt } from '../schema/config-fields.ts';
-import { keyPathsOf, tableName } from '../schema/containerd-fields.ts';
+import { keyPathsOf, tableName } from '../schema/runtime/containerd-fields.ts';
 import { describeField } from '../schema/describe.ts';
 import { shapeOfDocument } from '../schema/document-shape.ts';
 import type { FieldShape, FieldShapes } from '../schema/field-shape.ts';

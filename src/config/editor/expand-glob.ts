@@ -1,11 +1,11 @@
 /** Each group multiplies the patterns. */
-const mostPatterns = 1000;
+const maxPatterns = 1000;
 
 /** A glob of VS Code as patterns of `--exclude`, which has no `{a,b}` and no `[0-9]`. A negated range stays as it is. */
 export function expandGlob(glob: string): string[] {
 	const pending = [glob];
 	const patterns: string[] = [];
-	for (let next = pending.pop(); next !== undefined && patterns.length < mostPatterns; next = pending.pop()) {
+	for (let next = pending.pop(); next !== undefined && patterns.length < maxPatterns; next = pending.pop()) {
 		const group = /\{([^{}]*)\}|\[([\w-]+)\]/.exec(next);
 		if (group) {
 			const choices = group[1]?.split(',') ?? listCharacters(group[2] ?? '');

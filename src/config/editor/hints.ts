@@ -7,7 +7,7 @@ import type { Range } from '../parse/source.ts';
 import { fieldShape, isListShape } from '../schema/config-fields.ts';
 import type { FieldShape } from '../schema/field-shape.ts';
 import { shapeOfDocument } from '../schema/document-shape.ts';
-import { etcdFlag } from '../schema/etcd-flags.ts';
+import { etcdFlag } from '../schema/etcd/etcd-flags.ts';
 import { type Component, etcdProcessesOf, listsAllMembers, settingOf } from '../schema/components.ts';
 import type { Setting } from '../schema/settings.ts';
 import { factsOfFlag } from '../schema/setting-facts.ts';

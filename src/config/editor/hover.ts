@@ -7,12 +7,12 @@ import type { Range } from '../parse/source.ts';
 import { isListShape } from '../schema/config-fields.ts';
 import type { FieldShape } from '../schema/field-shape.ts';
 import { describeField, describeFlag, describeGate, type Described } from '../schema/describe.ts';
-import { typeOfFlag } from '../schema/kubernetes-flags.ts';
+import { typeOfFlag } from '../schema/flags/kubernetes-flags.ts';
 import { factsOfField, factsOfFlag, type SettingFacts, type Unit } from '../schema/setting-facts.ts';
 import { humanValue } from './human-value.ts';
 import { lifeOfField, lifeOfFlag, lifeOfKey, lifeOfKubernetesFlag } from './lifetime.ts';
 import { meaningOf, surroundingsOf, type FieldMeaning, type FlagMeaning } from './meaning.ts';
-import { tableName } from '../schema/containerd-fields.ts';
+import { tableName } from '../schema/runtime/containerd-fields.ts';
 
 /** Text for a hover: Markdown paragraphs. */
 export interface Hover {

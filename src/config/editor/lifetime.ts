@@ -2,9 +2,9 @@ import type { YamlPath } from '../../model/finding.ts';
 import { minorOf, type Version } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { knownApiVersions, shapeAt, shapeOf } from '../schema/config-fields.ts';
-import { etcdConfigKeys, etcdConfigMinors } from '../schema/etcd-config-keys.ts';
-import { etcdFlag, etcdMinors, flagStatus } from '../schema/etcd-flags.ts';
-import { kubernetesFlag } from '../schema/kubernetes-flags.ts';
+import { etcdConfigKeys, etcdConfigMinors } from '../schema/etcd/etcd-config-keys.ts';
+import { etcdFlag, etcdMinors, flagStatus } from '../schema/etcd/etcd-flags.ts';
+import { kubernetesFlag } from '../schema/flags/kubernetes-flags.ts';
 import { kubeadmApis, kubeadmGates, laterFields } from '../schema/kubernetes-versions.ts';
 
 /** Describes in which versions etcd has a flag, and what replaces it. */

@@ -6,7 +6,7 @@ import { newestKubernetes } from '../schema/kubernetes-versions.ts';
 import { tabStop, withTabStops, type Completion, type Completions } from './completion-item.ts';
 
 /** Fewer letters are also the start of other files. */
-const leastLetters = 3;
+const minLetters = 3;
 
 /**
  * Whole documents for an empty file, or for an empty document of a kubeadm file. Most empty files become something else, so a
@@ -29,7 +29,7 @@ export function skeletonsAt(text: string, offset: number, targets: Targets): Com
 	const isMissing = ({ insert }: Completion): boolean =>
 		isAlone || (insert.startsWith('apiVersion') && !present.some(kind => insert.includes(kind)));
 	const isMeant = ({ label }: Completion): boolean =>
-		typed === '' || (typed.length >= leastLetters && new RegExp(`\\b${typed}`, 'i').test(label));
+		typed === '' || (typed.length >= minLetters && new RegExp(`\\b${typed}`, 'i').test(label));
 	const key: Completion = { label: 'apiVersion', kind: 'field', insert: 'apiVersion: ', detail: '', asksForMore: true };
 	const items = [...skeletons(targets, ownApi).filter(isMissing), key].filter(isMeant);
 	return { range: { start, end: offset }, items, isIncomplete: true };

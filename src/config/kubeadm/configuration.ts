@@ -2,7 +2,7 @@ import { parseAddress } from '../../base/formats/ip.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { isWhole } from '../analysis/config-check.ts';
 import { fieldAt, isSet, rootOf, type Site } from '../analysis/config-tree.ts';
-import { oldestMinor } from '../schema/kubernetes-flags.ts';
+import { oldestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { kubernetesOf, type Target } from '../schema/targets.ts';
 import { byDefault, concat, readField, unknown, type Value } from './value.ts';
 

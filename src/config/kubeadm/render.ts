@@ -7,7 +7,7 @@ import { describeDoubt } from '../lint/cap-findings.ts';
 import { secretsOf } from '../lint/secrets.ts';
 import { positionIn } from '../parse/location.ts';
 import type { ParsedFile } from '../parse/manifest-set.ts';
-import { newestMinor, oldestMinor } from '../schema/kubernetes-flags.ts';
+import { newestMinor, oldestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { readConfiguration, urlWith, type Configuration } from './configuration.ts';
 import type { RenderedComponent, RenderedControlPlane, RenderedValue, Rendering } from './rendered.ts';
 import { buildStaticPods, type StaticPod } from './static-pods.ts';

@@ -64,7 +64,7 @@ export function addedErrorsInWords(errors: readonly Finding[]): string {
 }
 
 /** Rules that compare files take a time that grows with the square of their number. */
-const mostOthers = 50;
+const maxOthers = 50;
 
 /** The files whose paths have the most in common with that of `file`. */
 export function nearestFiles(file: ParsedFile, files: readonly ParsedFile[]): ParsedFile[] {
@@ -80,7 +80,7 @@ export function nearestFiles(file: ParsedFile, files: readonly ParsedFile[]): Pa
 		.filter(({ source, configs }) => source.path !== path && configs.some(({ kind }) => !kind.startsWith('other/')))
 		.map(other => ({ other, length: common(other.source.path) }))
 		.sort((a, b) => b.length - a.length)
-		.slice(0, mostOthers)
+		.slice(0, maxOthers)
 		.map(({ other }) => other);
 }
 

@@ -9,7 +9,7 @@ import { hasOpenVersion } from '../analysis/kubernetes-in.ts';
 import type { ParsedFile } from '../parse/index.ts';
 import { componentsOf } from '../schema/components.ts';
 import { gapOf, schemaGapOf } from '../schema/coverage.ts';
-import { newestMinor } from '../schema/kubernetes-flags.ts';
+import { newestMinor } from '../schema/flags/kubernetes-flags.ts';
 import { etcdOf } from '../schema/targets.ts';
 import { findHome } from './document-homes.ts';
 

@@ -37,8 +37,8 @@ export function offeredFix(
 }
 
 /** Each trial parses and checks a file again. */
-const mostTrials = 30;
-const mostTriedCharacters = 300_000;
+const maxTrials = 30;
+const maxTriedCharacters = 300_000;
 
 /** For readers of a report, who make the change by hand: the remedy says if the obvious fix is not enough. */
 export function withTriedFixes(run: LintRun, options: ChangeContext): LintRun {
@@ -47,9 +47,9 @@ export function withTriedFixes(run: LintRun, options: ChangeContext): LintRun {
 	let characters = 0;
 	for (const finding of findingsOf(run.report)
 		.filter(({ fix }) => fix)
-		.slice(0, mostTrials)) {
+		.slice(0, maxTrials)) {
 		const file = files.find(({ source }) => source.path === finding.location?.file);
-		if (!file || characters + file.source.text.length > mostTriedCharacters) {
+		if (!file || characters + file.source.text.length > maxTriedCharacters) {
 			continue;
 		}
 		characters += file.source.text.length;
@@ -91,7 +91,7 @@ export function fixFiles(sources: readonly SourceFile[], options: LintOptions): 
 }
 
 /** Fixes can enable other fixes. After this number of rounds, the file is left as it is. */
-const mostRounds = 10;
+const maxRounds = 10;
 
 /** Applies the automatic fixes that add no error. */
 export function fixFile(start: ParsedFile, options: FixOptions): Fixed {
@@ -105,7 +105,7 @@ export function fixFile(start: ParsedFile, options: FixOptions): Fixed {
 			const edits = finding.fix?.automatic && editsOf(finding.fix, file);
 			return edits ? [{ finding, edits }] : [];
 		});
-		const chosen = round < mostRounds ? withHarmless([], candidates, file, options) : [];
+		const chosen = round < maxRounds ? withHarmless([], candidates, file, options) : [];
 		if (chosen.length === 0) {
 			return { file, fixed, left: findings.filter(({ fix }) => fix && editsOf(fix, file)).length };
 		}

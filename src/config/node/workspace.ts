@@ -20,7 +20,7 @@ import { withSurroundings } from './surroundings.ts';
 export const maxFileBytes = { lint: 64 * MiB, diagnosis: MiB } as const;
 /** Of all files that are parsed. */
 const maxTotalLength = 256 * MiB;
-const mostFiles = 100_000;
+const maxFiles = 100_000;
 const atOnce = 8;
 const compressedYaml = /\.ya?ml\.(?:gz|zst|xz|bz2)$/i;
 
@@ -81,8 +81,8 @@ async function filesOf(path: string, excluded: readonly string[], signal: AbortS
 }
 
 function refuseTooMany(count: number, path: string): void {
-	if (count > mostFiles) {
-		throw new ExpectedError(t('{1} contains more than {0} files. Choose a smaller folder.', mostFiles, path));
+	if (count > maxFiles) {
+		throw new ExpectedError(t('{1} contains more than {0} files. Choose a smaller folder.', maxFiles, path));
 	}
 }
 

@@ -1,4 +1,4 @@
-import { typeOfFlag } from '../schema/kubernetes-flags.ts';
+import { typeOfFlag } from '../schema/flags/kubernetes-flags.ts';
 import { goBoolean } from '../../base/formats/go-values.ts';
 import { isObject } from '../../base/shapes.ts';
 import { flagOfVariable, type Flags } from '../../model/flags.ts';

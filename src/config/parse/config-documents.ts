@@ -6,7 +6,7 @@ import type { Range } from './source.ts';
 import { configNodeOf } from './config-node.ts';
 import { findMeantApi } from './kinds/meant-api.ts';
 import { recognize } from './kinds/recognized.ts';
-import type { YamlValue } from './yaml-value.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 import { isRancherConfig } from '../analysis/relevance.ts';
 
 /** Creates the fact `documents` from all files that configure a control plane. */

@@ -3,10 +3,10 @@ import type { ConfigEntry, ConfigNode, ConfigScalar } from '../../model/facts.ts
 import { plainScalarType } from '../analysis/go-scalar.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
 import { isOpenCollection } from './placeholders.ts';
-import type { YamlSource } from './yaml-value.ts';
+import type { YamlSource } from './yaml/yaml-value.ts';
 
 /** Aliases of aliases can expand to billions of nodes; no valid configuration has more than this. */
-const mostNodes = 100_000;
+const maxNodes = 100_000;
 const deepest = 100;
 
 const opaque: ConfigScalar = { kind: 'scalar', type: 'string', text: '', opaque: true };
@@ -14,7 +14,7 @@ const nothing: ConfigScalar = { kind: 'scalar', type: 'null', text: '' };
 
 /** Converts a YAML node to data, with the order of the file and duplicate keys. */
 export function configNodeOf(source: YamlSource, root: unknown): ConfigNode {
-	let left = mostNodes;
+	let left = maxNodes;
 	const build = (written: unknown, depth: number): ConfigNode => {
 		const node = source.anchors.follow(written);
 		left -= 1;

@@ -3,7 +3,7 @@ import type { ConfigDocument } from '../../model/facts.ts';
 import type { YamlPath } from '../../model/finding.ts';
 import { entriesOf, fieldAt, rootOf, scalarOf, sitesAt, textAt, type Site } from '../analysis/config-tree.ts';
 import type { Component } from '../schema/components.ts';
-import { typeOfFlag } from '../schema/kubernetes-flags.ts';
+import { typeOfFlag } from '../schema/flags/kubernetes-flags.ts';
 import { readComponents } from '../schema/read-components.ts';
 import { valueOfField, type Setting as ComponentSetting } from '../schema/settings.ts';
 import { normalizedValue } from './command-line.ts';

@@ -1,5 +1,5 @@
 import { isObject } from '../../base/shapes.ts';
-import { readPlainYaml } from './plain-yaml.ts';
+import { readPlainYaml } from './yaml/plain-yaml.ts';
 
 /** Whether a document in the text describes this object. Without a namespace in the text, any namespace matches. */
 export function describesObject(

@@ -3,7 +3,7 @@ import type { YamlPath } from '../../model/finding.ts';
 import type { FileProblem, Range, SourceFile } from './source.ts';
 import type { Description } from './description.ts';
 import type { TextField } from './text-field.ts';
-import type { YamlValue } from './yaml-value.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 
 /** One document of a file in any format. */
 export interface ManifestDocument {

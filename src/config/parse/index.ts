@@ -7,4 +7,4 @@ export { manifestSetOf, parseFile, parseFiles, problemsOf, type ManifestSet, typ
 export type { FileProblem, Place, Range, SourceFile } from './source.ts';
 export { specsOf } from './specs.ts';
 export { isSuppressed, suppressionOf } from './suppression.ts';
-export { withinMemory } from './lean.ts';
+export { withinMemory } from './yaml/lean.ts';

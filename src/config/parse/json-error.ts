@@ -1,9 +1,9 @@
 import { parse, type ParseError } from 'jsonc-parser';
 import { t } from '../../base/localize.ts';
-import { isJson } from './as-kubernetes.ts';
-import { errorAt, type SyntaxError } from './go-yaml-errors.ts';
+import { isJson } from './yaml/as-kubernetes.ts';
+import { errorAt, type SyntaxError } from './yaml/go-yaml-errors.ts';
 import type { SourceFile } from './source.ts';
-import type { YamlValue } from './yaml-value.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 
 /** The kubelet and etcd-recovery read JSON with a parser that, unlike kubectl, does not accept it as YAML. */
 export function strictJsonError(root: YamlValue, { path, text }: SourceFile): SyntaxError | undefined {

@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Doubt } from '../../model/doubt.ts';
 import { cleanPath } from '../kubeadm/value.ts';
-import { readPlainYaml } from './plain-yaml.ts';
+import { readPlainYaml } from './yaml/plain-yaml.ts';
 
 export const kustomizationNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 export const maxKustomizationBytes = 256 * 1024;

@@ -4,8 +4,8 @@ import { locate } from './locate.ts';
 import { locationOf } from './location.ts';
 import type { ManifestSet } from './manifest-set.ts';
 import type { Range } from './source.ts';
-import { readYaml } from './yaml-file.ts';
-import type { YamlValue } from './yaml-value.ts';
+import { readYaml } from './yaml/yaml-file.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 
 type Located = Pick<Problem, 'anchor' | 'subject' | 'message'>;
 

@@ -4,7 +4,7 @@ import type { ManifestDocument } from './document.ts';
 import { origins, type Description } from './description.ts';
 import type { ManifestSet } from './parse.ts';
 import type { Place, Range } from './source.ts';
-import type { YamlValue } from './yaml-value.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 
 interface Candidate {
 	readonly path: string;

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
-import { errorAt, type SyntaxError } from './go-yaml-errors.ts';
+import { errorAt, type SyntaxError } from './yaml/go-yaml-errors.ts';
 import { findCommentError, findFenceError } from './stray-lines.ts';
-import { endOfLine, quotesIn, spanAt, spansOf, type Span } from './yaml-spans.ts';
+import { endOfLine, quotesIn, spanAt, spansOf, type Span } from './yaml/yaml-spans.ts';
 
 /** A line of the block structure. */
 interface Line {

@@ -10,7 +10,7 @@ import { readIniInventory } from './kinds/ini-inventory.ts';
 import { readUnit } from './kinds/systemd-unit.ts';
 import type { FileProblem, SourceFile } from './source.ts';
 import { isTemplate } from './template.ts';
-import { readYaml } from './yaml-file.ts';
+import { readYaml } from './yaml/yaml-file.ts';
 import type { ParsedFile, ManifestSet } from './manifest-set.ts';
 
 export type { ParsedFile, ManifestSet } from './manifest-set.ts';

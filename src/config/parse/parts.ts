@@ -1,4 +1,4 @@
-import type { YamlValue } from './yaml-value.ts';
+import type { YamlValue } from './yaml/yaml-value.ts';
 
 /** A document of another program that is embedded in a document. */
 export interface Part {

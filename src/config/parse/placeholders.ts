@@ -1,8 +1,8 @@
 import { isMap, isNode, isScalar, isSeq, type Document, type Scalar } from 'yaml';
-import { parseAsKubernetes, type JudgedDocument } from './as-kubernetes.ts';
+import { parseAsKubernetes, type JudgedDocument } from './yaml/as-kubernetes.ts';
 import { mistakeBehind } from './mistake.ts';
 import type { Range } from './source.ts';
-import { endOfLine, lastFrom, spanAt, spansOf, startOfLine, type Span } from './yaml-spans.ts';
+import { endOfLine, lastFrom, spanAt, spansOf, startOfLine, type Span } from './yaml/yaml-spans.ts';
 
 /** Variables of clusterctl and envsubst, whose default can have several lines, and expressions of template languages. */
 const placeholder =

@@ -3,10 +3,10 @@ import { isMap, isScalar, isSeq, type Scalar, type YAMLMap } from 'yaml';
 import { ExpectedError } from '../../base/errors.ts';
 import type { TextEdit } from '../../model/fix.ts';
 import { parseYaml } from './limits.ts';
-import { programOf } from '../../base/shell-words.ts';
+import { programOf } from '../../base/shell/shell-words.ts';
 import { flagsInContainer, readCommandLine, type ContainerVariable } from './command-line.ts';
 import { applyEdits } from './fix/apply-fix.ts';
-import { readPlainYaml } from './plain-yaml.ts';
+import { readPlainYaml } from './yaml/plain-yaml.ts';
 import { variableOfFlag, type Flags } from '../../model/flags.ts';
 
 /** New flags: a value, `true` for a flag without a value, `undefined` to remove it. */

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import type { StrayText } from '../../model/fix.ts';
-import { errorAt, type SyntaxError } from './go-yaml-errors.ts';
+import { errorAt, type SyntaxError } from './yaml/go-yaml-errors.ts';
 import type { Range } from './source.ts';
-import { spanAt, spansOf } from './yaml-spans.ts';
+import { spanAt, spansOf } from './yaml/yaml-spans.ts';
 
 const patterns: Readonly<Record<StrayText, RegExp>> = {
 	fence: /^(\uFEFF? {0,3})(?:`{3,}|~{3,})[\w -]{0,40}$/gm,

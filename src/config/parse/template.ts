@@ -1,5 +1,5 @@
 import type { Range } from './source.ts';
-import { endOfLine, spanAt, spansOf, startOfLine } from './yaml-spans.ts';
+import { endOfLine, spanAt, spansOf, startOfLine } from './yaml/yaml-spans.ts';
 
 /** Control flow of Go and Helm, Jinja, Terraform and ERB templates. The group is the keyword, if there is one. */
 const controlFlow =

@@ -1,5 +1,5 @@
 import type { Range } from './source.ts';
-import type { Word } from '../../base/shell-words.ts';
+import type { Word } from '../../base/shell/shell-words.ts';
 
 /** The content of a line-based file, as a tree of fields with ranges. */
 export type TextNode =

@@ -1,7 +1,7 @@
 import { certificatePathOf, keyPathOf } from '../../base/formats/certificate-path.ts';
 import type { Fix } from '../../model/fix.ts';
 import { t } from '../../base/localize.ts';
-import { addSetting } from './setting-fix.ts';
+import { addSetting } from './fixes/setting-fix.ts';
 import type { Setting } from './settings.ts';
 
 /** Adds the missing certificate or key file, if its name follows from the other one. */

@@ -1,9 +1,9 @@
 import { memoize } from '../../base/memoize.ts';
 import { apiServerTables } from './api-server-fields.ts';
-import { clusterApiTables } from './cluster-api-fields.ts';
+import { clusterApiTables } from './cluster-api/cluster-api-fields.ts';
 import data from './data/config-fields.json' with { type: 'json' };
 import type { FieldShape, FieldShapes } from './field-shape.ts';
-import { credentialProviderShapes } from './credential-provider-fields.ts';
+import { credentialProviderShapes } from './runtime/credential-provider-fields.ts';
 
 // Safe because a test validates the whole file.
 const kubeadmTables = data as unknown as Readonly<Record<string, Readonly<Record<string, FieldShapes>>>>;

@@ -1,7 +1,7 @@
 import { entriesOf, itemSites, type Site } from '../analysis/config-tree.ts';
 import type { ConfigDocument } from '../../model/facts.ts';
 import { plainInt } from '../analysis/go-scalar.ts';
-import { parseQuantity } from '../../base/kubernetes-quantity.ts';
+import { parseQuantity } from '../../base/formats/kubernetes-quantity.ts';
 import { fieldShape, isArgumentsShape, isListShape } from './config-fields.ts';
 import type { FieldShape, FieldShapes } from './field-shape.ts';
 import { memoize } from '../../base/memoize.ts';

@@ -19,7 +19,7 @@ import { kubeletFields } from './descriptions/kubelet.ts';
 import { recoveryFields } from './descriptions/recovery.ts';
 import { unitFields } from './descriptions/systemd.ts';
 import { shapeOfDocument } from './document-shape.ts';
-import { etcdFlag } from './etcd-flags.ts';
+import { etcdFlag } from './etcd/etcd-flags.ts';
 import { containerdFields } from './descriptions/containerd.ts';
 import { credentialProviderFields } from './descriptions/credential-provider.ts';
 

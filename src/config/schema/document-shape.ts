@@ -4,7 +4,7 @@ import type { FieldShape, FieldShapes } from './field-shape.ts';
 import { k3sFields, kubesprayFields } from './descriptions/distributions.ts';
 import { recoveryFields } from './descriptions/recovery.ts';
 import { unitFields } from './descriptions/systemd.ts';
-import { containerdShape, registryHostsShape } from './containerd-fields.ts';
+import { containerdShape, registryHostsShape } from './runtime/containerd-fields.ts';
 
 const flags: FieldShapes = { '*': 'string' };
 

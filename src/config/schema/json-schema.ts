@@ -2,8 +2,8 @@ import type { YamlPath } from '../../model/finding.ts';
 import { isListShape, kindsOf, knownApiVersions, shapeOf } from './config-fields.ts';
 import type { FieldShape } from './field-shape.ts';
 import { describeField, describeFlag } from './describe.ts';
-import { etcdConfigKeys, etcdConfigMinors, type KeyType } from './etcd-config-keys.ts';
-import { etcdFlag } from './etcd-flags.ts';
+import { etcdConfigKeys, etcdConfigMinors, type KeyType } from './etcd/etcd-config-keys.ts';
+import { etcdFlag } from './etcd/etcd-flags.ts';
 import { factsOfField, factsOfFlag } from './setting-facts.ts';
 
 export type JsonSchema = Readonly<Record<string, unknown>>;

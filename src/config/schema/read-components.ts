@@ -3,7 +3,7 @@ import type { ConfigDocument } from '../../model/facts.ts';
 import { entriesOf, fieldAt, scalarOf, sitesAt, type Site } from '../analysis/config-tree.ts';
 import { argumentPlaces } from './argument-places.ts';
 import { argumentsAt, type Setting, fieldSetting } from './settings.ts';
-import { flagFieldsOf } from './kubernetes-flags.ts';
+import { flagFieldsOf } from './flags/kubernetes-flags.ts';
 import { jsonPatchArguments } from './json-patch-arguments.ts';
 import {
 	argumentVariables,

@@ -1,4 +1,4 @@
-import { isShell } from '../../base/shell-words.ts';
+import { isShell } from '../../base/shell/shell-words.ts';
 import { flagOfVariable } from '../../model/flags.ts';
 import {
 	entriesOf,
@@ -11,7 +11,7 @@ import {
 	type Site,
 } from '../analysis/config-tree.ts';
 import { readCommandLine } from '../parse/command-line.ts';
-import { kubernetesComponents } from './kubernetes-flags.ts';
+import { kubernetesComponents } from './flags/kubernetes-flags.ts';
 import {
 	argumentsAt,
 	commandOf,

@@ -1,5 +1,5 @@
 import { fieldAt, type Site } from '../analysis/config-tree.ts';
-import { kubernetesFlag, type KubernetesFlag } from './kubernetes-flags.ts';
+import { kubernetesFlag, type KubernetesFlag } from './flags/kubernetes-flags.ts';
 import { fieldSetting, type Setting } from './settings.ts';
 
 const duration = (text: string): KubernetesFlag => ({ type: 'duration', default: text });

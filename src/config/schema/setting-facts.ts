@@ -1,13 +1,13 @@
 import type { YamlPath } from '../../model/finding.ts';
 import { fieldNames } from './describe.ts';
 import { shapeOfDocument } from './document-shape.ts';
-import { etcdFlag, featureGates } from './etcd-flags.ts';
-import { kubernetesFlag, newestMinor } from './kubernetes-flags.ts';
-import { hasGate, kubernetesGateNames } from './kubernetes-gates.ts';
-import { allowedValues } from './kubernetes-values.ts';
+import { etcdFlag, featureGates } from './etcd/etcd-flags.ts';
+import { kubernetesFlag, newestMinor } from './flags/kubernetes-flags.ts';
+import { hasGate, kubernetesGateNames } from './flags/kubernetes-gates.ts';
+import { allowedValues } from './flags/kubernetes-values.ts';
 import { phasesOf, preflightErrors } from './kubeadm-phases.ts';
-import { capabilities } from './containerd-fields.ts';
-import { cacheTypes, pluginApiVersions } from './credential-provider-fields.ts';
+import { capabilities } from './runtime/containerd-fields.ts';
+import { cacheTypes, pluginApiVersions } from './runtime/credential-provider-fields.ts';
 
 export type Unit = 'bytes' | 'milliseconds' | 'nanoseconds' | 'seconds' | 'years';
 

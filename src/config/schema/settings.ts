@@ -1,6 +1,6 @@
 import type { ConfigNode, ConfigScalar } from '../../model/facts.ts';
 import { isPlaceholder } from '../../base/placeholder.ts';
-import { commandIn, isShell, programOf, splitWords } from '../../base/shell-words.ts';
+import { commandIn, isShell, programOf, splitWords } from '../../base/shell/shell-words.ts';
 import { entriesOf, fieldAt, isOpaque, itemSites, scalarOf, type Site } from '../analysis/config-tree.ts';
 import { readCommandLine } from '../parse/command-line.ts';
 import type { Version } from '../../base/version.ts';

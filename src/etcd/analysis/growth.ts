@@ -14,7 +14,7 @@ export interface Size {
 const fewest = 5;
 const shortestMs = 3_600_000;
 /** Share of the variance that a straight line must explain. A lower one means that the growth stopped or jumped. */
-const leastFit = 0.8;
+const minFit = 0.8;
 
 /**
  * Growth of a database by linear regression, like `predict_linear` of Prometheus. Uses the sizes since it last shrank, oldest
@@ -31,7 +31,7 @@ export function growthOf(sizes: readonly Size[]): Growth | undefined {
 	const [at, bytes] = [mean(size => size.at), mean(size => size.bytes)];
 	const spread = mean(size => (size.at - at) * (size.bytes - bytes));
 	const [times, values] = [mean(size => (size.at - at) ** 2), mean(size => (size.bytes - bytes) ** 2)];
-	return spread <= 0 || spread ** 2 < leastFit * times * values
+	return spread <= 0 || spread ** 2 < minFit * times * values
 		? undefined
 		: {
 				bytesPerMs: spread / times,

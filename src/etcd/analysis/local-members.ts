@@ -2,7 +2,7 @@ import { isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import type { Facts, Member } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
-import { namesOf } from './names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { votersOf } from './quorum.ts';
 
 /** Whether a member advertises only loopback URLs that others also have, as with k0s. Such a URL leads to the local member. */

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Facts, From } from '../../model/facts.ts';
 import { knownMembers } from '../../model/members.ts';
-import { isAnswered, silencesOf, type Silent } from '../../model/reply.ts';
+import { isAnswered, failedReplies, type FailedReply } from '../../model/reply.ts';
 import { nameOf } from './names.ts';
 
 type Peers = Partial<Pick<Facts, 'peerConnections' | 'statuses' | 'memberLists'>>;
@@ -25,8 +25,8 @@ export function peerEvidence(members: readonly From[], { peerConnections = [] }:
 }
 
 /** The peer URLs of these members whose host names this machine cannot resolve. */
-export function unresolvedPeers(members: readonly From[], { peerConnections = [] }: Peers): Silent[] {
-	return silencesOf(peerConnections).filter(peer => peer.silence.stage === 'dns' && isOfAny(peer, members));
+export function unresolvedPeers(members: readonly From[], { peerConnections = [] }: Peers): FailedReply[] {
+	return failedReplies(peerConnections).filter(peer => peer.silence.stage === 'dns' && isOfAny(peer, members));
 }
 
 export function hostNamesOf(peers: readonly From[]): string[] {

@@ -4,7 +4,7 @@ import { answersOf, isAnswered } from '../../model/reply.ts';
 import { hasPeer, increasesOf, totalOf, watchOf, type Watch } from './counters.ts';
 
 type Peer = Reply<PeerConnection>;
-type Known = Pick<Facts, 'statuses' | 'peerConnections'> & Partial<Pick<Facts, 'metrics' | 'linearizableReads'>>;
+type PeerFacts = Pick<Facts, 'statuses' | 'peerConnections'> & Partial<Pick<Facts, 'metrics' | 'linearizableReads'>>;
 
 /** Whether a peer URL of a member leads to a peer port of its cluster. */
 export type PeerUrlVerdict =
@@ -25,7 +25,7 @@ export function judgePeerUrls({
 	peerConnections,
 	metrics = [],
 	linearizableReads = [],
-}: Known): PeerUrlVerdict[] {
+}: PeerFacts): PeerUrlVerdict[] {
 	const running = new Map(answersOf(statuses).map(reply => [reply.answer.memberId, reply]));
 	const watches = answersOf(metrics).flatMap(reply => watchOf(reply) ?? []);
 	return [...running].map(([id, member]): PeerUrlVerdict => {

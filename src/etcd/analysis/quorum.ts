@@ -1,9 +1,9 @@
 import { currentMembers, isLeftover, isStarted, ofCluster } from './cluster.ts';
 import { hasPeer, listsPeers } from './counters.ts';
 import { isRaftStalled } from './stall.ts';
-import type { Facts, Member, Reply, Silence, Status } from '../../model/facts.ts';
+import type { Facts, Member, Reply, RequestFailure, Status } from '../../model/facts.ts';
 import { quorumOf, sameUrl } from '../../model/members.ts';
-import { answersOf, isAnswered, isOmitted, silencesOf, type Silent } from '../../model/reply.ts';
+import { answersOf, isAnswered, isOmitted, failedReplies, type FailedReply } from '../../model/reply.ts';
 
 export interface Voter {
 	readonly member: Member;
@@ -43,10 +43,10 @@ function stateOf(member: Member, facts: Asked): Voter['state'] {
 }
 
 /** The peer URLs of members that were not queried, if neither this machine nor a queried member is connected to them. */
-export function unqueriedDown({ statuses, peerConnections = [], metrics = [] }: Asked): Silent[] {
+export function unqueriedDown({ statuses, peerConnections = [], metrics = [] }: Asked): FailedReply[] {
 	const pages = answersOf(metrics).flatMap(({ answer: { first, second } }) => [second ?? first].filter(listsPeers));
 	const isQueried = (id: string | undefined) => statuses.some(({ memberId }) => memberId === id);
-	return silencesOf(peerConnections).filter(
+	return failedReplies(peerConnections).filter(
 		({ memberId = '' }) =>
 			!isQueried(memberId) &&
 			pages.length > 0 &&
@@ -67,12 +67,12 @@ export function isDown(reply: Reply<unknown>): boolean {
 }
 
 /** etcd ends a waiting read in this way when a new leader was elected, which takes a quorum. */
-export function isEndedByElection({ stage, message }: Silence): boolean {
+export function isEndedByElection({ stage, message }: RequestFailure): boolean {
 	return stage === 'etcd' && message.includes('leader changed');
 }
 
 /** Whether the host responds, and nothing listens on the port. */
-export function isPortClosed({ silence }: Silent): boolean {
+export function isPortClosed({ silence }: FailedReply): boolean {
 	return /REFUSED/i.test(silence.message);
 }
 

@@ -1,5 +1,5 @@
 import type { Facts, MetricsWindow } from '../../model/facts.ts';
-import { silencesOf, type Answered } from '../../model/reply.ts';
+import { failedReplies, type Answered } from '../../model/reply.ts';
 import { increaseOf, increasesOf, sampleValue, samplesOf, watchOf, type Watch } from './counters.ts';
 
 /** A member that is cut off from its peers gives up its leader after at most twice the default election timeout. */
@@ -29,7 +29,7 @@ export function isWalStalled(reply: Answered<MetricsWindow>, { alarms, serializa
 		return isRaftStalled(reply);
 	}
 	const hasFailed = (replies: Asked[keyof Asked]) =>
-		silencesOf<unknown>(replies).some(
+		failedReplies<unknown>(replies).some(
 			({ endpoint, silence }) =>
 				endpoint === reply.endpoint && silence.cause === undefined && ['deadline', 'etcd'].includes(silence.stage),
 		);

@@ -4,10 +4,10 @@ import { ofCluster } from './cluster.ts';
 import { isDown, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { answersOf, silencesOf, type Silent } from '../../model/reply.ts';
+import { answersOf, failedReplies, type FailedReply } from '../../model/reply.ts';
 import { quorumOf } from '../../model/members.ts';
 
-type Known = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
+type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
 
 /** What works now. Nothing is written: writes work if the revision grows, and fail if an alarm or lost quorum blocks it. */
 export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
@@ -17,7 +17,7 @@ export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
 		: undefined;
 }
 
-function stateOfKnown(facts: Known): ClusterState {
+function stateOfKnown(facts: StateFacts): ClusterState {
 	const voters = votersOf(facts);
 	const healthyIds = voters.filter(voter => isHealthy(voter, facts)).map(({ member }) => member.id);
 	const healthy = healthyIds.length;
@@ -35,7 +35,7 @@ function stateOfKnown(facts: Known): ClusterState {
 }
 
 /** If only a voter and those to which it has no connection are left, they are a majority that can elect no leader. */
-function toleratedFailures(healthyIds: readonly string[], quorum: number, { metrics = [] }: Known): number {
+function toleratedFailures(healthyIds: readonly string[], quorum: number, { metrics = [] }: StateFacts): number {
 	const watches = answersOf(metrics).flatMap(reply => watchOf(reply) ?? []);
 	const lacks = (own: string, other: string): boolean =>
 		watches.some(
@@ -49,7 +49,7 @@ function toleratedFailures(healthyIds: readonly string[], quorum: number, { metr
 }
 
 /** An unreachable member is known to be down if no peer has a connection to it. */
-function isKnown({ member, state }: Voter, { metrics = [] }: Known): boolean {
+function isKnown({ member, state }: Voter, { metrics = [] }: StateFacts): boolean {
 	const peers = answersOf(metrics).filter(({ memberId, answer }) => memberId !== member.id && listsPeers(answer.first));
 	return (
 		!['silent', 'not-asked'].includes(state) ||
@@ -57,30 +57,30 @@ function isKnown({ member, state }: Voter, { metrics = [] }: Known): boolean {
 	);
 }
 
-function isHealthy({ member, state }: Voter, { linearizableReads }: Known): boolean {
+function isHealthy({ member, state }: Voter, { linearizableReads }: StateFacts): boolean {
 	const own = linearizableReads.filter(reply => reply.memberId === member.id);
 	return state === 'answered' && (own.length === 0 || answersOf(own).length > 0);
 }
 
 /** A denied read does not show whether reads work, nor does a single endpoint if the other members may have quorum. */
-function readsOf({ linearizableReads, statuses }: Known, voters: readonly Voter[]): ClusterState['reads'] {
+function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly Voter[]): ClusterState['reads'] {
 	const reads = ofCluster(linearizableReads, statuses);
 	if (answersOf(reads).length > 0) {
 		return 'work';
 	}
-	const silent = silencesOf(reads);
+	const silent = failedReplies(reads);
 	const notQueried = voters.filter(({ state }) => state === 'not-asked').length;
 	if (voters.length === 0 ? silent.length === 1 : notQueried >= quorumOf(voters.length)) {
 		return 'unknown';
 	}
 	// A member that was not queried may serve reads.
-	const isFailure = (reply: Silent) =>
+	const isFailure = (reply: FailedReply) =>
 		reply.silence.cause === undefined && (isDown(reply) || reply.silence.stage === 'etcd');
 	return silent.length > 0 && silent.every(isFailure) ? 'fail' : 'unknown';
 }
 
 function writesOf(
-	{ statuses, alarms = [], metrics = [] }: Known,
+	{ statuses, alarms = [], metrics = [] }: StateFacts,
 	reads: ClusterState['reads'],
 ): Pick<ClusterState, 'writes' | 'windowMs'> {
 	const watches = answersOf(ofCluster(metrics, statuses)).flatMap(reply => watchOf(reply) ?? []);

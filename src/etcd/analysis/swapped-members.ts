@@ -1,6 +1,6 @@
 import { hostOf } from '../../base/hosts.ts';
 import type { Facts, From, Member } from '../../model/facts.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf, failedReplies } from '../../model/reply.ts';
 import { currentMembers, ofCluster } from './cluster.ts';
 
 /** Two members, each on the host of the other one's peer URL. */
@@ -31,7 +31,7 @@ export function swappedMembers(
 		answersOf(facts.peerConnections ?? []).some(
 			({ memberId, answer }) => memberId === member.id && answer.clusterId === clusterId,
 		)
-			? silencesOf(replies).find(reply => reply.silence.stage === 'deadline' && ownerOf(reply) === member)
+			? failedReplies(replies).find(reply => reply.silence.stage === 'deadline' && ownerOf(reply) === member)
 			: undefined;
 
 	return members.flatMap((moved): Swap[] => {

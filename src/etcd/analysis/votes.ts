@@ -1,6 +1,6 @@
 import type { StepMember, Vote } from '../../model/action.ts';
 import type { Facts, From, Member } from '../../model/facts.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf, failedReplies } from '../../model/reply.ts';
 import { hasPeer, listsPeers, newestOf } from './counters.ts';
 import { nameOf } from './names.ts';
 import { isDown, isPortClosed, votersOf, type Voter } from './quorum.ts';
@@ -55,7 +55,7 @@ function voteOf(
 	const isConnected = pages.some(samples => hasPeer(samples, member.id));
 	if (state === 'down') {
 		// Peers notice a process that hangs only after some time.
-		const hangs = silencesOf(statuses).some(reply => reply.memberId === member.id && !isPortClosed(reply));
+		const hangs = failedReplies(statuses).some(reply => reply.memberId === member.id && !isPortClosed(reply));
 		return isConnected && hangs ? 'unknown' : 'down';
 	}
 	if (pages.length > 0) {

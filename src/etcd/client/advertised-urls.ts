@@ -8,7 +8,7 @@ import { calls } from './calls.ts';
 import { MemberClient, type Budget } from './member-client.ts';
 
 /** A member advertises one or two URLs; a server must not be able to cause many connections. */
-const mostUrls = 4;
+const maxUrls = 4;
 
 /**
  * Asks for the status at the advertised URLs of members that respond only at another address. No password is sent. Through
@@ -49,7 +49,7 @@ async function tryUrlsOf(
 		const isLocal = reached.some(({ endpoint }) => isLoopback(endpoint));
 		return clientUrls
 			.filter(url => isHttp(url) && !isUnspecified(url) && (isLocal || !isLoopback(url)))
-			.slice(0, mostUrls)
+			.slice(0, maxUrls)
 			.map(async url => ({ ...(await askWho(new MemberClient(url, withoutUser, budget))), memberId: id }));
 	});
 	return Promise.all(tries);

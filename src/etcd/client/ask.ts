@@ -1,7 +1,8 @@
 import type { Probe, Reply } from '../../model/facts.ts';
 import { isAnswered } from '../../model/reply.ts';
 import type { MemberClient } from './member-client.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 /** Sends one request to one member: its answer, or why there is none. Throws errors other than `ProbeError`. */
 export async function reply<T>(client: MemberClient, question: () => Promise<T>): Promise<Reply<T>> {
@@ -37,36 +38,6 @@ export async function gather<T>(
 	await Promise.race(pending.map(async promise => isAnswered(await promise) || all));
 	await waitAtMost(all, graceMs, signal);
 	return [...settled];
-}
-
-/** The result of the work, or undefined after `ms` or if aborted. Does not cancel the work. */
-export async function waitAtMost<T>(work: Promise<T>, ms: number, signal: AbortSignal): Promise<T | undefined> {
-	const enough = new AbortController();
-	const result = await Promise.race([work, sleep(ms, AbortSignal.any([signal, enough.signal])).then(() => undefined)]);
-	enough.abort();
-	return result;
-}
-
-/** Resolves early, without an error, if aborted. */
-export function sleep(ms: number, signal: AbortSignal): Promise<void> {
-	return new Promise(resolve => {
-		const end = () => {
-			clearTimeout(timer);
-			signal.removeEventListener('abort', end);
-			resolve();
-		};
-		const timer = setTimeout(end, signal.aborted ? 0 : ms);
-		signal.addEventListener('abort', end);
-	});
-}
-
-export function oneAtATime(): <T>(work: () => Promise<T>) => Promise<T> {
-	let last: Promise<unknown> = Promise.resolve();
-	return <T>(work: () => Promise<T>) => {
-		const next = last.then(work, work);
-		last = next;
-		return next;
-	};
 }
 
 export function onceForRun<T>(ask: Probe<T>): Probe<T> {

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import { askAll } from './ask.ts';
 import { calls } from './calls.ts';
 import type { MemberClient } from './member-client.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 /** First version with the call. Source: the etcd API, `AuthStatus`, since 3.5. */
 const since = { major: 3, minor: 5, patch: 0 };

@@ -1,5 +1,5 @@
 import type { Alarm, Authentication, DataHash, Member, MemberList, Status } from '../../model/facts.ts';
-import { type Message, encodeFields } from '../../base/protobuf.ts';
+import { type Message, encodeFields } from '../../base/formats/protobuf.ts';
 
 /** A gRPC call: path, request and decoder of the answer. */
 export interface Call<T> {

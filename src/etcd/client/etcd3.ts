@@ -24,7 +24,7 @@ const keepAliveMs = 10_000;
 const idleMs = 60_000;
 const [shortestPauseMs, longestPauseMs] = [200, 5000];
 /** etcd accepts requests of up to 1.5 MiB by default, so a page of keys with values is smaller. */
-const mostBytes = 64 * 1024 * 1024;
+const maxBytes = 64 * 1024 * 1024;
 
 /** The library with our connections. This file is a bundle of its own, so it has no text for users. */
 export function openEtcd3({ port, serverName, cert, key }: Relay, host: Etcd3Host): Etcd3 {
@@ -42,7 +42,7 @@ export function openEtcd3({ port, serverName, cert, key }: Relay, host: Etcd3Hos
 			'grpc.client_idle_timeout_ms': idleMs,
 			'grpc.initial_reconnect_backoff_ms': shortestPauseMs,
 			'grpc.max_reconnect_backoff_ms': longestPauseMs,
-			'grpc.max_receive_message_length': mostBytes,
+			'grpc.max_receive_message_length': maxBytes,
 		},
 		// The default refuses calls for 5 s after a member has restarted.
 		faultHandling: {

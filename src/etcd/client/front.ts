@@ -6,7 +6,7 @@ import type {
 	HealthPage,
 	OwnCertificate,
 	Reply,
-	Silence,
+	RequestFailure,
 	Stage,
 	TimedRead,
 	VersionAnswer,
@@ -21,7 +21,7 @@ import type { Page } from '../../net/http.ts';
 import { MemberClient, type Budget } from './member-client.ts';
 import { plain } from '../../base/plain.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 export function parseVersionPage(page: Page): VersionAnswer {
 	const answer = parseObject(page.body);
@@ -136,7 +136,7 @@ export function anonymousOf(read: Reply<TimedRead>): Reply<AnonymousRead> {
 	return refusedBy ? { endpoint, answer: { accepted: false, refusedBy } } : read;
 }
 
-function refusalOf({ stage }: Silence): AnonymousRead['refusedBy'] {
+function refusalOf({ stage }: RequestFailure): AnonymousRead['refusedBy'] {
 	return stage === 'tls' || stage === 'authentication' || stage === 'permission' ? stage : undefined;
 }
 

@@ -2,11 +2,12 @@ import type { DataHash, Reply, Status } from '../../model/facts.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
-import { askAll, oneAtATime, sleep } from './ask.ts';
+import { askAll } from './ask.ts';
+import { oneAtATime, sleep } from '../../base/node/wait.ts';
 import { calls } from './calls.ts';
 import type { MemberClient } from './member-client.ts';
 import type { EtcdQuestions } from './questions.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 /** Maximum number of retries for a member that has not applied the revision yet. */
 const retries = 10;

@@ -13,8 +13,8 @@ import { targetOf } from './target.ts';
 import { GrpcChannel, type Take } from '../../net/grpc.ts';
 import { GrpcError } from '../../net/grpc-codes.ts';
 import { PageReader, type Page } from '../../net/http.ts';
-import { Message } from '../../base/protobuf.ts';
-import { deadlineSilence, lookupSilence, silenceOfCall, ProbeError } from '../../net/silence.ts';
+import { Message } from '../../base/formats/protobuf.ts';
+import { deadlineError, lookupError, errorOfCall, ProbeError } from '../../net/request-failure.ts';
 import { dialObserved, openSocket, silenceOfTls } from '../../net/socket.ts';
 
 /** Time limit for all requests to one member. */
@@ -199,7 +199,7 @@ export class MemberClient {
 			if (!late.aborted) {
 				throw error;
 			}
-			this.#lateDial ??= this.#hasAddress ? deadlineSilence(ms, false) : lookupSilence(host, ms);
+			this.#lateDial ??= this.#hasAddress ? deadlineError(ms, false) : lookupError(host, ms);
 			throw this.#lateDial;
 		}
 	}
@@ -256,7 +256,7 @@ export class MemberClient {
 
 	async #silenceOf(error: unknown): Promise<unknown> {
 		if (error instanceof GrpcError) {
-			return silenceOfCall(error);
+			return errorOfCall(error);
 		}
 		return error instanceof ProbeError || detailsOf(error).code === 'ABORT_ERR' ? error : this.#broken(error);
 	}
@@ -285,9 +285,9 @@ export class MemberClient {
 			return this.#refusal;
 		}
 		if (this.#dialed !== undefined && !this.#hasAddress) {
-			return lookupSilence(this.#dialed, this.#budget.timeoutMs);
+			return lookupError(this.#dialed, this.#budget.timeoutMs);
 		}
-		const silence = deadlineSilence(this.#budget.timeoutMs, this.#isConnected);
+		const silence = deadlineError(this.#budget.timeoutMs, this.#isConnected);
 		return this.#access.dial && !this.#access.isTlsRemote && !(this.#access.isTunnelSound && this.#isConnected)
 			? new ProbeError('etcd', silence.message, 'omitted')
 			: silence;

@@ -1,7 +1,8 @@
 import type { Reply, Status } from '../../model/facts.ts';
 import { hostOf } from '../../base/hosts.ts';
 import { isAnswered } from '../../model/reply.ts';
-import { reply, waitAtMost } from './ask.ts';
+import { reply } from './ask.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
 import type { MemberClient } from './member-client.ts';
 import { parseMetrics } from './metrics-text.ts';
 import type { EtcdQuestions } from './questions.ts';

@@ -4,13 +4,14 @@ import { isAnswered } from '../../model/reply.ts';
 import { isZeroSilent, readsMetric } from '../analysis/metrics.ts';
 import { t } from '../../base/localize.ts';
 import { secureContextOf } from '../../net/access.ts';
-import { reply, sleep } from './ask.ts';
+import { reply } from './ask.ts';
+import { sleep } from '../../base/node/wait.ts';
 import { type Page, PageReader } from '../../net/http.ts';
 import type { MemberClient } from './member-client.ts';
 import { parseMetrics } from './metrics-text.ts';
 import { followOwnFailures } from './own-calls.ts';
 import type { EtcdQuestions } from './questions.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 /** The metrics of all members. `onFirst` gets their first samples, if a second one follows. */
 export function sampleAll(

@@ -3,9 +3,9 @@ import type { SecureContext } from 'node:tls';
 import type { Pauses } from '../../model/facts.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { PageReader, type Page } from '../../net/http.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { dialDirectly } from '../../net/socket.ts';
-import { sleep, waitAtMost } from './ask.ts';
+import { sleep, waitAtMost } from '../../base/node/wait.ts';
 
 const intervalMs = 50;
 const tickMs = 10;
@@ -14,7 +14,7 @@ const tickMs = 10;
 const lateMs = 100;
 
 /** Each late response costs the server a connection, so the watch ends after this many. */
-const mostConnections = 30;
+const maxConnections = 30;
 
 interface Line {
 	readonly reader: PageReader;
@@ -55,7 +55,7 @@ export class PauseWatch {
 		const main = this.#open();
 		try {
 			// Ends with the error of a request, at the latest when the signal is aborted.
-			while (this.#lines.length <= mostConnections) {
+			while (this.#lines.length <= maxConnections) {
 				const isLate = await this.#ask(main);
 				onProgress(this.#result());
 				// A process can run for only a moment between two pauses.
@@ -91,7 +91,7 @@ export class PauseWatch {
 		const response = this.#get(main);
 		const settled = Promise.allSettled([response]);
 		const before = this.#lines.length;
-		while (this.#lines.length <= mostConnections) {
+		while (this.#lines.length <= maxConnections) {
 			const since = this.#now();
 			const limitMs = lateMs + Math.min(main.connectMs ?? 0, this.#fastestMs);
 			if (await this.#endsBy(settled, since + limitMs)) {
@@ -125,7 +125,7 @@ export class PauseWatch {
 		while (!heard().includes(true) && !this.#signal.aborted) {
 			// If every response is late, only a request that is sent near the end of a silence shows that the path is fast.
 			const isDue = this.#now() - askedAt > Math.max(3 * lateMs, (askedAt - since) / 2);
-			if (isDue && this.#fastestMs > 3 * lateMs && this.#lines.length <= mostConnections) {
+			if (isDue && this.#fastestMs > 3 * lateMs && this.#lines.length <= maxConnections) {
 				askedAt = this.#now();
 				this.#askAgain();
 			}

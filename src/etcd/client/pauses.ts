@@ -1,7 +1,8 @@
 import { t } from '../../base/localize.ts';
 import type { Pauses, Reply } from '../../model/facts.ts';
-import { ProbeError } from '../../net/silence.ts';
-import { askAll, sleep } from './ask.ts';
+import { ProbeError } from '../../net/request-failure.ts';
+import { askAll } from './ask.ts';
+import { sleep } from '../../base/node/wait.ts';
 import type { MemberClient } from './member-client.ts';
 import { PauseWatch } from './pause-watch.ts';
 import type { EtcdQuestions } from './questions.ts';

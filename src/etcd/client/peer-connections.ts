@@ -3,7 +3,7 @@ import { knownMembers } from '../../model/members.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { PageReader } from '../../net/http.ts';
 import type { Budget } from './member-client.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 type Lists = Parameters<typeof knownMembers>[0]['memberLists'];
 

@@ -5,7 +5,8 @@ import { t } from '../../base/localize.ts';
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { isEndedByElection } from '../analysis/quorum.ts';
 import { isIdentified } from '../../net/access.ts';
-import { askAll, gather, reply, sleep, waitAtMost } from './ask.ts';
+import { askAll, gather, reply } from './ask.ts';
+import { sleep, waitAtMost } from '../../base/node/wait.ts';
 import { authStatuses } from './auth-status.ts';
 import { calls } from './calls.ts';
 import { hashAll } from './hash.ts';
@@ -24,7 +25,7 @@ import type { MemberClient, Budget } from './member-client.ts';
 import { likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
 import { sampleAll } from './metrics.ts';
 import { watchPauses } from './pauses.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { EtcdQuestions } from './questions.ts';
 
 /** How long the next request to the other members waits for one that has not responded to the first. */

@@ -4,7 +4,7 @@ import { messageOf } from '../../base/errors.ts';
 import { isHttp } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import type { Access } from '../../net/access.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { socketOf } from '../analysis/connection.ts';
 
 /** The URL for requests to an endpoint, and how to connect to it. */

@@ -1,4 +1,4 @@
-import type { MemberList, MetricsWindow, Reply, Sample, Silence, Status, TimedRead } from '../../model/facts.ts';
+import type { MemberList, MetricsWindow, Reply, Sample, RequestFailure, Status, TimedRead } from '../../model/facts.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { parseMetrics } from '../client/metrics-text.ts';
@@ -81,7 +81,7 @@ function memberListReply(list: Json, endpoint: string): Reply<MemberList> {
 	return list.isObject ? { endpoint, answer: memberListOf(list) } : { endpoint, silence: notReported() };
 }
 
-function notReported(): Silence {
+function notReported(): RequestFailure {
 	const message = t('The imported report does not show why this endpoint did not respond.');
 	return { stage: 'etcd', message, cause: 'omitted' };
 }
@@ -97,7 +97,7 @@ function statuses(plugin: Json | undefined): Reply<Status>[] {
 }
 
 /** The error for this endpoint in the summary. */
-function failureOf(plugin: Json | undefined, endpoint: string): Silence {
+function failureOf(plugin: Json | undefined, endpoint: string): RequestFailure {
 	const line = plugin?.textOrTexts('summary').find(each => each.includes(`"${endpoint}"`) && /fail/i.test(each));
 	return line === undefined
 		? notReported()

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { parseExactJson } from '../../base/exact-json.ts';
+import { parseExactJson } from '../../base/formats/exact-json.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 

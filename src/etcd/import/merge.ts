@@ -1,6 +1,6 @@
 import type { Collected } from '../../engine/collect.ts';
 import { factShapes } from '../../model/facts-shape.ts';
-import type { Endpoint, FactName, Facts, From, Reply, Silence } from '../../model/facts.ts';
+import type { Endpoint, FactName, Facts, From, Reply, RequestFailure } from '../../model/facts.ts';
 import { kubernetesFacts } from '../../model/kubernetes.ts';
 import { identify, knownMembers } from '../../model/members.ts';
 import { isAnswered } from '../../model/reply.ts';
@@ -114,7 +114,7 @@ function withUntold(facts: Partial<Facts>): Partial<Facts> {
 			places.set(id, { endpoint, memberId: id, memberName: name });
 		}
 	}
-	const silence: Silence = {
+	const silence: RequestFailure = {
 		stage: 'etcd',
 		message: t('The imported files do not contain this response.'),
 		cause: 'omitted',

@@ -1,7 +1,7 @@
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { commandIn } from '../../base/shell-prompt.ts';
-import { withoutTerminalCodes } from '../../base/terminal-codes.ts';
+import { commandIn } from '../../base/shell/shell-prompt.ts';
+import { withoutTerminalCodes } from '../../base/shell/terminal-codes.ts';
 import { readEtcdDiagnosis } from './etcd-diagnosis.ts';
 import { etcdctlOutputsIn } from './etcdctl-text.ts';
 import { readEtcdctl } from './etcdctl.ts';

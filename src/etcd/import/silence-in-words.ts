@@ -1,4 +1,4 @@
-import type { Silence, Stage } from '../../model/facts.ts';
+import type { RequestFailure, Stage } from '../../model/facts.ts';
 
 /** In this order: an error about a certificate often mentions the connection, too. */
 const stages: readonly (readonly [pattern: RegExp, stage: Stage])[] = [
@@ -15,7 +15,7 @@ const stages: readonly (readonly [pattern: RegExp, stage: Stage])[] = [
 ];
 
 /** Classifies an error message. If it is unknown, the stage stays open. */
-export function silenceInWords(message: string): Silence {
+export function silenceInWords(message: string): RequestFailure {
 	const stage = stages.find(([pattern]) => pattern.test(message))?.[1];
 	return stage ? { stage, message } : { stage: 'etcd', message, cause: 'omitted' };
 }

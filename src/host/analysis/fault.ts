@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { check, type Check } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';

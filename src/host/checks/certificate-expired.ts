@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import {
 	certificatesInUse,
 	certificateSymptoms,

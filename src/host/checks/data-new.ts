@@ -1,6 +1,6 @@
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { kubeconfigOf } from '../analysis/certificates.ts';
 import { hostCheck } from '../analysis/fault.ts';

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { parseErrorChain } from '../../logs/error-chain.ts';
 import { conditionOf } from '../analysis/condition.ts';
 import { hostCheck } from '../analysis/fault.ts';

@@ -1,7 +1,7 @@
 import { isSecretName } from '../../base/secrets.ts';
 import { shapeAt, shapeOf } from '../../config/schema/config-fields.ts';
-import { containerdShape } from '../../config/schema/containerd-fields.ts';
-import { etcdConfigKeys, etcdConfigMinors } from '../../config/schema/etcd-config-keys.ts';
+import { containerdShape } from '../../config/schema/runtime/containerd-fields.ts';
+import { etcdConfigKeys, etcdConfigMinors } from '../../config/schema/etcd/etcd-config-keys.ts';
 import type { FieldShape } from '../../config/schema/field-shape.ts';
 import { isKnownFlag } from './listed.ts';
 

@@ -1,6 +1,6 @@
 import { isSecretName, withoutSecretsIn } from '../../base/secrets.ts';
 import { k3sSettings } from '../../config/schema/k3s-settings.ts';
-import { kubernetesComponents, typeOfFlag } from '../../config/schema/kubernetes-flags.ts';
+import { kubernetesComponents, typeOfFlag } from '../../config/schema/flags/kubernetes-flags.ts';
 
 /** Valid as a word in YAML, TOML, units and scripts. Lint takes it for a placeholder, and does not judge it. */
 export const masked = '__removed__';

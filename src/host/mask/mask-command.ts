@@ -1,4 +1,4 @@
-import { programOf, splitWords } from '../../base/shell-words.ts';
+import { programOf, splitWords } from '../../base/shell/shell-words.ts';
 import { componentOfVariable } from '../../config/schema/read-processes.ts';
 import { flagIn, flagValue, isTrivial, knownPrograms, maskArgument, masked } from './listed.ts';
 

@@ -1,5 +1,5 @@
-import { programOf } from '../../base/shell-words.ts';
-import { keyPathsOf } from '../../config/schema/containerd-fields.ts';
+import { programOf } from '../../base/shell/shell-words.ts';
+import { keyPathsOf } from '../../config/schema/runtime/containerd-fields.ts';
 import { k3sSettings } from '../../config/schema/k3s-settings.ts';
 import { containerdFields, etcdKeys, kubeletShape } from './listed-fields.ts';
 import { isKnownFlag, isTrivial, knownPrograms } from './listed.ts';

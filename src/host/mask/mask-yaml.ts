@@ -1,5 +1,5 @@
-import { programOf } from '../../base/shell-words.ts';
-import { writtenScalars, type WrittenScalar } from '../../config/parse/yaml-scalars.ts';
+import { programOf } from '../../base/shell/shell-words.ts';
+import { writtenScalars, type WrittenScalar } from '../../config/parse/yaml/yaml-scalars.ts';
 import { isHealthPage, isPodField, type FieldPath } from './listed-fields.ts';
 import { flagIn, flagValue, isTrivial, knownPrograms, listedValue, masked } from './listed.ts';
 import { maskCommand, maskComment, maskedLines, variableValue, wordMasker } from './mask-command.ts';

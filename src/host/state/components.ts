@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { hostOf } from '../../base/hosts.ts';
-import { programOf } from '../../base/shell-words.ts';
+import { programOf } from '../../base/shell/shell-words.ts';
 import { flagsInContainer, flagValues } from '../../config/parse/command-line.ts';
 import type { Flags } from '../../model/flags.ts';
 import type { HostComponent, HostLog, HostProcess, NamedPath, UnitState } from '../../model/host.ts';

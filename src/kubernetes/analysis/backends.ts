@@ -10,7 +10,7 @@ import { keyOf, lookUp, type Lists } from './lookup.ts';
 import { isReady } from './nodes.ts';
 import { containerStatusesOf, nodeNameOf, phaseOf } from './pods.ts';
 import { isFinished } from './recovery.ts';
-import { refusalsOf } from './refusals.ts';
+import { refusalsOf } from './workloads/refusals.ts';
 import { inNamespace, podsSelected, selects } from './selectors.ts';
 import { isOlder } from './time.ts';
 

@@ -5,8 +5,8 @@ import { conditionOf, textOf, type KubeObject } from '../../model/kubernetes.ts'
 import { summarizeMembers } from '../../model/members.ts';
 import { isAnswered, isOmitted } from '../../model/reply.ts';
 import type { ControlPlane, ControlPlaneNode, PartState } from '../../model/control-plane.ts';
-import { etcdPodsIn, etcdUrlsIn, type EtcdPod } from './etcd-pods.ts';
-import { unreachableIn } from './etcd-route-facts.ts';
+import { etcdPodsIn, etcdUrlsIn, type EtcdPod } from './etcd/etcd-pods.ts';
+import { unreachableIn } from './etcd/etcd-route-facts.ts';
 import { runsEtcd } from './nodes.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, staticComponents } from './pods.ts';
 import { hasLostEtcd } from './state.ts';

@@ -16,9 +16,9 @@ import { isReady, labelsOf } from './nodes.ts';
 import { isNetworkPlugin, networkFailureOf, usesPodNetwork, waitsForSandbox } from './pod-network.ts';
 import { nodeNameOf, phaseOf } from './pods.ts';
 import { isFinished, isPodReady, lacksPods, readyPodsOf } from './recovery.ts';
-import { failedWebhookIn, refusalsOf } from './refusals.ts';
+import { failedWebhookIn, refusalsOf } from './workloads/refusals.ts';
 import { inNamespace, selects } from './selectors.ts';
-import { displacedPods, stallsOf } from './stalls.ts';
+import { displacedPods, stallsOf } from './workloads/stalls.ts';
 import { failingWorkloadsOf, missingDriverIn, provisionerOf } from './storage-drivers.ts';
 import { serviceOf } from './webhooks.ts';
 

@@ -2,7 +2,7 @@ import { memoize } from '../../base/memoize.ts';
 import { objectLabel, type KubeObject, type Listing, type ObjectReference } from '../../model/kubernetes.ts';
 import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import { controllerOf } from './owners.ts';
-import { workloadOf } from './workloads.ts';
+import { workloadOf } from './workloads/workloads.ts';
 
 export type Lists = { readonly [Name in ResourceName]?: Listing | undefined };
 export type Named = Pick<ObjectReference, 'kind' | 'name'> & { readonly namespace?: string | undefined };

@@ -4,40 +4,40 @@ import type { Facts } from '../../model/facts.ts';
 import type { Anchor, Problem, Subject } from '../../model/finding.ts';
 import { objectLabel, referenceOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
 import { resourceNames } from '../../model/kubernetes-resources.ts';
-import { etcdPodsIn } from './etcd-pods.ts';
+import { etcdPodsIn } from './etcd/etcd-pods.ts';
 import { controlPlanePods, flagsOf, nodeNameOf } from './pods.ts';
 
-type Known = Partial<Facts>;
+type CollectedFacts = Partial<Facts>;
 
 /** The object in the facts that has the setting of a problem, or else the one that the problem is about. */
 export function objectOfProblem(
 	{ anchor, subject }: Pick<Problem, 'anchor' | 'subject'>,
-	facts: Known,
+	facts: CollectedFacts,
 ): KubeObject | undefined {
 	return (anchor && objectOfAnchor(anchor, subject, facts)) ?? objectOfSubject(subject, facts);
 }
 
-export function objectIn(facts: Known, reference: ObjectReference): KubeObject | undefined {
+export function objectIn(facts: CollectedFacts, reference: ObjectReference): KubeObject | undefined {
 	return objectsOf(facts).get(keyOf(groupOf(reference.apiVersion), reference));
 }
 
 /** By name, or by client URL if the name is not known. */
-export function podOfMember(name: string | undefined, endpoint: string, facts: Known): KubeObject | undefined {
+export function podOfMember(name: string | undefined, endpoint: string, facts: CollectedFacts): KubeObject | undefined {
 	const pod = membersOf(facts).find(each => (name ? each.memberName === name : each.clientUrl === endpoint));
 	return pod && objectIn(facts, { apiVersion: 'v1', kind: 'Pod', namespace: pod.namespace, name: pod.name });
 }
 
-const membersOf = memoize((facts: Known) => etcdPodsIn(facts.pods?.objects ?? []));
+const membersOf = memoize((facts: CollectedFacts) => etcdPodsIn(facts.pods?.objects ?? []));
 
 /** Cached: there can be thousands of findings and objects. */
-const objectsOf = memoize((facts: Known) => {
+const objectsOf = memoize((facts: CollectedFacts) => {
 	const names = [...resourceNames, 'clusterApiReferences'] as const;
 	const objects = [...names.flatMap(name => facts[name]?.objects ?? []), ...kubeadmConfigOf(facts)];
 	return new Map(objects.map(object => [keyOf(groupOf(object.apiVersion), referenceOf(object)), object]));
 });
 
 /** The facts have the fields of this ConfigMap by their paths, not its text. */
-function kubeadmConfigOf({ kubeadmConfig }: Known): KubeObject[] {
+function kubeadmConfigOf({ kubeadmConfig }: CollectedFacts): KubeObject[] {
 	const fields = kubeadmConfig?.config?.fields;
 	const metadata = { name: 'kubeadm-config', namespace: 'kube-system', uid: '' };
 	return fields ? [{ apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { ClusterConfiguration: fields } }] : [];
@@ -47,7 +47,7 @@ function keyOf(group: string, reference: Omit<ObjectReference, 'apiVersion'>): s
 	return `${group} ${objectLabel({ ...reference, apiVersion: '' })}`;
 }
 
-function objectOfSubject(subject: Subject, facts: Known): KubeObject | undefined {
+function objectOfSubject(subject: Subject, facts: CollectedFacts): KubeObject | undefined {
 	switch (subject.kind) {
 		case 'object':
 			return objectIn(facts, { ...subject, kind: subject.kindName });
@@ -58,7 +58,7 @@ function objectOfSubject(subject: Subject, facts: Known): KubeObject | undefined
 	}
 }
 
-function objectOfAnchor(anchor: Anchor, subject: Subject, facts: Known): KubeObject | undefined {
+function objectOfAnchor(anchor: Anchor, subject: Subject, facts: CollectedFacts): KubeObject | undefined {
 	if (anchor.kind === 'object-field') {
 		return objectsOf(facts).get(keyOf(anchor.group, { ...anchor, kind: anchor.kindName }));
 	}
@@ -93,7 +93,7 @@ const kubeadmSections: Readonly<Record<string, string>> = {
 };
 
 /** kubeadm writes the pods again at each upgrade, so its configuration is the source of a flag that it has. */
-function kubeadmConfigFor(component: string, flags: readonly string[], facts: Known): KubeObject | undefined {
+function kubeadmConfigFor(component: string, flags: readonly string[], facts: CollectedFacts): KubeObject | undefined {
 	const fields = facts.kubeadmConfig?.config?.fields ?? {};
 	const isSet = flags.some(flag => `${kubeadmSections[component]}.extraArgs.${flag}` in fields);
 	return isSet || component === 'kubeadm'

@@ -1,7 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import { conditionOf, itemsOf, numberOf, textOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
-import { programOf } from '../../base/shell-words.ts';
+import { programOf } from '../../base/shell/shell-words.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
 import { flagsInContainer } from '../../config/parse/command-line.ts';
 

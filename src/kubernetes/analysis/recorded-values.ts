@@ -2,7 +2,7 @@ import { removed } from '../../base/secrets.ts';
 import { isObject } from '../../base/shapes.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { KubeObject, Listing } from '../../model/kubernetes.ts';
-import { etcdPodsIn } from './etcd-pods.ts';
+import { etcdPodsIn } from './etcd/etcd-pods.ts';
 import { componentOf, staticComponents } from './pods.ts';
 
 const namesIn = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));

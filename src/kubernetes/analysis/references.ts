@@ -3,7 +3,7 @@ import type { Outcome } from '../../model/finding.ts';
 import { containersOf } from './pods.ts';
 import { called, problemWith } from './problem.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { podTemplatesOf, type TemplateFacts } from './templates.ts';
+import { podTemplatesOf, type TemplateFacts } from './workloads/templates.ts';
 import { fieldOf, itemsOf, type Json, type Listing, textOf } from '../../model/kubernetes.ts';
 import { t } from '../../base/localize.ts';
 

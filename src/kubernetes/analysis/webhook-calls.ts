@@ -1,7 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import { eventsOf } from '../events/events.ts';
 import { listOfKind, type Lists } from './lookup.ts';
-import { failedWebhookIn, refusalsOf } from './refusals.ts';
+import { failedWebhookIn, refusalsOf } from './workloads/refusals.ts';
 
 /** Quorum default: a controller that still fails repeats its event within this time. */
 const recentMs = 5 * 60_000;

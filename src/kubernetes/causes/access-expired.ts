@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
 import type { KubernetesCertificates } from '../../model/kubernetes.ts';
 import type { Certificate } from '../../model/values.ts';

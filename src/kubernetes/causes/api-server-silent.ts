@@ -1,8 +1,8 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
 
 /** An API server that starts without etcd exits, so etcd is the first suspect. It can also be only the network. */

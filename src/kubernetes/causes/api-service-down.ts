@@ -1,13 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
-import { allNamesOf, namesOf } from '../../etcd/analysis/names.ts';
+import { allNamesOf, namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
 import { conditionOf, fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../analysis/dependents.ts';
 import { fieldAnchor } from '../analysis/problem.ts';
 import { serviceOf } from '../analysis/webhooks.ts';
-import { callFaultOf, serviceFaultOf } from './backend-fault.ts';
-import { onObject } from './object-steps.ts';
+import { callFaultOf, serviceFaultOf } from '../analysis/backend-fault.ts';
+import { onObject } from '../steps/object-steps.ts';
 
 /** The namespace controller must list every API before it deletes a namespace. */
 export default cause({

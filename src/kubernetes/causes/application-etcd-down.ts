@@ -4,10 +4,16 @@ import { manual } from '../../model/action.ts';
 import { quorumOf } from '../../model/members.ts';
 import { podFailureOf } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../analysis/dependents.ts';
-import { etcdSetsIn, labelOfSet, optionsOfSet, replicasOf, selectedSetOf } from '../analysis/etcd-stateful-sets.ts';
+import {
+	etcdSetsIn,
+	labelOfSet,
+	optionsOfSet,
+	replicasOf,
+	selectedSetOf,
+} from '../analysis/etcd/etcd-stateful-sets.ts';
 import { isPodReady } from '../analysis/recovery.ts';
 import { eventsOf } from '../events/events.ts';
-import { onObject, shortName } from './object-steps.ts';
+import { onObject, shortName } from '../steps/object-steps.ts';
 
 /** In a diagnosis of the cluster, which sees only the pods of such an etcd and not its members. */
 export default manualCause({

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { explainLog } from '../../logs/explain.ts';
 import type { ManualStep } from '../../model/action.ts';
 import { textOf } from '../../model/kubernetes.ts';

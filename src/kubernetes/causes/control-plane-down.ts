@@ -1,7 +1,7 @@
 import { aboutNode, nodeOfLog, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 
 /**
  * With kubeadm, a kubelet uses the API server on its own node, which uses the etcd there. Without them the kubelet runs, but

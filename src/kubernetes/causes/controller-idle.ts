@@ -4,8 +4,8 @@ import { kubectl, manual } from '../../model/action.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { namedOf } from '../analysis/lookup.ts';
 import { flagAnchor } from '../analysis/problem.ts';
-import { deploymentsWithoutPods } from '../analysis/silent-workloads.ts';
-import { retryCreation } from './object-steps.ts';
+import { deploymentsWithoutPods } from '../analysis/workloads/silent-workloads.ts';
+import { retryCreation } from '../steps/object-steps.ts';
 
 const account = 'replicaset-controller';
 const role = `system:controller:${account}`;

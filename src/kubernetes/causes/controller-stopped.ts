@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { explainLog } from '../../logs/explain.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
@@ -14,8 +14,8 @@ import { isControlPlane } from '../analysis/nodes.ts';
 import { controlPlanePods, nodeNameOf } from '../analysis/pods.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { isPodReady, lacksPods } from '../analysis/recovery.ts';
-import { deploymentsWithoutPods } from '../analysis/silent-workloads.ts';
-import { schedulerOf, unseenPods } from '../analysis/stalls.ts';
+import { deploymentsWithoutPods } from '../analysis/workloads/silent-workloads.ts';
+import { schedulerOf, unseenPods } from '../analysis/workloads/stalls.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 
 const ofPod = ['crashing', 'not-ready', 'missing'].map(name => `kubernetes/control-plane-pod-${name}`);

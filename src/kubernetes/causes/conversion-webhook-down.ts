@@ -1,15 +1,15 @@
 import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import type { Call } from '../../model/action.ts';
 import { fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../analysis/dependents.ts';
 import { keyOf } from '../analysis/lookup.ts';
 import { fieldAnchor } from '../analysis/problem.ts';
-import { failedConversionOf } from '../analysis/unreadable-objects.ts';
+import { failedConversionOf } from '../analysis/etcd/unreadable-objects.ts';
 import { serviceOf } from '../analysis/webhooks.ts';
-import { callFaultOf, serviceFaultOf } from './backend-fault.ts';
-import { onObject } from './object-steps.ts';
+import { callFaultOf, serviceFaultOf } from '../analysis/backend-fault.ts';
+import { onObject } from '../steps/object-steps.ts';
 
 /** No step turns the conversion off: objects would then be stored with the fields of another version. */
 export default cause({

@@ -5,7 +5,7 @@ import { dependencyFacts, dependentChecks, dependentsOf } from '../analysis/depe
 import { dnsServersOf } from '../analysis/dns.ts';
 import { isFinished, readyPodsOf } from '../analysis/recovery.ts';
 import { podsSelected } from '../analysis/selectors.ts';
-import { podsFaultOf } from './backend-fault.ts';
+import { podsFaultOf } from '../analysis/backend-fault.ts';
 
 /** Applications that crash at the same time are not folded: nothing shows that DNS is their reason. */
 export default cause({

@@ -1,4 +1,4 @@
-import { etcdPodsIn } from '../analysis/etcd-pods.ts';
+import { etcdPodsIn } from '../analysis/etcd/etcd-pods.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { manualCause } from '../../engine/cause.ts';
@@ -8,7 +8,7 @@ import type { ManualStep, Step } from '../../model/action.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
 import { votersOf } from '../../etcd/analysis/quorum.ts';
-import { stopAndReplace, type MemberFacts } from '../../etcd/causes/member-steps.ts';
+import { stopAndReplace, type MemberFacts } from '../../etcd/steps/member-steps.ts';
 import { quorumOf } from '../../model/members.ts';
 
 /** The last log lines of a member contain the reason for its exit. */

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { findingsAbout, namesOf } from '../../etcd/analysis/names.ts';
+import { findingsAbout } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { outageSymptoms } from '../../etcd/analysis/symptoms.ts';
 import { stepMember } from '../../etcd/analysis/votes.ts';
@@ -8,8 +9,8 @@ import type { Impact } from '../../model/cause.ts';
 import type { From } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { quorumOf } from '../../model/members.ts';
-import { downPodsOf, type DownPod } from '../analysis/etcd-pod-states.ts';
-import { labelOfSet } from '../analysis/etcd-stateful-sets.ts';
+import { downPodsOf, type DownPod } from '../analysis/etcd/etcd-pod-states.ts';
+import { labelOfSet } from '../analysis/etcd/etcd-stateful-sets.ts';
 import { reasonOfPod } from './etcd-pod-reason.ts';
 
 const podDown = 'kubernetes/etcd-pod-down';

@@ -5,7 +5,7 @@ import { manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernetes.ts';
 import { endWords } from '../analysis/endings.ts';
-import { isRunning, type DownPod } from '../analysis/etcd-pod-states.ts';
+import { isRunning, type DownPod } from '../analysis/etcd/etcd-pod-states.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
 import {
 	applicablePart,
@@ -14,7 +14,7 @@ import {
 	kubectlIn,
 	logStep,
 	noPlanText,
-} from '../analysis/stateful-set-advice.ts';
+} from '../analysis/etcd/stateful-set-advice.ts';
 import { eventsOf } from '../events/events.ts';
 
 /** Why one pod does not work. */
@@ -26,10 +26,10 @@ export interface PodReason {
 	readonly isWaiting?: boolean;
 }
 
-type Known = Partial<Pick<Facts, 'podLogs' | 'kubeEvents'>>;
+type PodFacts = Partial<Pick<Facts, 'podLogs' | 'kubeEvents'>>;
 
 /** `name` is what the sentence calls the pod. */
-export function reasonOfPod(down: DownPod, name: string, set: StatefulSetEtcd, facts: Known): PodReason {
+export function reasonOfPod(down: DownPod, name: string, set: StatefulSetEtcd, facts: PodFacts): PodReason {
 	const { member, pod, message } = down;
 	const evidence = [message];
 	const describe = (text: string): ManualStep[] => [describeStep(set, member.pod, text)];
@@ -98,7 +98,7 @@ export function reasonOfPod(down: DownPod, name: string, set: StatefulSetEtcd, f
 	}
 }
 
-function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: Known): PodReason {
+function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: PodFacts): PodReason {
 	const { member, pod, container, state, message } = down;
 	const containerName = container?.name ?? member.container;
 	const isEtcd = containerName === member.container;
@@ -177,7 +177,7 @@ function replaceSteps({ member, pod }: DownPod, set: StatefulSetEtcd): ManualSte
 
 /** The message of the newest warning about an object. */
 function lastWarning(
-	{ kubeEvents }: Known,
+	{ kubeEvents }: PodFacts,
 	uid: string | undefined,
 	isWanted: (reason: string) => boolean,
 ): string | undefined {

@@ -1,6 +1,6 @@
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseHosts, recoverIfGone } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts, recoverIfGone } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
 
 const lost = 'kubernetes/api-server-loses-etcd';

@@ -6,14 +6,14 @@ import type { Explanation } from '../../model/cause.ts';
 import type { Finding } from '../../model/finding.ts';
 import { fieldOf, itemsOf, numberOf, textOf } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
-import { failedPullsOf, imageAnchor, type FailedPull } from '../analysis/failed-pulls.ts';
+import { failedPullsOf, imageAnchor, type FailedPull } from '../analysis/workloads/failed-pulls.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, nodeNameOf } from '../analysis/pods.ts';
-import { waitingDetail } from '../analysis/waiting.ts';
-import { workloadOf } from '../analysis/workloads.ts';
+import { waitingDetail } from '../analysis/workloads/waiting.ts';
+import { workloadOf } from '../analysis/workloads/workloads.ts';
 import { eventsOf } from '../events/events.ts';
-import { pullSteps, type PullGroup } from './image-pull-steps.ts';
+import { pullSteps, type PullGroup } from '../steps/image-pull-steps.ts';
 
 /** One cause for each registry and reason, however many workloads use it. */
 export default manualCause({

@@ -1,59 +1,43 @@
-import type { Cause } from '../../engine/cause.ts';
-import { clusterApiCauses } from '../cluster-api/causes/index.ts';
-import accessExpired from './access-expired.ts';
-import apiServerSilent from './api-server-silent.ts';
-import apiServiceDown from './api-service-down.ts';
-import applicationEtcdDown from './application-etcd-down.ts';
-import componentExits from './component-exits.ts';
-import controlPlaneDown from './control-plane-down.ts';
-import controllerIdle from './controller-idle.ts';
-import controllerStopped from './controller-stopped.ts';
-import conversionWebhookDown from './conversion-webhook-down.ts';
-import dnsDown from './dns-down.ts';
-import etcdExits from './etcd-exits.ts';
-import etcdPodFails from './etcd-pod-fails.ts';
-import etcdRestored from './etcd-restored.ts';
-import etcdUnreachable from './etcd-unreachable.ts';
-import imagePullFails from './image-pull-fails.ts';
-import kubeletStopped from './kubelet-stopped.ts';
-import noNodeFits from './no-node-fits.ts';
-import nodeUnfit from './node-unfit.ts';
-import objectMissing from './object-missing.ts';
-import objectsUnreadable from './objects-unreadable.ts';
-import podNetworkDown from './pod-network-down.ts';
-import podsFailAlike from './pods-fail-alike.ts';
-import podsRejected from './pods-rejected.ts';
-import storageFails from './storage-fails.ts';
-import webhookDown from './webhook-down.ts';
-import providerLimit from './provider-limit.ts';
+import { inOrder, type Cause } from '../../engine/cause.ts';
+import * as clusterApi from '../cluster-api/causes/all.ts';
+import * as kubernetes from './all.ts';
 
-/** Causes found from Kubernetes facts. If several explain the same number of findings, the first is shown. */
-export const clusterCauses: readonly Cause[] = [
-	accessExpired,
-	apiServerSilent,
-	etcdRestored,
-	objectsUnreadable,
-	providerLimit,
-	etcdPodFails,
-	kubeletStopped,
-	etcdExits,
-	componentExits,
-	controlPlaneDown,
-	etcdUnreachable,
-	...clusterApiCauses,
-	imagePullFails,
-	nodeUnfit,
-	podNetworkDown,
-	controllerStopped,
-	noNodeFits,
-	storageFails,
-	objectMissing,
-	podsRejected,
-	webhookDown,
-	conversionWebhookDown,
-	apiServiceDown,
-	dnsDown,
-	controllerIdle,
-	applicationEtcdDown,
-	podsFailAlike,
-];
+const all = [...Object.values(kubernetes), ...Object.values(clusterApi)].flat();
+
+/** Causes found from Kubernetes facts. */
+export const clusterCauses: readonly Cause[] = inOrder(all, [
+	'kubernetes/access-expired',
+	'kubernetes/api-server-silent',
+	'kubernetes/etcd-restored',
+	'kubernetes/objects-unreadable',
+	'kubernetes/provider-limit',
+	'kubernetes/etcd-pod-fails',
+	'kubernetes/kubelet-stopped',
+	'kubernetes/etcd-exits',
+	'kubernetes/component-exits',
+	'kubernetes/control-plane-down',
+	'kubernetes/etcd-unreachable',
+	'cluster-api/controller-stopped',
+	'cluster-api/object-missing',
+	'cluster-api/pause-holds-back',
+	'cluster-api/worker-version',
+	'cluster-api/too-many-unhealthy',
+	'cluster-api/machines-replaced',
+	'cluster-api/deletion-waits',
+	'cluster-api/object-not-ready',
+	'kubernetes/image-pull-fails',
+	'kubernetes/node-unfit',
+	'kubernetes/pod-network-down',
+	'kubernetes/controller-stopped',
+	'kubernetes/no-node-fits',
+	'kubernetes/storage-fails',
+	'kubernetes/object-missing',
+	'kubernetes/pods-rejected',
+	'kubernetes/webhook-down',
+	'kubernetes/conversion-webhook-down',
+	'kubernetes/api-service-down',
+	'kubernetes/dns-down',
+	'kubernetes/controller-idle',
+	'kubernetes/application-etcd-down',
+	'kubernetes/pods-fail-alike',
+]);

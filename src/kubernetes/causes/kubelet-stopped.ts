@@ -1,16 +1,16 @@
 import { conditionOf } from '../../model/kubernetes.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { aboutNode, nodeOfLog, nodeSymptoms, stoppedBy } from '../analysis/node-symptoms.ts';
 import { runsEtcd } from '../analysis/nodes.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual, onHost } from '../../model/action.ts';
 
 /** More nodes have a common reason, which these show. */
-const mostHosts = 3;
+const maxHosts = 3;
 
 /** The node controller sets a node to Unknown if its kubelet stops reporting; its pods may still run. */
 export default manualCause({
@@ -61,9 +61,9 @@ export default manualCause({
 				action: [
 					diagnoseHosts(
 						t('Find out why: the kubelet may have stopped, or may not reach the API server.'),
-						names.slice(0, mostHosts),
+						names.slice(0, maxHosts),
 					),
-					...names.slice(0, mostHosts).map(host =>
+					...names.slice(0, maxHosts).map(host =>
 						manual(t('If the kubelet does not run after that is fixed, start it.'), {
 							host,
 							calls: [onHost('systemctl', 'start', 'kubelet')],

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
 import {
 	conditionOf,
@@ -14,10 +14,10 @@ import {
 } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { keyOf } from '../analysis/lookup.ts';
-import { stallsOf } from '../analysis/stalls.ts';
+import { stallsOf } from '../analysis/workloads/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 import { startMs } from '../analysis/backends.ts';
-import { onObject } from './object-steps.ts';
+import { onObject } from '../steps/object-steps.ts';
 
 /** What keeps pods off the nodes. Equal `because` means the same obstacle. */
 interface Obstacle {

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
 import { conditionOf, conditionsOf, textOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
@@ -11,7 +11,7 @@ import { pressures } from '../analysis/node-conditions.ts';
 import { stoppedBy } from '../analysis/node-symptoms.ts';
 import { networkFailureOf } from '../analysis/pod-network.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
-import { displacedPods } from '../analysis/stalls.ts';
+import { displacedPods } from '../analysis/workloads/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 
 const ofNode = ['node-under-pressure', 'node-problem-events', 'node-usage-high'].map(name => `kubernetes/${name}`);

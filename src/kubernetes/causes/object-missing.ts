@@ -5,10 +5,10 @@ import { kubectl, manual, type Step } from '../../model/action.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { keyOf, type Lists, type Named } from '../analysis/lookup.ts';
-import { refusalsOf } from '../analysis/refusals.ts';
+import { refusalsOf } from '../analysis/workloads/refusals.ts';
 import { inNamespace } from '../analysis/selectors.ts';
-import { stallsOf } from '../analysis/stalls.ts';
-import { retryCreation, shortName } from './object-steps.ts';
+import { stallsOf } from '../analysis/workloads/stalls.ts';
+import { retryCreation, shortName } from '../steps/object-steps.ts';
 
 /** Source: the kubelet, the scheduler and the admission plugins of Kubernetes. */
 const kinds = [

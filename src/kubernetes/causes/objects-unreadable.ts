@@ -1,10 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type ManualStep } from '../../model/action.ts';
 import type { ApiServerHealth } from '../../model/kubernetes.ts';
 import { flagAnchor } from '../analysis/problem.ts';
-import { unreadableIn, type Unreadable, type UnreadableReason } from '../analysis/unreadable-objects.ts';
+import { unreadableIn, type Unreadable, type UnreadableReason } from '../analysis/etcd/unreadable-objects.ts';
 
 /** Nothing renews its Lease while the API server is not ready. */
 const whileNotReady = ['kubernetes/api-server-not-ready', 'kubernetes/leader-lost', 'kubernetes/node-lease-stale'];

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
 import { conditionOf, type KubeObject } from '../../model/kubernetes.ts';
@@ -13,9 +13,9 @@ import { controllerOf } from '../analysis/owners.ts';
 import { isNetworkPlugin, networkFailureOf, usesPodNetwork } from '../analysis/pod-network.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
 import { hasSandbox, isPodReady } from '../analysis/recovery.ts';
-import { stallsOf } from '../analysis/stalls.ts';
+import { stallsOf } from '../analysis/workloads/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
-import { podsFaultOf } from './backend-fault.ts';
+import { podsFaultOf } from '../analysis/backend-fault.ts';
 
 interface NetworkFault extends Pick<Explanation, 'because' | 'evidence' | 'action'> {
 	/** The effect if no workload waits. */
@@ -23,7 +23,7 @@ interface NetworkFault extends Pick<Explanation, 'because' | 'evidence' | 'actio
 	readonly broken: readonly (KubeObject | string)[];
 }
 
-type Known = Lists & { readonly now: number };
+type ObjectFacts = Lists & { readonly now: number };
 
 /** The network plugin or kube-proxy. The agent of a node comes first, because the other signs follow from it. */
 export default cause({
@@ -47,7 +47,7 @@ export default cause({
 	},
 });
 
-function* agentFaults(facts: Known): Generator<NetworkFault> {
+function* agentFaults(facts: ObjectFacts): Generator<NetworkFault> {
 	const failing = (facts.pods?.objects ?? []).filter(pod => {
 		const owner = controllerOf(pod);
 		if (
@@ -80,7 +80,7 @@ function* agentFaults(facts: Known): Generator<NetworkFault> {
 	}
 }
 
-function* pluginFaults({ nodes, now }: Known): Generator<NetworkFault> {
+function* pluginFaults({ nodes, now }: ObjectFacts): Generator<NetworkFault> {
 	const without = (nodes?.objects ?? []).filter(
 		node => networkFailureOf(node) !== undefined && isOlder(now, node.metadata.creationTimestamp, 2 * startMs),
 	);
@@ -110,7 +110,7 @@ function* pluginFaults({ nodes, now }: Known): Generator<NetworkFault> {
 const noAddress =
 	/no IP addresses available|failed to assign an IP address|range is full|no (?:more )?(?:free|available) (?:IPs?\b|addresses)|No more free affine blocks|Could not allocate IP/i;
 
-function* sandboxFaults(facts: Known): Generator<NetworkFault> {
+function* sandboxFaults(facts: ObjectFacts): Generator<NetworkFault> {
 	const stalls = stallsOf(facts).filter(
 		({ stage, message }) => stage === 'sandbox' && /network|\bcni\b/i.test(message) && !/\bpull/.test(message),
 	);
@@ -147,7 +147,7 @@ function* sandboxFaults(facts: Known): Generator<NetworkFault> {
 }
 
 /** Tells a full range from addresses that were not released. */
-function addressesInUse({ pods }: Known, waiting: KubeObject): string {
+function addressesInUse({ pods }: ObjectFacts, waiting: KubeObject): string {
 	const node = nodeNameOf(waiting) ?? '';
 	const holders = (pods?.objects ?? []).filter(
 		pod => nodeNameOf(pod) === node && usesPodNetwork(pod) && hasSandbox(pod),

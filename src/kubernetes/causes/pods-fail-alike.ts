@@ -1,18 +1,18 @@
-import { parseQuantity } from '../../base/kubernetes-quantity.ts';
+import { parseQuantity } from '../../base/formats/kubernetes-quantity.ts';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { diagnoseHosts } from '../../etcd/causes/host-steps.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { kubectl, manual, type ManualStep } from '../../model/action.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { endWords } from '../analysis/endings.ts';
 import { lookUp, namedOf, topWorkload, type Lists } from '../analysis/lookup.ts';
 import { containerStatusesOf, nodeNameOf } from '../analysis/pods.ts';
-import { isOfSeveralWorkloads, sharedErrorsOf, type SharedError } from '../analysis/shared-errors.ts';
-import { crashDetail } from '../analysis/waiting.ts';
-import { workloadPods } from '../analysis/workloads.ts';
-import { onObject } from './object-steps.ts';
+import { isOfSeveralWorkloads, sharedErrorsOf, type SharedError } from '../analysis/workloads/shared-errors.ts';
+import { crashDetail } from '../analysis/workloads/waiting.ts';
+import { workloadPods } from '../analysis/workloads/workloads.ts';
+import { onObject } from '../steps/object-steps.ts';
 
 interface Common {
 	readonly because: string;

@@ -6,8 +6,8 @@ import { fieldAnchorIn } from '../../model/anchor.ts';
 import type { Anchor } from '../../model/finding.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { keyOf } from '../analysis/lookup.ts';
-import { refusalsOf, type Refusal } from '../analysis/refusals.ts';
-import { onObject, retryCreation, shortName } from './object-steps.ts';
+import { refusalsOf, type Refusal } from '../analysis/workloads/refusals.ts';
+import { onObject, retryCreation, shortName } from '../steps/object-steps.ts';
 
 /** The rule that rejects a pod. Equal `because` means the same rule. */
 interface Rule {

@@ -11,14 +11,14 @@ import { nodeNameOf } from '../analysis/pods.ts';
 import { fieldAnchor } from '../analysis/problem.ts';
 import { ongoingEvents } from '../analysis/recovery.ts';
 import { podsSelected } from '../analysis/selectors.ts';
-import { stallsOf } from '../analysis/stalls.ts';
+import { stallsOf } from '../analysis/workloads/stalls.ts';
 import { classOfClaim, failingWorkloadsOf, missingDriverIn, provisionerOf } from '../analysis/storage-drivers.ts';
 import { isOlder } from '../analysis/time.ts';
 import type { KubeEvent } from '../events/events.ts';
-import { podsFaultOf } from './backend-fault.ts';
-import { onObject } from './object-steps.ts';
+import { podsFaultOf } from '../analysis/backend-fault.ts';
+import { onObject } from '../steps/object-steps.ts';
 
-type Known = Lists & { readonly now: number };
+type ObjectFacts = Lists & { readonly now: number };
 
 /** Equal `because` means the same fault. */
 interface StorageFault extends Pick<Explanation, 'because' | 'evidence' | 'action' | 'anchor'> {
@@ -65,7 +65,7 @@ export default cause({
 	},
 });
 
-function* claimFaults(facts: Known): Generator<StorageFault> {
+function* claimFaults(facts: ObjectFacts): Generator<StorageFault> {
 	// A claim that waits for its first pod has none of these.
 	const events = ongoingEvents(facts, ['ProvisioningFailed', 'ExternalProvisioning', 'FailedBinding'], Infinity);
 	const byClaim = Map.groupBy(events, ({ object }) => keyOf(object));
@@ -138,7 +138,7 @@ function evidenceOf(events: readonly KubeEvent[]): string[] {
 	return [t('{0}: {1}', keyOf(newest.object), wholeMessage(newest.message))];
 }
 
-function* mountFaults(facts: Known): Generator<StorageFault> {
+function* mountFaults(facts: ObjectFacts): Generator<StorageFault> {
 	const stalls = stallsOf(facts).filter(
 		({ stage, pod }) => stage === 'volume' && isOlder(facts.now, pod.metadata.creationTimestamp, startMs),
 	);
@@ -174,7 +174,7 @@ function* mountFaults(facts: Known): Generator<StorageFault> {
 
 /** The fault of the pods of a driver, if they have one. */
 function driverFault(
-	facts: Known,
+	facts: ObjectFacts,
 	driver: string,
 	lists: readonly Lists['deployments'][],
 	waiting: StorageFault['broken'],

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
-import { namesOf } from '../../etcd/analysis/names.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { manual, type Call, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -10,15 +10,15 @@ import { keyOf, type Lists } from '../analysis/lookup.ts';
 import { fieldAnchor } from '../analysis/problem.ts';
 import { failedCallsOf } from '../analysis/webhook-calls.ts';
 import { intercepts, interceptedBy, serviceOf, webhooksOf, type Webhook } from '../analysis/webhooks.ts';
-import { callFaultOf, serviceFaultOf, type BackendFault } from './backend-fault.ts';
-import { onObject, retryCreation } from './object-steps.ts';
+import { callFaultOf, serviceFaultOf, type BackendFault } from '../analysis/backend-fault.ts';
+import { onObject, retryCreation } from '../steps/object-steps.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
 
 const certificateChecks = ['kubernetes/trust-bundle-expired', 'kubernetes/tls-secret-expires'];
 /** What fails if nobody can renew a Lease. */
 const leaseChecks = ['kubernetes/leader-lost', 'kubernetes/node-lease-stale', 'kubernetes/leader-flaps'];
 
-type Known = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCertificates'>>;
+type WebhookFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCertificates'>>;
 
 /** One cause for all webhooks of one server that fail for the same reason. */
 export default cause({
@@ -75,7 +75,7 @@ export default cause({
 	},
 });
 
-function faultOf(facts: Known, { configuration, webhook, name, index }: Webhook): BackendFault | undefined {
+function faultOf(facts: WebhookFacts, { configuration, webhook, name, index }: Webhook): BackendFault | undefined {
 	const ofService = serviceFaultOf(facts, fieldOf(webhook, 'clientConfig'));
 	const message = failedCallsOf(facts).get(name) ?? expiredBundle(facts, configuration, index);
 	const before = `--patch=[{"op":"add","path":"/webhooks/${index}/clientConfig/caBundle","value":"`;
@@ -85,7 +85,7 @@ function faultOf(facts: Known, { configuration, webhook, name, index }: Webhook)
 
 /** No call can succeed if all CA certificates have expired, whether or not an event shows one. */
 function expiredBundle(
-	{ bundleCertificates = [], now }: Known,
+	{ bundleCertificates = [], now }: WebhookFacts,
 	configuration: KubeObject,
 	index: number,
 ): string | undefined {

@@ -16,13 +16,19 @@ import { readText } from '../../base/node/read-file.ts';
 import { detailsOf } from '../../base/node/errors.ts';
 import { inTurn } from '../../base/node/yielding.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { openSocket, silenceOfTls, type Opened } from '../../net/socket.ts';
 import { stagedAgent } from '../../net/staged-agent.ts';
 import type { ApiCall } from './calls.ts';
-import { betweenSignInsMs, runExecPlugin, SignInError, type Credential, type ExecHost } from './exec-plugin.ts';
+import {
+	betweenSignInsMs,
+	runExecPlugin,
+	SignInError,
+	type Credential,
+	type ExecHost,
+} from './kubeconfig/exec-plugin.ts';
 import type { KubeAccess } from './kube-access.ts';
-import { openIdCredential, type OpenIdCredential } from './openid.ts';
+import { openIdCredential, type OpenIdCredential } from './kubeconfig/openid.ts';
 import { openConnection } from './open-connection.ts';
 import { dialThrough, proxyFor } from '../../net/proxy.ts';
 import { demandReady } from './readiness.ts';
@@ -60,14 +66,14 @@ export interface ApiAnswer extends ResponseHead {
 }
 
 /** Attempts per call if the server closes the connection before the end of the response. */
-const mostRequests = 3;
+const maxAttempts = 3;
 /** Quorum default: two attempts (`openConnection`). */
 const readyWithinMs = 2000;
 /** Pause before looking for an API server that is ready again, if none was. */
 const betweenChoicesMs = 30_000;
 const betweenReportsMs = 60_000;
 /** Each watch uses one connection. */
-const mostConnections = 32;
+const maxConnections = 32;
 /** A page of 500 large objects has about 20 MB. */
 const largestAnswer = 256 * 1024 * 1024;
 
@@ -204,7 +210,7 @@ export class ApiClient extends ApiReader {
 					return await send(inTime);
 				} catch (error) {
 					const isCut = error instanceof ProbeError && error.silence.stage === 'protocol';
-					if (!isCut || attempt === mostRequests || inTime.aborted) {
+					if (!isCut || attempt === maxAttempts || inTime.aborted) {
 						throw error;
 					}
 				}
@@ -442,7 +448,7 @@ export class ApiClient extends ApiReader {
 			const context = this.server.protocol === 'https:' ? secureContextOf(tls) : undefined;
 			return stagedAgent(
 				() => this.#open(own => openSocket(this.server, tls, context, 'http/1.1', own)),
-				mostConnections,
+				maxConnections,
 				handshake => {
 					this.handshake = handshake;
 				},

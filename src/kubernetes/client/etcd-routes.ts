@@ -1,6 +1,6 @@
 import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { missingRoute, reaches, routeFor, unreachableIn } from '../analysis/etcd-route-facts.ts';
-import { distributionOf, etcdPodsIn, type DistributionSigns, type EtcdPod } from '../analysis/etcd-pods.ts';
+import { missingRoute, reaches, routeFor, unreachableIn } from '../analysis/etcd/etcd-route-facts.ts';
+import { distributionOf, etcdPodsIn, type DistributionSigns, type EtcdPod } from '../analysis/etcd/etcd-pods.ts';
 import type { FactName, LiveProbes, Reply } from '../../model/facts.ts';
 import { PermissionError } from '../../model/permission.ts';
 import type { EtcdAccess, EtcdRoute, EtcdStep } from '../../model/kubernetes.ts';

@@ -1,4 +1,4 @@
-import type { EtcdPod } from '../analysis/etcd-pods.ts';
+import type { EtcdPod } from '../analysis/etcd/etcd-pods.ts';
 import type { Facts, LiveProbes, Reply } from '../../model/facts.ts';
 import { answersOf, isAnswered } from '../../model/reply.ts';
 import { ExpectedError } from '../../base/errors.ts';
@@ -7,7 +7,7 @@ import { isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { once } from '../../base/memoize.ts';
 import type { Budget } from '../../etcd/client/member-client.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { readEtcdctl } from '../../etcd/import/etcdctl.ts';
 import type { Found } from '../../etcd/import/found.ts';
 import { Json } from '../../etcd/import/json.ts';

@@ -1,7 +1,7 @@
 import { isObject } from '../../base/shapes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { ApiClient } from './api-client.ts';
 import type { ApiCall } from './calls.ts';
 import { forwardSilence } from './stream-refusal.ts';

@@ -4,13 +4,13 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { readPem } from '../../net/pem-file.ts';
-import { readPlainYaml } from '../../config/parse/plain-yaml.ts';
+import { readPlainYaml } from '../../config/parse/yaml/plain-yaml.ts';
 import type { Access } from '../../net/access.ts';
-import type { ExecPlugin } from './exec-plugin.ts';
-import type { OpenIdLogin } from './openid.ts';
-import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
-import { checkConflicts, listOf, text, textsIn, type Fields } from './kubeconfig-fields.ts';
-import { resolveContext } from './resolve-context.ts';
+import type { ExecPlugin } from './kubeconfig/exec-plugin.ts';
+import type { OpenIdLogin } from './kubeconfig/openid.ts';
+import { readItems, type KubeContext, type Kubeconfig } from './kubeconfig/kubeconfig.ts';
+import { checkConflicts, listOf, text, textsIn, type Fields } from './kubeconfig/kubeconfig-fields.ts';
+import { resolveContext } from './kubeconfig/resolve-context.ts';
 
 /** Address and credentials of a context. Contains secrets: never show or store it. */
 export interface KubeAccess {

@@ -5,7 +5,7 @@ import { PermissionError } from '../../model/permission.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { finish, inTurn } from '../../base/node/yielding.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { ApiError, type ApiReader } from './api-client.ts';
 import { apiCalls, type ListQuery } from './calls.ts';
 import type { Discovery } from './discovery.ts';
@@ -17,9 +17,9 @@ const largestPage = 500;
 /** Number of objects in the first page, before their size is known. */
 const firstPage = 100;
 /** More than Kubernetes supports of any kind (150,000 pods). */
-const mostObjects = 500_000;
+const maxObjects = 500_000;
 /** The API server fills each page except the last. */
-const mostPartialPages = 10;
+const maxPartialPages = 10;
 
 export interface Page {
 	readonly objects: readonly KubeObject[];
@@ -172,7 +172,7 @@ export async function* rawPages(
 		const items = Array.isArray(list['items']) ? list['items'].length : 0;
 		count += items;
 		partialPages += items < limit ? 1 : 0;
-		if (count > mostObjects || partialPages > mostPartialPages) {
+		if (count > maxObjects || partialPages > maxPartialPages) {
 			throw new ExpectedError(t('{0}: the API server returns a list without an end.', resourceInWords(resource)));
 		}
 		yield list;

@@ -2,7 +2,7 @@ import type { EtcdCertificates } from './etcd-routes.ts';
 import { demand } from './reviews.ts';
 import { secretFields } from './secret-fields.ts';
 import { makeClientCertificate } from '../../net/client-certificate.ts';
-import { madeCertificate } from '../analysis/made-certificate.ts';
+import { madeCertificate } from '../analysis/etcd/made-certificate.ts';
 import { t } from '../../base/localize.ts';
 import type { OpenCluster } from './open-cluster.ts';
 import type { WorkloadName } from './workload-name.ts';

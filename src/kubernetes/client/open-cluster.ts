@@ -2,10 +2,10 @@ import { ApiClient, type ApiHost, type ApiReader } from './api-client.ts';
 import { Discovery } from './discovery.ts';
 import type { EtcdCertificates } from './etcd-routes.ts';
 import { accessOfContext, type KubeAccess } from './kube-access.ts';
-import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig.ts';
-import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig-files.ts';
+import { readKubeconfig, type KubeContext, type Kubeconfig } from './kubeconfig/kubeconfig.ts';
+import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig/kubeconfig-files.ts';
 import { Lists } from './lists.ts';
-import { notesOnContext, resolveContext } from './resolve-context.ts';
+import { notesOnContext, resolveContext } from './kubeconfig/resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 

@@ -1,9 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { type Opened } from '../../net/socket.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 
 /** With two of three API servers down, one of 57 connections still fails after this many attempts. */
-const mostAttempts = 10;
+const maxAttempts = 10;
 /** Quorum default: a TLS handshake takes three round trips, which are rarely longer than 300 ms. */
 const firstTimeoutMs = 1000;
 
@@ -24,7 +24,7 @@ export function openConnection(
 		const settle = (act: () => void) => {
 			clearTimeout(next);
 			clearTimeout(limit);
-			attempts = mostAttempts;
+			attempts = maxAttempts;
 			pending.forEach(attempt => attempt.abort());
 			pending.clear();
 			act();
@@ -34,14 +34,14 @@ export function openConnection(
 			const own = new AbortController();
 			pending.add(own);
 			attempts++;
-			next = setTimeout(() => attempts < mostAttempts && attempt(), firstTimeoutMs * 2 ** (attempts - 1));
+			next = setTimeout(() => attempts < maxAttempts && attempt(), firstTimeoutMs * 2 ** (attempts - 1));
 			open(AbortSignal.any([signal, own.signal])).then(
 				opened => (pending.delete(own) ? settle(() => resolve(opened)) : opened.socket.destroy()),
 				(error: unknown) => {
 					if (!pending.delete(own)) {
 						return;
 					}
-					if (isCut(error) && attempts < mostAttempts && !signal.aborted) {
+					if (isCut(error) && attempts < maxAttempts && !signal.aborted) {
 						attempt();
 					} else if (!isCut(error) || pending.size === 0) {
 						settle(() => reject(error));

@@ -12,7 +12,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import { certificateOf, parsePem } from '../../net/certificates.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { ClosedHandshakeError } from '../../net/socket.ts';
 import { parseMetrics } from '../../etcd/client/metrics-text.ts';
 import { ApiError, errorOf, type ApiAnswer, type ApiClient, type ApiReader } from './api-client.ts';

@@ -7,7 +7,7 @@ import { Duplex } from 'node:stream';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { t } from '../../base/localize.ts';
 import type { Dial } from '../../net/access.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { ApiClient } from './api-client.ts';
 import { apiCalls } from './calls.ts';
 import { forwardSilence } from './stream-refusal.ts';

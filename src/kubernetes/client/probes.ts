@@ -1,5 +1,5 @@
 import type { KubernetesProbes } from '../../model/facts.ts';
-import { slowCallMs, slowCallsIn } from '../analysis/etcd-calls.ts';
+import { slowCallMs, slowCallsIn } from '../analysis/etcd/etcd-calls.ts';
 import {
 	type ApiServerVersion,
 	type Listing,
@@ -11,8 +11,9 @@ import {
 	type KubeObject,
 } from '../../model/kubernetes.ts';
 import { kubernetesResources, resourceNames } from '../../model/kubernetes-resources.ts';
-import { silencesOf } from '../../model/reply.ts';
-import { onceForRun, sleep } from '../../etcd/client/ask.ts';
+import { failedReplies } from '../../model/reply.ts';
+import { onceForRun } from '../../etcd/client/ask.ts';
+import { sleep } from '../../base/node/wait.ts';
 import { clockOf } from '../../etcd/client/front.ts';
 import { type ApiClient, type ApiReader } from './api-client.ts';
 import { clusterApiReferences } from './cluster-api-references.ts';
@@ -115,7 +116,7 @@ export function kubernetesProbes(
 				// Without etcd, a kubelet cannot report that its etcd stopped: it uses the API server on its node.
 				etcd.probes?.statuses(signal).catch(orNone),
 			]);
-			const silent = silencesOf(statuses ?? []).map(({ endpoint }) => endpoint);
+			const silent = failedReplies(statuses ?? []).map(({ endpoint }) => endpoint);
 			const webhooks = [...validating, ...mutating].flatMap(each => itemsOf(each, 'webhooks'));
 			const servers = [
 				...apis.map(api => fieldOf(api, 'spec')),

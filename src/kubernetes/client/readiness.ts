@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { Opened } from '../../net/socket.ts';
 import { apiCalls } from './calls.ts';
 

@@ -1,4 +1,4 @@
-import { sleep } from '../../etcd/client/ask.ts';
+import { sleep } from '../../base/node/wait.ts';
 
 /** The start of a response. */
 export interface ResponseHead {
@@ -17,7 +17,7 @@ export interface Repeating<T> {
 }
 
 /** Source: client-go, rest/request.go */
-const mostRetries = 10;
+const maxRetries = 10;
 
 /**
  * Sends a request again after the pause that a response with 429 or 5xx asks for, as client-go does. If the time runs out,
@@ -26,7 +26,7 @@ const mostRetries = 10;
 export async function withRetryAfter<T>(send: () => Promise<T>, repeating: Repeating<T>): Promise<T> {
 	const { signal, withinMs } = repeating;
 	let result = await send();
-	for (let retry = 0, pausedMs = 0; retry < mostRetries; retry++) {
+	for (let retry = 0, pausedMs = 0; retry < maxRetries; retry++) {
 		const pauseMs = pauseOf(repeating.headOf(result));
 		pausedMs += pauseMs;
 		if (pausedMs > withinMs) {

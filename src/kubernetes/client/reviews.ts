@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { PermissionError } from '../../model/permission.ts';
 import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { ApiError, type ApiClient } from './api-client.ts';
 import { apiCalls, type Review } from './calls.ts';
 

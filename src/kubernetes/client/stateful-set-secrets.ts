@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import type { Access } from '../../net/access.ts';
-import { mountOf, type SetPod } from '../analysis/etcd-stateful-sets.ts';
+import { mountOf, type SetPod } from '../analysis/etcd/etcd-stateful-sets.ts';
 import type { ApiClient } from './api-client.ts';
 import { secretFields } from './secret-fields.ts';
 

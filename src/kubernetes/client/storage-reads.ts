@@ -7,7 +7,7 @@ import {
 	resourceNames,
 	type KubernetesResource,
 } from '../../model/kubernetes-resources.ts';
-import { decodeFailuresIn } from '../analysis/unreadable-objects.ts';
+import { decodeFailuresIn } from '../analysis/etcd/unreadable-objects.ts';
 import { ApiError, type ApiReader } from './api-client.ts';
 import type { Discovery } from './discovery.ts';
 import type { ListProbes } from './list-probes.ts';

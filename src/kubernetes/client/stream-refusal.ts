@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import { ApiError } from './api-client.ts';
 
 /**

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { t } from '../../base/localize.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { ApiClient } from './api-client.ts';
 import type { ApiCall } from './calls.ts';
 import type { Receiver, Sender } from './ws.ts';

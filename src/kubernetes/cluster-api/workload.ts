@@ -1,7 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import type { ClusterApiRow, TreeOptions, Workload } from './row.ts';
 import { isControlPlaneMachine, nodeNameOfMachine } from './objects.ts';
-import { drainBlockersOf } from '../analysis/drain-blockers.ts';
+import { drainBlockersOf } from '../analysis/workloads/drain-blockers.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, phaseOf } from '../analysis/pods.ts';
 import { conditionOf, type KubeObject, objectLabel, referenceOf } from '../../model/kubernetes.ts';
 import { remediationRules, waitsForRemediation } from './remediation.ts';

@@ -163,7 +163,7 @@ function indexed(
 }
 
 /** Maximum number of causes of one kind. */
-const mostCauses = 3;
+const maxCauses = 3;
 
 function causeLinks(effect: EventGroup, possible: Possible): EventLink[] {
 	return causes
@@ -176,7 +176,7 @@ function causeLinks(effect: EventGroup, possible: Possible): EventLink[] {
 						cause.key !== effect.key && rule.causes.includes(cause.reason) && precedes(cause, effect, rule.minutes),
 				)
 				.sort((a, b) => b.last - a.last)
-				.slice(0, mostCauses)
+				.slice(0, maxCauses)
 				.map((cause): EventLink => ({
 					rule: 'cause',
 					words: rule.words(),

@@ -1,5 +1,5 @@
 import { atOnce } from '../../base/at-once.ts';
-import { workloadOf } from '../analysis/workloads.ts';
+import { workloadOf } from '../analysis/workloads/workloads.ts';
 import { type EventCategory, meaningOfReason } from './reasons.ts';
 import { templateOf } from './template.ts';
 import { severities, type Severity } from '../../model/finding.ts';

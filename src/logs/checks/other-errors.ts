@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { groupInWords, readable } from '../log-check.ts';
 import { nameOfLog } from '../log-name.ts';
 
-const mostGroups = 10;
+const maxGroups = 10;
 
 /** Reports errors that match no known line. */
 export default check({
@@ -16,7 +16,7 @@ export default check({
 		for (const log of yield* readable(logs)) {
 			const subject = { kind: 'file', document: log.document } as const;
 			const fatalFirst = log.otherErrors.toSorted((a, b) => Number(b.isFatal === true) - Number(a.isFatal === true));
-			for (const group of fatalFirst.slice(0, mostGroups)) {
+			for (const group of fatalFirst.slice(0, maxGroups)) {
 				yield {
 					message: groupInWords(log, group),
 					subject,
@@ -28,9 +28,9 @@ export default check({
 					}),
 				};
 			}
-			if (log.otherErrors.length > mostGroups) {
+			if (log.otherErrors.length > maxGroups) {
 				yield {
-					message: t('{0}: {1} more types of errors.', nameOfLog(log.document), log.otherErrors.length - mostGroups),
+					message: t('{0}: {1} more types of errors.', nameOfLog(log.document), log.otherErrors.length - maxGroups),
 					subject,
 				};
 			}

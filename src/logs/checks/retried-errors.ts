@@ -2,7 +2,7 @@ import { check } from '../../engine/check.ts';
 import { groupInWords, readable } from '../log-check.ts';
 import { persistentCount } from '../log-tally.ts';
 
-const mostGroups = 5;
+const maxGroups = 5;
 
 /** Components of Kubernetes log temporary and lasting errors alike, and can keep running while nothing works. */
 export default check({
@@ -13,7 +13,7 @@ export default check({
 	needs: ['logs'],
 	*run({ logs }) {
 		for (const log of yield* readable(logs)) {
-			for (const group of log.retriedErrors?.slice(0, mostGroups) ?? []) {
+			for (const group of log.retriedErrors?.slice(0, maxGroups) ?? []) {
 				yield {
 					message: groupInWords(log, group),
 					subject: { kind: 'file', document: log.document },

@@ -4,7 +4,7 @@ import type { LogDigest } from '../../model/log-facts.ts';
 import { logCheck } from '../log-check.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */
-const leastFreeShare = 0.1;
+const minFreeShare = 0.1;
 
 /** All members reject writes while the alarm is active. */
 export default logCheck({
@@ -14,7 +14,7 @@ export default logCheck({
 		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
 	severity: 'error',
 	remedyFor: ({ defragmented }: LogDigest) =>
-		defragmented && defragmented.sizeBytes - defragmented.inUseBytes < defragmented.sizeBytes * leastFreeShare
+		defragmented && defragmented.sizeBytes - defragmented.inUseBytes < defragmented.sizeBytes * minFreeShare
 			? t(
 					'Defragmentation does not help: {0} of {1} are in use. Delete keys that are not needed, or raise the quota: `quorum alarm resolve --quota SIZE`. Its plan also compacts. Compaction permanently deletes older values of keys.',
 					formatBytes(defragmented.inUseBytes),

@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeOwnFile } from '../../base/node/write-file.ts';
 import type { HostSecrets } from './ssh-host.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 const isWindows = process.platform === 'win32';
 

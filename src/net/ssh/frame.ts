@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 /** Bytes that are kept of the text around a command's output. */
 const maxOutside = 4096;

@@ -39,7 +39,7 @@ export class UnreachableError extends ExpectedError {}
 /** Exit code of `ssh` itself. */
 const sshFailed = 255;
 /** Limit for output that is read as text. */
-const mostBytes = 64 * 1024 * 1024;
+const maxBytes = 64 * 1024 * 1024;
 
 /**
  * Runs one command with the system's `ssh` and its configuration. Rejects unknown and changed host keys. Throws
@@ -186,8 +186,8 @@ async function textOf(stream: AsyncIterable<Buffer>): Promise<string> {
 	for await (const chunk of stream) {
 		chunks.push(chunk);
 		bytes += chunk.length;
-		if (bytes > mostBytes) {
-			throw new ExpectedError(t('The command printed more than {0} bytes.', mostBytes));
+		if (bytes > maxBytes) {
+			throw new ExpectedError(t('The command printed more than {0} bytes.', maxBytes));
 		}
 	}
 	return Buffer.concat(chunks).toString('utf8');

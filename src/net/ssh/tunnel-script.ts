@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { TlsRequest } from '../access.ts';
-import { ProbeError } from '../silence.ts';
+import { ProbeError } from '../request-failure.ts';
 
 /** Credentials on a host: PEM files, or a kubeconfig that contains them. */
 export type RemoteIdentity =

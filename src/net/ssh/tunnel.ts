@@ -5,7 +5,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { t } from '../../base/localize.ts';
 import { turnsOf } from '../../base/turns.ts';
 import type { Dial, TlsRequest } from '../access.ts';
-import type { ProbeError } from '../silence.ts';
+import type { ProbeError } from '../request-failure.ts';
 import { ClosedHandshakeError } from '../socket.ts';
 import { answerPrompts } from './askpass.ts';
 import type { SshHost } from './ssh-host.ts';

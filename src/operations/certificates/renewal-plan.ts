@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand, shellCommandOf } from '../../base/shell-command.ts';
+import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts';
 import { kubeconfigAdvice } from '../../host/renewal.ts';
 import * as scripts from '../../host/renewal-scripts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';

@@ -83,7 +83,7 @@ export function clusterOf(node: SurveyedNode): string {
 }
 
 /** kubeadm dates a certificate back by this time. Source: `CertificateBackdate` in its constants. */
-const mostOffsetMs = 5 * 60_000;
+const maxOffsetMs = 5 * 60_000;
 
 /** Throws `ExpectedError` with what to do if a renewal would fail or do harm. */
 export function demandRenewable(nodes: readonly SurveyedNode[]): void {
@@ -118,11 +118,11 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 	if (clusterOf(node) === '') {
 		return t('/etc/kubernetes/pki/ca.crt cannot be read. Copy it from another node.');
 	}
-	if (Math.abs(node.clockOffsetMs) > mostOffsetMs) {
+	if (Math.abs(node.clockOffsetMs) > maxOffsetMs) {
 		const minutes = Math.round(Math.abs(node.clockOffsetMs) / 60_000);
 		return t('Its clock differs from that of this machine by {0} min. Correct the wrong clock first.', minutes);
 	}
-	if (node.facts.get('notBefore')?.some(date => Date.parse(date) > now + mostOffsetMs)) {
+	if (node.facts.get('notBefore')?.some(date => Date.parse(date) > now + maxOffsetMs)) {
 		return t('Its clock is earlier than the start of its certificates. Correct the clock first.');
 	}
 	if (authority !== undefined) {

@@ -4,7 +4,7 @@ import { fitsAfterDefragmentation } from '../../etcd/analysis/space.ts';
 import type { Alarm } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import {
-	demandQuorum,
+	assertQuorum,
 	leaderOf,
 	liveVoters,
 	memberNamed,
@@ -22,7 +22,7 @@ import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Disarms active alarms of one kind, optionally of one member only. */
 export function disarmPlan(state: ClusterState, alarm: Alarm['alarm'], wanted?: string): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	const memberId = wanted === undefined ? undefined : memberNamed(state, wanted).id;
 	const raised = state.alarms.filter(each => each.alarm === alarm && (memberId ?? each.memberId) === each.memberId);
 	if (raised.length === 0) {

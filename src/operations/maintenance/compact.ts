@@ -1,13 +1,13 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { demandQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
+import { assertQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
 import { etcdctl, longTimeout } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { healthy, clusterCondition, planFor } from './parts.ts';
 
 /** Compacts up to the given revision, by default the newest. */
 export function compactPlan(state: ClusterState, wanted?: number): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	const newest = newestRevision(state);
 	const revision = wanted ?? newest;
 	// An empty cluster is at revision 1, which cannot be compacted.

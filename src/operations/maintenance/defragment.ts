@@ -3,7 +3,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import {
-	demandQuorum,
+	assertQuorum,
 	isLive,
 	leaderOf,
 	liveVoters,
@@ -35,7 +35,7 @@ export function defragmentPlan(state: ClusterState, wanted: readonly string[] = 
 
 /** The members to defragment. Throws if a voter cannot vote, because another blocked one could cost the quorum. */
 export function membersToDefragment(state: ClusterState, wanted: readonly string[]): LiveMember[] {
-	demandQuorum(state);
+	assertQuorum(state);
 	const named = wanted.map(name => memberNamed(state, name));
 	const all = named.length > 0 ? named : voters(state);
 	const missing = missingVotes(state);
@@ -93,8 +93,8 @@ function freeOf({ status }: LiveMember): number {
 
 /** Whether the free pages justify blocking the member: a tenth of its file, and 1 MiB or a tenth of its quota. */
 export function gainsSpace(member: LiveMember): boolean {
-	const leastBytes = Math.min(MiB, (member.quotaBytes ?? Infinity) / 10);
-	return freeOf(member) >= Math.max(leastBytes, member.status.dbSizeBytes / 10);
+	const minBytes = Math.min(MiB, (member.quotaBytes ?? Infinity) / 10);
+	return freeOf(member) >= Math.max(minBytes, member.status.dbSizeBytes / 10);
 }
 
 function gains(members: readonly LiveMember[]): string[] {

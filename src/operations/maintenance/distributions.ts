@@ -1,6 +1,6 @@
 import { documentOf } from '../../report/markdown-text.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 export const distributions = ['k3s', 'rke2', 'cluster-api', 'vks'] as const;
 export type Distribution = (typeof distributions)[number];

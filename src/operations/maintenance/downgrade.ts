@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
-import { demandQuorum, leaderOf, liveMembers, type ClusterState } from '../cluster-state.ts';
+import { assertQuorum, leaderOf, liveMembers, type ClusterState } from '../cluster-state.ts';
 import { etcdctl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { callMs, healthy, clusterCondition, planFor } from './parts.ts';
@@ -62,7 +62,7 @@ export function cancelDowngradePlan(state: ClusterState): Plan {
 }
 
 function demandKnown(state: ClusterState): string {
-	demandQuorum(state);
+	assertQuorum(state);
 	const version = parseVersion(state.version ?? '');
 	if (!version || compareVersions(version, since) < 0) {
 		throw new ExpectedError(

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isSecretKey } from '../../storage/format/value-secrets.ts';
-import { demandQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
+import { assertQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
 import type { EtcdCall } from '../etcd-call.ts';
 import { etcdctl, operands } from '../etcdctl.ts';
 import type { Plan } from '../plan.ts';
@@ -67,7 +67,7 @@ function editPlan(
 		readonly undo: string | undefined;
 	},
 ): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	const endpoint = endpointOf(state);
 	return planFor(state, call.name, {
 		title: about.title,

@@ -6,7 +6,7 @@ import { parseYaml } from '../../config/parse/limits.ts';
 import { risksOf, unknownUser } from '../../report/minimal-role.ts';
 import type { AppliedObject } from '../kubernetes-step.ts';
 import type { Plan, PlanCluster, Step } from '../plan.ts';
-import { shellCommandOf, shellCommand } from '../../base/shell-command.ts';
+import { shellCommandOf, shellCommand } from '../../base/shell/shell-command.ts';
 import { callMs, planId } from './parts.ts';
 
 const kinds = ['ClusterRole', 'ClusterRoleBinding', 'Role', 'RoleBinding'];

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
-import { dataDirWords } from '../../etcd/causes/member-folders.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
+import { dataDirWords } from '../../etcd/steps/member-folders.ts';
 import { nameOrId, type ClusterState, type MemberState } from '../cluster-state.ts';
 import type { Step } from '../plan.ts';
 import { callMs, clusterCondition } from './parts.ts';

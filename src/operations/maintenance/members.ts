@@ -4,7 +4,7 @@ import type { Member } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { t } from '../../base/localize.ts';
 import {
-	demandQuorum,
+	assertQuorum,
 	isLive,
 	nameWithId,
 	leaderOf,
@@ -35,7 +35,7 @@ import {
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 export function addMemberPlan(state: ClusterState, name: string, peerUrl: string): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	demandPeerUrl(peerUrl);
 	refuseSecondLearner(state);
 	const known = state.members.find(member => member.name === name || hasPeerUrl(member, peerUrl));
@@ -66,7 +66,7 @@ function newMember(name: string, peerUrl: string): Member {
 }
 
 export function promotePlan(state: ClusterState, wanted: string): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	const member = memberNamed(state, wanted);
 	if (!member.isLearner) {
 		throw new ExpectedError(t('{0} is already a voter.', nameWithId(member)));
@@ -101,7 +101,7 @@ function matchNote(state: ClusterState, member: MemberState): string {
 }
 
 export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: readonly string[]): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	peerUrls.forEach(demandPeerUrl);
 	const member = memberNamed(state, wanted);
 	const taken = state.members.find(each => each.id !== member.id && peerUrls.some(url => hasPeerUrl(each, url)));
@@ -241,7 +241,7 @@ function removalNotes(state: ClusterState, member: MemberState): string[] {
 }
 
 function removeSteps(state: ClusterState, member: MemberState): Step[] {
-	demandQuorum(state);
+	assertQuorum(state);
 	refuseLosingQuorum(state, member, afterRemoval(tally(state), member.id));
 	const endpoint = endpointToAsk(state, member);
 	const isGone = clusterCondition(without(state, member), { name: 'member-gone', memberId: member.id });

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import {
-	demandQuorum,
+	assertQuorum,
 	leaderOf,
 	liveVoters,
 	memberNamed,
@@ -14,7 +14,7 @@ import type { Plan, Step } from '../plan.ts';
 import { callMs, healthy, clusterCondition, ofMember, planFor } from './parts.ts';
 
 export function moveLeaderPlan(state: ClusterState, wanted?: string): Plan {
-	demandQuorum(state);
+	assertQuorum(state);
 	const leader = leaderOf(state);
 	const named = wanted === undefined ? successorOf(state) : memberNamed(state, wanted);
 	const target = liveVoters(state).find(member => member === named);

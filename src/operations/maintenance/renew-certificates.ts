@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
 import type { Plan } from '../plan.ts';
 import { healthy, planFor, settleMs } from './parts.ts';

@@ -1,7 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import {
 	isLive,
 	leaderOf,

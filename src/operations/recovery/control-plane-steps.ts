@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Condition, IfStuck, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import {

@@ -124,14 +124,14 @@ function newClustersOf(seen: readonly Assessed[], ranking: readonly HostRank[]):
 	return seen.filter(({ host }) => ranking.some(each => each.host === host.name && isOfNewCluster(each.rank)));
 }
 
-interface Known extends Pick<Decision, 'ranking' | 'comparison' | 'discarded'> {
+interface RankedDisks extends Pick<Decision, 'ranking' | 'comparison' | 'discarded'> {
 	readonly members: readonly Member[];
 	readonly unknown: readonly Unread[];
 }
 
 function waysOf(
 	assessments: readonly Assessment[],
-	{ ranking, comparison, discarded, members, unknown }: Known,
+	{ ranking, comparison, discarded, members, unknown }: RankedDisks,
 ): Way[] {
 	const wrong = wrongHostsOf(assessments);
 	if (wrong.length > 0) {

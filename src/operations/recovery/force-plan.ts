@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Condition, SshCondition, Step } from '../plan.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { hostPathOf } from '../../base/host-paths.ts';
 import { etcdctl, promoteByUrl } from '../etcdctl.ts';
 import type { ActHost } from './act-host.ts';

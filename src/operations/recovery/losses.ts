@@ -1,6 +1,6 @@
 import type { UncommittedEntry } from '../../model/disk-facts.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { compareVersions, parseVersion } from '../../base/version.ts';
 import { isOfOtherCluster, type DiskComparison } from '../../storage/analysis/disk-comparison.ts';
 import { dataDirOf, type Assessed, type HostRank } from './assessment.ts';

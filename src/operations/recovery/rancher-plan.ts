@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand, shellCommandOf } from '../../base/shell-command.ts';
+import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import type { Plan, PlanCluster, Step } from '../plan.ts';
 import { isAssessed, type Assessment } from './assessment.ts';

@@ -1,7 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { minorOf, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Member } from '../../model/facts.ts';
 import type { Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';

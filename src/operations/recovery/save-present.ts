@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { SnapshotOrigin } from '../../storage/analysis/snapshot-record.ts';
 import type { Step } from '../plan.ts';
 import { copyMs } from './step-parts.ts';

@@ -1,5 +1,5 @@
 import { withEtcdFlags } from '../../config/parse/static-pod-flags.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { notRunning, ownEtcd } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';
 import { endAll, refreshKubelet } from './kubelet-scripts.ts';

@@ -1,4 +1,4 @@
-import { shellCommandOf } from '../../base/shell-command.ts';
+import { shellCommandOf } from '../../base/shell/shell-command.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
 import type { Condition, EtcdCondition, SshCondition, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';

@@ -1,4 +1,4 @@
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { dropInPrefix } from '../../host/systemd-unit.ts';
 import { isRunning, notRunning } from './data-scripts.ts';
 import { sh, type HostScript } from './host-script.ts';

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Member } from '../../model/facts.ts';
 import { answersOf, dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import { isHostOf } from './stored-members.ts';

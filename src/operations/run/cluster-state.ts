@@ -2,15 +2,15 @@ import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster } from './etcd/cluster-state.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import type { Access } from '../../net/access.ts';
-import { ProbeError } from '../../net/silence.ts';
+import { ProbeError } from '../../net/request-failure.ts';
 import type { ClusterIdentity } from '../../storage/analysis/cluster-identity.ts';
 import { createdAtOf } from '../../storage/format/cluster-created.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { hasQuorum, isLive, voters, type ClusterState } from '../cluster-state.ts';
-import { sleep } from '../../etcd/client/ask.ts';
-import { accessOf, clientsOf, givenUrls, type Secrets } from '../../app/connect.ts';
+import { sleep } from '../../base/node/wait.ts';
+import { accessOf, clientsOf, givenUrls, type Secrets } from '../../etcd/client/connect.ts';
 import { quorumOf, sameUrl } from '../../model/members.ts';
 
 const electionPauseMs = 500;

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import type { LiveKeys } from '../../keys/live-keys.ts';
 import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
 import { decodeValue } from '../../storage/format/decoded-value.ts';
 import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';

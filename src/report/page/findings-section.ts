@@ -12,7 +12,7 @@ import { byHandTitle, stepText } from '../../engine/action-text.ts';
 import type { ActionStep } from '../../model/action.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
-const mostShown = 3;
+const maxShown = 3;
 
 /** Causes and risks in the order in which to fix them, then possible improvements and what could not be checked. */
 export function findingsSection(report: Report, explained: Explained, links: PageLinks): Html {
@@ -83,7 +83,7 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 				${diff(finding.change)} ${hasOneRemedy ? undefined : remedyOf(finding)}
 				${isOne ? undefined : actions(links.actionsOf?.(finding).filter(({ label }) => !shared.some(each => each.label === label)))}`,
 	);
-	const [shown, rest] = [items.slice(0, mostShown), items.slice(mostShown)];
+	const [shown, rest] = [items.slice(0, maxShown), items.slice(maxShown)];
 	const content = html`${shown}
 	${
 		rest.length === 0

@@ -8,12 +8,12 @@ import { html, type Html } from './html.ts';
 import type { PageLinks } from './links.ts';
 
 /** Earlier runs that are shown. */
-const mostRuns = 30;
+const maxRuns = 30;
 const [width, height] = [120, 20];
 
 /** What changed over the earlier runs on this machine; selecting a run compares it with the current one. */
 export function historySection(current: KeptRun, earlier: readonly KeptRun[] = [], links: PageLinks): Html | undefined {
-	const runs = [...earlier.filter(({ report }) => report.takenAt < current.report.takenAt).slice(-mostRuns), current];
+	const runs = [...earlier.filter(({ report }) => report.takenAt < current.report.takenAt).slice(-maxRuns), current];
 	const [first] = runs;
 	if (runs.length < 2 || !first) {
 		return undefined;

@@ -27,7 +27,7 @@ export const timelineKinds = ['finding', 'restart', 'log', 'event'] as const;
 export type TimelineKind = (typeof timelineKinds)[number];
 
 /** More rows make the page slow. */
-const mostRows = 3000;
+const maxRows = 3000;
 
 /** A page without scripts. `link` opens the report. */
 export function timelinePage(report: Report, entries: readonly TimelineEntry[], link?: string): string {
@@ -59,8 +59,8 @@ export function timelinePage(report: Report, entries: readonly TimelineEntry[], 
 				<table>
 					<caption>
 						${
-							entries.length > mostRows
-								? t('The newest {0} of {1} entries. Times are in UTC.', mostRows, entries.length)
+							entries.length > maxRows
+								? t('The newest {0} of {1} entries. Times are in UTC.', maxRows, entries.length)
 								: t('Newest first. Times are in UTC.')
 						}
 					</caption>
@@ -70,7 +70,7 @@ export function timelinePage(report: Report, entries: readonly TimelineEntry[], 
 						</tr>
 					</thead>
 					<tbody>
-						${newest.slice(0, mostRows).map(entry => row(entry, report.takenAt))}
+						${newest.slice(0, maxRows).map(entry => row(entry, report.takenAt))}
 					</tbody>
 				</table>
 			</main>

@@ -3,7 +3,7 @@ import type { StoredLog } from '../../model/disk-facts.ts';
 import { diskLabel, diskSubject, withLog } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
 
-const mostNamed = 10;
+const maxNamed = 10;
 
 /**
  * A follower learns that an entry is committed later than the leader, so entries after its commit index may have been
@@ -35,12 +35,12 @@ export default check({
 
 function contentsOf({ uncommitted: { kept } }: StoredLog): string {
 	const keys = [...new Set(kept.flatMap(entry => entry.keys))];
-	const named = keys.slice(0, mostNamed).join(', ');
+	const named = keys.slice(0, maxNamed).join(', ');
 	if (keys.length === 0) {
 		return t('None of them changes a key.');
 	}
-	return keys.length > mostNamed
-		? t('They change {0} and {1} more keys.', named, keys.length - mostNamed)
+	return keys.length > maxNamed
+		? t('They change {0} and {1} more keys.', named, keys.length - maxNamed)
 		: t('They change {0}.', named);
 }
 

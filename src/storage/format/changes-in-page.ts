@@ -1,4 +1,4 @@
-import { leafKey, leafValue } from './bbolt-page.ts';
+import { leafKey, leafValue } from './bbolt/bbolt-page.ts';
 import type { Database } from './database.ts';
 import { decodeKeyValue, type KeyValue } from './key-value.ts';
 import { revisionOf, type Revision } from './mvcc-revision.ts';

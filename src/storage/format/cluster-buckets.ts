@@ -1,4 +1,4 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 import type { Database } from './database.ts';
 import { u64be, viewOf } from './integers.ts';
 import { leaseIdOf } from './lease-id.ts';

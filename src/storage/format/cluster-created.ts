@@ -6,7 +6,7 @@ import { changesOf } from './stored-keys.ts';
 export const firstNamespaceKey = '/registry/namespaces/kube-system';
 
 /** Changes are stored in chronological order, so the object is not searched beyond this number. */
-const mostChanges = 20_000;
+const maxChanges = 20_000;
 
 const decoder = new TextDecoder();
 
@@ -17,7 +17,7 @@ export function clusterCreatedAt(database: Database): string | undefined {
 		if (key.length === firstNamespaceKey.length && decoder.decode(key) === firstNamespaceKey) {
 			return createdAtOf(value);
 		}
-		if (++seen === mostChanges) {
+		if (++seen === maxChanges) {
 			break;
 		}
 	}

@@ -1,4 +1,4 @@
-import type { RaftEntry } from './raft-entry.ts';
+import type { RaftEntry } from './wal/raft-entry.ts';
 
 /** The fields of an entry that are kept. */
 export interface WindowEntry {
@@ -10,9 +10,9 @@ export interface WindowEntry {
 }
 
 /** Limit for damaged logs; real clusters have far fewer uncommitted entries. */
-const mostEntries = 10_000;
-const mostKeys = 16;
-const mostKeyBytes = 1024;
+const maxEntries = 10_000;
+const maxKeys = 16;
+const maxKeyBytes = 1024;
 
 /** Entries that were uncommitted when they were written, without those that a new leader replaced. */
 export class CommitWindow {
@@ -23,7 +23,7 @@ export class CommitWindow {
 		for (let index = entry.index; this.#entries.delete(index); index++) {
 			continue;
 		}
-		if (entry.index > this.#commit && this.#entries.size < mostEntries) {
+		if (entry.index > this.#commit && this.#entries.size < maxEntries) {
 			this.#entries.set(entry.index, copyOf(entry));
 		}
 	}
@@ -46,6 +46,6 @@ export class CommitWindow {
 
 /** Copied, because a view would keep the whole block in memory. */
 function copyOf({ index, term, request }: RaftEntry): WindowEntry {
-	const keys = (request?.keys ?? []).slice(0, mostKeys).map(key => Uint8Array.from(key.subarray(0, mostKeyBytes)));
+	const keys = (request?.keys ?? []).slice(0, maxKeys).map(key => Uint8Array.from(key.subarray(0, maxKeyBytes)));
 	return { index, term, kind: request?.kind, keys };
 }

@@ -12,13 +12,13 @@ export interface Damage {
 }
 
 /** Limits the memory used for a file that is entirely damaged. */
-const mostKept = 1000;
+const maxKept = 1000;
 
 /** Collects damages, each once. */
 export class DamageLog {
 	readonly #kept: Damage[] = [];
 	readonly #known = new Set<string>();
-	/** Number of all damages; only the first `mostKept` are kept. */
+	/** Number of all damages; only the first `maxKept` are kept. */
 	count = 0;
 
 	add(damage: Damage): void {
@@ -27,7 +27,7 @@ export class DamageLog {
 			return;
 		}
 		this.count++;
-		if (this.#kept.length < mostKept) {
+		if (this.#kept.length < maxKept) {
 			this.#kept.push(damage);
 			this.#known.add(name);
 		}

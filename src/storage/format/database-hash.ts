@@ -1,5 +1,5 @@
-import { entryAt } from './bbolt-bucket.ts';
-import { isBucketAt, leafKeyBytes, leafStart, leafValueEnd, type Page } from './bbolt-page.ts';
+import { entryAt } from './bbolt/bbolt-bucket.ts';
+import { isBucketAt, leafKeyBytes, leafStart, leafValueEnd, type Page } from './bbolt/bbolt-page.ts';
 import { keysIn, type Database } from './database.ts';
 import type { Digest } from './reader.ts';
 

@@ -8,16 +8,16 @@ import {
 	type Bucket,
 	type Entry,
 	type WalkOptions,
-} from './bbolt-bucket.ts';
-import { readMetas, type Meta } from './bbolt-meta.ts';
-import { isBucketAt, leafKey, Pages, type Page, type ReadingOptions } from './bbolt-page.ts';
+} from './bbolt/bbolt-bucket.ts';
+import { readMetas, type Meta } from './bbolt/bbolt-meta.ts';
+import { isBucketAt, leafKey, Pages, type Page, type ReadingOptions } from './bbolt/bbolt-page.ts';
 import { DamageLog } from './damage.ts';
 import type { Reader } from './reader.ts';
 
 const decoder = new TextDecoder();
 
 /** Number of consecutive attempts to switch to a newer transaction. */
-const mostRenewals = 100;
+const maxRenewals = 100;
 
 type LeafOptions = Omit<WalkOptions, 'visited'>;
 type NamedBucket = Bucket & { readonly text: string };
@@ -152,7 +152,7 @@ export class Database {
 	/** Switches to the newest transaction. After too many attempts it keeps the current one, and the result may be mixed. */
 	#renew(attempts = 0): void {
 		const [meta = this.pages.meta] = readMetas(this.#reader, new DamageLog());
-		const follow = attempts < mostRenewals;
+		const follow = attempts < maxRenewals;
 		this.#isTorn ||= !follow;
 		this.#renewals++;
 		this.#buckets = undefined;

@@ -16,7 +16,7 @@ export interface DecodedValue {
 }
 
 /** Binary values are truncated to this size. */
-const mostHexBytes = 64 * 1024;
+const maxHexBytes = 64 * 1024;
 
 /** `reveal` includes secrets. */
 export function decodeValue(key: Uint8Array, value: Uint8Array, reveal = false): DecodedValue {
@@ -131,7 +131,7 @@ function indented(text: string, parsed: Json): string {
 }
 
 function hexValue(value: Uint8Array): DecodedValue {
-	const shown = value.subarray(0, mostHexBytes);
+	const shown = value.subarray(0, maxHexBytes);
 	const rest = value.length - shown.length;
 	return {
 		format: 'hex',

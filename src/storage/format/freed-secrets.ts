@@ -1,4 +1,4 @@
-import type { Visited } from './bbolt-bucket.ts';
+import type { Visited } from './bbolt/bbolt-bucket.ts';
 import { changesInPage } from './changes-in-page.ts';
 import type { Database } from './database.ts';
 import type { KeyValue } from './key-value.ts';
@@ -6,7 +6,7 @@ import { revisionKey } from './mvcc-revision.ts';
 import { decodeText, valueKindOf } from './value-kind.ts';
 
 /** Enough to report. */
-const mostKeys = 1000;
+const maxKeys = 1000;
 
 /**
  * The keys of Kubernetes Secrets that were deleted or replaced and compacted, and are still readable: bbolt does not overwrite
@@ -14,7 +14,7 @@ const mostKeys = 1000;
  */
 export function* freedSecrets(database: Database, used: Visited): Generator<undefined, readonly string[]> {
 	const found = new Set<string>();
-	for (let id = 2; id < database.pages.count && found.size < mostKeys; id++) {
+	for (let id = 2; id < database.pages.count && found.size < maxKeys; id++) {
 		// The rest of a partly overwritten Secret is still readable.
 		for (const [revision, pair] of used.has(id) ? [] : changesInPage(database, id, { withOverwritten: true })) {
 			const key = secretIn(pair);

@@ -8,12 +8,12 @@ import { bytesOf, changeAt, mapKeyOf } from './live-keys.ts';
 import { loggedValue, loggedWrites, type LoggedChange } from './logged-changes.ts';
 import { metaOf } from './meta-bucket.ts';
 import type { Revision } from './mvcc-revision.ts';
-import type { WalFile } from './wal-log.ts';
+import type { WalFile } from './wal/wal-log.ts';
 
 /** An API server compacts every 5 minutes: a cluster of 150,000 pods keeps about as many changes as keys. */
-const mostChanges = 20_000_000;
+const maxChanges = 20_000_000;
 /** Quorum default: about 100 MB of memory. */
-const mostFreedChanges = 1_000_000;
+const maxFreedChanges = 1_000_000;
 
 /** Decrypts a value. Returns others unchanged. */
 export type Decrypt = (key: string, value: Uint8Array) => Uint8Array;
@@ -144,7 +144,7 @@ export function* keptHistory(
 ): Generator<unknown, KeptHistory> {
 	// Read first: what etcd writes meanwhile is in the WAL too.
 	const { consistentIndex } = metaOf(database);
-	const index = yield* indexKeys(database, { mostChanges });
+	const index = yield* indexKeys(database, { maxChanges });
 	const writes = yield* loggedWrites(wal);
 	const failed: LoggedChange[] = [];
 	const newestOf = (key: string) => index.keys.get(key)?.changes[0];
@@ -180,7 +180,7 @@ function* freedChanges(
 	const found = new Map<string, Map<number, KeptChange>>();
 	const compacted = compactRevisionOf(database);
 	let count = 0;
-	for (let id = 2; compacted > 0 && id < database.pages.count && count < mostFreedChanges; id++) {
+	for (let id = 2; compacted > 0 && id < database.pages.count && count < maxFreedChanges; id++) {
 		for (const [revision, pair] of changesInPage(database, id)) {
 			const key = mapKeyOf(pair.key);
 			// The last two numbers are the oldest change that the compaction has left.

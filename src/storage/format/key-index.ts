@@ -1,5 +1,5 @@
-import { leavesOf, Visited } from './bbolt-bucket.ts';
-import type { PageHeader } from './bbolt-page.ts';
+import { leavesOf, Visited } from './bbolt/bbolt-bucket.ts';
+import type { PageHeader } from './bbolt/bbolt-page.ts';
 import type { Database } from './database.ts';
 import type { KeyTally } from './key-statistics.ts';
 import { mapKeyOf } from './live-keys.ts';
@@ -25,18 +25,18 @@ export interface KeyIndex {
 }
 
 /** Limits the memory used for the index. */
-const mostIndexedChanges = 2_000_000;
+const maxIndexedChanges = 2_000_000;
 
 export interface IndexOptions {
 	/** Ignore later changes. This gives access to changes that exceeded the limit of an earlier index. */
 	readonly asOf?: number;
-	readonly mostChanges?: number;
+	readonly maxChanges?: number;
 }
 
 /** Yields the index at the start, so that the caller can read it while it is filled. */
 export function* indexKeys(
 	database: Database,
-	{ asOf, mostChanges = mostIndexedChanges }: IndexOptions = {},
+	{ asOf, maxChanges = maxIndexedChanges }: IndexOptions = {},
 ): Generator<KeyIndex, KeyIndex> {
 	const keys = new Map<string, IndexedKey>();
 	const index = {
@@ -50,7 +50,7 @@ export function* indexKeys(
 	const onPage = (page: PageHeader) => void used.add(page);
 	const before = asOf === undefined ? undefined : { main: asOf + 1, sub: 0, isTombstone: false };
 	for (const { key, value, revision } of changesOf(database, { reverse: true, onPage, ...(before && { before }) })) {
-		if (index.changes >= mostChanges && revision.main !== index.oldest) {
+		if (index.changes >= maxChanges && revision.main !== index.oldest) {
 			return index;
 		}
 		add(keys, mapKeyOf(key), revision, key.length + value.length);

@@ -30,7 +30,7 @@ export interface KeyStatistics {
 }
 
 /** Limit for damaged files: further groups are combined into one. */
-const mostGroups = 10_000;
+const maxGroups = 10_000;
 
 /** Space used by keys, groups, and namespaces; reads all stored changes once. */
 export function* keyStatistics(database: Database): Generator<undefined, KeyStatistics> {
@@ -90,7 +90,7 @@ function newTally(): Tally {
 }
 
 function tallyOf(tallies: Map<string, Tally>, name: string): Tally {
-	const key = tallies.has(name) || tallies.size < mostGroups ? name : '…';
+	const key = tallies.has(name) || tallies.size < maxGroups ? name : '…';
 	const tally = tallies.get(key) ?? newTally();
 	tallies.set(key, tally);
 	return tally;

@@ -1,4 +1,4 @@
-import { decodeFields, type Field } from '../../base/protobuf.ts';
+import { decodeFields, type Field } from '../../base/formats/protobuf.ts';
 import type { Json, JsonObject } from '../../base/yaml-text.ts';
 import { kubernetesValues } from './kubernetes-values.ts';
 import { messageShape, type MessageField } from './kubernetes-messages.ts';
@@ -18,7 +18,7 @@ export interface KubernetesObject {
 
 const magic = [0x6b, 0x38, 0x73, 0x00];
 /** No separate limit: the size of the value limits the number of fields. */
-const mostFields = Infinity;
+const maxFields = Infinity;
 /** A byte order mark at the start of a value is part of it. */
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
@@ -40,7 +40,7 @@ export function decodeTextField(value: Uint8Array, path: readonly string[]): str
 			if (field?.many !== 'one' || (field.type !== 's' && field.type.length === 1)) {
 				return undefined;
 			}
-			[type, raw] = [field.type, bytesOf(decodeFields(raw, mostFields).get(field.number)?.at(-1))];
+			[type, raw] = [field.type, bytesOf(decodeFields(raw, maxFields).get(field.number)?.at(-1))];
 		}
 		return type === 's' ? decoder.decode(raw) : undefined;
 	});
@@ -87,7 +87,7 @@ function objectIn(bytes: Uint8Array): KubernetesObject {
 /** Field 1 of every stored object is its metadata; an unknown type may be an exception. */
 function metadataOf(raw: Uint8Array, reading: Reading): Json {
 	try {
-		const [metadata] = decodeFields(raw, mostFields).get(1) ?? [];
+		const [metadata] = decodeFields(raw, maxFields).get(1) ?? [];
 		return { metadata: messageValue(bytesOf(metadata), 'meta#ObjectMeta', reading) };
 	} catch (error) {
 		if (error instanceof RangeError) {
@@ -103,7 +103,7 @@ interface Reading {
 
 function messageValue(bytes: Uint8Array, reference: string, reading: Reading): Json {
 	const own = kubernetesValues[reference];
-	const fields = decodeFields(bytes, mostFields);
+	const fields = decodeFields(bytes, maxFields);
 	if (own) {
 		return own(fields);
 	}

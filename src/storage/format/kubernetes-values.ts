@@ -1,4 +1,4 @@
-import type { Field } from '../../base/protobuf.ts';
+import type { Field } from '../../base/formats/protobuf.ts';
 import type { Json } from '../../base/yaml-text.ts';
 
 type Fields = ReadonlyMap<number, readonly Field[]>;
@@ -26,12 +26,12 @@ function numberOf(fields: Fields, field: number): number {
 }
 
 /** Range of a JavaScript date in seconds from 1970. */
-const mostSeconds = 8.64e12;
+const maxSeconds = 8.64e12;
 
 /** `null` for a zero time, as in Go. */
 function timeOf(fields: Fields, fractionOf: (nanos: number) => string): Json {
 	const seconds = numberOf(fields, 1);
-	if (fields.size === 0 || Math.abs(seconds) > mostSeconds) {
+	if (fields.size === 0 || Math.abs(seconds) > maxSeconds) {
 		return null;
 	}
 	return new Date(seconds * 1000).toISOString().replace('.000Z', `${fractionOf(numberOf(fields, 2))}Z`);

@@ -1,9 +1,9 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 import { DamageLog } from './damage.ts';
 import { mapKeyOf } from './live-keys.ts';
 import type { Reader } from './reader.ts';
-import type { WalFile } from './wal-log.ts';
-import { recordAt, recordsOf } from './wal-record.ts';
+import type { WalFile } from './wal/wal-log.ts';
+import { recordAt, recordsOf } from './wal/wal-record.ts';
 
 /** A change of one key that the WAL requests. */
 export interface LoggedChange {
@@ -33,9 +33,9 @@ export interface LoggedRevocation {
 export type LoggedWrite = LoggedChange | LoggedRevocation;
 
 /** A transaction may change 10,000 keys. */
-const mostFields = Infinity;
+const maxFields = Infinity;
 /** 5 files of 64 MB have some 300,000 writes. Of more, the newest are kept. */
-const mostWrites = 1_000_000;
+const maxWrites = 1_000_000;
 
 /** Committed writes in log order, without entries that a new leader replaced. Skips those before a gap or damage. */
 export function* loggedWrites(files: readonly WalFile[]): Generator<undefined, readonly LoggedWrite[]> {
@@ -50,8 +50,8 @@ export function* loggedWrites(files: readonly WalFile[]): Generator<undefined, r
 				commit = Math.max(commit, message?.int(3) ?? 0);
 			} else if (message) {
 				const index = message.int(3);
-				if (index > next || writes.length > mostWrites) {
-					writes = index > next ? [] : writes.slice(mostWrites / 2);
+				if (index > next || writes.length > maxWrites) {
+					writes = index > next ? [] : writes.slice(maxWrites / 2);
 				}
 				while ((writes.at(-1)?.index ?? 0) >= index) {
 					writes.pop();
@@ -79,7 +79,7 @@ function readable<T>(read: () => readonly T[]): readonly T[] {
 type Place = Pick<LoggedChange, 'index' | 'reader' | 'offset'>;
 
 function writesIn(entry: Message, place: Place): LoggedWrite[] {
-	const request = entry.int(1) === 0 ? Message.tryDecode(entry.bytes(4), mostFields) : undefined;
+	const request = entry.int(1) === 0 ? Message.tryDecode(entry.bytes(4), maxFields) : undefined;
 	if (request?.has(9)) {
 		return [{ index: place.index, revoked: request.message(9).id(1) }];
 	}
@@ -121,8 +121,8 @@ function operationsOf(request: Message | undefined): Operation[] {
 /** Reads the value of a change from the file. */
 export function loggedValue({ reader, offset, position }: LoggedChange): Uint8Array | undefined {
 	const data = recordAt(reader, offset);
-	const entry = data && Message.tryDecode(data, mostFields);
+	const entry = data && Message.tryDecode(data, maxFields);
 	return (
-		entry && readable(() => operationsOf(Message.tryDecode(entry.bytes(4), mostFields)))[position]?.message.bytes(2)
+		entry && readable(() => operationsOf(Message.tryDecode(entry.bytes(4), maxFields)))[position]?.message.bytes(2)
 	);
 }

@@ -1,9 +1,9 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 import { t } from '../../base/localize.ts';
 import { crc32c } from './crc32c.ts';
 import type { DamageLog } from './damage.ts';
 import type { ConfState } from './meta-bucket.ts';
-import { decodeConfState } from './raft-entry.ts';
+import { decodeConfState } from './wal/raft-entry.ts';
 import type { Reader } from './reader.ts';
 import { readV2Store, type V2Contents } from './v2-store.ts';
 
@@ -19,11 +19,11 @@ export interface Snap {
 }
 
 /** Limit for damaged files; v2 stores are small. */
-const mostBytes = 128 * 1024 * 1024;
+const maxBytes = 128 * 1024 * 1024;
 
 /** Undefined, with the reason in `damages`, if the file cannot be read. */
 export function readSnap(reader: Reader, damages: DamageLog): Snap | undefined {
-	const outer = reader.size <= mostBytes ? Message.tryDecode(reader.read(0, reader.size)) : undefined;
+	const outer = reader.size <= maxBytes ? Message.tryDecode(reader.read(0, reader.size)) : undefined;
 	const data = outer?.bytes(2);
 	const inner = data && data.length > 0 ? Message.tryDecode(data) : undefined;
 	const metadata = inner && Message.tryDecode(inner.bytes(2));

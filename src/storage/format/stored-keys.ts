@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { leafStart, type PageHeader } from './bbolt-page.ts';
+import { leafStart, type PageHeader } from './bbolt/bbolt-page.ts';
 import type { Database } from './database.ts';
 import { decodeKeyValue, type KeyValue } from './key-value.ts';
 import { revisionKey, revisionOf, type Revision } from './mvcc-revision.ts';

@@ -1,8 +1,8 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 import { DamageLog } from './damage.ts';
 import { mapKeyOf } from './live-keys.ts';
-import type { WalFile } from './wal-log.ts';
-import { recordsOf } from './wal-record.ts';
+import type { WalFile } from './wal/wal-log.ts';
+import { recordsOf } from './wal/wal-record.ts';
 
 /** Requests of `InternalRaftRequest` that change keys. Source: etcd, raft_internal.proto. */
 const kinds = { 4: 'put', 5: 'delete', 6: 'txn', 8: 'lease' } as const;
@@ -15,7 +15,7 @@ export interface LoggedWrite {
 }
 
 /** Limit for damaged logs; real clusters have far fewer uncommitted entries. */
-const mostEntries = 10_000;
+const maxEntries = 10_000;
 
 /** The last write to each key after an index, in log order, without entries that a new leader replaced. */
 export function writesBehind(files: readonly WalFile[], index: number): LoggedWrite[] {
@@ -30,7 +30,7 @@ export function writesBehind(files: readonly WalFile[], index: number): LoggedWr
 			for (let next = at; entries.delete(next); next++) {
 				continue;
 			}
-			if (at > index && entry.int(1) === 0 && entries.size < mostEntries) {
+			if (at > index && entry.int(1) === 0 && entries.size < maxEntries) {
 				entries.set(at, Uint8Array.from(entry.bytes(4)));
 			}
 		}

@@ -7,8 +7,8 @@ export interface V2Contents {
 }
 
 /** Larger stores are not parsed, to limit memory; without user keys, a store has a few KiB. */
-const mostBytes = 32 * 1024 * 1024;
-const mostExamples = 5;
+const maxBytes = 32 * 1024 * 1024;
+const maxExamples = 5;
 /** The folder for etcd's own data; user keys are in the others. */
 const ownFolder = '/0';
 
@@ -20,7 +20,7 @@ interface Node {
 }
 
 export function readV2Store(bytes: Uint8Array): V2Contents | undefined {
-	const root = bytes.length <= mostBytes ? nodeOf(fieldsOf(parse(bytes))['Root']) : undefined;
+	const root = bytes.length <= maxBytes ? nodeOf(fieldsOf(parse(bytes))['Root']) : undefined;
 	if (!root) {
 		return undefined;
 	}
@@ -48,7 +48,7 @@ function keysOutside(root: Node): { readonly count: number; readonly examples: r
 		nodes.push(...childrenOf(node));
 		if (node.value !== undefined) {
 			count++;
-			if (examples.length < mostExamples) {
+			if (examples.length < maxExamples) {
 				examples.push(node.path);
 			}
 		}

@@ -1,4 +1,4 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 
 export type ValueKind =
 	| { readonly kind: 'text' | 'json' | 'binary' | 'empty' }

@@ -1,4 +1,4 @@
-import { readMetas, txidAt, type Meta } from './bbolt-meta.ts';
+import { readMetas, txidAt, type Meta } from './bbolt/bbolt-meta.ts';
 import { DamageLog } from './damage.ts';
 import type { Reader } from './reader.ts';
 

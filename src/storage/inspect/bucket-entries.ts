@@ -1,4 +1,4 @@
-import { Message } from '../../base/protobuf.ts';
+import { Message } from '../../base/formats/protobuf.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { u64be, viewOf } from '../format/integers.ts';
@@ -6,7 +6,7 @@ import { decodeKeyValue } from '../format/key-value.ts';
 import { leaseIdOf } from '../format/lease-id.ts';
 import { revisionOf } from '../format/mvcc-revision.ts';
 import { decodeText } from '../format/value-kind.ts';
-import type { Entry } from '../format/bbolt-bucket.ts';
+import type { Entry } from '../format/bbolt/bbolt-bucket.ts';
 import { yieldingBetween } from '../../base/node/yielding.ts';
 import { bytesField, printable } from './printable.ts';
 import type { InspectOptions, Row } from './subcommand.ts';

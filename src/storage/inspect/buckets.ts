@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
-import { leavesOf, Visited, type Bucket } from '../format/bbolt-bucket.ts';
+import { leavesOf, Visited, type Bucket } from '../format/bbolt/bbolt-bucket.ts';
 import { keysIn, type Database } from '../format/database.ts';
-import { leafStart, leafValueEnd } from '../format/bbolt-page.ts';
+import { leafStart, leafValueEnd } from '../format/bbolt/bbolt-page.ts';
 import { finish } from '../../base/node/yielding.ts';
 import type { Row, Subcommand } from './subcommand.ts';
 

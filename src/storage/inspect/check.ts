@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { checkStructure } from '../format/bbolt-check.ts';
+import { checkStructure } from '../format/bbolt/bbolt-check.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { trailerOf } from './hash.ts';
 import type { Subcommand } from './subcommand.ts';

@@ -1,6 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { crc32c } from '../format/crc32c.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../format/live-keys.ts';
 import type { KeyValue } from '../format/key-value.ts';

@@ -10,16 +10,16 @@ import type {
 import { ExpectedError } from '../../base/errors.ts';
 import { isLogIncomplete } from '../analysis/disk-comparison.ts';
 import type { Snap } from '../format/snap-file.ts';
-import { parseWalName } from '../format/wal-log.ts';
-import type { WalSummary } from '../format/wal-summary.ts';
+import { parseWalName } from '../format/wal/wal-log.ts';
+import type { WalSummary } from '../format/wal/wal-summary.ts';
 import { storedDatabase } from './stored-database.ts';
 import { newestSnap, readWal } from './indexes.ts';
 import { printable } from './printable.ts';
 import type { FileDamage, Target } from './target.ts';
 
 /** Maximum number kept per kind; all are counted. */
-const mostDamages = 100;
-const mostUncommitted = 1000;
+const maxDamages = 100;
+const maxUncommitted = 1000;
 
 /** What is missing if a folder is not readable. */
 const partsOfFolder: Readonly<Record<'snap' | 'wal', readonly DiskPart[]>> = {
@@ -69,7 +69,7 @@ export async function diskOf(target: Target, signal: AbortSignal): Promise<Membe
 		leftovers: files.leftovers,
 		damages: {
 			count: target.damageCount,
-			kept: target.damages.slice(0, mostDamages).map(damage => damageOf(damage, target, wal)),
+			kept: target.damages.slice(0, maxDamages).map(damage => damageOf(damage, target, wal)),
 		},
 		unread,
 		isMixed: target.isMixed,
@@ -107,7 +107,7 @@ function logOf(wal: WalSummary, consistentIndex: number | undefined): StoredLog 
 			count: Math.max(0, (lastIndex ?? 0) - committed),
 			kept: wal.window
 				.behind(committed)
-				.slice(0, mostUncommitted)
+				.slice(0, maxUncommitted)
 				.map(({ index, term, kind, keys }) => ({ index, term, request: kind ?? 'unknown', keys: keys.map(printable) })),
 		},
 	};

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { parseWalName } from '../format/wal-log.ts';
+import { parseWalName } from '../format/wal/wal-log.ts';
 import { hasLogContent, isEmpty, isLogName } from '../../logs/log-source.ts';
 import { diskChecks } from '../checks/index.ts';
 import { logCauses } from '../../logs/causes.ts';

@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import { compactRevisionOf } from '../format/hash-kv.ts';
 import { keptHistory } from '../format/kept-history.ts';
 import { bytesOf, changeAt, liveKeys, mapKeyOf } from '../format/live-keys.ts';
-import type { WalFile } from '../format/wal-log.ts';
+import type { WalFile } from '../format/wal/wal-log.ts';
 import type { KeyValue } from '../format/key-value.ts';
 import type { Database } from '../format/database.ts';
 import { changesOf, type StoredChange } from '../format/stored-keys.ts';

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { UnpackedFiles } from '../../base/node/archive/unpacked-files.ts';
 import { isLogName, logsBelow, unpackLogs, type UnpackedLogs } from '../../logs/log-source.ts';
 import { isOfEtcd, mayBeOfEtcd, onlyCandidate } from '../node/open-packed.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 /** The logs, data directories and snapshots at some paths. They can be read until this is disposed. */
 export interface Inputs extends Disposable {

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { pageMap } from '../format/bbolt-page-map.ts';
+import { pageMap } from '../format/bbolt/bbolt-page-map.ts';
 import { finish, yieldingBetween } from '../../base/node/yielding.ts';
 import type { Subcommand } from './subcommand.ts';
 

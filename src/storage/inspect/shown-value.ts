@@ -7,7 +7,7 @@ import { bytesField } from './printable.ts';
 import type { Row } from './subcommand.ts';
 
 /** Maximum length of a value in a list. */
-const mostCharacters = 200;
+const maxCharacters = 200;
 
 /** A value in one line, or a complete object. Secrets are hidden unless `reveal` is set. */
 export function shownValue(key: Uint8Array, value: Uint8Array, reveal = false): Row {
@@ -36,9 +36,9 @@ export function wholeValue(key: Uint8Array, value: Uint8Array, reveal = false): 
 }
 
 function oneLine(text: string): string {
-	return escapeLine(text.slice(0, mostCharacters).replace(/\n\s*/g, ' '));
+	return escapeLine(text.slice(0, maxCharacters).replace(/\n\s*/g, ' '));
 }
 
 function hexStart(value: Uint8Array): string {
-	return Buffer.from(value.subarray(0, mostCharacters / 2)).toString('hex');
+	return Buffer.from(value.subarray(0, maxCharacters / 2)).toString('hex');
 }

@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 import { fastCrc32c } from '../node/digests.ts';
 import type { KeyUse, StoredDatabase, Voting } from '../../model/disk-facts.ts';
-import { Visited } from '../format/bbolt-bucket.ts';
-import { checkStructure } from '../format/bbolt-check.ts';
+import { Visited } from '../format/bbolt/bbolt-bucket.ts';
+import { checkStructure } from '../format/bbolt/bbolt-check.ts';
 import { storedAlarms, authOf, clusterOf, leasesOf, membersOf, removedMembersOf } from '../format/cluster-buckets.ts';
 import { clusterCreatedAt } from '../format/cluster-created.ts';
 import type { Database } from '../format/database.ts';

@@ -2,10 +2,10 @@ import { findEtcdFiles, plainNameOf, type EtcdFiles } from '../node/data-directo
 import { openFile, type OpenFile } from '../node/reader.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { ReadingOptions } from '../format/bbolt-page.ts';
+import type { ReadingOptions } from '../format/bbolt/bbolt-page.ts';
 import { DamageLog, type Damage } from '../format/damage.ts';
 import { openDatabase, type Database } from '../format/database.ts';
-import { parseWalName, type WalFile } from '../format/wal-log.ts';
+import { parseWalName, type WalFile } from '../format/wal/wal-log.ts';
 
 export type FileDamage = Damage & { readonly file: string };
 

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
-import type { RaftRequest, RequestField } from '../format/raft-request.ts';
-import { walItems, type WalItem } from '../format/wal-log.ts';
+import type { RaftRequest, RequestField } from '../format/wal/raft-request.ts';
+import { walItems, type WalItem } from '../format/wal/wal-log.ts';
 import { yieldingBetween } from '../../base/node/yielding.ts';
 import { readWal } from './indexes.ts';
 import { prefixFilter } from './keys.ts';

@@ -2,7 +2,7 @@ import { readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { parseWalName } from '../format/wal-log.ts';
+import { parseWalName } from '../format/wal/wal-log.ts';
 import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
 
 /** The etcd files at a path, with paths that the user can open. */

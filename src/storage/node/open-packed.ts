@@ -4,8 +4,8 @@ import { t } from '../../base/localize.ts';
 import { packedPathOf, unpackFiles, type UnpackedFiles } from '../../base/node/archive/unpacked-files.ts';
 import type { PlainFile, Skipped } from '../../base/node/archive/walk.ts';
 import { isDatabase, isText } from '../../base/packed-form.ts';
-import { parseWalName } from '../format/wal-log.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { parseWalName } from '../format/wal/wal-log.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 /** A data directory, database, snapshot or WAL that `Target` can read until this is disposed. */
 export interface EtcdPath extends Disposable {

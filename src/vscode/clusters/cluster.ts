@@ -1,5 +1,5 @@
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import type { Health } from '../../report/health.ts';

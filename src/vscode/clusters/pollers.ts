@@ -2,7 +2,7 @@ import type { PollHost } from '../../app/live/member-poller.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Collected } from '../../engine/collect.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { Cluster } from './cluster.ts';

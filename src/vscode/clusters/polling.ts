@@ -3,7 +3,7 @@ import type { Run } from '../../app/diagnose.ts';
 import { judgePoll } from '../../app/live/judge-poll.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Collected } from '../../engine/collect.ts';
-import { silencesOf } from '../../model/reply.ts';
+import { failedReplies } from '../../model/reply.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
@@ -81,6 +81,6 @@ async function pollOnce(
 }
 
 function isRejected({ facts: { statuses = [] } }: Collected): boolean {
-	const rejected = silencesOf(statuses).filter(({ silence }) => silence.stage === 'authentication');
+	const rejected = failedReplies(statuses).filter(({ silence }) => silence.stage === 'authentication');
 	return statuses.length > 0 && rejected.length === statuses.length;
 }

@@ -3,7 +3,7 @@ import { reviewEtcdAccess, type PossibleAccess } from '../../app/kubernetes/revi
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { etcdctlCommands } from '../../kubernetes/client/calls.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { EtcdRoute } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';

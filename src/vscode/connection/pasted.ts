@@ -1,5 +1,5 @@
-import type { Secrets } from '../../app/connect.ts';
-import { splitWords } from '../../base/shell-words.ts';
+import type { Secrets } from '../../etcd/client/connect.ts';
+import { splitWords } from '../../base/shell/shell-words.ts';
 import { endpointProblem, normalizeEndpoint } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';
 import { emptyDraft, splitEndpoints, type Draft } from './draft.ts';

@@ -17,7 +17,7 @@ import { showScreen } from './screen-panel.ts';
 export const databaseEditor = 'quorum.etcdDatabase';
 
 /** Maximum number of values kept as documents; older ones are dropped. */
-const mostDocuments = 50;
+const maxDocuments = 50;
 
 /** Read-only editor for etcd databases, with one reader per tab. */
 export class DatabaseEditor implements CustomReadonlyEditorProvider {
@@ -66,7 +66,7 @@ export class DatabaseEditor implements CustomReadonlyEditorProvider {
 		const key = `${path}\n${shown}\n${lines.map(line => line.text).join()}`;
 		this.#documents.delete(key);
 		this.#documents.set(key, text);
-		const [oldest] = this.#documents.size > mostDocuments ? this.#documents.keys() : [];
+		const [oldest] = this.#documents.size > maxDocuments ? this.#documents.keys() : [];
 		if (oldest !== undefined) {
 			this.#documents.delete(oldest);
 		}

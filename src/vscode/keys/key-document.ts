@@ -1,6 +1,6 @@
 import { TabInputText, window, workspace, type Uri } from 'vscode';
-import { changeInWords, valueInWords } from '../../app/keys/live-keys-in-words.ts';
-import type { WatchHost } from '../../app/keys/live-keys.ts';
+import { changeInWords, valueInWords } from '../../keys/live-keys-in-words.ts';
+import type { WatchHost } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import { isObject } from '../../base/shapes.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
@@ -10,7 +10,7 @@ import { documentUri } from '../documents/virtual-documents.ts';
 import type { KeyTarget } from './keys-of.ts';
 
 /** The newest changes of a watched key. */
-const mostChanges = 1000;
+const maxChanges = 1000;
 const watched = new Map<string, string[]>();
 
 /** Reads the value each time; never connects. */
@@ -43,7 +43,7 @@ export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyT
 	const lines: string[] = [];
 	const add = (...more: readonly string[]) => {
 		lines.unshift(...more);
-		lines.splice(mostChanges);
+		lines.splice(maxChanges);
 		watched.set(id, [head, ...lines]);
 		app.documents.refresh(uri);
 	};

@@ -1,5 +1,5 @@
-import { leasesInWords } from '../../app/keys/live-keys-in-words.ts';
-import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import { leasesInWords } from '../../keys/live-keys-in-words.ts';
+import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { KeyTreeRow } from '../../storage/format/key-tree.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';

@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import { LiveKeys } from '../../app/keys/live-keys.ts';
+import { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';

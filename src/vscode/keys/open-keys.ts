@@ -1,4 +1,4 @@
-import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';

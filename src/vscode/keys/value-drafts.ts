@@ -13,7 +13,7 @@ import {
 	type FileSystemProvider,
 	type TextDocument,
 } from 'vscode';
-import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 
 export const valueScheme = 'quorum-value';

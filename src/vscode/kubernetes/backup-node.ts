@@ -3,7 +3,7 @@ import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../time.ts';

@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';

@@ -1,5 +1,5 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import { shortNameOf, type ContextEntry } from '../../kubernetes/client/contexts.ts';
+import { shortNameOf, type ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { ClusterState } from '../../app/browse/live-cluster.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';

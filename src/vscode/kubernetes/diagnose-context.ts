@@ -1,5 +1,5 @@
 import { ProgressLocation, window } from 'vscode';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { DiagnoseOptions, Host } from '../../app/diagnose.ts';
 import type { KubernetesOptions, KubernetesRun } from '../../app/kubernetes/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';

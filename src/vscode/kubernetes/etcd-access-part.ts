@@ -1,7 +1,7 @@
 import type { Memento } from 'vscode';
 import { etcdOfferOf } from '../../app/kubernetes/etcd-offer.ts';
 import { t } from '../../base/localize.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Facts } from '../../model/facts.ts';
 import { actions } from '../../report/page/findings-section.ts';
 import { html, type Html } from '../../report/page/html.ts';

@@ -2,10 +2,10 @@ import * as v from 'valibot';
 import type { Memento } from 'vscode';
 import type { PollOptions } from '../../app/kubernetes/poll-cluster.ts';
 import { isLoopback } from '../../base/hosts.ts';
-import { etcdUrlsIn } from '../../kubernetes/analysis/etcd-pods.ts';
-import { reaches } from '../../kubernetes/analysis/etcd-route-facts.ts';
-import { etcdRoutes } from '../../kubernetes/analysis/etcd-routes.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import { etcdUrlsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import { reaches } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
+import { etcdRoutes } from '../../kubernetes/analysis/etcd/etcd-routes.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { EtcdRoute } from '../../model/kubernetes.ts';
 import { etcdFilesOf, readKubernetesSettings } from '../settings.ts';
@@ -19,7 +19,7 @@ const stored = v.object({
 type Stored = v.InferOutput<typeof stored>;
 
 /** More than any etcd cluster has. */
-const mostUrls = 15;
+const maxUrls = 15;
 
 /** The access to etcd that the user allowed for a context, and the last known client URLs. Kept for all workspaces. */
 export class EtcdMemory {
@@ -51,7 +51,7 @@ export class EtcdMemory {
 
 	async keepUrls({ pods }: Partial<Facts>): Promise<void> {
 		const known = this.#read();
-		const urls = this.reachable(etcdUrlsIn(pods?.objects ?? [])).slice(0, mostUrls);
+		const urls = this.reachable(etcdUrlsIn(pods?.objects ?? [])).slice(0, maxUrls);
 		if (urls.length > 0 && urls.join() !== known.urls?.join()) {
 			await this.#memento.update(this.#name, { ...known, urls });
 		}

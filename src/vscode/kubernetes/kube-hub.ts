@@ -1,5 +1,5 @@
 import { Uri, workspace, type Disposable, type Memento } from 'vscode';
-import type { ContextEntry, ContextList } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry, ContextList } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import type { LiveCluster } from '../../app/browse/live-cluster.ts';
 import { Emitter } from '../emitter.ts';
@@ -38,7 +38,7 @@ export class KubeHub {
 
 	/** Favorites first, then the current context, then the order of the files. */
 	async contexts(): Promise<ContextList> {
-		const { listContexts, withoutUntrusted } = await import('../../kubernetes/client/contexts.ts');
+		const { listContexts, withoutUntrusted } = await import('../../kubernetes/client/kubeconfig/contexts.ts');
 		const all = await listContexts(process.env, readKubernetesSettings().kubeconfigs);
 		this.#watch(all.paths);
 		this.#closeOutdated(all.entries);
@@ -77,7 +77,7 @@ export class KubeHub {
 	}
 
 	async addWorkload(manager: ContextEntry, cluster: WorkloadName): Promise<ContextEntry> {
-		const { workloadEntry } = await import('../../kubernetes/client/contexts.ts');
+		const { workloadEntry } = await import('../../kubernetes/client/kubeconfig/contexts.ts');
 		const entry = workloadEntry(manager, cluster);
 		this.#workloads.set(entry.key, entry);
 		this.refresh();

@@ -1,7 +1,7 @@
 import { window } from 'vscode';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import { ExpectedError } from '../../base/errors.ts';
-import { madeCertificate } from '../../kubernetes/analysis/made-certificate.ts';
+import { madeCertificate } from '../../kubernetes/analysis/etcd/made-certificate.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { chooseContext } from './choose-context.ts';

@@ -1,5 +1,5 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import { summarizeMembers } from '../../model/members.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

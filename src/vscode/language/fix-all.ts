@@ -8,14 +8,14 @@ import type { Understood } from './understood.ts';
 import { whyUnsafeToSave } from './unsafe-to-save.ts';
 
 /** Each attempt is for a newer text. */
-const mostAttempts = 3;
+const maxAttempts = 3;
 
 /** Applies the automatic fixes to a document, without saving it. `isOnSave`: nothing to fix is not worth a message. */
 export async function fixAllIn(
 	document: TextDocument,
 	{ understood, together, isOnSave }: { understood: Understood; together: Together; isOnSave: boolean },
 ): Promise<void> {
-	for (let attempt = 0; attempt < mostAttempts && !document.isClosed; attempt++) {
+	for (let attempt = 0; attempt < maxAttempts && !document.isClosed; attempt++) {
 		const { version } = document;
 		const file = await understood.of(document);
 		const [others, unsafe] = await Promise.all([file && together.around(document, file), whyUnsafeToSave(document)]);

@@ -3,8 +3,8 @@ import { foldersToSkip } from '../../config/analysis/considered.ts';
 import type { YieldToEventLoop } from './event-loop.ts';
 
 /** Maximum number of folders to search, the nearest first. */
-const mostFolders = 2000;
-export const mostFiles = 2000;
+const maxFolders = 2000;
+export const maxFiles = 2000;
 
 /** Searches the file's folder first, then each parent folder and its subfolders. */
 export async function filesFrom(
@@ -18,8 +18,8 @@ export async function filesFrom(
 	const seen = new Set(queue.map(uri => uri.toString()));
 	let looked = 0;
 	for (const at of queue) {
-		if (looked++ === mostFolders || files.length >= mostFiles) {
-			return { files: files.slice(0, mostFiles), isWhole: false };
+		if (looked++ === maxFolders || files.length >= maxFiles) {
+			return { files: files.slice(0, maxFiles), isWhole: false };
 		}
 		await yieldToEventLoop?.();
 		for (const [name, type] of await entriesOf(at)) {

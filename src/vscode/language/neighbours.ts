@@ -6,12 +6,12 @@ import { parseFile, type ParsedFile } from '../../config/parse/index.ts';
 import type { Log } from '../log.ts';
 import { textIfReadable } from '../read-uri.ts';
 import type { YieldToEventLoop } from './event-loop.ts';
-import { filesFrom, mostFiles } from './list-files.ts';
+import { filesFrom, maxFiles } from './list-files.ts';
 import { isNear } from './ours.ts';
 import type { Understood } from './understood.ts';
 
 /** Limits the rules' run time, which grows with the square of the number of files. */
-const mostHeld = 300;
+const maxHeld = 300;
 /** Larger files would block the editor during parsing. */
 const maxBytes = 64 * 1024;
 const atOnce = 16;
@@ -57,12 +57,12 @@ export class Neighbours {
 				found.set(each.toString(), each);
 			}
 		}
-		const uris = [...found.values()].filter(uri => !open.has(uri.toString())).slice(0, mostFiles);
+		const uris = [...found.values()].filter(uri => !open.has(uri.toString())).slice(0, maxFiles);
 		await this.#readAll(
 			uris.filter(uri => !this.#read.has(uri.toString())),
 			yieldToEventLoop,
 		);
-		return uris.flatMap(uri => this.#read.get(uri.toString()) ?? []).slice(0, mostHeld);
+		return uris.flatMap(uri => this.#read.get(uri.toString()) ?? []).slice(0, maxHeld);
 	}
 
 	dispose(): void {

@@ -11,7 +11,7 @@ const usual = ['yaml', ...json, ...inLines];
 export const selector: readonly DocumentFilter[] = usual.map(language => ({ language }));
 
 /** Longer files are not configuration, and scanning them on each keystroke is slow. */
-const mostLines = 20_000;
+const maxLines = 20_000;
 
 /** Whether a document may be a supported file. Its content decides; its language can be wrong. */
 export function isOurs(document: TextDocument): boolean {
@@ -20,7 +20,7 @@ export function isOurs(document: TextDocument): boolean {
 	if (uri.scheme === 'quorum' && /^\/(?:host|control-plane)\//.test(uri.path)) {
 		return false;
 	}
-	if (languageId !== 'yaml' && (lineCount > mostLines || uri.scheme === 'output')) {
+	if (languageId !== 'yaml' && (lineCount > maxLines || uri.scheme === 'output')) {
 		return false;
 	}
 	if (languageId === 'yaml' || json.includes(languageId) || isYamlShaped(linesOf(document))) {

@@ -4,7 +4,7 @@ import type { ParsedFile, SourceFile } from '../../config/parse/index.ts';
 import { isOurs } from './ours.ts';
 import type { Surroundings } from './surroundings.ts';
 
-interface Known {
+interface CachedFile {
 	readonly version: number;
 	readonly language: string;
 	readonly file: Promise<ParsedFile | undefined>;
@@ -15,7 +15,7 @@ export class Understood {
 	readonly #changed = new EventEmitter<void>();
 	/** The surroundings of files have changed, so the same text can have other findings. */
 	readonly onDidChange = this.#changed.event;
-	#files = new WeakMap<TextDocument, Known>();
+	#files = new WeakMap<TextDocument, CachedFile>();
 	#surroundings: Promise<Surroundings> | undefined;
 
 	of(document: TextDocument): Promise<ParsedFile | undefined> {
@@ -52,7 +52,7 @@ export class Understood {
 async function parse(
 	pending: Promise<SourceFile>,
 	language: string,
-	former: Known['file'] | undefined,
+	former: CachedFile['file'] | undefined,
 ): Promise<ParsedFile | undefined> {
 	const [{ parseFile }, source, before] = await Promise.all([import('../../config/parse/index.ts'), pending, former]);
 	const file = parseFile(source, before);

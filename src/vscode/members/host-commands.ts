@@ -1,7 +1,7 @@
 import type { Facts } from '../../model/facts.ts';
 import { knownMembers, type MemberSummary } from '../../model/members.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell-command.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 
 export interface HostCommand {
 	/** How etcd must be managed for the command to work. */

@@ -1,7 +1,7 @@
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { knownMembers, type MemberSummary } from '../../model/members.ts';
-import { answersOf, silencesOf } from '../../model/reply.ts';
+import { answersOf, failedReplies } from '../../model/reply.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { roleWord, sizeOf } from '../../report/report-words.ts';
@@ -21,7 +21,7 @@ export function memberDetails(member: MemberSummary, facts: Partial<Facts>, find
 		name,
 		id,
 		state: (member.asked ? undefined : podStateOf(member, facts)?.text) ?? roleWord(member),
-		error: member.reachable ? undefined : silencesOf(facts.statuses ?? []).find(isOwn)?.silence.message,
+		error: member.reachable ? undefined : failedReplies(facts.statuses ?? []).find(isOwn)?.silence.message,
 		alarms: memberAlarms(member, facts),
 		leader: members.find(each => each.id === leaderId)?.name || leaderId,
 		version,

@@ -1,7 +1,7 @@
 import { ProgressLocation, Range, ThemeIcon, window, workspace, type Uri } from 'vscode';
 import { readMemberLog } from '../../app/browse/member-log.ts';
-import type { EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import { memberLabel } from '../../report/member-label.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

@@ -1,5 +1,5 @@
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
-import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd-pods.ts';
+import { etcdPodsIn, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { PartState } from '../../model/control-plane.ts';
 import type { Facts } from '../../model/facts.ts';
 import { sameUrl, type MemberSummary } from '../../model/members.ts';

@@ -3,7 +3,7 @@ import { membersOfPods } from '../../app/kubernetes/members-of-pods.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';

@@ -1,4 +1,4 @@
-import { etcdPodsIn } from '../../kubernetes/analysis/etcd-pods.ts';
+import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { SessionRun } from '../session.ts';
 

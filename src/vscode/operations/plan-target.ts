@@ -1,4 +1,4 @@
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
 import { chooseConnection, clusterKeyOf } from '../choose.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';

@@ -1,7 +1,7 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
-import type { Secrets } from '../../app/connect.ts';
+import type { Secrets } from '../../etcd/client/connect.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import type { ContextEntry } from '../../kubernetes/client/contexts.ts';
+import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../ask-secrets.ts';

@@ -1,5 +1,5 @@
 import type { TreeItem } from 'vscode';
-import type { LiveKeys } from '../../app/keys/live-keys.ts';
+import type { LiveKeys } from '../../keys/live-keys.ts';
 import { isUnlocked } from '../../etcd/analysis/connection.ts';
 import { seenCluster, type SeenCluster } from '../../model/cluster-identity.ts';
 import { ownSnapshots } from '../../storage/analysis/own-snapshots.ts';

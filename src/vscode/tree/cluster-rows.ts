@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { shortNameOf } from '../../kubernetes/client/contexts.ts';
+import { shortNameOf } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
 import { foundInFiles } from '../choose.ts';
 import type { Cluster } from '../clusters/cluster.ts';

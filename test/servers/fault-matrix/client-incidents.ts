@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { connect as connectHttp2 } from 'node:http2';
 import { connect } from 'node:net';
-import { encodeFields, Message } from '../../../src/base/protobuf.ts';
+import { encodeFields, Message } from '../../../src/base/formats/protobuf.ts';
 import { Application, base64 } from '../../support/etcd-application.ts';
 import { startCluster, type Cluster } from '../../support/etcd-cluster.ts';
 import {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { endChild, start } from '../../../scripts/setup/exec.mjs';
-import { shellCommand } from '../../../src/base/shell-command.ts';
+import { shellCommand } from '../../../src/base/shell/shell-command.ts';
 import type { ActionStep, StepMember } from '../../../src/model/action.ts';
 import { etcdBinaries } from '../../support/etcd-binaries.ts';
 import type { Cluster, EtcdVersion, Member } from '../../support/etcd-cluster.ts';

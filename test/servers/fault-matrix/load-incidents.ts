@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { endChild, start } from '../../../scripts/setup/exec.mjs';
-import { encodeFields } from '../../../src/base/protobuf.ts';
+import { encodeFields } from '../../../src/base/formats/protobuf.ts';
 import { startCluster, type Cluster } from '../../support/etcd-cluster.ts';
 import { freePort } from '../../support/ports.ts';
 import { using } from './client-incidents.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { run } from '../../../scripts/setup/exec.mjs';
-import { shellCommand } from '../../../src/base/shell-command.ts';
+import { shellCommand } from '../../../src/base/shell/shell-command.ts';
 import { diagnose } from '../../support/command-line.ts';
 import { startCluster } from '../../support/etcd-cluster.ts';
 import { acknowledgeKeys, assertKeysAndWrites, settle } from './scene.ts';

@@ -6,7 +6,7 @@ import { execFile, execFileSync } from 'node:child_process';
 import { copyFileSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { commandWriter } from '../../../src/app/command-writer.ts';
-import { listContexts } from '../../../src/kubernetes/client/contexts.ts';
+import { listContexts } from '../../../src/kubernetes/client/kubeconfig/contexts.ts';
 import { openCluster } from '../../../src/kubernetes/client/open-cluster.ts';
 import { versionOfApiServer } from '../../../src/kubernetes/client/own-facts.ts';
 import { cases } from './cases.ts';

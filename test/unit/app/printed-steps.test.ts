@@ -9,8 +9,8 @@ import { specsOf } from '../../../src/config/parse/specs.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { findingsOf } from '../../../src/engine/report.ts';
-import { dataDirOf } from '../../../src/etcd/causes/member-steps.ts';
-import { restart, start } from '../../../src/etcd/causes/steps.ts';
+import { dataDirOf } from '../../../src/etcd/steps/member-steps.ts';
+import { restart, start } from '../../../src/etcd/steps/steps.ts';
 import type { ActionStep } from '../../../src/model/action.ts';
 import { readNodeRecordings } from '../../cluster/node-recordings.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { causeInSet } from '../../../src/app/stateful-set/set-advice.ts';
-import { etcdctl } from '../../../src/etcd/causes/steps.ts';
+import { etcdctl } from '../../../src/etcd/steps/steps.ts';
 
 const set = { namespace: 'app', name: 'etcd', uid: '1', members: [] };
 

@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict';
 import { setTrust } from '../../../src/base/trust.ts';
-import { runExecPlugin, type ExecHost, type ExecPlugin } from '../../../src/kubernetes/client/exec-plugin.ts';
+import {
+	runExecPlugin,
+	type ExecHost,
+	type ExecPlugin,
+} from '../../../src/kubernetes/client/kubeconfig/exec-plugin.ts';
 
 /** A credential plugin that runs a short Node.js script. */
 function pluginOf(source: string, more: Partial<ExecPlugin> = {}): ExecPlugin {

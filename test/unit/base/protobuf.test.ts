@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { encodeFields, Message } from '../../../src/base/protobuf.ts';
+import { encodeFields, Message } from '../../../src/base/formats/protobuf.ts';
 
 describe('protobuf', () => {
 	it('decodes what it encodes', () => {

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { kubeconfigPaths } from '../../../src/kubernetes/client/kubeconfig-files.ts';
-import { readKubeconfig } from '../../../src/kubernetes/client/kubeconfig.ts';
-import { notesOnContext } from '../../../src/kubernetes/client/resolve-context.ts';
+import { kubeconfigPaths } from '../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
+import { readKubeconfig } from '../../../src/kubernetes/client/kubeconfig/kubeconfig.ts';
+import { notesOnContext } from '../../../src/kubernetes/client/kubeconfig/resolve-context.ts';
 import { homeFolder } from '../../../src/base/node/state-folder.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 

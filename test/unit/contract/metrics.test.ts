@@ -5,7 +5,7 @@ import { readsMetric } from '../../../src/etcd/analysis/metrics.ts';
 describe('etcd metrics', () => {
 	it('are kept by the parser if a check uses them', () => {
 		// One file reads the metrics of the API server.
-		const files = globSync('src/etcd/{checks,causes,analysis}/*.ts').filter(
+		const files = globSync('src/etcd/{checks,causes,steps,analysis}/**/*.ts').filter(
 			file => !/\/(?:metrics|load-by-resource)\.ts$/.test(file),
 		);
 		const dropped = files.flatMap(file => {

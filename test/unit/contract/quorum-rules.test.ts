@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { stateOf as judgeState } from '../../../src/etcd/analysis/state.ts';
-import dataDiffers from '../../../src/etcd/checks/data-differs.ts';
-import quorumAtRisk from '../../../src/etcd/checks/quorum-at-risk.ts';
-import quorumLost from '../../../src/etcd/checks/quorum-lost.ts';
+import dataDiffers from '../../../src/etcd/checks/storage/data-differs.ts';
+import quorumAtRisk from '../../../src/etcd/checks/membership/quorum-at-risk.ts';
+import quorumLost from '../../../src/etcd/checks/membership/quorum-lost.ts';
 import { remediationRules } from '../../../src/kubernetes/cluster-api/remediation.ts';
 import type { Facts, Reply } from '../../../src/model/facts.ts';
-import { demandQuorum, type MemberState } from '../../../src/operations/cluster-state.ts';
+import { assertQuorum, type MemberState } from '../../../src/operations/cluster-state.ts';
 import { removeMemberPlan } from '../../../src/operations/maintenance/members.ts';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { decide } from '../../../src/operations/recovery/decide.ts';
@@ -113,7 +113,7 @@ describe('With one to five voters', () => {
 	});
 
 	rule('maintenance needs a majority', (members, { hasQuorum }) => {
-		assertAllowed(hasQuorum, () => demandQuorum(stateOf({ members })), /requires quorum/);
+		assertAllowed(hasQuorum, () => assertQuorum(stateOf({ members })), /requires quorum/);
 	});
 
 	rule('a further voter is removed only if a majority stays', (members, { hasQuorum }) => {

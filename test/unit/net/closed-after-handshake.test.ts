@@ -6,7 +6,7 @@ import { createServer } from 'node:tls';
 import { secureContextOf } from '../../../src/net/access.ts';
 import { makeSelfSignedCertificate } from '../../../src/net/client-certificate.ts';
 import { PageReader } from '../../../src/net/http.ts';
-import { ProbeError } from '../../../src/net/silence.ts';
+import { ProbeError } from '../../../src/net/request-failure.ts';
 import { openSocket } from '../../../src/net/socket.ts';
 import { makePki } from '../../support/pki.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';

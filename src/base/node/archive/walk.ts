@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { formatBytes, GiB } from '../../bytes.ts';
 import { t } from '../../localize.ts';
 import { packingOf, whyNotReadable } from '../../packed-form.ts';
-import { shellCommand } from '../../shell-command.ts';
+import { shellCommand } from '../../shell/shell-command.ts';
 import { PrivateFolder } from '../private-folder.ts';
 import { ByteSource } from './byte-source.ts';
 import { declaredSize, decompress } from './decompress.ts';
@@ -52,9 +52,9 @@ export interface Packed {
 
 export const headBytes = 8192;
 /** Several databases of the largest size that is in use, or the logs of a large cluster. */
-const mostBytes = 64 * GiB;
-const mostFiles = 200_000;
-const mostLayers = 8;
+const defaultMaxBytes = 64 * GiB;
+const maxFiles = 200_000;
+const maxLayers = 8;
 
 type Place = Omit<PlainFile, 'head' | 'content'>;
 
@@ -63,7 +63,7 @@ type Place = Omit<PlainFile, 'head' | 'content'>;
  * `ExpectedError` if it is incomplete, damaged, too large or of another packed form.
  */
 export async function walkPacked({ path, content, size }: Packed, walk: Walk): Promise<void> {
-	const { signal, maxBytes = mostBytes, opens, onRead } = walk;
+	const { signal, maxBytes = defaultMaxBytes, opens, onRead } = walk;
 	const file = resolve(path);
 	let [bytes, files] = [0, 0];
 	const pathOf = (name: string): string => (name === '' ? path : `${path}/${name}`);
@@ -73,8 +73,8 @@ export async function walkPacked({ path, content, size }: Packed, walk: Walk): P
 		if (bytes + moreBytes > maxBytes) {
 			throw new PackedError(path, t('larger than {0} when unpacked', formatBytes(maxBytes)));
 		}
-		if (files + moreFiles > mostFiles) {
-			throw new PackedError(path, t('it contains more than {0} files', mostFiles));
+		if (files + moreFiles > maxFiles) {
+			throw new PackedError(path, t('it contains more than {0} files', maxFiles));
 		}
 	}
 
@@ -108,8 +108,8 @@ export async function walkPacked({ path, content, size }: Packed, walk: Walk): P
 				throw new PackedError(shown, refusal);
 			}
 			await walk.visit({ ...place, head, content: source });
-		} else if (place.pipeline.length >= mostLayers) {
-			throw new PackedError(shown, t('it is packed more than {0} times', mostLayers));
+		} else if (place.pipeline.length >= maxLayers) {
+			throw new PackedError(shown, t('it is packed more than {0} times', maxLayers));
 		} else if (packing === 'gzip' || packing === 'zstd') {
 			const declared = packing === 'zstd' ? declaredSize(head) : 0;
 			demand(declared);

@@ -1,12 +1,12 @@
 import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { Fix, FixEdit, PlainScalar, TextEdit } from '../../../model/fix.ts';
-import { isJson } from '../as-kubernetes.ts';
+import { isJson } from '../yaml/as-kubernetes.ts';
 import type { ManifestDocument } from '../document.ts';
 import type { ParsedFile } from '../parse.ts';
 import { piecesOf, withPlainBreaks } from '../pieces.ts';
 import { parseWithPlaceholders } from '../placeholders.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { deleteField } from './delete.ts';
 import { writtenField, flowStyle, insert } from './insert.ts';
 import { insertItem } from './insert-item.ts';

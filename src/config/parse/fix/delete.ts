@@ -2,7 +2,7 @@ import { isMap } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { TextEdit } from '../../../model/fix.ts';
 import type { Range } from '../source.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { commentsOf, endOf, eolOf, isFlow, lineEnd, lineStart, whole } from './written.ts';
 
 /** Deletes a field or an item. With the last field of a block map, also deletes the map, which would become null. */

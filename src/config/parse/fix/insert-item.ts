@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { PlainValue, TextEdit } from '../../../model/fix.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { writtenField, flowText } from './insert.ts';
 import { endOf, eolOf, isFlow, lineEnd, lineStart, scalarText, styleAt, whole } from './written.ts';
 

@@ -1,7 +1,7 @@
 import { isMap, isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { PlainScalar, PlainValue, TextEdit } from '../../../model/fix.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { afterColon, endOf, eolOf, isFlow, lineEnd, lineStart, scalarText } from './written.ts';
 
 /** A field as text, in block and flow style. */

@@ -1,7 +1,7 @@
 import { isScalar } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { TextEdit } from '../../../model/fix.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { deleteField, emptied, linesInPlace } from './delete.ts';
 import type { WrittenField } from './insert.ts';
 import { commentsOf, endOf, isFlow, lineEnd, lineStart, scalarText, whole } from './written.ts';

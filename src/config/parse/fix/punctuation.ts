@@ -1,7 +1,7 @@
 import type { YamlPath } from '../../../model/finding.ts';
 import type { StrayText, TextEdit } from '../../../model/fix.ts';
 import { findStrayLines } from '../stray-lines.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { commentsAbove } from './move.ts';
 import { endOf, eolOf, isFlow, lineStart } from './written.ts';
 

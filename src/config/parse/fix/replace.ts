@@ -1,7 +1,7 @@
 import { isAlias, isMap } from 'yaml';
 import type { YamlPath } from '../../../model/finding.ts';
 import type { PlainValue, TextEdit } from '../../../model/fix.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { flowText, writtenField } from './insert.ts';
 import { afterColon, commentsOf, endOf, eolOf, isFlow, lineEnd, lineStart, whole } from './written.ts';
 

@@ -1,7 +1,7 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 import type { TextEdit } from '../../../model/fix.ts';
 import { plainScalarType } from '../../analysis/go-scalar.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 import { afterColon, commentsOf, endOf, eolOf, isFlow, lineStart, scalarText, whole } from './written.ts';
 
 /** Converts arguments from a map to a list of names and values, or back. */

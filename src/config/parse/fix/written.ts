@@ -2,7 +2,7 @@ import { isMap, isNode, isSeq, Lexer, type Scalar } from 'yaml';
 import type { PlainScalar } from '../../../model/fix.ts';
 import { plainScalarType } from '../../analysis/go-scalar.ts';
 import type { Range } from '../source.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 
 export function styleAt(text: string, { start }: Range): Scalar.Type {
 	return text[start] === '"' ? 'QUOTE_DOUBLE' : text[start] === "'" ? 'QUOTE_SINGLE' : 'PLAIN';

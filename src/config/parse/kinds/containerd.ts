@@ -1,6 +1,12 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { fieldAt, rootOf, scalarOf, textAt, type Site } from '../../analysis/config-tree.ts';
-import { configVersionOf, criDisablerOf, criTableOf, fullNameInVersion1, stringsOf } from '../../schema/containerd.ts';
+import {
+	configVersionOf,
+	criDisablerOf,
+	criTableOf,
+	fullNameInVersion1,
+	stringsOf,
+} from '../../schema/runtime/containerd.ts';
 import { nothingRead, textConfig, type Reading } from '../document.ts';
 import type { SourceFile } from '../source.ts';
 import { findFenceError } from '../stray-lines.ts';

@@ -1,5 +1,5 @@
 import { rootOf } from '../../analysis/config-tree.ts';
-import { etcdFlag } from '../../schema/etcd-flags.ts';
+import { etcdFlag } from '../../schema/etcd/etcd-flags.ts';
 import { readComponents } from '../../schema/read-components.ts';
 import { describeComponents } from '../describe-components.ts';
 import { documentIdOf, nothingRead, textConfig, type Reading } from '../document.ts';

@@ -1,5 +1,5 @@
 import type { Description, Setting } from '../description.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 
 /** Deeper than any kubeadm field, because aliases can be recursive. */
 const deepest = 8;

@@ -2,7 +2,7 @@ import { areKubesprayGroups } from '../../analysis/relevance.ts';
 import { argumentPlaces } from '../../schema/argument-places.ts';
 import { areHosts } from '../../schema/host-entry.ts';
 import { isEtcd } from '../etcd-settings.ts';
-import type { YamlValue } from '../yaml-value.ts';
+import type { YamlValue } from '../yaml/yaml-value.ts';
 
 /** Group name of a document by its API group; the kind follows after a slash. */
 export const groups: readonly (readonly [group: RegExp, name: string])[] = [

@@ -1,4 +1,4 @@
-import { splitWords } from '../../../base/shell-words.ts';
+import { splitWords } from '../../../base/shell/shell-words.ts';
 import { rootOf } from '../../analysis/config-tree.ts';
 import { readComponents } from '../../schema/read-components.ts';
 import { componentOfVariable } from '../../schema/read-processes.ts';

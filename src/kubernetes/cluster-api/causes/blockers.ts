@@ -75,7 +75,7 @@ function explanationOf(
 	return { effect, because, evidence, action, impact, layer: 'workloads', explains, ...(anchor && { anchor }) };
 }
 
-export const blockerCauses: readonly Cause[] = [
+export default [
 	causeOf({ kind: 'missing', id: 'cluster-api/object-missing', title: 'Object that a Cluster needs does not exist' }),
 	causeOf({ kind: 'pause', id: 'cluster-api/pause-holds-back', title: 'Pause holds back changes of a Cluster' }),
 	causeOf({

@@ -1,7 +1,7 @@
 import { check } from '../../../engine/check.ts';
 import { clusterApiObjects } from '../checks.ts';
 import { nodeNameOfMachine } from '../objects.ts';
-import { drainBlockersOf } from '../../analysis/drain-blockers.ts';
+import { drainBlockersOf } from '../../analysis/workloads/drain-blockers.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { t } from '../../../base/localize.ts';
 

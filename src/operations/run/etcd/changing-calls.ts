@@ -1,8 +1,8 @@
-import { encodeFields, type Message } from '../../../base/protobuf.ts';
+import { encodeFields, type Message } from '../../../base/formats/protobuf.ts';
 import type { EtcdCall } from '../../etcd-call.ts';
 import { t } from '../../../base/localize.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import type { LoggedWrite } from '../../../storage/format/uncommitted-writes.ts';
 
 /** Calls with a single request and response, unlike a snapshot stream or several resent writes. */

@@ -9,7 +9,7 @@ import { calls } from '../../../etcd/client/calls.ts';
 import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import { compareVersions, minorOf, parseVersion } from '../../../base/version.ts';
 import { hasStaleLeader } from './count-votes.ts';
 import { ifServed, readQuota } from './optional-pages.ts';

@@ -14,7 +14,7 @@ import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { readQuota, reportsPeer } from './optional-pages.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 
 interface Around {
 	/** A client for a URL of the member list; the caller must close it. */

@@ -4,7 +4,7 @@ import { calls } from '../../../etcd/client/calls.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import type { MemberList, Status } from '../../../model/facts.ts';
 import type { Answered } from '../../../model/reply.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 
 /**
  * The votes just before a step. Asks the endpoints of the plan, then the client URLs of the voters that are still missing,

@@ -3,7 +3,7 @@ import { t } from '../../../base/localize.ts';
 import { isIdentified, type Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import type { Status } from '../../../model/facts.ts';
 import type { Condition, EtcdCondition, Plan } from '../../plan.ts';
 

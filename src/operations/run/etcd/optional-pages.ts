@@ -2,7 +2,7 @@ import { hasPeer } from '../../../etcd/analysis/counters.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
 import type { Sample, Status } from '../../../model/facts.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 
 /** Undefined if the page is not available: with `--listen-client-http-urls`, the client port serves only gRPC. */
 export async function ifServed<T>(page: Promise<T>): Promise<T | undefined> {

@@ -1,6 +1,6 @@
 import { t } from '../../../base/localize.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import { writesBehind } from '../../../storage/format/uncommitted-writes.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 import type { EtcdCall } from '../../etcd-call.ts';

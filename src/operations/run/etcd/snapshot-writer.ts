@@ -9,7 +9,7 @@ const sectorBytes = 512;
 /** Chunks of 32 KiB are combined, because each transfer to the thread has a cost; larger batches exceed the CPU cache. */
 const batchBytes = 1024 * 1024;
 /** Buffers short stalls of the disk before the server must wait. */
-const mostBatches = 16;
+const maxBatches = 16;
 
 /** Shared with the writer thread. Starts with the last bytes of the previous batch. */
 type Batch = Buffer<SharedArrayBuffer>;
@@ -35,7 +35,7 @@ export class SnapshotWriter {
 	}
 
 	get isFull(): boolean {
-		return this.#working.size >= mostBatches;
+		return this.#working.size >= maxBatches;
 	}
 
 	/** Copies the bytes. Returns a promise to wait for if the buffers are full. */

@@ -2,7 +2,7 @@ import { statfs, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
-import type { Message } from '../../../base/protobuf.ts';
+import type { Message } from '../../../base/formats/protobuf.ts';
 import { t } from '../../../base/localize.ts';
 import type { StepRun } from '../../executor.ts';
 import { makeOwnFolder, refuseExisting, removeDrafts, replaceFile } from '../../../base/node/write-file.ts';

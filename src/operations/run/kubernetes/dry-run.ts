@@ -1,6 +1,6 @@
 import { applicable } from '../../../backup/applicable.ts';
 import { labelOf, type Restored } from '../../../backup/restoration.ts';
-import { exactJsonText } from '../../../base/exact-json.ts';
+import { exactJsonText } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError } from '../../../kubernetes/client/api-client.ts';
 import { isDefaultAccount, targetOf } from '../../undelete-plan.ts';

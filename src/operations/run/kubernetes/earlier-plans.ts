@@ -4,7 +4,7 @@ import { isFinished } from '../../journal.ts';
 import { allJournals } from '../plans.ts';
 
 /** Between this machine and the API server. */
-const mostSkewMs = 60_000;
+const maxSkewMs = 60_000;
 
 /** Whether an object of the cluster was created from this one of a backup. */
 export type WasRestored = (stored: KubeObject, present: KubeObject) => boolean;
@@ -27,5 +27,5 @@ export async function readStoppedPlans(clusterId: string, onUnreadable: (why: st
 	}
 	return (stored, present) =>
 		Date.parse(textOf(present, 'metadata', 'creationTimestamp') ?? '') <=
-		(createdAt.get(stored.metadata.uid) ?? -Infinity) + mostSkewMs;
+		(createdAt.get(stored.metadata.uid) ?? -Infinity) + maxSkewMs;
 }

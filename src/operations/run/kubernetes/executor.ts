@@ -1,5 +1,5 @@
 import { ExpectedError, messageOf } from '../../../base/errors.ts';
-import { parseExactJson } from '../../../base/exact-json.ts';
+import { parseExactJson } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { readKubernetesClusterId } from '../../../kubernetes/client/cluster-id.ts';
 import {

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../../base/errors.ts';
-import { parseExactJson } from '../../../base/exact-json.ts';
+import { parseExactJson } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError, type ApiClient } from '../../../kubernetes/client/api-client.ts';
 import { isAllowed } from '../../../kubernetes/client/reviews.ts';

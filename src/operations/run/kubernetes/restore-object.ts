@@ -2,7 +2,7 @@ import { applicable } from '../../../backup/applicable.ts';
 import { releasePatch } from '../../../backup/claim-volume.ts';
 import { settingsOfAccount } from '../../../backup/recreated.ts';
 import { ExpectedError } from '../../../base/errors.ts';
-import { exactJsonText } from '../../../base/exact-json.ts';
+import { exactJsonText } from '../../../base/formats/exact-json.ts';
 import { t } from '../../../base/localize.ts';
 import { ApiError } from '../../../kubernetes/client/api-client.ts';
 import {

@@ -7,7 +7,7 @@ import { memberStateOf, voterState, type MemberState } from '../../../host/leade
 import { probeMembers } from '../../../host/node/collect.ts';
 import type { HostShell } from '../../../host/node/shell.ts';
 import type { Access } from '../../../net/access.ts';
-import { ProbeError } from '../../../net/silence.ts';
+import { ProbeError } from '../../../net/request-failure.ts';
 import { isAssessed, type Assessment, type MemberAnswer } from '../../recovery/assessment.ts';
 import { isHostOf, storedMembersOf } from '../../recovery/stored-members.ts';
 import { ifServed } from '../etcd/optional-pages.ts';

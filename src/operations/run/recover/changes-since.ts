@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
 import { finish } from '../../../base/node/yielding.ts';
-import { shellCommand } from '../../../base/shell-command.ts';
+import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../../../storage/format/live-keys.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import { Target } from '../../../storage/inspect/target.ts';
@@ -16,7 +16,7 @@ export interface RestoreEffect {
 	readonly keys: readonly string[];
 }
 
-const mostListed = 1000;
+const maxListed = 1000;
 
 /** Compares a snapshot with a copy of the present data of a member. Leases and events of Kubernetes do not count. */
 export async function compareWithPresent(snapshot: string, copy: string, signal: AbortSignal): Promise<RestoreEffect> {
@@ -40,7 +40,7 @@ export async function compareWithPresent(snapshot: string, copy: string, signal:
 	const listed = (keys: readonly string[]) =>
 		keys
 			.toSorted()
-			.slice(0, mostListed)
+			.slice(0, maxListed)
 			.map(key => printable(bytesOf(key)));
 	return {
 		notes: deleted.some(key => key.startsWith('/registry/')) ? [undeleteNote(snapshot, copy)] : [],

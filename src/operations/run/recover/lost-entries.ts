@@ -3,7 +3,7 @@ import { committedOf } from '../../../storage/analysis/disk-comparison.ts';
 import { CommitWindow } from '../../../storage/format/commit-window.ts';
 import type { Database } from '../../../storage/format/database.ts';
 import { changesOf } from '../../../storage/format/stored-keys.ts';
-import { walItems } from '../../../storage/format/wal-log.ts';
+import { walItems } from '../../../storage/format/wal/wal-log.ts';
 import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
 import { isOfNewCluster, type Decision } from '../../recovery/decide.ts';
 import { isRenewed } from '../../recovery/losses.ts';
@@ -11,7 +11,7 @@ import { finish, yieldingBetween } from '../../../base/node/yielding.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 
-const mostListed = 1000;
+const maxListed = 1000;
 
 /**
  * Adds the keys of entries that would certainly be lost: those that an unusable member committed after the best one, and
@@ -52,7 +52,7 @@ async function writesIn({ document, database }: MemberDisk, signal: AbortSignal)
 	behind.flatMap(entry => entry.keys).forEach(key => keys.add(key));
 	const all = [...keys].filter(key => !isRenewed(key));
 	const [own = [], kubernetes = []] = [false, true].map(is => all.filter(key => key.startsWith('/registry/') === is));
-	return { count: all.length, kept: [...own, ...kubernetes].slice(0, mostListed) };
+	return { count: all.length, kept: [...own, ...kubernetes].slice(0, maxListed) };
 }
 
 function* eachKey(database: Database, add: (key: Uint8Array) => void): Generator<undefined, void> {
@@ -64,7 +64,7 @@ function* eachKey(database: Database, add: (key: Uint8Array) => void): Generator
 
 async function withEntriesBehind(disk: MemberDisk, index: number, signal: AbortSignal): Promise<MemberDisk> {
 	const entries = await entriesBehind(disk.document, index, signal);
-	const uncommitted = { count: entries.length, kept: entries.slice(0, mostListed) };
+	const uncommitted = { count: entries.length, kept: entries.slice(0, maxListed) };
 	return { ...disk, ...(disk.log && { log: { ...disk.log, uncommitted } }) };
 }
 

@@ -4,7 +4,7 @@ import { stateFolder } from '../../../base/node/state-folder.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { readDocument } from '../../../base/node/read-file.ts';
 import { t } from '../../../base/localize.ts';
-import { shellCommand } from '../../../base/shell-command.ts';
+import { shellCommand } from '../../../base/shell/shell-command.ts';
 import type { Plan } from '../../plan.ts';
 import { isAssessed, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';

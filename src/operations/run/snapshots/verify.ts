@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
-import { checkStructure } from '../../../storage/format/bbolt-check.ts';
+import { checkStructure } from '../../../storage/format/bbolt/bbolt-check.ts';
 import { membersOf, removedMembersOf } from '../../../storage/format/cluster-buckets.ts';
 import { clusterCreatedAt } from '../../../storage/format/cluster-created.ts';
 import type { Database } from '../../../storage/format/database.ts';

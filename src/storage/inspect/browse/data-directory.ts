@@ -4,7 +4,7 @@ import { findEtcdFiles } from '../../node/data-directory.ts';
 import { formatBytes } from '../../../base/bytes.ts';
 import { messageOf } from '../../../base/errors.ts';
 import { membersOf } from '../../format/cluster-buckets.ts';
-import { parseWalName } from '../../format/wal-log.ts';
+import { parseWalName } from '../../format/wal/wal-log.ts';
 import { t } from '../../../base/localize.ts';
 import { Target } from '../target.ts';
 import { storedMemberInWords } from './overview-lines.ts';

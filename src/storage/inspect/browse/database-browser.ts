@@ -31,7 +31,7 @@ const rowsInPage = 200;
 const changesInPage = 100;
 /** Maximum total size of values per response. */
 const bytesOfPage = 8 * MiB;
-const mostChangesOfKey = 500;
+const maxChangesOfKey = 500;
 /** Files up to this size are indexed at once. */
 const smallBytes = 64 * MiB;
 
@@ -157,8 +157,8 @@ export class DatabaseBrowser {
 		return {
 			key: name,
 			shown: printable(bytesOf(name)),
-			changes: changes.slice(0, mostChangesOfKey),
-			more: Math.max(0, changes.length - mostChangesOfKey),
+			changes: changes.slice(0, maxChangesOfKey),
+			more: Math.max(0, changes.length - maxChangesOfKey),
 		};
 	}
 

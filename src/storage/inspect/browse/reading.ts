@@ -7,7 +7,7 @@ import { finish } from '../../../base/node/yielding.ts';
 import { printable } from '../printable.ts';
 
 /** Maximum number of rows in the chart. */
-const mostShares = 40;
+const maxShares = 40;
 
 export async function readingOf(
 	index: KeyIndex,
@@ -25,10 +25,10 @@ export async function readingOf(
 		keys: Array.from(index.keys.values()).filter(isLiveKey).length,
 		changes: index.changes,
 		parts: asOf === undefined ? partsOf(total, index, database, fileBytes) : olderParts(total, fileBytes),
-		resources: resources.slice(0, mostShares),
-		namespaces: spaces.slice(0, mostShares),
-		moreResources: Math.max(0, resources.length - mostShares),
-		moreNamespaces: Math.max(0, spaces.length - mostShares),
+		resources: resources.slice(0, maxShares),
+		namespaces: spaces.slice(0, maxShares),
+		moreResources: Math.max(0, resources.length - maxShares),
+		moreNamespaces: Math.max(0, spaces.length - maxShares),
 	};
 }
 

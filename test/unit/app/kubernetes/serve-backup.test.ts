@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { serveBackup, type ServedBackup } from '../../../../src/app/kubernetes/serve-backup.ts';
+import { serveBackup, type ServedBackup } from '../../../../src/backup/node/serve-backup.ts';
 import { backupBytes, beforeDeletion, canary } from '../../../support/kubernetes-backup.ts';
 import { runInProcess } from '../../../support/run-in-process.ts';
 

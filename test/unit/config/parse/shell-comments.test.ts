@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { commandIn, splitWords } from '../../../../src/base/shell-words.ts';
+import { commandIn, splitWords } from '../../../../src/base/shell/shell-words.ts';
 import { findings } from '../lint-of.ts';
 
 const command = "exec etcd --name=a --electon-timeout=5000 --initial-cluster-token='t'";

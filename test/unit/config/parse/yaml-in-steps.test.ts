@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { visit } from 'yaml';
 import { finish } from '../../../../src/base/node/yielding.ts';
 import { parseYamlInSteps } from '../../../../src/config/parse/limits.ts';
-import { readPlainYaml, readPlainYamlInSteps } from '../../../../src/config/parse/plain-yaml.ts';
+import { readPlainYaml, readPlainYamlInSteps } from '../../../../src/config/parse/yaml/plain-yaml.ts';
 
 describe('YAML that is parsed in steps', () => {
 	it('has the same value as if parsed at once, or is also invalid', async () => {

@@ -19,8 +19,8 @@ import { kubeadmFields } from '../../../../src/config/schema/descriptions/kubead
 import { kubeletFields } from '../../../../src/config/schema/descriptions/kubelet.ts';
 import { recoveryFields } from '../../../../src/config/schema/descriptions/recovery.ts';
 import { unitFields } from '../../../../src/config/schema/descriptions/systemd.ts';
-import { etcdConfigKeys, etcdConfigMinors } from '../../../../src/config/schema/etcd-config-keys.ts';
-import { etcdFlagNames, featureGates } from '../../../../src/config/schema/etcd-flags.ts';
+import { etcdConfigKeys, etcdConfigMinors } from '../../../../src/config/schema/etcd/etcd-config-keys.ts';
+import { etcdFlagNames, featureGates } from '../../../../src/config/schema/etcd/etcd-flags.ts';
 import { factsOfField } from '../../../../src/config/schema/setting-facts.ts';
 import { containerdFields } from '../../../../src/config/schema/descriptions/containerd.ts';
 import { credentialProviderFields } from '../../../../src/config/schema/descriptions/credential-provider.ts';

@@ -3,7 +3,7 @@ import gates from '../../../../src/config/schema/data/kubernetes-gates.json' wit
 import flags from '../../../../src/config/schema/data/kubernetes-flags.json' with { type: 'json' };
 import rules from '../../../../src/config/schema/data/kubernetes-flag-rules.json' with { type: 'json' };
 import values from '../../../../src/config/schema/data/kubernetes-values.json' with { type: 'json' };
-import { newestMinor } from '../../../../src/config/schema/kubernetes-flags.ts';
+import { newestMinor } from '../../../../src/config/schema/flags/kubernetes-flags.ts';
 import { findFlagOrField } from '../../../../src/config/schema/rule-fields.ts';
 
 type Entry = Readonly<Record<string, unknown>>;

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { knownApiVersions, kindsOf, shapeAt, shapeOf } from '../../../../src/config/schema/config-fields.ts';
 import type { FieldShape } from '../../../../src/config/schema/field-shape.ts';
-import { etcdConfigKeys, etcdConfigMinors } from '../../../../src/config/schema/etcd-config-keys.ts';
+import { etcdConfigKeys, etcdConfigMinors } from '../../../../src/config/schema/etcd/etcd-config-keys.ts';
 import {
 	etcdFlag,
 	etcdFlagNames,
 	etcdMinors,
 	featureGates,
 	flagStatus,
-} from '../../../../src/config/schema/etcd-flags.ts';
+} from '../../../../src/config/schema/etcd/etcd-flags.ts';
 import { etcdTagFor } from '../../../../src/config/schema/kubernetes-versions.ts';
 import { parseVersion } from '../../../../src/base/version.ts';
 

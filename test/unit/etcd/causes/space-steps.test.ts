@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { freeSpaceSteps } from '../../../../src/etcd/causes/space-steps.ts';
+import { freeSpaceSteps } from '../../../../src/etcd/steps/space-steps.ts';
 import { each, factsOf, memberListOf, memberOf, statusOf } from '../../../support/facts.ts';
 
 describe('The steps that free space', () => {

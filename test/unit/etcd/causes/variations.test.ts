@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { judgeRun } from '../../../../src/app/diagnose.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
-import { restart } from '../../../../src/etcd/causes/steps.ts';
+import { restart } from '../../../../src/etcd/steps/steps.ts';
 import type { ActionStep } from '../../../../src/model/action.ts';
 import type { Facts, Member, Status } from '../../../../src/model/facts.ts';
 import {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/advertised-url-unusable.ts';
+import check from '../../../../src/etcd/checks/network/advertised-url-unusable.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

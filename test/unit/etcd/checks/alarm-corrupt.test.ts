@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/alarm-corrupt.ts';
+import check from '../../../../src/etcd/checks/storage/alarm-corrupt.ts';
 import {
 	answering,
 	each,

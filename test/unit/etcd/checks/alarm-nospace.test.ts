@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/alarm-nospace.ts';
+import check from '../../../../src/etcd/checks/storage/alarm-nospace.ts';
 import {
 	answering,
 	each,

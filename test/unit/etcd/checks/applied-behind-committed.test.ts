@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/applied-behind-committed.ts';
+import check from '../../../../src/etcd/checks/performance/applied-behind-committed.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/auth-revision-differs.ts';
+import check from '../../../../src/etcd/checks/security/auth-revision-differs.ts';
 import {
 	answering,
 	each,

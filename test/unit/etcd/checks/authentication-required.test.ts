@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/authentication-required.ts';
+import check from '../../../../src/etcd/checks/security/authentication-required.ts';
 import {
 	each,
 	except,

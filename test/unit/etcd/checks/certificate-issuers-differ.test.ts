@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/certificate-issuers-differ.ts';
+import check from '../../../../src/etcd/checks/security/certificate-issuers-differ.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/certificate-names-mismatch.ts';
+import check from '../../../../src/etcd/checks/security/certificate-names-mismatch.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

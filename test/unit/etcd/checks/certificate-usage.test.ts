@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/certificate-usage.ts';
+import check from '../../../../src/etcd/checks/security/certificate-usage.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/client-auth-off.ts';
+import check from '../../../../src/etcd/checks/security/client-auth-off.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/client-load.ts';
+import check from '../../../../src/etcd/checks/performance/client-load.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { handled, labelled, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

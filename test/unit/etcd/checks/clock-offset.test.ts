@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/clock-offset.ts';
+import check from '../../../../src/etcd/checks/network/clock-offset.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/cluster-ids-differ.ts';
+import check from '../../../../src/etcd/checks/membership/cluster-ids-differ.ts';
 import {
 	answering,
 	clusterId,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/cluster-version-lags.ts';
+import check from '../../../../src/etcd/checks/versions/cluster-version-lags.ts';
 import {
 	answering,
 	each,

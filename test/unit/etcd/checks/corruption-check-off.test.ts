@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/corruption-check-off.ts';
+import check from '../../../../src/etcd/checks/storage/corruption-check-off.ts';
 import {
 	answering,
 	each,

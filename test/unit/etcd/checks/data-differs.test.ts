@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/data-differs.ts';
+import check from '../../../../src/etcd/checks/storage/data-differs.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { GiB } from '../../../../src/base/bytes.ts';
 import {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/database-growing.ts';
+import check from '../../../../src/etcd/checks/storage/database-growing.ts';
 import { MiB } from '../../../../src/base/bytes.ts';
 import { each, findingsIn, ids, now, statusOf, verdictOf } from '../../../support/facts.ts';
 import { everywhere, pageOf, restarted } from '../../../support/metrics-page.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/database-sizes-differ.ts';
+import check from '../../../../src/etcd/checks/storage/database-sizes-differ.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { MiB } from '../../../../src/base/bytes.ts';
 import {

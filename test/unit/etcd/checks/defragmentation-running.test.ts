@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/defragmentation-running.ts';
+import check from '../../../../src/etcd/checks/storage/defragmentation-running.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { everywhere, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/downgrade-in-progress.ts';
+import check from '../../../../src/etcd/checks/versions/downgrade-in-progress.ts';
 import {
 	each,
 	except,

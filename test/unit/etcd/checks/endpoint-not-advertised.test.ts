@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/endpoint-not-advertised.ts';
+import check from '../../../../src/etcd/checks/network/endpoint-not-advertised.ts';
 import {
 	each,
 	endpoints,

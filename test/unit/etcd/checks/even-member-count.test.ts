@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/even-member-count.ts';
+import check from '../../../../src/etcd/checks/membership/even-member-count.ts';
 import {
 	each,
 	endpoints,

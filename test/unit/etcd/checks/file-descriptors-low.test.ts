@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/file-descriptors-low.ts';
+import check from '../../../../src/etcd/checks/performance/file-descriptors-low.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/file-differs.ts';
+import check from '../../../../src/etcd/checks/membership/file-differs.ts';
 import type { ComponentSpec } from '../../../../src/model/facts.ts';
 import {
 	each,

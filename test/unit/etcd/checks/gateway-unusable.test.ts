@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/gateway-unusable.ts';
+import check from '../../../../src/etcd/checks/network/gateway-unusable.ts';
 import { each, findingsIn } from '../../../support/facts.ts';
 import { everywhere, pageOf } from '../../../support/metrics-page.ts';
 

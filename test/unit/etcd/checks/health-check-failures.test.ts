@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/health-check-failures.ts';
+import check from '../../../../src/etcd/checks/membership/health-check-failures.ts';
 import { answering, except, factsOf, onlyFinding, verdictOf } from '../../../support/facts.ts';
 import { pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/health-failing.ts';
+import check from '../../../../src/etcd/checks/membership/health-failing.ts';
 import type { Facts, Health } from '../../../../src/model/facts.ts';
 import { answering, each, except, factsOf, findingsIn, silent, statusOf, verdictOf } from '../../../support/facts.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/heartbeats-late.ts';
+import check from '../../../../src/etcd/checks/performance/heartbeats-late.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/leader-changes.ts';
+import check from '../../../../src/etcd/checks/membership/leader-changes.ts';
 import { findingsIn, now, verdictOf } from '../../../support/facts.ts';
 import { pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

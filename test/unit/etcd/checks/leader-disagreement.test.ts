@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/leader-disagreement.ts';
+import check from '../../../../src/etcd/checks/membership/leader-disagreement.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/learner-not-promoted.ts';
+import check from '../../../../src/etcd/checks/membership/learner-not-promoted.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

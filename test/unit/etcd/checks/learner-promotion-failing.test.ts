@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/learner-promotion-failing.ts';
+import check from '../../../../src/etcd/checks/membership/learner-promotion-failing.ts';
 import {
 	each,
 	except,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/many-keys.ts';
+import check from '../../../../src/etcd/checks/storage/many-keys.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { everywhere, pageOf } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/member-lagging.ts';
+import check from '../../../../src/etcd/checks/membership/member-lagging.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

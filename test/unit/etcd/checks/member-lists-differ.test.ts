@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/member-lists-differ.ts';
+import check from '../../../../src/etcd/checks/membership/member-lists-differ.ts';
 import {
 	answering,
 	each,

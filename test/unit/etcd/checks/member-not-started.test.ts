@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/member-not-started.ts';
+import check from '../../../../src/etcd/checks/membership/member-not-started.ts';
 import {
 	each,
 	endpoints,

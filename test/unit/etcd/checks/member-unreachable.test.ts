@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/member-unreachable.ts';
+import check from '../../../../src/etcd/checks/membership/member-unreachable.ts';
 import {
 	each,
 	endpoints,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/metrics-exposed.ts';
+import check from '../../../../src/etcd/checks/security/metrics-exposed.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

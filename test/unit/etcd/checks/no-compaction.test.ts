@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/no-compaction.ts';
+import check from '../../../../src/etcd/checks/storage/no-compaction.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/no-leader.ts';
+import check from '../../../../src/etcd/checks/membership/no-leader.ts';
 import {
 	answering,
 	each,

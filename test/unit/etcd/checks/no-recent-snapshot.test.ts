@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/no-recent-snapshot.ts';
+import check from '../../../../src/etcd/checks/storage/no-recent-snapshot.ts';
 import { endpointTag } from '../../../../src/model/cluster-identity.ts';
 import type { KnownSnapshot } from '../../../../src/model/facts.ts';
 import {

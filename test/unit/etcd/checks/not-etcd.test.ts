@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/not-etcd.ts';
+import check from '../../../../src/etcd/checks/network/not-etcd.ts';
 import {
 	each,
 	except,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/one-slow-disk.ts';
+import check from '../../../../src/etcd/checks/performance/one-slow-disk.ts';
 import {
 	each,
 	except,

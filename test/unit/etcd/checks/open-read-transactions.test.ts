@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/open-read-transactions.ts';
+import check from '../../../../src/etcd/checks/storage/open-read-transactions.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/packets-lost.ts';
+import check from '../../../../src/etcd/checks/network/packets-lost.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 
 const delayed = (counts: readonly number[], watchedMs = 10_000) => ({

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/peer-failures.ts';
+import check from '../../../../src/etcd/checks/network/peer-failures.ts';
 import {
 	each,
 	except,

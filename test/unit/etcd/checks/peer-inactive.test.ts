@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/peer-inactive.ts';
+import check from '../../../../src/etcd/checks/network/peer-inactive.ts';
 import {
 	answering,
 	each,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/peer-url-unusable.ts';
-import type { PeerConnection, Silence } from '../../../../src/model/facts.ts';
+import check from '../../../../src/etcd/checks/network/peer-url-unusable.ts';
+import type { PeerConnection, RequestFailure } from '../../../../src/model/facts.ts';
 import {
 	each,
 	factsOf,
@@ -13,7 +13,7 @@ import {
 	unknownReason,
 } from '../../../support/facts.ts';
 
-type Seen = { answer: PeerConnection } | { silence: Silence };
+type Seen = { answer: PeerConnection } | { silence: RequestFailure };
 
 const sound: Seen = { answer: { status: 200, clusterId: statusOf(0).clusterId } };
 const foreign: Seen = { answer: { status: 200, clusterId: 'f00d' } };

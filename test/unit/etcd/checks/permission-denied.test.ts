@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/permission-denied.ts';
+import check from '../../../../src/etcd/checks/security/permission-denied.ts';
 import {
 	each,
 	endpoints,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/plain-http.ts';
+import check from '../../../../src/etcd/checks/security/plain-http.ts';
 import {
 	each,
 	endpoints,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/process-pauses.ts';
+import check from '../../../../src/etcd/checks/performance/process-pauses.ts';
 import type { Pauses } from '../../../../src/model/facts.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/proposals-failing.ts';
+import check from '../../../../src/etcd/checks/performance/proposals-failing.ts';
 import { findingsIn, now, verdictOf } from '../../../support/facts.ts';
 import { pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

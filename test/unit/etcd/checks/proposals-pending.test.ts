@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/proposals-pending.ts';
+import check from '../../../../src/etcd/checks/performance/proposals-pending.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

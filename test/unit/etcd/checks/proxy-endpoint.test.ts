@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/proxy-endpoint.ts';
+import check from '../../../../src/etcd/checks/network/proxy-endpoint.ts';
 import { each, factsOf, findingsIn, verdictOf } from '../../../support/facts.ts';
 
 describe('etcd/proxy-endpoint', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quorum-at-risk.ts';
+import check from '../../../../src/etcd/checks/membership/quorum-at-risk.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quorum-lost.ts';
+import check from '../../../../src/etcd/checks/membership/quorum-lost.ts';
 import {
 	answering,
 	each,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quota-above-maximum.ts';
+import check from '../../../../src/etcd/checks/storage/quota-above-maximum.ts';
 import { GiB } from '../../../../src/base/bytes.ts';
 import {
 	answering,

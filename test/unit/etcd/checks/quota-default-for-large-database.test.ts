@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quota-default-for-large-database.ts';
+import check from '../../../../src/etcd/checks/storage/quota-default-for-large-database.ts';
 import { GiB } from '../../../../src/base/bytes.ts';
 import {
 	answering,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quota-disabled.ts';
+import check from '../../../../src/etcd/checks/storage/quota-disabled.ts';
 import {
 	answering,
 	each,

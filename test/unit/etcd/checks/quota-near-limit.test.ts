@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quota-near-limit.ts';
+import check from '../../../../src/etcd/checks/storage/quota-near-limit.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { GiB, MiB } from '../../../../src/base/bytes.ts';
 import {

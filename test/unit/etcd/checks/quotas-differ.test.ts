@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/quotas-differ.ts';
+import check from '../../../../src/etcd/checks/storage/quotas-differ.ts';
 import { GiB } from '../../../../src/base/bytes.ts';
 import {
 	answering,

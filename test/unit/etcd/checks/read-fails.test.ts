@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/read-fails.ts';
+import check from '../../../../src/etcd/checks/membership/read-fails.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { each, except, factsOf, findingsIn, silent, statusOf, verdictOf } from '../../../support/facts.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/requests-failing.ts';
+import check from '../../../../src/etcd/checks/performance/requests-failing.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { handled, pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/requests-refused-by-overload.ts';
+import check from '../../../../src/etcd/checks/performance/requests-refused-by-overload.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { handled, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

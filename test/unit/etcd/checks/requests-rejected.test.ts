@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/requests-rejected.ts';
+import check from '../../../../src/etcd/checks/performance/requests-rejected.ts';
 import { answering, factsOf, findingsIn, metricsOf, verdictOf } from '../../../support/facts.ts';
 import { handled, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/revision-churn.ts';
+import check from '../../../../src/etcd/checks/storage/revision-churn.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { everywhere, pageOf, restarted } from '../../../support/metrics-page.ts';
 

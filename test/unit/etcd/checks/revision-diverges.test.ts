@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/revision-diverges.ts';
+import check from '../../../../src/etcd/checks/storage/revision-diverges.ts';
 import type { Status } from '../../../../src/model/facts.ts';
 import {
 	answering,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/single-member.ts';
+import check from '../../../../src/etcd/checks/membership/single-member.ts';
 import {
 	each,
 	endpoints,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-backend-commit.ts';
+import check from '../../../../src/etcd/checks/performance/slow-backend-commit.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { everywhere, histogram, pageOf, restarted } from '../../../support/metrics-page.ts';
 

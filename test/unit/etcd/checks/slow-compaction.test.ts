@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-compaction.ts';
+import check from '../../../../src/etcd/checks/performance/slow-compaction.ts';
 import { onlyFinding, verdictOf } from '../../../support/facts.ts';
 import { histogram, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-peer-round-trip.ts';
+import check from '../../../../src/etcd/checks/network/slow-peer-round-trip.ts';
 import {
 	each,
 	except,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-read.ts';
+import check from '../../../../src/etcd/checks/performance/slow-read.ts';
 import { answering, each, except, factsOf, findingsIn, silent, verdictOf } from '../../../support/facts.ts';
 
 const reads = (tookMs: number) =>

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-requests.ts';
+import check from '../../../../src/etcd/checks/performance/slow-requests.ts';
 import type { Sample } from '../../../../src/model/facts.ts';
 import { factsOf, onlyFinding, silent, verdictOf } from '../../../support/facts.ts';
 import { everywhere, histogram, pageOf } from '../../../support/metrics-page.ts';

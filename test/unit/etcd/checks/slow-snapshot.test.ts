@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-snapshot.ts';
+import check from '../../../../src/etcd/checks/performance/slow-snapshot.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { histogram, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

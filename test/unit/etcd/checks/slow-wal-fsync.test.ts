@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/slow-wal-fsync.ts';
+import check from '../../../../src/etcd/checks/performance/slow-wal-fsync.ts';
 import { except, each, factsOf, findingsIn, metricsOf, silent, verdictOf } from '../../../support/facts.ts';
 import { histogram, pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/snapshot-transfer-failing.ts';
+import check from '../../../../src/etcd/checks/network/snapshot-transfer-failing.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { labelled, pageOf, restarted, watchedFacts } from '../../../support/metrics-page.ts';
 

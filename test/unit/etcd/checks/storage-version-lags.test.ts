@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/storage-version-lags.ts';
+import check from '../../../../src/etcd/checks/versions/storage-version-lags.ts';
 import {
 	answering,
 	each,

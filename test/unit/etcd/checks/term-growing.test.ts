@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/term-growing.ts';
+import check from '../../../../src/etcd/checks/membership/term-growing.ts';
 import { each, except, factsOf, findingsIn, silent, statusOf, verdictOf } from '../../../support/facts.ts';
 
 const terms = (...values: readonly number[]) => each(index => statusOf(index, { raftTerm: values[index] ?? 0 }));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/tls-refused.ts';
+import check from '../../../../src/etcd/checks/security/tls-refused.ts';
 import {
 	each,
 	except,

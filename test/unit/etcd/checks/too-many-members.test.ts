@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/too-many-members.ts';
+import check from '../../../../src/etcd/checks/membership/too-many-members.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

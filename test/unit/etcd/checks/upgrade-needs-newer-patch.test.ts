@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/upgrade-needs-newer-patch.ts';
+import check from '../../../../src/etcd/checks/versions/upgrade-needs-newer-patch.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

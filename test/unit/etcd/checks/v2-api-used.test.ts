@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/v2-api-used.ts';
+import check from '../../../../src/etcd/checks/versions/v2-api-used.ts';
 import { findingsIn, verdictOf } from '../../../support/facts.ts';
 import { labelled, pageOf, watchedFacts } from '../../../support/metrics-page.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/version-skew.ts';
+import check from '../../../../src/etcd/checks/versions/version-skew.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	answering,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/version-with-known-bug.ts';
+import check from '../../../../src/etcd/checks/versions/version-with-known-bug.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import {
 	each,

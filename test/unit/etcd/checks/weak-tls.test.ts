@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/etcd/checks/weak-tls.ts';
+import check from '../../../../src/etcd/checks/security/weak-tls.ts';
 import {
 	answering,
 	each,

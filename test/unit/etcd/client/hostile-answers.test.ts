@@ -8,7 +8,7 @@ import { reply } from '../../../../src/etcd/client/ask.ts';
 import { healthOf } from '../../../../src/etcd/client/front.ts';
 import { MemberClient } from '../../../../src/etcd/client/member-client.ts';
 import { parseMetrics } from '../../../../src/etcd/client/metrics-text.ts';
-import { Message } from '../../../../src/base/protobuf.ts';
+import { Message } from '../../../../src/base/formats/protobuf.ts';
 import type { Reply } from '../../../../src/model/facts.ts';
 
 function frame(message: Buffer, claimed = message.length): Buffer {

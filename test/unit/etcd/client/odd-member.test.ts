@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { accessOf, clientsOf } from '../../../../src/app/connect.ts';
-import { LiveKeys } from '../../../../src/app/keys/live-keys.ts';
+import { accessOf, clientsOf } from '../../../../src/etcd/client/connect.ts';
+import { LiveKeys } from '../../../../src/keys/live-keys.ts';
 import { calls } from '../../../../src/etcd/client/calls.ts';
 import { discoverByMemberList } from '../../../../src/etcd/client/discover.ts';
 import { MemberClient } from '../../../../src/etcd/client/member-client.ts';

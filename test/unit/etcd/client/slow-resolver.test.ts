@@ -5,7 +5,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { mock } from 'node:test';
 import { calls } from '../../../../src/etcd/client/calls.ts';
 import { MemberClient } from '../../../../src/etcd/client/member-client.ts';
-import { ProbeError } from '../../../../src/net/silence.ts';
+import { ProbeError } from '../../../../src/net/request-failure.ts';
 
 async function silencesAt(url: string) {
 	const client = new MemberClient(url, {}, { timeoutMs: 1000, signal: AbortSignal.timeout(1000) });

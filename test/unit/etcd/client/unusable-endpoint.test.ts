@@ -3,7 +3,7 @@ import { getEventListeners } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { MemberClient } from '../../../../src/etcd/client/member-client.ts';
-import { ProbeError } from '../../../../src/net/silence.ts';
+import { ProbeError } from '../../../../src/net/request-failure.ts';
 import { dialDirectly } from '../../../../src/net/socket.ts';
 import { calls } from '../../../../src/etcd/client/calls.ts';
 

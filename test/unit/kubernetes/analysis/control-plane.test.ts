@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { etcdOfferOf } from '../../../../src/app/kubernetes/etcd-offer.ts';
 import { controlPlaneOf } from '../../../../src/kubernetes/analysis/control-plane.ts';
-import { etcdPodsIn } from '../../../../src/kubernetes/analysis/etcd-pods.ts';
+import { etcdPodsIn } from '../../../../src/kubernetes/analysis/etcd/etcd-pods.ts';
 import { silentHealth } from '../../../../src/kubernetes/client/own-facts.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import type { Distribution } from '../../../../src/model/kubernetes.ts';

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { distributionOf, etcdPodsIn, type DistributionSigns } from '../../../../src/kubernetes/analysis/etcd-pods.ts';
+import {
+	distributionOf,
+	etcdPodsIn,
+	type DistributionSigns,
+} from '../../../../src/kubernetes/analysis/etcd/etcd-pods.ts';
 import type { KubeObject } from '../../../../src/model/kubernetes.ts';
 import { kubeObjectOf } from '../../../support/kubernetes-facts.ts';
 

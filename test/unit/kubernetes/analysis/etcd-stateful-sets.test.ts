@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { rowsOf } from '../../../../src/app/browse/rows.ts';
 import { componentSpecsOf } from '../../../../src/kubernetes/analysis/component-specs.ts';
-import { etcdPodsIn } from '../../../../src/kubernetes/analysis/etcd-pods.ts';
-import { etcdSetsIn, podsOfSet } from '../../../../src/kubernetes/analysis/etcd-stateful-sets.ts';
+import { etcdPodsIn } from '../../../../src/kubernetes/analysis/etcd/etcd-pods.ts';
+import { etcdSetsIn, podsOfSet } from '../../../../src/kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { etcdctlWords } from '../../../../src/kubernetes/client/calls.ts';
 import { etcdctlFlagsOf } from '../../../../src/kubernetes/client/etcdctl-probes.ts';
 import { needsCertificate } from '../../../../src/kubernetes/client/stateful-set-probes.ts';

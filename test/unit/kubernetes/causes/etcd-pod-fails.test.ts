@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { judgeRun } from '../../../../src/app/diagnose.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
-import { etcdSetsIn, memberOfPod, podsOfSet } from '../../../../src/kubernetes/analysis/etcd-stateful-sets.ts';
+import { etcdSetsIn, memberOfPod, podsOfSet } from '../../../../src/kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import type { KubeObject } from '../../../../src/model/kubernetes.ts';
 import { headlineOf } from '../../../../src/report/headline.ts';
 import { wrongAdvice } from '../../../cluster/stateful-set-reports.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import deviceUnhealthy from '../../../../src/kubernetes/checks/device-unhealthy.ts';
+import deviceUnhealthy from '../../../../src/kubernetes/checks/devices/device-unhealthy.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose } from '../../../../src/engine/diagnose.ts';
 import { factsOf } from '../../../support/facts.ts';

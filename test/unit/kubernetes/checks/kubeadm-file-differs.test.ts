@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { kubeadmConfigIn } from '../../../../src/kubernetes/client/probes.ts';
-import check from '../../../../src/kubernetes/checks/kubeadm-file-differs.ts';
+import check from '../../../../src/kubernetes/checks/control-plane/kubeadm-file-differs.ts';
 import { locate, parseFiles, specsOf, type SourceFile } from '../../../../src/config/parse/index.ts';
 import { factsOf, findingsIn, isQuiet } from '../../../support/facts.ts';
 import { kubeObjectOf, kubernetesFactsOf } from '../../../support/kubernetes-facts.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import nodeLeaseStale from '../../../../src/kubernetes/checks/node-lease-stale.ts';
+import nodeLeaseStale from '../../../../src/kubernetes/checks/nodes/node-lease-stale.ts';
 import { factsOf, verdictOf } from '../../../support/facts.ts';
 import { listingOf } from '../../../support/kubernetes-facts.ts';
 import { nodeOf } from '../../../support/kubernetes-objects.ts';

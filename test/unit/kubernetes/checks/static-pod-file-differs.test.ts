@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import check from '../../../../src/kubernetes/checks/static-pod-file-differs.ts';
+import check from '../../../../src/kubernetes/checks/control-plane/static-pod-file-differs.ts';
 import type { ComponentSpec } from '../../../../src/model/facts.ts';
 import { flagsOf, imageOf } from '../../../../src/kubernetes/analysis/pods.ts';
 import type { KubeObject } from '../../../../src/model/kubernetes.ts';

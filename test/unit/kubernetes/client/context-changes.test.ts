@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { listContexts, withoutUntrusted } from '../../../../src/kubernetes/client/contexts.ts';
+import { listContexts, withoutUntrusted } from '../../../../src/kubernetes/client/kubeconfig/contexts.ts';
 import { targetOf } from '../../../../src/vscode/clusters/cluster.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { shortNameOf } from '../../../../src/kubernetes/client/contexts.ts';
+import { shortNameOf } from '../../../../src/kubernetes/client/kubeconfig/contexts.ts';
 
 describe('A context is shown with', () => {
 	const names = [

@@ -5,7 +5,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { accessOfText } from '../../../../src/kubernetes/client/kube-access.ts';
-import { openIdCredential } from '../../../../src/kubernetes/client/openid.ts';
+import { openIdCredential } from '../../../../src/kubernetes/client/kubeconfig/openid.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
 function kubeconfigOf(user: object, cluster: object = {}): string {

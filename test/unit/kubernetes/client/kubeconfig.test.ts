@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { accessOfContext } from '../../../../src/kubernetes/client/kube-access.ts';
-import { readKubeconfig, type Kubeconfig } from '../../../../src/kubernetes/client/kubeconfig.ts';
-import { KubeconfigFiles, kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig-files.ts';
+import { readKubeconfig, type Kubeconfig } from '../../../../src/kubernetes/client/kubeconfig/kubeconfig.ts';
+import { KubeconfigFiles, kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
 describe('A kubeconfig', () => {

@@ -5,7 +5,7 @@ import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { apiCalls } from '../../../../src/kubernetes/client/calls.ts';
-import { kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig-files.ts';
+import { kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
 import { kubernetesResources, type ResourceName } from '../../../../src/model/kubernetes-resources.ts';
 import { OddApiServer, pause, until, type Answer } from '../../../support/odd-api-server.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import { ProbeError } from '../../../../src/net/silence.ts';
+import { ProbeError } from '../../../../src/net/request-failure.ts';
 import { openConnection } from '../../../../src/kubernetes/client/open-connection.ts';
 
 /** A load balancer; the connections in `dead` lead to a server that is down. */

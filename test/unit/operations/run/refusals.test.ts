@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { LiveKeys } from '../../../../src/app/keys/live-keys.ts';
+import type { LiveKeys } from '../../../../src/keys/live-keys.ts';
 import { calls, type Call } from '../../../../src/etcd/client/calls.ts';
 import type { MemberClient } from '../../../../src/etcd/client/member-client.ts';
 import type { EtcdCall } from '../../../../src/operations/etcd-call.ts';

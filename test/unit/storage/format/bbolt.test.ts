@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { checkStructure, type Structure } from '../../../../src/storage/format/bbolt-check.ts';
-import { pageMap } from '../../../../src/storage/format/bbolt-page-map.ts';
+import { checkStructure, type Structure } from '../../../../src/storage/format/bbolt/bbolt-check.ts';
+import { pageMap } from '../../../../src/storage/format/bbolt/bbolt-page-map.ts';
 import { openDatabase, type Database } from '../../../../src/storage/format/database.ts';
 import { DamageLog } from '../../../../src/storage/format/damage.ts';
 import { metaOf } from '../../../../src/storage/format/meta-bucket.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { BlockCache } from '../../../../src/storage/format/block-cache.ts';
+import { BlockCache } from '../../../../src/storage/format/bbolt/block-cache.ts';
 import { readerOf, type Reader } from '../../../../src/storage/format/reader.ts';
 
 /** The larger of the two block sizes. */

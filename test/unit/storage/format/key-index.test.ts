@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { checkStructure } from '../../../../src/storage/format/bbolt-check.ts';
+import { checkStructure } from '../../../../src/storage/format/bbolt/bbolt-check.ts';
 import { openDatabase, type Database } from '../../../../src/storage/format/database.ts';
 import { changesIn, indexKeys, isLiveKey, type KeyIndex } from '../../../../src/storage/format/key-index.ts';
 import { keyTreePage } from '../../../../src/storage/format/key-tree.ts';
@@ -37,7 +37,7 @@ describe('an index of keys', () => {
 	});
 
 	it('has the newest changes before it is complete', () => {
-		const index = finished(indexKeys(fixture(), { mostChanges: 3 }));
+		const index = finished(indexKeys(fixture(), { maxChanges: 3 }));
 		assert.deepEqual([index.isWhole, index.changes, index.oldest, index.usedPages], [false, 3, 72, undefined]);
 		assert.equal(isLiveKey(index.keys.get('/registry/pods/default/p3') ?? assert.fail()), false);
 		assert.ok(isLiveKey(index.keys.get('leased') ?? assert.fail()));
@@ -47,7 +47,7 @@ describe('an index of keys', () => {
 		const seen: unknown[] = [];
 		let [asOf, isWhole]: [number | undefined, boolean] = [undefined, false];
 		while (!isWhole) {
-			const index: KeyIndex = finished(indexKeys(fixture(), { mostChanges: 10, ...(asOf !== undefined && { asOf }) }));
+			const index: KeyIndex = finished(indexKeys(fixture(), { maxChanges: 10, ...(asOf !== undefined && { asOf }) }));
 			seen.push(...Array.from(index.keys.values(), key => Array.from(changesIn(key))).flat());
 			[asOf, isWhole] = [(index.oldest ?? 0) - 1, index.isWhole];
 		}

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { encodeFields, Message } from '../../../../src/base/protobuf.ts';
+import { encodeFields, Message } from '../../../../src/base/formats/protobuf.ts';
 import { openDatabase, type Database } from '../../../../src/storage/format/database.ts';
 import { decodeKeyValue } from '../../../../src/storage/format/key-value.ts';
 import { bytesOf, changeAt, liveKeys, mapKeyOf } from '../../../../src/storage/format/live-keys.ts';

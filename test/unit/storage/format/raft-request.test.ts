@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { decodeRaftRequest } from '../../../../src/storage/format/raft-request.ts';
+import { decodeRaftRequest } from '../../../../src/storage/format/wal/raft-request.ts';
 
 const bytes = (field: number, content: Uint8Array | string): Buffer => {
 	const tag = field * 8 + 2;

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { DamageLog } from '../../../../src/storage/format/damage.ts';
 import { readerOf } from '../../../../src/storage/format/reader.ts';
 import { readSnap } from '../../../../src/storage/format/snap-file.ts';
-import { parseWalName, walItems, type WalDamage, type WalItem } from '../../../../src/storage/format/wal-log.ts';
-import { recordsOf } from '../../../../src/storage/format/wal-record.ts';
-import { WalSummary } from '../../../../src/storage/format/wal-summary.ts';
+import { parseWalName, walItems, type WalDamage, type WalItem } from '../../../../src/storage/format/wal/wal-log.ts';
+import { recordsOf } from '../../../../src/storage/format/wal/wal-record.ts';
+import { WalSummary } from '../../../../src/storage/format/wal/wal-summary.ts';
 import { diskFixture } from '../../../support/disk-fixture.ts';
 
 function read(...files: readonly Uint8Array[]): { items: WalItem[]; damages: WalDamage[]; summary: WalSummary } {

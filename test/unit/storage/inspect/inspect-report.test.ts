@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { judgedText, judgeFiles } from '../../../../src/storage/inspect/inspect-report.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
-import { walkBucket, rootBucket, Visited } from '../../../../src/storage/format/bbolt-bucket.ts';
+import { walkBucket, rootBucket, Visited } from '../../../../src/storage/format/bbolt/bbolt-bucket.ts';
 import { openDatabase } from '../../../../src/storage/format/database.ts';
 import { readerOf } from '../../../../src/storage/format/reader.ts';
 import { diskFixture } from '../../../support/disk-fixture.ts';

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openFile } from '../../../../src/storage/node/reader.ts';
-import { BlockCache } from '../../../../src/storage/format/block-cache.ts';
+import { BlockCache } from '../../../../src/storage/format/bbolt/block-cache.ts';
 import { makeTempDir, removeTempDir } from '../../../support/temp-dir.ts';
 
 describe('a file open for reading', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Call } from '../../../../../src/etcd/client/calls.ts';
 import type { MemberClient } from '../../../../../src/etcd/client/member-client.ts';
-import { ProbeError } from '../../../../../src/net/silence.ts';
+import { ProbeError } from '../../../../../src/net/request-failure.ts';
 import type { EtcdQuestion } from '../../../../../src/operations/etcd-call.ts';
 import type { Seen } from '../../../../../src/operations/executor.ts';
 import { seenOf } from '../../../../../src/operations/run/etcd/conditions.ts';

@@ -61,7 +61,7 @@ describe('browsing a database', () => {
 
 	it('continues with older revisions', async () => {
 		const browser = new DatabaseBrowser(large);
-		const newest = await browser.read(never, () => undefined, { mostChanges: 1000 });
+		const newest = await browser.read(never, () => undefined, { maxChanges: 1000 });
 		assert.deepEqual([newest.isWhole, newest.oldest, newest.keys], [false, 26, 1000]);
 		const older = await browser.read(never, () => undefined, { asOf: (newest.oldest ?? 0) - 1 });
 		assert.deepEqual([older.isWhole, older.asOf, older.keys], [true, 25, 24]);

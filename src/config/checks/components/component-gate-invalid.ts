@@ -1,0 +1,109 @@
+import { configCheck } from '../../analysis/config-check.ts';
+import { entriesOf, problemAt, type Site } from '../../analysis/config-tree.ts';
+import type { Problem } from '../../../model/finding.ts';
+import { nearest } from '../../../base/nearest.ts';
+import { t } from '../../../base/localize.ts';
+import { componentKinds, componentsOf, minorVersionOf, settingOf, type Component } from '../../schema/components.ts';
+import { hasGate, kubernetesGate, kubernetesGateNames, stageOf } from '../../schema/flags/kubernetes-gates.ts';
+import { isQuoted, valueOfField, type Setting } from '../../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
+import { goBoolean } from '../../../base/formats/go-values.ts';
+
+/** A component does not start with an unknown feature gate, or if a locked gate is changed. */
+export default configCheck({
+	id: 'config/component-gate-invalid',
+	title: 'Feature gate of a Kubernetes component is invalid',
+	remedy: 'Remove the feature gate, or correct it.',
+	// Source: the feature gates that each release defines.
+	severity: 'error',
+	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/', 'kind/Cluster'],
+	*each(root, around) {
+		for (const component of componentsOf(root, around)) {
+			const setting = component.name === 'etcd' ? undefined : settingOf(component, 'feature-gates');
+			if (!setting || isQuoted(setting.text) || gapOf(component)?.kind === 'older') {
+				continue;
+			}
+			for (const gate of gatesIn(setting)) {
+				const problem = problemOf(gate, component);
+				if (problem) {
+					yield problem;
+				}
+			}
+		}
+	},
+});
+
+interface Gate {
+	readonly gate: string;
+	readonly value: string | undefined;
+	readonly site: Site;
+	readonly part: 'key' | 'value';
+}
+
+/** Feature gates of a flag, `A=true,B=false`, or of a field. Since 1.31, a component can precede the name: `kube:A=true`. */
+function gatesIn({ site, text = '' }: Setting): Gate[] {
+	const fields = entriesOf(site);
+	return fields.length > 0
+		? fields.map(({ key, ...place }) => ({
+				gate: key,
+				value: place.node.kind === 'scalar' && !place.node.opaque ? valueOfField(place.node) : 'true',
+				site: place,
+				part: 'key',
+			}))
+		: text
+				.split(',')
+				.filter(pair => pair.trim() !== '')
+				.map(pair => {
+					const [name = '', value] = pair.split('=');
+					return { gate: name.trim().replace(/^kube:/, ''), value: value?.trim(), site, part: 'value' };
+				});
+}
+
+function problemOf({ gate, value, site, part }: Gate, component: Component): Problem | undefined {
+	const minor = minorVersionOf(component);
+	const gap = gapOf(component);
+	const at = (message: string) => problemAt(site, message, { part });
+	const known = kubernetesGate(gate);
+	if (!known) {
+		const meant = nearest(
+			gate,
+			kubernetesGateNames.filter(name => hasGate(name, minor)),
+		);
+		const message =
+			meant === undefined
+				? t('Kubernetes has no feature gate "{0}".', gate)
+				: t('Kubernetes has no feature gate "{0}". Did you mean "{1}"?', gate, meant);
+		return asUnknown(at(message), gap, isTypo(gate, meant));
+	}
+	const { removed, stages, components } = known;
+	const removal =
+		removed !== undefined && removed <= (minor ?? Infinity)
+			? asRemoved(
+					at(t('The feature gate "{0}" was removed in Kubernetes {1}.', gate, `1.${removed}`)),
+					gap,
+					gate,
+					removed,
+				)
+			: undefined;
+	if (removal && removal.severity !== 'info') {
+		return removal;
+	}
+	if (components && !components.includes(component.name)) {
+		return asUnknown(at(t('{0} has no feature gate "{1}".', component.name, gate)), gap);
+	}
+	if (goBoolean(value) === undefined) {
+		return at(t('The feature gate "{0}" must be true or false.', gate));
+	}
+	if (minor === undefined) {
+		return removal;
+	}
+	const stage = stageOf(known, minor);
+	if (!stage) {
+		const first = `1.${stages?.[0]?.[0] ?? minor + 1}`;
+		return asUnknown(at(t('The feature gate "{0}" does not exist before Kubernetes {1}.', gate, first)), gap);
+	}
+	const [, , isOn, isLocked] = stage;
+	return isLocked && goBoolean(value) !== Boolean(isOn)
+		? asUnknown(at(t('Kubernetes 1.{0} does not let you change the feature gate "{1}".', minor, gate)), gap)
+		: undefined;
+}

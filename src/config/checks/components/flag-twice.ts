@@ -1,0 +1,85 @@
+import { automaticIfSame } from '../../analysis/automatic-fix.ts';
+import { configCheck } from '../../analysis/config-check.ts';
+import { isInsideObject, problemAt } from '../../analysis/config-tree.ts';
+import { t } from '../../../base/localize.ts';
+import { componentKinds, componentsOf, etcdKinds } from '../../schema/components.ts';
+import { findBothNames } from '../../schema/etcd/etcd-renames.ts';
+import { problemAtSettings } from '../../schema/setting-problem.ts';
+import { typeOfFlag } from '../../schema/flags/kubernetes-flags.ts';
+import { removeSetting } from '../../schema/fixes/setting-fix.ts';
+import type { Component, Setting } from '../../schema/settings.ts';
+
+/** Flags that can be repeated; their values are combined. */
+const adding = new Set([
+	'list',
+	'repeated',
+	'map',
+	'options',
+	'limits',
+	'multimap',
+	'boolMap',
+	'featuregates',
+	'namedCertKey',
+	'taints',
+	'reservedMemory',
+]);
+
+/** If a flag is repeated, the last value is used. etcd does not start with both the old and the new name of a flag. */
+export default configCheck({
+	id: 'config/flag-twice',
+	title: 'Flag is set twice',
+	remedy: 'Keep only one of them.',
+	severity: 'warning',
+	kinds: [...new Set([...componentKinds, ...etcdKinds])],
+	*each(root, around) {
+		// Cluster API rejects duplicate arguments, even of flags that can be repeated.
+		const isRejected = isInsideObject(root);
+		for (const component of componentsOf(root, around)) {
+			const { name, settings } = component;
+			const seen = new Map<string, Setting>();
+			for (const setting of settings) {
+				const { flag, nameSite, namePart, whole, isVariable } = setting;
+				const earlier = seen.get(flag);
+				const isAgain = earlier && (isRejected || !adding.has(typeOfFlag(name, flag) ?? ''));
+				// Another rule reports duplicate keys of a map.
+				if (isAgain && !isVariable && whole.occurrence === undefined) {
+					const message = isRejected
+						? t('"{0}" is already defined above.', flag)
+						: t('"{0}" is already set above. {1} uses the last value.', flag, name);
+					yield problemAt(nameSite, message, {
+						part: namePart,
+						fix: automaticIfSame(
+							isReplaced(earlier, setting, component),
+							removeSetting(t('Remove the earlier "{0}"', flag), earlier),
+						),
+						...(isRejected && { severity: 'error' }),
+					});
+				}
+				if (!isVariable) {
+					seen.set(flag, setting);
+				}
+			}
+		}
+		for (const { old, heir, name } of findBothNames(root, around)) {
+			const message = t('"{0}" is the old name of "{1}". etcd does not start if both are set.', old.flag, name);
+			const problem = problemAtSettings([old, heir], message);
+			const fix = removeSetting(t('Remove the old name'), old);
+			if (problem) {
+				yield {
+					...problem,
+					severity: 'error',
+					...(fix && { fix }),
+					...(heir.source && { formerCheck: 'config/etcd-flag-deprecated' }),
+				};
+			}
+		}
+	},
+});
+
+/** Whether the earlier setting certainly has no effect. Tools that build a command line, such as kubeadm, can reorder it. */
+function isReplaced(earlier: Setting, later: Setting, { name, origin }: Component): boolean {
+	const isSingle = /^(?:string|bool|duration|float|u?int\d*|url-list|ip)$/.test(typeOfFlag(name, later.flag) ?? '');
+	const isSameList = String(earlier.whole.path.slice(0, -1)) === String(later.whole.path.slice(0, -1));
+	const keepsOrder = origin === 'static-pod' || origin === 'systemd-unit';
+	return isSingle && isSameList && (keepsOrder || earlier.text === later.text);
+}

@@ -1,0 +1,89 @@
+import { automaticIfOnly } from '../../analysis/automatic-fix.ts';
+import { configCheck } from '../../analysis/config-check.ts';
+import { problemAt } from '../../analysis/config-tree.ts';
+import type { Fix } from '../../../model/fix.ts';
+import type { Problem } from '../../../model/finding.ts';
+import { guessFlag } from '../../schema/flags/flag-guess.ts';
+import { t } from '../../../base/localize.ts';
+import { componentKinds, componentsOf, minorVersionOf, type Component } from '../../schema/components.ts';
+import {
+	isIn,
+	kubernetesFlag,
+	isForWindows,
+	kubernetesFlagNames,
+	oldestMinor,
+} from '../../schema/flags/kubernetes-flags.ts';
+import { flagFix, removeSetting } from '../../schema/fixes/setting-fix.ts';
+import type { Setting } from '../../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isOnlyMeaning, isTypo } from '../../schema/coverage.ts';
+
+/** A component does not start with an unknown flag. Often, an upgrade has removed the flag. */
+export default configCheck({
+	id: 'config/flag-unknown',
+	title: 'Unknown flag of a Kubernetes component',
+	remedy: 'Remove the flag, or correct its name.',
+	// Source: the flags that each component defines in its release.
+	severity: 'error',
+	kinds: componentKinds,
+	*each(root, around) {
+		for (const component of componentsOf(root, around)) {
+			// Other rules judge etcd.
+			if (component.name === 'etcd' || gapOf(component)?.kind === 'older') {
+				continue;
+			}
+			for (const setting of component.settings) {
+				const problem = setting.isField ? undefined : problemOf(component, setting);
+				if (problem) {
+					yield problem;
+				}
+			}
+		}
+	},
+});
+
+function problemOf(component: Component, setting: Setting): Problem | undefined {
+	const { flag, written } = setting;
+	const minor = minorVersionOf(component);
+	const known = kubernetesFlag(component.name, flag);
+	const at = (message: string, fix?: Fix) => problemAt(setting.nameSite, message, { part: setting.namePart, fix });
+	if (/^-[^-]./.test(written) && component.origin !== 'arguments') {
+		const problem = at(
+			t('{0} requires two dashes: "--{1}".', component.name, flag),
+			known && flagFix(t('Use "{0}"', `--${flag}`), component, { ...setting, written: `--${flag}` }, flag),
+		);
+		const gap = gapOf(component);
+		return gap?.kind === 'fork' ? asUnknown(problem, gap) : problem;
+	}
+	if (known) {
+		const { first = oldestMinor, last = Infinity } = known;
+		if (last < (minor ?? Infinity)) {
+			const message = t('"{0}" was removed in Kubernetes {1}.', flag, `1.${last + 1}`);
+			return asRemoved(at(message, removeSetting(t('Remove the flag'), setting)), gapOf(component), flag, last + 1);
+		}
+		return minor !== undefined && !isIn(known, minor)
+			? asUnknown(at(t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`)), gapOf(component))
+			: undefined;
+	}
+	// Names that are not flags at all are reported by another rule. Only a systemd unit proves that the node runs Linux.
+	if (!/^[a-z0-9][\w.-]*$/i.test(flag) || (isForWindows(component.name, flag) && component.origin !== 'systemd-unit')) {
+		return undefined;
+	}
+	// Cloud providers add flags to their controller manager.
+	const isExtended = component.name === 'cloud-controller-manager';
+	const meant = guessFlag(component.name, minor, flag, isExtended ? 1 : undefined);
+	if (isExtended && meant === undefined) {
+		return undefined;
+	}
+	const problem =
+		meant === undefined
+			? at(t('{0} has no flag "{1}".', component.name, flag))
+			: at(
+					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
+					automaticIfOnly(
+						isTypo(flag, meant) && isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
+						flagFix(t('Rename to "{0}"', meant), component, setting, meant),
+						component.name,
+					),
+				);
+	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
+}

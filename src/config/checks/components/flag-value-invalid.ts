@@ -1,0 +1,121 @@
+import { configCheck } from '../../analysis/config-check.ts';
+import { fieldsOf, problemAt, scalarOf } from '../../analysis/config-tree.ts';
+import { nearest } from '../../../base/nearest.ts';
+import { t } from '../../../base/localize.ts';
+import type { Problem } from '../../../model/finding.ts';
+import { componentKinds, componentsOf, minorVersionOf, type Component } from '../../schema/components.ts';
+import {
+	emptyProblem,
+	formatProblem,
+	isUnvalidated,
+	rangeProblem,
+	resourceProblem,
+	typeProblem,
+} from '../../schema/flags/flag-types.ts';
+import { isForWindows, kubernetesFlag } from '../../schema/flags/kubernetes-flags.ts';
+import { allowedValues, itemsOfValue, removedValue } from '../../schema/flags/kubernetes-values.ts';
+import { flagFix } from '../../schema/fixes/setting-fix.ts';
+import { isQuoted, type Setting } from '../../schema/settings.ts';
+import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
+
+/** A component does not start if it cannot parse a value. */
+export default configCheck({
+	id: 'config/flag-value-invalid',
+	title: 'Flag value of a Kubernetes component is invalid',
+	remedy: 'Use a value that this version supports.',
+	severity: 'error',
+	kinds: [...componentKinds, 'kubelet/', 'kubeproxy/'],
+	*each(root, around) {
+		for (const component of componentsOf(root, around)) {
+			const minor = minorVersionOf(component);
+			for (const setting of component.settings) {
+				const flag = kubernetesFlag(component.name, setting.flag);
+				const { text, isField, site } = setting;
+				if (!flag || text === undefined || isQuoted(text) || setting.flag === 'feature-gates') {
+					continue;
+				}
+				if (isField && site.node.kind === 'map') {
+					yield* judgeEntries(setting);
+					continue;
+				}
+				// Other rules check the types of fields in configuration files, where 0 is the default.
+				const form = isField
+					? undefined
+					: (typeProblem(flag.type ?? 'string', text) ??
+						formatProblem(setting.flag, text) ??
+						emptyProblem(component.name, setting.flag, text, minor));
+				const message =
+					form ??
+					resourceProblem(setting.flag, text) ??
+					(isField && /^0s?$/.test(text) ? undefined : rangeProblem(flag, text, minor));
+				if (message !== undefined) {
+					yield problemAt(site, message, isUnvalidated(setting.flag, minor) ? { severity: 'warning' } : {});
+				} else {
+					yield* unknownItems(component, setting, text);
+				}
+			}
+		}
+	},
+});
+
+/** Marks each entry of a map such as `evictionHard` in its own line. */
+function* judgeEntries({ flag, site }: Setting): Generator<Problem> {
+	for (const entry of fieldsOf(site).filter(each => scalarOf(each))) {
+		const ofKey = resourceProblem(flag, `${entry.key}=0`);
+		const message = ofKey ?? resourceProblem(flag, `${entry.key}=${scalarOf(entry)?.text ?? '0'}`);
+		if (message !== undefined) {
+			yield problemAt(entry, message, { part: ofKey === undefined ? 'value' : 'key' });
+		}
+	}
+}
+
+/** Completion shows longer lists. */
+const maxListed = 8;
+
+function* unknownItems(component: Component, setting: Setting, text: string) {
+	const { name } = component;
+	const minor = minorVersionOf(component);
+	const allowed = allowedValues(name, setting.flag, minor);
+	// The parser of flags does not trim the items of a list.
+	if (allowed && !setting.isField && /, | ,/.test(text)) {
+		const whole = text.replaceAll(' ', '');
+		yield problemAt(setting.site, t('{0} reads the space next to a comma as a part of the value.', name), {
+			fix: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole),
+			remedy: t('Use "{0}".', whole),
+		});
+	}
+	const gap = allowed && gapOf(component);
+	for (const item of allowed && gap?.kind !== 'older' ? itemsOfValue(name, setting.flag, text) : []) {
+		const removed = removedValue(setting.flag, item);
+		if (removed !== undefined && removed <= (minor ?? Infinity)) {
+			const message = t('"{0}" was removed in Kubernetes {1}.', item, `1.${removed}`);
+			yield asRemoved(problemAt(setting.site, message), gap, item, removed);
+			continue;
+		}
+		const isOfWindows = component.origin !== 'systemd-unit' && isForWindows(name, `${setting.flag}=${item}`);
+		if (allowed?.includes(item) || item === '' || isOfWindows) {
+			continue;
+		}
+		const meant = nearest(item, allowed ?? []);
+		const whole = meant === undefined ? undefined : text.replace(item, meant);
+		const message =
+			meant === undefined
+				? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
+				: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
+		const fix =
+			whole === undefined || setting.isField
+				? undefined
+				: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
+		const found = problemAt(setting.site, message, {
+			fix,
+			...(allowed &&
+				allowed.length <= maxListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
+		});
+		// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
+		const isStable = setting.isField && gap?.kind === 'unversioned';
+		const problem = asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
+		yield setting.flag === 'storage-backend'
+			? { ...problem, formerCheck: 'config/apiserver-storage-unusual' }
+			: problem;
+	}
+}

@@ -1,0 +1,33 @@
+import { configCheck } from '../../analysis/config-check.ts';
+import { entriesOf, problemAt, renameFix } from '../../analysis/config-tree.ts';
+import { nearest } from '../../../base/nearest.ts';
+import { t } from '../../../base/localize.ts';
+import { k3sEtcdSettings, k3sSettings } from '../../schema/k3s-settings.ts';
+
+/** K3s and RKE2 convert every key to a flag, and ignore unknown ones with a warning in the log. */
+export default configCheck({
+	id: 'config/k3s-key-unknown',
+	title: 'Unknown K3s or RKE2 setting',
+	remedy: 'Correct the name. Use the flag name without leading dashes.',
+	// Source: pkg/cli/cmds of K3s. A warning, because newer releases can have more flags.
+	severity: 'warning',
+	kinds: ['k3s'],
+	*each(root) {
+		const entries = entriesOf(root);
+		for (const entry of entries) {
+			const name = entry.key.replace(/\+$/, '');
+			const isOfEtcd = /^(?:etcd|cluster)-/.test(name);
+			const free = k3sSettings.filter(each => !entries.some(({ key }) => key === each));
+			const meant = k3sSettings.includes(name) ? undefined : nearest(name, free, isOfEtcd ? undefined : 2);
+			// Newer releases have settings that are not in this list.
+			if (meant !== undefined || (isOfEtcd && !k3sEtcdSettings.includes(name))) {
+				const message =
+					meant === undefined
+						? t('K3s has no setting "{0}".', name)
+						: t('K3s has no setting "{0}". Did you mean "{1}"?', name, meant);
+				const fix = meant === undefined ? undefined : renameFix(t('Rename to "{0}"', meant), entry, meant);
+				yield problemAt(entry, message, { part: 'key', fix });
+			}
+		}
+	},
+});

@@ -1,0 +1,117 @@
+import { configCheck, type Surroundings } from '../../analysis/config-check.ts';
+import { fieldAt, problemAt, renameFix, rootOf } from '../../analysis/config-tree.ts';
+import { adviseOnStrayLines } from '../../analysis/stray-advice.ts';
+import { nearest } from '../../../base/nearest.ts';
+import { t } from '../../../base/localize.ts';
+import type { Fix } from '../../../model/fix.ts';
+import { explainArgumentItem } from '../../schema/argument-item.ts';
+import { componentReaderOf } from '../../schema/component-readers.ts';
+import { shapeOf } from '../../schema/config-fields.ts';
+import { findMisplacement } from '../../schema/misplaced-field.ts';
+import { findOwner, moveToOwner, nameSection } from '../../schema/owning-kind.ts';
+import { unknownFieldsOf, type UnknownField } from '../../schema/unknown-fields.ts';
+import { asUnknown, isTypo, schemaGapOf, unversioned } from '../../schema/coverage.ts';
+
+/**
+ * Cluster API adds fields in every release, and these tables can be older. The API server ignores unknown fields in an
+ * audit policy.
+ */
+const lenient = /^(?:cluster-api\/|apiserver\/Policy$)/;
+
+/** `kubeadm config validate` rejects unknown fields; `kubeadm init` and `join` only log a warning and ignore them. */
+export default configCheck({
+	id: 'config/unknown-field',
+	title: 'Unknown field',
+	remedy: 'Correct the name, or move the field to the right section. It has no effect here.',
+	// Source: kubeadm's loadConfig and its strict decoder.
+	severity: 'error',
+	kinds: ['kubeadm/', 'kubelet/', 'kubeproxy/', 'apiserver/', 'kubescheduler/', 'cluster-api/', 'talos'],
+	*each(root, around) {
+		const isTalos = root.document.kind === 'talos';
+		const explained = new Set<string>();
+		for (const field of unknownFieldsOf(root)) {
+			const { site, elsewhere } = field;
+			if (elsewhere || explained.has(site.path.join())) {
+				continue;
+			}
+			const { message, fix, remedy, following = [], isKnownName, isMistyped } = explain(field, around);
+			following.forEach(key => explained.add([...site.path.slice(0, -1), key].join()));
+			// The kubelet of a Talos node can be newer than the tables.
+			const isMild =
+				site.path[2] === 'extraConfig' ||
+				lenient.test(root.document.kind) ||
+				componentReaderOf(root.document, around) !== 'kubeadm';
+			const problem = problemAt(site, message, {
+				part: 'key',
+				fix,
+				severity: isMild ? 'warning' : 'error',
+				...(remedy && { remedy }),
+			});
+			const gap = isMild || isKnownName ? undefined : isTalos ? unversioned('Talos') : schemaGapOf(around);
+			// The API version selects the table. Those of kubeadm are complete for old releases, too.
+			const isCovered =
+				(gap?.kind === 'unversioned' && !isTalos) ||
+				(gap?.kind === 'older' && root.document.kind.startsWith('kubeadm/'));
+			yield asUnknown(problem, isCovered ? undefined : gap, isMistyped);
+		}
+	},
+});
+
+interface Explanation {
+	readonly message: string;
+	readonly fix?: Fix | undefined;
+	readonly remedy?: string;
+	readonly following?: readonly string[];
+	/** Another kind has the field, so it is not one of a newer release. */
+	readonly isKnownName?: boolean;
+	readonly isMistyped?: boolean;
+}
+
+/** The most probable mistake: a typing error, the wrong section, the wrong document, or a similar name. */
+function explain({ site, name, known }: UnknownField, around: Surroundings): Explanation {
+	const { document, path } = site;
+	if (name.startsWith('//')) {
+		const { fix } = adviseOnStrayLines({ ...document, stray: 'comment' });
+		return {
+			message: t('This line is read as a field. A comment starts with "#", not with "//".'),
+			fix,
+			isKnownName: true,
+		};
+	}
+	const kind = document.kind.split('/')[1] ?? '';
+	const names = Object.keys(known);
+	// `extraArgs` for `kubeletExtraArgs`.
+	const longer = names.filter(each => name.length > 3 && each.toLowerCase().endsWith(name.toLowerCase()));
+	const meant = nearest(name, names) ?? longer[0];
+	const isTaken = meant !== undefined && fieldAt(rootOf(document), ...path.slice(0, -1), meant) !== undefined;
+	const renamed = meant !== undefined && {
+		message: t('Unknown field "{0}". Did you mean "{1}"?', name, meant),
+		fix: isTaken ? undefined : renameFix(t('Rename to "{0}"', meant), site, meant),
+		isMistyped: isTypo(name, meant),
+	};
+	if (renamed && !isTaken && (renamed.isMistyped || (longer.length > 0 && name.length > 5))) {
+		return renamed;
+	}
+	const argument = renamed ? undefined : explainArgumentItem(fieldAt(rootOf(document), ...path.slice(0, -1)) ?? site);
+	if (argument) {
+		return { ...argument, isKnownName: true };
+	}
+	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
+	if (misplaced) {
+		return { ...misplaced, remedy: t('Move it there. It has no effect here.'), isMistyped: true };
+	}
+	const owner = findOwner(site, around);
+	if (owner) {
+		const message =
+			owner.section.join() === path.slice(0, -1).join() || owner.section.length === 0
+				? t('"{0}" belongs in {1}, not in {2}.', name, owner.kind, kind)
+				: t('"{0}" belongs in {1} of {2}, not in {3}.', name, nameSection(owner.section), owner.kind, kind);
+		return {
+			message,
+			fix: moveToOwner(site, owner, around.bundle),
+			remedy: t('Move it there. It has no effect here.'),
+			isKnownName: true,
+		};
+	}
+	return renamed || { message: t('Unknown field "{0}".', name) };
+}

@@ -1,0 +1,61 @@
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { manualCause } from '../../../engine/cause.ts';
+import { failedReplies } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual } from '../../../model/action.ts';
+
+/** If all members deny access, nothing is known about the cluster. If one does, its settings differ from the others. */
+export default manualCause({
+	id: 'etcd/access-refused',
+	title: 'Members refuse this connection',
+	needs: ['linearizableReads'],
+	explains: [
+		'etcd/tls-refused',
+		'etcd/authentication-required',
+		'etcd/certificate-names-mismatch',
+		'etcd/certificate-expires',
+		'etcd/certificate-issuers-differ',
+		'etcd/not-etcd',
+		'etcd/permission-denied',
+	],
+	isFallback: true,
+	*find({ linearizableReads }, findings) {
+		const refused = failedReplies(linearizableReads).filter(({ silence }) =>
+			['tls', 'protocol', 'authentication'].includes(silence.stage),
+		);
+		const [first] = refused;
+		const explains = findingsAbout(findings, refused);
+		const own = explains.find(({ severity }) => severity === 'error') ?? explains[0];
+		if (first && own) {
+			const isAll = refused.length === linearizableReads.length;
+			const names = namesOf(refused.map(nameOf));
+			const isTls = first.silence.stage === 'tls';
+			yield {
+				because: isAll
+					? first.silence.stage === 'authentication'
+						? t('etcd requires a valid user and password')
+						: isTls
+							? t('the TLS handshake fails')
+							: t('the endpoints do not respond like etcd')
+					: isTls
+						? t('the TLS handshake with {0} fails', names)
+						: t('{0} does not respond like the other members', names),
+				evidence: [
+					first.silence.message,
+					...(isAll || !isTls ? [] : [t('The other members accept the same certificates.')]),
+				],
+				action: [
+					manual(
+						isAll || !isTls
+							? own.remedy
+							: t('Compare --cert-file and --trusted-ca-file of {0} with those of the other members.', names),
+					),
+				],
+				impact: 'load',
+				...(own.anchor && { anchor: own.anchor }),
+				explains,
+			};
+		}
+	},
+});

@@ -1,0 +1,85 @@
+import { isHttp, isLoopback } from '../../../base/hosts.ts';
+import { t } from '../../../base/localize.ts';
+import { cause } from '../../../engine/cause.ts';
+import { manual, type Step } from '../../../model/action.ts';
+import type { Facts, Member } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { currentMembers } from '../../analysis/cluster.ts';
+import { increasesOf, totalOf, watchOf } from '../../analysis/counters.ts';
+import { handledRequests, withMethod } from '../../analysis/failed-requests.ts';
+import { findingsAbout } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { endpointsOfMember, unusableUrlMessage, unusableUrls } from '../../analysis/unusable-urls.ts';
+import { listedMember } from '../../analysis/votes.ts';
+import { restart } from '../../steps/steps.ts';
+
+const flag = 'advertise-client-urls';
+
+/** Clients such as Patroni and `etcdctl --cluster` replace their endpoints with the URLs in the member list. */
+export default cause({
+	id: 'etcd/advertised-url-wrong',
+	title: 'Member advertises a client URL that does not work',
+	needs: ['statuses', 'memberLists'],
+	uses: ['advertisedUrls', 'peerConnections', 'metrics'],
+	explains: ['etcd/advertised-url-unusable', 'etcd/endpoint-not-advertised', 'etcd/certificate-names-mismatch'],
+	*find(known, findings) {
+		const facts = { advertisedUrls: [], peerConnections: [], metrics: [], ...known };
+		const members = currentMembers(facts);
+		const wrong = unusableUrls(members, facts).filter(
+			each => each.which !== undefined && findings.some(({ message }) => message === unusableUrlMessage(each)),
+		);
+		const first = wrong.find(({ isForeign }) => isForeign) ?? wrong[0];
+		if (!first) {
+			return;
+		}
+		const affected = [...new Set(wrong.map(({ member }) => member))];
+		const froms = affected.map(({ id }) => ({ memberId: id, endpoint: '' }));
+		const isUrgent =
+			first.isForeign || isListInUse(facts) || (members.length > 1 && affected.length === members.length);
+		yield {
+			effect: t(
+				'Clients that use the member list cannot reach {0}',
+				namesOf(affected.map(({ name, id }) => name || id)),
+			),
+			because: t('{0} advertises {1}, {2}', first.member.name || first.member.id, first.url, first.which ?? ''),
+			evidence: wrong.map(unusableUrlMessage),
+			action: affected.flatMap(member => correct(member, facts)),
+			impact: isUrgent ? 'workloads' : 'load',
+			anchor: etcdFlagAnchor([flag], { memberName: first.member.name }),
+			// A certificate that is not valid for the endpoint is a fault of its own.
+			explains: findingsAbout(findings, froms).filter(
+				({ check, severity }) => check !== 'etcd/certificate-names-mismatch' || severity !== 'error',
+			),
+		};
+	},
+});
+
+/** A diagnosis asks each member once or twice. */
+function isListInUse({ metrics }: Pick<Facts, 'metrics'>): boolean {
+	const watches = answersOf(metrics).flatMap(reply => watchOf(reply) ?? []);
+	return watches.some(watch => totalOf(withMethod(increasesOf(watch, handledRequests), 'MemberList')) >= 5);
+}
+
+/** A loopback address is right only for a cluster on one host. */
+function correct(member: Member, facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
+	const isOneHost = currentMembers(facts).every(({ peerUrls }) => peerUrls.every(isLoopback));
+	const reached = endpointsOfMember(member, facts);
+	const url = reached.find(
+		each => isHttp(each) && !member.clientUrls.includes(each) && (isOneHost || !isLoopback(each)),
+	);
+	const listed = listedMember(member);
+	const target = { ...listed, endpoint: reached[0] ?? listed.endpoint };
+	if (url !== undefined) {
+		return [restart([target], { setFlags: [`--${flag}=${url}`] })];
+	}
+	return [
+		manual(
+			t(
+				'Set --advertise-client-urls of {0} to an address in its --listen-client-urls that clients can reach.',
+				target.name,
+			),
+		),
+		restart([target]),
+	];
+}

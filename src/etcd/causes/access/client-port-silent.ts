@@ -1,0 +1,106 @@
+import { increasesOf, newestOf, sampleValue, samplesOf, totalOf, watchOf } from '../../analysis/counters.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { usesPeerTls } from '../../analysis/peer-reach.ts';
+import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { isDown, isPortClosed } from '../../analysis/quorum.ts';
+import { manualCause } from '../../../engine/cause.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { answersOf, failedReplies } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual } from '../../../model/action.ts';
+import { stepMember } from '../../analysis/votes.ts';
+import { giveCpu } from '../../steps/slowness-steps.ts';
+
+/** The process runs, but clients cannot use it. It still votes if its peers receive data from it. */
+export default manualCause({
+	id: 'etcd/client-port-silent',
+	title: 'Member runs, but does not serve clients',
+	needs: ['statuses', 'metrics'],
+	uses: ['peerConnections'],
+	explains: outageSymptoms,
+	*find({ statuses, metrics, peerConnections = [] }, findings) {
+		const silent = failedReplies(statuses).filter(each => isDown(each) && each.silence.stage !== 'dns');
+		for (const reply of silent.filter(({ memberId }) => memberId !== undefined)) {
+			const name = nameOf(reply);
+			// If both ports are closed, the process ended during the diagnosis, for example because it restarts repeatedly.
+			const hasEnded = [reply, ...failedReplies(peerConnections).filter(({ memberId }) => memberId === reply.memberId)];
+			const isVoting = hasSentTo(reply.memberId, metrics) && (hasEnded.length === 1 || !hasEnded.every(isPortClosed));
+			const peer = answersOf(peerConnections).find(({ memberId }) => memberId === reply.memberId);
+			const isPeerPortSilent = peer?.answer.status === undefined && reply.silence.stage === 'deadline';
+			if (isVoting && isPeerPortSilent && isSlowForPeers(reply.memberId, metrics)) {
+				yield {
+					because: t('the etcd process on {0} is short of CPU or is paused, or its network is overloaded', name),
+					evidence: [`${name}: ${reply.silence.message}`, t('Its peers receive data from it, but late.')],
+					action: giveCpu([reply], { statuses }),
+					impact: 'workloads',
+					anchor: etcdFlagAnchor(['name'], reply),
+					explains: findingsAbout(findings, [reply]),
+				};
+			} else if (isVoting || peer?.answer.status !== undefined) {
+				const isClosed = isPortClosed(reply);
+				yield {
+					because: isVoting
+						? isClosed
+							? t('nothing listens at the client URL of {0}, although the member runs', name)
+							: t('the client port of {0} does not respond, although the member runs', name)
+						: t('{0} has started, but has not joined the cluster', name),
+					evidence: [
+						`${name}: ${reply.silence.message}`,
+						isVoting ? t('Its peers receive data from it.') : t('Its peer port {0} responds.', peer?.endpoint ?? ''),
+					],
+					action: [
+						manual(
+							isVoting
+								? isClosed
+									? t('Compare {0} with the `--listen-client-urls` of this member.', reply.endpoint)
+									: t(
+											'Check the firewall in front of {0}, and the number of open files and connections of etcd (`ls /proc/PID/fd | wc -l`). If it has reached its limit, raise the limit and restart it. Otherwise, check whether the process is short of CPU (`vmstat 1`).',
+											reply.endpoint,
+										)
+								: usesPeerTls({ peerConnections })
+									? t('The end of its log shows what it waits for. Check the peer ports and peer certificates.')
+									: t('The end of its log shows what it waits for. Check the peer ports.'),
+							{ members: [stepMember(reply)], effect: isVoting ? 'interrupts' : 'restores' },
+						),
+					],
+					// Clients leave a closed port at once, but wait at one that hangs.
+					impact: !isVoting ? 'redundancy' : reply.silence.stage === 'deadline' ? 'workloads' : 'load',
+					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
+					explains: findingsAbout(findings, [reply]),
+				};
+			}
+		}
+	},
+});
+
+/** Whether another member received data from this one in the window. */
+function hasSentTo(id: string | undefined, metrics: Facts['metrics']): boolean {
+	const received = answersOf(metrics).flatMap(reply => {
+		const watch = watchOf(reply);
+		return watch ? increasesOf(watch, 'etcd_network_peer_received_bytes_total') : [];
+	});
+	return totalOf(received.filter(({ labels }) => labels['From'] === id)) > 0;
+}
+
+/** The default of `etcd/slow-peer-round-trip`. */
+const slowRoundTripSeconds = 0.15;
+
+/** A member with a blocked port or without file descriptors still serves the connections that its peers have. */
+function isSlowForPeers(id: string | undefined, metrics: Facts['metrics']): boolean {
+	return answersOf(metrics).some(reply => {
+		const samples = newestOf(reply);
+		const [sum = 0, count = 0] = ['sum', 'count'].map(end =>
+			totalOf(
+				samplesOf(samples, `etcd_network_peer_round_trip_time_seconds_${end}`).filter(
+					({ labels }) => labels['To'] === id,
+				),
+			),
+		);
+		// Followers send their leader about the same.
+		const watch = sampleValue(samples, 'etcd_server_is_leader') === 1 ? watchOf(reply) : undefined;
+		const received = watch ? increasesOf(watch, 'etcd_network_peer_received_bytes_total') : [];
+		const own = totalOf(received.filter(({ labels }) => labels['From'] === id));
+		return sum > slowRoundTripSeconds * count || received.some(({ value }) => value > 4 * own);
+	});
+}

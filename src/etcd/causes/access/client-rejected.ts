@@ -1,0 +1,12 @@
+import { cause } from '../../../engine/cause.ts';
+import { explainFailures } from '../../analysis/request-explanations.ts';
+
+/** The members are healthy, and a client sends what they do not accept. */
+export default cause({
+	id: 'etcd/client-rejected',
+	title: 'etcd rejects the requests of a client',
+	needs: ['metrics'],
+	uses: ['authentication', 'anonymousReads'],
+	explains: ['etcd/requests-rejected'],
+	find: explainFailures,
+});

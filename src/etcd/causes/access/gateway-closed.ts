@@ -1,0 +1,44 @@
+import { t } from '../../../base/localize.ts';
+import { cause } from '../../../engine/cause.ts';
+import { manual } from '../../../model/action.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { gatewayFaultOf, gatewayMessage } from '../../analysis/gateway.ts';
+import { nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { stepMember } from '../../analysis/votes.ts';
+import { restart } from '../../steps/steps.ts';
+
+/** The gateway fails on some members only, or on a cluster that no client uses by gRPC. */
+export default cause({
+	id: 'etcd/gateway-closed',
+	title: 'Clients cannot use the JSON gateway',
+	needs: ['jsonGateways'],
+	explains: ['etcd/gateway-unusable'],
+	*find(facts, findings) {
+		for (const fault of ['off', 'broken'] as const) {
+			const replies = answersOf(facts.jsonGateways).filter(({ answer }) => gatewayFaultOf(answer) === fault);
+			const explains = findings.filter(
+				({ message, severity }) => severity !== 'info' && replies.some(reply => gatewayMessage(reply) === message),
+			);
+			const [first] = explains;
+			if (first) {
+				const members = replies.map(stepMember);
+				yield {
+					effect: t('Clients that use HTTP and JSON cannot use {0}', namesOf(replies.map(nameOf))),
+					because:
+						fault === 'off'
+							? t('the JSON gateway (enable-grpc-gateway) is off')
+							: t('the JSON gateway cannot connect to its own member'),
+					evidence: [first.message, t('Clients that use gRPC are not affected.')],
+					action:
+						fault === 'off'
+							? [restart(members, { setFlags: ['--enable-grpc-gateway=true'] })]
+							: [manual(first.remedy, { members, replaceFiles: ['--cert-file', '--key-file'] }), restart(members)],
+					impact: 'load',
+					...(first.anchor && { anchor: first.anchor }),
+					explains,
+				};
+			}
+		}
+	},
+});

@@ -1,0 +1,31 @@
+import { nameOf } from '../../analysis/names.ts';
+import { sizesOf } from '../../analysis/space.ts';
+import { formatBytes } from '../../../base/bytes.ts';
+import { cause } from '../../../engine/cause.ts';
+import { t } from '../../../base/localize.ts';
+import { disarmPlan } from '../../steps/space-steps.ts';
+
+/** etcd never clears the alarm by itself: writes fail until it is disarmed, even if space was freed. */
+export default cause({
+	id: 'etcd/alarm-left',
+	title: 'NOSPACE alarm is still active, although space was freed',
+	needs: ['statuses', 'metrics', 'now'],
+	explains: ['etcd/alarm-nospace', 'etcd/health-failing', 'etcd/proposals-failing', 'etcd/requests-failing'],
+	*find(facts, findings) {
+		const alarm = findings.find(({ check }) => check === 'etcd/alarm-nospace');
+		const sizes = sizesOf(facts);
+		// A member that is still full would raise the alarm again.
+		if (!alarm || sizes.length === 0 || sizes.some(({ isFull }) => isFull)) {
+			return;
+		}
+		yield {
+			because: t('the NOSPACE alarm is still active, although there is free space'),
+			evidence: sizes.map(({ from, sizeBytes, quotaBytes }) =>
+				t('{0} uses {1} of {2}.', nameOf(from), formatBytes(sizeBytes), formatBytes(quotaBytes)),
+			),
+			action: [disarmPlan(facts)],
+			impact: 'writes',
+			...(alarm.anchor && { anchor: alarm.anchor }),
+		};
+	},
+});

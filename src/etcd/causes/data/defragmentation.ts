@@ -1,0 +1,46 @@
+import { samplesOf } from '../../analysis/counters.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { isDown } from '../../analysis/quorum.ts';
+import { manualCause } from '../../../engine/cause.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual } from '../../../model/action.ts';
+
+/** A member does not respond during defragmentation. If a majority is defragmented at once, the whole cluster waits. */
+export default manualCause({
+	id: 'etcd/defragmentation',
+	title: 'Members are being defragmented',
+	needs: ['metrics', 'statuses'],
+	explains: [...outageSymptoms, 'etcd/defragmentation-running'],
+	*find({ metrics, statuses }, findings) {
+		const busy = answersOf(metrics).filter(({ answer: { first, second = [] } }) =>
+			[first, second].some(samples => samplesOf(samples, 'etcd_disk_defrag_inflight').some(({ value }) => value > 0)),
+		);
+		const [first] = busy;
+		const isBlocked = statuses.some(reply => isDown(reply) && busy.some(({ endpoint }) => endpoint === reply.endpoint));
+		// One member at a time is correct.
+		if (!first || (!isBlocked && busy.length === 1)) {
+			return;
+		}
+		const isAll = busy.length === statuses.length;
+		yield {
+			because: isAll
+				? t('all members are being defragmented')
+				: busy.length === 1
+					? t('{0} is being defragmented', nameOf(first))
+					: t('{0} are being defragmented', namesOf(busy.map(nameOf))),
+			evidence: [t('Requests wait until the defragmentation ends. No data is lost.')],
+			action: [
+				manual(
+					t('Wait until it ends, and change nothing. Next time, defragment one member at a time, the leader last.'),
+				),
+			],
+			impact: !isBlocked ? 'load' : busy.length > statuses.length / 2 ? 'outage' : 'redundancy',
+			anchor: etcdFlagAnchor(['data-dir'], first),
+			explains: findingsAbout(findings, busy),
+		};
+	},
+});

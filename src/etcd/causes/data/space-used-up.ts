@@ -1,0 +1,144 @@
+import { newestOf, sampleValue } from '../../analysis/counters.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { objectsByResource } from '../../analysis/load-by-resource.ts';
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { fitsAfterDefragmentation, sizesOf, type Space } from '../../analysis/space.ts';
+import { formatBytes, GiB } from '../../../base/bytes.ts';
+import { cause } from '../../../engine/cause.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual, type Step, type StepMember } from '../../../model/action.ts';
+import { stepMember } from '../../analysis/votes.ts';
+import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from '../../steps/space-steps.ts';
+import { awaitVoters, restart } from '../../steps/steps.ts';
+import { compactsAutomatically } from '../../../model/flags.ts';
+
+/** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
+export default cause({
+	id: 'etcd/space-used-up',
+	title: 'Database fills its space quota',
+	needs: ['statuses', 'metrics', 'now'],
+	uses: ['apiServerMetrics', 'manifests', 'memberLists'],
+	explains: [
+		'etcd/alarm-nospace',
+		'etcd/quota-near-limit',
+		'etcd/quotas-differ',
+		'etcd/database-fragmented',
+		'etcd/database-growing',
+		'etcd/no-compaction',
+		'etcd/health-failing',
+		'etcd/proposals-failing',
+		'etcd/requests-failing',
+	],
+	*find(facts, findings) {
+		const sizes = sizesOf(facts);
+		const near = findings.filter(({ check }) => check === 'etcd/quota-near-limit');
+		const isReached = findings.some(({ check }) => check === 'etcd/alarm-nospace');
+		const full = isReached
+			? sizes.filter(({ isFull }) => isFull)
+			: sizes.filter(({ from }) => findingsAbout(near, [from]).length > 0);
+		const [first] = full;
+		if (!first) {
+			return;
+		}
+		const isAll = full.length === sizes.length && full.length > 1;
+		const quota = formatBytes(first.quotaBytes);
+		yield {
+			because: !isReached
+				? t('writes will fail when the database reaches its space quota of {0}', quota)
+				: isAll
+					? t('the database has reached its space quota of {0} (NOSPACE)', quota)
+					: t(
+							'the database of {0} has reached its space quota of {1} (NOSPACE)',
+							namesOf(full.map(each => nameOf(each.from))),
+							quota,
+						),
+			evidence: [
+				evidenceOf(full.reduce((most, each) => (each.inUseBytes > most.inUseBytes ? each : most))),
+				...objectsByResource(facts.apiServerMetrics),
+			],
+			action: [...awaitVoters(facts), ...actionOf(full, sizes, isReached, facts)],
+			impact: isReached || near.some(({ severity }) => severity === 'error') ? 'writes' : 'load',
+			anchor: etcdFlagAnchor(['quota-backend-bytes'], first.from),
+		};
+	},
+});
+
+function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
+	return t(
+		'{0} uses {1}: {2} for data and its old versions, {3} are free after a defragmentation.',
+		nameOf(from),
+		formatBytes(sizeBytes),
+		formatBytes(inUseBytes),
+		formatBytes(sizeBytes - inUseBytes),
+	);
+}
+
+type QuotaFacts = Pick<Facts, 'statuses' | 'metrics' | 'now'> &
+	Partial<Pick<Facts, 'apiServerMetrics' | 'manifests' | 'memberLists'>>;
+
+/** Source: etcd's documentation advises against a larger quota. */
+const largestQuotaBytes = 8 * GiB;
+
+function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: boolean, facts: QuotaFacts): Step[] {
+	const largest = Math.max(...sizes.map(({ quotaBytes }) => quotaBytes));
+	const disarm = isReached ? [disarmPlan(facts)] : [];
+	const raise = (members: readonly StepMember[], bytes: number): Step => ({
+		...restart(members, { setFlags: [`--quota-backend-bytes=${bytes}`] }),
+		repair: 'free-space',
+	});
+	if (full.every(({ quotaBytes }) => quotaBytes < largest)) {
+		const smaller = sizes.filter(({ quotaBytes }) => quotaBytes < largest);
+		return [
+			raise(
+				smaller.map(({ from }) => stepMember(from)),
+				largest,
+			),
+			...disarm,
+		];
+	}
+	const free = isReached ? resolveSteps : freeSpaceSteps;
+	if (full.every(each => fitsAfterDefragmentation(each.inUseBytes, each.quotaBytes))) {
+		return free(facts, false);
+	}
+	if (hasOldRevisions(facts)) {
+		return [...free(facts, true), ...keepCompacting(facts)];
+	}
+	const advice = manual(
+		t('Nearly all data is current, so a compaction frees little. Delete keys that are not needed.'),
+	);
+	return largest < largestQuotaBytes
+		? [raise([...learnersOf(facts), ...allVoters(facts)], Math.min(2 * largest, largestQuotaBytes)), ...disarm, advice]
+		: [advice, ...free(facts, true)];
+}
+
+/** Without regular compaction, the database fills again. A Kubernetes API server compacts by itself. */
+function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: QuotaFacts): Step[] {
+	const compacts = manifests.some(
+		({ component, flags }) => component === 'kube-apiserver' || compactsAutomatically(flags),
+	);
+	if (compacts || apiServerMetrics) {
+		return [];
+	}
+	const step = restart(allVoters(facts), {
+		setFlags: ['--auto-compaction-retention=1h'],
+		warning: t('From then on, etcd keeps old versions for one hour.'),
+	});
+	return [
+		{
+			...step,
+			text: `${t('Unless a client such as Kubernetes compacts, keep the database from filling again.')} ${step.text}`,
+		},
+	];
+}
+
+/** Whether there are clearly more revisions than keys. Also true if the metrics do not show it. */
+function hasOldRevisions({ metrics }: Pick<Facts, 'metrics'>): boolean {
+	const [reply] = answersOf(metrics);
+	const [revision, compacted = 0, keys] = ['current_revision', 'compact_revision', 'keys_total'].map(
+		name => reply && sampleValue(newestOf(reply), `etcd_debugging_mvcc_${name}`),
+	);
+	return revision === undefined || keys === undefined || revision - Math.max(0, compacted) > 1.2 * keys;
+}

@@ -1,0 +1,170 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { allNamesOf, namesOf } from '../../../base/name-list.ts';
+import { isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
+import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
+import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { cause } from '../../../engine/cause.ts';
+import { currentMembers } from '../../analysis/cluster.ts';
+import { failedReplies, type FailedReply } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual, type Step } from '../../../model/action.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { stepMember } from '../../analysis/votes.ts';
+import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
+import { lookUpPeers, withUnresolved } from './peer-names.ts';
+import { quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
+
+/** Used if the reason why members do not respond is not known. */
+export default cause({
+	id: 'etcd/member-down',
+	title: 'Members do not respond',
+	needs: ['statuses'],
+	uses: ['memberLists', 'peerConnections', 'metrics', 'hosts'],
+	explains: outageSymptoms,
+	isFallback: true,
+	*find(known, findings, restored) {
+		const facts = { memberLists: [], ...known };
+		const queried = failedReplies(facts.statuses).filter(reply => isDown(reply) && reply.silence.cause === undefined);
+		const silent = [...queried, ...unqueriedDown(facts)].filter(reply => !restored.has(stepMember(reply).id));
+		// A learner does not vote, so it is not the reason if voters are down.
+		const learners = currentMembers(facts).filter(({ isLearner }) => isLearner);
+		const voters = silent.filter(({ memberId }) => learners.every(({ id }) => id !== memberId));
+		const down = voters.length > 0 ? voters : silent;
+		const [first] = down;
+		if (!first) {
+			return;
+		}
+		const isAll = queried.length === facts.statuses.length && queried.length > 1 && silent.length >= queried.length;
+		const isLost = isAll || findings.some(({ check }) => check === 'etcd/quorum-lost');
+		const hanging = down.filter(each => isHanging([each]));
+		yield {
+			because: withUnresolved(isAll ? noneOf(down) : reasonOf(down), hanging, facts),
+			evidence: [
+				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
+					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
+				),
+				...peerEvidence(
+					down.filter(each => queried.includes(each) && !isPortClosed(each)),
+					facts,
+				),
+			],
+			action: [
+				...lookUpPeers(hanging, facts),
+				...(isLost ? [] : unlessWaiting(down, facts)),
+				...actionOf(down, isLost, facts.hosts, usesPeerTls(facts)),
+				...(isLost ? [recoverIfGone()] : replaceIfDamaged(down, facts)),
+			],
+			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
+			anchor: etcdFlagAnchor(['listen-client-urls'], first),
+			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
+			explains: isLost || votersOf(facts).length === 0 ? findings : findingsAbout(findings, down),
+		};
+	},
+});
+
+/** A closed port means that the process has ended; an open one without a response, that it hangs or waits. */
+function isStopped(down: readonly FailedReply[]): boolean {
+	return down.every(isPortClosed);
+}
+
+function isUnresolved(down: readonly FailedReply[]): boolean {
+	return down.every(({ silence }) => silence.stage === 'dns');
+}
+
+function isHanging(down: readonly FailedReply[]): boolean {
+	return down.every(({ silence }) => silence.stage === 'deadline');
+}
+
+function noneOf(down: readonly FailedReply[]): string {
+	return isStopped(down)
+		? t('etcd is not running at any of the {0} endpoints', down.length)
+		: isHanging(down)
+			? t('all {0} members accept connections, but do not respond', down.length)
+			: t('none of the {0} endpoints is reachable', down.length);
+}
+
+function reasonOf(down: readonly FailedReply[]): string {
+	const names = namesOf(down.map(nameOf));
+	if (isUnresolved(down)) {
+		return t('the host name of {0} cannot be resolved', names);
+	}
+	if (isStopped(down) && down.every(({ memberName }) => !memberName)) {
+		return t('etcd is not running at {0}', names);
+	}
+	if (isStopped(down)) {
+		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
+	}
+	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
+}
+
+/** A member that starts without quorum does not respond, and only a member list shows whether that is the case. */
+function unlessWaiting(down: readonly FailedReply[], facts: Pick<Facts, 'statuses' | 'memberLists'>): Step[] {
+	if (!isHanging(down) || currentMembers(facts).length > 0) {
+		return [];
+	}
+	const text = t(
+		'{0} may only wait for quorum. If the cluster has other members, start those that are stopped, with their existing data, and diagnose again with all endpoints instead of the next steps.',
+		namesOf(down.map(nameOf)),
+	);
+	return [manual(text)];
+}
+
+function actionOf(
+	down: readonly FailedReply[],
+	isLost: boolean,
+	hosts: Facts['hosts'] | undefined,
+	hasTls: boolean,
+): Step[] {
+	const members = down.map(stepMember);
+	if (isUnresolved(down)) {
+		return [manual(t('Correct the endpoint, or check the DNS server.'), { members, effect: 'restores' })];
+	}
+	const hanging = down.filter(({ silence }) => silence.stage === 'deadline').map(stepMember);
+	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
+	const steps: Step[] = [];
+	if (stopped[0]) {
+		const warning = t(
+			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
+		);
+		steps.push(
+			findReason(stopped[0], hosts, isStopped(down.filter(({ silence }) => silence.stage !== 'deadline'))),
+			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
+				warning: isLost ? warning : undefined,
+			}),
+		);
+	}
+	if (hanging[0] && isLost && stopped.length > 0) {
+		steps.push(
+			readLog(
+				hanging[0],
+				t('{0} may only wait for quorum. If it still does not respond, read its log.', hanging[0].name),
+			),
+		);
+	} else if (hanging[0] && isLost) {
+		const text = hasTls
+			? t(
+					'Check whether they can connect to each other: peer ports, peer certificates, and the end of a log. Do not restore a snapshot yet.',
+				)
+			: t(
+					'Check whether they can connect to each other: peer ports, and the end of a log. Do not restore a snapshot yet.',
+				);
+		steps.push({ ...readLog(hanging[0], text), members: hanging, effect: 'restores' });
+	} else if (hanging[0]) {
+		steps.push(
+			readLog(hanging[0], t('Check CPU, memory and disk of {0}, and the end of its log.', hanging[0].name)),
+			restart(hanging),
+		);
+	}
+	return steps;
+}
+
+/** A member that lost its data ends again at each start. The plan refuses while another voter is down. */
+function replaceIfDamaged([only, ...more]: readonly FailedReply[], facts: Pick<Facts, 'statuses'>): Step[] {
+	if (only?.memberId === undefined || more.length > 0 || !isPortClosed(only)) {
+		return [];
+	}
+	const text = t('Only if {0} cannot start because its data is lost or damaged, replace it.', nameOf(only));
+	const calls = [quorum(respondingVoters(facts), 'member', 'replace', only.memberId)];
+	return [manual(text, { members: [stepMember(only)], calls })];
+}

@@ -1,0 +1,72 @@
+import { currentMembers, isStarted } from '../../analysis/cluster.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
+import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { cause } from '../../../engine/cause.ts';
+import { t } from '../../../base/localize.ts';
+import { manual, type Step } from '../../../model/action.ts';
+import type { Facts, Member } from '../../../model/facts.ts';
+import { exceptOthersDown } from '../../analysis/names.ts';
+import { listedMember } from '../../analysis/votes.ts';
+import { joinFlags } from '../../steps/member-steps.ts';
+import { etcdctl, quorum, respondingVoters, saveSnapshot, start } from '../../steps/steps.ts';
+import { failedReplies } from '../../../model/reply.ts';
+
+/** A new voter counts for quorum at once: `member add` on a single member stops it until the second one has started. */
+export default cause({
+	id: 'etcd/member-never-started',
+	title: 'New member has not started',
+	needs: ['statuses', 'memberLists', 'now'],
+	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],
+	*find(facts, findings) {
+		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
+		const added = currentMembers(facts).filter(member => !isStarted(member));
+		const attendance = attendanceOf(votersOf(facts));
+		// The list has no client URL of a new member, so the endpoint of no member can be its one.
+		const unlisted = failedReplies(facts.statuses).filter(({ memberId }) => memberId === undefined);
+		const own = unlisted.length <= added.length ? unlisted : [];
+		for (const listed of added) {
+			const { id, peerUrls, isLearner } = listed;
+			const member = listedMember(listed);
+			const others = currentMembers(facts).filter(each => each.id !== id);
+			const starting = start(
+				[member],
+				isLost
+					? t('Replace NAME with its --name. Start the new member, because it cannot be removed without quorum.')
+					: t('Replace NAME with its --name. Start the new member.'),
+				{ setFlags: joinFlags({ name: 'NAME', peerUrls }, others) },
+			);
+			const voters = respondingVoters(facts);
+			const text = t('Only if the new member is not wanted, remove it instead.');
+			const removal = manual(text, {
+				calls: [quorum(voters, 'member', 'remove', id)],
+				byHand: [manual(text, { calls: [etcdctl(voters.at(-1), 'member', 'remove', id)] })],
+			});
+			// If more voters are missing, starting this one does not restore quorum.
+			const isDecisive = !isLearner && attendance.possible + added.length >= attendance.quorum;
+			yield {
+				because: t('the new member {0} has never started', peerUrls.join(',')),
+				evidence: isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')],
+				action: isLost ? [starting, ...undoByForce(listed, others, facts)] : [starting, removal],
+				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
+				anchor: etcdFlagAnchor(['initial-cluster']),
+				explains: isDecisive
+					? exceptOthersDown(findings, [{ memberId: id, endpoint: member.endpoint }, ...own])
+					: findings.filter(({ subject }) => subject.kind === 'member' && subject.id === id),
+			};
+		}
+	},
+});
+
+/** A formerly single member has every acknowledged write. With more members, another one can have later writes. */
+function undoByForce(added: Member, others: readonly Member[], facts: Pick<Facts, 'statuses' | 'now'>): Step[] {
+	const kept = respondingVoters(facts).find(({ id }) => id === others[0]?.id);
+	if (!kept || others.length > 1 || added.isLearner) {
+		return [];
+	}
+	const text = t(
+		'Only if the new member cannot start, for example because its peer URL is wrong: save this snapshot, restart etcd on {0} with `--force-new-cluster`, then remove that flag and restart it again.',
+		kept.name,
+	);
+	return [manual(text, { members: [kept], calls: saveSnapshot(kept, facts.now).calls })];
+}

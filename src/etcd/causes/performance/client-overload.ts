@@ -1,0 +1,93 @@
+import { formatBytes } from '../../../base/bytes.ts';
+import { t } from '../../../base/localize.ts';
+import { manualCause } from '../../../engine/cause.ts';
+import { manual, type ManualStep } from '../../../model/action.ts';
+import type { Explanation } from '../../../model/cause.ts';
+import type { Facts } from '../../../model/facts.ts';
+import type { Finding } from '../../../model/finding.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { loadMessage, loadsOf, type Load } from '../../analysis/client-load.ts';
+import { sampleValue } from '../../analysis/counters.ts';
+import { requestsByResource } from '../../analysis/load-by-resource.ts';
+import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { findClient } from '../../steps/client-steps.ts';
+
+/** What any load can cause on a member. */
+export const slowness = ['etcd/slow-apply', 'etcd/slow-read', 'etcd/slow-requests', 'etcd/requests-failing'];
+
+const consequences: Readonly<Record<string, readonly string[]>> = {
+	reads: ['etcd/open-read-transactions'],
+	events: ['etcd/slow-watchers'],
+	writes: [
+		'etcd/revision-churn',
+		'etcd/database-growing',
+		'etcd/proposals-pending',
+		'etcd/applied-behind-committed',
+		'etcd/requests-refused-by-overload',
+	],
+	requests: [
+		'etcd/revision-churn',
+		'etcd/proposals-pending',
+		'etcd/applied-behind-committed',
+		'etcd/requests-refused-by-overload',
+	],
+	signIns: ['etcd/heartbeats-late'],
+	streams: ['etcd/watchers-growing', 'etcd/slow-watchers'],
+	connections: ['etcd/file-descriptors-low'],
+	maintenance: ['etcd/open-read-transactions', 'etcd/defragmentation-running'],
+};
+
+const needsNoMemory = ['watchRestarts', 'signIns', 'locks'];
+
+export const loadSymptoms = [...new Set([...slowness, ...Object.values(consequences).flat()])];
+
+/** One explanation for the loads of one kind, the heaviest first. It folds `own` and what this kind of load can cause. */
+export function explainLoad(
+	[load, ...others]: readonly [Load, ...Load[]],
+	own: readonly Finding[],
+	findings: readonly Finding[],
+	{ apiServerMetrics }: Partial<Facts>,
+): Explanation<ManualStep> & { readonly explains: readonly Finding[] } {
+	const { reply, second } = load.watch;
+	const replies = [load, ...others].map(({ watch }) => watch.reply);
+	const caused = [...slowness, ...(consequences[load.kind] ?? [])];
+	const following = findingsAbout(findings, replies).filter(({ check }) => caused.includes(check));
+	const memory = needsNoMemory.includes(load.kind) ? undefined : sampleValue(second, 'process_resident_memory_bytes');
+	const isFailing = following.some(
+		({ check, severity }) => severity === 'error' && /requests-(failing|refused)/.test(check),
+	);
+	const overloaded = load.isOfCluster ? t('etcd is under heavy load') : t('{0} is under heavy load', nameOf(reply));
+	return {
+		effect: isFailing ? t('Requests to {0} fail', namesOf(replies.map(nameOf))) : (load.effect ?? overloaded),
+		because: load.because,
+		evidence: [
+			...others.map(loadMessage),
+			...(memory === undefined ? [] : [t('{0} uses {1} of memory.', nameOf(reply), formatBytes(memory))]),
+			...requestsByResource(apiServerMetrics),
+		],
+		action: [findClient(reply), manual(load.remedy)],
+		impact: isFailing || load.effect !== undefined ? 'workloads' : 'load',
+		anchor: etcdFlagAnchor(['listen-client-urls'], reply),
+		explains: [...own, ...following],
+	};
+}
+
+/** A load that is a fault by itself. */
+export default manualCause({
+	id: 'etcd/client-overload',
+	title: 'A client overloads etcd',
+	needs: ['metrics'],
+	uses: ['apiServerMetrics'],
+	explains: ['etcd/client-load', ...loadSymptoms],
+	*find(facts, findings) {
+		const byMessage = new Map(findings.map(finding => [finding.message, finding]));
+		const reported = loadsOf(facts.metrics).filter(load => byMessage.has(loadMessage(load)));
+		for (const [first, ...others] of Map.groupBy(reported, ({ kind }) => kind).values()) {
+			if (first) {
+				const own = [first, ...others].flatMap(load => byMessage.get(loadMessage(load)) ?? []);
+				yield explainLoad([first, ...others], own, findings, facts);
+			}
+		}
+	},
+});

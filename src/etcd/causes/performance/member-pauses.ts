@@ -1,0 +1,77 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { backendCommit, timeSpentOn, walFsync } from '../../analysis/latency.ts';
+import { findingsOfMember, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { pausesOf, type Paused } from '../../analysis/pauses.ts';
+import { delaySymptoms, followingFrom, outageSymptoms } from '../../analysis/symptoms.ts';
+import { formatDuration } from '../../../base/duration.ts';
+import { t } from '../../../base/localize.ts';
+import { cause } from '../../../engine/cause.ts';
+import type { Impact } from '../../../model/cause.ts';
+import type { Facts, From } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { giveCpu, moveLeaderFrom } from '../../steps/slowness-steps.ts';
+
+const sign = 'etcd/process-pauses';
+const diskSigns = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
+
+/** The default election timeout. */
+const electionMs = 1000;
+
+/** A process that is throttled, swapped out or on a stopped virtual machine also looks like a slow disk or network. */
+export default cause({
+	id: 'etcd/member-pauses',
+	title: 'Process of a member does not run at times',
+	needs: ['pauses', 'statuses'],
+	uses: ['metrics'],
+	explains: [...new Set([sign, ...diskSigns, ...delaySymptoms, ...outageSymptoms])],
+	*find(facts, findings) {
+		const signs = findings.filter(({ check }) => check === sign);
+		const members = answersOf(facts.pauses)
+			.filter(reply => findingsOfMember(signs, reply).length > 0)
+			.map(reply => ({ ...reply, ...pausesOf(reply.answer) }));
+		const [first] = members;
+		if (!first) {
+			return;
+		}
+		const withSlowDisk = members.filter(member => waitsLongerForDisk(member, facts.metrics ?? []));
+		const ofDisks = withSlowDisk.flatMap(member => findingsOfMember(findings, member));
+		const following = followingFrom(findings, members, facts).filter(
+			finding => !diskSigns.includes(finding.check) || !ofDisks.includes(finding),
+		);
+		const names = namesOf(members.map(nameOf));
+		const longestMs = Math.max(...members.map(each => each.longestMs));
+		const longest = formatDuration(longestMs);
+		yield {
+			because:
+				members.length === 1
+					? t('the etcd process on {0} is short of CPU or is paused, for up to {1} at a time', names, longest)
+					: t('the etcd processes on {0} are short of CPU or are paused, for up to {1} at a time', names, longest),
+			evidence: signs.map(({ message }) => message),
+			// After longer pauses, the others elect a leader by themselves.
+			action: [...(longestMs < electionMs ? moveLeaderFrom(members, facts) : []), ...giveCpu(members, facts)],
+			impact: impactOf(
+				members,
+				following.map(({ check }) => check),
+			),
+			anchor: etcdFlagAnchor(['name'], first),
+			explains: following,
+		};
+	},
+});
+
+/** A sync that a pause interrupts is measured as slow. */
+function waitsLongerForDisk({ endpoint, totalMs }: From & Paused, metrics: Facts['metrics']): boolean {
+	const own = answersOf(metrics).find(reply => reply.endpoint === endpoint);
+	return own !== undefined && [walFsync, backendCommit].some(family => timeSpentOn(own, family).totalMs > 2 * totalMs);
+}
+
+function impactOf(members: readonly Paused[], checks: readonly string[]): Impact {
+	if (checks.includes('etcd/quorum-lost')) {
+		return 'outage';
+	}
+	const isLong = members.some(({ longestMs, totalMs }) => longestMs >= electionMs && totalMs >= 2 * electionMs);
+	return isLong || checks.includes('etcd/read-fails') || checks.includes('etcd/member-unreachable')
+		? 'workloads'
+		: 'load';
+}

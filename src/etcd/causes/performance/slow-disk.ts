@@ -1,0 +1,172 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { backendCommit, timeSpentOn, verySlowMs, walFsync } from '../../analysis/latency.ts';
+import { requestsByResource } from '../../analysis/load-by-resource.ts';
+import { findingsOfMember, nameOf } from '../../analysis/names.ts';
+import { namesOf } from '../../../base/name-list.ts';
+import { isDown } from '../../analysis/quorum.ts';
+import { isWalStalled } from '../../analysis/stall.ts';
+import { delaySymptoms, followingFrom, leads, outageSymptoms } from '../../analysis/symptoms.ts';
+import { stepMember } from '../../analysis/votes.ts';
+import { formatDuration } from '../../../base/duration.ts';
+import { cause } from '../../../engine/cause.ts';
+import type { Facts, MetricsWindow } from '../../../model/facts.ts';
+import type { Finding } from '../../../model/finding.ts';
+import { answersOf, type Answered } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { manual, type Step } from '../../../model/action.ts';
+import { moveLeaderFrom, onHostOf } from '../../steps/slowness-steps.ts';
+
+const signs = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
+const whileSlow = [...signs, ...delaySymptoms, 'etcd/slow-snapshot', 'etcd/slow-compaction'];
+
+/** A write needs two syncs in a row, so from here it takes longer than the default election timeout. */
+const severeMs = 500;
+
+/** In an idle cluster, a shorter delay can be a single outlier. */
+const severeTotalMs = 2000;
+
+/** Below this mean, most syncs are within the limit of the etcd FAQ. A busy CPU also delays some. */
+const usualMs = 10;
+
+interface Disk {
+	readonly reply: Answered<MetricsWindow>;
+	readonly grade: 'hangs' | 'writes' | 'commits' | 'slow';
+	readonly meanMs: number;
+	readonly sign: Finding;
+}
+
+type DiskFacts = Pick<Facts, 'metrics' | 'statuses'> & Partial<Pick<Facts, 'alarms' | 'serializableReads'>>;
+
+/** Every write waits for the WAL of a majority. A slow follower only delays its own clients, until another member fails. */
+export default cause({
+	id: 'etcd/slow-disk',
+	title: 'Disk is slow',
+	needs: ['metrics', 'statuses'],
+	uses: ['apiServerMetrics', 'alarms', 'serializableReads'],
+	explains: [...new Set([...whileSlow, ...outageSymptoms])],
+	*find(facts, findings) {
+		const disks = answersOf(facts.metrics).flatMap(reply => diskOf(reply, facts, findings) ?? []);
+		const severe = disks.filter(({ grade }) => grade !== 'slow');
+		const mild = disks.filter(({ grade }) => grade === 'slow');
+		const outlier = mild.filter(disk => isOutlier(disk, facts));
+		const groups = [...Map.groupBy(severe, ({ grade }) => grade).values(), outlier.length > 0 ? outlier : mild];
+		for (const group of groups) {
+			const [first] = group;
+			if (!first) {
+				continue;
+			}
+			const isSevere = first.grade !== 'slow';
+			const replies = group.map(({ reply }) => reply);
+			const isLeader = replies.some(reply => leads(reply, facts));
+			const possible = isSevere ? findings : findings.filter(({ check }) => whileSlow.includes(check));
+			const canMove = isLeader && first.grade !== 'hangs' && (isSevere ? severe : outlier).length === 1;
+			const isLost = isSevere && (severe.length > 1 || facts.statuses.length === 1) && findings.some(isQuorumLost);
+			const isWeak = outlier.length === 0 && group.every(isSlowAtTimes);
+			const failingReads = replies
+				.flatMap(reply => findingsOfMember(possible, reply))
+				.filter(({ check }) => check === 'etcd/read-fails');
+			yield {
+				isFallback: isWeak,
+				because: becauseOf(first, group, isLeader, outlier.includes(first)),
+				evidence: [
+					...group.map(({ sign }) => sign.message),
+					...failingReads.map(({ message }) => message),
+					...requestsByResource(facts.apiServerMetrics),
+				],
+				action: [
+					...(canMove ? moveLeaderFrom(replies, facts) : []),
+					...(isWeak ? [checkCpu(replies)] : []),
+					repair(first, group, facts),
+				],
+				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
+				anchor: etcdFlagAnchor(['data-dir', 'wal-dir'], {}),
+				explains: followingFrom(possible, isSevere ? replies : mild.map(({ reply }) => reply), facts),
+			};
+		}
+	},
+});
+
+function isQuorumLost({ check }: Finding): boolean {
+	return check === 'etcd/quorum-lost';
+}
+
+/** A short window has too few syncs to compare percentiles, so a mean ten times that of all others also counts. */
+function isOutlier({ reply, sign, meanMs }: Disk, { metrics }: DiskFacts): boolean {
+	const others = answersOf(metrics).filter(({ memberId }) => memberId !== reply.memberId);
+	const means = others.map(other => timeSpentOn(other, walFsync).meanMs);
+	const isFarSlower = meanMs >= usualMs && means.length > 0 && means.every(ms => ms > 0 && 10 * ms < meanMs);
+	return sign.check === 'etcd/one-slow-disk' || isFarSlower;
+}
+
+function isSlowAtTimes({ grade, meanMs, sign }: Disk): boolean {
+	const isMild = grade === 'slow' && sign.check === 'etcd/slow-wal-fsync' && sign.severity !== 'error';
+	return isMild && meanMs > 0 && meanMs < usualMs;
+}
+
+function checkCpu(replies: readonly Answered<MetricsWindow>[]): Step {
+	const text = t(
+		'Only some syncs are slow, as also on a host that is short of CPU. If the CPU has no idle time (column id), fix that first.',
+	);
+	return onHostOf(replies, text, ['vmstat', '1', '3']);
+}
+
+function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: readonly Finding[]): Disk | undefined {
+	const own = findingsOfMember(findings, reply);
+	const [outlier, wal, commit] = signs.map(id => own.find(({ check }) => check === id));
+	if (wal && isWalStalled(reply, { alarms: [], serializableReads: [], ...facts })) {
+		return { reply, grade: 'hangs', meanMs: 0, sign: wal };
+	}
+	const [syncs, commits] = [timeSpentOn(reply, walFsync), timeSpentOn(reply, backendCommit)];
+	const isSevere = ({ meanMs, totalMs }: typeof syncs) => meanMs >= severeMs && totalMs >= severeTotalMs;
+	if (wal && isSevere(syncs)) {
+		return { reply, grade: 'writes', meanMs: syncs.meanMs, sign: wal };
+	}
+	// A commit consists of two syncs.
+	if (commit && isSevere({ ...commits, meanMs: commits.meanMs / 2 })) {
+		return { reply, grade: 'commits', meanMs: commits.meanMs, sign: commit };
+	}
+	const sign = outlier ?? wal ?? (commits.meanMs >= verySlowMs ? commit : undefined);
+	return sign && { reply, grade: 'slow', meanMs: syncs.meanMs, sign };
+}
+
+function becauseOf({ grade, reply }: Disk, group: readonly Disk[], isLeader: boolean, isAlone: boolean): string {
+	const names = namesOf(group.map(each => nameOf(each.reply)));
+	const isOne = group.length === 1;
+	const time = formatDuration(Math.min(...group.map(({ meanMs }) => meanMs)));
+	const window = formatDuration(reply.answer.windowMs);
+	switch (grade) {
+		case 'hangs':
+			return isOne
+				? t('the disk of {0} has finished no write in {1}', names, window)
+				: t('the disks of {0} have finished no write in {1}', names, window);
+		case 'writes':
+			return isOne
+				? t('the disk of {0} takes {1} for each write', names, time)
+				: t('the disks of {0} take {1} for each write', names, time);
+		case 'commits':
+			return isOne
+				? t('the disk of {0} takes {1} for each commit of the database', names, time)
+				: t('the disks of {0} take {1} for each commit of the database', names, time);
+		case 'slow':
+			if (!isAlone) {
+				return isOne ? t('the disk of {0} is slow', names) : t('the disks of {0} are slow', names);
+			}
+			return isLeader
+				? t('the disk of the leader {0} is much slower than the others', names)
+				: t('the disk of {0} is much slower than the others', names);
+	}
+}
+
+function repair({ grade }: Disk, group: readonly Disk[], { statuses }: DiskFacts): Step {
+	const members = group.map(({ reply }) => stepMember(reply));
+	if (grade === 'hangs') {
+		const text = t(
+			'Check the volume of the data directory for I/O errors and a lost connection to its storage. etcd continues when the disk responds; a restart does not help.',
+		);
+		const replies = group.map(({ reply }) => reply);
+		return { ...onHostOf(replies, text, ['dmesg', '--level=err,warn', '--ctime']), members, effect: 'restores' };
+	}
+	const text = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.');
+	const isSilent = statuses.some(each => isDown(each) && members.some(({ endpoint }) => endpoint === each.endpoint));
+	return isSilent && grade !== 'slow' ? manual(text, { members, effect: 'restores' }) : manual(text);
+}

@@ -1,0 +1,31 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { knownCurrentMembers } from '../../analysis/cluster.ts';
+import { t } from '../../../base/localize.ts';
+import { quorumOf } from '../../../model/members.ts';
+
+/** Four voters tolerate one failure, the same as three. Two tolerate none. */
+export default check({
+	id: 'etcd/even-member-count',
+	title: 'Cluster has an even number of voters',
+	remedy: 'Add a voter with `quorum member add NAME PEER-URL`, or remove one with `quorum member remove ID`.',
+	// Source: etcd's FAQ, "Why an odd number of cluster members?".
+	severity: 'warning',
+	isHygiene: true,
+	needs: ['memberLists'],
+	helps: ['statuses'],
+	*run(facts) {
+		const voters = (yield* knownCurrentMembers(facts)).filter(member => !member.isLearner).length;
+		if (voters > 0 && voters % 2 === 0) {
+			const tolerated = voters - quorumOf(voters);
+			yield {
+				message:
+					tolerated === 0
+						? t('With two voters, one failure loses quorum, so there is more risk than with one.')
+						: t('{0} voters tolerate as many failures as {1}: {2}.', voters, voters - 1, tolerated),
+				subject: { kind: 'cluster' },
+				anchor: etcdFlagAnchor(['initial-cluster']),
+			};
+		}
+	},
+});

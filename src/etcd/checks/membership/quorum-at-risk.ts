@@ -1,0 +1,45 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { knownCurrentMembers, labelOfMember } from '../../analysis/cluster.ts';
+import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Only as many voters are available as quorum requires: the next failure or restart stops all writes. */
+export default check({
+	id: 'etcd/quorum-at-risk',
+	title: 'One more failure loses quorum',
+	remedy:
+		'Start the missing voter again, or run `quorum member replace NAME` for it, before any maintenance on the other members.',
+	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.
+	severity: 'warning',
+	needs: ['memberLists'],
+	helps: ['statuses', 'peerConnections', 'metrics'],
+	*run(facts) {
+		const voters = votersOf(facts);
+		const { count, quorum, alive, possible } = attendanceOf(voters);
+		if (count === 0) {
+			yield* knownCurrentMembers(facts);
+		} else if (count === 1) {
+			yield { notApplicable: t('A cluster with a single voter tolerates no failures.') };
+		} else if (possible < quorum) {
+			yield { notApplicable: t('Quorum is already lost.') };
+		} else if (alive === count && count === quorum) {
+			yield { notApplicable: t('Both voters are healthy; etcd/even-member-count reports that there are only two.') };
+		} else if (possible === quorum) {
+			yield {
+				message: t(
+					'One more failure loses quorum: {0} of {1} voters are healthy, {2} are required.',
+					alive,
+					count,
+					quorum,
+				),
+				subject: { kind: 'cluster' },
+				anchor: etcdFlagAnchor(['initial-cluster']),
+			};
+		} else if (alive <= quorum) {
+			const unseen = voters.filter(({ state }) => state === 'silent' || state === 'not-asked');
+			const names = unseen.map(({ member }) => labelOfMember(member)).join(', ');
+			yield { unknown: t('The state of these voters is not known: {0}.', names), missing: ['statuses'] };
+		}
+	},
+});

@@ -1,0 +1,57 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { ofCluster } from '../../analysis/cluster.ts';
+import { attendanceOf, isDown, isEndedByElection, votersOf } from '../../analysis/quorum.ts';
+import { answersOf, failedReplies } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Without a majority of voters, etcd serves no writes and no linearizable reads, and Kubernetes cannot change anything. */
+export default check({
+	id: 'etcd/quorum-lost',
+	title: 'Cluster has lost quorum',
+	remedy:
+		'Start the failed members again with their data. If that is not possible, `quorum recover assess --hosts hosts.json` shows the ways to recover and what each loses.',
+	severity: 'error',
+	needs: ['memberLists'],
+	helps: ['statuses', 'linearizableReads', 'peerConnections', 'metrics'],
+	*run(facts) {
+		const { statuses, linearizableReads } = facts;
+		const reads = ofCluster(linearizableReads, statuses);
+		if (answersOf(reads).length > 0) {
+			return;
+		}
+		const { count, quorum, alive, possible } = attendanceOf(votersOf(facts));
+		const found = { subject: { kind: 'cluster' }, anchor: etcdFlagAnchor(['initial-cluster']) } as const;
+		if (count > 0 && possible < quorum) {
+			yield {
+				...found,
+				message: t('Quorum is lost: {0} of {1} voters respond, {2} are required.', alive, count, quorum),
+			};
+			return;
+		}
+		// No read succeeded within the timeout, which is longer than an election, unless an election ended the read.
+		const isElected = failedReplies(reads).some(({ silence }) => isEndedByElection(silence));
+		const leaderless = answersOf(ofCluster(statuses, statuses)).filter(isLeaderless).length;
+		if (count > 0 && leaderless >= quorum && !isElected) {
+			yield {
+				...found,
+				message: t(
+					'Quorum is lost: {0} of {1} voters respond, but {2} of them have no leader.',
+					alive,
+					count,
+					leaderless,
+				),
+			};
+			return;
+		}
+		const reason = failedReplies(reads).find(reply => !isDown(reply))?.silence.message;
+		yield {
+			unknown: t('No member responded to a linearizable read: {0}', reason ?? t('no member was reachable.')),
+			missing: ['linearizableReads'],
+		};
+	},
+});
+
+function isLeaderless({ answer }: { readonly answer: { readonly leaderId: string; readonly isLearner: boolean } }) {
+	return answer.leaderId === '0' && !answer.isLearner;
+}

@@ -1,0 +1,44 @@
+import { windowWords } from '../../analysis/counters.ts';
+import { hasCleanPath } from '../../analysis/pauses.ts';
+import { t } from '../../../base/localize.ts';
+import { check } from '../../../engine/check.ts';
+import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
+
+/**
+ * Each lost packet delays a request by 200 ms or more, and etcd does not count them. Quorum repeats a late request over a
+ * new connection: if that overtakes it or is not accepted in time, the network has delayed it.
+ */
+export default check({
+	id: 'etcd/packets-lost',
+	title: 'Network path to a member loses packets',
+	remedy: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).',
+	severity: 'warning',
+	needs: ['pauses'],
+	params: {
+		warnCount: {
+			default: 4,
+			unit: 'count',
+			description: 'Requests that the network delays in 10 s that cause a warning',
+			source: 'Quorum default: 2 % of its requests',
+		},
+	},
+	*run({ pauses }, { warnCount }) {
+		for (const reply of yield* answered(pauses, 'pauses')) {
+			const { networkDelays, watchedMs } = reply.answer;
+			if (networkDelays < warnCount * Math.max(1, watchedMs / 10_000)) {
+				continue;
+			}
+			const values = [labelOf(reply), networkDelays, windowWords(watchedMs)];
+			yield hasCleanPath(pauses)
+				? { message: t('The network delayed {1} requests to {0} {2}.', ...values), subject: subjectOf(reply) }
+				: {
+						message: t(
+							'The network delayed {1} requests to {0} {2}. It can be the network of this machine.',
+							...values,
+						),
+						severity: 'info',
+						subject: subjectOf(reply),
+					};
+		}
+	},
+});

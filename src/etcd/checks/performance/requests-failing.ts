@@ -1,0 +1,43 @@
+import { check } from '../../../engine/check.ts';
+import { lacksLeader, watchOf, type Watch } from '../../analysis/counters.ts';
+import { isLearner, isOfServer } from '../../analysis/failed-requests.ts';
+import { judgeFailures } from '../../analysis/failure-findings.ts';
+import { answersOf, labelOf } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Clients retry failed requests, so a cluster can seem healthy although requests are failing. */
+export default check({
+	id: 'etcd/requests-failing',
+	title: 'Requests to a member are failing',
+	remedy:
+		'Check the gRPC code: Unavailable means a lost leader, DeadlineExceeded a slow disk or network, ResourceExhausted a full quota or overload.',
+	severity: 'warning',
+	needs: ['metrics'],
+	params: {
+		warnPercent: {
+			default: 1,
+			unit: 'percent',
+			description: 'Share of failed requests in the window that causes a warning',
+			source: 'etcd mixin alert etcdHighNumberOfFailedGRPCRequests, which uses 10 minutes',
+		},
+		errorPercent: {
+			default: 5,
+			unit: 'percent',
+			description: 'Share of failed requests in the window that causes an error',
+			source: 'etcd mixin alert etcdHighNumberOfFailedGRPCRequests, which uses 5 minutes',
+		},
+	},
+	*run(facts, limits) {
+		for (const { reply } of answersOf(facts.metrics)
+			.flatMap(each => watchOf(each) ?? [])
+			.filter(isExcused)) {
+			yield { notApplicable: t('{0} is a learner or has no leader, so it must reject requests.', labelOf(reply)) };
+		}
+		yield* judgeFailures(facts, limits, failure => isOfServer(failure) && !isExcused(failure.watch));
+	},
+});
+
+/** A learner must reject most requests, and so must a member without a leader. Other checks report both. */
+function isExcused(watch: Watch): boolean {
+	return isLearner(watch) || lacksLeader(watch);
+}

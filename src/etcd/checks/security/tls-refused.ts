@@ -1,0 +1,47 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { isDown } from '../../analysis/quorum.ts';
+import { labelOf, failedReplies, subjectOf, omitted } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+
+/** The server responds, but the TLS handshake fails. The member can be healthy. */
+export default check({
+	id: 'etcd/tls-refused',
+	title: 'TLS handshake is failing',
+	remedy: 'Compare the CA, the client certificate and the scheme of the endpoint with the configuration of the member.',
+	severity: 'error',
+	needs: ['statuses'],
+	*run({ statuses }) {
+		yield* omitted(statuses, 'statuses');
+		for (const silent of failedReplies(statuses)) {
+			if (silent.silence.stage === 'tls') {
+				yield {
+					message: t('The TLS connection to {0} fails: {1}', labelOf(silent), silent.silence.message),
+					subject: subjectOf(silent),
+					...remedyOf(silent.silence.message),
+					anchor: etcdFlagAnchor(['cert-file', 'trusted-ca-file', 'listen-client-urls'], silent),
+				};
+			} else if (isDown(silent)) {
+				yield { unknown: t('{0}: {1}', labelOf(silent), silent.silence.message), missing: ['statuses'] };
+			}
+		}
+	},
+});
+
+/** The codes of OpenSSL for a certificate of an unknown CA, and for a server that wants a client certificate. */
+function remedyOf(message: string): { readonly remedy?: string } {
+	if (/UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)|SELF_SIGNED_CERT/.test(message)) {
+		return {
+			remedy: t(
+				'Set the CA certificate of this etcd (`--cacert`). On a kubeadm control plane it is /etc/kubernetes/pki/etcd/ca.crt.',
+			),
+		};
+	}
+	return /certificate required/i.test(message)
+		? {
+				remedy: t(
+					'Set a client certificate and its key (`--cert`, `--key`). On a kubeadm control plane: healthcheck-client.crt and .key in /etc/kubernetes/pki/etcd.',
+				),
+			}
+		: {};
+}

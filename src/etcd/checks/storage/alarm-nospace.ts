@@ -1,0 +1,29 @@
+import { alarmed, whoIs } from '../../analysis/alarms.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { labelOf, subjectOf } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+
+/** If one member has no space, the whole cluster rejects writes and allows only reads and deletions. */
+export default check({
+	id: 'etcd/alarm-nospace',
+	title: 'NOSPACE alarm is active',
+	remedy:
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.',
+	severity: 'error',
+	needs: [],
+	helps: ['alarms', 'statuses', 'memberLists'],
+	*run(facts) {
+		for (const id of yield* alarmed('NOSPACE', facts)) {
+			const who = whoIs(id, facts);
+			yield {
+				message: t(
+					'{0} has used up its space quota. The cluster rejects writes.',
+					id === '0' ? t('A member') : labelOf(who) || id,
+				),
+				subject: id === '0' ? { kind: 'cluster' } : subjectOf(who),
+				anchor: etcdFlagAnchor(['quota-backend-bytes'], who),
+			};
+		}
+	},
+});

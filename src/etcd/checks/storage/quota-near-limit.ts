@@ -1,0 +1,77 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { GiB, formatBytes } from '../../../base/bytes.ts';
+import { check } from '../../../engine/check.ts';
+import { quotasOf } from '../../analysis/quotas.ts';
+import { fitsAfterDefragmentation } from '../../analysis/space.ts';
+import { answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
+import { raisedQuotaOf } from '../../analysis/quota-proposal.ts';
+import { t } from '../../../base/localize.ts';
+import { quotaOf } from '../../../model/members.ts';
+
+/** A database that reaches its quota raises the NOSPACE alarm, and the whole cluster rejects writes. */
+export default check({
+	id: 'etcd/quota-near-limit',
+	title: 'Database size is close to its quota',
+	remedy:
+		'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
+	severity: 'warning',
+	needs: ['statuses'],
+	helps: ['metrics'],
+	params: {
+		warnPercent: {
+			default: 80,
+			unit: 'percent',
+			description: 'Share of the quota that causes a warning',
+			source: 'etcd-diagnosis: 80 % of the quota',
+		},
+		errorPercent: {
+			default: 95,
+			unit: 'percent',
+			description: 'Share of the quota that causes an error',
+			source: 'etcd mixin alert etcdDatabaseQuotaLowSpace',
+		},
+	},
+	*run(facts, { warnPercent, errorPercent }) {
+		// Before 3.6, the status has no quota. A database that is clearly larger than the default has another one.
+		for (const reply of answersOf(facts.statuses).filter(each => quotaOf(each, facts.metrics) === undefined)) {
+			const percent = Math.floor((reply.answer.dbSizeBytes / (2 * GiB)) * 100);
+			if (percent >= warnPercent && percent <= 100) {
+				yield {
+					message: t(
+						'{0} uses {1} % of the default space quota of 2 GiB. Its own quota is not known.',
+						labelOf(reply),
+						percent,
+					),
+					subject: subjectOf(reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
+				};
+			}
+		}
+		for (const [reply, quota] of yield* quotasOf(facts)) {
+			const { dbSizeBytes, dbSizeInUseBytes } = reply.answer;
+			const percent = (dbSizeBytes / quota) * 100;
+			if (quota > 0 && percent >= warnPercent) {
+				yield {
+					message: t(
+						'{0} uses {1} % of its space quota ({2} of {3}).',
+						labelOf(reply),
+						Math.floor(percent),
+						formatBytes(dbSizeBytes),
+						formatBytes(quota),
+					),
+					...(fitsAfterDefragmentation(dbSizeInUseBytes, quota)
+						? {
+								remedy: t(
+									'Run `quorum defrag NAME` for this member, which frees {0}.',
+									formatBytes(dbSizeBytes - dbSizeInUseBytes),
+								),
+							}
+						: raisedQuotaOf(facts, quota)),
+					severity: percent > errorPercent ? 'error' : 'warning',
+					subject: subjectOf(reply),
+					anchor: etcdFlagAnchor(['quota-backend-bytes'], reply),
+				};
+			}
+		}
+	},
+});

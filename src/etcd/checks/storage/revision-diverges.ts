@@ -1,0 +1,96 @@
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { check } from '../../../engine/check.ts';
+import { compared, ofCluster } from '../../analysis/cluster.ts';
+import type { Status } from '../../../model/facts.ts';
+import { answersOf, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
+import { t } from '../../../base/localize.ts';
+import { unconfirmed } from '../../analysis/unconfirmed.ts';
+
+/**
+ * The revision is determined by the applied entries. Members with the same applied index and different revisions have
+ * different data. Under load, index and revision are not read at the same instant, so only members that did not change
+ * between two samples are compared.
+ */
+export default check({
+	id: 'etcd/revision-diverges',
+	title: 'Members have different revisions at the same raft index',
+	remedy:
+		'Compare the members at one revision with `quorum diagnose --deep`. If they differ, save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time.',
+	// Source: etcd issues 13766 and 12535.
+	severity: 'error',
+	needs: ['statuses'],
+	helps: ['statusesLater', 'memberLists'],
+	*run({ statuses, statusesLater, memberLists }) {
+		const first = yield* compared(statuses, 'statuses', { statuses, memberLists });
+		const later = answersOf(ofCluster(statusesLater, statuses));
+		const ahead = first.find(reply => isAhead(reply.answer, later));
+		if (ahead) {
+			yield {
+				message: t(
+					'{0} was at revision {1}. Half a second later, its leader had applied more raft entries but was still at a lower revision.',
+					labelOf(ahead),
+					ahead.answer.revision,
+				),
+				subject: subjectOf(ahead),
+				anchor: etcdFlagAnchor(['data-dir'], ahead),
+			};
+			return;
+		}
+		const pairs = pairsOf(first).filter(([a, b]) => a.answer.raftAppliedIndex === b.answer.raftAppliedIndex);
+		if (first.length > 1 && pairs.length === 0) {
+			yield {
+				notApplicable: t(
+					'The members applied entries during the diagnosis, so their revisions cannot be compared. See etcd/data-differs.',
+				),
+			};
+		}
+		const [parted] = pairs.filter(([a, b]) => a.answer.revision !== b.answer.revision);
+		if (!parted) {
+			return;
+		}
+		const again = parted.map(reply => later.find(each => each.endpoint === reply.endpoint));
+		if (again.includes(undefined)) {
+			yield {
+				unknown: unconfirmed(t('The revisions differed, but there is no second sample to confirm it.'), statusesLater),
+				missing: ['statusesLater'],
+			};
+		} else if (parted.every((reply, index) => isUnchanged(reply.answer, again[index]?.answer))) {
+			const [a, b] = parted;
+			yield {
+				message: t(
+					'At raft index {0}, {1} has revision {2} but {3} has revision {4}.',
+					a.answer.raftAppliedIndex,
+					a.memberName ?? a.endpoint,
+					a.answer.revision,
+					b.memberName ?? b.endpoint,
+					b.answer.revision,
+				),
+				subject: { kind: 'cluster' },
+				anchor: etcdFlagAnchor(['data-dir']),
+			};
+		}
+	},
+});
+
+/**
+ * Whether a member was ahead of what its leader applied later, which includes every entry that the member can have
+ * applied. Source: PeriodicCheck in etcd's corrupt.go, which treats a follower ahead of its leader as corrupt.
+ */
+function isAhead(before: Status, later: readonly Answered<Status>[]): boolean {
+	const leader = later.find(({ answer }) => answer.leaderId === answer.memberId)?.answer;
+	return (
+		leader !== undefined &&
+		leader.memberId !== before.memberId &&
+		leader.raftTerm === before.raftTerm &&
+		leader.raftAppliedIndex > before.raftIndex &&
+		leader.revision < before.revision
+	);
+}
+
+function pairsOf<T>(items: readonly T[]): (readonly [T, T])[] {
+	return items.flatMap((a, index) => items.slice(index + 1).map(b => [a, b] as const));
+}
+
+function isUnchanged(before: Status, after: Answered<Status>['answer'] | undefined): boolean {
+	return before.raftAppliedIndex === after?.raftAppliedIndex && before.revision === after.revision;
+}

@@ -1,0 +1,345 @@
+import type { Duplex } from 'node:stream';
+import { ExpectedError, messageOf } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import { orAborted } from '../base/or-aborted.ts';
+import { sleep } from '../base/node/wait.ts';
+import { secureContextOf, type Access } from '../net/access.ts';
+import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../etcd/client/etcd3.ts';
+import { GrpcError } from '../net/grpc-codes.ts';
+import { MemberClient } from '../etcd/client/member-client.ts';
+import { openRelay, type Relay } from '../net/relay.ts';
+import { errorOfCall } from '../net/request-failure.ts';
+import { targetOf } from '../etcd/client/target.ts';
+import { openSocket, silenceOfTls } from '../net/socket.ts';
+import { mapKeyOf } from '../storage/format/live-keys.ts';
+import type { KeyTreeRow } from '../storage/format/key-tree.ts';
+import { accessOf, type Secrets } from '../etcd/client/connect.ts';
+import { findKeyUrls } from './key-urls.ts';
+import { KeyWatch, type WatchHost } from './key-watch.ts';
+
+export type { LiveChange, WatchHost } from './key-watch.ts';
+
+/** Keys and folders below a prefix. Names are those of `mapKeyOf`. */
+export interface LiveKeyPage {
+	readonly rows: readonly KeyTreeRow[];
+	/** Start of the next page; undefined after the last one. */
+	readonly next: string | undefined;
+}
+
+export interface LiveValue {
+	readonly key: Uint8Array;
+	readonly value: Uint8Array;
+	readonly revision: number;
+	readonly createRevision: number;
+	readonly version: number;
+	readonly lease?: string;
+}
+
+interface LiveLease {
+	readonly id: string;
+	/** -1 if it has expired. */
+	readonly secondsLeft: number;
+	readonly grantedSeconds: number;
+	readonly keys: readonly Uint8Array[];
+}
+
+/** Held by the client with the oldest key; the others wait in this order. */
+interface LiveLock {
+	readonly name: string;
+	readonly leases: readonly string[];
+}
+
+/** The first 200 leases, and the locks among them. The number of leases is complete. */
+export interface LiveLeases {
+	readonly count: number;
+	readonly leases: readonly LiveLease[];
+	readonly locks: readonly LiveLock[];
+}
+
+export interface Account {
+	readonly name: string;
+	readonly roles: readonly string[];
+}
+
+/** Maximum number of leases to query individually. */
+const maxLeases = 200;
+/** Keys that are read at once; a folder needs only the first. */
+const batch = 20;
+/** About 100 kB without values. */
+const largeBatch = 1000;
+const shortestRestMs = 5;
+
+/** Keys, leases and users of a running cluster, with the library `etcd3`. Never changes data; close it after use. */
+export class LiveKeys {
+	readonly #client: Etcd3;
+	readonly #sockets: MemberSockets;
+	readonly #relay: Relay;
+	readonly #watches = new Set<KeyWatch>();
+
+	private constructor(client: Etcd3, sockets: MemberSockets, relay: Relay) {
+		this.#relay = relay;
+		this.#client = client;
+		this.#sockets = sockets;
+	}
+
+	static async open(connection: Connection, secrets: Secrets, timeoutMs: number): Promise<LiveKeys> {
+		const access = await accessOf(connection, secrets);
+		const urls = await findKeyUrls(connection, access, { timeoutMs, signal: AbortSignal.timeout(timeoutMs) });
+		const sockets = new MemberSockets(urls, access, timeoutMs);
+		const { openEtcd3 } = await import('../etcd/client/etcd3.ts');
+		const relay = await openRelay(() => sockets.open());
+		return new LiveKeys(openEtcd3(relay, sockets), sockets, relay);
+	}
+
+	/** With a reason, the hosts of running watches are informed. */
+	close(reason?: string): void {
+		// The library would try to reconnect them forever.
+		this.#watches.forEach(watch => watch.stop(reason));
+		this.#client.close();
+		this.#relay.close();
+		this.#sockets.close();
+	}
+
+	/** Serializable, as all reads here: it works without quorum and causes no load on the other members. */
+	async count(prefix: string): Promise<number> {
+		return (await this.countAt(prefix)).count;
+	}
+
+	async countAt(prefix: string): Promise<{ readonly count: number; readonly revision: number }> {
+		const { count, revision } = await this.#range(prefix, prefixRangeEnd(prefix), { count_only: true });
+		return { count, revision };
+	}
+
+	/** Counts each folder, but reads only its first key. */
+	async page(prefix: string, from = prefix, limit = 100): Promise<LiveKeyPage> {
+		const rows: KeyTreeRow[] = [];
+		const end = prefixRangeEnd(prefix);
+		let at: string | undefined = from;
+		while (at !== undefined && rows.length < limit) {
+			const { keys, more } = await this.#range(at, end, { keys_only: true, limit: batch });
+			at = more ? `${keys.at(-1) ?? ''}\0` : undefined;
+			for (const key of keys) {
+				const slash = key.indexOf('/', prefix.length + 1);
+				if (slash !== -1) {
+					const folder = key.slice(0, slash + 1);
+					rows.push({ kind: 'folder', name: folder, keys: await this.count(folder) });
+					at = prefixRangeEnd(folder);
+					break;
+				}
+				rows.push({ kind: 'key', name: key });
+			}
+		}
+		return { rows, next: at };
+	}
+
+	/** All keys with their number of writes, page by page. Pauses for as long as each request took. */
+	async *all(signal: AbortSignal): AsyncGenerator<{ readonly name: string; readonly version: number }[]> {
+		let from: string | undefined = '';
+		while (from !== undefined) {
+			const since = performance.now();
+			const { keys, versions, more } = await this.#range(from, '', { keys_only: true, limit: largeBatch });
+			yield keys.map((name, at) => ({ name, version: versions[at] ?? 0 }));
+			from = more ? `${keys.at(-1) ?? ''}\0` : undefined;
+			await sleep(from === undefined ? 0 : Math.max(shortestRestMs, performance.now() - since), signal);
+			signal.throwIfAborted();
+		}
+	}
+
+	async value(key: Uint8Array): Promise<LiveValue | undefined> {
+		const request = { key: Buffer.from(key), serializable: true };
+		const { kvs } = await this.#ask(() => this.#client.kv.range(request));
+		return kvs[0] && valueOf(kvs[0]);
+	}
+
+	/** Reports each change of a key, or of all keys with a prefix, until `signal` aborts. Continues after a lost connection. */
+	async watch(key: string, isPrefix: boolean, host: WatchHost, signal: AbortSignal): Promise<void> {
+		const create = (): Watcher => {
+			const builder = this.#client.watch().withPreviousKV();
+			const range = { start: bufferOf(key), end: bufferOf(prefixRangeEnd(key)) };
+			return (isPrefix ? builder.inRange(range) : builder.key(range.start)).watcher();
+		};
+		// The library would wait for the first connection without an end.
+		await this.count(key);
+		const inTime = AbortSignal.any([signal, AbortSignal.timeout(this.#sockets.timeoutMs)]);
+		const watch = new KeyWatch(create, host, error => this.#sockets.failure?.message ?? error.message);
+		const stop = (): void => {
+			this.#watches.delete(watch);
+			watch.stop();
+		};
+		this.#watches.add(watch);
+		try {
+			await this.#ask(() => orAborted(watch.started, inTime));
+		} catch (error) {
+			stop();
+			throw error;
+		}
+		signal.addEventListener('abort', stop, { once: true });
+	}
+
+	async leases(): Promise<LiveLeases> {
+		const { leaseClient } = this.#client;
+		const all = await this.#ask(() => leaseClient.leaseLeases());
+		const leases = await Promise.all(
+			all.leases.slice(0, maxLeases).map(async ({ ID }): Promise<LiveLease> => {
+				const { TTL, grantedTTL, keys } = await this.#ask(() => leaseClient.leaseTimeToLive({ ID, keys: true }));
+				return { id: hexOf(ID), secondsLeft: Number(TTL), grantedSeconds: Number(grantedTTL), keys };
+			}),
+		);
+		const ids = new Set(all.leases.map(({ ID }) => hexOf(ID)));
+		return { count: all.leases.length, leases, locks: await this.#locksOf(leases, ids) };
+	}
+
+	/** Locks and elections of etcd's clients: keys that end with the ID of their lease. */
+	#locksOf(leases: readonly LiveLease[], allIds: ReadonlySet<string>): Promise<LiveLock[]> {
+		const names = leases.flatMap(({ id, keys }) =>
+			keys.map(mapKeyOf).flatMap(key => (key.endsWith(`/${id}`) ? [key.slice(0, -id.length)] : [])),
+		);
+		return Promise.all(
+			[...new Set(names)].map(async name => {
+				const request = {
+					key: bufferOf(name),
+					range_end: bufferOf(prefixRangeEnd(name)),
+					keys_only: true,
+					serializable: true,
+				};
+				const { kvs } = await this.#ask(() => this.#client.kv.range(request));
+				const waiting = kvs.map(valueOf).sort((a, b) => a.createRevision - b.createRevision);
+				// etcd 3.7 returns no lease with `keys_only`.
+				const ids = waiting.map(({ key }) => mapKeyOf(key).slice(name.length));
+				return { name: name.slice(0, -1), leases: ids.filter(id => allIds.has(id)) };
+			}),
+		);
+	}
+
+	async accounts(): Promise<{ readonly users: readonly Account[]; readonly roles: readonly string[] }> {
+		const { auth } = this.#client;
+		const { users } = await this.#ask(() => auth.userList());
+		const accounts: Account[] = [];
+		for (const name of users) {
+			accounts.push({ name, roles: (await this.#ask(() => auth.userGet({ name }))).roles });
+		}
+		return { users: accounts, roles: (await this.#ask(() => auth.roleList())).roles };
+	}
+
+	async #range(start: string, end: string, how: Readonly<Record<string, unknown>>) {
+		const request = { key: bufferOf(start), range_end: bufferOf(end), serializable: true, ...how };
+		const { header, kvs, more, count } = await this.#ask(() => this.#client.kv.range(request));
+		const keys = kvs.map(({ key }) => mapKeyOf(key));
+		const versions = kvs.map(({ version }) => Number(version));
+		return { keys, versions, more, count: Number(count), revision: Number(header.revision) };
+	}
+
+	/** Converts the errors of the library. The reason for a missing connection is more precise than its own. */
+	async #ask<T>(work: () => PromiseLike<T>): Promise<T> {
+		try {
+			return await work();
+		} catch (error) {
+			const [, code = '', message = messageOf(error)] = /\b(\d{1,2}) [A-Z_]{2,20}: (.*)/s.exec(messageOf(error)) ?? [];
+			throw this.#sockets.failure ?? errorOfCall(new GrpcError(Number(code), message));
+		}
+	}
+}
+
+/** Connects to the first endpoint that responds, again after a member has stopped. */
+class MemberSockets implements Etcd3Host {
+	readonly timeoutMs: number;
+	/** Why the last connection or login failed. */
+	failure: ExpectedError | undefined;
+	readonly #urls: readonly string[];
+	readonly #access: Access;
+	readonly #closed = new AbortController();
+	#token: Promise<string | undefined> | undefined;
+	/** A token that the user gave cannot be renewed. */
+	#isTokenRejected = false;
+
+	constructor(urls: readonly string[], access: Access, timeoutMs: number) {
+		this.#urls = urls;
+		this.#access = access;
+		this.timeoutMs = timeoutMs;
+	}
+
+	close(): void {
+		this.#closed.abort();
+	}
+
+	open(): Promise<Duplex> {
+		return this.#first(async (url, signal) => {
+			const target = targetOf(url, this.#access);
+			const context = target.url.protocol === 'https:' ? secureContextOf(this.#access) : undefined;
+			const { socket } = await openSocket(target.url, target.access, context, 'h2', signal);
+			// The library only sees that the relay disconnects. TLS 1.3 rejects a client certificate after the handshake.
+			let hasResponded = false;
+			socket.pause().once('data', () => (hasResponded = true));
+			return socket.on('error', error => {
+				const reason = context && !hasResponded ? silenceOfTls(error, this.#access) : error;
+				this.failure = new ExpectedError(t('{0}: {1}', url, reason.message));
+			});
+		});
+	}
+
+	token(): Promise<string | undefined> {
+		if (this.#isTokenRejected) {
+			return Promise.reject(new ExpectedError(t('The token is invalid or has expired.')));
+		}
+		const login = async (url: string, signal: AbortSignal) => {
+			const client = new MemberClient(url, this.#access, { timeoutMs: this.timeoutMs, signal });
+			return client.token().finally(() => client.close());
+		};
+		this.#token ??=
+			(this.#access.user ?? this.#access.token) === undefined ? Promise.resolve(undefined) : this.#first(login);
+		this.#token.catch(() => this.forgetToken());
+		return this.#token;
+	}
+
+	forgetToken(isRejected = false): void {
+		this.#isTokenRejected ||= isRejected && this.#access.token !== undefined;
+		this.#token = undefined;
+	}
+
+	async #first<T>(work: (url: string, signal: AbortSignal) => Promise<T>): Promise<T> {
+		const reasons: string[] = [];
+		for (const url of this.#urls) {
+			// The signal also ends an open connection, so the time limit must not outlast the attempt.
+			const late = new AbortController();
+			const timer = setTimeout(() => late.abort(), this.timeoutMs).unref();
+			try {
+				const result = await work(url, AbortSignal.any([this.#closed.signal, late.signal]));
+				this.failure = undefined;
+				return result;
+			} catch (error) {
+				reasons.push(t('{0}: {1}', url, messageOf(error)));
+			} finally {
+				clearTimeout(timer);
+			}
+		}
+		this.failure = new ExpectedError([t('No member responded.'), ...reasons].join(' '));
+		throw this.failure;
+	}
+}
+
+function valueOf(pair: IKeyValue): LiveValue {
+	return {
+		key: pair.key,
+		value: pair.value,
+		revision: Number(pair.mod_revision),
+		createRevision: Number(pair.create_revision),
+		version: Number(pair.version),
+		...(pair.lease !== '0' && { lease: hexOf(pair.lease) }),
+	};
+}
+
+function hexOf(id: string): string {
+	return BigInt(id).toString(16);
+}
+
+function bufferOf(name: string): Buffer {
+	// As the end of a range, a zero byte means all keys; a key cannot be empty.
+	return Buffer.from(name === '' ? '\0' : name, 'latin1');
+}
+
+/** The first name after all names with this prefix; empty if there is none. */
+export function prefixRangeEnd(prefix: string): string {
+	const kept = prefix.replace(/\u00ff+$/, '');
+	return kept === '' ? '' : kept.slice(0, -1) + String.fromCharCode(kept.charCodeAt(kept.length - 1) + 1);
+}

@@ -1,0 +1,174 @@
+import { t } from '../../base/localize.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
+import { parseErrorChain } from '../../logs/error-chain.ts';
+import { manual, type Step } from '../../model/action.ts';
+import type { Anchor } from '../../model/finding.ts';
+import { fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
+import { backendOf, isScaledToZero, isStarting, podFailureOf, refusalOf } from './backends.ts';
+import { servedServicesOf } from './dependency-graph.ts';
+import { keyOf, lookUp, type Lists } from './lookup.ts';
+import { fieldAnchor } from './problem.ts';
+import { isPodReady } from './recovery.ts';
+import { serviceOf } from './webhooks.ts';
+import { onObject, repairPod, scaleUp, shortName } from '../steps/object-steps.ts';
+
+/** Why a webhook, an aggregated API or an add-on does not work. */
+export interface BackendFault {
+	/** Follows its name and a colon: "its pod policy/gate-1 keeps crashing". */
+	readonly reason: string;
+	readonly evidence: readonly string[];
+	readonly steps: readonly Step[];
+	/** Without pods that fail for a reason outside of them, which has its own cause. */
+	readonly broken: readonly (KubeObject | string)[];
+	readonly anchor?: Anchor | undefined;
+	/** It is being installed or restarted, and nothing has failed yet. */
+	readonly isStarting?: boolean | undefined;
+}
+
+type ObjectFacts = Lists & { readonly now: number };
+
+/** Undefined if the Service of this `clientConfig` has a ready endpoint at its port, or if there is only a URL. */
+export function serviceFaultOf(facts: ObjectFacts, config: Json | undefined): BackendFault | undefined {
+	const reference = serviceOf(config);
+	if (!reference || !facts.services || !facts.endpointSlices) {
+		return undefined;
+	}
+	const named = { kind: 'Service', ...reference };
+	const [service, name] = [lookUp(facts, named), shortName(named)];
+	if (!service) {
+		const steps = [manual(t('Install the application of Service {0} again, for example with its Helm chart.', name))];
+		return { reason: t('its Service {0} does not exist', name), evidence: [], steps, broken: [] };
+	}
+	if (textOf(service, 'spec', 'type') === 'ExternalName') {
+		return undefined;
+	}
+	const { port } = reference;
+	const ports = itemsOf(service, 'spec', 'ports').map(each => numberOf(each, 'port'));
+	if (!ports.includes(port)) {
+		const value = `[{"op":"add","path":"/spec/ports/0/port","value":${port}}]`;
+		return {
+			reason: t('its Service {0} has no port {1}', name, port),
+			evidence: [t('The ports of the Service are: {0}.', ports.join(', '))],
+			steps: [
+				manual(t('If nothing else uses port {0} of the Service, change it to {1}.', ports[0] ?? '', port), {
+					calls: [onObject('patch', service, '--type=json', `--patch=${value}`)],
+				}),
+			],
+			broken: [],
+			anchor: fieldAnchor(service, 'spec', 'ports'),
+		};
+	}
+	if (servedServicesOf(facts).has(keyOf(service))) {
+		return undefined;
+	}
+	const { pods, workloads } = backendOf(facts, service);
+	const fault = podsFaultOf(facts, pods, workloads);
+	if (fault) {
+		return { ...fault, broken: [...fault.broken, service] };
+	}
+	const hasSelector = fieldOf(service, 'spec', 'selector') !== undefined;
+	const text = t(
+		'Compare the selector and the target port of the Service with the pods of its application. Install the application again if it is gone.',
+	);
+	return {
+		reason:
+			hasSelector && pods.length === 0 && facts.pods
+				? t('its Service {0} selects no pods', name)
+				: t('its Service {0} has no ready endpoints', name),
+		evidence: [],
+		steps: [manual(text, { calls: [onObject('describe', service)] })],
+		broken: [service],
+		anchor: fieldAnchor(service, 'spec', 'selector'),
+	};
+}
+
+/** Why these pods are not ready, or why their workloads have none. */
+export function podsFaultOf(
+	facts: ObjectFacts,
+	pods: readonly KubeObject[],
+	workloads: readonly KubeObject[],
+): BackendFault | undefined {
+	const failures = pods.filter(pod => !isPodReady(pod)).map(pod => ({ pod, ...podFailureOf(facts, pod) }));
+	const own = failures.filter(({ log }) => log);
+	const [first] = [...own, ...failures];
+	if (first) {
+		const name = shortName(first.pod);
+		return {
+			reason: t('its pod {0} {1}', name, first.words),
+			evidence: first.detail ? [t('Pod {0}: {1}', name, first.detail)] : [],
+			steps: repairPod(facts, first.pod, first),
+			broken: own.map(({ pod }) => pod),
+			isStarting: failures.every(({ pod }) => isStarting(pod, facts.now)),
+		};
+	}
+	const [workload] = workloads.toSorted((a, b) => Number(isScaledToZero(a)) - Number(isScaledToZero(b)));
+	if (!workload || pods.length > 0) {
+		return undefined;
+	}
+	const [{ kind }, name, refusal] = [workload, shortName(workload), refusalOf(facts, workload)];
+	if (isScaledToZero(workload)) {
+		return {
+			reason: t('its {0} {1} is scaled to 0', kind, name),
+			evidence: [],
+			steps: [scaleUp(workload)],
+			broken: [workload],
+			anchor: fieldAnchor(workload, 'spec', 'replicas'),
+		};
+	}
+	return {
+		reason: t('its {0} {1} has no pods', kind, name),
+		evidence: refusal === undefined ? [] : [t('{0} {1}: {2}', kind, name, wholeMessage(refusal))],
+		steps: [manual(t('Find out why it has no pods.'), { calls: [onObject('describe', workload)] })],
+		broken: [],
+	};
+}
+
+/** Why calls fail although there is a server. `setBundle` replaces the CA bundle with the variable CA_BUNDLE. */
+export function callFaultOf(message: string, setBundle: Step['calls']): BackendFault {
+	const { failure, words = '' } = parseErrorChain(message) ?? {};
+	const fault = (reason: string, ...steps: readonly Step[]): BackendFault => ({
+		reason,
+		evidence: [wholeMessage(message)],
+		steps,
+		broken: [],
+	});
+	const bundle = (text: string): Step =>
+		manual(
+			`${text} ${t('If no tool such as cert-manager injects it, set CA_BUNDLE to the CA certificate in base64, and run:')}`,
+			{
+				calls: setBundle,
+			},
+		);
+	const renew = manual(t('Issue a new certificate for its server, and restart its pods if they do not reload it.'));
+	switch (failure) {
+		case 'unknown-authority':
+			return fault(
+				t('its caBundle does not contain the CA of its certificate'),
+				bundle(t('Put the CA that issued its certificate into caBundle.')),
+			);
+		case 'expired':
+			return fault(t('its certificate or its CA has expired'), renew, bundle(t('If the CA is new, update caBundle.')));
+		case 'wrong-name':
+			return fault(t('its certificate is not valid for its name ({0})', words), renew);
+		case 'timeout':
+		case 'no-route':
+			return fault(
+				t('it does not respond in time'),
+				manual(
+					t(
+						'Check whether its server is overloaded, and whether a firewall or a NetworkPolicy blocks the connection from the control plane to its target port.',
+					),
+				),
+			);
+		case 'refused':
+			return fault(
+				t('it refuses the connection'),
+				manual(t('Check that its server runs, and listens on the port that is called: targetPort, for a Service.')),
+			);
+		default:
+			return fault(
+				failure === undefined ? t('its response is an error') : t('the connection fails ({0})', words),
+				manual(t('Compare its address and path with its server, and read the log of the server.')),
+			);
+	}
+}

@@ -1,0 +1,50 @@
+import { sampleValue } from '../../../etcd/analysis/counters.ts';
+import {
+	countAbove,
+	countOf,
+	differenceOf,
+	histogramsOf,
+	mergedOf,
+	quantileOf,
+	type Histogram,
+} from '../../../etcd/analysis/histogram.ts';
+import type { Sample } from '../../../model/facts.ts';
+
+/** Minimum number of requests for a meaningful p99. */
+const fewestCalls = 100;
+
+/** Source: etcd, whose reads and writes take less on suitable disks. */
+export const slowCallMs = 100;
+
+export interface SlowCalls {
+	readonly operation: string;
+	/** Lower bound of the histogram bucket, because only that is certain. */
+	readonly p99Ms: number;
+}
+
+function callsIn(metrics: readonly Sample[]): Histogram[] {
+	return histogramsOf(metrics, 'etcd_request_duration_seconds').filter(
+		({ labels }) => !/^(?:list|watch)/i.test(labels['operation'] ?? ''),
+	);
+}
+
+/** Operations on etcd with a high p99 latency since the API server started. */
+export function slowCallsIn(metrics: readonly Sample[], limitMs: number): SlowCalls[] {
+	const byOperation = Map.groupBy(callsIn(metrics), ({ labels }) => labels['operation'] ?? '?');
+	return [...byOperation].flatMap(([operation, histograms]) => {
+		const all = mergedOf(histograms);
+		const p99 = all && countOf(all) >= fewestCalls ? quantileOf(all, 0.99) : undefined;
+		return p99 && p99.lower * 1000 >= limitMs ? [{ operation, p99Ms: p99.lower * 1000 }] : [];
+	});
+}
+
+/** Whether the requests between two samples of one API server were fast. One slow request happens on any busy machine. */
+export function isFastAgain(before: readonly Sample[], after: readonly Sample[], limitMs: number): boolean {
+	const [started, startedLater] = [before, after].map(metrics => sampleValue(metrics, 'process_start_time_seconds'));
+	const newest = mergedOf(callsIn(after));
+	const recent = newest && started === startedLater ? differenceOf(mergedOf(callsIn(before)), newest) : undefined;
+	return (
+		recent !== undefined &&
+		countAbove(recent, limitMs / 1000) <= Math.min(countOf(recent) / 2, Math.max(1, countOf(recent) / 100))
+	);
+}

@@ -1,0 +1,57 @@
+import { containersOf } from '../pods.ts';
+import { parseQuantity } from '../../../base/formats/kubernetes-quantity.ts';
+import { jsonEntriesOf, itemsOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+
+/** Effective requests of a pod: the sum of its containers, or the largest init container. */
+export function requestsOf(spec: Json | undefined): ReadonlyMap<string, number> {
+	const total = new Map<string, number>();
+	for (const container of itemsOf(spec, 'containers')) {
+		for (const [name, amount] of amountsOf(container)) {
+			total.set(name, (total.get(name) ?? 0) + amount);
+		}
+	}
+	for (const container of itemsOf(spec, 'initContainers')) {
+		for (const [name, amount] of amountsOf(container)) {
+			total.set(name, Math.max(total.get(name) ?? 0, amount));
+		}
+	}
+	return total;
+}
+
+function amountsOf(container: Json): (readonly [string, number])[] {
+	const requested = quantitiesAt(container, 'resources', 'requests');
+	// For extended resources, a limit implies a request; for others the API server has already set it.
+	const implied = quantitiesAt(container, 'resources', 'limits').filter(
+		([name]) => isExtended(name) && !requested.some(([each]) => each === name),
+	);
+	return [...requested, ...implied];
+}
+
+/** Names of the extended resources that a pod requests. */
+export function devicesOf(spec: Json | undefined): string[] {
+	return containersOf(spec)
+		.flatMap(container => [
+			...jsonEntriesOf(container, 'resources', 'limits'),
+			...jsonEntriesOf(container, 'resources', 'requests'),
+		])
+		.flatMap(([name]) => (isExtended(name) ? [name] : []));
+}
+
+export function quantitiesAt(
+	value: Json | KubeObject | undefined,
+	...path: readonly string[]
+): (readonly [string, number])[] {
+	return jsonEntriesOf(value, ...path).flatMap(([name, text]) => {
+		const amount = typeof text === 'string' || typeof text === 'number' ? parseQuantity(text) : undefined;
+		return amount === undefined ? [] : [[name, amount] as const];
+	});
+}
+
+/** Resources of device plugins, such as `nvidia.com/gpu`. */
+export function isExtended(name: string): boolean {
+	return (
+		name.includes('/') &&
+		!name.startsWith('kubernetes.io/') &&
+		!/^(?:requests\.|attachable-volumes|hugepages)/.test(name)
+	);
+}

@@ -1,0 +1,66 @@
+import { memoize } from '../../../base/memoize.ts';
+import { conditionOf, itemsOf, numberOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { eventsOf } from '../../events/events.ts';
+import { keyOf, topWorkload, type Lists } from '../lookup.ts';
+import { containerStatusesOf } from '../pods.ts';
+import { isFinished, isPodReady } from '../recovery.ts';
+import { refusalsOf } from './refusals.ts';
+import { isOlder } from '../time.ts';
+import { workloadOf } from './workloads.ts';
+
+/** Quorum default: far longer than a controller takes to act, or a probe to succeed again after one slow response. */
+export const silenceMs = 30_000;
+
+/** Whether a pod was ready, has failed its probe for a while, and its workload has no other pod that is ready. */
+export function isLastToDropOut(pod: KubeObject, pods: readonly KubeObject[], now: number): boolean {
+	const since = conditionOf(pod, 'Ready')?.lastTransitionTime ?? '';
+	const workload = workloadOf(pod);
+	// A pod that was never ready has had the condition since before its containers started.
+	const wasReady = containerStatusesOf(pod).some(
+		({ ready, json }) =>
+			!ready && Date.parse(textOf(json, 'state', 'running', 'startedAt') ?? '') + 2000 < Date.parse(since),
+	);
+	return (
+		wasReady &&
+		/^(?:Deployment|StatefulSet|DaemonSet)$/.test(workload.kind) &&
+		isOlder(now, since, silenceMs) &&
+		!servedWorkloadsOf(pods).has(keyOf(workload))
+	);
+}
+
+const servedWorkloadsOf = memoize(
+	(pods: readonly KubeObject[]) => new Set(pods.filter(isPodReady).map(pod => keyOf(workloadOf(pod)))),
+);
+
+/** Deployments without any pod, although no pod was rejected and nothing has happened to them for a while. */
+export function deploymentsWithoutPods(lists: Lists, now: number): KubeObject[] {
+	const { deployments, pods, kubeEvents } = lists;
+	if (!deployments || !pods || !kubeEvents || deployments.cached || pods.cached) {
+		return [];
+	}
+	const active = new Set(refusalsOf(lists).map(({ workload }) => keyOf(workload)));
+	const addOwners = (namespace: string | undefined, name: string): void => {
+		// The name of a ReplicaSet or a pod begins with that of its Deployment, also after the object is gone.
+		const parts = name.split('-');
+		for (const cut of [0, 1, 2]) {
+			active.add(keyOf({ kind: 'Deployment', namespace, name: parts.slice(0, parts.length - cut).join('-') }));
+		}
+	};
+	for (const pod of pods.objects.filter(each => !isFinished(each))) {
+		active.add(keyOf(topWorkload(lists, workloadOf(pod))));
+	}
+	for (const { object, last } of eventsOf(kubeEvents.objects)) {
+		if (now - last < silenceMs) {
+			addOwners(object.namespace, object.name);
+		}
+	}
+	return deployments.objects.filter(
+		each =>
+			(numberOf(each, 'spec', 'replicas') ?? 1) > 0 &&
+			each.metadata.deletionTimestamp === undefined &&
+			numberOf(each, 'status', 'observedGeneration') === (each.metadata.generation ?? 1) &&
+			conditionOf(each, 'Progressing')?.status === 'True' &&
+			!active.has(keyOf(each)) &&
+			itemsOf(each, 'status', 'conditions').every(one => isOlder(now, textOf(one, 'lastUpdateTime'), silenceMs)),
+	);
+}

@@ -1,0 +1,74 @@
+import { memoize } from '../../../base/memoize.ts';
+import { withoutSecretsIn } from '../../../base/secrets.ts';
+import { conditionOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { eventsOf } from '../../events/events.ts';
+import { keyOf, lookUp, type Lists } from '../lookup.ts';
+import { waitsForSandbox } from '../pod-network.ts';
+import { containerStatusesOf, nodeNameOf, phaseOf } from '../pods.ts';
+import { hasRecovered } from '../recovery.ts';
+
+/** Why a pod that is meant to run does not start, in the words of the scheduler or the kubelet. */
+export interface Stall {
+	readonly pod: KubeObject;
+	readonly stage: 'scheduling' | 'volume' | 'sandbox' | 'configuration';
+	readonly message: string;
+}
+
+const stages: ReadonlyMap<string, Stall['stage']> = new Map([
+	['FailedAttachVolume', 'volume'],
+	['FailedMount', 'volume'],
+	['FailedCreatePodSandBox', 'sandbox'],
+]);
+
+export const stallsOf = memoize((lists: Lists): readonly Stall[] => {
+	const stalls: Stall[] = [];
+	for (const pod of lists.pods?.objects ?? []) {
+		if (pod.metadata.deletionTimestamp !== undefined) {
+			continue;
+		}
+		const scheduled = nodeNameOf(pod) === undefined ? conditionOf(pod, 'PodScheduled') : undefined;
+		if (scheduled?.reason === 'Unschedulable') {
+			stalls.push({ pod, stage: 'scheduling', message: scheduled.message });
+		}
+		for (const { waiting } of containerStatusesOf(pod)) {
+			if (waiting?.reason === 'CreateContainerConfigError') {
+				stalls.push({ pod, stage: 'configuration', message: withoutSecretsIn(waiting.message) });
+			}
+		}
+	}
+	// The timeout of the kubelet follows the event with the reason.
+	const events = eventsOf(lists.kubeEvents?.objects ?? []).filter(
+		({ reason, message }) => stages.has(reason) && !message.startsWith('Unable to attach or mount volumes'),
+	);
+	const newest = new Map(events.sort((a, b) => a.last - b.last).map(event => [keyOf(event.object), event]));
+	for (const event of newest.values()) {
+		const [pod, stage] = [lookUp(lists, event.object), stages.get(event.reason)];
+		if (pod && stage && waitsForSandbox(pod) && !hasRecovered(event, lists)) {
+			stalls.push({ pod, stage, message: event.message });
+		}
+	}
+	return stalls;
+});
+
+/** Pods that no scheduler has placed or rejected. */
+export function unseenPods(pods: readonly KubeObject[]): KubeObject[] {
+	return pods.filter(
+		pod =>
+			phaseOf(pod) === 'Pending' &&
+			nodeNameOf(pod) === undefined &&
+			pod.metadata.deletionTimestamp === undefined &&
+			conditionOf(pod, 'PodScheduled') === undefined,
+	);
+}
+
+export function schedulerOf(pod: KubeObject): string {
+	return textOf(pod, 'spec', 'schedulerName') ?? 'default-scheduler';
+}
+
+/** Pods that found no node after one got a taint at `since`, and that the scheduler kept off a node by a taint. */
+export function displacedPods(lists: Lists, since: string): KubeObject[] {
+	return stallsOf(lists)
+		.filter(({ stage, message }) => stage === 'scheduling' && message.includes('untolerated taint'))
+		.map(({ pod }) => pod)
+		.filter(pod => (conditionOf(pod, 'PodScheduled')?.lastTransitionTime ?? '') >= since);
+}

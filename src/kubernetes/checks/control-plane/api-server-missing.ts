@@ -1,0 +1,41 @@
+import { check } from '../../../engine/check.ts';
+import { isControlPlane, labelsOf } from '../../analysis/nodes.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { textOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Clients do not notice while another API server is available, but the next failure is an outage. */
+export default check({
+	id: 'kubernetes/api-server-missing',
+	title: 'API server is missing on a control plane node',
+	remedy: 'Check the kube-apiserver static pod on the affected node.',
+	severity: 'warning',
+	needs: ['leases', 'nodes', 'now'],
+	params: {
+		staleSeconds: {
+			default: 120,
+			unit: 'seconds',
+			description: 'Time without renewal after which the identity lease of an API server is stale',
+			source: 'Twelve missed renewals; an API server renews its lease every 10 s',
+		},
+	},
+	*run({ leases, nodes, now }, { staleSeconds }) {
+		const identities = leases.objects.filter(
+			lease =>
+				lease.metadata.namespace === 'kube-system' &&
+				labelsOf(lease)['apiserver.kubernetes.io/identity'] === 'kube-apiserver',
+		);
+		const controlPlane = nodes.objects.filter(isControlPlane);
+		if (identities.length === 0 || controlPlane.length === 0) {
+			yield { notApplicable: t('No API server leases or no control plane nodes found.') };
+			return;
+		}
+		const alive = identities.filter(lease => !isOlder(now, textOf(lease, 'spec', 'renewTime'), staleSeconds * 1000));
+		if (alive.length < controlPlane.length) {
+			yield {
+				message: t('Only {0} of {1} API servers renew their lease.', alive.length, controlPlane.length),
+				subject: { kind: 'cluster' },
+			};
+		}
+	},
+});

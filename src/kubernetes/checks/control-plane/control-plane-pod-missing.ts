@@ -1,0 +1,41 @@
+import { check } from '../../../engine/check.ts';
+import { isControlPlane, labelsOf } from '../../analysis/nodes.ts';
+import { componentOf, controlPlanePods, nodeNameOf, staticComponents } from '../../analysis/pods.ts';
+import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
+import type { KubeObject } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** A missing or invalid manifest has no other symptom in the API than the missing pod. */
+export default check({
+	id: 'kubernetes/control-plane-pod-missing',
+	title: 'Control plane component is missing on a node',
+	remedy: 'Check /etc/kubernetes/manifests and the kubelet log on that node.',
+	severity: 'error',
+	needs: ['nodes', 'pods'],
+	*run({ nodes, pods }) {
+		const present = controlPlanePods(pods.objects);
+		if (present.length === 0) {
+			yield { notApplicable: t('No control plane pods found.') };
+			return;
+		}
+		// A component that runs on no node is external or part of another process.
+		for (const component of staticComponents.filter(each => present.some(pod => componentOf(pod) === each))) {
+			const homes = new Set(present.filter(pod => componentOf(pod) === component).map(nodeNameOf));
+			for (const node of nodes.objects.filter(each => belongsOn(component, each, nodes.objects))) {
+				if (!homes.has(node.metadata.name)) {
+					yield problemWith(node, t('{0} does not run {1}.', called(node), component), {
+						anchor: flagAnchor(component),
+					});
+				}
+			}
+		}
+	},
+});
+
+const etcdLabel = 'node-role.kubernetes.io/etcd';
+
+/** The labeled etcd nodes if the distribution labels them; otherwise every control plane node. */
+function belongsOn(component: string, node: KubeObject, all: readonly KubeObject[]): boolean {
+	const isLabelled = all.some(each => etcdLabel in labelsOf(each));
+	return component === 'etcd' && isLabelled ? etcdLabel in labelsOf(node) : isControlPlane(node);
+}

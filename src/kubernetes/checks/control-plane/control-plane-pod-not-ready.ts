@@ -1,0 +1,30 @@
+import { t } from '../../../base/localize.ts';
+import { isStarting } from '../../analysis/backends.ts';
+import { check } from '../../../engine/check.ts';
+import { componentOf, containerStatusesOf, hasDroppedOut } from '../../analysis/pods.ts';
+import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
+import { seenPods } from '../../analysis/seen-pods.ts';
+
+/** The other nodes hide the loss of a component until one more fails. */
+export default check({
+	id: 'kubernetes/control-plane-pod-not-ready',
+	title: 'Control plane pod is not ready',
+	remedy: 'Check its node and its log. Do not restart this component on another node in the meantime.',
+	severity: 'warning',
+	needs: ['pods', 'now'],
+	*run({ pods, now }) {
+		for (const pod of (yield* seenPods(pods.objects)).filter(hasDroppedOut)) {
+			const component = componentOf(pod) ?? '';
+			const reason = containerStatusesOf(pod).find(({ waiting }) => waiting)?.waiting?.reason;
+			// A crash loop has its own check.
+			if (reason !== 'CrashLoopBackOff' && !isStarting(pod, now)) {
+				const message =
+					reason === undefined ? t('{0} is not ready.', called(pod)) : t('{0} is not ready: {1}.', called(pod), reason);
+				yield problemWith(pod, message, {
+					severity: component === 'etcd' ? 'error' : 'warning',
+					anchor: flagAnchor(component),
+				});
+			}
+		}
+	},
+});

@@ -1,0 +1,110 @@
+import { check } from '../../../engine/check.ts';
+import type { ComponentSpec } from '../../../model/facts.ts';
+import { goDuration } from '../../../base/formats/go-duration.ts';
+import type { KubeadmConfig } from '../../../model/kubernetes.ts';
+import { isPlaceholder } from '../../../base/placeholder.ts';
+import { t } from '../../../base/localize.ts';
+import { shapeAt, shapeOf } from '../../../config/schema/config-fields.ts';
+
+/** `kubeadm join` and `kubeadm upgrade` read the configuration from a ConfigMap, not from the file. */
+export default check({
+	id: 'kubernetes/kubeadm-file-differs',
+	title: 'kubeadm file differs from the kubeadm-config ConfigMap',
+	remedy:
+		'Decide which value is correct: kubeadm uses the ConfigMap at the next join or upgrade. If it is that of the file, upload the file with `kubeadm init phase upload-config kubeadm --config FILE`. Otherwise, update the file.',
+	severity: 'info',
+	needs: ['kubeadmConfig', 'manifests'],
+	*run({ kubeadmConfig: { config }, manifests }) {
+		const files = manifests.filter(({ component }) => component === 'kubeadm');
+		if (!config || files.length === 0) {
+			yield {
+				notApplicable: config
+					? t('No kubeadm configuration file found in the workspace.')
+					: t('The cluster has no kubeadm-config ConfigMap.'),
+			};
+			return;
+		}
+		const [file, ...more] = fitting(files, config);
+		if (!file || more.length > 0) {
+			yield {
+				notApplicable: t(
+					'The workspace has {0} kubeadm configuration files. Could not determine which one belongs to this cluster.',
+					files.length,
+				),
+			};
+			return;
+		}
+		yield* differences(file, config);
+	},
+});
+
+/** The only file, or those with the same cluster name and endpoint as the ConfigMap. */
+function fitting(files: readonly ComponentSpec[], { fields }: KubeadmConfig): readonly ComponentSpec[] {
+	const isSame = ({ flags }: ComponentSpec) =>
+		['clusterName', 'controlPlaneEndpoint'].every(
+			name => flags[name] === undefined || isEqual(name, flags[name], fields[name] ?? ''),
+		);
+	return files.length === 1
+		? files
+		: files.filter(({ flags }) => flags['controlPlaneEndpoint'] !== undefined).filter(isSame);
+}
+
+/** A recording does not say whether it omits fields such as `token-auth-file`, so their absence proves nothing. */
+const omittedInOldRecordings = /password|passphrase|token|secret|credential|discovery-proxy/i;
+
+function* differences({ document, flags }: ComponentSpec, config: KubeadmConfig) {
+	const shape = shapeOf(config.apiVersion, 'ClusterConfiguration');
+	for (const [path, inFile] of Object.entries(flags)) {
+		const running = config.fields[path];
+		// Fields differ between API versions.
+		const isKnown = !shape || shapeAt(shape, path.split('.').slice(0, 2)) !== undefined;
+		const mayBeOmitted = running === undefined && omittedInOldRecordings.test(path);
+		if (isKnown && !mayBeOmitted && !isGap(inFile) && !isEqual(path, inFile, running)) {
+			const message =
+				running === undefined
+					? t('{0} is {1} in the file but not set in the kubeadm-config ConfigMap.', path, inFile)
+					: t('{0} is {1} in the kubeadm-config ConfigMap but {2} in the file.', path, running, inFile);
+			yield problemOf(message, document, path);
+		}
+	}
+	for (const [path, running] of Object.entries(config.fields)) {
+		if (flags[path] === undefined && isOfUser(path)) {
+			yield problemOf(
+				t('{0} is {1} in the kubeadm-config ConfigMap but not set in the file.', path, running),
+				document,
+				path,
+			);
+		}
+	}
+}
+
+/** Located at the parent if the field is not in the file. */
+function problemOf(message: string, document: string, path: string) {
+	const steps = path.split('.');
+	const flags = steps.map((_step, index) => steps.slice(0, steps.length - index).join('.'));
+	const anchor = { kind: 'flag', component: 'kubeadm', flags, document } as const;
+	return { message, subject: { kind: 'cluster' }, anchor } as const;
+}
+
+/** Fields that users set; kubeadm generates the others. */
+function isOfUser(path: string): boolean {
+	return /^featureGates\.|\.(?:extraArgs|extraEnvs|extraVolumes)\.|SANs$/.test(path);
+}
+
+/** Values that kubeadm resolves, such as `stable-1`, and empty ones. */
+function isGap(value: string): boolean {
+	return isPlaceholder(value) || /[${}<>]/.test(value) || /^(?:stable|latest|ci\/|release\/)/.test(value);
+}
+
+/** Compares values after kubeadm's normalization: `v` prefix, full durations, port of the API server. */
+function isEqual(path: string, inFile: string, running: string | undefined): boolean {
+	if (running === undefined || inFile === running) {
+		return inFile === running;
+	}
+	const duration = goDuration(inFile);
+	return (
+		(path === 'kubernetesVersion' && `v${inFile}` === running) ||
+		(path === 'controlPlaneEndpoint' && running.startsWith(`${inFile}:`)) ||
+		(duration !== undefined && duration === goDuration(running))
+	);
+}

@@ -1,0 +1,42 @@
+import { check } from '../../../engine/check.ts';
+import { recentEvents } from '../../events/events.ts';
+import { subjectOfObject } from '../../analysis/problem.ts';
+import { objectLabel } from '../../../model/kubernetes.ts';
+import { wholeMessage } from '../../../base/whole-message.ts';
+import { t } from '../../../base/localize.ts';
+
+/** A component loses its lease if it restarts or cannot renew it, usually because etcd or the API server is slow. */
+export default check({
+	id: 'kubernetes/leader-flaps',
+	title: 'Frequent leader elections in the control plane',
+	remedy: 'Check etcd disk latency and the log of the component that lost its lease.',
+	severity: 'warning',
+	needs: ['kubeEvents', 'now'],
+	params: {
+		elections: {
+			default: 3,
+			unit: 'count',
+			description: 'Leader elections of one component in the last hour',
+			source: 'Quorum default: a control plane rollout causes one or two elections',
+		},
+	},
+	*run({ kubeEvents, now }, { elections }) {
+		const recent = recentEvents(kubeEvents.objects, now, 3_600_000);
+		// OpenShift's operator reports its own count.
+		const summary = recent.findLast(({ reason }) => reason === 'EtcdLeaderChangeMetrics');
+		if (summary) {
+			yield { message: t('etcd leader changed: {0}', wholeMessage(summary.message)), subject: { kind: 'cluster' } };
+		}
+		const held = recent.filter(({ reason }) => reason === 'LeaderElection');
+		for (const [lease, events] of Map.groupBy(held, ({ object }) => objectLabel(object))) {
+			const count = events.reduce((sum, event) => sum + event.count, 0);
+			const [event] = events;
+			if (event && count >= elections) {
+				yield {
+					message: t('{0} changed its holder {1} times in the last hour.', lease, count),
+					subject: subjectOfObject(event.object),
+				};
+			}
+		}
+	},
+});

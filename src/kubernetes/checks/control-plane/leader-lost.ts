@@ -1,0 +1,53 @@
+import { check } from '../../../engine/check.ts';
+import { formatDuration } from '../../../base/duration.ts';
+import { problemWith } from '../../analysis/problem.ts';
+import { ageOf } from '../../analysis/time.ts';
+import { numberOf, textOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+const components = ['kube-scheduler', 'kube-controller-manager'];
+/** A leader renews its lease far more often, whatever duration it claims. OpenShift's leases last 137 s. */
+const longestSeconds = 150;
+
+/** Without a leader, the component does nothing: no pods are scheduled, or no objects are reconciled. */
+export default check({
+	id: 'kubernetes/leader-lost',
+	title: 'kube-scheduler or kube-controller-manager has no leader',
+	remedy: 'Check the log of the lease holder. A slow etcd can cause it to lose the lease.',
+	severity: 'error',
+	needs: ['leases', 'now'],
+	params: {
+		graceSeconds: {
+			default: 30,
+			unit: 'seconds',
+			description: 'Additional time after the lease duration before the lease counts as lost',
+			source: 'Quorum default: another candidate needs a few seconds to acquire the lease, and clocks can differ',
+		},
+	},
+	*run({ leases, now }, { graceSeconds }) {
+		const held = leases.objects.filter(
+			({ metadata }) => metadata.namespace === 'kube-system' && components.includes(metadata.name),
+		);
+		if (held.length === 0) {
+			yield { notApplicable: t('No lease of kube-scheduler or kube-controller-manager found.') };
+		}
+		for (const lease of held) {
+			const age = ageOf(now, textOf(lease, 'spec', 'renewTime'));
+			const duration = Math.min(numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15, longestSeconds) * 1000;
+			if (age === undefined || age > duration + graceSeconds * 1000) {
+				const holder = textOf(lease, 'spec', 'holderIdentity') ?? '';
+				yield problemWith(
+					lease,
+					age === undefined
+						? t('{0} has no leader.', lease.metadata.name)
+						: t(
+								'{0} has no leader: {1} last renewed its lease {2} ago.',
+								lease.metadata.name,
+								holder || '?',
+								formatDuration(age),
+							),
+				);
+			}
+		}
+	},
+});

@@ -1,0 +1,48 @@
+import { check, pause } from '../../../engine/check.ts';
+import { labelsOf } from '../../analysis/nodes.ts';
+import { nodeNameOf, phaseOf } from '../../analysis/pods.ts';
+import { called, problemWith } from '../../analysis/problem.ts';
+import { devicesOf, isExtended, quantitiesAt } from '../../analysis/workloads/resources-used.ts';
+import { fieldOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** A node offers fewer devices if its device plugin reports them as unhealthy or is down. */
+export default check({
+	id: 'kubernetes/devices-lost',
+	title: 'Node has fewer allocatable devices than its capacity',
+	remedy: 'Check the device plugin and the driver on that node.',
+	severity: 'warning',
+	needs: ['nodes', 'pods'],
+	*run({ nodes, pods }) {
+		const byNode = Map.groupBy(
+			pods.objects.filter(pod => phaseOf(pod) === 'Running'),
+			nodeNameOf,
+		);
+		for (const node of nodes.objects) {
+			yield pause;
+			const capacity = new Map(quantitiesAt(node, 'status', 'capacity'));
+			const allocatable = new Map(quantitiesAt(node, 'status', 'allocatable'));
+			const own = byNode.get(node.metadata.name) ?? [];
+			const used = new Set(own.flatMap(pod => devicesOf(fieldOf(pod, 'spec'))));
+			const promised = labelsOf(node)['nvidia.com/gpu.present'] === 'true' ? ['nvidia.com/gpu'] : [];
+			const names = new Set([...capacity.keys(), ...used, ...promised].filter(isExtended));
+			for (const name of names) {
+				const [has, gives] = [capacity.get(name) ?? 0, allocatable.get(name) ?? 0];
+				const isVanished = gives === 0 && (used.has(name) || promised.includes(name));
+				if (isVanished) {
+					yield problemWith(
+						node,
+						t(
+							'{0} has no allocatable {1}, although pods on it use this resource or its labels announce it.',
+							called(node),
+							name,
+						),
+						{ severity: 'error' },
+					);
+				} else if (gives < has) {
+					yield problemWith(node, t('{0}: {1} of {2} {3} are allocatable.', called(node), gives, has, name));
+				}
+			}
+		}
+	},
+});

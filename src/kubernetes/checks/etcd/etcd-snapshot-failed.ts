@@ -1,0 +1,60 @@
+import { check } from '../../../engine/check.ts';
+import { formatDuration } from '../../../base/duration.ts';
+import { installed, problemWith } from '../../analysis/problem.ts';
+import { fieldOf, type KubeObject, textOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** A recovery loses everything written since the last successful snapshot. */
+export default check({
+	id: 'kubernetes/etcd-snapshot-failed',
+	title: 'K3s or RKE2 snapshots are failing or too old',
+	remedy:
+		'Check the error, for example disk space or access to S3. Then run `rke2 etcd-snapshot save` or `k3s etcd-snapshot save`.',
+	severity: 'warning',
+	needs: ['etcdSnapshotFiles', 'now'],
+	params: {
+		hours: {
+			default: 25,
+			unit: 'hours',
+			description: 'Maximum age of the newest snapshot, in hours',
+			source: 'Two snapshot intervals of K3s and RKE2 (12 hours each) plus one hour',
+		},
+	},
+	*run({ etcdSnapshotFiles, now }, { hours }) {
+		const files = yield* installed(etcdSnapshotFiles, 'K3s/RKE2');
+		const timeOf = (file: KubeObject) =>
+			Date.parse(textOf(file, 'status', 'creationTime') ?? file.metadata.creationTimestamp ?? '') || 0;
+		const good = files.filter(
+			file => fieldOf(file, 'status', 'error') === undefined && fieldOf(file, 'status', 'readyToUse') !== false,
+		);
+		const newestGood = Math.max(0, ...good.map(timeOf));
+		for (const file of files.filter(
+			each => fieldOf(each, 'status', 'error') !== undefined && timeOf(each) > newestGood,
+		)) {
+			yield problemWith(
+				file,
+				t(
+					'Snapshot {0} failed: {1}',
+					textOf(file, 'spec', 'snapshotName') ?? file.metadata.name,
+					textOf(file, 'status', 'error', 'message') ?? '?',
+				),
+				{ severity: 'error' },
+			);
+		}
+		if (etcdSnapshotFiles.served && now - newestGood > hours * 3_600_000) {
+			yield {
+				message:
+					newestGood === 0
+						? t('No usable etcd snapshot found.')
+						: t('The newest etcd snapshot is {0} old.', formatDuration(now - newestGood)),
+				subject: { kind: 'cluster' },
+			};
+		} else if (good.length > 0 && good.every(file => textOf(file, 'spec', 'location')?.startsWith('file://'))) {
+			yield {
+				message: t('All etcd snapshots are stored on the servers themselves.'),
+				subject: { kind: 'cluster' },
+				severity: 'info',
+			};
+		}
+	},
+});

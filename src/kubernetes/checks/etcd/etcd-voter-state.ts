@@ -1,0 +1,54 @@
+import { check } from '../../../engine/check.ts';
+import { labelsOf } from '../../analysis/nodes.ts';
+import { called, problemWith } from '../../analysis/problem.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { conditionOf, itemsOf, textOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** K3s and RKE2 report for each server whether its etcd member is a voter. */
+export default check({
+	id: 'kubernetes/etcd-voter-state',
+	title: 'etcd on a K3s or RKE2 server is not a voter',
+	remedy:
+		'Check the log of the K3s or RKE2 service on that node. A learner that makes no progress for five minutes is removed.',
+	severity: 'error',
+	needs: ['nodes', 'now'],
+	params: {
+		staleMinutes: {
+			default: 15,
+			unit: 'minutes',
+			description: 'Age of the last status update after which the state is not known',
+			source: 'Three times the 5-minute update interval of K3s',
+		},
+	},
+	*run({ nodes, now }, { staleMinutes }) {
+		const servers = nodes.objects.filter(
+			node =>
+				labelsOf(node)['node-role.kubernetes.io/etcd'] !== undefined || conditionOf(node, 'EtcdIsVoter') !== undefined,
+		);
+		if (servers.length === 0) {
+			yield { notApplicable: t('No K3s or RKE2 server nodes with etcd found.') };
+		}
+		for (const node of servers) {
+			const voter = conditionOf(node, 'EtcdIsVoter');
+			const beat = itemsOf(node, 'status', 'conditions').find(each => textOf(each, 'type') === 'EtcdIsVoter');
+			if (voter === undefined) {
+				yield problemWith(node, t('{0} has the etcd role label but no EtcdIsVoter condition.', called(node)), {
+					severity: 'warning',
+				});
+			} else if (voter.status === 'False') {
+				yield problemWith(node, t('{0}: {1}, {2}', called(node), voter.reason, voter.message), {
+					severity: voter.reason === 'MemberIsLearner' ? 'warning' : 'error',
+				});
+			} else if (
+				isOlder(
+					now,
+					textOf(beat, 'lastHeartbeatTime') ?? (voter.lastTransitionTime || undefined),
+					staleMinutes * 60_000,
+				)
+			) {
+				yield { unknown: t('{0} has not updated its EtcdIsVoter condition recently.', called(node)) };
+			}
+		}
+	},
+});

@@ -1,0 +1,41 @@
+import { check, pause } from '../../../engine/check.ts';
+import { nodeNameOf, phaseOf } from '../../analysis/pods.ts';
+import { called, problemWith } from '../../analysis/problem.ts';
+import { isExtended, quantitiesAt, requestsOf } from '../../analysis/workloads/resources-used.ts';
+import { fieldOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Pods with larger requests stay pending, and evicted pods may not find another node. */
+export default check({
+	id: 'kubernetes/node-full',
+	title: 'Pod requests use almost all resources of a node',
+	remedy: 'Add nodes or lower the resource requests of the pods.',
+	severity: 'info',
+	needs: ['nodes', 'pods'],
+	params: {
+		percent: {
+			default: 90,
+			unit: 'percent',
+			description: 'Requested share of the allocatable resources of a node',
+			source: 'Quorum default: above this, there is no room for another pod',
+		},
+	},
+	*run({ nodes, pods }, { percent }) {
+		const running = pods.objects.filter(pod => !['Succeeded', 'Failed'].includes(phaseOf(pod)));
+		const byNode = Map.groupBy(running, nodeNameOf);
+		for (const node of nodes.objects) {
+			yield pause;
+			const own = (byNode.get(node.metadata.name) ?? []).map(pod => requestsOf(fieldOf(pod, 'spec')));
+			for (const [name, total] of quantitiesAt(node, 'status', 'allocatable')) {
+				const asked = name === 'pods' ? own.length : own.reduce((sum, requests) => sum + (requests.get(name) ?? 0), 0);
+				// It is normal that all devices are in use.
+				if (!isExtended(name) && total > 0 && (asked / total) * 100 >= percent) {
+					yield problemWith(
+						node,
+						t('{0}: pods request {1} % of allocatable {2}.', called(node), Math.floor((asked / total) * 100), name),
+					);
+				}
+			}
+		}
+	},
+});

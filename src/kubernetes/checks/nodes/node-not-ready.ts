@@ -1,0 +1,28 @@
+import { check } from '../../../engine/check.ts';
+import { called, problemWith } from '../../analysis/problem.ts';
+import { conditionOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Pods are moved after five minutes if other nodes have space. Pods that are bound to the node stay unavailable. */
+export default check({
+	id: 'kubernetes/node-not-ready',
+	title: 'Node is not ready',
+	remedy: 'If the message shows a cause, fix it. Otherwise check the machine, its network and the kubelet.',
+	severity: 'error',
+	needs: ['nodes'],
+	*run({ nodes }) {
+		for (const node of nodes.objects) {
+			const ready = conditionOf(node, 'Ready');
+			if (ready?.status === 'False') {
+				yield problemWith(node, t('{0} is not ready: {1}', called(node), ready.message || ready.reason));
+			} else if (ready?.status === 'Unknown') {
+				yield problemWith(
+					node,
+					t('{0}: the kubelet has not reported its status since {1}.', called(node), ready.lastTransitionTime || '?'),
+				);
+			} else if (ready === undefined) {
+				yield problemWith(node, t('{0} has no Ready condition.', called(node)), { severity: 'warning' });
+			}
+		}
+	},
+});

@@ -1,0 +1,40 @@
+import { check } from '../../../engine/check.ts';
+import { containerStatusesOf } from '../../analysis/pods.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { perWorkload, workloadPods } from '../../analysis/workloads/workloads.ts';
+import { t } from '../../../base/localize.ts';
+
+/** The kernel kills a container that exceeds its memory limit. */
+export default check({
+	id: 'kubernetes/container-out-of-memory',
+	title: 'Container ran out of memory (OOMKilled)',
+	remedy: 'Raise its memory limit, or find out what uses the memory.',
+	severity: 'warning',
+	needs: ['pods', 'now'],
+	params: {
+		hours: {
+			default: 24,
+			unit: 'hours',
+			description: 'Time to look back, in hours',
+			source: 'Quorum default: one day',
+		},
+	},
+	*run({ pods, now }, { hours }) {
+		const sights = workloadPods(pods.objects).flatMap(pod =>
+			containerStatusesOf(pod)
+				.filter(
+					({ ended, waiting }) =>
+						ended?.reason === 'OOMKilled' &&
+						waiting?.reason !== 'CrashLoopBackOff' &&
+						!isOlder(now, ended.finishedAt, hours * 3_600_000),
+				)
+				.map(({ name, restarts }) => ({ pod, key: name, detail: t('container {0} ({1} restarts)', name, restarts) })),
+		);
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield {
+				message: t('{0}: {1} ran out of memory (OOMKilled).', label, detail),
+				...about,
+			};
+		}
+	},
+});

@@ -1,0 +1,49 @@
+import { check } from '../../../engine/check.ts';
+import { endWords } from '../../analysis/endings.ts';
+import { containerStatusesOf } from '../../analysis/pods.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { perWorkload, workloadPods } from '../../analysis/workloads/workloads.ts';
+import { t } from '../../../base/localize.ts';
+
+/** Each restart interrupts the requests in progress. */
+export default check({
+	id: 'kubernetes/container-restarts-often',
+	title: 'Container restarts often',
+	remedy: 'Check the log of its last run with `kubectl logs POD -n NAMESPACE -c CONTAINER --previous`.',
+	severity: 'warning',
+	needs: ['pods', 'now'],
+	params: {
+		restarts: {
+			default: 5,
+			unit: 'count',
+			description: 'Number of restarts that causes a warning',
+			source: 'popeye: 5',
+		},
+		hours: {
+			default: 24,
+			unit: 'hours',
+			description: 'Maximum age of the last restart, in hours',
+			source: 'Quorum default: older restarts no longer matter',
+		},
+	},
+	*run({ pods, now }, { restarts, hours }) {
+		const sights = workloadPods(pods.objects).flatMap(pod =>
+			containerStatusesOf(pod)
+				.filter(
+					each =>
+						each.restarts >= restarts &&
+						each.waiting === undefined &&
+						each.ended !== undefined &&
+						!isOlder(now, each.ended.finishedAt, hours * 3_600_000),
+				)
+				.map(each => ({
+					pod,
+					key: each.name,
+					detail: t('container {0} restarted {1} times; {2}.', each.name, each.restarts, endWords(each.ended)),
+				})),
+		);
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0}: {1}', label, detail), ...about };
+		}
+	},
+});

@@ -1,0 +1,48 @@
+import { check } from '../../../engine/check.ts';
+import { failedPullOf, podSpecPath } from '../../analysis/workloads/failed-pulls.ts';
+import { containerStatusesOf } from '../../analysis/pods.ts';
+import { crashDetail, waitingDetail } from '../../analysis/workloads/waiting.ts';
+import { perWorkload, type Sight, workloadOf, workloadPods } from '../../analysis/workloads/workloads.ts';
+import { t } from '../../../base/localize.ts';
+import { fieldAnchorIn } from '../../../model/anchor.ts';
+import type { Problem } from '../../../model/finding.ts';
+import { itemsOf, objectLabel, textOf } from '../../../model/kubernetes.ts';
+
+/** The container does not start until the cause is fixed. */
+export default check({
+	id: 'kubernetes/container-waiting',
+	title: 'Container does not start',
+	remedy:
+		'Fix the cause named in the reason: the image or its registry, a missing ConfigMap or Secret, or the error in its last log.',
+	severity: 'error',
+	needs: ['pods'],
+	*run({ pods }) {
+		const sights: Sight[] = [];
+		/** Webhooks add containers, so only the sole container of a pod has a known place in the template. */
+		const soleImages = new Set<string>();
+		for (const pod of workloadPods(pods.objects)) {
+			for (const container of containerStatusesOf(pod)) {
+				const detail = waitingDetail(container) ?? crashDetail(pod, container);
+				if (detail === undefined) {
+					continue;
+				}
+				// A failed pull alternates between ErrImagePull and ImagePullBackOff.
+				const pull = failedPullOf(pod, container);
+				const reason = container.waiting?.reason ?? 'CrashLoopBackOff';
+				const key = `${container.name}|${pull ? `${pull.image}|${pull.reason?.rule.id}` : reason}`;
+				sights.push({ pod, key, detail });
+				const [first, second] = pull ? itemsOf(pod, 'spec', 'containers') : [];
+				if (textOf(first, 'name') === container.name && second === undefined) {
+					soleImages.add(`${objectLabel(workloadOf(pod))}|${key}`);
+				}
+			}
+		}
+		for (const { workload, about, label, key, detail } of perWorkload(sights)) {
+			const problem: Problem = { message: t('{0}: {1}', label, detail), ...about };
+			const path = [...podSpecPath(workload.kind), 'containers', 0, 'image'];
+			yield soleImages.has(`${objectLabel(workload)}|${key}`)
+				? { ...problem, anchor: fieldAnchorIn({ ...workload, kindName: workload.kind }, ...path) }
+				: problem;
+		}
+	},
+});

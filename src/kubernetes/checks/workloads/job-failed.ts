@@ -1,0 +1,30 @@
+import { check } from '../../../engine/check.ts';
+import { called, problemWith } from '../../analysis/problem.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { conditionOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+/** The job is not complete, and Kubernetes does not retry it. */
+export default check({
+	id: 'kubernetes/job-failed',
+	title: 'Job failed',
+	remedy: 'Check the logs of the pods of this Job.',
+	severity: 'error',
+	needs: ['jobs', 'now'],
+	params: {
+		days: {
+			default: 7,
+			unit: 'days',
+			description: 'Maximum age of a reported failure',
+			source: 'Quorum default: older failures are already known',
+		},
+	},
+	*run({ jobs, now }, { days }) {
+		for (const job of jobs.objects) {
+			const failed = conditionOf(job, 'Failed');
+			if (failed?.status === 'True' && !isOlder(now, failed.lastTransitionTime, days * 86_400_000)) {
+				yield problemWith(job, t('{0} failed: {1} {2}', called(job), failed.reason, failed.message));
+			}
+		}
+	},
+});

@@ -1,0 +1,50 @@
+import { check } from '../../../engine/check.ts';
+import { problemWith } from '../../analysis/problem.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { conditionOf } from '../../../model/kubernetes.ts';
+import { t } from '../../../base/localize.ts';
+
+const troubles = [
+	'NamespaceDeletionDiscoveryFailure',
+	'NamespaceDeletionGroupVersionParsingFailure',
+	'NamespaceDeletionContentFailure',
+	'NamespaceFinalizersRemaining',
+	'NamespaceContentRemaining',
+];
+
+/** The namespace cannot be created again, and its objects stay until the finalizers are removed. */
+export default check({
+	id: 'kubernetes/namespace-stuck',
+	title: 'Namespace is stuck in Terminating',
+	remedy:
+		'Fix the cause shown in the message: a broken aggregated API, or the controller that owns the finalizer. Do not remove the finalizer by hand.',
+	severity: 'warning',
+	needs: ['namespaces', 'now'],
+	params: {
+		minutes: {
+			default: 5,
+			unit: 'minutes',
+			description: 'Maximum duration of a namespace deletion',
+			source: 'Quorum default: pods have 30 s to terminate; webhooks and volumes take longer',
+		},
+	},
+	*run({ namespaces, now }, { minutes }) {
+		for (const namespace of namespaces.objects) {
+			const { deletionTimestamp, name } = namespace.metadata;
+			if (deletionTimestamp !== undefined && isOlder(now, deletionTimestamp, minutes * 60_000)) {
+				const why = troubles
+					.map(type => conditionOf(namespace, type))
+					.find(condition => condition?.status === 'True')?.message;
+				yield problemWith(
+					namespace,
+					t(
+						'Namespace {0} has been terminating since {1}. {2}',
+						name,
+						deletionTimestamp,
+						why ?? t('The cause is not reported.'),
+					),
+				);
+			}
+		}
+	},
+});

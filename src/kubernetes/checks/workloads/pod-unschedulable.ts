@@ -1,0 +1,62 @@
+import { check } from '../../../engine/check.ts';
+import { recentEvents } from '../../events/events.ts';
+import { templateOf } from '../../events/template.ts';
+import { isOlder } from '../../analysis/time.ts';
+import { perWorkload, workloadOf, type Sight } from '../../analysis/workloads/workloads.ts';
+import { conditionOf, objectLabel } from '../../../model/kubernetes.ts';
+import { wholeMessage } from '../../../base/whole-message.ts';
+import { t } from '../../../base/localize.ts';
+
+/** The pod stays pending until a node meets its requirements. */
+export default check({
+	id: 'kubernetes/pod-unschedulable',
+	title: 'Pod cannot be scheduled',
+	remedy: 'Provide what the pod requires, or lower its requirements: resources, node selectors, tolerations, volumes.',
+	severity: 'warning',
+	needs: ['pods', 'kubeEvents', 'now'],
+	params: {
+		minutes: {
+			default: 5,
+			unit: 'minutes',
+			description: 'Maximum waiting time',
+			source: 'Quorum default: an autoscaler adds a node within this time',
+		},
+		workloads: {
+			default: 3,
+			unit: 'count',
+			description: 'Number of waiting workloads from which they are reported after one minute',
+			source: 'Quorum default: so many workloads have a common obstacle',
+		},
+	},
+	*run({ pods, kubeEvents, now }, { minutes, workloads }) {
+		const pending = pods.objects.filter(pod => conditionOf(pod, 'PodScheduled')?.status === 'False');
+		const rejected = pending.filter(pod => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable');
+		const waiting = new Set(rejected.map(pod => objectLabel(workloadOf(pod))));
+		// Of Cluster Autoscaler and Karpenter.
+		const isGrowing = (): boolean =>
+			recentEvents(kubeEvents.objects, now, minutes * 60_000).some(({ reason }) =>
+				/^(?:TriggeredScaleUp|Nominated)$/.test(reason),
+			);
+		const limitMs = (waiting.size >= workloads && !isGrowing() ? Math.min(1, minutes) : minutes) * 60_000;
+		const sights = pending.flatMap((pod): Sight[] => {
+			const scheduled = conditionOf(pod, 'PodScheduled');
+			const isWaiting =
+				scheduled?.status === 'False' && isOlder(now, scheduled.lastTransitionTime || undefined, limitMs);
+			return isWaiting && pod.metadata.deletionTimestamp === undefined
+				? [
+						{
+							pod,
+							key: scheduled.reason + templateOf(scheduled.message),
+							detail:
+								scheduled.reason === 'SchedulingGated'
+									? t('it has scheduling gates that are not removed yet.')
+									: wholeMessage(scheduled.message),
+						},
+					]
+				: [];
+		});
+		for (const { about, label, detail } of perWorkload(sights)) {
+			yield { message: t('{0} cannot be scheduled: {1}', label, detail), ...about };
+		}
+	},
+});

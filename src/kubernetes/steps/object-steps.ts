@@ -1,0 +1,69 @@
+import { t } from '../../base/localize.ts';
+import { kubectl, manual, type Call, type Step, type Word } from '../../model/action.ts';
+import type { KubeObject } from '../../model/kubernetes.ts';
+import type { PodFailure } from '../analysis/backends.ts';
+import { lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
+
+/** `kubectl VERB KIND/NAME …` in the namespace of the object. */
+export function onObject(verb: string | readonly string[], object: KubeObject | Named, ...args: readonly Word[]): Call {
+	const { kind, namespace, name } = namedOf(object);
+	const scope = namespace === undefined ? [] : [`--namespace=${namespace}`];
+	return kubectl(...scope, ...[verb].flat(), `${kind.toLowerCase()}/${name}`, ...args);
+}
+
+export function shortName(object: KubeObject | Named): string {
+	const { namespace, name } = namedOf(object);
+	return namespace === undefined ? name : `${namespace}/${name}`;
+}
+
+export function scaleUp(workload: KubeObject): Step {
+	return {
+		kind: 'run',
+		text: t('Start {0} {1} again.', workload.kind, shortName(workload)),
+		calls: [onObject('scale', workload, '--replicas=1')],
+	};
+}
+
+/** Finds out why a pod fails, and ends a bad rollout. */
+export function repairPod(lists: Lists, pod: KubeObject, { log }: PodFailure): Step[] {
+	const previous = log?.isPrevious ? ['--previous'] : [];
+	const read = log
+		? manual(t('Read the log of the pod, and fix what it reports.'), {
+				calls: [onObject('logs', pod, `--container=${log.container}`, '--tail=50', ...previous)],
+			})
+		: manual(t('Read the events of the pod, and fix what they report.'), { calls: [onObject('describe', pod)] });
+	const workload = lookUp(lists, topWorkload(lists, namedOf(pod)));
+	const wasChanged = workload?.kind !== 'Pod' && workload?.kind !== 'Job' && (workload?.metadata.generation ?? 1) > 1;
+	if (!workload || !wasChanged) {
+		return [read];
+	}
+	const undo = manual(
+		t('If it fails since the last change of {0} {1}, roll back.', workload.kind, shortName(workload)),
+		{
+			calls: [onObject(['rollout', 'undo'], workload)],
+		},
+	);
+	return [read, undo];
+}
+
+/** More would make the commands longer than the rest of the report. */
+const maxRetried = 20;
+
+/** A controller doubles its pause after each rejected pod, up to 1,000 s. Any change of its object ends the pause. */
+export function retryCreation(workloads: readonly Named[], now: number): Step[] {
+	const known = workloads.filter(({ kind }) => /^(?:Deployment|StatefulSet|DaemonSet|ReplicaSet|Job)$/.test(kind));
+	if (known.length === 0) {
+		return [];
+	}
+	const calls = [...Map.groupBy(known.slice(0, maxRetried), ({ namespace }) => namespace)].map(([namespace, own]) =>
+		kubectl(
+			`--namespace=${namespace}`,
+			'annotate',
+			'--overwrite',
+			...own.map(({ kind, name }) => `${kind.toLowerCase()}/${name}`),
+			`retried-at=${new Date(now).toISOString()}`,
+		),
+	);
+	const text = t('Controllers try again within 17 minutes. A new annotation makes them try now, and restarts no pod.');
+	return [{ kind: 'run', text, calls }];
+}
