@@ -1,10 +1,12 @@
-import type { Explanation, FoundCause } from '../model/cause.ts';
+import type { FoundCause } from '../model/cause.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import type { Crashes } from './crashes.ts';
 import { restoredBy, type ManualStep, type Step } from '../model/action.ts';
 import { actionText } from './action-text.ts';
+import type { Candidate, Proposed } from './candidate.ts';
+import { foldCauses } from './fold.ts';
 import { writeSteps, type CommandWriter } from './commands.ts';
 
 /** A cause answers "why, and what do I do first?"; a check answers "what is wrong?". One file each. */
@@ -29,7 +31,7 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 		facts: Pick<Facts, Need> & Partial<Pick<Facts, Use>>,
 		findings: readonly Finding[],
 		restored: ReadonlySet<string>,
-	): Iterable<Explanation<S> & { /** Default: all of `findings`. */ readonly explains?: readonly Finding[] }>;
+	): Iterable<Proposed<S>>;
 }
 
 /** Infers the facts that a cause needs, then widens the type so that causes fit into one list. */
@@ -57,7 +59,7 @@ export function inOrder(causes: readonly Cause[], ids: readonly string[]): Cause
 	return causes.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
 }
 
-/** Yields every cause that explains at least one finding. */
+/** Every cause that explains at least one finding, and does not follow from another. */
 export function* findCauses(
 	causes: readonly Cause[],
 	facts: Partial<Facts>,
@@ -65,45 +67,64 @@ export function* findCauses(
 	crashes: Crashes,
 	writer?: CommandWriter,
 ): Generator<void, FoundCause[]> {
-	const found: FoundCause[] = [];
+	const found: Candidate[] = [];
 	for (const each of causes) {
-		const finding = findCause(each, facts, findings, restoredIn(found), writer);
+		const finding = findCandidates(each, facts, findings, restoredIn(found), writer);
 		found.push(...(yield* crashes.contain(each.id, finding, () => [])));
 	}
-	return found;
+	return foldCauses(found, findings).map(toFoundCause);
 }
 
-function restoredIn(found: readonly FoundCause[]): Set<string> {
-	const members = found.flatMap(({ isFallback, steps = [] }) => (isFallback ? [] : restoredBy(steps)));
+function restoredIn(found: readonly Candidate[]): Set<string> {
+	const members = found.flatMap(({ isFallback, steps }) => (isFallback ? [] : restoredBy(steps)));
 	return new Set(members.map(({ id }) => id));
 }
 
-function* findCause(
+function* findCandidates(
 	each: Cause,
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
 	restored: ReadonlySet<string>,
 	writer: CommandWriter | undefined,
-): Generator<void, FoundCause[]> {
-	const found: FoundCause[] = [];
+): Generator<void, Candidate[]> {
+	const found: Candidate[] = [];
 	const possible = findings.filter(({ check }) => each.explains.includes(check));
 	if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
 		// Safe because every fact of `needs` is present.
-		for (const { explains = possible, action, ...explanation } of each.find(facts as Facts, possible, restored)) {
+		for (const proposed of each.find(facts as Facts, possible, restored)) {
+			const { explains = possible, variant = { id: each.id, title: t(each.title) } } = proposed;
 			if (explains.length > 0) {
-				const steps = writeSteps(action, writer);
+				const isFallback = proposed.isFallback ?? each.isFallback ?? false;
 				found.push({
-					...explanation,
-					action: actionText(steps),
-					steps,
-					cause: each.id,
-					title: t(each.title),
-					isFallback: explanation.isFallback ?? each.isFallback ?? false,
-					explains: explains.map(findingKey),
+					...variant,
+					isFallback,
+					proposed,
+					steps: writeSteps(proposed.action, writer),
+					findings: explains,
 				});
 			}
 		}
 	}
 	yield;
 	return found;
+}
+
+function toFoundCause({ id, title, isFallback, proposed, steps, findings }: Candidate): FoundCause {
+	const { because, evidence, impact, layer, effect, anchor, verify, location } = proposed;
+	return {
+		cause: id,
+		title,
+		because,
+		evidence,
+		impact,
+		action: actionText(steps),
+		steps,
+		isFallback,
+		explains: findings.map(findingKey),
+		...(layer !== undefined && { layer }),
+		...(effect !== undefined && { effect }),
+		...(anchor && { anchor }),
+		...(verify !== undefined && { verify }),
+		...(location && { location }),
+	};
 }

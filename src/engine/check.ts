@@ -1,5 +1,5 @@
 import type { FactName, Facts, ListFact } from '../model/facts.ts';
-import type { Outcome, Severity } from '../model/finding.ts';
+import type { Finding, Outcome, ProblemData, Severity } from '../model/finding.ts';
 import { idsOf } from '../model/former-check-ids.ts';
 
 /** A threshold that the user can set. */
@@ -19,6 +19,7 @@ export interface Check<
 	P extends string = string,
 	Help extends ListFact = ListFact,
 	Use extends FactName = FactName,
+	Data extends ProblemData = ProblemData,
 > {
 	/** ID and file name of the check. Also the diagnostic code, the settings key and the anchor in the docs. */
 	readonly id: string;
@@ -28,6 +29,8 @@ export interface Check<
 	readonly severity: Severity;
 	/** About a possible improvement, never about an outage: reports show it last, on one line. */
 	readonly isHygiene?: true;
+	/** It reports what no other check knows, so its findings explain nothing. */
+	readonly isCatchAll?: true;
 	/** Facts that `run` reads. If one is missing, `run` is not called and the verdict is `unknown`. */
 	readonly needs: readonly Need[];
 	/** Optional lists that `run` reads. A missing one is empty; at least one of `needs` and `helps` must be present. */
@@ -45,21 +48,36 @@ export interface Check<
 	run(
 		facts: Pick<Facts, Need | Help> & Partial<Pick<Facts, Use>>,
 		params: Readonly<Record<P, number>>,
-	): Iterable<Outcome | typeof pause>;
+	): Iterable<Outcome<Data> | typeof pause>;
 }
 
 /** No result; lets other work run. */
 export const pause = undefined;
 
-/** Infers the facts that a check needs, then widens the type so that checks fit into one `readonly Check[]`. */
+/** A check whose problems have `Data`. It fits into a `readonly Check[]`. */
+export type CheckWith<Data extends ProblemData> = Check<FactName, string, ListFact, FactName, Data>;
+
+/** Infers the facts that a check needs and the data that it yields, then widens the type so that checks fit into one list. */
 export function check<
 	const Need extends FactName,
 	P extends string = never,
 	const Help extends ListFact = never,
 	const Use extends FactName = never,
->(value: Omit<Check<Need, P, Help, Use>, 'params'> & Partial<Pick<Check<Need, P, Help, Use>, 'params'>>): Check {
+	Data extends ProblemData = ProblemData,
+>(value: Omit<Check<Need, P, Help, Use, Data>, 'params'> & Partial<Pick<Check<Need, P>, 'params'>>): CheckWith<Data> {
 	// Safe because `diagnose` calls `run` only with every fact of `needs` and `helps` and every one of `params`.
-	return { params: {}, ...value } as unknown as Check;
+	return { params: {}, ...value } as unknown as CheckWith<Data>;
+}
+
+/** The findings of one check that have data, with its type. */
+export function findingsFrom<Data extends ProblemData>(
+	source: CheckWith<Data>,
+	findings: readonly Finding[],
+): (Finding & { readonly data: Data })[] {
+	return findings.filter(
+		(finding): finding is Finding & { readonly data: Data } =>
+			finding.check === source.id && finding.data !== undefined,
+	);
 }
 
 /** Severities and thresholds that the user set. */

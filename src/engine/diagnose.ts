@@ -10,6 +10,7 @@ import { t } from '../base/localize.ts';
 import { Crashes } from './crashes.ts';
 import type { Vote } from '../model/action.ts';
 import type { CommandWriter } from './commands.ts';
+import { withKeys } from './finding-keys.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
 
 // Code that loads with the extension imports these from their own file, which needs no engine.
@@ -26,6 +27,8 @@ interface About {
 	readonly causes?: readonly Cause[];
 	readonly votes?: readonly Vote[];
 	readonly writer?: CommandWriter;
+	/** What the facts leave open. If no cause and no specific error is found, the report is unexplained, with these notes. */
+	readonly doubts?: readonly string[];
 	/** Secrets that are still in the facts, to remove them from the error of a check that throws. */
 	readonly secrets?: () => readonly string[];
 }
@@ -56,7 +59,11 @@ export function* diagnosing(
 		verdicts.push({ check: check.id, verdict });
 		yield;
 	}
-	const causes = yield* findCauses(about.causes ?? [], facts, findingsOf({ verdicts }), crashes, about.writer);
+	const findings = findingsOf({ verdicts });
+	const causes = yield* findCauses(about.causes ?? [], facts, findings, crashes, about.writer);
+	const isSpecific = ({ check, severity }: Finding): boolean =>
+		severity === 'error' && !checks.some(({ id, isCatchAll }) => isCatchAll && id === check);
+	const doubts = about.doubts?.length && causes.length === 0 && !findings.some(isSpecific) ? about.doubts : [];
 	return {
 		takenAt: about.takenAt,
 		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name: about.name },
@@ -67,7 +74,8 @@ export function* diagnosing(
 		causes,
 		votes: about.votes ?? [],
 		...(about.changes && { changes: about.changes }),
-		notes: [...crashes.notes.values(), ...(about.notes ?? [])],
+		notes: [...crashes.notes.values(), ...(about.notes ?? []), ...doubts],
+		...(doubts.length > 0 && { isUnexplained: true }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};
 }
@@ -101,10 +109,10 @@ function* judging(check: Check, { facts, gaps }: Collected, settings: CheckSetti
 
 function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severity | 'off' | undefined): Verdict {
 	const unknowns = outcomes.filter(outcome => 'unknown' in outcome);
-	const findings = outcomes
-		.filter(outcome => 'message' in outcome)
-		.map(problem => findingOf(check, problem, override))
-		.sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
+	const problems = outcomes.filter(outcome => 'message' in outcome);
+	const findings = withKeys(problems.map(problem => findingOf(check, problem, override))).sort(
+		(a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+	);
 	const reason = [...new Set(unknowns.map(outcome => outcome.unknown))].join(' ');
 	if (findings.length > 0) {
 		return { kind: 'failed', findings, ...(reason !== '' && { reason }) };

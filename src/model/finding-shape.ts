@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
+import { isObject } from '../base/shapes.ts';
 import type { FactName } from './facts.ts';
 import { severities } from './finding.ts';
 import type * as F from './finding.ts';
@@ -84,6 +85,8 @@ const proposal = objectOf<F.Proposal>()({
 
 export const findingShape = objectOf<F.Finding>()({
 	check: text,
+	key: v.exactOptional(text),
+	data: v.exactOptional(v.custom<F.ProblemData>(isObject)),
 	formerCheck: v.exactOptional(text),
 	title: text,
 	message: text,

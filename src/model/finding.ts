@@ -56,9 +56,14 @@ export type Anchor =
 	/** A YAML error; `index` refers to the errors of the document. */
 	| { readonly kind: 'syntax'; readonly document: DocumentId; readonly index: number };
 
-export interface Problem {
+/** The values behind a message, as JSON. They tell apart the problems of one subject, so they must not be measurements. */
+export type ProblemData = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
+
+export interface Problem<Data extends ProblemData = ProblemData> {
 	readonly message: string;
 	readonly subject: Subject;
+	/** For causes and views, which never read the message. */
+	readonly data?: Data;
 	readonly anchor?: Anchor;
 	/** What to do about this problem, if the remedy of the check does not fit. */
 	readonly remedy?: string;
@@ -106,10 +111,12 @@ export interface NotApplicable {
 	readonly notApplicable: string;
 }
 
-export type Outcome = Problem | Unknown | NotApplicable;
+export type Outcome<Data extends ProblemData = ProblemData> = Problem<Data> | Unknown | NotApplicable;
 
 export interface Finding extends Problem {
 	readonly check: string;
+	/** Unique in its report, and the same in every language. Missing in runs that earlier releases stored. */
+	readonly key?: string;
 	readonly title: string;
 	/** Set for a possible improvement that never causes an outage. */
 	readonly isHygiene?: true;
@@ -134,9 +141,9 @@ export interface ShownChange {
 	readonly files: readonly string[];
 }
 
-/** Identifies a finding, with or without its location in a file. */
-export function findingKey({ check, message, notApplied }: Pick<Finding, 'check' | 'message' | 'notApplied'>): string {
-	return `${check} ${notApplied?.message ?? message}`;
+/** Identifies a finding in its report. In a run of an earlier release, the causes refer to findings by their message. */
+export function findingKey({ key, check, message, notApplied }: Finding): string {
+	return key ?? `${check} ${notApplied?.message ?? message}`;
 }
 
 /** Lines and columns are 1-based, the end exclusive, columns in UTF-16 units. */

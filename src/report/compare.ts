@@ -2,7 +2,7 @@ import { findingsOf, type Report } from '../engine/diagnose.ts';
 import type { Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { code, documentOf, literal } from './markdown-text.ts';
-import { subjectKey } from './subject.ts';
+import { subjectKey } from '../model/subject.ts';
 import { severityWord } from './report-words.ts';
 
 export interface Comparison {

@@ -5,7 +5,7 @@ import type { MemberSummary } from '../model/members.ts';
 import { headlineOf } from './headline.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
-import { objectKey } from './subject.ts';
+import { objectKey } from '../model/subject.ts';
 
 /** The report for scripts; its schema is `docs/report.schema.json`. Unknown IDs are empty. */
 export function toJson(report: Report, quorum: string): string {

@@ -11,7 +11,7 @@ import type { ReportedRun } from './run.ts';
 import { nothingFound } from './nothing-found.ts';
 import { groupTitle, roleWord, sizeOf } from './report-words.ts';
 import { formatLocation, summaryOf } from './text.ts';
-import { objectKey } from './subject.ts';
+import { objectKey } from '../model/subject.ts';
 import { stepsInMarkdown } from './markdown-steps.ts';
 
 export function toMarkdown({ report, checks }: ReportedRun, quorum: string): string {

@@ -4,7 +4,7 @@ import type { Finding, Location, Severity, Subject } from '../model/finding.ts';
 import { literal } from './markdown-text.ts';
 import { t } from '../base/localize.ts';
 import type { ReportedRun } from './run.ts';
-import { objectKey, subjectKey } from './subject.ts';
+import { objectKey, subjectKey } from '../model/subject.ts';
 
 const levels: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' };
 

@@ -3,7 +3,7 @@ import { withoutSecretsIn } from '../../base/secrets.ts';
 import type { Check, CheckSettings } from '../../engine/check.ts';
 import { diagnose, findingsOf } from '../../engine/diagnose.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
-import { findingKey, type Finding } from '../../model/finding.ts';
+import { type Finding } from '../../model/finding.ts';
 import type { TextEdit } from '../../model/fix.ts';
 import { targetsOf } from '../analysis/config-check.ts';
 import { checksOfSeveral, configChecks } from '../checks/index.ts';
@@ -49,12 +49,16 @@ export function addedErrors(
 		context,
 	);
 	const meant = new Set(fixed.map(placeKey));
-	const gone = unmatched(before, after, findingKey).filter(error => !meant.has(placeKey(error)));
+	const gone = unmatched(before, after, errorKey).filter(error => !meant.has(placeKey(error)));
 	const secrets = changes.flatMap(change => change.after.configs.flatMap(secretsOf));
-	return unmatched(unmatched(after, before, findingKey), gone, placeKey).map(error => ({
+	return unmatched(unmatched(after, before, errorKey), gone, placeKey).map(error => ({
 		...error,
 		message: withoutSecretsIn(error.message, secrets),
 	}));
+}
+
+function errorKey({ check, message }: Finding): string {
+	return `${check} ${message}`;
 }
 
 /** Says what else must change. */

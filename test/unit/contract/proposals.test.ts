@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { GiB, MiB } from '../../../src/base/bytes.ts';
 import { proposedChanges } from '../../../src/config/lint/proposed-changes.ts';
 import { parseFiles } from '../../../src/config/parse/index.ts';
+import { fileOfCheck } from '../../../scripts/check-files.ts';
 import { checks } from '../../../src/etcd/checks/index.ts';
 import { clusterChecks } from '../../../src/kubernetes/checks/index.ts';
 import type { Facts, Status } from '../../../src/model/facts.ts';
@@ -113,7 +114,7 @@ describe('A live check whose remedy names a flag', () => {
 		const isAdvice = (text: string) => /(?:^|[.,:] )(?:set|raise|lower|use|add|remove|enable|pass)\b/i.test(text);
 		const { texts } = readSourceTexts();
 		const naming = all.filter(({ id, remedy }) => {
-			const own = texts.filter(({ place }) => place.includes(`/${id.replace('/', '/checks/')}.ts:`));
+			const own = texts.filter(({ place }) => place.startsWith(`${fileOfCheck(id)}:`));
 			return namesFlag(remedy) || own.some(({ text }) => isAdvice(text) && namesFlag(text));
 		});
 		assert.deepEqual(naming.map(({ id }) => id).sort(), [...Object.keys(proposed), ...Object.keys(notProposed)].sort());

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Report } from '../../../src/engine/diagnose.ts';
 import { toJson } from '../../../src/report/json.ts';
 import { toMarkdown } from '../../../src/report/markdown.ts';
-import { subjectKey } from '../../../src/report/subject.ts';
+import { subjectKey } from '../../../src/model/subject.ts';
 
 const subject = {
 	kind: 'object',

@@ -108,7 +108,7 @@ describe('A member that does not respond', () => {
 			evidence: [],
 			action: '',
 			impact: 'outage',
-			explains: [`${finding.check} ${finding.message}`],
+			explains: [finding.key],
 			location,
 		};
 		const verdicts = [{ check: finding.check, verdict: { kind: 'failed', findings: [finding] } }];

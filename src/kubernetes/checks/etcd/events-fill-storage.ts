@@ -19,14 +19,14 @@ export default check({
 			description: 'Events as a share of all stored objects',
 			source: 'Quorum default: less than a third in a healthy cluster',
 		},
-		minCount: {
+		leastCount: {
 			default: 5000,
 			unit: 'count',
 			description: 'Minimum number of events before their share is checked',
 			source: 'Quorum default: a new small cluster stores few other objects',
 		},
 	},
-	*run({ apiServerMetrics }, { sharePercent, minCount }) {
+	*run({ apiServerMetrics }, { sharePercent, leastCount }) {
 		yield* metricsThere(apiServerMetrics);
 		const counts = ['apiserver_resource_objects', 'apiserver_storage_objects']
 			.map(name => samplesOf(apiServerMetrics, name).filter(({ value }) => value > 0))
@@ -37,7 +37,7 @@ export default check({
 		}
 		const events = totalOf(counts.filter(({ labels }) => labels['resource']?.split('.')[0] === 'events'));
 		const percent = (events / totalOf(counts)) * 100;
-		if (events >= minCount && percent >= sharePercent) {
+		if (events >= leastCount && percent >= sharePercent) {
 			yield {
 				message: t('{0} stored objects are events ({1} %).', events, Math.floor(percent)),
 				subject: { kind: 'cluster' },

@@ -1,0 +1,43 @@
+import type { ActionStep, Step } from '../model/action.ts';
+import type { Explanation } from '../model/cause.ts';
+import type { Finding, Location } from '../model/finding.ts';
+
+/** What a cause yields: an explanation, and how it relates to the findings and to other explanations. */
+export interface Proposed<S extends Step = Step> extends Explanation<S> {
+	/** Default: all findings that the cause was given. */
+	readonly explains?: readonly Finding[];
+	/** For a cause that has several public IDs. The title is translated. */
+	readonly variant?: { readonly id: string; readonly title: string };
+	/** Its line in a file of a host. Files of the workspace are found by `anchor`. */
+	readonly location?: Location | undefined;
+	/** It was seen on the host. What the cluster only infers from the same findings follows from it. */
+	readonly isObserved?: boolean;
+	/** It says only where to look, so anything that was observed there replaces it. */
+	readonly isPointer?: boolean;
+	/** It shows only that something else fails. In its layer, it is folded last. */
+	readonly isSymptom?: boolean;
+	/** Whether it is an effect of `other`, or the same. Then `other` explains its findings, too. */
+	readonly followsFrom?: (other: Candidate) => boolean;
+	/** Hosts on which no other action may start or change anything. */
+	readonly offLimits?: OffLimits;
+}
+
+export interface OffLimits {
+	/** All names and addresses of the hosts. */
+	readonly aliases: ReadonlySet<string>;
+	/** Begins each step that is about these hosts and others. */
+	readonly warning: string;
+	/** Replaces the remedy of each finding about them. */
+	readonly remedy: string;
+}
+
+/** An explanation that is not yet folded with the others. */
+export interface Candidate {
+	readonly id: string;
+	readonly title: string;
+	readonly isFallback: boolean;
+	/** The object that the cause yielded. */
+	readonly proposed: Proposed;
+	readonly steps: readonly ActionStep[];
+	readonly findings: readonly Finding[];
+}

@@ -1,0 +1,50 @@
+import type { Finding } from '../model/finding.ts';
+import { layers, type Layer } from '../model/layer.ts';
+import type { Candidate } from './candidate.ts';
+import { withoutOffLimits } from './off-limits.ts';
+
+/** Removes the candidates that follow from others. The rest keep their order. */
+export function foldCauses(candidates: readonly Candidate[], findings: readonly Finding[]): Candidate[] {
+	return withoutOffLimits(withoutEffects(withoutInferred(candidates)), findings);
+}
+
+export function layerHeight(layer: Layer = 'etcd'): number {
+	return layers.indexOf(layer);
+}
+
+/** What was seen on a host replaces what the cluster infers about it. */
+function withoutInferred(candidates: readonly Candidate[]): readonly Candidate[] {
+	const observed = candidates.filter(({ proposed }) => proposed.isObserved);
+	if (observed.length === 0) {
+		return candidates;
+	}
+	const seen = new Set(observed.flatMap(({ findings }) => findings));
+	const proved = new Set(observed.flatMap(({ isFallback, findings }) => (isFallback ? [] : findings)));
+	const isReplaced = ({ proposed, findings }: Candidate): boolean => {
+		const own = findings.filter(({ subject }) => subject.kind !== 'cluster');
+		const follows = findings.some(each => proved.has(each)) && own.every(each => proved.has(each));
+		return follows || (proposed.isPointer === true && (own.length === 0 || own.some(each => seen.has(each))));
+	};
+	return candidates.filter(each => each.proposed.isObserved || !isReplaced(each));
+}
+
+/** From the lowest layer upward, each effect gives its findings to the first remaining candidate that it follows from. */
+function withoutEffects(candidates: readonly Candidate[]): Candidate[] {
+	const remaining = new Map<Candidate, Finding[]>();
+	const sorted = candidates.toSorted(
+		(a, b) =>
+			Number(a.isFallback) - Number(b.isFallback) ||
+			layerHeight(a.proposed.layer) - layerHeight(b.proposed.layer) ||
+			Number(a.proposed.isSymptom === true) - Number(b.proposed.isSymptom === true),
+	);
+	// Those that follow from nothing come first, so that an effect finds them in any layer.
+	sorted.filter(({ proposed }) => !proposed.followsFrom).forEach(each => remaining.set(each, [...each.findings]));
+	for (const each of sorted.filter(candidate => !remaining.has(candidate))) {
+		const root = sorted.find(other => remaining.has(other) && each.proposed.followsFrom?.(other)) ?? each;
+		remaining.set(root, [...(remaining.get(root) ?? []), ...each.findings]);
+	}
+	return candidates.flatMap(each => {
+		const findings = remaining.get(each);
+		return findings ? [{ ...each, findings: [...new Set(findings)] }] : [];
+	});
+}
