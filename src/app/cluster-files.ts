@@ -1,16 +1,18 @@
 import { t } from '../base/localize.ts';
-import { ownSpecsOf, sortFiles, type Said } from '../config/belonging/sort-files.ts';
+import { sortFiles, type Said } from '../config/belonging/sort-files.ts';
 import { fewOf, placeInWorkspace } from '../config/lint/place.ts';
 import { openWorkspace } from '../config/lint/workspace.ts';
-import { specsOf, type ManifestSet } from '../config/parse/index.ts';
+import { readCertificateFiles } from '../config/node/certificate-files.ts';
+import { certificatePathsOf, specsOf, type ManifestSet } from '../config/parse/index.ts';
 import type { Report } from '../engine/diagnose.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
-import type { Run, SelectSpecs } from './diagnose.ts';
+import type { Run, OwnFiles } from './diagnose.ts';
+import { ownFilesIn } from './own-files.ts';
 import { withLint } from './lint-manifests.ts';
 
 export interface ClusterFiles {
 	readonly specs: readonly ComponentSpec[];
-	readonly selectSpecs: SelectSpecs;
+	readonly ownFiles: OwnFiles;
 	/** The report with the errors of the cluster's files, and with its findings on their lines. */
 	place(run: Run): Promise<Report>;
 }
@@ -23,13 +25,14 @@ export async function openClusterFiles(
 	certificateRoots: readonly string[] = paths,
 ): Promise<ClusterFiles> {
 	const { set, specs, notes } = await openWorkspace(paths, signal);
+	const certificateFiles = await readCertificateFiles(certificatePathsOf(set), certificateRoots, signal);
 	const saidFor = (facts: Partial<Facts>): Said => {
 		const said = isNamed || !isOfOtherCluster(set, facts);
 		return () => said;
 	};
 	return {
 		specs,
-		selectSpecs: facts => ownSpecsOf(set, facts, saidFor(facts)),
+		ownFiles: ownFilesIn(set, saidFor, certificateFiles),
 		async place(run) {
 			const { facts } = run.collected;
 			const { own, files } = sortFiles(set, facts, saidFor(facts));

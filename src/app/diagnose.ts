@@ -58,11 +58,15 @@ export interface DiagnoseOptions {
 	readonly withLogs?: boolean;
 	/** For the commands in actions. */
 	readonly access?: CommandAccess;
-	readonly selectSpecs?: SelectSpecs | undefined;
+	readonly ownFiles?: OwnFiles | undefined;
 }
 
-/** Returns the fact `manifests` without the files of other clusters, which only the other facts can show. */
-export type SelectSpecs = (facts: Partial<Facts>) => readonly ComponentSpec[];
+/** The user's files. Only the other facts can show which of them belong to the cluster. */
+export interface OwnFiles {
+	/** The fact `manifests` without the files of other clusters. */
+	specs(facts: Partial<Facts>): readonly ComponentSpec[];
+	errors(facts: Partial<Facts>): Facts['fileErrors'];
+}
 
 /** Callbacks of the user interface. */
 export interface Host {
@@ -100,7 +104,7 @@ export async function diagnoseCluster(
 		const metricsClients = givenMetricsUrls(connection).map(url => open.clientOf(url));
 		const endpoints = await endpointsOf(connection, budget, open.clientOf);
 		const takenAt = Date.now();
-		const known = options.selectSpecs?.({ endpoints, manifests }) ?? manifests;
+		const known = options.ownFiles?.specs({ endpoints, manifests }) ?? manifests;
 		const probes: LiveProbes = {
 			now: async () => takenAt,
 			manifests: async () => manifests,
@@ -160,16 +164,16 @@ export async function judgeAsked(
 }
 
 type Judged = Pick<Connection, 'name' | 'skipVerify'>;
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'selectSpecs' | 'quotaBytes'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes'>;
 
 /** Judges collected facts, now or from a recording. */
 export function judgeRun(collected: Collected, connection: Judged, options: Judging, takenAt: number): Run {
 	return atOnce(judging(collected, connection, options, takenAt));
 }
 
-function withOwnSpecs(all: Collected, { selectSpecs }: Judging): Collected {
-	return selectSpecs && all.facts.manifests
-		? { ...all, facts: { ...all.facts, manifests: selectSpecs(all.facts) } }
+function withOwnSpecs(all: Collected, { ownFiles }: Judging): Collected {
+	return ownFiles && all.facts.manifests
+		? { ...all, facts: { ...all.facts, manifests: ownFiles.specs(all.facts) } }
 		: all;
 }
 

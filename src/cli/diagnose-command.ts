@@ -52,7 +52,7 @@ export async function runOnce(source: Source, flags: Flags, host: Host): Promise
 	const workspace = await workspaceOf(flags, source, host.signal);
 	const { showEarly: show } = host;
 	const showEarly = show && (async (run: Run) => show({ ...run, report: await workspace.place(run) }));
-	const learned = await source.run(workspace.specs, { ...host, showEarly }, workspace.selectSpecs);
+	const learned = await source.run(workspace.specs, { ...host, showEarly }, workspace.ownFiles);
 	return { ...learned, report: await workspace.place(learned) };
 }
 
@@ -73,7 +73,7 @@ async function workspaceOf(
 	const isOther = manifests.length > 0 || !isLive || (isOfHosts ?? isOfStatefulSet ?? false) || workload !== undefined;
 	const paths = isOther ? manifests : await ownManifests();
 	if (paths.length === 0) {
-		return { specs: [], selectSpecs: undefined, place: async ({ report }: Run) => report };
+		return { specs: [], ownFiles: undefined, place: async ({ report }: Run) => report };
 	}
 	const { openClusterFiles } = await import('../app/cluster-files.ts');
 	return openClusterFiles(paths, isOther, signal, isOther ? paths : ['/etc/kubernetes']);

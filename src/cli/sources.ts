@@ -1,4 +1,4 @@
-import { diagnoseCluster, type DiagnoseOptions, type Host, type SelectSpecs } from '../app/diagnose.ts';
+import { diagnoseCluster, type DiagnoseOptions, type Host, type OwnFiles } from '../app/diagnose.ts';
 import type { Secrets } from '../etcd/client/connect.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { defaultSettings } from '../engine/check.ts';
@@ -21,7 +21,7 @@ export interface Source {
 	readonly isOfHosts?: true;
 	/** No file of this machine configures it. */
 	readonly isOfStatefulSet?: true;
-	run(manifests: readonly ComponentSpec[], host: Host, selectSpecs?: SelectSpecs): Promise<SourceRun>;
+	run(manifests: readonly ComponentSpec[], host: Host, ownFiles?: OwnFiles): Promise<SourceRun>;
 }
 
 export interface SourceRun extends ReadRun {
@@ -56,7 +56,7 @@ export async function chooseSource(flags: Flags, isTyped: (option: keyof Flags) 
 /** Exactly one source must be specified; `isTyped` distinguishes options from environment variables. */
 export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean): Source {
 	const options = optionsOf(flags);
-	const optionsWith = (selectSpecs?: SelectSpecs): DiagnoseOptions => ({ ...options, selectSpecs });
+	const optionsWith = (ownFiles?: OwnFiles): DiagnoseOptions => ({ ...options, ownFiles });
 	const named = ([...single, 'kubernetes'] as const).filter(source =>
 		source === 'kubernetes' ? isKubernetes(isTyped) : isTyped(source),
 	);
@@ -88,13 +88,13 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 		return {
 			isLive: true,
 			isOfHosts: true,
-			run: async (manifests, host, selectSpecs) => {
+			run: async (manifests, host, ownFiles) => {
 				const { askNodes } = await import('./ask-nodes.ts');
 				// The variables of etcdctl do not name the credentials of a node.
 				const access = { variables: options.access?.variables ?? [] };
 				return askNodes(
 					flags,
-					{ ...optionsWith(selectSpecs), access, manifests, isWindowChosen: isTyped('window') },
+					{ ...optionsWith(ownFiles), access, manifests, isWindowChosen: isTyped('window') },
 					host,
 				);
 			},
@@ -120,35 +120,35 @@ export function sourceOf(flags: Flags, isTyped: (option: keyof Flags) => boolean
 	if (isKubernetes(isTyped)) {
 		return {
 			isLive: true,
-			run: (manifests, host, selectSpecs) => askKubernetes(flags, isTyped, optionsWith(selectSpecs), manifests, host),
+			run: (manifests, host, ownFiles) => askKubernetes(flags, isTyped, optionsWith(ownFiles), manifests, host),
 		};
 	}
 	if (path !== undefined) {
 		return {
 			isLive: false,
-			run: async (manifests, host, selectSpecs) => {
+			run: async (manifests, host, ownFiles) => {
 				const { diagnoseBackup } = await import('../app/kubernetes/diagnose-backup.ts');
-				return diagnoseBackup({ path, ...reading }, manifests, optionsWith(selectSpecs), host);
+				return diagnoseBackup({ path, ...reading }, manifests, optionsWith(ownFiles), host);
 			},
 		};
 	}
 	if (replay !== undefined) {
 		return {
 			isLive: false,
-			run: async (manifests, _host, selectSpecs) =>
-				(await import('../app/runs/replay.ts')).replayFile(replay, optionsWith(selectSpecs), manifests),
+			run: async (manifests, _host, ownFiles) =>
+				(await import('../app/runs/replay.ts')).replayFile(replay, optionsWith(ownFiles), manifests),
 		};
 	}
 	if (imports.length > 0) {
 		return {
 			isLive: false,
-			run: async (manifests, _host, selectSpecs) =>
-				(await import('../app/runs/import.ts')).importFiles(imports, optionsWith(selectSpecs), manifests),
+			run: async (manifests, _host, ownFiles) =>
+				(await import('../app/runs/import.ts')).importFiles(imports, optionsWith(ownFiles), manifests),
 		};
 	}
 	return {
 		isLive: true,
-		run: (manifests, host, selectSpecs) => askCluster(flags, optionsWith(selectSpecs), manifests, host),
+		run: (manifests, host, ownFiles) => askCluster(flags, optionsWith(ownFiles), manifests, host),
 	};
 }
 

@@ -176,4 +176,4 @@ const optionalFacts = Object.fromEntries(
 	[K in keyof typeof factShapes]: v.ExactOptionalSchema<(typeof factShapes)[K], undefined>;
 };
 
-export const factsShape = schemaOf<Partial<F.Facts>>()(v.object(optionalFacts));
+export const factsShape = schemaOf<Partial<Omit<F.Facts, 'fileErrors'>>>()(v.object(optionalFacts));

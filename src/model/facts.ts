@@ -1,4 +1,5 @@
 import type { KubernetesFact, KubernetesFacts } from './kubernetes.ts';
+import type { DerivedFacts } from './derived-facts.ts';
 import type { MemberDisk } from './disk-facts.ts';
 import type { Doubt } from './doubt.ts';
 import type { HostReply } from './host.ts';
@@ -11,7 +12,7 @@ export type { Member, Sample, Handshake, Certificate, DocumentId } from './value
  * Each fact is the answer to one question to a cluster or the workspace. All facts are JSON, so a run can be recorded
  * and judged again. IDs are lower-case hexadecimal, as `etcdctl` prints them.
  */
-export interface Facts extends KubernetesFacts {
+export interface Facts extends KubernetesFacts, DerivedFacts {
 	/** Start of the run in milliseconds since 1970, by the clock of this machine. */
 	readonly now: number;
 	/** Queried endpoints, in order. */
@@ -68,7 +69,7 @@ export interface Facts extends KubernetesFacts {
 }
 
 /** Facts from files alone: checks that need nothing else run while the user types. */
-export type FileFact = 'documents' | 'targets' | 'certificateFiles';
+export type FileFact = 'documents' | 'targets' | 'certificateFiles' | 'fileErrors';
 
 /** Facts from data that etcd left on disk. */
 export type DiskFact = 'disks' | 'logs' | 'logTails';

@@ -41,7 +41,7 @@ async function diagnose(
 	app.log.info(`${connection.name}: asking ${connection.endpoints.join(', ') || connection.discoverySrv}`);
 	const { diagnoseCluster } = await import('../app/diagnose.ts');
 	const manifests = await openManifests(app, saved.key, token);
-	const options: DiagnoseOptions = { ...limits, deep, settings, only: [], selectSpecs: manifests.selectSpecs };
+	const options: DiagnoseOptions = { ...limits, deep, settings, only: [], ownFiles: manifests.ownFiles };
 	manifests.problems.forEach(problem => app.log.warn(problem));
 	const source = sourceOf(clusterOf(saved));
 	const host = editorHost(app, progress, token, early => manifests.place(early, source));

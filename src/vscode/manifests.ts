@@ -1,5 +1,5 @@
 import { Uri, type CancellationToken, type Memento } from 'vscode';
-import type { Run, SelectSpecs } from '../app/diagnose.ts';
+import type { Run, OwnFiles } from '../app/diagnose.ts';
 import type { SortedFiles } from '../config/belonging/sort-files.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
 import type { Connections } from './connection/connections.ts';
@@ -19,9 +19,9 @@ export interface Manifests {
 	readonly files: readonly WorkspaceFile[];
 	/** Whether the search stopped at `maxFiles`. */
 	readonly isCutOff: boolean;
-	/** Of all files: checks get them through `selectSpecs`. */
+	/** Of all files: checks get them through `ownFiles`. */
 	readonly specs: readonly ComponentSpec[];
-	readonly selectSpecs: SelectSpecs;
+	readonly ownFiles: OwnFiles;
 	/** Files that could not be parsed, for the log. */
 	readonly problems: readonly string[];
 	sort(facts: Partial<Facts>): SortedFiles;
@@ -49,10 +49,11 @@ export async function openManifests(app: FileSources, key: string, token?: Cance
 
 /** The YAML parser is loaded on first use. */
 export async function parseManifests(files: readonly WorkspaceFile[]): Promise<Manifests> {
-	const [{ parseFiles, problemsOf, specsOf }, { ownSpecsOf, sortFiles }, { placedIn, saidOf }] = await Promise.all([
+	const [{ parseFiles, problemsOf, specsOf }, { sortFiles }, { placedIn, saidOf }, { ownFilesIn }] = await Promise.all([
 		import('../config/parse/index.ts'),
 		import('../config/belonging/sort-files.ts'),
 		import('./own-files.ts'),
+		import('../app/own-files.ts'),
 	]);
 	const set = parseFiles(files);
 	const said = saidOf(files);
@@ -60,7 +61,7 @@ export async function parseManifests(files: readonly WorkspaceFile[]): Promise<M
 		files,
 		isCutOff: files.length >= maxFiles,
 		specs: specsOf(set),
-		selectSpecs: facts => ownSpecsOf(set, facts, said),
+		ownFiles: ownFilesIn(set, () => said),
 		problems: problemsOf(set).map(({ path, line, kind, reason = '' }) => `${path}:${line ?? 1}: ${kind} ${reason}`),
 		sort: facts => sortFiles(set, facts, said),
 		async place(run, source) {

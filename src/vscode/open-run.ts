@@ -18,7 +18,7 @@ export async function openRun(
 	const options = { settings: readRunSettings().checks, only: [] };
 	// Only the facts show which files belong to the cluster. If none does, the recorded settings stay.
 	const recorded = await read(options, []);
-	const specs = parsed.selectSpecs({ ...recorded.collected.facts, manifests: parsed.specs });
+	const specs = parsed.ownFiles.specs({ ...recorded.collected.facts, manifests: parsed.specs });
 	const run = specs.length > 0 ? await read(options, specs) : recorded;
 	const key = app.session.sameRun(run.report)?.source.key ?? about.key;
 	const opened = await parsed.place(run, { ...about, key, skipVerify: run.skipVerify });

@@ -99,7 +99,7 @@ export async function diagnoseStatefulSet(
 	const judged = { name: `${context.name}/${labelOfSet(set)}`, skipVerify };
 	const secrets = [credentials.password, credentials.token].filter(secret => secret !== undefined);
 	const user = credentials.user === undefined ? undefined : { user: credentials.user };
-	const judging = { ...options, selectSpecs: undefined, access: { ...options.access, etcd: user } };
+	const judging = { ...options, ownFiles: undefined, access: { ...options.access, etcd: user } };
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
 		const collected = withScaledAway({ ...asked, facts: { ...asked.facts, ...known } }, set, sample);
 		return judge(collected, secrets, judged, judging, takenAt, signal);

@@ -69,7 +69,7 @@ async function diagnoseShown(
 			async (progress, token) => {
 				const { checks: settings, ...limits } = readRunSettings();
 				const manifests = await openManifests(app, key, token);
-				const options = { ...limits, deep: false, settings, only: [], selectSpecs: manifests.selectSpecs };
+				const options = { ...limits, deep: false, settings, only: [], ownFiles: manifests.ownFiles };
 				const source = { key, name, kind: 'kubernetes' as const, skipVerify: false };
 				const host = editorHost(app, progress, token, early => manifests.place(early, source));
 				const asking = diagnose(manifests.specs, options, host);

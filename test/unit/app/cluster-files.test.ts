@@ -21,9 +21,9 @@ describe('The files of a diagnosis on the command line', () => {
 
 	async function diagnose(texts: Record<string, string>, isNamed: boolean) {
 		for (const [file, text] of Object.entries(texts)) writeFileSync(join(dir, file), text);
-		const { specs, selectSpecs, place } = await openClusterFiles([dir], isNamed, AbortSignal.timeout(60_000));
+		const { specs, ownFiles, place } = await openClusterFiles([dir], isNamed, AbortSignal.timeout(60_000));
 		const collected = { facts: identify(factsOf({ manifests: specs })), gaps: {} };
-		const run = judgeRun(collected, { name: '' }, { settings: defaultSettings, only: [], selectSpecs }, now);
+		const run = judgeRun(collected, { name: '' }, { settings: defaultSettings, only: [], ownFiles }, now);
 		const report = await place(run);
 		const files = findingsOf(report).flatMap(({ location }) => location?.file.split(/[/\\]/).at(-1) ?? []);
 		return { files: [...new Set(files)], text: JSON.stringify(findingsOf(report)), notes: report.notes.join() };
