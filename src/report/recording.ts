@@ -10,7 +10,8 @@ import { jsonIn, readStored, withVersion, type StoredFields, type StoredFormat }
 import { t } from '../base/localize.ts';
 
 /** The facts of a run without its verdicts, so that newer checks can judge it again. */
-export interface Recording extends Pick<Collected, 'facts' | 'gaps'> {
+export interface Recording extends Pick<Collected, 'gaps'> {
+	readonly facts: Omit<Collected['facts'], 'fileErrors'>;
 	readonly format: number;
 	/** Version of the program that made the recording. */
 	readonly quorum: string;
