@@ -1,10 +1,10 @@
 import type { Memento, Uri } from 'vscode';
 import type { Clusters } from './clusters/clusters.ts';
 import type { Connections } from './connection/connections.ts';
-import type { DataDirectories } from './data-directories.ts';
+import type { DataDirectories } from './storage/data-directories.ts';
 import type { VirtualDocuments } from './documents/virtual-documents.ts';
-import type { FindingsView } from './findings-view.ts';
-import type { Backups } from './kubernetes/backups.ts';
+import type { FindingsView } from './findings/findings-view.ts';
+import type { Backups } from './backups/backups.ts';
 import type { KubeHub } from './kubernetes/kube-hub.ts';
 import type { OpenKeys } from './keys/open-keys.ts';
 import type { EditorState } from './language/editor-state.ts';

@@ -2,8 +2,8 @@ import { commands as registry, Disposable, window } from 'vscode';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import type { App, Command } from './app.ts';
-import { commands } from './commands/index.ts';
-import { ErrorWithAction } from './error-with-action.ts';
+import { commands } from './commands.ts';
+import { ErrorWithAction } from './ui/error-with-action.ts';
 
 /** Handles all errors of commands: shows expected ones, and logs others as bugs. */
 export function registerCommands(app: App): Disposable {

@@ -1,6 +1,6 @@
 import type { Run } from '../../app/diagnose.ts';
 import { findingsOf } from '../../engine/report.ts';
-import { openManifests, parseManifests, type FileSources } from '../manifests.ts';
+import { openManifests, parseManifests, type FileSources } from '../files/manifests.ts';
 import type { SessionRun } from '../session.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
 

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { findingsOf } from '../../engine/report.ts';
 import type { HealthLevel } from '../../report/health.ts';
-import { countsInWords } from '../words-of.ts';
+import { countsInWords } from '../ui/words-of.ts';
 import type { ClusterState } from './cluster.ts';
 
 /** "3/3 healthy, 2 warnings", with the age of old state. Info findings are not counted. */

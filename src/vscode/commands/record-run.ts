@@ -8,5 +8,5 @@ export default async function recordRun(
 	target?: unknown,
 	anonymous?: unknown,
 ): Promise<Uri | undefined> {
-	return (await import('../record-run.ts')).recordRun(app, cluster, target, anonymous);
+	return (await import('../reports/record-run.ts')).recordRun(app, cluster, target, anonymous);
 }

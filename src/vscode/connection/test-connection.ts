@@ -2,14 +2,14 @@ import { ProgressLocation, window } from 'vscode';
 import type { ConnectionTest, EndpointTest } from '../../app/test-connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { secretsFor } from '../ask-secrets.ts';
+import { secretsFor } from './ask-secrets.ts';
 import { resolvePaths } from './local-paths.ts';
 import type { SavedConnection } from './saved-connection.ts';
 import { showPreview } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { readRunSettings } from '../settings.ts';
 import { code, documentOf, literal } from '../../report/markdown-text.ts';
-import { dialsFrom } from '../host-name.ts';
+import { dialsFrom } from './host-name.ts';
 
 /** Tests each endpoint and shows the failed stage with its remedy. */
 export async function testAndTell(app: App, saved: SavedConnection): Promise<ConnectionTest | undefined> {

@@ -5,7 +5,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isSecure } from '../../etcd/analysis/connection.ts';
 import { readRunSettings } from '../settings.ts';
-import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
+import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 import { secretsOf, type Draft } from './draft.ts';
 import { findFileProblem, fileFields, type FileField } from './file-problems.ts';
 

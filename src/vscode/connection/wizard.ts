@@ -1,6 +1,6 @@
 import { window } from 'vscode';
 import { t } from '../../base/localize.ts';
-import { dialsFrom } from '../host-name.ts';
+import { dialsFrom } from './host-name.ts';
 import { guessedPlain, withText, type Draft } from './draft.ts';
 import { securityStep, stepsOf, type TextField, type Typed } from './fields.ts';
 import { fileFields, isEncryptedKey } from './file-problems.ts';

@@ -5,13 +5,13 @@ import type { SessionRun } from '../session.ts';
 export function registerDocuments(app: App): void {
 	const { documents, session, version } = app;
 	documents.register('object', async key => (await import('../kubernetes/object-document.ts')).renderObject(app, key));
-	documents.register('deleted', async key => (await import('../kubernetes/backup-node.ts')).renderDeleted(app, key));
-	documents.register('history', async key => (await import('../kubernetes/object-history.ts')).renderHistory(app, key));
+	documents.register('deleted', async key => (await import('../backups/backup-node.ts')).renderDeleted(app, key));
+	documents.register('history', async key => (await import('../backups/object-history.ts')).renderHistory(app, key));
 	documents.register('host', async key => (await import('../nodes/host-document.ts')).renderHostFile(app, key));
 	documents.register('key', async key => (await import('../keys/key-document.ts')).renderKey(app, key));
 	documents.register('watch', async key => (await import('../keys/key-document.ts')).renderWatch(key));
 	documents.register('control-plane', async key =>
-		(await import('../language/control-plane-preview.ts')).startPreviews(app).render(key),
+		(await import('../kubeadm/control-plane-preview.ts')).startPreviews(app).render(key),
 	);
 	documents.register('report', async key => {
 		const run = session.latest(key);

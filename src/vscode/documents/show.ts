@@ -20,7 +20,7 @@ export function statusUri({ source }: SessionRun): Uri {
 
 /** Shows the page of the cluster. Returns the URI of the same report in Markdown. */
 export async function showReportOf(app: App, run: SessionRun): Promise<Uri> {
-	const { showClusterPage } = await import('../cluster-page.ts');
+	const { showClusterPage } = await import('../page/cluster-page.ts');
 	await showClusterPage(app, run);
 	return reportUri(run);
 }

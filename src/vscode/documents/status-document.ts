@@ -5,7 +5,7 @@ import { findingKey, type Finding, type Subject } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { sizeOf } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
-import { memberAlarms, memberProperties } from '../member-properties.ts';
+import { memberAlarms, memberProperties } from '../members/member-properties.ts';
 import type { SessionRun } from '../session.ts';
 
 /** The members' status and the findings as text, with positions for findings that are in no file or object. */

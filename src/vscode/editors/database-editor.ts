@@ -83,7 +83,7 @@ async function open(uri: Uri, signal: AbortSignal) {
 		throw new ExpectedError(t('Only local files can be opened as an etcd database: {0}', uri.toString(true)));
 	}
 	const { DatabaseBrowser } = await import('../../storage/inspect/browse/database-browser.ts');
-	const { openChoosing } = await import('../choose-in-archive.ts');
+	const { openChoosing } = await import('../storage/choose-in-archive.ts');
 	return window.withProgress({ location: ProgressLocation.Window, title: t('Reading {0}', uri.fsPath) }, () =>
 		openChoosing(uri.fsPath, path => DatabaseBrowser.open(path, signal)),
 	);

@@ -13,7 +13,7 @@ export class TimelineEditor implements CustomReadonlyEditorProvider {
 
 	async resolveCustomEditor({ uri }: CustomDocument, { webview }: WebviewPanel): Promise<void> {
 		const [{ readRecordingText }, { replay }, { timelineOf }, { timelinePage }] = await Promise.all([
-			import('../commands/replay-recording.ts'),
+			import('../diagnosis/replay-recording.ts'),
 			import('../../app/runs/replay.ts'),
 			import('../../app/runs/timeline.ts'),
 			import('../../report/page/timeline-page.ts'),

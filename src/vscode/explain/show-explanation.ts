@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/report.ts';
 import type { Location } from '../../model/finding.ts';
 import { textPageOf } from '../../report/page/text-page.ts';
-import { commandLink, pageCommands } from '../command-link.ts';
+import { commandLink, pageCommands } from '../page/command-link.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
 
 export interface CopiedText {

@@ -5,7 +5,7 @@ import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { decodeText } from '../../storage/format/value-kind.ts';
 import type { App } from '../app.ts';
-import { perform } from '../commands/operate-cluster.ts';
+import { perform } from '../operations/operate-cluster.ts';
 import type { KeyTarget } from './keys-of.ts';
 
 /** Runs a change as a plan. With `seenRevision`, only if the key still has it; 0 stands for a missing key. */

@@ -2,8 +2,8 @@ import { window } from 'vscode';
 import { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { secretsFor } from '../ask-secrets.ts';
-import { chooseConnection } from '../choose.ts';
+import { secretsFor } from '../connection/ask-secrets.ts';
+import { chooseConnection } from '../ui/choose.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { readRunSettings } from '../settings.ts';
 

@@ -3,7 +3,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { objectUri, objectTargetOf } from './object-document.ts';
-import { knownFactsOf, openManifests } from '../manifests.ts';
+import { knownFactsOf, openManifests } from '../files/manifests.ts';
 
 export async function compareObject(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
 	const target = objectTargetOf(cluster, object);

@@ -4,7 +4,7 @@ import type { FactName } from '../../model/facts.ts';
 import { roleFor } from '../../report/minimal-role.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { chooseRun } from '../choose.ts';
+import { chooseRun } from '../ui/choose.ts';
 import type { SessionRun, Source } from '../session.ts';
 
 /** A tree row of a run with missing permissions. */

@@ -7,14 +7,14 @@ import type { ComponentSpec } from '../../model/facts.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { clusterKeyOf } from '../choose.ts';
-import { editorHost } from '../diagnose.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
+import { editorHost } from '../diagnosis/diagnose.ts';
 import { chooseContext } from './choose-context.ts';
-import { openManifests } from '../manifests.ts';
+import { openManifests } from '../files/manifests.ts';
 import { opensPage, readRunSettings } from '../settings.ts';
-import { unlessCancelled } from '../unless-cancelled.ts';
-import { showResult } from '../show-result.ts';
-import { ErrorWithAction } from '../error-with-action.ts';
+import { unlessCancelled } from '../ui/unless-cancelled.ts';
+import { showResult } from '../diagnosis/show-result.ts';
+import { ErrorWithAction } from '../ui/error-with-action.ts';
 
 /** Diagnoses a context, with the access to etcd that the user allowed, or a backup. Returns the report. */
 export async function diagnoseContext(app: App, cluster?: unknown, deep = false): Promise<Report | undefined> {
@@ -38,7 +38,7 @@ export function diagnoseEntry(app: App, entry: ContextEntry, overrides: Override
 			if (opensPage()) {
 				// A notification cuts the reason off, and has no way to try again.
 				app.clusters.refresh(entry.key);
-				await (await import('../cluster-page.ts')).showClusterPage(app, entry.key, true);
+				await (await import('../page/cluster-page.ts')).showClusterPage(app, entry.key, true);
 			}
 			const why = 'reason' in state ? state.reason : t('This cluster is not connected.');
 			const message = t('Could not diagnose {0}: {1}', name, why);

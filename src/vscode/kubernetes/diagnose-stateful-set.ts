@@ -7,11 +7,11 @@ import type { Report } from '../../engine/report.ts';
 import { labelOfSet, type EtcdSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { shortNameOf } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
-import { editorHost } from '../diagnose.ts';
-import { parseManifests } from '../manifests.ts';
+import { editorHost } from '../diagnosis/diagnose.ts';
+import { parseManifests } from '../files/manifests.ts';
 import { readRunSettings } from '../settings.ts';
-import { showResult } from '../show-result.ts';
-import { unlessCancelled } from '../unless-cancelled.ts';
+import { showResult } from '../diagnosis/show-result.ts';
+import { unlessCancelled } from '../ui/unless-cancelled.ts';
 import { keyOfSet, type SetPlace } from './stateful-set-key.ts';
 
 type Allowed = Pick<SetOptions, 'route' | 'readsSecrets'>;

@@ -5,7 +5,7 @@ import { isObject } from '../../base/shapes.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { dayAndTime } from '../time.ts';
+import { dayAndTime } from '../ui/time.ts';
 import type { RowNode } from './row-node.ts';
 
 export interface Target {
@@ -57,7 +57,7 @@ export async function renderObject(app: App, key: string): Promise<string> {
 	}
 	const [{ objectText }, { timeInWords }] = await Promise.all([
 		import('../../app/browse/object-text.ts'),
-		import('./backup-node.ts'),
+		import('../backups/backup-node.ts'),
 	]);
 	const source = backup && t('State in the backup of {0}', timeInWords(backup));
 	const signal = AbortSignal.timeout(seen === undefined ? limitsMs.without : limitsMs.withLastState);

@@ -1,7 +1,7 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import type { Row } from '../../app/browse/rows.ts';
 import { isClusterApiCluster } from '../../kubernetes/cluster-api/objects.ts';
-import { isBackupKey } from './backups.ts';
+import { isBackupKey } from '../backups/backups.ts';
 import { keyOfSet } from './stateful-set-key.ts';
 import { ActionNode } from '../tree/action-node.ts';
 import { severityIcon, treeItem } from '../tree/item.ts';

@@ -20,7 +20,7 @@ import { treeItem } from '../tree/item.ts';
 import { noteNode } from '../tree/note-node.ts';
 import type { WatchingSection } from '../tree/section-watches.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
-import { asOf } from '../time.ts';
+import { asOf } from '../ui/time.ts';
 import { RowNode } from './row-node.ts';
 
 export type Section = SectionName | 'clusterApi';

@@ -1,9 +1,9 @@
 import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, type TextDocument } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { describeProposal } from '../../config/editor/proposal-title.ts';
-import { commandLink, pageCommands } from '../command-link.ts';
-import { actionsOf, type FindingAction } from '../finding-actions.ts';
-import { findMarked } from '../live-markers.ts';
+import { commandLink, pageCommands } from '../page/command-link.ts';
+import { actionsOf, type FindingAction } from '../findings/finding-actions.ts';
+import { findMarked } from '../findings/live-markers.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
 
 /** The hover has these, too. */

@@ -1,10 +1,10 @@
 import type { Uri } from 'vscode';
 import type { ParsedFile } from '../../config/parse/index.ts';
 import type { App } from '../app.ts';
-import { readFileAnswers } from '../file-answers.ts';
-import { isNamedBy } from '../manifest-files.ts';
-import { knownFactsOf } from '../manifests.ts';
-import type { PlacedRun } from '../own-files.ts';
+import { readFileAnswers } from '../files/file-answers.ts';
+import { isNamedBy } from '../files/manifest-files.ts';
+import { knownFactsOf } from '../files/manifests.ts';
+import type { PlacedRun } from '../files/own-files.ts';
 
 /** Whether an open file belongs to a cluster, by what is known without connecting. */
 export async function belongsTo(app: App, key: string, uri: Uri, file: ParsedFile): Promise<boolean> {

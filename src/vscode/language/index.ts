@@ -53,7 +53,7 @@ function registerProviders(ours: DocumentFilter[], understood: Understood, lens:
 		languages.registerCodeLensProvider(ours, {
 			async provideCodeLenses(document) {
 				const file = await understood.of(document);
-				return file && (await import('./preview-lens.ts')).listPreviewLenses(document, file);
+				return file && (await import('../kubeadm/preview-lens.ts')).listPreviewLenses(document, file);
 			},
 		}),
 	);

@@ -1,7 +1,7 @@
 import { Diagnostic, DiagnosticSeverity, type Range } from 'vscode';
 import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
 import type { Severity } from '../../model/finding.ts';
-import { checkLink } from '../check-page.ts';
+import { checkLink } from '../findings/check-page.ts';
 
 const source = 'Quorum';
 

@@ -5,7 +5,7 @@ import { answersOf, failedReplies } from '../../model/reply.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { yamlText } from '../../base/yaml-text.ts';
 import { roleWord, sizeOf } from '../../report/report-words.ts';
-import { memberAlarms } from '../member-properties.ts';
+import { memberAlarms } from './member-properties.ts';
 import { podOf, podStateOf } from './member-pods.ts';
 
 /** All that is known of a member as YAML, with the names of etcd's status. Omits unknown values. */

@@ -5,8 +5,8 @@ import { t } from '../../base/localize.ts';
 import { plain } from '../../base/plain.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { isAboutMember } from '../member-properties.ts';
-import { asOf } from '../time.ts';
+import { isAboutMember } from './member-properties.ts';
+import { asOf } from '../ui/time.ts';
 import { memberDetails } from './member-details.ts';
 import { findMember, memberTargetOf, type FoundMember } from './member-of.ts';
 

@@ -8,7 +8,7 @@ import { t } from '../../base/localize.ts';
 import { withDeadline } from '../../base/node/with-deadline.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
+import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 import { hostOfMember, logCommands } from './host-commands.ts';
 import type { FoundMember } from './member-of.ts';
 import { podOf } from './member-pods.ts';

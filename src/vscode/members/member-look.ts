@@ -3,7 +3,7 @@ import type { MemberSummary } from '../../model/members.ts';
 import { roleWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
-import { memberProperties } from '../member-properties.ts';
+import { memberProperties } from './member-properties.ts';
 import { podStateOf } from './member-pods.ts';
 
 export interface MemberLook {

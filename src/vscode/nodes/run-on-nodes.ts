@@ -5,11 +5,11 @@ import { diagnoseNodes, type NodeChoice } from '../../app/nodes/diagnose-nodes.t
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster } from '../clusters/cluster.ts';
-import { editorHost } from '../diagnose.ts';
-import { openManifests } from '../manifests.ts';
+import { editorHost } from '../diagnosis/diagnose.ts';
+import { openManifests } from '../files/manifests.ts';
 import type { SessionRun, Source } from '../session.ts';
 import { readRunSettings } from '../settings.ts';
-import { unlessCancelled } from '../unless-cancelled.ts';
+import { unlessCancelled } from '../ui/unless-cancelled.ts';
 import { hostFilesOf } from './host-files.ts';
 import { thisMachineKey } from './this-machine.ts';
 

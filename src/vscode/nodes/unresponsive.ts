@@ -2,7 +2,7 @@ import { findingsOf } from '../../engine/report.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import type { App } from '../app.ts';
-import { isBackupKey } from '../kubernetes/backups.ts';
+import { isBackupKey } from '../backups/backups.ts';
 import type { SessionRun } from '../session.ts';
 
 /** Checks that show that something on a node does not respond. The reason is on that node. */

@@ -3,7 +3,7 @@ import { parseBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { Plan } from '../../operations/plan.ts';
-import type { WorkspaceFile } from '../manifest-files.ts';
+import type { WorkspaceFile } from '../files/manifest-files.ts';
 
 /** Finds the files of the workspace that belong to the cluster. */
 type FindFiles = () => Promise<readonly WorkspaceFile[]>;

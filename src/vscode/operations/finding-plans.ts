@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Finding, Subject } from '../../model/finding.ts';
 import type { SessionRun, Source } from '../session.ts';
-import { isBackupKey } from '../kubernetes/backups.ts';
+import { isBackupKey } from '../backups/backups.ts';
 import type { Operation } from './cluster-operations.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';

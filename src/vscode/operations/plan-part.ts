@@ -3,8 +3,8 @@ import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { planSection, type PlanView, type StepView } from '../../operations/plan-section.ts';
 import type { App } from '../app.ts';
-import { isPageVisible, setPagePart, showClusterPage } from '../cluster-page.ts';
-import { commandLink, pageCommands } from '../command-link.ts';
+import { isPageVisible, setPagePart, showClusterPage } from '../page/cluster-page.ts';
+import { commandLink, pageCommands } from '../page/command-link.ts';
 import { PlanButtons, type Button } from './plan-buttons.ts';
 
 /** By cluster key: a page shows one plan. */

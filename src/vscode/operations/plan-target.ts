@@ -1,6 +1,6 @@
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
-import { chooseConnection, clusterKeyOf } from '../choose.ts';
+import { chooseConnection, clusterKeyOf } from '../ui/choose.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 
 /** A cluster whose etcd a plan can reach: a saved connection, or a kubeconfig context. */

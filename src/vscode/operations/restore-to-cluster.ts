@@ -16,11 +16,11 @@ import { objectLabel, referenceOf } from '../../model/kubernetes.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { prepareUndelete, type Prepared } from '../../operations/run/kubernetes/prepare-undelete.ts';
 import type { App } from '../app.ts';
-import { timeInWords, timeOfDeletion, type DeletionRow } from '../kubernetes/backup-node.ts';
-import { chooseBackup } from '../kubernetes/choose-backup.ts';
+import { timeInWords, timeOfDeletion, type DeletionRow } from '../backups/backup-node.ts';
+import { chooseBackup } from '../backups/choose-backup.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';
 import { readRunSettings } from '../settings.ts';
-import { signalOf, unlessCancelled } from '../unless-cancelled.ts';
+import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 import { runAtApiServer } from './run-plan.ts';
 
 /** `what` is a backup, or one of its deleted objects. */

@@ -4,7 +4,7 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
-import { secretsFor } from '../ask-secrets.ts';
+import { secretsFor } from '../connection/ask-secrets.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { PlanPart } from './plan-part.ts';
 import { walkPlan, type Walk } from './walk-plan.ts';

@@ -1,10 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { shortNameOf } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
-import { foundInFiles } from '../choose.ts';
+import { foundInFiles } from '../ui/choose.ts';
 import type { Cluster } from '../clusters/cluster.ts';
-import { setContext } from '../context-keys.ts';
-import { BackupNode } from '../kubernetes/backup-node.ts';
+import { setContext } from '../ui/context-keys.ts';
+import { BackupNode } from '../backups/backup-node.ts';
 import { ContextNode } from '../kubernetes/context-node.ts';
 import { ActionNode } from './action-node.ts';
 import { ClusterNode } from './cluster-node.ts';
@@ -52,7 +52,7 @@ async function findThisMachine(): Promise<TreeNode[]> {
 }
 
 async function findInFiles(): Promise<TreeNode[]> {
-	const found = await (await import('../found-cluster.ts')).findCluster();
+	const found = await (await import('../connection/found-cluster.ts')).findCluster();
 	if (!found) {
 		return [];
 	}

@@ -3,9 +3,9 @@ import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { groupTitle } from '../../report/report-words.ts';
-import { isBackupKey } from '../kubernetes/backups.ts';
+import { isBackupKey } from '../backups/backups.ts';
 import type { SessionRun } from '../session.ts';
-import { countsInWords } from '../words-of.ts';
+import { countsInWords } from '../ui/words-of.ts';
 
 export const groupings = ['cause', 'severity', 'cluster', 'check'] as const;
 export type Grouping = (typeof groupings)[number];

@@ -2,7 +2,7 @@ import { env, ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import type { Catalogued } from '../../operations/run/plans.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
-import { dayAndTime } from '../time.ts';
+import { dayAndTime } from '../ui/time.ts';
 import { treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 

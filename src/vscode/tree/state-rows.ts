@@ -3,7 +3,7 @@ import { findingsOf } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { membersOf } from '../members/member-pods.ts';
-import { asOf } from '../time.ts';
+import { asOf } from '../ui/time.ts';
 import { ActionNode } from './action-node.ts';
 import { healthMark } from './cluster-words.ts';
 import { severityIcon } from './item.ts';

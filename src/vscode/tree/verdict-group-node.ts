@@ -2,7 +2,7 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import type { CheckVerdict } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { SessionRun } from '../session.ts';
-import { asOf } from '../time.ts';
+import { asOf } from '../ui/time.ts';
 import { checksInWords } from './cluster-words.ts';
 import { treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';

@@ -41,7 +41,7 @@ const inTable = declared.filter(id => id !== 'quorum.applyAllFixes');
 
 describe('The manifest', () => {
 	it('declares exactly the commands of the code', () => {
-		const table = readFileSync('src/vscode/commands/index.ts', 'utf8');
+		const table = readFileSync('src/vscode/commands.ts', 'utf8');
 		assert.deepEqual(inTable.toSorted(), named(table, /'(quorum\.\w+)':/g));
 		assert.ok(contributes.commands.every(({ category }) => category === 'Quorum'));
 	});

@@ -15,7 +15,7 @@ import { toJson } from '../../../src/report/json.ts';
 import { toLintText } from '../../../src/report/lint-text.ts';
 import { toPrometheus } from '../../../src/report/prometheus.ts';
 import { toText } from '../../../src/report/text.ts';
-import { summaryInWords } from '../../../src/vscode/words-of.ts';
+import { summaryInWords } from '../../../src/vscode/ui/words-of.ts';
 import { factsOf, now } from '../../support/facts.ts';
 import { expectBugs } from '../../support/fail-on-bugs.ts';
 import { runInProcess } from '../../support/run-in-process.ts';

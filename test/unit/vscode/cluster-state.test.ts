@@ -10,7 +10,7 @@ import { identify } from '../../../src/model/members.ts';
 import { appearanceOf, clusterStateOf } from '../../../src/vscode/clusters/cluster-state.ts';
 import { knownAfter, nothingKnown, type Knowledge } from '../../../src/vscode/clusters/knowledge.ts';
 import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-words.ts';
-import { actionsOf } from '../../../src/vscode/finding-actions.ts';
+import { actionsOf } from '../../../src/vscode/findings/finding-actions.ts';
 import type { SessionRun } from '../../../src/vscode/session.ts';
 import { clusterId, each, endpoints, except, factsOf, ids, now, silent, statusOf } from '../../support/facts.ts';
 import { listingOf } from '../../support/kubernetes-facts.ts';

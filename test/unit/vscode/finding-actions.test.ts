@@ -4,7 +4,7 @@ import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { readObject } from '../../../src/kubernetes/client/read-object.ts';
 import type { Subject } from '../../../src/model/finding.ts';
-import { actionsOf } from '../../../src/vscode/finding-actions.ts';
+import { actionsOf } from '../../../src/vscode/findings/finding-actions.ts';
 import { knownHostsOf } from '../../../src/vscode/operations/known-hosts.ts';
 import { factsOf, now, silent } from '../../support/facts.ts';
 import { controlPlaneOf } from '../../support/quorum-kubernetes.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { parseFiles } from '../../../src/config/parse/index.ts';
 import { explain } from '../../../src/engine/explain.ts';
 import { findingsOf } from '../../../src/engine/report.ts';
-import { actionsOf } from '../../../src/vscode/finding-actions.ts';
-import { placeLinkOf } from '../../../src/vscode/finding-place.ts';
+import { actionsOf } from '../../../src/vscode/findings/finding-actions.ts';
+import { placeLinkOf } from '../../../src/vscode/findings/finding-place.ts';
 import { knownAddresses, readNodeChoice } from '../../../src/vscode/nodes/node-hosts.ts';
 import {
 	rememberedHosts,
@@ -13,7 +13,7 @@ import {
 	rememberHosts,
 	rememberNodes,
 } from '../../../src/vscode/nodes/remembered-hosts.ts';
-import { placedAgain, placedIn } from '../../../src/vscode/own-files.ts';
+import { placedAgain, placedIn } from '../../../src/vscode/files/own-files.ts';
 import { except, factsOf, silent } from '../../support/facts.ts';
 import { listingOf } from '../../support/kubernetes-facts.ts';
 import { staticPodOf } from '../../support/kubernetes-objects.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { parseFiles } from '../../../src/config/parse/index.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
-import { filesPart } from '../../../src/vscode/files-part.ts';
-import { placedAgain, placedIn, type PlacedRun } from '../../../src/vscode/own-files.ts';
+import { filesPart } from '../../../src/vscode/page/files-part.ts';
+import { placedAgain, placedIn, type PlacedRun } from '../../../src/vscode/files/own-files.ts';
 import { each, memberOf, statusOf } from '../../support/facts.ts';
 import { etcdPod } from '../config/parse/sample.ts';
 import { runOf } from './run-of.ts';

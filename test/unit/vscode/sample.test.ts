@@ -4,7 +4,7 @@ import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { parseFiles, specsOf, type SourceFile } from '../../../src/config/parse/index.ts';
-import { placedAgain, placedIn } from '../../../src/vscode/own-files.ts';
+import { placedAgain, placedIn } from '../../../src/vscode/files/own-files.ts';
 import type { SessionRun, Source } from '../../../src/vscode/session.ts';
 
 const source: Source = { key: 'sample', name: 'sample', kind: 'recording', skipVerify: false };

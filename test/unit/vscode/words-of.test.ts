@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { summaryInWords } from '../../../src/vscode/words-of.ts';
+import { summaryInWords } from '../../../src/vscode/ui/words-of.ts';
 import { each, silent, statusOf } from '../../support/facts.ts';
 import { runOf } from './run-of.ts';
 

@@ -9,7 +9,7 @@ import { readObject } from '../../../../src/kubernetes/client/read-object.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { stepsInMarkdown } from '../../../../src/report/markdown-steps.ts';
 import { toText } from '../../../../src/report/text.ts';
-import { actionsOf } from '../../../../src/vscode/finding-actions.ts';
+import { actionsOf } from '../../../../src/vscode/findings/finding-actions.ts';
 import {
 	answering,
 	each,

@@ -1,0 +1,41 @@
+import { basename, dirname } from 'node:path';
+import { commands, ProgressLocation, Uri, window } from 'vscode';
+import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
+import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+
+/** Adds a snapshot or data directory to the clusters; prompts for the file if it is missing. Returns its key. */
+export default async function openBackup(app: App, file?: unknown): Promise<string | undefined> {
+	const path = file instanceof Uri ? file.fsPath : (clusterKeyOf(file) ?? (await askFile()));
+	if (path === undefined) {
+		return undefined;
+	}
+	const { openChoosing } = await import('../storage/choose-in-archive.ts');
+	const title = t('Reading {0}', basename(path));
+	const opened = await window.withProgress(
+		{ location: ProgressLocation.Notification, title, cancellable: true },
+		(_, token) =>
+			unlessCancelled(
+				token,
+				openChoosing(wholeOf(path), each => app.backups.open(each, signalOf(token))),
+			),
+	);
+	if (opened) {
+		await commands.executeCommand('quorum.clusters.focus');
+	}
+	return opened?.key;
+}
+
+async function askFile(): Promise<string | undefined> {
+	const title = t('Select a snapshot of etcd, or member/snap/db in a data directory');
+	const [uri] = (await window.showOpenDialog({ title, canSelectMany: false })) ?? [];
+	return uri?.fsPath;
+}
+
+/** The data directory of a database, because its WAL goes back further. */
+function wholeOf(path: string): string {
+	const folders = [dirname(path), dirname(dirname(path))] as const;
+	const isOfMember = basename(path) === 'db' && basename(folders[0]) === 'snap' && basename(folders[1]) === 'member';
+	return isOfMember ? dirname(folders[1]) : path;
+}

@@ -1,8 +1,0 @@
-import { env } from 'vscode';
-import { t } from '../../base/localize.ts';
-import type { Report } from '../../engine/report.ts';
-import { showExplanation } from '../explain/show-explanation.ts';
-
-export default async function explainClipboard(): Promise<Report> {
-	return showExplanation({ name: t('Clipboard'), text: await env.clipboard.readText() });
-}

@@ -1,0 +1,33 @@
+import type { App } from '../app.ts';
+import { secretsFor } from '../connection/ask-secrets.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
+import { chooseCluster } from '../ui/choose-cluster.ts';
+import { runDiagnosis } from './diagnose.ts';
+import { setOfKey } from '../kubernetes/stateful-set-key.ts';
+import { showResult } from './show-result.ts';
+
+/** Diagnoses a connection, a context, a StatefulSet or a backup. Returns the report for tests and other extensions. */
+export default async function diagnoseEtcd(app: App, cluster?: unknown): Promise<unknown> {
+	return diagnoseAndTell(app, cluster, false);
+}
+
+export async function diagnoseAndTell(app: App, cluster: unknown, deep: boolean): Promise<unknown> {
+	const set = setOfKey(clusterKeyOf(cluster));
+	if (set) {
+		return (await import('../kubernetes/diagnose-stateful-set.ts')).diagnoseSet(app, set, deep);
+	}
+	const chosen = await chooseCluster(app, cluster);
+	if (!chosen) {
+		return undefined;
+	}
+	if (!('connection' in chosen)) {
+		return (await import('../kubernetes/diagnose-context.ts')).diagnoseContext(app, chosen.key, deep);
+	}
+	const joins = app.session.isRunning(chosen.key);
+	const secrets = await secretsFor(app, chosen);
+	const run = secrets && (await runDiagnosis(app, chosen, secrets, deep));
+	if (run && !joins) {
+		await showResult(app, run);
+	}
+	return run?.report;
+}

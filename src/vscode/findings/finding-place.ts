@@ -1,0 +1,37 @@
+import { t } from '../../base/localize.ts';
+import type { ExplainedCause } from '../../engine/explain.ts';
+import { objectOfProblem } from '../../kubernetes/analysis/object-of-finding.ts';
+import { findingKey, type Finding } from '../../model/finding.ts';
+import { shortLocation, type PageAction } from '../../report/page/links.ts';
+import { commandLink } from '../page/command-link.ts';
+import type { SessionRun } from '../session.ts';
+
+/** Identifies a cause among the keys of findings. */
+export function causeKey({ cause, because }: ExplainedCause): string {
+	return `${cause} ${because}`;
+}
+
+/** A cause is shown at its own setting, or else at its first finding. */
+export function findingFor({ anchor, location, findings }: ExplainedCause): Finding | undefined {
+	const [first] = findings;
+	if (!first || !anchor) {
+		return first && location ? { ...first, location } : first;
+	}
+	const { location: _ofFinding, ...finding } = first;
+	return location ? { ...finding, anchor, location } : { ...finding, anchor };
+}
+
+/** A link to the line of a finding or cause: in a file, in an object of the cluster, or in the status document. */
+export function placeLinkOf(run: SessionRun, about: Finding | ExplainedCause): PageAction | undefined {
+	const [finding, key] = 'cause' in about ? [findingFor(about), causeKey(about)] : [about, findingKey(about)];
+	return finding && { label: placeLabel(run, finding), href: commandLink('quorum.showFinding', run.source.key, key) };
+}
+
+function placeLabel({ collected }: SessionRun, finding: Finding): string {
+	const { location } = finding;
+	if (location) {
+		return shortLocation(location);
+	}
+	const object = objectOfProblem(finding, collected.facts);
+	return object ? `${object.kind}/${object.metadata.name}` : t('Show Status');
+}

@@ -1,0 +1,43 @@
+import { Disposable, languages, Uri, workspace } from 'vscode';
+import type { App } from '../app.ts';
+import { statusUri } from '../documents/show.ts';
+import { followFiles } from '../files/follow-files.ts';
+import type { SessionRun } from '../session.ts';
+
+/** Shows the findings of all clusters in the Problems view, each on the line that `finderOf` gives. */
+export function registerLiveDiagnostics(app: App): Disposable {
+	const collection = languages.createDiagnosticCollection('quorum-live');
+	let timer: NodeJS.Timeout | undefined;
+	let shown: readonly SessionRun[] = [];
+	const update = async () => {
+		if (shown.length + app.clusters.runs().length === 0) {
+			return;
+		}
+		const { markersOf } = await import('./live-markers.ts');
+		shown = app.clusters.runs();
+		const byFile = Map.groupBy(shown.flatMap(markersOf), ({ uri }) => uri.toString());
+		collection.clear();
+		collection.set([...byFile].map(([uri, each]) => [Uri.parse(uri), each.map(({ diagnostic }) => diagnostic)]));
+	};
+	const soon = () => {
+		clearTimeout(timer);
+		timer = setTimeout(() => void update().catch(error => app.log.bug(error)), 0);
+	};
+	const onCluster = (key: string | undefined) => {
+		const run = key === undefined ? undefined : app.clusters.stateOf(key).shown;
+		if (run) {
+			app.documents.refresh(statusUri(run));
+		}
+		soon();
+	};
+	// An object is read again when it is opened, and its lines can differ from those of the run.
+	const onDocument = ({ uri }: { readonly uri: Uri }) => uri.scheme === 'quorum' && soon();
+	return Disposable.from(
+		collection,
+		followFiles(app),
+		app.clusters.onDidChange(onCluster),
+		workspace.onDidOpenTextDocument(onDocument),
+		workspace.onDidChangeTextDocument(({ document }) => onDocument(document)),
+		{ dispose: () => clearTimeout(timer) },
+	);
+}

@@ -1,0 +1,74 @@
+import { DiagnosticRelatedInformation, type Diagnostic, type Uri } from 'vscode';
+import { t } from '../../base/localize.ts';
+import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
+import { stepText } from '../../engine/action-text.ts';
+import { causeOfFinding } from '../../engine/cause-of-finding.ts';
+import { findingsOf } from '../../engine/report.ts';
+import { severities, type Finding } from '../../model/finding.ts';
+import { statusDocumentOf } from '../documents/status-document.ts';
+import { finderOf, statusLocation } from './finding-location.ts';
+import { createMarker } from '../language/marker.ts';
+import type { SessionRun } from '../session.ts';
+import { dayAndTime } from '../ui/time.ts';
+
+export interface Marker {
+	readonly uri: Uri;
+	readonly diagnostic: Diagnostic;
+}
+
+/** What a marker stands for: the findings of one cause on one line, the most severe first. */
+export interface MarkedFindings {
+	readonly run: SessionRun;
+	readonly findings: readonly [Finding, ...Finding[]];
+}
+
+const marked = new WeakMap<Diagnostic, MarkedFindings>();
+
+/** Undefined if the marker is not from a cluster. */
+export function findMarked(diagnostic: Diagnostic): MarkedFindings | undefined {
+	return marked.get(diagnostic);
+}
+
+export function markersOf(run: SessionRun): Marker[] {
+	const find = finderOf(run);
+	const placed = findingsOf(run.report)
+		.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
+		.map(finding => ({ finding, place: find(finding) }));
+	const groups = Map.groupBy(placed, ({ finding, place: { uri, range } }) =>
+		[uri.toString(), range.start.line, causeOfFinding(run.report, finding)?.cause ?? finding.check].join(' '),
+	);
+	return [...groups.values()].flatMap(([first, ...others]) => {
+		if (!first) {
+			return [];
+		}
+		const { finding, place } = first;
+		const diagnostic = createMarker(place.range, liveMessageOf(run, finding), finding.severity, finding.check);
+		diagnostic.relatedInformation = [
+			...others.map(other => new DiagnosticRelatedInformation(other.place, withoutCodeMarks(other.finding.message))),
+			...linkToMember(run, finding),
+		];
+		marked.set(diagnostic, { run, findings: [finding, ...others.map(other => other.finding)] });
+		return [{ uri: place.uri, diagnostic }];
+	});
+}
+
+function linkToMember(run: SessionRun, { subject }: Finding): DiagnosticRelatedInformation[] {
+	if (subject.kind !== 'member') {
+		return [];
+	}
+	const { name, endpoint } = subject;
+	const where = statusLocation(run, statusDocumentOf(run).lineOf(subject));
+	return [
+		new DiagnosticRelatedInformation(where, t('Status of member {0}', name ? `${name} (${endpoint})` : endpoint)),
+	];
+}
+
+function liveMessageOf({ source, report }: SessionRun, finding: Finding): string {
+	const [first, ...more] = causeOfFinding(report, finding)?.steps ?? [];
+	const advice = first ? [stepText(first), ...(first.commands ?? [])] : [finding.remedy];
+	if (more.length > 0) {
+		advice.push(t('The cluster page shows the next steps.'));
+	}
+	const time = dayAndTime(Math.max(report.takenAt, finding.firstSeenAt ?? 0));
+	return `${t('{0}: {1} ({2})', source.name, finding.message, time)}\n${advice.join('\n')}`;
+}

@@ -1,0 +1,25 @@
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import type { App } from '../app.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
+import { repairOf, repairOperation } from './finding-plans.ts';
+import { FindingNode } from '../tree/finding-node.ts';
+import { perform } from './operate-cluster.ts';
+import { FindingGroupNode } from '../tree/finding-group-node.ts';
+
+/** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, and a member. */
+export default async function fixFinding(
+	app: App,
+	from?: unknown,
+	id?: unknown,
+	member?: unknown,
+): Promise<PlanEnd | undefined> {
+	const [key, check = '', memberId] =
+		from instanceof FindingNode || from instanceof FindingGroupNode
+			? (from.repair?.args ?? [])
+			: [clusterKeyOf(from), String(id), typeof member === 'string' ? member : undefined];
+	const repair = key === undefined ? undefined : repairOf(check, { kind: 'connection', key }, memberId);
+	if (key === undefined || repair === undefined) {
+		return undefined;
+	}
+	return perform(app, key, repairOperation(repair, memberId));
+}

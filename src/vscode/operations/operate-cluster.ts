@@ -1,0 +1,28 @@
+import { window } from 'vscode';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import type { Operation } from './cluster-operations.ts';
+import { choosePlanTarget } from './plan-target.ts';
+
+/** Prompts for an operation on the cluster and runs it through the plan runner. */
+export default async function operateCluster(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
+	const target = await choosePlanTarget(app, cluster);
+	const { clusterOperations } = await import('./cluster-operations.ts');
+	const placeHolder = target && t('Select an operation for {0}. You can review the plan before it runs.', target.name);
+	const chosen =
+		placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder, ignoreFocusOut: true }));
+	return target && chosen ? perform(app, target.key, chosen) : undefined;
+}
+
+/** Reads the state of a connection or context, creates the plan, and runs it on the cluster's page. Returns the result. */
+export async function perform(
+	app: App,
+	cluster: unknown,
+	operation: Pick<Operation, 'plan'> & { readonly label?: string },
+): Promise<PlanEnd | undefined> {
+	const target = await choosePlanTarget(app, cluster);
+	const { performOnPage } = await import('./perform-on-page.ts');
+	const retry = () => perform(app, target?.key, operation);
+	return target && performOnPage(app, target, { label: t('New plan'), ...operation }, retry);
+}

@@ -1,0 +1,36 @@
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import type { ClusterHosts } from './recovery.ts';
+
+/** Asks for the cluster, its hosts and a method of recovery, then runs the plan. Changes nothing if canceled. */
+export default async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
+	const { chooseClusterHosts } = await import('./recovery.ts');
+	const cluster = await chooseClusterHosts(app, arg);
+	return cluster && recover(app, cluster);
+}
+
+async function recover(app: App, cluster: ClusterHosts): Promise<PlanEnd | undefined> {
+	const { chooseSnapshot, chooseWay, inspectHosts } = await import('./recovery.ts');
+	const { demandRecovery, planOf } = await import('../../operations/run/recover/recover.ts');
+	const { saved, secrets, hosts } = cluster;
+	const seen = await inspectHosts(app, cluster);
+	if (!seen) {
+		return undefined;
+	}
+	demandRecovery(seen, 'start');
+	const [first] = seen.decision.ways;
+	const isStop = first?.kind === 'stop-new-cluster';
+	const way = isStop ? first : await chooseWay(seen);
+	const snapshot = way?.kind === 'restore-snapshot' ? await chooseSnapshot(seen) : undefined;
+	if (!way || (way.kind === 'restore-snapshot' && snapshot === undefined)) {
+		return undefined;
+	}
+	app.log.info(t('Recovery: {0}', way.kind));
+	const { runPlan } = await import('./run-plan.ts');
+	const choice = { kind: way.kind, name: saved.connection.name, ...(snapshot !== undefined && { snapshot }) };
+	const plan = await planOf(seen, choice, new AbortController().signal);
+	const end = await runPlan(app, saved, secrets, plan, hosts.secrets);
+	// Possible losses are only known after the new cluster is stopped.
+	return isStop && end?.outcome === 'completed' ? recover(app, cluster) : end;
+}

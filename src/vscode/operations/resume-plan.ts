@@ -1,0 +1,41 @@
+import { window } from 'vscode';
+import type { PlanEnd } from '../../operations/run/execute-plan.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { isFinished } from '../../operations/journal.ts';
+import { clusterLabel, isForApiServer } from '../../operations/plan.ts';
+import type { App } from '../app.ts';
+
+/** Lists the unfinished plans, newest first, and resumes the selected one. */
+export default async function resumePlan(app: App): Promise<PlanEnd | undefined> {
+	const { allJournals } = await import('../../operations/run/plans.ts');
+	const journals = await allJournals(undefined, message => void window.showWarningMessage(message));
+	const open = journals.filter(journal => !isFinished(journal)).reverse();
+	if (open.length === 0) {
+		throw new ExpectedError(t('No interrupted plans found.'));
+	}
+	const items = open.map(({ plan }) => ({
+		label: plan.title,
+		description: clusterLabel(plan.cluster),
+		detail: plan.id,
+		plan,
+	}));
+	const chosen = await window.showQuickPick(items, { placeHolder: t('Select a plan'), ignoreFocusOut: true });
+	if (chosen && isForApiServer(chosen.plan)) {
+		const { chooseContext } = await import('../kubernetes/choose-context.ts');
+		const { runAtApiServer } = await import('./run-plan.ts');
+		const entry = await chooseContext(app, chosen.plan.cluster.name);
+		return entry && runAtApiServer(app, entry, chosen.plan, { isResumed: true });
+	}
+	const saved = chosen && (await app.connections.find(chosen.plan.cluster.name));
+	if (chosen && !saved) {
+		const { entries } = await app.kubernetes.contexts();
+		const entry = entries.find(({ context }) => context.name === chosen.plan.cluster.name);
+		if (!entry) {
+			throw new ExpectedError(t('Connection "{0}" no longer exists.', clusterLabel(chosen.plan.cluster)));
+		}
+		return (await import('./context-access.ts')).resumeThrough(app, entry, chosen.plan);
+	}
+	const { resumeIn } = await import('./run-plan.ts');
+	return chosen && saved ? resumeIn(app, saved, chosen.plan) : undefined;
+}

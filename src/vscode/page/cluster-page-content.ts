@@ -1,0 +1,146 @@
+import { t } from '../../base/localize.ts';
+import { explain } from '../../engine/explain.ts';
+import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
+import type { Location } from '../../model/finding.ts';
+import type { Html } from '../../report/page/html.ts';
+import type { PageAction, PageLinks } from '../../report/page/links.ts';
+import { liveBodyOf } from '../../report/page/page.ts';
+import type { App } from '../app.ts';
+import { commandLink, pageCommands as commands } from './command-link.ts';
+import type { Cluster, ClusterState } from '../clusters/cluster.ts';
+import { actionsOf } from '../findings/finding-actions.ts';
+import { placeLinkOf } from '../findings/finding-place.ts';
+import { etcdAccessPart } from '../kubernetes/etcd-access-part.ts';
+import type { SessionRun } from '../session.ts';
+import { dayAndTime } from '../ui/time.ts';
+import { fileUriOf } from '../nodes/host-document.ts';
+import { offersNodes } from '../nodes/unresponsive.ts';
+
+export { documentOf } from '../../report/page/page.ts';
+
+/** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
+export function bodyOf(app: App, key: string, cluster: Cluster | undefined, parts: readonly Html[]): Html {
+	const state = app.clusters.stateOf(key);
+	const { shown, health, diagnosis } = state;
+	const links = { ...(shown && linksOf(shown)), actions: cluster ? clusterActions(app, cluster, state) : [] };
+	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
+	const accessPart = entry && shown && etcdAccessPart(app.globalState, entry, state.facts, commandLink);
+	const isOld = !health.isLive;
+	// A poll reads no nodes.
+	const areNodesOld = hasChanged(state);
+	const sentence =
+		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
+	return liveBodyOf(
+		shown && { ...shown, facts: state.facts, controlPlane: controlPlaneOf(state.facts, areNodesOld), checks: [] },
+		links,
+		{
+			key,
+			name: cluster?.name ?? shown?.source.name ?? '',
+			health: { ...health, sentence },
+			isOld,
+			isDiagnosed: diagnosis !== undefined,
+			hasChanged: hasChanged(state),
+			status: statusOf(state),
+			notes: notesOf(state, cluster),
+			parts: accessPart ? [...parts, accessPart] : parts,
+		},
+	);
+}
+
+function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterState): string {
+	const live = isConnecting ? t('connecting…') : health.isLive ? t('live') : '';
+	const diagnosed = diagnosis ? t('diagnosed at {0}', dayAndTime(diagnosis.report.takenAt)) : '';
+	return [live, isDiagnosing ? t('diagnosing…') : diagnosed].filter(part => part !== '').join(' · ');
+}
+
+function hasChanged({ shown, diagnosis }: ClusterState): boolean {
+	return diagnosis !== undefined && shown?.report.takenAt !== diagnosis.report.takenAt;
+}
+
+function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {
+	const { shown, problem } = state;
+	const notes: string[] = [];
+	if (!cluster) {
+		notes.push(t('This cluster is no longer in the list.'));
+	}
+	if (shown && problem !== undefined) {
+		notes.push(problem);
+	}
+	if (state.formerId !== undefined) {
+		notes.push(
+			t('Another cluster now responds at this address. Its ID is {0}; before, it was {1}.', state.id, state.formerId),
+		);
+	}
+	if (hasChanged(state)) {
+		notes.push(t('The cluster has changed since the diagnosis.'));
+	}
+	return notes;
+}
+
+function clusterActions(app: App, { key, access }: Cluster, state: ClusterState): PageAction[] {
+	const action = (label: string, command: string, isMain = false) => ({
+		label,
+		href: commandLink(command, key),
+		isMain,
+	});
+	const repair = firstRepair(state);
+	const actions: PageAction[] = repair ? [repair] : [];
+	if (offersNodes(app, key)) {
+		actions.push(action(t('Check the Nodes…'), commands.checkNodes, !repair));
+	} else if (access.kind === 'report' && access.source.kind === 'nodes') {
+		actions.push(action(t('Diagnose Again'), commands.checkNodes, !repair));
+	}
+	if (access.kind !== 'report' || access.source.kind === 'statefulset') {
+		const label = state.diagnosis ? t('Diagnose Again') : t('Diagnose etcd');
+		actions.push(action(label, commands.diagnose, actions.length === 0));
+	}
+	if (['connection', 'context'].includes(access.kind) && (!state.isConnected || state.problem !== undefined)) {
+		actions.push(action(t('Connect'), commands.connect));
+	}
+	if (access.kind === 'connection') {
+		actions.push(action(t('Run Maintenance…'), commands.maintain));
+	}
+	if (state.diagnosis?.report.refused) {
+		actions.push(action(t('Copy Missing RBAC Role'), commands.copyRole));
+	}
+	if (app.session.previous(key)) {
+		actions.push(action(t('Compare with Previous'), commands.compare));
+	}
+	if (state.diagnosis && !app.session.early(key)) {
+		actions.push(action(t('Export Report…'), commands.export));
+	}
+	return actions;
+}
+
+/** The plan for what has to be fixed first, while the diagnosis still describes the cluster. */
+function firstRepair({ run, diagnosis, health }: ClusterState): PageAction | undefined {
+	if (!run || !health.isLive || run.report.takenAt !== diagnosis?.report.takenAt) {
+		return undefined;
+	}
+	const { causes, risks } = explain(run.report);
+	const first = causes[0] ?? risks[0]?.findings[0];
+	const repair = first && actionsOf(run, first).find(({ command }) => command === commands.fix);
+	return repair && { label: repair.title, href: commandLink(repair.command, ...repair.args), isMain: true };
+}
+
+function linksOf(run: SessionRun): PageLinks {
+	return {
+		check: id => commandLink(commands.check, id),
+		fileAt: location => fileLink(run, location),
+		placeOf: about => placeLinkOf(run, about),
+		actionsOf: about =>
+			actionsOf(run, about).map(({ title, command, args, isMain = false }) => ({
+				label: title,
+				href: commandLink(command, ...args),
+				isMain,
+			})),
+		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
+	};
+}
+
+function fileLink(run: SessionRun, { file, line, column, endLine, endColumn }: Location): string | undefined {
+	const uri = fileUriOf(run, file)?.toString();
+	return uri === undefined
+		? undefined
+		: commandLink(commands.show, uri, line - 1, column - 1, endLine - 1, endColumn - 1);
+}
