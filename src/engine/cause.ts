@@ -1,4 +1,5 @@
 import type { FoundCause } from '../model/cause.ts';
+import type { CheckId } from '../model/check-ids.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
@@ -18,7 +19,7 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 	/** Optional facts that give more certainty. */
 	readonly uses?: readonly Use[];
 	/** IDs of the checks whose findings may follow from this cause. */
-	readonly explains: readonly string[];
+	readonly explains: readonly CheckId[];
 	/** Names only the part that failed, not the reason: used if no other cause explains the findings. */
 	readonly isFallback?: true;
 	/** Set by `manualCause`. Any other cause needs an incident that runs its action on a real cluster. */

@@ -1,6 +1,8 @@
+import type { CheckId } from '../model/check-ids.ts';
 import type { FactName, Facts, ListFact } from '../model/facts.ts';
 import type { Finding, Outcome, ProblemData, Severity } from '../model/finding.ts';
 import { idsOf } from '../model/former-check-ids.ts';
+import type { Symptom } from '../model/symptom.ts';
 
 /** A threshold that the user can set. */
 export interface Param {
@@ -22,7 +24,7 @@ export interface Check<
 	Data extends ProblemData = ProblemData,
 > {
 	/** ID and file name of the check. Also the diagnostic code, the settings key and the anchor in the docs. */
-	readonly id: string;
+	readonly id: CheckId;
 	readonly title: string;
 	/** What the user should do about it, in one sentence. */
 	readonly remedy: string;
@@ -31,6 +33,8 @@ export interface Check<
 	readonly isHygiene?: true;
 	/** It reports what no other check knows, so its findings explain nothing. */
 	readonly isCatchAll?: true;
+	/** The kinds of fault elsewhere that its findings can follow from. Write it as a literal: the generator reads it. */
+	readonly symptomOf?: readonly Symptom[];
 	/** Facts that `run` reads. If one is missing, `run` is not called and the verdict is `unknown`. */
 	readonly needs: readonly Need[];
 	/** Optional lists that `run` reads. A missing one is empty; at least one of `needs` and `helps` must be present. */

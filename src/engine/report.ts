@@ -1,12 +1,13 @@
 import type { Vote } from '../model/action.ts';
 import type { ClusterState, FoundCause, KubernetesState } from '../model/cause.ts';
+import type { CheckId } from '../model/check-ids.ts';
 import type { FactName } from '../model/facts.ts';
 import { severities, type Finding, type Verdict } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import type { Permission } from '../model/permission.ts';
 
 export interface CheckVerdict {
-	readonly check: string;
+	readonly check: CheckId;
 	readonly verdict: Verdict;
 }
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
 import { isObject } from '../base/shapes.ts';
+import type { CheckId } from './check-ids.ts';
 import type { FactName } from './facts.ts';
 import { severities } from './finding.ts';
 import type * as F from './finding.ts';
@@ -83,8 +84,11 @@ const proposal = objectOf<F.Proposal>()({
 	version: v.exactOptional(v.object({ from: text, to: text })),
 });
 
+/** Any ID, because other versions have other checks. */
+export const checkIdShape = v.custom<CheckId>(id => typeof id === 'string');
+
 export const findingShape = objectOf<F.Finding>()({
-	check: text,
+	check: checkIdShape,
 	key: v.exactOptional(text),
 	data: v.exactOptional(v.custom<F.ProblemData>(isObject)),
 	formerCheck: v.exactOptional(text),

@@ -1,3 +1,4 @@
+import type { CheckId } from './check-ids.ts';
 import type { DocumentId, FactName } from './facts.ts';
 import type { Fix } from './fix.ts';
 import type { YamlPath } from './yaml-path.ts';
@@ -65,6 +66,8 @@ export interface Problem<Data extends ProblemData = ProblemData> {
 	/** For causes and views, which never read the message. */
 	readonly data?: Data;
 	readonly anchor?: Anchor;
+	/** The place in a file that controls it, if found. Set by a check only for a file of a host. */
+	readonly location?: Location;
 	/** What to do about this problem, if the remedy of the check does not fit. */
 	readonly remedy?: string;
 	/** Overrides the severity of the check. */
@@ -114,7 +117,8 @@ export interface NotApplicable {
 export type Outcome<Data extends ProblemData = ProblemData> = Problem<Data> | Unknown | NotApplicable;
 
 export interface Finding extends Problem {
-	readonly check: string;
+	/** In a stored run, it can be an ID that this version does not have. */
+	readonly check: CheckId;
 	/** Unique in its report, and the same in every language. Missing in runs that earlier releases stored. */
 	readonly key?: string;
 	readonly title: string;
@@ -122,8 +126,6 @@ export interface Finding extends Problem {
 	readonly isHygiene?: true;
 	readonly severity: Severity;
 	readonly remedy: string;
-	/** The place in a file that controls it, if found. */
-	readonly location?: Location;
 	/** Time of the first run that had it without interruption; the time of this run if it is new. Missing if not known. */
 	readonly firstSeenAt?: number;
 	/** Set if it is more severe than in the run before. */

@@ -12,6 +12,7 @@ import { componentIn, machinesOf, type Machine } from '../../host/analysis/machi
 import { explainHost, faultsOf } from '../../host/causes/explain-host.ts';
 import { locateOn } from '../../host/causes/locate.ts';
 import type { FoundCause } from '../../model/cause.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { hostFileName } from '../../model/host.ts';
 import { commandWriter, type CommandAccess } from '../command-writer.ts';
@@ -83,7 +84,7 @@ function parseFilesOf(machine: Machine): ParsedFile[] {
 	return machine.state.files.map(({ path, text }) => parseFile({ path: hostFileName(machine, path), text }));
 }
 
-function failed(check: string, findings: readonly Finding[]): CheckVerdict {
+function failed(check: CheckId, findings: readonly Finding[]): CheckVerdict {
 	return { check, verdict: { kind: 'failed', findings } };
 }
 

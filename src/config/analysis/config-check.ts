@@ -1,5 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
 import { check, type Check } from '../../engine/check.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import { finalAmong } from './belonging-together.ts';
 import { fieldAt, rootOf, type Site } from './config-tree.ts';
 import { isIncomplete } from '../../model/doubt.ts';
@@ -19,7 +20,7 @@ export interface Surroundings {
 }
 
 export interface ConfigRule {
-	readonly id: string;
+	readonly id: CheckId;
 	readonly title: string;
 	readonly remedy: string;
 	readonly severity: Severity;

@@ -1,3 +1,4 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { ParsedFile } from '../parse/index.ts';
 import { changeBetween, shiftOf, type Change } from './line-change.ts';
@@ -17,14 +18,25 @@ interface Reading {
 }
 
 /** Findings that say that the structure of a file is not what its author means, so that rules miss parts of it. */
-const structural = new Set(
-	[
-		...['unknown-field', 'wrong-type', 'duplicate-key', 'arguments-shape', 'argument-without-name'],
-		...['unknown-kind', 'kind-missing', 'api-version-unsupported', 'kubernetes-version-invalid'],
-		...['argument-name-malformed', 'argument-unexpected', 'static-pod-invalid', 'static-pod-flag-lost'],
-		...['etcd-key-unknown', 'etcd-key-type', 'etcd-unit-line-lost', 'k3s-key-unknown'],
-	].map(name => `config/${name}`),
-);
+const structural = new Set<CheckId>([
+	'config/unknown-field',
+	'config/wrong-type',
+	'config/duplicate-key',
+	'config/arguments-shape',
+	'config/argument-without-name',
+	'config/unknown-kind',
+	'config/kind-missing',
+	'config/api-version-unsupported',
+	'config/kubernetes-version-invalid',
+	'config/argument-name-malformed',
+	'config/argument-unexpected',
+	'config/static-pod-invalid',
+	'config/static-pod-flag-lost',
+	'config/etcd-key-unknown',
+	'config/etcd-key-type',
+	'config/etcd-unit-line-lost',
+	'config/k3s-key-unknown',
+]);
 
 export function isStructural({ check }: Finding): boolean {
 	return structural.has(check);

@@ -1,7 +1,8 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 
 /** Rules about what is outdated. Each document of a file usually has the same, and one decision settles all. */
-const deprecations: ReadonlySet<string> = new Set([
+const deprecations: ReadonlySet<CheckId> = new Set([
 	'config/api-version-unsupported',
 	'config/byoh-unmaintained',
 	'config/cluster-api-version-old',

@@ -1,9 +1,10 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { ConfigDocument, ConfigEntry, ConfigNode } from '../../model/facts.ts';
 import type { Finding, YamlPath } from '../../model/finding.ts';
 import type { FixEdit } from '../../model/fix.ts';
 import { findResourceMap } from './resource-entry.ts';
 
-const nameChecks = new Set(['config/unknown-field', 'config/field-of-another-version']);
+const nameChecks = new Set<CheckId>(['config/unknown-field', 'config/field-of-another-version']);
 
 /** The findings about a name, place or type, because of which other rules do not see the value that was meant. */
 export function findStructureMistakes(findings: readonly Finding[]): Finding[] {

@@ -1,3 +1,4 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { From } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 
@@ -7,7 +8,12 @@ export function nameOf({ memberName, endpoint }: Pick<From, 'memberName' | 'endp
 }
 
 /** Findings of members that run, if the missing ones cause lost quorum. */
-const withoutQuorum = ['etcd/no-leader', 'etcd/read-fails', 'etcd/health-failing', 'etcd/read-indexes-failing'];
+const withoutQuorum: readonly CheckId[] = [
+	'etcd/no-leader',
+	'etcd/read-fails',
+	'etcd/health-failing',
+	'etcd/read-indexes-failing',
+];
 
 /** Findings about one of these members or about the whole cluster. Members are matched by ID or endpoint. */
 export function findingsAbout(findings: readonly Finding[], members: readonly From[]): Finding[] {

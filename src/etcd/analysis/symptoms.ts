@@ -1,10 +1,11 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts, From } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { answersOf } from '../../model/reply.ts';
 import { findingsAbout } from './names.ts';
 
 /** Checks with findings when a voter does not respond or is disconnected from its peers. */
-export const outageSymptoms = [
+export const outageSymptoms: readonly CheckId[] = [
 	'etcd/member-unreachable',
 	'etcd/quorum-lost',
 	'etcd/quorum-at-risk',
@@ -26,16 +27,16 @@ export const outageSymptoms = [
 	'etcd/requests-failing',
 	'etcd/slow-read',
 	'etcd/slow-requests',
-] as const;
+];
 
-export const electionSigns: readonly string[] = [
+export const electionSigns: readonly CheckId[] = [
 	'etcd/leader-changes',
 	'etcd/term-growing',
 	'etcd/leader-disagreement',
 ];
 
 /** Checks with findings when a member is slow, but still works. */
-export const delaySymptoms = [
+export const delaySymptoms: readonly CheckId[] = [
 	'etcd/slow-apply',
 	'etcd/slow-read',
 	'etcd/slow-requests',
@@ -46,10 +47,10 @@ export const delaySymptoms = [
 	'etcd/member-lagging',
 	'etcd/proposals-pending',
 	'etcd/slow-peer-round-trip',
-] as const;
+];
 
 /** Checks with findings about every member that waits for the leader or for a majority. */
-const whileWaiting: readonly string[] = [
+const whileWaiting: readonly CheckId[] = [
 	'etcd/no-leader',
 	'etcd/read-fails',
 	'etcd/health-failing',

@@ -40,7 +40,7 @@ export default hostCheck({
 				evidence: [t('{0} is valid from {1} to {2}.', shortName(rejected[0]), notBefore, notAfter)],
 				breaks: rejected.flatMap(each => usersOf(each, state)),
 				effect: t('TLS connections on {0} fail', name),
-				explains: [...certificateSymptoms, 'etcd/clock-skew', 'kubernetes/clock-skew'],
+				explains: [...certificateSymptoms, 'etcd/clock-offset', 'kubernetes/clock-skew'],
 				steps: [byHand(machine, text, ['timedatectl', 'status'])],
 			};
 		} else if (Math.abs(state.clockOffsetMs) > offsetSeconds * 1000) {

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { dependencyGraphOf } from './dependency-graph.ts';
@@ -33,46 +34,44 @@ export const dependencyFacts = [
 ] as const;
 
 /** Checks of what many others need: their findings show how the fault spreads. */
-const linkChecks = [
-	'api-service-unavailable',
-	'cluster-dns-down',
-	'conversion-webhook-broken',
-	'node-network-unavailable',
-	'webhook-calls-fail',
-	'webhook-without-endpoints',
-].map(name => `kubernetes/${name}`);
+const linkChecks: readonly CheckId[] = [
+	'kubernetes/api-service-unavailable',
+	'kubernetes/cluster-dns-down',
+	'kubernetes/conversion-webhook-broken',
+	'kubernetes/node-network-unavailable',
+	'kubernetes/webhook-calls-fail',
+	'kubernetes/webhook-without-endpoints',
+];
 
 /** For `explains` of a cause: the checks that report the state of an object, and not a mistake in it. */
-export const dependentChecks: readonly string[] = [
+export const dependentChecks: readonly CheckId[] = [
 	...linkChecks,
-	...[
-		'autoscaler-stuck',
-		'claim-not-bound',
-		'container-out-of-memory',
-		'container-restarts-often',
-		'container-waiting',
-		'csi-driver-missing',
-		'device-plugin-down',
-		'disruption-budget-blocks',
-		'event-storm',
-		'failed-pods-left',
-		'ingress-backend-missing',
-		'job-failed',
-		'namespace-stuck',
-		'node-agent-down',
-		'node-not-ready',
-		'pod-not-ready',
-		'pod-stuck-creating',
-		'pod-stuck-terminating',
-		'pod-unschedulable',
-		'pods-not-created',
-		'pods-not-scheduled',
-		'pods-refused',
-		'rollout-stuck',
-		'sandbox-creation-fails',
-		'service-without-endpoints',
-		'volume-attach-fails',
-	].map(name => `kubernetes/${name}`),
+	'kubernetes/autoscaler-stuck',
+	'kubernetes/claim-not-bound',
+	'kubernetes/container-out-of-memory',
+	'kubernetes/container-restarts-often',
+	'kubernetes/container-waiting',
+	'kubernetes/csi-driver-missing',
+	'kubernetes/device-plugin-down',
+	'kubernetes/disruption-budget-blocks',
+	'kubernetes/event-storm',
+	'kubernetes/failed-pods-left',
+	'kubernetes/ingress-backend-missing',
+	'kubernetes/job-failed',
+	'kubernetes/namespace-stuck',
+	'kubernetes/node-agent-down',
+	'kubernetes/node-not-ready',
+	'kubernetes/pod-not-ready',
+	'kubernetes/pod-stuck-creating',
+	'kubernetes/pod-stuck-terminating',
+	'kubernetes/pod-unschedulable',
+	'kubernetes/pods-not-created',
+	'kubernetes/pods-not-scheduled',
+	'kubernetes/pods-refused',
+	'kubernetes/rollout-stuck',
+	'kubernetes/sandbox-creation-fails',
+	'kubernetes/service-without-endpoints',
+	'kubernetes/volume-attach-fails',
 ];
 
 export interface Dependents {

@@ -1,3 +1,4 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { textOf, type KubeObject, type Listing, type PodLog } from '../../model/kubernetes.ts';
 import { outageSymptoms } from '../../etcd/analysis/symptoms.ts';
@@ -6,7 +7,7 @@ import { runsEtcd } from './nodes.ts';
 import { readyPodsOf } from './recovery.ts';
 
 /** Checks that also fail if a node, or etcd on it, is down. */
-export const nodeSymptoms = [
+export const nodeSymptoms: readonly CheckId[] = [
 	...outageSymptoms,
 	'etcd/tls-refused',
 	'kubernetes/api-endpoints-differ',

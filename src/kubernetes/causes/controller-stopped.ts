@@ -5,6 +5,7 @@ import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { explainLog } from '../../logs/explain.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
@@ -18,7 +19,11 @@ import { deploymentsWithoutPods } from '../analysis/workloads/silent-workloads.t
 import { schedulerOf, unseenPods } from '../analysis/workloads/stalls.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 
-const ofPod = ['crashing', 'not-ready', 'missing'].map(name => `kubernetes/control-plane-pod-${name}`);
+const ofPod: readonly CheckId[] = [
+	'kubernetes/control-plane-pod-crashing',
+	'kubernetes/control-plane-pod-not-ready',
+	'kubernetes/control-plane-pod-missing',
+];
 const lost = 'kubernetes/leader-lost';
 
 /** The Lease shows it even where the component is no pod. Without a Lease, pods that nobody handles do. */

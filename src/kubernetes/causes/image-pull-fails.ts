@@ -21,7 +21,7 @@ export default manualCause({
 	title: 'Image cannot be pulled',
 	needs: ['pods'],
 	uses: [...dependencyFacts, 'secrets'],
-	explains: [...new Set([...dependentChecks, ...nodeSymptoms, 'kubernetes/reference-missing'])],
+	explains: [...dependentChecks, ...nodeSymptoms, 'kubernetes/reference-missing'],
 	*find(facts, findings) {
 		const pulls = failedPullsOf(facts.pods.objects, facts.kubeEvents?.objects);
 		if (pulls.length === 0) {

@@ -3,6 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import {
 	conditionOf,
 	fieldOf,
@@ -25,7 +26,7 @@ interface Obstacle {
 	/** Later, because thousands of pods can have the same obstacle. */
 	steps(): Step[];
 	/** The check that reports it for each of these nodes. */
-	readonly check?: string;
+	readonly check?: CheckId;
 }
 
 interface Tainted {

@@ -4,6 +4,7 @@ import { cause } from '../../engine/cause.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import { conditionOf, conditionsOf, textOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
@@ -14,7 +15,11 @@ import { nodeNameOf } from '../analysis/pods.ts';
 import { displacedPods } from '../analysis/workloads/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 
-const ofNode = ['node-under-pressure', 'node-problem-events', 'node-usage-high'].map(name => `kubernetes/${name}`);
+const ofNode: readonly CheckId[] = [
+	'kubernetes/node-under-pressure',
+	'kubernetes/node-problem-events',
+	'kubernetes/node-usage-high',
+];
 
 /** The kubelet runs and reports what is wrong with its node. */
 export default cause({

@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { keyOf, type Lists, type Named } from '../analysis/lookup.ts';
@@ -28,7 +29,7 @@ const kinds = [
 	{ kind: 'RuntimeClass', list: 'runtimeClasses', pattern: /RuntimeClass "([a-z0-9][\w.-]{0,252})" not found/ },
 ] as const;
 
-const referenceChecks = ['kubernetes/reference-missing', 'kubernetes/configuration-missing'];
+const referenceChecks: readonly CheckId[] = ['kubernetes/reference-missing', 'kubernetes/configuration-missing'];
 
 interface Missing extends Named {
 	/** Set if the object exists, but lacks this key. */

@@ -2,12 +2,17 @@ import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type ManualStep } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { ApiServerHealth } from '../../model/kubernetes.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { unreadableIn, type Unreadable, type UnreadableReason } from '../analysis/etcd/unreadable-objects.ts';
 
 /** Nothing renews its Lease while the API server is not ready. */
-const whileNotReady = ['kubernetes/api-server-not-ready', 'kubernetes/leader-lost', 'kubernetes/node-lease-stale'];
+const whileNotReady: readonly CheckId[] = [
+	'kubernetes/api-server-not-ready',
+	'kubernetes/leader-lost',
+	'kubernetes/node-lease-stale',
+];
 
 /** A running API server may still have the key, or the objects in its cache. After a restart, it has neither. */
 export default manualCause({

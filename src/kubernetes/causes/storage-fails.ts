@@ -3,6 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import { fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
@@ -24,10 +25,10 @@ type ObjectFacts = Lists & { readonly now: number };
 interface StorageFault extends Pick<Explanation, 'because' | 'evidence' | 'action' | 'anchor'> {
 	readonly broken: readonly (KubeObject | string)[];
 	/** The check that reports it for the cluster or a StatefulSet, and a text in its message. */
-	readonly reported?: readonly [check: string, text: string];
+	readonly reported?: readonly [check: CheckId, text: string];
 }
 
-const [classMissing, noDefault] = ['kubernetes/storage-class-missing', 'kubernetes/default-storage-class'];
+const [classMissing, noDefault] = ['kubernetes/storage-class-missing', 'kubernetes/default-storage-class'] as const;
 
 /** Claims that get no volume, and volumes that are not attached or mounted. */
 export default cause({

@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import { cause } from '../../engine/cause.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { manual, type Call, type Step } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
@@ -14,9 +15,13 @@ import { callFaultOf, serviceFaultOf, type BackendFault } from '../analysis/back
 import { onObject, retryCreation } from '../steps/object-steps.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
 
-const certificateChecks = ['kubernetes/trust-bundle-expired', 'kubernetes/tls-secret-expires'];
+const certificateChecks: readonly CheckId[] = ['kubernetes/trust-bundle-expired', 'kubernetes/tls-secret-expires'];
 /** What fails if nobody can renew a Lease. */
-const leaseChecks = ['kubernetes/leader-lost', 'kubernetes/node-lease-stale', 'kubernetes/leader-flaps'];
+const leaseChecks: readonly CheckId[] = [
+	'kubernetes/leader-lost',
+	'kubernetes/node-lease-stale',
+	'kubernetes/leader-flaps',
+];
 
 type WebhookFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCertificates'>>;
 

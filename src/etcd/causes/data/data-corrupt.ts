@@ -6,6 +6,7 @@ import { whoIs } from '../../analysis/alarms.ts';
 import { cause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 import type { Member } from '../../../model/facts.ts';
 import { currentMembers } from '../../analysis/cluster.ts';
 import { stepMember } from '../../analysis/votes.ts';
@@ -25,7 +26,7 @@ import {
 import { replaceTogether } from '../../steps/replace-together.ts';
 import { disarmByHand, respondingVoters, saveSnapshot, stop } from '../../steps/steps.ts';
 
-const sources = ['etcd/data-differs', 'etcd/alarm-corrupt', 'etcd/revision-diverges'];
+const sources: readonly CheckId[] = ['etcd/data-differs', 'etcd/alarm-corrupt', 'etcd/revision-diverges'];
 
 /**
  * A member with different data returns different results. When etcd detects it, it rejects all requests. Only the hashes

@@ -4,6 +4,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { compareVersions, parseVersion } from '../../../base/version.ts';
 import { cause } from '../../../engine/cause.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
@@ -12,7 +13,7 @@ import type { Facts, Member } from '../../../model/facts.ts';
 import { etcdctl, respondingVoters, restart, start, stop } from '../../steps/steps.ts';
 import { listedMember } from '../../analysis/votes.ts';
 
-const alwaysExplained: readonly string[] = [
+const alwaysExplained: readonly CheckId[] = [
 	'etcd/member-name-ambiguous',
 	'etcd/even-member-count',
 	'etcd/too-many-members',

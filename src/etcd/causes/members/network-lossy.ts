@@ -17,7 +17,7 @@ export default manualCause({
 	id: 'etcd/network-lossy',
 	title: 'Network of a member loses packets',
 	needs: ['pauses', 'statuses', 'linearizableReads'],
-	explains: [...new Set(['etcd/packets-lost', ...delaySymptoms, ...outageSymptoms])],
+	explains: ['etcd/packets-lost', ...delaySymptoms, ...outageSymptoms],
 	isFallback: true,
 	*find(facts, findings) {
 		const lossy = answersOf(facts.pauses).filter(

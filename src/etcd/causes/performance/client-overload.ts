@@ -3,6 +3,7 @@ import { t } from '../../../base/localize.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import { manual, type ManualStep } from '../../../model/action.ts';
 import type { Explanation } from '../../../model/cause.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
@@ -14,9 +15,14 @@ import { namesOf } from '../../../base/name-list.ts';
 import { findClient } from '../../steps/client-steps.ts';
 
 /** What any load can cause on a member. */
-export const slowness = ['etcd/slow-apply', 'etcd/slow-read', 'etcd/slow-requests', 'etcd/requests-failing'];
+export const slowness: readonly CheckId[] = [
+	'etcd/slow-apply',
+	'etcd/slow-read',
+	'etcd/slow-requests',
+	'etcd/requests-failing',
+];
 
-const consequences: Readonly<Record<string, readonly string[]>> = {
+const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 	reads: ['etcd/open-read-transactions'],
 	events: ['etcd/slow-watchers'],
 	writes: [

@@ -8,12 +8,13 @@ import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
 import type { Impact } from '../../../model/cause.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts, From } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { giveCpu, moveLeaderFrom } from '../../steps/slowness-steps.ts';
 
 const sign = 'etcd/process-pauses';
-const diskSigns = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
+const diskSigns: readonly CheckId[] = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
 
 /** The default election timeout. */
 const electionMs = 1000;
@@ -24,7 +25,7 @@ export default cause({
 	title: 'Process of a member does not run at times',
 	needs: ['pauses', 'statuses'],
 	uses: ['metrics'],
-	explains: [...new Set([sign, ...diskSigns, ...delaySymptoms, ...outageSymptoms])],
+	explains: [sign, ...diskSigns, ...delaySymptoms, ...outageSymptoms],
 	*find(facts, findings) {
 		const signs = findings.filter(({ check }) => check === sign);
 		const members = answersOf(facts.pauses)

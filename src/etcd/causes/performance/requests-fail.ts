@@ -1,9 +1,10 @@
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
 import { explainFailures } from '../../analysis/request-explanations.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 
 /** With one of these, the failures are a symptom of a fault that another cause names. */
-const faults = [
+const faults: readonly CheckId[] = [
 	...outageSymptoms.filter(
 		id =>
 			!['etcd/requests-failing', 'etcd/slow-requests', 'etcd/proposals-failing', 'etcd/read-indexes-failing'].includes(

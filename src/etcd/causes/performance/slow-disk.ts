@@ -9,6 +9,7 @@ import { delaySymptoms, followingFrom, leads, outageSymptoms } from '../../analy
 import { stepMember } from '../../analysis/votes.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { cause } from '../../../engine/cause.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts, MetricsWindow } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { answersOf, type Answered } from '../../../model/reply.ts';
@@ -16,8 +17,8 @@ import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import { moveLeaderFrom, onHostOf } from '../../steps/slowness-steps.ts';
 
-const signs = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
-const whileSlow = [...signs, ...delaySymptoms, 'etcd/slow-snapshot', 'etcd/slow-compaction'];
+const signs: readonly CheckId[] = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
+const whileSlow: readonly CheckId[] = [...signs, ...delaySymptoms, 'etcd/slow-snapshot', 'etcd/slow-compaction'];
 
 /** A write needs two syncs in a row, so from here it takes longer than the default election timeout. */
 const severeMs = 500;
