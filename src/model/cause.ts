@@ -22,6 +22,8 @@ export interface Explanation<S extends Step = Step> {
 	readonly layer?: Layer;
 	/** What fails, as the start of the first sentence: "The API server on cp3 is down", "15 Deployments cannot start". */
 	readonly effect?: string;
+	/** Completes "act now if …", for a fault that matters only to clients that Quorum cannot see. */
+	readonly urgentIf?: string;
 	/** The setting in a file that controls it. */
 	readonly anchor?: Anchor;
 	/** The observation that would prove this cause; set if the facts also allow another one. */

@@ -52,6 +52,7 @@ const cause = objectOf<FoundCause>()({
 	impact: v.picklist(impacts),
 	layer: v.exactOptional(v.picklist(layers)),
 	effect: v.exactOptional(text),
+	urgentIf: v.exactOptional(text),
 	anchor: v.exactOptional(anchorShape),
 	verify: v.exactOptional(text),
 	isFallback: flag,
