@@ -51,6 +51,8 @@ export interface LogMessage {
 	readonly program?: string;
 	/** `start`: a process starts. `ready`: it has started. */
 	readonly phase?: 'start' | 'ready';
+	/** `line` of the group that counts it. */
+	readonly group?: string;
 	/** The program started successfully after it. */
 	readonly isBeforeStart?: true;
 }

@@ -25,6 +25,7 @@ const messages = v.array(
 		lineNumber: number,
 		time: v.exactOptional(moment),
 		program: v.exactOptional(text),
+		group: v.exactOptional(text),
 		phase: v.exactOptional(v.picklist(['start', 'ready'])),
 		isBeforeStart: v.exactOptional(v.literal(true)),
 	}),
