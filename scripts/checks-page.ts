@@ -100,7 +100,9 @@ function exampleOf(id: string, { labels }: Language): string[] {
 /** The comment above a check explains why it matters. A line `// Source:` contains its source. */
 export async function commentsOf(id: string): Promise<{ readonly why: string; readonly sources: string[] }> {
 	const source = await readFile(fileOfCheck(id), 'utf8');
-	const [, above] = /\/\*\*((?:(?!\*\/)[\s\S])*)\*\/\s*export default/.exec(source) ?? [];
+	// A check is the default export of its file, or a row in a table.
+	const start = String.raw`export default|\{\s*id: '${id}'`;
+	const [, above] = new RegExp(String.raw`/\*\*((?:(?!\*/)[\s\S])*)\*/\s*(?:${start})`).exec(source) ?? [];
 	if (above === undefined) {
 		throw new Error(`${fileOfCheck(id)} has no comment above the check that says why it matters.`);
 	}

@@ -86,7 +86,7 @@ function visit(node: ts.Node, found: Found): void {
 			visitTranslation(node, found);
 		} else if (node.expression.text === 'sentences') {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(table => visitTable(table, found));
-		} else if (['cause', 'check', 'configCheck', 'hostCheck', 'logCheck'].includes(node.expression.text)) {
+		} else if (['cause', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)) {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(value => visitCheck(value, found));
 		}
 	}
@@ -100,10 +100,12 @@ function visit(node: ts.Node, found: Found): void {
 	ts.forEachChild(node, child => visit(child, found));
 }
 
-/** The sentences of an entry in a table of log rules. */
+/** The sentences of a row in a table of `src/logs`, or of a rule with an ID anywhere. */
 function isOfLogRule({ name, parent }: ts.PropertyAssignment): boolean {
 	const names = parent.properties.map(property => property.name?.getText());
-	return ['because', 'remedy'].includes(name.getText()) && names.includes('id') && names.includes('because');
+	const isRow =
+		parent.getSourceFile().fileName.startsWith('src/logs/') || (names.includes('id') && names.includes('because'));
+	return isRow && ['title', 'because', 'remedy'].includes(name.getText());
 }
 
 function visitTranslation(call: ts.CallExpression, found: Found): void {

@@ -3,6 +3,7 @@ import { wholeMessage } from '../base/whole-message.ts';
 import { manualCause, type Cause } from '../engine/cause.ts';
 import { namesOf } from '../base/name-list.ts';
 import { manual } from '../model/action.ts';
+import type { CheckId } from '../model/check-ids.ts';
 import type { Finding } from '../model/finding.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { logChecks } from './checks/index.ts';
@@ -12,25 +13,12 @@ import { currentGroups, groupsWith, reasonsOf, textsOf } from './log-reasons.ts'
 import { rankReasons, type ReasonInLog } from './rank-reasons.ts';
 import { nameOf, ownLayerOf } from './reason.ts';
 import { ruleNamed } from './rules/lookup.ts';
+import { topics } from './rules/topics.ts';
 
-/** Topics that appear when members cannot reach each other, or one is down. */
-const symptoms = [
-	'log/peer-lost',
-	'log/no-leader',
-	'log/leader-changes',
-	'log/joining-failed',
-	'log/not-published',
-	'log/health-failing',
-	'log/reads-waiting',
-	'log/requests-failing',
-	'log/slow-requests',
-	'log/clients-impatient',
-	'log/snapshot-transfer',
-	'log/network-overloaded',
-];
+const symptoms = topics.filter(({ isSymptom }) => isSymptom).map(({ id }) => id);
 
 /** What a program logs on its way out. */
-const ofExit = ['log/start-refused', 'log/other-errors', 'log/retried-errors'];
+const ofExit: readonly CheckId[] = ['log/start-refused', 'log/other-errors', 'log/retried-errors'];
 
 /** Their last line only sums up the errors before it. */
 const commands = ['kubeadm', 'kubectl', 'etcdctl'];

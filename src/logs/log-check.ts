@@ -9,18 +9,11 @@ import { groupsWith, reasonsOf } from './log-reasons.ts';
 import type { LogReason } from './reason.ts';
 import { recoveredAt } from './recovery.ts';
 import { ruleNamed, type CountingRule } from './rules/lookup.ts';
-import type { LogTopic } from './rules/topics.ts';
-
-interface TopicCheck {
-	readonly id: `log/${LogTopic}`;
-	readonly title: string;
-	readonly remedy: string;
-	readonly severity: Severity;
-	remedyFor?(log: LogDigest): string | undefined;
-}
+import type { Topic } from './rules/topic.ts';
 
 /** Creates a check that reports the lines of its topic with their count and period. */
-export function logCheck({ remedyFor, ...rule }: TopicCheck): Check {
+export function topicCheck({ id, title, remedy: usual, severity, remedyFor }: Topic): Check {
+	const rule = { id, title, remedy: usual, severity };
 	return check({
 		...rule,
 		needs: ['logs'],

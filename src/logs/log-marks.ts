@@ -1,8 +1,8 @@
-import { logChecks } from './checks/index.ts';
 import { severities, type Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { parseLogLine } from './log-line.ts';
 import { nameOfRule, recognizeLogLine, type CountingRule } from './rules/lookup.ts';
+import { findTopic } from './rules/topics.ts';
 
 /** One kind of problem in a log, with its meaning and remedy. */
 export interface LogMark {
@@ -18,13 +18,11 @@ export interface LogMark {
 /** Each is a row below the problem in the editor. Quorum default. */
 const maxRepeats = 3;
 
-const checksById = new Map(logChecks.map(check => [check.id, check]));
-
 /** One mark for each check, at its most severe kind of line, with the count of all its lines. */
 export function logMarks(text: string): LogMark[] {
 	const seen = text.split('\n').flatMap((line, at) => {
 		const row = rowOf(line);
-		const check = row && checksById.get(`log/${row.topic}`);
+		const check = findTopic(row?.topic);
 		return row && check ? [{ row, check, severity: row.severity ?? check.severity, line: at }] : [];
 	});
 	const byRow = Map.groupBy(seen, ({ row }) => nameOfRule(row));

@@ -1,7 +1,7 @@
 import type { KnownLine } from '../log-tally.ts';
 import { logRules } from './index.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
-import { transientTopics } from './topics.ts';
+import { findTopic } from './topics.ts';
 
 export type CountingRule = LogRule & Counting;
 export type ExplainingRule = LogRule & Explanation;
@@ -101,5 +101,5 @@ export function hasError(text: string, name: string): boolean | undefined {
 }
 
 export function phaseOf({ phase, topic }: CountingRule): KnownLine['phase'] {
-	return phase ?? (transientTopics.has(topic) ? 'transient' : undefined);
+	return phase ?? (findTopic(topic)?.isTransient ? 'transient' : undefined);
 }

@@ -1,58 +1,30 @@
-/** Last part of the ID of a log check; `normal` marks lines of a healthy program. */
-export type LogTopic =
-	| 'slow-disk'
-	| 'slow-requests'
-	| 'reads-waiting'
-	| 'requests-failing'
-	| 'overloaded'
-	| 'etcd-unreachable'
-	| 'api-server-unreachable'
-	| 'out-of-memory'
-	| 'manifest-invalid'
-	| 'runtime-unhealthy'
-	| 'decryption-failing'
-	| 'webhook-failing'
-	| 'container-restarting'
-	| 'snapshot-transfer'
-	| 'leader-changes'
-	| 'no-leader'
-	| 'raft-broken'
-	| 'former-leader'
-	| 'peer-lost'
-	| 'clock-drift'
-	| 'network-overloaded'
-	| 'clusters-mixed'
-	| 'versions-incompatible'
-	| 'removed-member-running'
-	| 'joining-failed'
-	| 'tls-refused'
-	| 'exposed'
-	| 'authentication-failing'
-	| 'space-exhausted'
-	| 'quota-doubtful'
-	| 'health-failing'
-	| 'file-descriptors'
-	| 'compaction-failing'
-	| 'data-corrupt'
-	| 'corruption-check-inconclusive'
-	| 'wal-damaged'
-	| 'snapshot-damaged'
-	| 'database-failing'
-	| 'disk-full'
-	| 'forced-new-cluster'
-	| 'start-refused'
-	| 'not-published'
-	| 'learner-not-ready'
-	| 'reconfiguration-refused'
-	| 'member-stores-differ'
-	| 'v2-content'
-	| 'version-refused'
-	| 'flags-deprecated'
-	| 'clients-impatient'
-	| 'normal';
+import { etcdClientTopics } from './etcd-clients-topics.ts';
+import { etcdDataTopics } from './etcd-data-topics.ts';
+import { etcdMemberTopics } from './etcd-members-topics.ts';
+import { etcdRequestTopics } from './etcd-requests-topics.ts';
+import { etcdVersionTopics } from './etcd-versions-topics.ts';
+import { programTopics } from './program-topics.ts';
+import type { Topic } from './topic.ts';
 
-/** Topics that are normal during startup, until all members have started. */
-export const transientTopics: ReadonlySet<LogTopic> = new Set([
-	...(['slow-requests', 'reads-waiting', 'requests-failing', 'leader-changes', 'no-leader', 'peer-lost'] as const),
-	...(['joining-failed', 'health-failing', 'corruption-check-inconclusive', 'not-published'] as const),
-]);
+const rows = [
+	...etcdRequestTopics,
+	...etcdMemberTopics,
+	...etcdDataTopics,
+	...etcdVersionTopics,
+	...etcdClientTopics,
+	...programTopics,
+];
+
+export const topics: readonly Topic[] = rows;
+
+type NameIn<Id> = Id extends `log/${infer Name}` ? Name : never;
+
+/** Last part of the ID of a log check; `normal` marks lines of a healthy program. */
+export type LogTopic = NameIn<(typeof rows)[number]['id']> | 'normal';
+
+const byName = new Map(topics.map(topic => [topic.id.slice('log/'.length), topic]));
+
+/** Undefined for `normal`. */
+export function findTopic(name: LogTopic | undefined): Topic | undefined {
+	return byName.get(name ?? 'normal');
+}

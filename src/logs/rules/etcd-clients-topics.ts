@@ -1,0 +1,53 @@
+import type { Topic } from './topic.ts';
+
+export const etcdClientTopics = [
+	/** Without etcd, the API server exits, and the control plane is down. */
+	{
+		id: 'log/etcd-unreachable',
+		title: 'Component could not connect to etcd',
+		remedy:
+			'Check that etcd is running on the endpoint in the log line, and read its log. Then check --etcd-servers, --etcd-cafile and the client certificate.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** etcd rejects all requests while 5000 committed entries wait to be applied. */
+	{
+		id: 'log/overloaded',
+		title: 'Requests were rejected with "too many requests"',
+		remedy:
+			'Find the client that writes the most, and check disk latency. Applied entries lag behind committed entries.',
+		severity: 'error',
+	},
+	/** etcd closes the connection of a client that sends keepalive pings too often, with all its watches. */
+	{
+		id: 'log/clients-impatient',
+		title: 'Clients send keepalive pings too often',
+		remedy:
+			'Set --grpc-keepalive-min-time no longer than the keepalive interval of the clients, or increase that interval.',
+		severity: 'warning',
+		isSymptom: true,
+	},
+	/** A client with a wrong password or an expired token retries constantly. */
+	{
+		id: 'log/authentication-failing',
+		title: 'Authentication or permission checks failed',
+		remedy: 'Check the user, its password or certificate, and the permissions of its roles.',
+		severity: 'warning',
+		isOfAnyProgram: true,
+	},
+	/** The client cannot use etcd. If it is a peer, the cluster is missing a member. */
+	{
+		id: 'log/tls-refused',
+		title: 'TLS connections were rejected',
+		remedy:
+			'Check the error in the log line: an expired certificate, a different CA or plain HTTP. EOF alone is usually the health check of a load balancer.',
+		severity: 'warning',
+	},
+	/** Any client that reaches an unprotected client port can read and change all data, including Kubernetes Secrets. */
+	{
+		id: 'log/exposed',
+		title: 'etcd traffic or data directory is not protected',
+		remedy: 'Use TLS with client certificates.',
+		severity: 'warning',
+	},
+] as const satisfies readonly Topic[];

@@ -1,0 +1,70 @@
+import type { Topic } from './topic.ts';
+
+export const programTopics = [
+	/** etcd does not start until the setting is corrected. */
+	{
+		id: 'log/start-refused',
+		title: 'Process did not start because of its configuration',
+		remedy: 'Fix the setting that is named in the log line.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** The kernel kills the process without a line in its own log. */
+	{
+		id: 'log/out-of-memory',
+		title: 'Process was killed because memory ran out',
+		remedy: 'Give the host more memory, or raise the memory limit of the unit. Then check which process uses it.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** Normal while a control plane starts; afterwards, nodes become NotReady and nothing is scheduled. */
+	{
+		id: 'log/api-server-unreachable',
+		title: 'Component could not connect to the API server',
+		remedy:
+			'Check that kube-apiserver is running on the address in the log line: `crictl ps -a --name kube-apiserver`, then its log. Then check the load balancer.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** One value that the API server cannot decrypt fails every list of its resource. */
+	{
+		id: 'log/decryption-failing',
+		title: 'API server cannot decrypt stored objects',
+		remedy:
+			'Add the key or provider that encrypted the objects to the EncryptionConfiguration of every API server again. Do not delete the objects.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** With the failure policy Fail, the API server rejects every request that the webhook must admit. */
+	{
+		id: 'log/webhook-failing',
+		title: 'Admission webhook blocks requests',
+		remedy: 'Check the pods, the Service and the certificate of the webhook.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** The kubelet does not start a static pod whose manifest it cannot read, and no container log shows why. */
+	{
+		id: 'log/manifest-invalid',
+		title: 'Kubelet cannot read a static pod manifest',
+		remedy: 'Correct the file. `quorum lint FILE` shows the line.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** The node becomes NotReady, and its pods are not started or stopped any more. */
+	{
+		id: 'log/runtime-unhealthy',
+		title: 'Container runtime does not respond to the kubelet',
+		remedy: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+	/** The kubelet logs that the container exits, but not why; that is in the container's log. */
+	{
+		id: 'log/container-restarting',
+		title: 'Control plane container restarts repeatedly',
+		remedy: 'Read the log of the last attempt: `crictl ps -a --name NAME`, then `crictl logs CONTAINER-ID`.',
+		severity: 'error',
+		isOfAnyProgram: true,
+	},
+] as const satisfies readonly Topic[];

@@ -1,0 +1,23 @@
+import type { CheckId } from '../../model/check-ids.ts';
+import type { Severity } from '../../model/finding.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
+
+/** A check that reports the lines of all rules with its `topic`. The comment above a row says why it matters. */
+export interface Topic {
+	readonly id: CheckId;
+	readonly title: string;
+	readonly remedy: string;
+	readonly severity: Severity;
+	/** Replaces `remedy` if the log shows more. */
+	readonly remedyFor?: (log: LogDigest) => string | undefined;
+	/** Otherwise, only a log of etcd can pass the check. */
+	readonly isOfAnyProgram?: true;
+	/** Its lines are normal during startup, until all members have started. */
+	readonly isTransient?: true;
+	/** Its lines also appear when another member is down, or cannot be reached. */
+	readonly isSymptom?: true;
+	/** Names of the rules whose lines show that the fault is over. */
+	readonly endedBy?: readonly string[];
+}
+
+export const leaderKnown = ['… elected leader … at term …', '… became leader at term …'];
