@@ -60,7 +60,8 @@ function exitCodeOf(error: unknown): number {
 		return 2;
 	}
 	if (error instanceof ExpectedError) {
-		notify(`quorum: ${error.message}`);
+		// The indent keeps a line break in a name from forging a line of output.
+		notify(...`quorum: ${error.message}`.replaceAll('\n', '\n  ').split('\n'));
 		return 2;
 	}
 	notifyOfBug(error);
