@@ -1,7 +1,7 @@
 import { commands, l10n, window, type ExtensionContext } from 'vscode';
 import { messageOf } from './base/errors.ts';
 import { setTranslations } from './base/localize.ts';
-import migrateKubeadm from './vscode/kubeadm/migrate-kubeadm.ts';
+import { migrateKubeadm } from './vscode/kubeadm/migrate-kubeadm.ts';
 import { openWith } from './vscode/editors/open-with.ts';
 import { registerEditing } from './vscode/language/editing.ts';
 import { EditorState } from './vscode/language/editor-state.ts';

@@ -5,16 +5,19 @@ import type { App, Command } from './app.ts';
 import { commands } from './commands.ts';
 import { ErrorWithAction } from './ui/error-with-action.ts';
 
+/** Does not compile if a file lacks the function of its command. */
+const table: { readonly [Name in keyof typeof commands]: () => Promise<Record<Name, Command>> } = commands;
+
 /** Handles all errors of commands: shows expected ones, and logs others as bugs. */
 export function registerCommands(app: App): Disposable {
 	return Disposable.from(
-		...Object.entries(commands).map(([id, load]) =>
-			registry.registerCommand(id, async (...args: readonly unknown[]) => {
+		...Object.entries(table).map(([name, load]) =>
+			registry.registerCommand(`quorum.${name}`, async (...args: readonly unknown[]) => {
 				try {
-					const command: Command = (await load()).default;
+					const command: Command = Reflect.get(await load(), name);
 					return await command(app, ...args);
 				} catch (error) {
-					return showError(app, id, error);
+					return showError(app, `quorum.${name}`, error);
 				}
 			}),
 		),

@@ -13,7 +13,7 @@ interface Item extends QuickPickItem {
 }
 
 /** Shows a backup as it was at another moment: before a deletion, or at any revision or time that it has. */
-export default async function chooseMoment(app: App, which?: unknown, moment?: unknown): Promise<number | undefined> {
+export async function chooseMoment(app: App, which?: unknown, moment?: unknown): Promise<number | undefined> {
 	const cluster = await chooseBackup(app, which);
 	const chosen = cluster && (typeof moment === 'string' ? { at: moment } : await askMoment(cluster));
 	if (!chosen) {

@@ -2,7 +2,7 @@ import type { App } from '../app.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 
 /** Removes a backup from the clusters; the file is not changed. */
-export default async function closeBackup(app: App, backup?: unknown): Promise<void> {
+export async function closeBackup(app: App, backup?: unknown): Promise<void> {
 	const key = clusterKeyOf(backup);
 	for (const each of key === undefined ? app.backups.all().map(({ key: open }) => open) : [key]) {
 		app.backups.close(each);

@@ -9,6 +9,7 @@ import { objectTargetOf } from '../kubernetes/object-document.ts';
 
 type Described = Pick<ObjectReference, 'kind' | 'name' | 'namespace'>;
 
+/** Shows who changed an object, from a backup: that of the tree item, or that which the open file describes. */
 export async function showObjectHistory(app: App, cluster?: unknown, object?: unknown): Promise<unknown> {
 	const target = objectTargetOf(cluster, object);
 	const described = target?.object ?? (await describedByEditor());

@@ -6,7 +6,7 @@ import { clusterKeyOf } from '../ui/choose.ts';
 import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 
 /** Adds a snapshot or data directory to the clusters; prompts for the file if it is missing. Returns its key. */
-export default async function openBackup(app: App, file?: unknown): Promise<string | undefined> {
+export async function openBackup(app: App, file?: unknown): Promise<string | undefined> {
 	const path = file instanceof Uri ? file.fsPath : (clusterKeyOf(file) ?? (await askFile()));
 	if (path === undefined) {
 		return undefined;

@@ -7,7 +7,7 @@ import type { DeletionRow } from './backup-node.ts';
 import { writeUri } from '../write-uri.ts';
 
 /** Saves a deleted object of a backup as YAML for kubectl, in a file that only its owner can read. */
-export default async function saveManifest(app: App, row?: unknown): Promise<Uri | undefined> {
+export async function saveManifest(app: App, row?: unknown): Promise<Uri | undefined> {
 	// Only rows of deleted objects have these properties.
 	const { backupKey, deletion: shown } = Object(row) as Partial<DeletionRow>;
 	const cluster = app.backups.find(backupKey);

@@ -4,11 +4,7 @@ import type { SavedConnection } from './saved-connection.ts';
 import { diagnoseAndTell } from '../diagnosis/diagnose-etcd.ts';
 
 /** Asks for a connection, saves it and diagnoses its cluster. `text` and `folder` are a cluster in files of the workspace. */
-export default async function addConnection(
-	app: App,
-	text?: unknown,
-	folder?: unknown,
-): Promise<SavedConnection | undefined> {
+export async function addConnection(app: App, text?: unknown, folder?: unknown): Promise<SavedConnection | undefined> {
 	const { askNewConnection } = await import('./wizard.ts');
 	const answer = await askNewConnection(typeof text === 'string' ? text : undefined);
 	if (!answer) {

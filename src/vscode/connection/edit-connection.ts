@@ -4,7 +4,7 @@ import { chooseConnection } from '../ui/choose.ts';
 import type { SavedConnection } from './saved-connection.ts';
 
 /** Edits a connection in a list of its fields, or in the settings if it belongs to the workspace. */
-export default async function editConnection(app: App, cluster?: unknown): Promise<SavedConnection | undefined> {
+export async function editConnection(app: App, cluster?: unknown): Promise<SavedConnection | undefined> {
 	const saved = await chooseConnection(app, cluster);
 	if (saved?.origin === 'workspace') {
 		await commands.executeCommand('workbench.action.openWorkspaceSettings', { query: 'quorum.connections' });

@@ -3,7 +3,7 @@ import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 
 /** Makes a connection read-only again. */
-export default async function lockConnection(app: App, cluster?: unknown): Promise<void> {
+export async function lockConnection(app: App, cluster?: unknown): Promise<void> {
 	const saved = await chooseConnection(app, cluster, ({ connection }) => isUnlocked(connection));
 	if (saved && isUnlocked(saved.connection)) {
 		const { access: _, ...connection } = saved.connection;

@@ -5,7 +5,7 @@ import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 
 /** Marks or unmarks a connection as production. Changes to such a cluster require typing its name. */
-export default async function markProduction(app: App, cluster?: unknown): Promise<void> {
+export async function markProduction(app: App, cluster?: unknown): Promise<void> {
 	const saved = await chooseConnection(app, cluster, ({ origin }) => origin === 'user');
 	if (!saved) {
 		return;

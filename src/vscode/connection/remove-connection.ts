@@ -6,7 +6,7 @@ import { chooseConnection } from '../ui/choose.ts';
 import { waitForDiagnosis } from './wait-for-diagnosis.ts';
 
 /** Removes a user connection with its secrets and all that is known about its cluster. */
-export default async function removeConnection(app: App, cluster?: unknown): Promise<void> {
+export async function removeConnection(app: App, cluster?: unknown): Promise<void> {
 	const saved = await chooseConnection(app, cluster, ({ origin }) => origin === 'user');
 	if (!saved) {
 		return;

@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 import type { SavedConnection } from './saved-connection.ts';
 
-export default async function renameConnection(app: App, cluster?: unknown): Promise<SavedConnection | undefined> {
+export async function renameConnection(app: App, cluster?: unknown): Promise<SavedConnection | undefined> {
 	const saved = await chooseConnection(app, cluster, ({ origin }) => origin === 'user');
 	if (saved?.origin === 'workspace') {
 		throw new ExpectedError(t('{0} is defined in the workspace settings. Rename it there.', saved.connection.name));

@@ -10,6 +10,13 @@ import { documentUri } from '../documents/virtual-documents.ts';
 import { readRunSettings } from '../settings.ts';
 import { code, documentOf, literal } from '../../report/markdown-text.ts';
 import { dialsFrom } from './host-name.ts';
+import { chooseConnection } from '../ui/choose.ts';
+
+/** Returns the result of each endpoint. */
+export async function testConnection(app: App, cluster?: unknown): Promise<ConnectionTest | undefined> {
+	const saved = await chooseConnection(app, cluster);
+	return saved && testAndTell(app, saved);
+}
 
 /** Tests each endpoint and shows the failed stage with its remedy. */
 export async function testAndTell(app: App, saved: SavedConnection): Promise<ConnectionTest | undefined> {

@@ -5,7 +5,7 @@ import { chooseConnection } from '../ui/choose.ts';
 import { unlock, unlockOffer } from '../operations/unlock.ts';
 
 /** Allows plans on a user connection, or on a copy of a workspace connection; each plan still needs approval. */
-export default async function unlockConnection(app: App, cluster?: unknown): Promise<void> {
+export async function unlockConnection(app: App, cluster?: unknown): Promise<void> {
 	const saved = await chooseConnection(app, cluster, ({ connection }) => !isUnlocked(connection));
 	if (!saved || isUnlocked(saved.connection)) {
 		return;

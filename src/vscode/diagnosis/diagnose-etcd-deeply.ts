@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 import { diagnoseAndTell } from './diagnose-etcd.ts';
 
 /** Includes hashes of large databases. Asks first, because hashing a database loads its member. */
-export default async function diagnoseEtcdDeeply(app: App, cluster?: unknown): Promise<unknown> {
+export async function diagnoseEtcdDeeply(app: App, cluster?: unknown): Promise<unknown> {
 	const go = t('Hash Databases');
 	const chosen = await window.showWarningMessage(
 		t('Compare the data of all members?'),

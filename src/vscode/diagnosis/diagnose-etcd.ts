@@ -7,7 +7,7 @@ import { setOfKey } from '../kubernetes/stateful-set-key.ts';
 import { showResult } from './show-result.ts';
 
 /** Diagnoses a connection, a context, a StatefulSet or a backup. Returns the report for tests and other extensions. */
-export default async function diagnoseEtcd(app: App, cluster?: unknown): Promise<unknown> {
+export async function diagnoseEtcd(app: App, cluster?: unknown): Promise<unknown> {
 	return diagnoseAndTell(app, cluster, false);
 }
 

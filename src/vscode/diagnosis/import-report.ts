@@ -6,7 +6,7 @@ import { openManifests } from '../files/manifests.ts';
 import { openRun } from './open-run.ts';
 
 /** Diagnoses a cluster from output files of etcd-diagnosis or etcdctl; prompts for the files if they are missing. */
-export default async function importReport(app: App, files?: unknown): Promise<Report | undefined> {
+export async function importReport(app: App, files?: unknown): Promise<Report | undefined> {
 	const uris = Array.isArray(files) ? files.filter(file => file instanceof Uri) : await askFiles();
 	const paths = uris.map(({ fsPath }) => fsPath);
 	if (paths.length === 0) {

@@ -8,7 +8,7 @@ import { openRun } from './open-run.ts';
 import { readRecordingText } from './replay-recording.ts';
 
 /** Opens the recorded report of a cluster with problems, and its manifests. Works without a cluster. */
-export default async function openSample(app: App): Promise<Report> {
+export async function openSample(app: App): Promise<Report> {
 	const folder = Uri.joinPath(app.extensionUri, 'media', 'sample');
 	const files = await workspace.fs.readDirectory(folder);
 	const names = files.map(([name]) => name).filter(name => name.endsWith('.yaml'));

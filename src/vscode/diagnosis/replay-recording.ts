@@ -7,7 +7,7 @@ import { openRun } from './open-run.ts';
 import { readUri } from '../read-uri.ts';
 
 /** Runs the current checks on a recording; prompts for the file if it is missing. Does not connect to clusters. */
-export default async function replayRecording(app: App, file?: unknown): Promise<Report | undefined> {
+export async function replayRecording(app: App, file?: unknown): Promise<Report | undefined> {
 	// A link in the timeline contains the URI as text.
 	const uri = file instanceof Uri ? file : typeof file === 'string' ? Uri.parse(file) : await askFile();
 	if (!uri) {

@@ -3,6 +3,6 @@ import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/report.ts';
 import { showExplanation } from './show-explanation.ts';
 
-export default async function explainClipboard(): Promise<Report> {
+export async function explainClipboard(): Promise<Report> {
 	return showExplanation({ name: t('Clipboard'), text: await env.clipboard.readText() });
 }

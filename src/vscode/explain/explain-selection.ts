@@ -6,7 +6,7 @@ import type { App } from '../app.ts';
 import { showExplanation } from './show-explanation.ts';
 
 /** Explains the selection of an editor, or its whole text if nothing is selected or `isWhole` is set. */
-export default async function explainSelection(_app: App, uri?: unknown, isWhole?: unknown): Promise<Report> {
+export async function explainSelection(_app: App, uri?: unknown, isWhole?: unknown): Promise<Report> {
 	const editor = window.activeTextEditor;
 	const document = uri instanceof Uri ? await workspace.openTextDocument(uri) : editor?.document;
 	if (!document) {

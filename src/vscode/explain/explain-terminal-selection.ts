@@ -3,6 +3,6 @@ import type { Report } from '../../engine/report.ts';
 import { showExplanation } from './show-explanation.ts';
 import { readTerminalSelection } from './terminal-selection.ts';
 
-export default async function explainTerminalSelection(): Promise<Report> {
+export async function explainTerminalSelection(): Promise<Report> {
 	return showExplanation({ name: t('Terminal'), text: await readTerminalSelection() });
 }

@@ -2,12 +2,12 @@ import { ThemeIcon, window, type QuickPickItem } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/report.ts';
 import type { App } from '../app.ts';
-import explainClipboard from './explain-clipboard.ts';
-import explainSelection from './explain-selection.ts';
-import explainTerminalSelection from './explain-terminal-selection.ts';
+import { explainClipboard } from './explain-clipboard.ts';
+import { explainSelection } from './explain-selection.ts';
+import { explainTerminalSelection } from './explain-terminal-selection.ts';
 
 /** For the command palette, which does not say where the focus was: asks for the text if there can be several. */
-export default async function explainText(app: App): Promise<Report | undefined> {
+export async function explainText(app: App): Promise<Report | undefined> {
 	const editor = window.activeTextEditor;
 	const isSelected = editor?.selections.some(({ isEmpty }) => !isEmpty) ?? false;
 	if (isSelected && !window.activeTerminal) {

@@ -10,7 +10,7 @@ import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
  * Makes the changes that fix a finding, and returns the changed files. Several files, or one whose saving restarts a pod, go
  * through VS Code's preview: otherwise Auto Save would write them at once, and in a live manifest folder restart all members.
  */
-export default async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
+export async function changeFiles(app: App, from?: unknown, key?: unknown): Promise<readonly string[]> {
 	const { run, finding, files } = await findFinding(app, from, key);
 	const [{ proposedChanges }, { parseFiles }, { ownSetOf }] = await Promise.all([
 		import('../../config/lint/proposed-changes.ts'),

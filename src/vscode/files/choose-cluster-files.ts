@@ -9,12 +9,7 @@ import { knownFactsOf, openManifests } from './manifests.ts';
 import type { PlacedRun } from './own-files.ts';
 
 /** Remembers whether a file belongs to a cluster, and moves the findings. Without a file, shows all files to choose from. */
-export default async function chooseClusterFiles(
-	app: App,
-	cluster?: unknown,
-	uri?: unknown,
-	isOwn?: unknown,
-): Promise<void> {
+export async function chooseClusterFiles(app: App, cluster?: unknown, uri?: unknown, isOwn?: unknown): Promise<void> {
 	const key = clusterKeyOf(cluster);
 	if (key === undefined) {
 		return;

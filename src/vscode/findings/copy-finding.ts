@@ -6,7 +6,7 @@ import { dayAndTime } from '../ui/time.ts';
 import { adviceFor } from '../../engine/cause-of-finding.ts';
 
 /** Copies a finding, or several of the same check, as a short text for a chat or an issue; returns it. */
-export default async function copyFinding(app: App, from?: unknown, ...keys: readonly unknown[]): Promise<string> {
+export async function copyFinding(app: App, from?: unknown, ...keys: readonly unknown[]): Promise<string> {
 	const [first, ...others] = await Promise.all((keys.length > 0 ? keys : ['']).map(key => findFinding(app, from, key)));
 	if (!first) {
 		return '';

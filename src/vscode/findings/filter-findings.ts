@@ -2,7 +2,7 @@ import { window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
-export default async function filterFindings(app: App, text?: unknown): Promise<void> {
+export async function filterFindings(app: App, text?: unknown): Promise<void> {
 	const chosen =
 		typeof text === 'string'
 			? text
@@ -17,4 +17,8 @@ export default async function filterFindings(app: App, text?: unknown): Promise<
 	if (chosen !== undefined) {
 		app.findingsView.filterBy(chosen);
 	}
+}
+
+export async function clearFilter(app: App): Promise<void> {
+	app.findingsView.filterBy('');
 }

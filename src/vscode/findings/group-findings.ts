@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { groupings, type Grouping } from '../tree/finding-groups.ts';
 
-export default async function groupFindings(app: App, grouping?: unknown): Promise<void> {
+export async function groupFindings(app: App, grouping?: unknown): Promise<void> {
 	const chosen = groupings.find(each => each === grouping) ?? (await pick(app.findingsView.grouping));
 	if (chosen) {
 		app.findingsView.groupBy(chosen);

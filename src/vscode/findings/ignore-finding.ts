@@ -7,7 +7,7 @@ import { ignoringEdit } from '../language/ignoring-edit.ts';
 import { whyUnsafeToSave } from '../language/unsafe-to-save.ts';
 
 /** Adds a comment above the line that causes a finding, so that the check is ignored there. */
-export default async function ignoreFinding(app: App, from?: unknown, key?: unknown): Promise<void> {
+export async function ignoreFinding(app: App, from?: unknown, key?: unknown): Promise<void> {
 	const { run, finding } = await findFinding(app, from, key);
 	const uri = run.files.get(finding.location?.file ?? '');
 	if (!finding.location || uri === undefined) {

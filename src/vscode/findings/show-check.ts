@@ -4,7 +4,7 @@ import { FindingNode } from '../tree/finding-node.ts';
 import { VerdictNode } from '../tree/verdict-node.ts';
 
 /** Shows the documentation of a check, given by ID or item, or else of all checks. */
-export default async function showCheck(app: App, arg?: unknown): Promise<void> {
+export async function showCheck(app: App, arg?: unknown): Promise<void> {
 	const id = arg instanceof FindingNode ? arg.finding.check : arg instanceof VerdictNode ? arg.check : arg;
 	await showCheckPage(app.extensionUri, typeof id === 'string' ? id : undefined);
 }

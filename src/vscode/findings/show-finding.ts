@@ -14,11 +14,7 @@ import { FindingNode } from '../tree/finding-node.ts';
  * Shows the line of a finding, given as a tree item, or as the keys of its cluster and itself. Default: the most urgent
  * one. A link can also give a file and a zero-based position.
  */
-export default async function showFinding(
-	app: App,
-	from?: unknown,
-	...more: readonly unknown[]
-): Promise<Uri | undefined> {
+export async function showFinding(app: App, from?: unknown, ...more: readonly unknown[]): Promise<Uri | undefined> {
 	if (typeof from === 'string' && typeof more[0] !== 'string') {
 		const [line = 0, column = 0, endLine = line, endColumn = column] = more.map(Number);
 		return show(Uri.parse(from), new Range(line, column, endLine, endColumn));

@@ -3,7 +3,7 @@ import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 
 /** Connects, and adds the keys to the cluster in the sidebar. Returns the number of keys. */
-export default async function browseKeys(app: App, cluster?: unknown): Promise<number | undefined> {
+export async function browseKeys(app: App, cluster?: unknown): Promise<number | undefined> {
 	const saved = await chooseConnection(app, cluster);
 	const { keysOf } = await import('./keys-of.ts');
 	const keys = saved && (await keysOf(app, saved));

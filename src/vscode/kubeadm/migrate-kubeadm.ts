@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
 /** Migrates the file in the active editor without saving it. */
-export default async function migrateKubeadm({ log, editing }: Pick<App, 'log' | 'editing'>): Promise<void> {
+export async function migrateKubeadm({ log, editing }: Pick<App, 'log' | 'editing'>): Promise<void> {
 	const document = window.activeTextEditor?.document;
 	if (!document) {
 		throw new ExpectedError(t('Open the file that you want to migrate.'));

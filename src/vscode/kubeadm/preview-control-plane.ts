@@ -6,7 +6,7 @@ import type { App } from '../app.ts';
 import { previewUri, startPreviews } from './control-plane-preview.ts';
 
 /** Shows beside a file, by default the active one, the static pods that kubeadm makes of it. The focus stays in the file. */
-export default async function previewControlPlane(app: App, source?: unknown): Promise<Uri> {
+export async function previewControlPlane(app: App, source?: unknown): Promise<Uri> {
 	const document = source instanceof Uri ? await workspace.openTextDocument(source) : window.activeTextEditor?.document;
 	if (!document) {
 		throw new ExpectedError(t('Open a kubeadm file to preview its control plane.'));

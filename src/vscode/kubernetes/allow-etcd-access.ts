@@ -11,7 +11,7 @@ import { diagnoseEntry } from './diagnose-context.ts';
 import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 
 /** Finds the deepest access to etcd that the permissions allow, remembers it, and diagnoses. Returns the report. */
-export default async function allowEtcdAccess(app: App, cluster?: unknown): Promise<unknown> {
+export async function allowEtcdAccess(app: App, cluster?: unknown): Promise<unknown> {
 	const entry = await chooseContext(app, cluster);
 	if (!entry) {
 		return undefined;

@@ -2,7 +2,7 @@ import type { App } from '../app.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 
 /** Connects to a cluster, also after a failed attempt. For a context, returns the result. */
-export default async function connectCluster(app: App, cluster?: unknown): Promise<unknown> {
+export async function connectCluster(app: App, cluster?: unknown): Promise<unknown> {
 	const key = clusterKeyOf(cluster);
 	const saved = key === undefined ? undefined : await app.connections.find(key);
 	if (saved) {

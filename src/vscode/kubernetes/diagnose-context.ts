@@ -16,6 +16,10 @@ import { unlessCancelled } from '../ui/unless-cancelled.ts';
 import { showResult } from '../diagnosis/show-result.ts';
 import { ErrorWithAction } from '../ui/error-with-action.ts';
 
+export function diagnoseCluster(app: App, cluster?: unknown): Promise<Report | undefined> {
+	return diagnoseContext(app, cluster);
+}
+
 /** Diagnoses a context, with the access to etcd that the user allowed, or a backup. Returns the report. */
 export async function diagnoseContext(app: App, cluster?: unknown, deep = false): Promise<Report | undefined> {
 	const backup = app.backups.find(clusterKeyOf(cluster));

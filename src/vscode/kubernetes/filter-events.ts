@@ -4,7 +4,8 @@ import type { App } from '../app.ts';
 import { chooseContext } from './choose-context.ts';
 import type { SectionNode } from './section-node.ts';
 
-export async function setEventFilter(app: App, section: unknown, text: unknown): Promise<void> {
+/** Filters the events of a cluster; prompts for the text if it is missing. */
+export async function filterEvents(app: App, section: unknown, text: unknown): Promise<void> {
 	const key = isSection(section) ? section.cluster.key : (await chooseContext(app, section))?.key;
 	if (key === undefined) {
 		return;

@@ -12,7 +12,7 @@ import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 const workspaceLint = memoize((app: App) => app.editing.own(new WorkspaceLint(app.log, app.editing)));
 
 /** Fills the Problems view for all files of the workspace. Returns the summary, or undefined if the user cancels. */
-export default async function lintWorkspace(app: App): Promise<string | undefined> {
+export async function lintWorkspace(app: App): Promise<string | undefined> {
 	if (listLocalFolders().length === 0) {
 		throw new ExpectedError(t('Open a folder on a disk to lint its files.'));
 	}

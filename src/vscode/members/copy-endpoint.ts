@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { demandMember } from './member-of.ts';
 
-export default async function copyEndpoint(app: App, target?: unknown): Promise<string> {
+export async function copyEndpoint(app: App, target?: unknown): Promise<string> {
 	const { member } = await demandMember(app, target);
 	if (member.endpoint === '') {
 		throw new ExpectedError(t('{0} has no client URL, because it has never started.', memberLabel(member)));

@@ -10,7 +10,7 @@ import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
 import { hostOfMember, logCommands } from './host-commands.ts';
-import type { FoundMember } from './member-of.ts';
+import { demandMember, type FoundMember } from './member-of.ts';
 import { podOf } from './member-pods.ts';
 import { copyStep, offerSteps, openFileStep, type Step } from './offer-steps.ts';
 
@@ -19,12 +19,16 @@ const readMs = 15_000;
 /** The log that was last read of each pod. A document is rendered again without a request. */
 const texts = new Map<string, string>();
 
+export async function showMemberLogs(app: App, member?: unknown): Promise<Uri | undefined> {
+	return showLogsOf(app, await demandMember(app, member));
+}
+
 export function renderLog(query: string): string {
 	return texts.get(query) ?? t('Choose "Show Logs" in the menu of the member to read its log.');
 }
 
 /** Opens the log of a member's pod, or else offers the ways to get it on its host. */
-export async function showLogsOf(app: App, found: FoundMember): Promise<Uri | undefined> {
+async function showLogsOf(app: App, found: FoundMember): Promise<Uri | undefined> {
 	const { access } = found.cluster;
 	const pod = podOf(found.member, found.state.facts);
 	if (access.kind !== 'context' || !pod) {

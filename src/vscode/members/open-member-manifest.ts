@@ -8,7 +8,7 @@ import { demandMember } from './member-of.ts';
 import { copyStep, offerSteps } from './offer-steps.ts';
 
 /** Opens the file or the pod of a member, or else offers the ways to get its manifest. */
-export default async function openMemberManifest(app: App, target?: unknown): Promise<Uri | undefined> {
+export async function openMemberManifest(app: App, target?: unknown): Promise<Uri | undefined> {
 	const { cluster, state, member } = await demandMember(app, target);
 	const uri = await openManifest(app, cluster.key, member);
 	if (uri) {

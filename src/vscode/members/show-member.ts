@@ -4,7 +4,7 @@ import { memberUri } from './member-document.ts';
 import { demandMember } from './member-of.ts';
 
 /** Shows the details of a member. The focus stays in the tree. */
-export default async function showMember(app: App, member?: unknown): Promise<Uri> {
+export async function showMember(app: App, member?: unknown): Promise<Uri> {
 	const uri = memberUri(await demandMember(app, member));
 	app.documents.refresh(uri);
 	await window.showTextDocument(uri, { preview: true, preserveFocus: true });

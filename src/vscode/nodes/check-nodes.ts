@@ -14,7 +14,7 @@ import { showResult } from '../diagnosis/show-result.ts';
 const otherHostsKey = 'nodes:ssh';
 
 /** Diagnoses this machine, or the nodes of a cluster over ssh after the user has confirmed the hosts. */
-export default async function checkNodes(app: App, arg?: unknown): Promise<Report | undefined> {
+export async function checkNodes(app: App, arg?: unknown): Promise<Report | undefined> {
 	if (!workspace.isTrusted) {
 		throw new ExpectedError(t('Checking the nodes starts programs. Trust this workspace, or open an empty window.'));
 	}

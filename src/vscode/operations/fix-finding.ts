@@ -7,7 +7,7 @@ import { perform } from './operate-cluster.ts';
 import { FindingGroupNode } from '../tree/finding-group-node.ts';
 
 /** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, and a member. */
-export default async function fixFinding(
+export async function fixFinding(
 	app: App,
 	from?: unknown,
 	id?: unknown,

@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
 /** Opens a new file with a backup job or timer for the user to review and deploy. */
-export default async function generateBackup(_app?: App): Promise<TextDocument | undefined> {
+export async function generateBackup(_app?: App): Promise<TextDocument | undefined> {
 	const { backupCronJob, backupTimer, usualBackup } = await import('../../operations/maintenance/backup-documents.ts');
 	const items = [
 		{

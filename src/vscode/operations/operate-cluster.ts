@@ -6,13 +6,21 @@ import type { Operation } from './cluster-operations.ts';
 import { choosePlanTarget } from './plan-target.ts';
 
 /** Prompts for an operation on the cluster and runs it through the plan runner. */
-export default async function operateCluster(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
+export async function operateCluster(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
 	const target = await choosePlanTarget(app, cluster);
 	const { clusterOperations } = await import('./cluster-operations.ts');
 	const placeHolder = target && t('Select an operation for {0}. You can review the plan before it runs.', target.name);
 	const chosen =
 		placeHolder && (await window.showQuickPick(clusterOperations(), { placeHolder, ignoreFocusOut: true }));
 	return target && chosen ? perform(app, target.key, chosen) : undefined;
+}
+
+export function defragmentEtcd(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
+	return perform(app, cluster, { plan: async state => (await import('./cluster-operations.ts')).defragment(state) });
+}
+
+export function saveSnapshot(app: App, cluster?: unknown): Promise<PlanEnd | undefined> {
+	return perform(app, cluster, { plan: async state => (await import('./cluster-operations.ts')).planSnapshot(state) });
 }
 
 /** Reads the state of a connection or context, creates the plan, and runs it on the cluster's page. Returns the result. */

@@ -11,7 +11,7 @@ import { memberOperations } from './member-operations.ts';
 import { perform } from './operate-cluster.ts';
 
 /** Prompts for an operation on the given or selected member and runs it through the plan runner. */
-export default async function operateMember(app: App, node?: unknown): Promise<PlanEnd | undefined> {
+export async function operateMember(app: App, node?: unknown): Promise<PlanEnd | undefined> {
 	const member = (await findMember(app, node))?.member;
 	const { memberId } = isObject(node) ? node : {};
 	const given = typeof memberId === 'string' ? memberId : undefined;

@@ -10,8 +10,8 @@ import { PlanButtons, type Button } from './plan-buttons.ts';
 /** By cluster key: a page shows one plan. */
 const parts = new Map<string, PlanPart>();
 
-/** Presses the button with this token. False if there is none. */
-export function pressPlanButton(token: unknown): boolean {
+/** Presses a button of the plan on a cluster's page. Returns false, and does nothing, for an unknown or used token. */
+export async function answerPlan(_app: App, token?: unknown): Promise<boolean> {
 	return [...parts.values()].some(part => part.buttons.press(token));
 }
 

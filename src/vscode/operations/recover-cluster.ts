@@ -4,7 +4,7 @@ import type { App } from '../app.ts';
 import type { ClusterHosts } from './recovery.ts';
 
 /** Asks for the cluster, its hosts and a method of recovery, then runs the plan. Changes nothing if canceled. */
-export default async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
+export async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
 	const { chooseClusterHosts } = await import('./recovery.ts');
 	const cluster = await chooseClusterHosts(app, arg);
 	return cluster && recover(app, cluster);

@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
 /** Asks for the cluster, its hosts and a snapshot, then runs the plan that restores it. Changes nothing if canceled. */
-export default async function restoreSnapshot(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
+export async function restoreSnapshot(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
 	const { chooseClusterHosts, chooseSnapshot, inspectHosts } = await import('./recovery.ts');
 	const cluster = await chooseClusterHosts(app, arg);
 	const seen = cluster && (await inspectHosts(app, cluster));

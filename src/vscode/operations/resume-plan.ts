@@ -7,7 +7,7 @@ import { clusterLabel, isForApiServer } from '../../operations/plan.ts';
 import type { App } from '../app.ts';
 
 /** Lists the unfinished plans, newest first, and resumes the selected one. */
-export default async function resumePlan(app: App): Promise<PlanEnd | undefined> {
+export async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 	const { allJournals } = await import('../../operations/run/plans.ts');
 	const journals = await allJournals(undefined, message => void window.showWarningMessage(message));
 	const open = journals.filter(journal => !isFinished(journal)).reverse();

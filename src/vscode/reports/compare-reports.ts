@@ -5,7 +5,7 @@ import { chooseRun } from '../ui/choose.ts';
 import { comparisonUri, showPreview } from '../documents/show.ts';
 
 /** `takenAt` selects an earlier run of the cluster; default: the one before. */
-export default async function compareReports(app: App, cluster?: unknown, takenAt?: unknown): Promise<unknown> {
+export async function compareReports(app: App, cluster?: unknown, takenAt?: unknown): Promise<unknown> {
 	const run = await chooseRun(app, cluster);
 	if (!run) {
 		return undefined;

@@ -15,7 +15,7 @@ const choices: readonly { readonly format: Format; readonly label: string; reado
 ];
 
 /** Prompts for format and target if they are missing. Returns the written file. */
-export default async function exportReport(
+export async function exportReport(
 	app: App,
 	cluster?: unknown,
 	format?: unknown,

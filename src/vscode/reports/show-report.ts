@@ -4,7 +4,7 @@ import { showClusterPage } from '../page/cluster-page.ts';
 import { showReportOf } from '../documents/show.ts';
 
 /** Also shows a cluster that was never diagnosed. */
-export default async function showReport(app: App, cluster?: unknown): Promise<unknown> {
+export async function showReport(app: App, cluster?: unknown): Promise<unknown> {
 	const key = clusterKeyOf(cluster);
 	if (key !== undefined && (await app.clusters.find(key)) && !app.session.latest(key)) {
 		await showClusterPage(app, key);

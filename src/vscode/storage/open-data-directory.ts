@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 
 /** Shows the content of an etcd data directory; prompts for the folder if it is missing. */
-export default async function openDataDirectory(app: App, folder?: unknown): Promise<string | undefined> {
+export async function openDataDirectory(app: App, folder?: unknown): Promise<string | undefined> {
 	const path = (folder instanceof Uri ? folder : await askFolder())?.fsPath;
 	if (path === undefined) {
 		return undefined;

@@ -5,7 +5,7 @@ import { databaseEditor } from '../editors/database-editor.ts';
 import { openWith } from '../editors/open-with.ts';
 
 /** Opens any file as an etcd database; prompts for the file if it is missing. */
-export default async function openEtcdDatabase(_app: App, file?: unknown): Promise<Uri | undefined> {
+export async function openEtcdDatabase(_app: App, file?: unknown): Promise<Uri | undefined> {
 	const uri = file instanceof Uri ? file : await askFile();
 	if (uri) {
 		await openWith(uri, databaseEditor);

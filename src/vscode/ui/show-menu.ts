@@ -5,7 +5,7 @@ import { stateInWords } from '../clusters/state-words.ts';
 import { asOf } from './time.ts';
 
 /** The menu of the status bar: the clusters of this window, then what can be done next. */
-export default async function showMenu(app: App): Promise<unknown> {
+export async function showMenu(app: App): Promise<unknown> {
 	const hasConnection = (await app.connections.all()).length > 0;
 	const item = (icon: string, label: string, command: string, ...args: readonly unknown[]) => ({
 		label: `$(${icon}) ${label}`,

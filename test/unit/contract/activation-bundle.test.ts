@@ -24,12 +24,14 @@ describe('The activation bundle', () => {
 	});
 
 	it('loads each command from a chunk that exports it', () => {
-		const commands = Object.values(metafile.outputs).filter(({ entryPoint }) =>
-			entryPoint?.includes('vscode/commands/'),
-		);
-		assert.ok(commands.length > 20);
+		const table = readFileSync('src/vscode/commands.ts', 'utf8');
+		const commands = [...table.matchAll(/(\w+): \(\) =>\s+import\('\.(.+)'\)/g)];
+		const chunks = Object.values(metafile.outputs);
+		const isExported = ([, name = '', file]: string[]) =>
+			chunks.some(({ entryPoint, exports }) => entryPoint?.endsWith(`src/vscode${file}`) && exports.includes(name));
+		assert.ok(commands.length > 70);
 		assert.deepEqual(
-			commands.filter(({ exports }) => !exports.includes('default')).map(each => each.entryPoint),
+			commands.filter(command => !isExported(command)).map(([, name]) => name),
 			[],
 		);
 	});

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
+import { dirname } from 'node:path';
 import { contextValues } from '../../../src/vscode/tree/context-values.ts';
 
 interface Manifest {
@@ -42,7 +43,10 @@ const inTable = declared.filter(id => id !== 'quorum.applyAllFixes');
 describe('The manifest', () => {
 	it('declares exactly the commands of the code', () => {
 		const table = readFileSync('src/vscode/commands.ts', 'utf8');
-		assert.deepEqual(inTable.toSorted(), named(table, /'(quorum\.\w+)':/g));
+		assert.deepEqual(
+			inTable.toSorted(),
+			named(table, /^\t(\w+):/gm).map(name => `quorum.${name}`),
+		);
 		assert.ok(contributes.commands.every(({ category }) => category === 'Quorum'));
 	});
 
@@ -63,10 +67,13 @@ describe('The manifest', () => {
 		);
 	});
 
-	it('has one command in each file of the folder', () => {
-		const files = globSync('src/vscode/commands/*.ts').map(path => path.replace(/^.*[/\\]/, ''));
-		const ids = files.filter(file => file !== 'index.ts').map(file => camel(file.replace(/\.ts$/, '')));
-		assert.deepEqual(ids.map(id => `quorum.${id}`).sort(), inTable.toSorted());
+	it('has its code in folders of at most 40 files', () => {
+		const folders = Map.groupBy(globSync('src/vscode/**/*.ts'), path => dirname(path));
+		assert.ok(folders.size > 10);
+		assert.deepEqual(
+			[...folders].filter(([, files]) => files.length > 40).map(([folder]) => folder),
+			[],
+		);
 	});
 
 	it('refers only to existing commands in menus, texts, and the code', () => {
@@ -137,7 +144,3 @@ describe('The manifest', () => {
 		assert.deepEqual(steps.at(-1)?.completionEvents, ['onCommand:quorum.openSample']);
 	});
 });
-
-function camel(file: string): string {
-	return file.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
-}

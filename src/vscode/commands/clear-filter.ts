@@ -1,5 +1,0 @@
-import type { App } from '../app.ts';
-
-export default async function clearFilter(app: App): Promise<void> {
-	app.findingsView.filterBy('');
-}
