@@ -1,20 +1,12 @@
 import { t } from '../base/localize.ts';
-import { findingsOf, isAnyReachable, isMostlyUnknown, isNothingKnown, type Report } from '../engine/diagnose.ts';
-import { explain } from '../engine/explain.ts';
-import { severities, type Severity } from '../model/finding.ts';
-import { canWait } from '../report/headline.ts';
+import { isAnyReachable, type Report } from '../engine/report.ts';
+import { decideVerdict, hasFinding, type RunVerdict } from '../engine/verdict.ts';
+import type { Severity } from '../model/finding.ts';
 import type { SourceRun } from './sources.ts';
 
-/** 1 if there is a finding of at least this severity, otherwise 0. As for any bug, 2 if a check or cause threw. */
+/** The exit code of `lint`, which has no causes: 1 for a finding of at least this severity. As for any bug, 2 if a check threw. */
 export function failsOn(report: Report, failOn: Severity | 'never'): number {
-	if (report.crashed) {
-		return 2;
-	}
-	if (failOn === 'never') {
-		return 0;
-	}
-	const grave = severities.slice(0, severities.indexOf(failOn) + 1);
-	return findingsOf(report).some(finding => grave.includes(finding.severity)) ? 1 : 0;
+	return report.crashed ? 2 : Number(failOn !== 'never' && hasFinding(report, failOn));
 }
 
 export interface Exit {
@@ -23,26 +15,23 @@ export interface Exit {
 	readonly reason?: string;
 }
 
-/** `failsOn` for a diagnosis: a cause that needs action now counts as an error, and a run that proves too little gives 2. */
 export function exitOfDiagnosis(run: SourceRun, isLive: boolean, failOn: Severity | 'never'): Exit {
-	const { report } = run;
 	const unreached = isLive ? whyUnreached(run) : undefined;
-	if (unreached !== undefined) {
-		return { code: 2, reason: unreached };
+	const source = isLive ? 'live' : 'saved';
+	const verdict = decideVerdict(run.report, { source, failOn, isUnreached: unreached !== undefined });
+	const reason = unreached ?? describeGap(verdict, isLive);
+	return { code: verdict.exitCode, ...(reason !== undefined && { reason }) };
+}
+
+/** The report itself explains the other gaps. */
+function describeGap({ gap, exitCode }: RunVerdict, isLive: boolean): string | undefined {
+	if (gap === 'nothing-known') {
+		return t('Could not check: no check had the data that it needs.');
 	}
-	if (isNothingKnown(report)) {
-		return { code: 2, reason: t('Could not check: no check had the data that it needs.') };
+	if (gap === 'files-unread' && exitCode !== 1) {
+		return t('Some files were not read.');
 	}
-	const explained = explain(report);
-	const isUrgent = failOn !== 'never' && explained.causes.some(cause => !canWait(cause, explained));
-	const code = failsOn(report, failOn) || Number(isUrgent);
-	if (code === 0 && report.uncheckedFiles) {
-		return { code: failOn === 'never' ? 0 : 2, reason: t('Some files were not read.') };
-	}
-	if (code === 0 && isLive && isMostlyUnknown(report)) {
-		return { code: failOn === 'never' ? 0 : 2, reason: t('Most checks could not run.') };
-	}
-	return { code };
+	return gap === 'mostly-unknown' && exitCode !== 1 && isLive ? t('Most checks could not run.') : undefined;
 }
 
 /** Undefined if a member or an API server responded, or a host was read. */

@@ -3,7 +3,7 @@ import type { ActionStep } from '../model/action.ts';
 
 /** The sentences of a step, which every view shows before its commands. */
 export function stepText({ kind, text, warning, host, commands = [] }: ActionStep): string {
-	const parts = [kind === 'manual' ? t('By hand: {0}', text) : text];
+	const parts = [kind === 'manual' && commands.length === 0 ? t('By hand: {0}', text) : text];
 	if (warning !== undefined) {
 		parts.push(t('Warning: {0}', warning));
 	}

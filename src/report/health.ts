@@ -1,9 +1,10 @@
 import { t } from '../base/localize.ts';
-import { findingsOf, isMostlyUnknown, type Report } from '../engine/diagnose.ts';
-import { explain, type Explained } from '../engine/explain.ts';
+import type { Explained } from '../engine/explain.ts';
+import { findingsOf, type Report } from '../engine/report.ts';
+import { decideVerdict, type HealthLevel } from '../engine/verdict.ts';
 import { headlineOf } from './headline.ts';
 
-export type HealthLevel = 'healthy' | 'warning' | 'error' | 'unknown';
+export type { HealthLevel };
 
 /** The state of a cluster as every view shows it. */
 export interface Health {
@@ -14,34 +15,12 @@ export interface Health {
 }
 
 export function healthOf(report: Report): Health {
-	const explained = explain(report);
-	const level = levelOf(explained, report);
+	const { explained, level } = decideVerdict(report);
 	return {
 		level,
 		short: shortOf(explained, report, level),
-		sentence: sentenceOf(explained),
+		sentence: headlineOf(explained) ?? t('The state of the cluster is not known.'),
 	};
-}
-
-function sentenceOf(explained: Explained): string {
-	const { state, causes } = explained;
-	if (state?.writes === 'fail' && state.reads === 'unknown' && causes.length === 0) {
-		return t('Writes fail. It is not known whether reads work.');
-	}
-	return headlineOf(explained) ?? t('The state of the cluster is not known.');
-}
-
-/** Healthy only if reads work and nothing needs a fix. */
-function levelOf({ state, kubernetes, causes, risks, hygiene }: Explained, report: Report): HealthLevel {
-	const isDown = kubernetes?.isReady === false || causes.some(({ impact }) => impact === 'outage');
-	if (state?.reads === 'fail' || state?.writes === 'fail' || isDown) {
-		return 'error';
-	}
-	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
-		return 'warning';
-	}
-	const works = state?.reads === 'work' || (state === undefined && kubernetes?.isReady === true);
-	return works && !report.crashed && !report.uncheckedFiles && !isMostlyUnknown(report) ? 'healthy' : 'unknown';
 }
 
 function shortOf({ state, kubernetes }: Explained, report: Report, level: HealthLevel): string {

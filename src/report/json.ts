@@ -2,9 +2,8 @@ import type { CheckVerdict, Report } from '../engine/diagnose.ts';
 import { explain, type ExplainedCause } from '../engine/explain.ts';
 import type { Finding, Subject } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
-import { headlineOf } from './headline.ts';
+import { summarize } from './headline.ts';
 import { roleFor } from './minimal-role.ts';
-import { nothingFound } from './nothing-found.ts';
 import { objectKey } from '../model/subject.ts';
 
 /** The report for scripts; its schema is `docs/report.schema.json`. Unknown IDs are empty. */
@@ -14,7 +13,7 @@ export function toJson(report: Report, quorum: string): string {
 
 export function jsonReportOf(report: Report, quorum: string): Record<string, unknown> {
 	const explained = explain(report);
-	const summary = report.isUnexplained ? nothingFound(report) : headlineOf(explained);
+	const summary = summarize(report, explained);
 	return {
 		schemaVersion: 1,
 		quorum,

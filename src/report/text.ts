@@ -6,7 +6,8 @@ import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { textTable, widthOf } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
-import { headlineOf, sentencesOf, urgencyOf } from './headline.ts';
+import { headlineOf, sentencesOf, summarize, urgencyOf } from './headline.ts';
+import { improvementsLine, isImprovement } from './improvements-line.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
 import { roleWord, severityWord, sizeOf } from './report-words.ts';
@@ -18,6 +19,8 @@ export interface TextOptions {
 	readonly details?: boolean;
 	/** With `details`, count the checks that could not run instead of listing them. */
 	readonly countsUnknown?: boolean;
+	/** For files without a cause: one entry for each check, instead of every finding. */
+	readonly isBrief?: boolean;
 }
 
 const width = 100;
@@ -33,7 +36,11 @@ export function toText(report: Report, options: TextOptions = {}): string {
 		...judgement(report, explained, options),
 		...missingRole(report, options),
 		report.members.length > 0 ? [t('Members:'), ...memberTable(report.members)] : [],
-		[...(options.details ? [clusterLine(report)] : []), changesInWords(report) ?? [], summaryOf(report)].flat(),
+		[
+			options.details ? clusterLine(report) : improvementsLine(explained, width),
+			changesInWords(report),
+			summaryOf(report),
+		].filter(line => line !== undefined),
 	]);
 }
 
@@ -73,28 +80,31 @@ function missingRole({ refused }: Report, { details }: TextOptions): (readonly s
 }
 
 /** The report for files: no members, and every finding that no cause explains. */
-export function toFindingsText(report: Report, { details = false }: TextOptions): string {
+export function toFindingsText(report: Report, { details = false, isBrief = false }: TextOptions): string {
 	const explained = explain(report);
 	const options = {
-		details: details || explained.causes.length === 0,
+		details: details || (explained.causes.length === 0 && !isBrief),
 		countsUnknown: !details && report.isUnexplained === true,
 	};
-	const headline = report.isUnexplained ? nothingFound(report) : headlineOf(explained);
+	const headline = summarize(report, explained);
 	return textOf([
 		headline === undefined ? [] : [headline],
 		...judgement(report, explained, options),
-		[summaryOf(report)],
+		[options.details ? undefined : improvementsLine(explained, width), summaryOf(report)].filter(
+			line => line !== undefined,
+		),
 	]);
 }
 
 function judgement(report: Report, explained: Explained, options: TextOptions): (readonly string[])[] {
 	const { causes, risks, hygiene, unknown } = explained;
+	const listed = options.details ? hygiene : hygiene.filter(group => !isImprovement(group));
 	const isQuiet = causes.length + risks.length + hygiene.length === 0;
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
 		isQuiet && !report.isUnexplained ? [nothingFound(report)] : [],
-		[...groupLines(risks, report, options), ...groupLines(hygiene, report, options)],
+		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
 		planOptionLines(report, explained, options),
 		unknown === 0
 			? []

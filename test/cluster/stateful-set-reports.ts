@@ -1,6 +1,6 @@
 /** The first sentence and the first cause for each state of a StatefulSet in the lab. */
 export const setReports = {
-	healthy: { first: /^Reads.* work, 3 of 3 members are healthy/, cause: undefined },
+	healthy: { first: /^The cluster works: 3 of 3 members are healthy/, cause: undefined },
 	'bad-flag': {
 		first: /because store-2 does not start: etcd has no flag "no-such-flag"/,
 		cause: 'kubernetes/etcd-pod-fails',

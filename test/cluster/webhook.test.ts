@@ -38,7 +38,8 @@ describe('An admission webhook whose application was removed (webhook)', functio
 			until ${kubectl} run probe --image=none --dry-run=server 2>&1 | grep -q 'calling webhook'; do sleep 1; done
 			${kubectl} create deployment web --image=registry.k8s.io/pause:3.10.2`,
 		);
-		const summary = /^Deployment gated\/web cannot create pods because the admission webhook policy.example.com fails/;
+		const summary =
+			/^The API server works\. Deployment gated\/web cannot create pods because the admission webhook policy.example.com fails/;
 		const named = (report: () => Promise<NodeReport>) =>
 			eventually(60, async () => {
 				const found = await report();

@@ -42,7 +42,7 @@ describe('A cause that is proved before the window ends', () => {
 		await follower.kill();
 		const { stdout, stderr } = await quorum(['diagnose', '--endpoints', cluster.endpoints.join(), '--window', '6s']);
 		for (const text of [stderr, stdout]) {
-			assert.match(text, new RegExp(`^Reads work, but .*${follower.name} is not running\\.\\n`));
+			assert.match(text, new RegExp(`^The cluster works, but .*${follower.name} is not running\\.\\n`));
 			assert.ok(text.includes(`Start ${follower.name} again with the existing data.`), text);
 		}
 		assert.match(stderr, /Sampling goes on/);

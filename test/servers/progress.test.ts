@@ -18,6 +18,9 @@ describe('the progress of a diagnosis', () => {
 			progress: (_done, _all, step) => steps.push(step),
 			bug: error => assert.fail(String(error)),
 		});
-		assert.match(steps.join('\n'), /^Sampling metrics, \d s left\. So far: Reads work, 1 of 1 members are healthy/m);
+		assert.match(
+			steps.join('\n'),
+			/^Sampling metrics, \d s left\. So far: The cluster works: 1 of 1 members are healthy/m,
+		);
 	});
 });

@@ -1,9 +1,10 @@
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { Explained, ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
+import { canWait } from '../../engine/urgency.ts';
 import type { Finding, ShownChange } from '../../model/finding.ts';
 import { mainChangeOf } from '../cause-change.ts';
-import { canWait, sentencesOf, urgencyOf } from '../headline.ts';
+import { sentencesOf, urgencyOf } from '../headline.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { severityWord } from '../report-words.ts';
 import { html, prose, type Html } from './html.ts';

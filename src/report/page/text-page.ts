@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
-import { findingsOf, isMostlyUnknown, type Report } from '../../engine/report.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
+import { decideVerdict } from '../../engine/verdict.ts';
 import { headlineOf } from '../headline.ts';
 import type { Health } from '../health.ts';
 import { nothingFound } from '../nothing-found.ts';
@@ -12,19 +13,10 @@ import { documentOf, headerOf } from './page.ts';
 
 /** The result of a copied text in one sentence: its cause, or else its most urgent finding. */
 export function verdictOfText(report: Report): Pick<Health, 'level' | 'sentence'> {
-	const explained = explain(report);
-	const [first] = findingsOf(report);
-	const level = first?.severity === 'error' ? 'error' : 'warning';
-	if (explained.causes.length > 0) {
-		return { level, sentence: headlineOf(explained) ?? '' };
-	}
-	if (first && !report.isUnexplained) {
-		return { level, sentence: first.title };
-	}
-	const hasPassed = report.verdicts.some(({ verdict }) => verdict.kind === 'passed');
-	const isHealthy =
-		hasPassed && !report.isUnexplained && !report.crashed && !report.uncheckedFiles && !isMostlyUnknown(report);
-	return { level: isHealthy ? 'healthy' : 'unknown', sentence: nothingFound(report) };
+	const { explained, firstLine, level } = decideVerdict(report, { source: 'files' });
+	const finding = report.isUnexplained ? undefined : findingsOf(report)[0];
+	const sentence = firstLine.cause ? headlineOf(explained) : finding?.title;
+	return { level, sentence: sentence ?? nothingFound(report) };
 }
 
 /** The page that explains a copied text. `name` says where it is from. */

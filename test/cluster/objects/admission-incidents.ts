@@ -27,7 +27,7 @@ function ofWebhook(
 		name,
 		cause: 'kubernetes/webhook-down',
 		summary: new RegExp(
-			`^3 Deployments in namespace shop cannot create pods because the admission webhook gate.policy.example fails: ${reason}\\.$`,
+			`^The API server works\\. 3 Deployments in namespace shop cannot create pods because the admission webhook gate.policy.example fails: ${reason}\\.$`,
 		),
 		async make(lab) {
 			await lab.apply(webhook(lab));
@@ -50,7 +50,9 @@ function ofRule(
 	return {
 		name,
 		cause: 'kubernetes/pods-rejected',
-		summary: new RegExp(`^[23] Deployments in namespace shop cannot create pods because ${because}\\.$`),
+		summary: new RegExp(
+			`^The API server works\\. [23] Deployments in namespace shop cannot create pods because ${because}\\.$`,
+		),
 		make,
 		async follow(step, lab) {
 			await follow(step, lab);
@@ -139,7 +141,8 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'webhook-blocks-itself',
 		cause: 'kubernetes/webhook-down',
-		summary: /^4 Deployments in 2 namespaces cannot create pods because .* its Deployment policy\/gate has no pods\.$/,
+		summary:
+			/^The API server works\. 4 Deployments in 2 namespaces cannot create pods because .* its Deployment policy\/gate has no pods\.$/,
 		async make(lab) {
 			lab.gate.mode = 'hangs';
 			await lab.apply(webhook(lab, lab.pki.ca.cert, ['shop', 'policy']));
@@ -229,7 +232,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'webhook-and-two-other-faults',
 		cause: 'kubernetes/webhook-down',
-		summary: /^3 Deployments in namespace shop cannot create pods because .* is scaled to 0\.$/,
+		summary: /^The API server works\. 3 Deployments in namespace shop cannot create pods because .* is scaled to 0\.$/,
 		otherCauses: ['kubernetes/dns-down'],
 		unexplained: ['kubernetes/container-waiting'],
 		async make(lab) {
@@ -249,7 +252,8 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 	{
 		name: 'conversion-webhook',
 		cause: 'kubernetes/conversion-webhook-down',
-		summary: /^Requests for orders.shop.example in another version fail because .* policy\/gate is scaled to 0\.$/,
+		summary:
+			/^The API server works\. Requests for orders.shop.example in another version fail because .* policy\/gate is scaled to 0\.$/,
 		async make(lab) {
 			const schema = { openAPIV3Schema: { type: 'object' } };
 			const clientConfig = {
@@ -272,7 +276,7 @@ export const admissionIncidents: readonly ObjectIncident[] = [
 		name: 'aggregated-api',
 		cause: 'kubernetes/api-service-down',
 		summary:
-			/^3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing with "unknown flag: --strict"\.$/,
+			/^The API server works\. 3 namespaces cannot be deleted and HorizontalPodAutoscaler shop\/web cannot scale because the API metrics.k8s.io is not available: its pod \S+ keeps crashing with "unknown flag: --strict"\.$/,
 		async make(lab) {
 			await lab.apply(...shop());
 			await lab.sh(`${breakImage('metrics', 'deployment/metrics-server')}

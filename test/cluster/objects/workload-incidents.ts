@@ -6,7 +6,7 @@ import type { ObjectLab } from './object-lab.ts';
 import { nodeNames, provisioner, type NodeFault } from './simulated-nodes.ts';
 
 const three = '3 Deployments in namespace shop';
-const line = (text: string): RegExp => new RegExp(`^${text}\\.$`);
+const line = (text: string): RegExp => new RegExp(`^The API server works\\. ${text}\\.$`);
 const onThird = { nodeSelector: { disk: 'ssd' } };
 
 /** The shop can only run on the third node. Its repair is that of the simulated node: there is no host to read. */

@@ -94,7 +94,7 @@ const requests: readonly Incident[] = [
 			};
 		}),
 		...rejected,
-		says: /^(\d+) of \1 Put requests to m\d failed with PermissionDenied in 1 s because the user of a client is denied/,
+		says: /^etcd works[^.]*\. (\d+) of \1 Put requests to m\d failed with PermissionDenied in 1 s because the user of a client is denied/,
 		advises: [/act now/],
 	},
 	{
@@ -164,7 +164,7 @@ const requests: readonly Incident[] = [
 			return { correct: () => (revision = 0) };
 		}),
 		...overload,
-		says: /^Watches end without events because a client restarts its watch in a loop .* compacted revision/,
+		says: /^etcd works[^.]*\. Watches end without events because a client restarts its watch in a loop .* compacted revision/,
 	},
 ];
 
@@ -180,7 +180,7 @@ const loads: readonly Incident[] = [
 			return { args: ['--window', '3s'], correct: () => (limit = 1) };
 		}),
 		...overload,
-		says: /^m\d is under heavy load because clients pull [\d.]+ [MG]iB per second in large range reads/,
+		says: /^etcd works[^.]*\. m\d is under heavy load because clients pull [\d.]+ [MG]iB per second in large range reads/,
 	},
 	{
 		incident: 'an application gets a new lease for each write',
@@ -209,7 +209,7 @@ const loads: readonly Incident[] = [
 			return { correct: close, end: close };
 		}),
 		...overload,
-		says: /^m0 is under heavy load because connections of clients pile up: etcd uses \d+ of its \d+ file descriptors/,
+		says: /^etcd works[^.]*\. m0 is under heavy load because connections of clients pile up: etcd uses \d+ of its \d+ file descriptors/,
 	},
 	{
 		incident: 'an application stops reading its watch',
@@ -227,7 +227,7 @@ const loads: readonly Incident[] = [
 		}),
 		cause: 'etcd/watcher-behind',
 		folds: ['etcd/slow-watchers'],
-		says: /^Watchers of m\d get their events late because a client reads them too slowly/,
+		says: /^etcd works[^.]*\. Watchers of m\d get their events late because a client reads them too slowly/,
 	},
 ];
 

@@ -107,7 +107,7 @@ const withoutPlans: readonly Incident[] = [
 		},
 		cause: 'etcd/copied-data',
 		says: /m\d was started with the data directory of another member/,
-		advises: [/1\) By hand: Continue only if the data of the member at \S+ has the member ID/],
+		advises: [/1\) Continue only if the data of the member at \S+ has the member ID/],
 		folds: [],
 	},
 ];
@@ -159,7 +159,7 @@ export const dataStories: readonly Story[] = [
 				happens: cluster => swapData(cluster, 'swapped'),
 				cause: 'etcd/swapped-data',
 				says: /the members on \S+ and \S+ may have swapped their data/,
-				advises: [/\(act now\)/, /1\) By hand: Continue only if the data at \S+ has the member ID/],
+				advises: [/\(act now\)/, /1\) Continue only if the data at \S+ has the member ID/],
 				folds: ['etcd/member-unreachable', 'etcd/member-name-ambiguous'],
 			},
 			{

@@ -51,7 +51,7 @@ const ofOneMember: readonly Incident[] = [
 			await settle(500);
 			return { end: async () => void (await Promise.allSettled(burners)) };
 		},
-		says: /^Reads( and writes)? work, 3 of 3 members are healthy, the cluster tolerates 1 failure/,
+		says: /^The cluster works: 3 of 3 members are healthy\. It tolerates 1 failure/,
 		folds: [],
 	},
 	{
@@ -119,7 +119,7 @@ const ofOneMember: readonly Incident[] = [
 		},
 		cause: 'etcd/member-down',
 		causesAfter: ['etcd/certificate-expired'],
-		says: /^Reads work, but .*m\d is not running/,
+		says: /^The cluster works, but .*m\d is not running/,
 		folds: [],
 	},
 	{
@@ -179,7 +179,7 @@ const ofOneMember: readonly Incident[] = [
 			};
 		},
 		cause: 'etcd/client-port-silent',
-		says: /^Reads work, but the client port of m\d does not respond, although the member runs/,
+		says: /^The cluster works, but the client port of m\d does not respond, although the member runs/,
 		folds: ['etcd/member-unreachable', 'etcd/quorum-at-risk'],
 	},
 	{
@@ -243,7 +243,7 @@ export const memberStories: readonly Story[] = [
 				},
 				cause: 'etcd/defragmentation',
 				// On a fast disk, the defragmentation can finish before the timeout.
-				says: /^Reads.* all members are being defragmented/,
+				says: /^(Reads and writes fail|The cluster works).* all members are being defragmented/,
 				folds: ['etcd/member-unreachable', 'etcd/quorum-lost', 'etcd/defragmentation-running'],
 			},
 		],
@@ -296,7 +296,7 @@ export const memberStories: readonly Story[] = [
 					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
-				says: /^Reads.* because rack-\d and rack-\d cannot connect to each other/,
+				says: /^The cluster works.* because rack-\d and rack-\d cannot connect to each other/,
 				folds: ['etcd/no-leader', 'etcd/read-fails', 'etcd/peer-inactive'],
 			},
 			{
@@ -311,7 +311,7 @@ export const memberStories: readonly Story[] = [
 					return { byHand: removeBlackholes };
 				},
 				cause: 'etcd/peer-link-broken',
-				says: /^Reads.* because rack-\d is cut off from all other members/,
+				says: /^The cluster works.* because rack-\d is cut off from all other members/,
 				folds: ['etcd/no-leader', 'etcd/read-fails', 'etcd/peer-inactive'],
 			},
 		],
@@ -393,7 +393,7 @@ export const memberStories: readonly Story[] = [
 					return { args: ['--timeout', '2s'] };
 				},
 				cause: 'etcd/member-down',
-				says: /^Reads work, but .*m\d does not respond\./,
+				says: /^The cluster works, but .*m\d does not respond\./,
 				folds: ['etcd/member-unreachable'],
 			},
 			{

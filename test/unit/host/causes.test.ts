@@ -166,7 +166,7 @@ describe('A model of a node', () => {
 
 		it('names it if the kubelet does not start', async () => {
 			const { summary, action } = await withSwap(state => crashLoop(state, 'kubelet'));
-			assert.match(summary, /^The kubelet on cp3 is down because swap is on/);
+			assert.match(summary, /^The cluster works\. The kubelet on cp3 is down because swap is on/);
 			assert.match(action, /swapoff -a.*fstab.*systemctl restart kubelet/s);
 		});
 
@@ -255,7 +255,10 @@ describe('A model of a node', () => {
 
 		it('tells the memory of the host from a limit', async () => {
 			const [host, limit] = [await killed(false, minute), await killed(true, minute)];
-			assert.match(host.summary, /^The API server on cp3 is down because the host is out of memory/);
+			assert.match(
+				host.summary,
+				/^The cluster works\. The API server on cp3 is down because the host is out of memory/,
+			);
 			assert.match(host.action, /Add memory/);
 			assert.match(limit.summary, /because kube-apiserver exceeds its memory limit/);
 			assert.match(limit.action, /Raise or remove the memory limit/);
@@ -271,7 +274,7 @@ describe('A model of a node', () => {
 				crashLoop(state, 'k3s');
 				state.oomKills = [{ program: 'k3s-server', at: state.now - minute, isOfCgroup: false }];
 			});
-			assert.match(summary, /^k3s on cp3 is down because the host is out of memory/);
+			assert.match(summary, /^The cluster works\. k3s on cp3 is down because the host is out of memory/);
 		});
 
 		it('only warns about a nearly full disk', async () => {
@@ -291,7 +294,7 @@ describe('A model of a node', () => {
 					stop(state, 'kubelet', { enabled });
 					end(state, ...pods);
 				});
-				assert.equal(summary, 'The API server on cp3 is down because kubelet is not running.');
+				assert.equal(summary, 'The cluster works. The API server on cp3 is down because kubelet is not running.');
 				assert.match(action, commands);
 				assert.equal(causes.length, 1);
 			});
@@ -312,7 +315,7 @@ describe('A model of a node', () => {
 					const process = { pid: 8, startedAt: state.now - 100, flags: {}, isStopped: false };
 					if (isRunning) part(state, 'kubelet').process = process;
 				});
-				assert.match(summary, /^The kubelet on cp3 is down because .*the moon is full/);
+				assert.match(summary, /^The cluster works\. The kubelet on cp3 is down because .*the moon is full/);
 				assert.deepEqual(findings, ['error host/component-down']);
 			});
 		}
@@ -349,7 +352,7 @@ describe('A model of a node', () => {
 				facts.hosts.unshift(gone);
 				stop(state, 'kubelet');
 			});
-			assert.equal(summary, 'The kubelet on cp3 is down because its unit is stopped.');
+			assert.equal(summary, 'The cluster works. The kubelet on cp3 is down because its unit is stopped.');
 		});
 
 		it('sends the user of a worker to the control plane', async () => {
@@ -371,7 +374,7 @@ describe('A model of a node', () => {
 				});
 				assert.equal(
 					summary,
-					'kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 does not respond.',
+					'The cluster works. kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 does not respond.',
 				);
 				assert.match(action, /load balancer/);
 			});
@@ -588,12 +591,15 @@ describe('What the cluster and a log say about a host', () => {
 				'E1226 15:27:01.000000       1 status.go:71] "Unhandled Error" err="Get \\"https://10.77.0.12:10250/containerLogs/a/b/c\\": dial tcp 10.77.0.12:10250: connect: connection refused"',
 			];
 		});
-		assert.equal(summary, 'The API server on cp3 is down because of a fault that is not known.');
+		assert.equal(summary, 'The cluster works. The API server on cp3 is down because of a fault that is not known.');
 	});
 
 	it('names a file system without inodes while all components still run', async () => {
 		const { summary } = await replay(state => (found(disk(state, '/var/lib/kubelet').inodes).available = 0));
-		assert.equal(summary, 'cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes.');
+		assert.equal(
+			summary,
+			'The cluster works. cp3 can fail at any time because the file system /var/lib/kubelet has no free inodes.',
+		);
 	});
 
 	describe('whose etcd has formed a cluster', () => {
@@ -644,7 +650,10 @@ describe('What the cluster and a log say about a host', () => {
 
 		it('names the error while it goes on, and does not give it the rights of an administrator', async () => {
 			const { summary, action } = await replay(state => logAt(state, 5000));
-			assert.match(summary, /^The kubelet on cp3 cannot do its work because .* does not trust the CA/);
+			assert.match(
+				summary,
+				/^The cluster works\. The kubelet on cp3 cannot do its work because .* does not trust the CA/,
+			);
 			assert.doesNotMatch(action, /admin\.conf/);
 		});
 
@@ -664,7 +673,7 @@ describe('What the cluster and a log say about a host', () => {
 			['apiServerHealth', 'nodes', 'pods'].forEach(name => Reflect.deleteProperty(facts, name));
 			gaps['apiServerHealth'] = 'Access is denied.';
 		});
-		assert.equal(summary, 'etcd responds, but the API server could not be queried: Access is denied.');
+		assert.equal(summary, 'etcd works. etcd responds, but the API server could not be queried: Access is denied.');
 	});
 
 	it('names the address that the peer certificate of a member lacks', async () => {
@@ -723,7 +732,7 @@ describe('What the cluster and a log say about a host', () => {
 			Object.assign(found(part(state, 'kube-apiserver').health), { outcome: 'failing', detail: '[-]etcd failed' });
 		});
 		assert.deepEqual(causes, []);
-		assert.match(summary, /^A health check failed for an unknown reason: kube-apiserver on cp3/);
+		assert.match(summary, /^etcd works\. A health check failed for an unknown reason: kube-apiserver on cp3/);
 	});
 
 	it('blames no other node whose API server is unready for a moment', async () => {

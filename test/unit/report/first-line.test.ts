@@ -36,12 +36,56 @@ const firstLine = (text: string) => text.split('\n')[0];
 describe('The first line of a report', () => {
 	const kubernetes = { isReady: true, nodes: 3, readyNodes: 3 };
 
-	for (const [name, about] of Object.entries({ etcd: { state: sound }, Kubernetes: { kubernetes } })) {
-		it(`is the error, and not the state of a working ${name}`, () => {
-			assert.equal(firstLine(textOf([findingOf('web')], about)), 'web fails.');
-			assert.equal(firstLine(textOf([findingOf('web', { isHygiene: true })], about)), 'web fails.');
+	const healthy = 'The cluster works: 3 of 3 members are healthy. It tolerates 1 failure.';
+
+	for (const [about, state] of [
+		[{ state: sound }, healthy],
+		[{ kubernetes }, 'The API server works, 3 of 3 nodes are ready.'],
+	] as const) {
+		it(`has the state before an error, and never an improvement (${Object.keys(about).join()})`, () => {
+			assert.equal(firstLine(textOf([findingOf('web')], about)), `${state} Error: web fails.`);
+			assert.equal(firstLine(textOf([findingOf('web', { isHygiene: true })], about)), state);
 		});
 	}
+
+	const degraded = { ...sound, healthy: 2, tolerates: 0 };
+	const down = { ...degraded, reads: 'fail', writes: 'fail' } as const;
+	for (const [about, state] of [
+		[{ state: sound, kubernetes }, 'The cluster works.'],
+		[{ state: degraded, kubernetes }, 'The cluster works, but one more failure loses quorum.'],
+		[{ state: sound, kubernetes: { isReady: false } }, 'etcd works.'],
+		[{ kubernetes }, 'The cluster still serves requests.'],
+		[{ state: down }, 'Reads and writes fail.'],
+		[{ state: { ...sound, reads: 'unknown' } }, 'It is not known whether the cluster works.'],
+	] as const) {
+		it(`says "${state}" before a cause on a host`, () => {
+			const web = findingOf('web');
+			const causes = [causeOf(web, { effect: 'The API server on cp3 is down', impact: 'api-server', layer: 'host' })];
+			assert.equal(
+				firstLine(textOf([web], { ...about, causes })),
+				`${state} The API server on cp3 is down because the disk is slow.`,
+			);
+		});
+	}
+
+	it('does not say that the cluster works while its API server is not ready', () => {
+		const text = textOf([], { state: sound, kubernetes: { isReady: false } });
+		assert.equal(firstLine(text), 'etcd works, but the API server is not ready.');
+	});
+
+	it('leaves improvements to one line at the end, which names their severity', () => {
+		const findings = ['Any client can read the data', 'Client connections do not use TLS', 'Bugs'].map((title, index) =>
+			findingOf('m0', { check: title, title, isHygiene: true, severity: index < 2 ? 'error' : 'info' }),
+		);
+		const slow = findingOf('disk', { severity: 'warning' });
+		const text = textOf([slow, ...findings], { state: sound, causes: [causeOf(slow, {})] });
+		assert.equal(firstLine(text), 'The cluster works, but the disk is slow.');
+		assert.doesNotMatch(text, /m0 fails/);
+		assert.equal(
+			text.split('\n').at(-3),
+			'To improve (see --details): Any client can read the data (error), and 2 more.',
+		);
+	});
 
 	it('gives only a cause of missing access as the reason why the cluster could not be checked', () => {
 		const state = { ...sound, reads: 'unknown', writes: 'unknown' } as const;
@@ -61,34 +105,36 @@ describe('The first line of a report', () => {
 	it('prefers the error that most can depend on, and counts equal ones', () => {
 		const subject = { kind: 'object', apiVersion: 'v1', kindName: 'Node', name: 'node-1' } as const;
 		const ofNodes = ['node-1', 'node-2'].map(name => findingOf(name, { check: 'kubernetes/node', subject }));
-		assert.equal(firstLine(textOf([findingOf('web'), ...ofNodes])), 'node-1 fails. (1 more of this kind)');
+		assert.equal(
+			firstLine(textOf([findingOf('web'), ...ofNodes])),
+			`${healthy} Error: node-1 fails. (1 more of this kind)`,
+		);
 	});
 
 	it('has only the title of a long message about the whole cluster', () => {
 		const long = findingOf('web', { subject: { kind: 'cluster' }, message: 'It fails. '.repeat(30) });
-		assert.equal(firstLine(textOf([long])), 'Pod is not ready.');
+		assert.equal(firstLine(textOf([long])), `${healthy} Error: Pod is not ready.`);
 	});
 
 	it('counts workloads without a ready pod, although no check knows why', () => {
 		const unready = { ...kubernetes, unreadyWorkloads: 6 };
 		assert.equal(
 			firstLine(textOf([], { kubernetes: unready })),
-			'The API server works, 3 of 3 nodes are ready, but 6 workloads have no ready pod.',
+			'The API server works, 3 of 3 nodes are ready. 6 workloads have no ready pod.',
 		);
 		assert.match(firstLine(textOf([], { state: sound, kubernetes: unready })) ?? '', /6 workloads have no ready pod/);
 	});
 
 	it('adds a warning to the state, but no possible improvement', () => {
-		const state = 'Reads and writes work, 3 of 3 members are healthy, the cluster tolerates 1 failure.';
-		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning' })])), `${state} Warning: web fails.`);
-		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning', isHygiene: true })])), state);
+		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning' })])), `${healthy} Warning: web fails.`);
+		assert.equal(firstLine(textOf([findingOf('web', { severity: 'warning', isHygiene: true })])), healthy);
 	});
 
 	it('does not hide an error behind a cause that can wait', () => {
 		const slow = findingOf('disk', { check: 'etcd/slow', severity: 'warning' });
 		assert.equal(
 			firstLine(textOf([slow, findingOf('web')], { state: sound, causes: [causeOf(slow, {})] })),
-			'Reads and writes work, but the disk is slow. Error: web fails.',
+			'The cluster works, but the disk is slow. Error: web fails.',
 		);
 	});
 
@@ -97,7 +143,7 @@ describe('The first line of a report', () => {
 		const because = `the registry ${'very.'.repeat(15)}long.example has an unknown CA`;
 		const causes = [causeOf(slow, {}), causeOf(web, { effect: 'web cannot start', because, impact: 'workloads' })];
 		const text = textOf([web, slow], { state: sound, causes });
-		assert.equal(firstLine(text), `web cannot start because ${because}.`);
+		assert.equal(firstLine(text), `etcd works. web cannot start because ${because}.`);
 		assert.match(text, /^2\. Title \(can wait until morning\)\n {3}Cause: the disk is slow\.$/m);
 	});
 });
@@ -108,10 +154,13 @@ describe('The messages of a report', () => {
 
 	it('are whole and wrapped, also with several lines', () => {
 		const text = textOf([findingOf('web', { message: long })]);
-		assert.equal(firstLine(text), 'Pod is not ready (1): web.');
+		assert.match(firstLine(text) ?? '', / Error: Pod is not ready \(1\): web\.$/);
 		assert.ok(words(text).includes(words(long)), text);
 		assert.deepEqual(
-			text.split('\n').filter(line => line.length > 100),
+			text
+				.split('\n')
+				.slice(1)
+				.filter(line => line.length > 100),
 			[],
 		);
 	});

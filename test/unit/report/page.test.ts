@@ -18,7 +18,7 @@ const flat = (page: string) => page.replace(/\s*([<>])\s*/g, '$1');
 describe('The cluster page', () => {
 	it('starts with the state and the cause, and shows the member that does not respond', () => {
 		const page = flat(toHtml(recorded('one-member-down-3.6.json'), '1'));
-		assert.match(page, /<h1>Reads work, but one more failure loses quorum because m0 is not running\.<\/h1>/);
+		assert.match(page, /<h1>The cluster works, but one more failure loses quorum because m0 is not running\.<\/h1>/);
 		assert.match(
 			page,
 			/<span class="node down error[^>]*><span class="disc"[^>]*>✕<\/span><b title="m0">m0<\/b><small>no response<\/small>/,

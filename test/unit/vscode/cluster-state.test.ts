@@ -226,9 +226,10 @@ describe('The state of a cluster', () => {
 				const poll = await pollWith({ answer: { health: { ok: false, reason: `ALARM ${alarm}` } } });
 				const { health, shown } = stateOf({ diagnosis: diagnosisOf(), poll });
 				assert.deepEqual([shown.report.state.healthy, shown.report.state.reads], [0, 'unknown']);
-				assert.deepEqual(
-					[health.level, health.sentence],
-					['error', 'Writes fail. It is not known whether reads work.'],
+				assert.equal(health.level, 'error');
+				assert.match(
+					health.sentence,
+					new RegExp(`^Writes fail. It is not known whether reads work. Error: .*${alarm}`),
 				);
 			});
 		}

@@ -24,7 +24,7 @@ import {
 import notAMember, { unlistedIn } from './not-a-member.ts';
 import { hostOf, names, respondingVoters, saveSnapshot, snapshotName, start, stop } from '../../steps/steps.ts';
 
-const disagreements = ['etcd/leader-disagreement', 'etcd/member-lists-differ', 'etcd/revision-diverges'];
+const disagreements = ['etcd/leader-disagreement', 'etcd/member-lists-differ', 'etcd/revision-diverges'] as const;
 
 /**
  * `--force-new-cluster` removes all other members from the list. They end when the forced member tells them so, although they

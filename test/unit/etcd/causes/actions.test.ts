@@ -152,7 +152,7 @@ describe('Commands of actions', () => {
 
 	it('stay code in Markdown, and names stay text', () => {
 		assert.deepEqual(stepsInMarkdown([{ kind: 'manual', text: 'Set `--a` on <b>.', commands: ["echo '```'"] }]), [
-			'1. By hand: Set `--a` on &lt;b&gt;.',
+			'1. Set `--a` on &lt;b&gt;.',
 			'   ````sh',
 			"   echo '```'",
 			'   ````',

@@ -61,7 +61,7 @@ describe('causes', () => {
 	it('are empty for a healthy cluster', () => {
 		assert.equal(
 			headline({}),
-			'Reads work, 3 of 3 members are healthy, the cluster tolerates 1 failure, no writes in the last 10 s. Warning: No usable etcd snapshot found.',
+			'The cluster works: 3 of 3 members are healthy. It tolerates 1 failure. No client wrote in the last 10 s. Warning: No usable etcd snapshot found.',
 		);
 	});
 
@@ -117,7 +117,7 @@ describe('causes', () => {
 		const metrics = except(factsOf().metrics, 0, answering(0, metricsOf(received(10), received(90))));
 		assert.match(
 			headline({ ...down, metrics, peerConnections: peersWith() }),
-			/^Reads work, but the client port of m2 does not respond, although the member runs\.$/,
+			/^The cluster works, but the client port of m2 does not respond, although the member runs\.$/,
 		);
 		const ended = { statuses: except(statuses, 2, silent(2, 'tcp', closed.message)), metrics };
 		assert.match(headline({ ...ended, peerConnections: peersWith() }), /because m2 is not running\.$/);
@@ -188,7 +188,7 @@ describe('causes', () => {
 	it('name the member that denies a connection that the others accept', () => {
 		const rejected = silent(1, 'tls', 'The server rejected the client certificate.');
 		const facts = { statuses: except(statuses, 1, rejected), linearizableReads: except(reads, 1, rejected) };
-		assert.match(headline(facts), /^Reads work, but the TLS handshake with m1 fails\.$/);
+		assert.match(headline(facts), /^The cluster works, but the TLS handshake with m1 fails\.$/);
 	});
 
 	it('include a member that was left out of a restore', () => {
@@ -311,7 +311,7 @@ describe('causes', () => {
 		);
 		assert.match(
 			actionOf({ statuses: down, peerConnections: [] }),
-			/^1\) By hand: Find out why m1 stopped.*`quorum diagnose --local`\n2\) Start m1 again/s,
+			/^1\) Find out why m1 stopped.*`quorum diagnose --local`\n2\) Start m1 again/s,
 		);
 	});
 
@@ -379,7 +379,7 @@ describe('causes', () => {
 
 	it('do not count members that were not queried as unhealthy', () => {
 		const first = { statuses: statuses.slice(0, 1), linearizableReads: reads.slice(0, 1) };
-		assert.match(headline(first), /^Reads work, 1 of 3 members are healthy, 2 not queried/);
+		assert.match(headline(first), /^The cluster works: 1 of 3 members are healthy, 2 not queried/);
 	});
 
 	it('use Kubernetes facts to explain a failed member or node', () => {

@@ -5,7 +5,8 @@ import { replay } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';
 import { findingsOf } from '../../../../src/engine/report.ts';
-import { canWait, headlineOf } from '../../../../src/report/headline.ts';
+import { canWait } from '../../../../src/engine/urgency.ts';
+import { headlineOf } from '../../../../src/report/headline.ts';
 
 /**
  * Recordings of real clusters with the faults of test/servers/fault-matrix/harms.ts. m0 was the leader. For members named

@@ -68,7 +68,7 @@ describe('The cause of a failed pull', () => {
 		const kubeEvents = [failed(unknownCa, 1), failed(timeout, 9), kubeEventOf('Failed', pod, 'Error: ErrImagePull')];
 		assert.match(
 			diagnosed({ pods: [pod], kubeEvents }).headline,
-			/^Pod default\/web cannot start .* the CA of r\.example\.$/,
+			/^The API server works\. Pod default\/web cannot start .* the CA of r\.example\.$/,
 		);
 		assert.match(diagnosed({ pods: [pod] }).headline, /the pull from r\.example fails, and no event shows why\.$/);
 	});
@@ -88,7 +88,10 @@ describe('The cause of a failed pull', () => {
 			podOf('web-abc-2', { meta: ofWeb, node: 'w-2', container: { image } }),
 		];
 		const { headline, causes } = diagnosed({ pods, deployments: [web(1)] });
-		assert.match(headline, /^Some pods of Deployment default\/web cannot start because .* pulled on w-1: /);
+		assert.match(
+			headline,
+			/^The API server works\. Some pods of Deployment default\/web cannot start because .* pulled on w-1: /,
+		);
 		assert.match(causes[0]?.evidence.join(' ') ?? '', /The same image runs on w-2/);
 	});
 

@@ -11,18 +11,21 @@ const archive = join(import.meta.dirname, '..', '..', '..', 'recordings', 'lab',
 
 const firstLines: Readonly<Record<string, RegExp>> = {
 	'controller-rbac':
-		/^Pods of 6 Deployments .* ClusterRoleBinding system:controller:replicaset-controller does not exist\.$/,
-	'app-etcd': /^The etcd of platform\/etcd is not ready because its StatefulSet was scaled from 3 to 1/,
-	limitrange: /^6 Deployments in 3 namespaces cannot create pods because their ResourceQuotas require/,
+		/^The API server works\. Pods of 6 Deployments .* ClusterRoleBinding system:controller:replicaset-controller does not exist\.$/,
+	'app-etcd':
+		/^The API server works\. The etcd of platform\/etcd is not ready because its StatefulSet was scaled from 3 to 1/,
+	limitrange:
+		/^The API server works\. 6 Deployments in 3 namespaces cannot create pods because their ResourceQuotas require/,
 	'policy-param': /the parameter object of its binding trusted-images-all does not exist\.$/,
 	'injected-container':
-		/^Pods of 6 Deployments .* the container mesh-init, which admission adds to each of them, keeps/,
+		/^The API server works\. Pods of 6 Deployments .* the container mesh-init, which admission adds to each of them, keeps/,
 	'conversion-url':
-		/^Requests for certificates.certs.example.com .* conversion webhook fails: it refuses the connection/,
-	'memory-unit': /^Pods of 6 Deployments .* their memory limit of 128m is less than 1 MiB\.$/,
-	'scheduler-lease': /^Pods of 6 Deployments .* not scheduled because kube-scheduler does not handle them\.$/,
-	runc: /^Pods of 3 Deployments .* the kubelet on cp3 reports the same error .*runc: exec format error/,
-	nfs: /^Pods of 6 Deployments .* 3 nodes report the same error for each: .*-t nfs .*Output: mount/,
+		/^The API server works\. Requests for certificates.certs.example.com .* conversion webhook fails: it refuses the connection/,
+	'memory-unit': /^The API server works\. Pods of 6 Deployments .* their memory limit of 128m is less than 1 MiB\.$/,
+	'scheduler-lease':
+		/^The API server works\. Pods of 6 Deployments .* not scheduled because kube-scheduler does not handle them\.$/,
+	runc: /^The API server works\. Pods of 3 Deployments .* the kubelet on cp3 reports the same error .*runc: exec format error/,
+	nfs: /^The API server works\. Pods of 6 Deployments .* 3 nodes report the same error for each: .*-t nfs .*Output: mount/,
 	dns: /cluster DNS is down: .* keeps crashing with ".*Unknown directive 'foward'"\.$/,
 	metrics: /metrics\.k8s\.io is not available: .* keeps crashing with ".*unknown flag: --kubelet-insecure-tsl"\.$/,
 };

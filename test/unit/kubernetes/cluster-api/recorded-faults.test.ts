@@ -95,7 +95,10 @@ describe('Recordings of real Cluster API controllers', () => {
 
 	it('say that a machine that only starts can be normal, and advise to wait first', async () => {
 		const { summary, causes } = await replay('no-vm');
-		assert.match(summary, /^This can be normal: Cluster default\/no-vm waits for a control plane Machine/);
+		assert.match(
+			summary,
+			/^The API server works\. This can be normal: Cluster default\/no-vm waits for a control plane Machine/,
+		);
 		assert.equal(causes[0].impact, 'load');
 		assert.match(causes[0].steps[0].text, /Wait as long as this step usually takes/);
 	});

@@ -1,0 +1,82 @@
+import { mainCauseOf, type Explained, type ExplainedCause, type ProblemGroup } from './explain.ts';
+import { canWait } from './urgency.ts';
+
+/** Whether the cluster works. `api-server-works`: nothing is known of etcd. `not-queried`: files and logs. */
+export type ClusterStatus =
+	| 'reads-fail'
+	| 'writes-fail'
+	| 'api-server-silent'
+	| 'api-server-not-ready'
+	| 'works'
+	| 'api-server-works'
+	| 'unknown'
+	| 'not-queried';
+
+/** What the first line of a report says. */
+export interface FirstLine {
+	readonly status: ClusterStatus;
+	/** The cause with the worst impact. */
+	readonly cause: ExplainedCause | undefined;
+	/** Why the status is unknown. */
+	readonly blocker: ExplainedCause | undefined;
+	/** The worst finding without a cause, unless a cause matters more. Never a possible improvement. */
+	readonly problem: ProblemGroup | undefined;
+	/** Why the report may lack a cause. */
+	readonly gap: 'crashed' | 'files-unread' | undefined;
+}
+
+/** A run in progress has only the state. */
+export type FirstLineInput = Pick<Explained, 'causes'> & Partial<Explained>;
+
+const failing: readonly ClusterStatus[] = ['reads-fail', 'writes-fail', 'api-server-silent', 'api-server-not-ready'];
+
+export function isFailing(status: ClusterStatus): boolean {
+	return failing.includes(status);
+}
+
+export function decideFirstLine(explained: FirstLineInput): FirstLine {
+	const { causes, risks = [], crashed, isPartial } = explained;
+	const cause = mainCauseOf(explained);
+	const status = decideStatus(explained, cause);
+	const problem = cause ? risks.find(({ severity }) => severity === 'error') : risks[0];
+	const gap = crashed ? 'crashed' : isPartial ? 'files-unread' : undefined;
+	return {
+		status,
+		cause,
+		blocker: cause && status === 'unknown' ? findBlocker([cause, ...causes], explained) : undefined,
+		problem: causes.every(each => canWait(each, explained)) ? problem : undefined,
+		gap: cause || isFailing(status) ? undefined : gap,
+	};
+}
+
+function decideStatus({ state, kubernetes }: FirstLineInput, cause: ExplainedCause | undefined): ClusterStatus {
+	if (cause?.cause === 'kubernetes/api-server-silent') {
+		return 'api-server-silent';
+	}
+	if (state?.reads === 'fail') {
+		return 'reads-fail';
+	}
+	if (state?.writes === 'fail') {
+		return 'writes-fail';
+	}
+	if (kubernetes?.isReady === false) {
+		return 'api-server-not-ready';
+	}
+	if (state?.reads === 'work') {
+		return 'works';
+	}
+	return kubernetes ? 'api-server-works' : state ? 'unknown' : 'not-queried';
+}
+
+const refusals = ['etcd/authentication-required', 'etcd/permission-denied', 'etcd/tls-refused', 'etcd/not-etcd'];
+
+/** The cause that keeps Quorum from the members. Metrics can show other causes without access. */
+function findBlocker(causes: readonly ExplainedCause[], { members = [] }: FirstLineInput): ExplainedCause | undefined {
+	const explaining = (checks: readonly string[]) =>
+		causes.find(({ findings }) => findings.some(({ check }) => checks.includes(check)));
+	return (
+		causes.find(({ cause }) => cause === 'etcd/access-refused') ??
+		explaining(refusals) ??
+		(members.some(({ reachable }) => reachable) ? undefined : explaining(['etcd/member-unreachable']))
+	);
+}
