@@ -9,21 +9,11 @@ import {
 } from '../model/kubernetes.ts';
 import { groupKindOf, isFinished } from './recreated.ts';
 import { inServedVersion } from './served-version.ts';
+import type { Adjustments } from './restore-shape.ts';
+
+export type { Adjustments } from './restore-shape.ts';
 
 type Fields = Readonly<Record<string, Json | undefined>>;
-
-/** What depends on the cluster in which an object is created. A plan stores it, so it has no content of the object. */
-export interface Adjustments {
-	/** The served version of a custom resource. */
-	readonly apiVersion?: string;
-	readonly keepsStatus?: boolean;
-	/** The claim does not name its volume, and so gets a new one. */
-	readonly newVolume?: boolean;
-	/** Another Service has one of its node ports. */
-	readonly newNodePorts?: boolean;
-	/** Another Service has one of its cluster IPs. */
-	readonly newClusterIps?: boolean;
-}
 
 /** Set by the API server, or valid only for the deleted object. */
 const metadataOfDeleted = [

@@ -2,16 +2,9 @@ import { t } from '../base/localize.ts';
 import { shellCommand } from '../base/shell/shell-command.ts';
 import { fieldOf, jsonEntriesOf, textOf, type KubeObject } from '../model/kubernetes.ts';
 import { isRetained } from './left-out.ts';
+import type { Release } from './restore-shape.ts';
 
-/** A volume that still refers to a deleted claim, and so binds to no new one. */
-export interface Release {
-	readonly volume: string;
-	readonly claimUid: string;
-	/** Whether its reclaim policy must change, before a provisioner deletes the data. */
-	readonly retain: boolean;
-	/** Whether its phase is Failed instead of Released, because its data could not be deleted. */
-	readonly isFailed?: boolean;
-}
+export type { Release } from './restore-shape.ts';
 
 /**
  * What a restored claim binds to. Except for `new`, it names its old volume: a claim without `volumeName` binds to any free

@@ -1,6 +1,18 @@
 import * as v from 'valibot';
 import { isObject } from './shapes.ts';
 
+/** The type of the values that a schema accepts, read-only at every level. */
+export type Infer<S extends v.GenericSchema> = Frozen<v.InferOutput<S>>;
+
+/** Leaves alone what is inside read-only lists and maps: it is written by hand, and can be recursive. */
+type Frozen<T> = T extends (infer Item)[]
+	? readonly Frozen<Item>[]
+	: T extends string | number | boolean | undefined | readonly unknown[]
+		? T
+		: string extends keyof T
+			? Readonly<T>
+			: { readonly [K in keyof T]: Frozen<T[K]> };
+
 /** A type without `readonly`, in which optional fields are required and marked with `symbol`, which JSON does not have. */
 type Comparable<T> = T extends readonly (infer Item)[]
 	? Comparable<Item>[]
@@ -14,7 +26,10 @@ type Agreement<T, S extends v.GenericSchema> = [Comparable<T>] extends [Comparab
 		: { readonly schemaLacksFieldOrAllowsMoreThan: T }
 	: { readonly schemaDiffersFrom: T };
 
-/** `schemaOf<T>()(schema)` compiles only if both have the same fields, optional fields, and values. */
+/**
+ * For a recursive type, which cannot be inferred: `schemaOf<T>()(schema)` compiles only if both have the same fields,
+ * optional fields, and values.
+ */
 export function schemaOf<T>(): <S extends v.GenericSchema>(schema: S & NoInfer<Agreement<T, S>>) => v.GenericSchema<T> {
 	// Safe because of `Agreement`.
 	return schema => schema as v.GenericSchema as v.GenericSchema<T>;

@@ -1,32 +1,66 @@
 import * as v from 'valibot';
-import { flag, objectOf, text, texts } from '../base/schema.ts';
-import { repairs, stepKinds, type ActionStep, type StepMember, type Vote } from './action.ts';
+import { flag, text, texts, type Infer } from '../base/schema.ts';
+import { repairs } from './repair.ts';
 
-const member = { id: text, name: text, endpoint: text };
+/**
+ * `plan`: a plan of Quorum. `run`: commands. `start`, `stop`, `restart`: of etcd, in the way in which the host manages it.
+ * `wait`: until the members vote. `manual`: needs a person's work or judgment.
+ */
+const stepKinds = ['plan', 'run', 'start', 'stop', 'restart', 'wait', 'manual'] as const;
 
-export const voteShape = objectOf<Vote>()({
-	...member,
+/** The member that a step is about. */
+export type StepMember = Infer<typeof member>;
+const member = v.object({
+	/** Its endpoint if the ID is not known. */
+	id: text,
+	name: text,
+	/** The client URL, or the peer URL of a member that has none. */
+	endpoint: text,
+});
+
+/** Whether a voter takes part in the quorum now. */
+export type Vote = Infer<typeof voteShape>;
+export const voteShape = v.object({
+	...member.entries,
 	state: v.picklist(['votes', 'down', 'unknown']),
+	/** Its configuration has `--force-new-cluster`, so that a start removes all other members. */
 	isForcing: v.exactOptional(v.literal(true)),
 });
 
-const step = {
+/** What is the same in a step before and after its commands are written for a connection. */
+export type StepBase = Infer<typeof stepBase>;
+const stepBase = v.object({
 	kind: v.picklist(stepKinds),
+	/** Imperative sentences. */
 	text,
+	/** What is lost or fails because of this step. */
 	warning: v.optional(text),
-	members: v.optional(v.array(objectOf<StepMember>()(member))),
+	members: v.optional(v.array(member)),
+	/** For `start` and `restart`: flags to set, as `--name=value`, and names of flags to remove. */
 	setFlags: v.optional(texts),
 	removeFlags: v.optional(texts),
+	/** For `start` and `restart`: the minor version of etcd to run. */
 	version: v.optional(text),
+	/** Flags whose files the user replaces. */
 	replaceFiles: v.optional(texts),
+	/** What happens to the vote of `members`, one after the other: it pauses and then counts, it ends, or it returns. */
 	effect: v.optional(v.picklist(['interrupts', 'stops', 'restores'])),
+	/** The step is refused while another voter is down. */
 	needsAllVoters: v.optional(flag),
 	repair: v.optional(v.picklist(repairs)),
-	commands: v.optional(texts),
-	host: v.optional(text),
-} satisfies Record<Exclude<keyof ActionStep, 'byHand'>, v.GenericSchema>;
-
-export const stepShape: v.GenericSchema<ActionStep> = v.object({
-	...step,
-	byHand: v.optional(v.array(v.object(step))),
 });
+
+const step = v.object({
+	...stepBase.entries,
+	/** Complete commands for a POSIX shell, to run in this order. */
+	commands: v.optional(texts),
+	/** Where to run the commands; missing for the machine of the diagnosis. */
+	host: v.optional(text),
+});
+
+/** One step of the action of a cause, as reports show and store it. */
+export interface ActionStep extends Infer<typeof step> {
+	/** For `plan`: the same without Quorum. */
+	readonly byHand?: readonly ActionStep[] | undefined;
+}
+export const stepShape: v.GenericSchema<ActionStep> = v.object({ ...step.entries, byHand: v.optional(v.array(step)) });

@@ -1,21 +1,9 @@
 import type { Facts } from './facts.ts';
 import { clusterIdOf, knownMembers, type MemberSummary } from './members.ts';
 import { answersOf } from './reply.ts';
+import type { ClusterIdentity } from './cluster-identity-shape.ts';
 
-/**
- * Distinguishes clusters with the same ID. etcd computes it from the peer URLs and the token of the initial members, so a
- * cluster that is rebuilt at the same address has the same ID.
- */
-export interface ClusterIdentity {
-	readonly clusterId: string;
-	readonly memberIds: readonly string[];
-	/** IDs of removed members; undefined where they are not known, as for a running cluster. */
-	readonly removedIds?: readonly string[];
-	/** Never decreases during the lifetime of a cluster. */
-	readonly revision: number;
-	/** Creation time of the namespace kube-system; undefined where it does not exist or is encrypted. */
-	readonly createdAt?: string;
-}
+export type { ClusterIdentity } from './cluster-identity-shape.ts';
 
 /** Whether a cluster that was seen earlier can be the one that is seen now. */
 export function isSameCluster(earlier: ClusterIdentity, now: ClusterIdentity): boolean {

@@ -1,162 +1,178 @@
-import type { DocumentId, Member } from './values.ts';
+import * as v from 'valibot';
+import { flag, number, text, texts, type Infer } from '../base/schema.ts';
+import { member } from './values.ts';
 
-/** Content of the files of one member: a data directory, or a part of one. Plain JSON; missing data is undefined. */
-export interface MemberDisk {
-	/** The path as the user named it. */
-	readonly document: DocumentId;
-	/** According to the WAL. */
-	readonly memberId?: string;
-	readonly clusterId?: string;
-	/** According to its own database. */
-	readonly memberName?: string;
-	readonly database?: StoredDatabase;
-	readonly log?: StoredLog;
-	/** The newest valid `.snap` file. */
-	readonly snap?: StoredSnap;
-	readonly walFiles: number;
-	readonly snapFiles: number;
-	/** Files left by an interrupted or failed operation. */
-	readonly leftovers: readonly string[];
-	readonly damages: DiskDamages;
-	/** Existing parts that could not be read. */
-	readonly unread: readonly { readonly part: DiskPart; readonly reason: string }[];
-	/** etcd wrote during the read, so parts can be from different points in time. */
-	readonly isMixed: boolean;
-}
-
-export type DiskPart = 'database' | 'wal' | 'snap';
-
-export interface DiskDamages {
-	readonly count: number;
-	/** The first ones. */
-	readonly kept: readonly DiskDamage[];
-}
-
-export interface DiskDamage {
-	readonly part: DiskPart;
-	readonly file: string;
-	readonly offset: number;
-	readonly page?: number;
-	readonly message: string;
-	/** After the last complete record of the WAL. A crash leaves it, and etcd truncates it at startup. */
-	readonly atEnd?: true;
-	/** A crash does not leave damage like this: acknowledged entries can be missing, although etcd starts without an error. */
-	readonly isCut?: true;
-}
-
-export interface StoredDatabase {
-	readonly path: string;
-	/** The user named the file itself: a snapshot, or a database without its directory. */
-	readonly isAlone: boolean;
-	/** The SHA-256 that `etcdctl snapshot save` appends. */
-	readonly trailer: 'right' | 'wrong' | 'none';
-	readonly pageSize: number;
-	readonly txid: number;
-	readonly sizeBytes: number;
-	/** Size of the referenced pages. */
-	readonly inUseBytes: number;
-	readonly isFreelistSynced: boolean;
-	/** In all buckets. */
-	readonly entries: number;
-	readonly revision: number;
-	/** -1 before the first compaction. */
-	readonly compactRevision: number;
-	/** Index of the last raft entry that was applied to the database. */
-	readonly consistentIndex?: number;
-	/** Term of that entry; etcd 3.5 and newer. */
-	readonly term?: number;
-	/** etcd 3.5 and newer. */
-	readonly confState?: Voting;
-	/** etcd 3.6 and newer. */
-	readonly storageVersion?: string;
-	readonly clusterVersion?: string;
-	readonly downgradeTarget?: string;
-	/** Keys of deleted or replaced Secrets whose values are still in free pages. */
-	readonly freedSecrets?: readonly string[];
-	/** When Kubernetes created the cluster: the timestamp of the namespace kube-system. */
-	readonly createdAt?: string;
-	readonly members: readonly Member[];
-	readonly removedMembers: readonly string[];
-	readonly alarms: readonly { readonly memberId: string; readonly alarm: string }[];
-	readonly leases: number;
-	readonly auth: {
-		readonly enabled: boolean;
-		readonly users: number;
-		readonly roles: number;
-		readonly revision?: number;
-	};
-	readonly keySpace: KeySpace;
-	/** HashKV at the newest revision that all given databases contain; missing if there is none. */
-	readonly hash?: { readonly hash: number; readonly revision: number; readonly compactRevision: number };
-}
+export type DiskPart = Infer<typeof part>;
+const part = v.picklist(['database', 'wal', 'snap']);
 
 /** Voters in the raft configuration; IDs in hexadecimal. */
-export interface Voting {
-	readonly voters: readonly string[];
-	readonly learners: readonly string[];
-}
+export type Voting = Infer<typeof voting>;
+const voting = v.object({ voters: texts, learners: texts });
 
-export interface KeySpace {
-	/** Keys that exist now. */
-	readonly keys: number;
-	/** All stored revisions, including deletions. */
-	readonly revisions: number;
-	readonly bytes: number;
-	readonly liveBytes: number;
-	/** Keys with the most revisions, most first. */
-	readonly hottest: readonly KeyUse[];
-	/** Largest keys, largest first. */
-	readonly largest: readonly KeyUse[];
-}
-
-export interface KeyUse {
+export type KeyUse = Infer<typeof keyUse>;
+const keyUse = v.object({
 	/** Without unprintable characters. */
-	readonly key: string;
-	readonly revisions: number;
-	readonly bytes: number;
-	readonly liveBytes: number;
-}
+	key: text,
+	revisions: number,
+	bytes: number,
+	liveBytes: number,
+});
 
-export interface StoredLog {
-	readonly firstIndex?: number;
-	readonly lastIndex?: number;
-	readonly lastTerm?: number;
-	/** The last HardState record: term, vote and commit index. */
-	readonly term?: number;
-	readonly commitIndex?: number;
-	readonly vote?: string;
-	/** Index of the last snapshot record. */
-	readonly snapshotIndex?: number;
-	readonly confState?: Voting;
-	/** Index of the entry after which one is missing. */
-	readonly gapAfter?: number;
-	/** Index of the last entry that changed the membership. */
-	readonly lastChangeIndex?: number;
-	/** Entries after commit index and consistent index: possibly acknowledged, but lost with a forced new cluster. */
-	readonly uncommitted: { readonly count: number; readonly kept: readonly UncommittedEntry[] };
-}
+const keyUses = v.array(keyUse);
 
-export interface UncommittedEntry {
-	readonly index: number;
-	readonly term: number;
+export type DiskDamage = Infer<typeof damage>;
+const damage = v.object({
+	part,
+	file: text,
+	offset: number,
+	page: v.exactOptional(number),
+	message: text,
+	/** After the last complete record of the WAL. A crash leaves it, and etcd truncates it at startup. */
+	atEnd: v.exactOptional(v.literal(true)),
+	/** A crash does not leave damage like this: acknowledged entries can be missing, although etcd starts without an error. */
+	isCut: v.exactOptional(v.literal(true)),
+});
+
+export type KeySpace = Infer<typeof keySpace>;
+const keySpace = v.object({
+	/** Keys that exist now. */
+	keys: number,
+	/** All stored revisions, including deletions. */
+	revisions: number,
+	bytes: number,
+	liveBytes: number,
+	/** Keys with the most revisions, most first. */
+	hottest: keyUses,
+	/** Largest keys, largest first. */
+	largest: keyUses,
+});
+
+export type StoredDatabase = Infer<typeof database>;
+const database = v.object({
+	path: text,
+	/** The user named the file itself: a snapshot, or a database without its directory. */
+	isAlone: flag,
+	/** The SHA-256 that `etcdctl snapshot save` appends. */
+	trailer: v.picklist(['right', 'wrong', 'none']),
+	pageSize: number,
+	txid: number,
+	sizeBytes: number,
+	/** Size of the referenced pages. */
+	inUseBytes: number,
+	isFreelistSynced: flag,
+	/** In all buckets. */
+	entries: number,
+	revision: number,
+	/** -1 before the first compaction. */
+	compactRevision: number,
+	/** Index of the last raft entry that was applied to the database. */
+	consistentIndex: v.exactOptional(number),
+	/** Term of that entry; etcd 3.5 and newer. */
+	term: v.exactOptional(number),
+	/** etcd 3.5 and newer. */
+	confState: v.exactOptional(voting),
+	/** etcd 3.6 and newer. */
+	storageVersion: v.exactOptional(text),
+	clusterVersion: v.exactOptional(text),
+	downgradeTarget: v.exactOptional(text),
+	/** Keys of deleted or replaced Secrets whose values are still in free pages. */
+	freedSecrets: v.exactOptional(texts),
+	/** When Kubernetes created the cluster: the timestamp of the namespace kube-system. */
+	createdAt: v.exactOptional(text),
+	members: v.array(member),
+	removedMembers: texts,
+	alarms: v.array(v.object({ memberId: text, alarm: text })),
+	leases: number,
+	auth: v.object({
+		enabled: flag,
+		users: number,
+		roles: number,
+		revision: v.exactOptional(number),
+	}),
+	keySpace,
+	/** HashKV at the newest revision that all given databases contain; missing if there is none. */
+	hash: v.exactOptional(v.object({ hash: number, revision: number, compactRevision: number })),
+});
+
+export type UncommittedEntry = Infer<typeof uncommittedEntry>;
+const uncommittedEntry = v.object({
+	index: number,
+	term: number,
 	/** `put`, `txn`, …; `unknown` when it cannot be decoded. */
-	readonly request: string;
-	readonly keys: readonly string[];
-}
+	request: text,
+	keys: texts,
+});
 
-export interface StoredSnap {
-	readonly index: number;
-	readonly term: number;
-	readonly confState?: Voting;
-	/** The v2 store in the file; undefined if it is empty or cannot be decoded. */
-	readonly v2?: V2Store;
-}
+export type StoredLog = Infer<typeof log>;
+const log = v.object({
+	firstIndex: v.exactOptional(number),
+	lastIndex: v.exactOptional(number),
+	lastTerm: v.exactOptional(number),
+	/** The last HardState record: term, vote and commit index. */
+	term: v.exactOptional(number),
+	commitIndex: v.exactOptional(number),
+	vote: v.exactOptional(text),
+	/** Index of the last snapshot record. */
+	snapshotIndex: v.exactOptional(number),
+	confState: v.exactOptional(voting),
+	/** Index of the entry after which one is missing. */
+	gapAfter: v.exactOptional(number),
+	/** Index of the last entry that changed the membership. */
+	lastChangeIndex: v.exactOptional(number),
+	/** Entries after commit index and consistent index: possibly acknowledged, but lost with a forced new cluster. */
+	uncommitted: v.object({
+		count: number,
+		kept: v.array(uncommittedEntry),
+	}),
+});
 
 /** The v2 store. It contains members and cluster version up to etcd 3.7; anything else is data of etcd 2. */
-export interface V2Store {
-	readonly members: readonly { readonly id: string; readonly isLearner: boolean }[];
-	readonly removedMembers: readonly string[];
+export type V2Store = Infer<typeof v2Store>;
+const v2Store = v.object({
+	members: v.array(v.object({ id: text, isLearner: flag })),
+	removedMembers: texts,
 	/** Keys written by users of etcd 2. */
-	readonly keys: number;
-	readonly examples: readonly string[];
-}
+	keys: number,
+	examples: texts,
+});
+
+export type StoredSnap = Infer<typeof snap>;
+const snap = v.object({
+	index: number,
+	term: number,
+	confState: v.exactOptional(voting),
+	/** The v2 store in the file; undefined if it is empty or cannot be decoded. */
+	v2: v.exactOptional(v2Store),
+});
+
+export type DiskDamages = Infer<typeof diskDamages>;
+const diskDamages = v.object({
+	count: number,
+	/** The first ones. */
+	kept: v.array(damage),
+});
+
+/** Content of the files of one member: a data directory, or a part of one. Plain JSON; missing data is undefined. */
+export type MemberDisk = Infer<typeof diskShape>;
+export const diskShape = v.object({
+	/** The path as the user named it. */
+	document: text,
+	/** According to the WAL. */
+	memberId: v.exactOptional(text),
+	clusterId: v.exactOptional(text),
+	/** According to its own database. */
+	memberName: v.exactOptional(text),
+	database: v.exactOptional(database),
+	log: v.exactOptional(log),
+	/** The newest valid `.snap` file. */
+	snap: v.exactOptional(snap),
+	walFiles: number,
+	snapFiles: number,
+	/** Files left by an interrupted or failed operation. */
+	leftovers: texts,
+	damages: diskDamages,
+	/** Existing parts that could not be read. */
+	unread: v.array(v.object({ part, reason: text })),
+	/** etcd wrote during the read, so parts can be from different points in time. */
+	isMixed: flag,
+});

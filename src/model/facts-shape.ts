@@ -1,171 +1,92 @@
 import * as v from 'valibot';
-import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
-import { doubtSigns } from './doubt.ts';
-import type * as F from './facts.ts';
-import { kubernetesShapes } from './kubernetes-shape.ts';
-import { diskShape } from './disk-shape.ts';
+import { moment, number, objectOf, text, texts, type Infer } from '../base/schema.ts';
+import { certificateFile, componentSpec, configDocument, targets } from './config-shape.ts';
+import { diskShape } from './disk-facts.ts';
+import * as etcd from './etcd-shape.ts';
 import { hostReplyShape } from './host-shape.ts';
+import { kubernetesShapes } from './kubernetes-shape.ts';
 import type { LogTail } from './log-facts.ts';
 import { logShape } from './log-shape.ts';
-import { certificate, handshake, member, samples } from './shared-shape.ts';
-import { isObject } from '../base/shapes.ts';
+import { replies } from './reply-shape.ts';
+import { handshake } from './values.ts';
 
-const from = objectOf<F.From>()({ endpoint: text, memberId: v.exactOptional(text), memberName: v.exactOptional(text) });
-const stage = v.picklist(['dns', 'tcp', 'tls', 'protocol', 'authentication', 'permission', 'deadline', 'etcd']);
-const silence = objectOf<F.RequestFailure>()({
-	stage,
-	message: text,
-	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted', 'no-tls'])),
-});
+export type EarlierSize = Infer<typeof earlierSize>;
+const earlierSize = v.object({ takenAt: moment, memberId: text, dbSizeBytes: number });
 
-/** Exactly one of `answer` and `silence`: checks distinguish them by which one is present. */
-function replies<T>(answer: v.GenericSchema<T>): v.GenericSchema<readonly F.Reply<T>[]> {
-	const answered = v.object({ answer, silence: v.exactOptional(v.never()) });
-	const silent = v.object({ silence });
-	const outcome = v.lazy(reply => (isObject(reply) && 'answer' in reply ? answered : silent));
-	// The compiler cannot infer the fields of an object with a type parameter.
-	return v.array(v.intersect([from, outcome])) as v.GenericSchema as v.GenericSchema<readonly F.Reply<T>[]>;
-}
-
-const status = objectOf<F.Status>()({
-	memberId: text,
+/** A snapshot that was verified when it was added to the catalog. */
+export type KnownSnapshot = Infer<typeof knownSnapshot>;
+const knownSnapshot = v.object({
 	clusterId: text,
-	version: text,
-	leaderId: text,
-	isLearner: flag,
-	revision: number,
-	raftTerm: number,
-	raftIndex: number,
-	raftAppliedIndex: number,
-	dbSizeBytes: number,
-	dbSizeInUseBytes: number,
-	errors: texts,
-	storageVersion: v.exactOptional(text),
-	quotaBytes: v.exactOptional(number),
-	downgradeTarget: v.exactOptional(text),
+	/** File name without its folder: recordings are shared. */
+	file: text,
+	/** Milliseconds since 1970. */
+	takenAt: moment,
+	sizeBytes: number,
+	/** Whether the file has changed since it was verified. */
+	state: v.picklist(['good', 'missing', 'changed']),
+	/** These tell apart clusters with the same ID. Missing in recordings of earlier versions. */
+	memberIds: v.exactOptional(v.array(text)),
+	revision: v.exactOptional(number),
+	/** `endpointTag` of each endpoint at which a member responded when it was saved. */
+	endpointTags: v.exactOptional(v.array(number)),
 });
 
-const page = v.exactOptional(objectOf<F.HealthPage>()({ ok: flag, reason: text }));
-
-const child: v.GenericSchema<F.ConfigNode> = v.lazy(() => node);
-const entry = objectOf<F.ConfigEntry>()({ key: text, value: child, overrides: v.exactOptional(v.literal(true)) });
-const node = schemaOf<F.ConfigNode>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('map'), entries: v.array(entry), isOpen: v.exactOptional(v.literal(true)) }),
-		v.object({ kind: v.literal('list'), items: v.array(child) }),
-		v.object({
-			kind: v.literal('scalar'),
-			type: v.picklist(['string', 'bool', 'int', 'float', 'null']),
-			text,
-			opaque: v.exactOptional(v.literal(true)),
-		}),
-	]),
-);
-
-/** Shapes of all facts, to validate recordings. */
+/** The facts that a recording can contain. */
+export type RecordedFacts = Infer<v.ObjectSchema<typeof factShapes, undefined>>;
 export const factShapes = {
+	/** Start of the run in milliseconds since 1970, by the clock of this machine. */
 	now: moment,
-	endpoints: v.array(
-		objectOf<F.Endpoint>()({
-			url: text,
-			source: v.picklist(['given', 'discovered']),
-			memberName: v.exactOptional(text),
-			isProxy: v.exactOptional(v.literal(true)),
-		}),
-	),
-	memberLists: replies(objectOf<F.MemberList>()({ clusterId: text, members: v.array(member) })),
-	statuses: replies(status),
-	statusesLater: replies(status),
-	alarms: replies(v.array(objectOf<F.Alarm>()({ memberId: text, alarm: v.picklist(['NOSPACE', 'CORRUPT']) }))),
-	hashes: replies(
-		objectOf<F.DataHash>()({ hash: number, hashRevision: number, compactRevision: number, revision: number }),
-	),
-	serializableReads: replies(objectOf<F.TimedRead>()({ tookMs: number, denied: v.exactOptional(flag) })),
-	linearizableReads: replies(objectOf<F.TimedRead>()({ tookMs: number, denied: v.exactOptional(flag) })),
-	metrics: replies(
-		objectOf<F.MetricsWindow>()({
-			url: text,
-			windowMs: number,
-			first: samples,
-			second: v.exactOptional(samples),
-			ownFailures: v.exactOptional(v.record(text, number)),
-		}),
-	),
-	pauses: replies(
-		objectOf<F.Pauses>()({ watchedMs: number, fastestMs: number, silencesMs: v.array(number), networkDelays: number }),
-	),
-	health: replies(objectOf<F.Health>()({ health: page, livez: page, readyz: page })),
-	versions: replies(objectOf<F.VersionAnswer>()({ server: text, cluster: text })),
+	/** Queried endpoints, in order. */
+	endpoints: v.array(etcd.endpoint),
+	/** The member list of each member (serializable: works without quorum). */
+	memberLists: replies(etcd.memberList),
+	statuses: replies(etcd.status),
+	/** Second sample of all members after 500 ms, only if the first one showed a disagreement or a lag; otherwise empty. */
+	statusesLater: replies(etcd.status),
+	/** Read through raft, so it needs quorum. `Status.errors` contains the alarms that each member knows. */
+	alarms: replies(v.array(etcd.alarm)),
+	/** HashKV of all members at one revision. */
+	hashes: replies(etcd.dataHash),
+	serializableReads: replies(etcd.timedRead),
+	linearizableReads: replies(etcd.timedRead),
+	metrics: replies(etcd.metricsWindow),
+	/** How promptly each process responded during the window. */
+	pauses: replies(etcd.pauses),
+	health: replies(etcd.health),
+	versions: replies(etcd.versionAnswer),
+	/** Certificates from the TLS handshake. No entry for endpoints without TLS. */
 	certificates: replies(handshake),
-	peerConnections: replies(
-		objectOf<F.PeerConnection>()({
-			status: v.exactOptional(number),
-			clusterId: v.exactOptional(text),
-			handshake: v.exactOptional(handshake),
-		}),
-	),
-	advertisedUrls: replies(objectOf<F.MemberAt>()({ memberId: text, clusterId: text })),
-	jsonGateways: replies(objectOf<F.GatewayAnswer>()({ status: number, reason: text })),
-	ownCertificates: v.array(objectOf<F.OwnCertificate>()({ use: v.picklist(['client', 'authority']), certificate })),
-	clocks: replies(objectOf<F.Clock>()({ offsetMs: number, uncertaintyMs: number })),
-	authentication: replies(objectOf<F.Authentication>()({ enabled: flag, authRevision: number })),
-	anonymousReads: replies(objectOf<F.AnonymousRead>()({ accepted: flag, refusedBy: v.exactOptional(stage) })),
-	earlierSizes: v.array(objectOf<F.EarlierSize>()({ takenAt: moment, memberId: text, dbSizeBytes: number })),
-	snapshots: v.array(
-		objectOf<F.KnownSnapshot>()({
-			clusterId: text,
-			file: text,
-			takenAt: moment,
-			sizeBytes: number,
-			state: v.picklist(['good', 'missing', 'changed']),
-			memberIds: v.exactOptional(v.array(text)),
-			revision: v.exactOptional(number),
-			endpointTags: v.exactOptional(v.array(number)),
-		}),
-	),
-	manifests: v.array(
-		objectOf<F.ComponentSpec>()({
-			document: text,
-			component: text,
-			memberName: v.exactOptional(text),
-			flags: textsByName,
-			version: v.exactOptional(text),
-			isPartial: v.exactOptional(flag),
-			mounts: v.exactOptional(v.array(v.object({ path: text, hostPath: v.exactOptional(text) }))),
-		}),
-	),
-	documents: v.array(
-		objectOf<F.ConfigDocument>()({
-			id: text,
-			kind: text,
-			apiVersion: text,
-			bundle: text,
-			root: node,
-			errors: texts,
-			isInInvalid: v.exactOptional(v.literal(true)),
-			stray: v.exactOptional(v.picklist(['fence', 'comment'])),
-			lacksSeparator: v.exactOptional(v.literal(true)),
-			isPart: v.exactOptional(v.literal(true)),
-			doubts: v.exactOptional(
-				v.array(
-					v.object({
-						sign: v.picklist(doubtSigns),
-						evidence: text,
-						within: v.exactOptional(v.array(v.union([text, number]))),
-					}),
-				),
-			),
-			kubernetes: v.exactOptional(text),
-			folder: v.exactOptional(text),
-			distribution: v.exactOptional(v.picklist(['k3s', 'rke2'])),
-		}),
-	),
-	certificateFiles: v.array(objectOf<F.CertificateFile>()({ document: text, flag: text, certificate })),
-	targets: objectOf<F.Targets>()({ kubernetes: v.exactOptional(text), etcd: v.exactOptional(text) }),
+	/** Each peer URL of the member lists, as seen from this machine. `endpoint` is the peer URL, `memberId` its member. */
+	peerConnections: replies(etcd.peerConnection),
+	/** The advertised client URLs of members that respond only at another address. `memberId` is the member that advertises it. */
+	advertisedUrls: replies(etcd.memberAt),
+	/** The response of the JSON gateway to a status request without a token. */
+	jsonGateways: replies(etcd.gatewayAnswer),
+	/** Certificates that this connection uses: its client certificate and CA certificates. */
+	ownCertificates: v.array(etcd.ownCertificate),
+	clocks: replies(etcd.clock),
+	authentication: replies(etcd.authentication),
+	/** Whether a client without certificate and password can read. */
+	anonymousReads: replies(etcd.anonymousRead),
+	/** Database sizes in the earlier runs of this cluster that are stored on this machine, oldest first. */
+	earlierSizes: v.array(earlierSize),
+	/** Snapshots that Quorum saved or imported on this machine, of any cluster. */
+	snapshots: v.array(knownSnapshot),
+	/** Components of this cluster as the workspace files configure them. */
+	manifests: v.array(componentSpec),
+	/** Parsed documents of files that are edited or linted. Never read from a cluster, never recorded. */
+	documents: v.array(configDocument),
+	/** Certificates that those files refer to, if they are in the workspace. */
+	certificateFiles: v.array(certificateFile),
+	/** Versions for those files, if the files do not specify them. */
+	targets,
 	...kubernetesShapes,
+	/** Content of member files, one entry for each path; the member may not be running. Never read from a cluster. */
 	disks: v.array(diskShape),
 	logs: v.array(logShape),
+	/** Only in recordings of `quorum collect`, for the timeline. */
 	logTails: v.array(objectOf<LogTail>()({ document: text, lines: texts })),
+	/** The machines that were read, locally or over ssh. */
 	hosts: v.array(hostReplyShape),
 };
 
@@ -176,4 +97,4 @@ const optionalFacts = Object.fromEntries(
 	[K in keyof typeof factShapes]: v.ExactOptionalSchema<(typeof factShapes)[K], undefined>;
 };
 
-export const factsShape = schemaOf<Partial<Omit<F.Facts, 'fileErrors'>>>()(v.object(optionalFacts));
+export const factsShape = v.object(optionalFacts);

@@ -1,4 +1,4 @@
-import type { DocumentId } from './facts.ts';
+import type { DocumentId } from './values.ts';
 import type { YamlPath } from './yaml-path.ts';
 
 /** A change to a file, as data. The editor and the command line apply it and keep comments and style. */

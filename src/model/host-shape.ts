@@ -1,78 +1,54 @@
 import * as v from 'valibot';
-import { flag, moment, number, objectOf, text, texts, textsByName } from '../base/schema.ts';
+import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts';
 import { isObject } from '../base/shapes.ts';
-import type * as H from './host.ts';
-import { hostParts } from './host.ts';
-import { certificate } from './shared-shape.ts';
+import { component, health } from './host-component-shape.ts';
+import { certificate } from './values.ts';
 
-const optionalText = v.exactOptional(text);
-const optionalNumber = v.exactOptional(number);
-const optionalMoment = v.exactOptional(moment);
+/** The parts of a host that can be unreadable. */
+const hostParts = [
+	'disks',
+	'memory',
+	'kernel-log',
+	'clock',
+	'addresses',
+	'ports',
+	'processes',
+	'runtime',
+	'images',
+	'files',
+	'certificates',
+	'logs',
+	'data',
+] as const;
+export type HostPart = (typeof hostParts)[number];
 
-const fileSystem = objectOf<H.FileSystem>()({
+export type FileSystem = Infer<typeof fileSystem>;
+const fileSystem = v.object({
 	mountPoint: text,
+	/** The folders on it that were asked for, such as `/var/lib/etcd`. */
 	folders: texts,
 	totalBytes: number,
 	availableBytes: number,
+	/** Missing if the file system has no fixed number. */
 	inodes: v.exactOptional(v.object({ total: number, available: number })),
 	isReadOnly: flag,
 });
 
-const health = objectOf<H.LocalHealth>()({
-	url: text,
-	outcome: v.picklist(['ok', 'failing', 'denied', 'refused', 'timeout', 'error']),
-	detail: text,
-});
-
-const unit = objectOf<H.UnitState>()({
-	name: text,
-	active: text,
-	enabled: optionalText,
-	result: optionalText,
-	exitStatus: optionalNumber,
-	restarts: optionalNumber,
-});
-
-const namedPath = objectOf<H.NamedPath>()({
-	namedBy: text,
-	path: optionalText,
-	found: v.picklist(['file', 'empty-file', 'folder', 'other', 'nothing', 'unknown']),
-	type: optionalText,
-});
-
-const log = objectOf<H.HostLog>()({
-	source: text,
-	lines: texts,
-	previous: texts,
-	writtenAt: optionalMoment,
-	attempt: optionalNumber,
-});
-
-const component = objectOf<H.HostComponent>()({
-	component: text,
-	supervisor: v.picklist(['service', 'static-pod']),
-	unit: v.exactOptional(unit),
-	manifests: texts,
-	image: optionalText,
-	flags: textsByName,
-	paths: v.array(namedPath),
-	process: v.exactOptional(
-		objectOf<H.HostProcess>()({ pid: number, startedAt: moment, flags: textsByName, isStopped: flag }),
-	),
-	health: v.exactOptional(health),
-	log: v.exactOptional(log),
-});
-
-const runtime = objectOf<H.Runtime>()({
+export type Runtime = Infer<typeof runtime>;
+const runtime = v.object({
+	/** The socket that the kubelet uses. */
 	socket: text,
 	hasSocket: flag,
+	/** `missing`: the runtime responds, but does not serve the CRI. */
 	cri: v.picklist(['works', 'missing', 'no-response', 'unknown']),
-	detail: optionalText,
-	sandboxImage: optionalText,
+	/** What `crictl` or `ctr` printed, unless the CRI works. */
+	detail: v.exactOptional(text),
+	sandboxImage: v.exactOptional(text),
 	images: v.exactOptional(texts),
 });
 
-const file = objectOf<H.HostFile>()({
+export type HostFile = Infer<typeof file>;
+const file = v.object({
 	path: text,
 	use: v.picklist([
 		'manifest',
@@ -83,69 +59,119 @@ const file = objectOf<H.HostFile>()({
 		'unit',
 		'distribution-config',
 	]),
+	/** With the lines of the file, and only the values of listed fields. */
 	text,
 	modifiedAt: moment,
 });
 
-const hostCertificate = objectOf<H.HostCertificate>()({
+export type HostCertificate = Infer<typeof hostCertificate>;
+const hostCertificate = v.object({
+	/** The file; for an embedded certificate, the kubeconfig. */
 	path: text,
+	/** Missing if the file contains none. */
 	certificate: v.exactOptional(certificate),
 	isAuthority: flag,
+	/** Paths of the CA files on this host whose key signed it. */
 	signedBy: texts,
+	/** Whether its private key is on the host and belongs to it. The host compares them. */
 	pair: v.picklist(['matches', 'differs', 'missing', 'unknown']),
-	fingerprint: optionalText,
-	modifiedAt: optionalMoment,
+	/** SHA-256, to compare hosts. */
+	fingerprint: v.exactOptional(text),
+	modifiedAt: v.exactOptional(moment),
 });
 
-const kubeconfig = objectOf<H.HostKubeconfig>()({
+export type HostKubeconfig = Infer<typeof kubeconfig>;
+const kubeconfig = v.object({
 	path: text,
-	server: optionalText,
-	clientCertificate: optionalText,
+	/** Missing if the file is empty or invalid. */
+	server: v.exactOptional(text),
+	/** The `path` of its client certificate in `certificates`. */
+	clientCertificate: v.exactOptional(text),
+	/** Paths of the CA files on this host that it trusts. */
 	trusts: texts,
+	/** What its server replies to a client on this host without credentials. */
 	health: v.exactOptional(health),
 });
 
-const etcdFolder = objectOf<H.EtcdFolder>()({
+export type EtcdFolder = Infer<typeof etcdFolder>;
+const etcdFolder = v.object({
 	path: text,
 	exists: flag,
-	databaseBytes: optionalNumber,
+	databaseBytes: v.exactOptional(number),
 	walFiles: number,
-	createdAt: optionalMoment,
+	/** When the folder `member` was created, if the file system knows it. */
+	createdAt: v.exactOptional(moment),
 });
 
-const state = objectOf<H.HostState>()({
+export type Listener = Infer<typeof listener>;
+const listener = v.object({
+	address: text,
+	port: number,
+	pid: v.exactOptional(number),
+	program: v.exactOptional(text),
+});
+
+/** What was read on a machine. All paths are those of the host. It contains no private key and no token. */
+export type HostState = Infer<typeof state>;
+const state = v.object({
 	hostname: text,
-	nodeName: optionalText,
+	/** The name of its Node object. */
+	nodeName: v.exactOptional(text),
+	/** `etcd`: a unit without a kubelet. `none`: nothing of Kubernetes or etcd was found. */
 	distribution: v.picklist(['kubeadm', 'k3s', 'rke2', 'etcd', 'none']),
 	isRoot: flag,
+	/** Parts that were not read, or not completely. Their values prove nothing. */
 	unread: v.array(v.object({ part: v.picklist(hostParts), reason: text })),
+	/** Milliseconds since 1970, by the clock of the host, like all times below. */
 	now: moment,
+	/** The clock of the host minus that of the machine of the diagnosis. */
 	clockOffsetMs: number,
 	isClockSynchronized: v.exactOptional(flag),
-	bootedAt: optionalMoment,
+	bootedAt: v.exactOptional(moment),
+	/** The file systems of the folders that the components write to. */
 	disks: v.array(fileSystem),
 	memory: v.exactOptional(v.object({ totalBytes: number, availableBytes: number })),
+	/** Since the boot, oldest first. `program` has at most 15 characters, as in the kernel. */
 	oomKills: v.array(v.object({ program: text, at: moment, isOfCgroup: flag })),
+	/** Active swap devices and files. */
 	swaps: texts,
 	cgroupVersion: v.exactOptional(v.picklist([1, 2])),
+	/** Of all interfaces, without prefix length. */
 	addresses: texts,
+	/** Host names in the server URLs of kubeconfigs and of etcd, as the host resolves them; no address if it cannot. */
 	names: v.array(v.object({ name: text, addresses: texts })),
-	listeners: v.array(
-		objectOf<H.Listener>()({ address: text, port: number, pid: optionalNumber, program: optionalText }),
-	),
+	/** Listening TCP sockets. */
+	listeners: v.array(listener),
+	/** The container runtime, the kubelet or the service of K3s or RKE2, each static pod, and a unit of etcd. */
 	components: v.array(component),
 	runtime: v.exactOptional(runtime),
-	manifestFolder: optionalText,
+	/** The kubelet's `staticPodPath`. */
+	manifestFolder: v.exactOptional(text),
+	/** Configuration of the components, including every file that the kubelet reads in the manifest folder. */
 	files: v.array(file),
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),
 });
 
-const name = { name: text, destination: optionalText };
-const answered = v.object({ ...name, state });
-const failed = v.object({ ...name, failure: objectOf<H.HostFailure>()({ message: text, isUnreachable: flag }) });
+export type HostFailure = Infer<typeof hostFailure>;
+const hostFailure = v.object({
+	message: text,
+	/** The host did not respond. After any other failure, it may be running. */
+	isUnreachable: flag,
+});
 
-export const hostReplyShape: v.GenericSchema<H.HostReply> = v.lazy(reply =>
-	isObject(reply) && 'state' in reply ? answered : failed,
-);
+export type HostName = Infer<typeof hostName>;
+const hostName = v.object({
+	/** The name in reports: the host's own, or the one that the user gave. */
+	name: text,
+	/** What follows `ssh`; missing for the machine of the diagnosis. */
+	destination: v.exactOptional(text),
+});
+
+const answered = v.object({ ...hostName.entries, state });
+const failed = v.object({ ...hostName.entries, failure: hostFailure });
+
+/** A host that was asked: its state, or why it is not known. */
+export type HostReply = Infer<typeof hostReplyShape>;
+export const hostReplyShape = v.lazy(reply => (isObject(reply) && 'state' in reply ? answered : failed));

@@ -1,122 +1,126 @@
 import * as v from 'valibot';
-import { flag, number, objectOf, text, texts, textsByName } from '../base/schema.ts';
-import type * as K from './kubernetes.ts';
+import { flag, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
+import { etcdAccess } from './etcd-access-shape.ts';
+import { listing, reference } from './kube-object-shape.ts';
 import { resourceNames, type ResourceName } from './kubernetes-resources.ts';
-import { certificate, handshake, samples } from './shared-shape.ts';
+import { certificate, handshake, samples } from './values.ts';
 
-const owner = objectOf<K.KubeOwner>()({
-	apiVersion: text,
-	kind: text,
-	name: text,
-	uid: text,
-	controller: v.exactOptional(flag),
-});
-
-const metadata = objectOf<K.KubeMetadata>()({
-	name: text,
-	namespace: v.exactOptional(text),
-	uid: text,
-	labels: v.exactOptional(textsByName),
-	annotations: v.exactOptional(textsByName),
-	creationTimestamp: v.exactOptional(text),
-	deletionTimestamp: v.exactOptional(text),
-	ownerReferences: v.exactOptional(v.array(owner)),
-	finalizers: v.exactOptional(texts),
-	generation: v.exactOptional(number),
-});
-
-/** Fields other than the metadata are not validated: checks read them with `fieldOf`. */
-const kubeObject: v.GenericSchema<K.KubeObject> = objectOf<Pick<K.KubeObject, 'apiVersion' | 'kind' | 'metadata'>>()({
-	apiVersion: text,
-	kind: text,
-	metadata,
-});
-
-const listing = objectOf<K.Listing>()({
-	served: flag,
-	objects: v.array(kubeObject),
-	cached: v.exactOptional(v.literal(true)),
-	failure: v.exactOptional(text),
-});
-
-const health = objectOf<K.VerboseHealth>()({
+export type VerboseHealth = Infer<typeof health>;
+const health = v.object({
 	ok: flag,
-	checks: v.array(objectOf<K.VerboseHealth['checks'][number]>()({ name: text, ok: flag, reason: text })),
+	/** Lines of `?verbose`; empty if the response has none. */
+	checks: v.array(v.object({ name: text, ok: flag, reason: text })),
 });
 
-const reference = objectOf<K.ObjectReference>()({
-	apiVersion: text,
-	kind: text,
-	namespace: v.exactOptional(text),
-	name: text,
+export type ObjectCertificate = Infer<typeof objectCertificate>;
+const objectCertificate = v.object({
+	object: reference,
+	/** Path in the object: `data[tls.crt]`, `webhooks[0].clientConfig.caBundle`. */
+	field: text,
+	certificate,
+	/** Whether the private key next to it matches; missing if there is none. */
+	keyFits: v.exactOptional(flag),
 });
-const route = v.picklist(['api', 'metrics', 'exec', 'direct']);
 
-const certificates = v.array(
-	objectOf<K.ObjectCertificate>()({ object: reference, field: text, certificate, keyFits: v.exactOptional(flag) }),
-);
+const certificates = v.array(objectCertificate);
+
 // Safe because every name of the table gets the same shape.
 const listings = Object.fromEntries(resourceNames.map(name => [name, listing])) as Record<ResourceName, typeof listing>;
 
-const statefulSet = objectOf<K.StatefulSetEtcd>()({
-	namespace: text,
-	name: text,
-	uid: text,
-	replicas: v.exactOptional(number),
-	members: v.array(
-		objectOf<K.StatefulSetMember>()({
-			pod: text,
-			container: text,
-			name: text,
-			clientUrl: text,
-			etcdctl: texts,
-			folder: text,
-			isPersistent: flag,
-			isScaledAway: v.exactOptional(v.literal(true)),
-		}),
-	),
+export type ApiServerSilence = Infer<typeof apiServerSilence>;
+const apiServerSilence = v.object({
+	/** The URL and why the request failed, as a sentence. */
+	reason: text,
+	/** Client URLs of etcd from the last time that the API server responded. */
+	etcdUrls: v.array(text),
 });
 
+export type ApiServerHealth = Infer<typeof apiServerHealth>;
+const apiServerHealth = v.object({
+	livez: health,
+	readyz: health,
+	/** Set if the API server did not respond. Both pages are then not ok, and list no checks. */
+	silence: v.exactOptional(apiServerSilence),
+});
+
+export type ApiServerVersion = Infer<typeof apiServerVersion>;
+const apiServerVersion = v.object({
+	/** For example `v1.36.3`, with the suffix of the distribution. */
+	gitVersion: text,
+	major: number,
+	minor: number,
+});
+
+/** A list of a resource that failed, or that worked although the API server has counted decoding errors. */
+export type StorageRead = Infer<typeof storageRead>;
+const storageRead = v.object({ resource: text, error: v.exactOptional(text) });
+
+/** Numbers of the requests of a run that got HTTP 429. */
+export type ThrottledRequests = Infer<typeof throttledRequests>;
+const throttledRequests = v.object({
+	/** Answered after a retry. */
+	delayed: number,
+	refused: number,
+});
+
+export type KubernetesCertificates = Infer<typeof kubernetesCertificates>;
+const kubernetesCertificates = v.object({
+	/** URL of the connection. */
+	server: text,
+	/** Missing without TLS. */
+	handshake: v.exactOptional(handshake),
+	/** Missing if the kubeconfig user has no client certificate. */
+	client: v.exactOptional(certificate),
+	authorities: v.array(certificate),
+});
+
+/** The ClusterConfiguration in the ConfigMap `kubeadm-config`, which join and upgrade read. */
+export type KubeadmConfig = Infer<typeof kubeadmConfig>;
+const kubeadmConfig = v.object({
+	apiVersion: text,
+	/** By field path, like `ComponentSpec.flags` of the component `kubeadm` in a file. */
+	fields: textsByName,
+});
+
+export type PodLog = Infer<typeof podLog>;
+const podLog = v.object({
+	namespace: text,
+	pod: text,
+	container: text,
+	/** From the container before the last restart. */
+	previous: flag,
+	/** The last lines, with secrets removed. */
+	lines: texts,
+});
+
+/** Facts from one API server, and about the connection to its etcd. */
+export type KubernetesFacts = Infer<v.ObjectSchema<typeof kubernetesShapes, undefined>>;
 export const kubernetesShapes = {
 	...listings,
-	apiServerHealth: objectOf<K.ApiServerHealth>()({
-		livez: health,
-		readyz: health,
-		silence: v.exactOptional(objectOf<K.ApiServerSilence>()({ reason: text, etcdUrls: v.array(text) })),
-	}),
+	apiServerHealth,
+	/** Metrics that checks read, from one API server. */
 	apiServerMetrics: samples,
+	/** The same after the sampling window, usually from the same API server. */
 	apiServerMetricsLater: samples,
-	apiServerVersion: objectOf<K.ApiServerVersion>()({ gitVersion: text, major: number, minor: number }),
-	cacheSample: v.array(
-		objectOf<K.KubernetesFacts['cacheSample'][number]>()({ name: text, cached: number, stored: number }),
-	),
-	storageReads: v.array(objectOf<K.StorageRead>()({ resource: text, error: v.exactOptional(text) })),
-	throttledRequests: objectOf<K.ThrottledRequests>()({ delayed: number, refused: number }),
-	apiServerClock: objectOf<K.KubernetesFacts['apiServerClock']>()({ offsetMs: number, uncertaintyMs: number }),
-	kubernetesCertificates: objectOf<K.KubernetesCertificates>()({
-		server: text,
-		handshake: v.exactOptional(handshake),
-		client: v.exactOptional(certificate),
-		authorities: v.array(certificate),
-	}),
+	apiServerVersion,
+	/** Resource versions of some Leases in the watch cache, and afterwards in etcd. */
+	cacheSample: v.array(v.object({ name: text, cached: number, stored: number })),
+	storageReads: v.array(storageRead),
+	throttledRequests,
+	apiServerClock: v.object({ offsetMs: number, uncertaintyMs: number }),
+	/** Visible without permissions: in the TLS handshake and in the kubeconfig. */
+	kubernetesCertificates,
+	/** Certificates in secrets, never keys: of type `kubernetes.io/tls`, and those that Cluster API creates. */
 	secretCertificates: certificates,
-	kubeadmConfig: objectOf<K.KubernetesFacts['kubeadmConfig']>()({
-		config: v.exactOptional(objectOf<K.KubeadmConfig>()({ apiVersion: text, fields: textsByName })),
+	/** The configuration that kubeadm stores in the cluster; empty if there is none. */
+	kubeadmConfig: v.object({
+		config: v.exactOptional(kubeadmConfig),
 	}),
+	/** CA bundles of webhooks, API services and conversions of custom resources. */
 	bundleCertificates: certificates,
+	/** Objects that Cluster API refers to (infrastructure, bootstrap, control plane), of any kind. */
 	clusterApiReferences: listing,
-	podLogs: v.array(objectOf<K.PodLog>()({ namespace: text, pod: text, container: text, previous: flag, lines: texts })),
-	etcdAccess: objectOf<K.EtcdAccess>()({
-		distribution: v.picklist(['kubeadm', 'rke2', 'k3s', 'openshift', 'talos', 'k0s', 'managed', 'external', 'unknown']),
-		evidence: text,
-		used: v.exactOptional(route),
-		statefulSet: v.exactOptional(statefulSet),
-		steps: v.array(
-			objectOf<K.EtcdStep>()({
-				route,
-				outcome: v.picklist(['used', 'denied', 'failed', 'notApplicable', 'notTried']),
-				reason: text,
-			}),
-		),
-	}),
+	podLogs: v.array(podLog),
+	/** Identity of the cluster, and how its etcd was reached. */
+	etcdAccess,
 };

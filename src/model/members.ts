@@ -1,24 +1,9 @@
 import type { Facts, From, Member, Reply, Status } from './facts.ts';
 import { withoutProxyAnswers } from './proxies.ts';
 import { answersOf, isAnswered } from './reply.ts';
+import type { MemberSummary } from './state-shape.ts';
 
-/** One member as shown in the report. */
-export interface MemberSummary {
-	/** Empty while the member at the endpoint is not known. */
-	readonly id: string;
-	readonly name: string;
-	readonly endpoint: string;
-	readonly role: 'leader' | 'follower' | 'learner' | 'unknown';
-	/** Also false for a member that was not queried; `asked` distinguishes the two. */
-	readonly reachable: boolean;
-	readonly asked: boolean;
-	/** It responds, but knows no leader. */
-	readonly isLeaderless?: true;
-	readonly version?: string;
-	readonly dbSizeBytes?: number;
-	readonly dbSizeInUseBytes?: number;
-	readonly quotaBytes?: number;
-}
+export type { MemberSummary } from './state-shape.ts';
 
 type Identifying = Pick<Facts, 'statuses' | 'memberLists'>;
 

@@ -1,19 +1,8 @@
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import type { Permission } from './permission-shape.ts';
 
-/** A required permission at an API server, in terms of roles. */
-export type Permission =
-	| {
-			readonly verbs: readonly string[];
-			readonly group: string;
-			/** Including the subresource, such as `pods/exec`. */
-			readonly resource: string;
-			/** Missing for all namespaces and for cluster-scoped resources. */
-			readonly namespace?: string;
-			/** Names of the objects; missing for all objects. */
-			readonly names?: readonly string[];
-	  }
-	| { readonly verbs: readonly string[]; readonly page: string };
+export type { Permission } from './permission-shape.ts';
 
 /** The user does not have the required permission. */
 export class PermissionError extends ExpectedError {

@@ -1,41 +1,46 @@
-export interface Member {
-	readonly id: string;
+import * as v from 'valibot';
+import { date, flag, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
+
+export type Member = Infer<typeof member>;
+export const member = v.object({
+	id: text,
 	/** Empty until the member has started once. */
-	readonly name: string;
-	readonly peerUrls: readonly string[];
-	readonly clientUrls: readonly string[];
-	readonly isLearner: boolean;
-}
+	name: text,
+	peerUrls: texts,
+	clientUrls: texts,
+	isLearner: flag,
+});
 
-export interface Sample {
-	readonly name: string;
-	readonly labels: Readonly<Record<string, string>>;
-	readonly value: number;
-}
+export type Sample = Infer<typeof sample>;
+const sample = v.object({ name: text, labels: textsByName, value: number });
 
-export interface Handshake {
-	readonly protocol: string;
-	readonly serverName: string;
-	/** Leaf first, as sent by the server. */
-	readonly chain: readonly Certificate[];
-	/** Why the leaf is not valid for `serverName`; missing if it is valid. */
-	readonly nameMismatch?: string;
-	/** OpenSSL's error code if the chain is not trusted; missing if it is. */
-	readonly untrusted?: string;
-	/** The connection skips verification, so the two problems above do not affect it. */
-	readonly isUnverified?: true;
-}
+export const samples = v.array(sample);
 
-export interface Certificate {
-	readonly subject: string;
-	readonly issuer: string;
-	readonly names: readonly string[];
+export type Certificate = Infer<typeof certificate>;
+export const certificate = v.object({
+	subject: text,
+	issuer: text,
+	names: texts,
 	/** RFC 3339. */
-	readonly notBefore: string;
-	readonly notAfter: string;
-	readonly serverAuth: boolean;
-	readonly clientAuth: boolean;
-}
+	notBefore: date,
+	notAfter: date,
+	serverAuth: flag,
+	clientAuth: flag,
+});
+
+export type Handshake = Infer<typeof handshake>;
+export const handshake = v.object({
+	protocol: text,
+	serverName: text,
+	/** Leaf first, as sent by the server. */
+	chain: v.array(certificate),
+	/** Why the leaf is not valid for `serverName`; missing if it is valid. */
+	nameMismatch: v.exactOptional(text),
+	/** OpenSSL's error code if the chain is not trusted; missing if it is. */
+	untrusted: v.exactOptional(text),
+	/** The connection skips verification, so the two problems above do not affect it. */
+	isUnverified: v.exactOptional(v.literal(true)),
+});
 
 /** Identifies a document; opaque to checks. */
 export type DocumentId = string;

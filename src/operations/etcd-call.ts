@@ -1,77 +1,87 @@
-/** Every call that changes a member or a cluster, or saves its data. The executor has one entry for each. */
-export type EtcdCall =
-	| {
-			readonly name: 'snapshot';
-			/** Destination file on this machine. */
-			readonly path: string;
-	  }
-	| {
-			/** Resends the writes in a WAL after a given entry. */
-			readonly name: 'reapply';
-			/** A copy of a data directory on this machine. */
-			readonly path: string;
-			readonly after: number;
-			/** Keys that changed after this revision are not overwritten. */
-			readonly revision: number;
-	  }
-	| {
-			readonly name: 'put';
-			readonly key: string;
-			readonly value: string;
-			/** The revision of the key that is replaced; 0 if it did not exist. */
-			readonly revision: number;
-			readonly unless: readonly string[];
-	  }
-	| {
-			readonly name: 'delete';
-			readonly key: string;
-			readonly isPrefix: boolean;
-			/** No key that changed after this revision is deleted. */
-			readonly revision: number;
-			/** Nothing is changed if there are keys with one of these prefixes: those of running API servers. */
-			readonly unless: readonly string[];
-	  }
-	| { readonly name: 'defragment' }
-	| {
-			readonly name: 'compact';
-			readonly revision: number;
-			/** Waits until the space is free within the database. */
-			readonly physical: boolean;
-	  }
-	| { readonly name: 'disarm'; readonly memberId: string; readonly alarm: 'NOSPACE' | 'CORRUPT' }
-	| { readonly name: 'member-add'; readonly peerUrls: readonly string[]; readonly isLearner: boolean }
-	| { readonly name: 'member-promote'; readonly member: MemberRef }
-	| { readonly name: 'member-update'; readonly memberId: string; readonly peerUrls: readonly string[] }
-	| { readonly name: 'member-remove'; readonly memberId: string }
-	| { readonly name: 'move-leader'; readonly targetId: string }
-	/** Checks whether a downgrade is allowed. The same RPC also starts and cancels it. */
-	| { readonly name: 'downgrade-validate'; readonly version: string }
-	| { readonly name: 'downgrade-cancel' };
+import * as v from 'valibot';
+import { flag, number, text, texts, type Infer } from '../base/schema.ts';
+
+const alarm = v.picklist(['NOSPACE', 'CORRUPT']);
 
 /** A member that is not yet added has no ID and is identified by its peer URL. */
-export type MemberRef = { readonly id: string } | { readonly peerUrl: string };
+export type MemberRef = Infer<typeof member>;
+const member = v.union([v.object({ id: text }), v.object({ peerUrl: text })]);
+
+/** Every call that changes a member or a cluster, or saves its data. The executor has one entry for each. */
+export type EtcdCall = Infer<typeof etcdCallShape>;
+export const etcdCallShape = v.variant('name', [
+	v.object({
+		name: v.literal('snapshot'),
+		/** Destination file on this machine. */
+		path: text,
+	}),
+	v.object({
+		/** Resends the writes in a WAL after a given entry. */
+		name: v.literal('reapply'),
+		/** A copy of a data directory on this machine. */
+		path: text,
+		after: number,
+		/** Keys that changed after this revision are not overwritten. */
+		revision: number,
+	}),
+	v.object({
+		name: v.literal('put'),
+		key: text,
+		value: text,
+		/** The revision of the key that is replaced; 0 if it did not exist. */
+		revision: number,
+		unless: texts,
+	}),
+	v.object({
+		name: v.literal('delete'),
+		key: text,
+		isPrefix: flag,
+		/** No key that changed after this revision is deleted. */
+		revision: number,
+		/** Nothing is changed if there are keys with one of these prefixes: those of running API servers. */
+		unless: texts,
+	}),
+	v.object({ name: v.literal('defragment') }),
+	v.object({
+		name: v.literal('compact'),
+		revision: number,
+		/** Waits until the space is free within the database. */
+		physical: flag,
+	}),
+	v.object({ name: v.literal('disarm'), memberId: text, alarm }),
+	v.object({ name: v.literal('member-add'), peerUrls: texts, isLearner: flag }),
+	v.object({ name: v.literal('member-promote'), member }),
+	v.object({ name: v.literal('member-update'), memberId: text, peerUrls: texts }),
+	v.object({ name: v.literal('member-remove'), memberId: text }),
+	v.object({ name: v.literal('move-leader'), targetId: text }),
+	/** Checks whether a downgrade is allowed. The same RPC also starts and cancels it. */
+	v.object({ name: v.literal('downgrade-validate'), version: text }),
+	v.object({ name: v.literal('downgrade-cancel') }),
+]);
 
 /** Read-only queries before and after a step. */
-export type EtcdQuestion =
+export type EtcdQuestion = Infer<typeof etcdQuestionShape>;
+export const etcdQuestionShape = v.variant('name', [
 	/** Every endpoint answers a linearizable read, and there are no errors except the expected alarms. */
-	| { readonly name: 'healthy'; readonly despite?: readonly ('NOSPACE' | 'CORRUPT')[] }
+	v.object({ name: v.literal('healthy'), despite: v.exactOptional(v.array(alarm)) }),
 	/** The cluster has a leader, which is not the member at the endpoint. */
-	| { readonly name: 'not-leader' }
-	| { readonly name: 'leader'; readonly memberId: string }
-	| { readonly name: 'compacted'; readonly revision: number }
+	v.object({ name: v.literal('not-leader') }),
+	v.object({ name: v.literal('leader'), memberId: text }),
+	v.object({ name: v.literal('compacted'), revision: number }),
 	/** The alarm is not active, on any member or on the given one. */
-	| { readonly name: 'no-alarm'; readonly alarm: 'NOSPACE' | 'CORRUPT'; readonly memberId?: string }
-	| { readonly name: 'member-listed'; readonly member: MemberRef; readonly isLearner?: boolean }
-	| { readonly name: 'member-gone'; readonly memberId: string }
-	| { readonly name: 'peer-urls'; readonly memberId: string; readonly peerUrls: readonly string[] }
+	v.object({ name: v.literal('no-alarm'), alarm, memberId: v.exactOptional(text) }),
+	v.object({ name: v.literal('member-listed'), member, isLearner: v.exactOptional(flag) }),
+	v.object({ name: v.literal('member-gone'), memberId: text }),
+	v.object({ name: v.literal('peer-urls'), memberId: text, peerUrls: texts }),
 	/** The learner has applied at least this share of the leader's entries and, unless the share is 0, receives new ones. */
-	| { readonly name: 'caught-up'; readonly member: MemberRef; readonly ratio: number }
+	v.object({ name: v.literal('caught-up'), member, ratio: number }),
 	/** Without the member, enough voters can vote for a quorum. If it stays a member, the quorum does not shrink. */
-	| { readonly name: 'quorum-without'; readonly memberId: string; readonly staysMember?: boolean }
+	v.object({ name: v.literal('quorum-without'), memberId: text, staysMember: v.exactOptional(flag) }),
 	/** The member at each endpoint has at least this quota. */
-	| { readonly name: 'quota-at-least'; readonly bytes: number }
+	v.object({ name: v.literal('quota-at-least'), bytes: number }),
 	/** All endpoints have the same hash at the newest common revision. */
-	| { readonly name: 'same-data' }
-	| { readonly name: 'no-downgrade' }
+	v.object({ name: v.literal('same-data') }),
+	v.object({ name: v.literal('no-downgrade') }),
 	/** No etcd responds at any of the endpoints. */
-	| { readonly name: 'silent' };
+	v.object({ name: v.literal('silent') }),
+]);

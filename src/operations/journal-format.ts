@@ -1,9 +1,10 @@
 import * as v from 'valibot';
-import { moment, text } from '../base/schema.ts';
+import { moment, text, type Infer } from '../base/schema.ts';
 import { isObject } from '../base/shapes.ts';
 import { withRenamed, type StoredFields, type StoredFormat } from '../base/stored-format.ts';
+import { actionShape } from './action-shape.ts';
 import { etcdctl } from './etcdctl.ts';
-import { actionShape, planShape } from './plan-shape.ts';
+import { planShape } from './plan-shape.ts';
 
 const entry = v.variant('kind', [
 	v.object({ kind: v.literal('plan'), at: moment, plan: planShape }),
@@ -24,7 +25,7 @@ const entry = v.variant('kind', [
 ]);
 
 /** One line of a journal. The first contains the plan; each step has a line before its start and one after its end. */
-export type JournalEntry = Readonly<v.InferOutput<typeof entry>>;
+export type JournalEntry = Infer<typeof entry>;
 
 export const journalFormat: StoredFormat<JournalEntry> = { version: 1, schema: entry, upgrade };
 

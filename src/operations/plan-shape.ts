@@ -1,154 +1,88 @@
 import * as v from 'valibot';
-import { flag, moment, number, objectOf, schemaOf, text, texts } from '../base/schema.ts';
-import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
-import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
-import type { EtcdCall, EtcdQuestion, MemberRef } from './etcd-call.ts';
-import type { SshHost } from '../net/ssh/ssh-host.ts';
-import { kubernetesActionShape, kubernetesConditionShape } from './kubernetes-step.ts';
-import type { Action, Condition, IfStuck, Plan, PlanAccess, PlanCluster, Step } from './plan.ts';
+import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts';
+import { clusterIdentityShape } from '../model/cluster-identity-shape.ts';
+import { sshHostShape } from '../net/ssh/ssh-host-shape.ts';
+import { actionShape, conditionShape, sshActionShape } from './action-shape.ts';
 
-const alarm = v.picklist(['NOSPACE', 'CORRUPT']);
-const member = schemaOf<MemberRef>()(v.union([v.object({ id: text }), v.object({ peerUrl: text })]));
+/** What a step does if its postcheck does not hold after `afterMs`. Repeated at growing intervals. */
+export type IfStuck = Infer<typeof ifStuck>;
+const ifStuck = v.object({
+	afterMs: number,
+	/** While this holds, the step only waits. */
+	unless: conditionShape,
+	title: text,
+	action: sshActionShape,
+});
 
-const call = schemaOf<EtcdCall>()(
-	v.variant('name', [
-		v.object({ name: v.literal('snapshot'), path: text }),
-		v.object({ name: v.literal('reapply'), path: text, after: number, revision: number }),
-		v.object({ name: v.literal('put'), key: text, value: text, revision: number, unless: texts }),
-		v.object({ name: v.literal('delete'), key: text, isPrefix: flag, revision: number, unless: texts }),
-		v.object({ name: v.literal('defragment') }),
-		v.object({ name: v.literal('compact'), revision: number, physical: flag }),
-		v.object({ name: v.literal('disarm'), memberId: text, alarm }),
-		v.object({ name: v.literal('member-add'), peerUrls: texts, isLearner: flag }),
-		v.object({ name: v.literal('member-promote'), member }),
-		v.object({ name: v.literal('member-update'), memberId: text, peerUrls: texts }),
-		v.object({ name: v.literal('member-remove'), memberId: text }),
-		v.object({ name: v.literal('move-leader'), targetId: text }),
-		v.object({ name: v.literal('downgrade-validate'), version: text }),
-		v.object({ name: v.literal('downgrade-cancel') }),
-	]),
-);
-
-const question = schemaOf<EtcdQuestion>()(
-	v.variant('name', [
-		v.object({ name: v.literal('healthy'), despite: v.exactOptional(v.array(alarm)) }),
-		v.object({ name: v.literal('not-leader') }),
-		v.object({ name: v.literal('leader'), memberId: text }),
-		v.object({ name: v.literal('compacted'), revision: number }),
-		v.object({ name: v.literal('no-alarm'), alarm, memberId: v.exactOptional(text) }),
-		v.object({ name: v.literal('member-listed'), member, isLearner: v.exactOptional(flag) }),
-		v.object({ name: v.literal('member-gone'), memberId: text }),
-		v.object({ name: v.literal('peer-urls'), memberId: text, peerUrls: texts }),
-		v.object({ name: v.literal('caught-up'), member, ratio: number }),
-		v.object({ name: v.literal('quorum-without'), memberId: text, staysMember: v.exactOptional(flag) }),
-		v.object({ name: v.literal('quota-at-least'), bytes: number }),
-		v.object({ name: v.literal('same-data') }),
-		v.object({ name: v.literal('no-downgrade') }),
-		v.object({ name: v.literal('silent') }),
-	]),
-);
-
-const ssh = { kind: v.literal('ssh'), host: text, argv: texts, stdin: v.exactOptional(text) };
-
-export const actionShape = schemaOf<Action>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('etcd'), endpoint: text, memberId: v.exactOptional(text), call }),
-		v.object({ ...ssh, file: v.exactOptional(text) }),
-		v.variant('operation', [
-			v.object({
-				kind: v.literal('file'),
-				operation: v.literal('verify-snapshot'),
-				path: text,
-				about: snapshotOriginShape,
-			}),
-			v.object({
-				kind: v.literal('file'),
-				operation: v.literal('prune-snapshots'),
-				folder: text,
-				clusterId: text,
-				keep: number,
-			}),
-		]),
-		kubernetesActionShape,
-		v.object({ kind: v.literal('manual'), instructions: texts }),
-	]),
-);
-
-const inner: v.GenericSchema<Condition> = v.lazy(() => condition);
-const condition = schemaOf<Condition>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('etcd'), endpoints: texts, question }),
-		v.object({ ...ssh, expect: v.exactOptional(text), holds: text, fails: text }),
-		v.object({ kind: v.literal('file'), question: v.picklist(['snapshot-saved', 'snapshot-verified']), path: text }),
-		kubernetesConditionShape,
-		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),
-	]),
-);
-
-const step = objectOf<Step>()({
+export type Step = Infer<typeof step>;
+const step = v.object({
+	/** Unique within the plan. */
 	id: text,
 	title: text,
+	/** Consecutive steps with the same part are one line of the summary. */
 	part: v.exactOptional(text),
 	action: actionShape,
+	/** The exact command or RPC, for manual execution. */
 	command: text,
-	doneWhen: v.exactOptional(condition),
-	precheck: v.exactOptional(condition),
-	postcheck: v.exactOptional(condition),
-	ifStuck: v.exactOptional(
-		objectOf<IfStuck>()({
-			afterMs: number,
-			unless: condition,
-			title: text,
-			action: v.object({ ...ssh, file: v.exactOptional(text) }),
-		}),
-	),
-	leaves: v.exactOptional(condition),
+	/** If this holds, the action is skipped. Checked before every execution. */
+	doneWhen: v.exactOptional(conditionShape),
+	/** Must hold before the action; otherwise the plan stops. */
+	precheck: v.exactOptional(conditionShape),
+	/** Must hold after the action; waits until it does. */
+	postcheck: v.exactOptional(conditionShape),
+	ifStuck: v.exactOptional(ifStuck),
+	/** A permanent result of the step. If it is missing when the plan is resumed, the hosts belong to another cluster. */
+	leaves: v.exactOptional(conditionShape),
+	/** How to undo the step, with the command if there is one. */
 	undo: v.exactOptional(text),
+	/** Whether the action can be repeated safely if it is unknown whether it completed. */
 	canRepeat: flag,
+	/** Time limit of the action, and again of the postcheck. */
 	timeoutMs: number,
 });
 
-const identity = objectOf<ClusterIdentity>()({
-	clusterId: text,
-	memberIds: texts,
-	removedIds: v.exactOptional(texts),
-	revision: number,
+export type PlanCluster = Infer<typeof planCluster>;
+const planCluster = v.object({
+	/** Name of the connection; empty if it is not saved. */
+	name: text,
+	/** As printed by etcdctl; for a plan at an API server, the UID of kube-system. Other clusters are not changed. */
+	id: text,
+	isProduction: flag,
+	/** Undefined in journals of earlier versions. */
+	identity: v.exactOptional(clusterIdentityShape),
+	/** URLs of its members or its API server, for the lock. */
+	urls: v.exactOptional(texts),
+	/** Creation time of kube-system, for the lock of a plan without `identity`. */
 	createdAt: v.exactOptional(text),
 });
 
-const host = objectOf<SshHost>()({
-	name: text,
-	destination: text,
-	user: v.exactOptional(text),
-	port: v.exactOptional(number),
-	identityFile: v.exactOptional(text),
-	configFile: v.exactOptional(text),
-	sudo: flag,
-	isLocal: v.exactOptional(flag),
+/** What the hosts showed about the access to etcd that the plan needs after it has stopped the members. */
+export type PlanAccess = Infer<typeof planAccess>;
+const planAccess = v.object({
+	/** Client URLs of members that responded on their own host. */
+	running: texts,
+	/** `identity`: a user, or a client certificate that names one. */
+	requires: v.exactOptional(v.picklist(['certificate', 'identity'])),
+	/** Whether the plan replaces a cluster with quorum on purpose. */
+	allowsLeader: flag,
 });
 
-export const planShape = objectOf<Plan>()({
+/** Changes to a cluster as data that can be shown, approved, executed, and resumed. JSON without secrets. */
+export type Plan = Infer<typeof planShape>;
+export const planShape = v.object({
+	/** Also the name of the journal. */
 	id: text,
 	title: text,
-	cluster: objectOf<PlanCluster>()({
-		name: text,
-		id: text,
-		isProduction: flag,
-		identity: v.exactOptional(identity),
-		urls: v.exactOptional(texts),
-		createdAt: v.exactOptional(text),
-	}),
+	cluster: planCluster,
+	/** The cluster ID after a restore from a snapshot. */
 	restoredId: v.exactOptional(text),
-	hosts: v.exactOptional(v.array(host)),
-	access: v.exactOptional(
-		objectOf<PlanAccess>()({
-			running: texts,
-			requires: v.exactOptional(v.picklist(['certificate', 'identity'])),
-			allowsLeader: flag,
-		}),
-	),
+	hosts: v.exactOptional(v.array(sshHostShape)),
+	access: v.exactOptional(planAccess),
+	/** Milliseconds since 1970. */
 	createdAt: moment,
+	/** Shown before approval: benefits, effect on the quorum, consequences. */
 	notes: texts,
 	steps: v.array(step),
+	/** What data could be lost; empty if none. */
 	losses: texts,
 });

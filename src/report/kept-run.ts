@@ -4,24 +4,9 @@ import { latenciesOf } from '../etcd/analysis/latency.ts';
 import type { Facts } from '../model/facts.ts';
 import { clusterIdOf } from '../model/members.ts';
 import { answersOf } from '../model/reply.ts';
+import type { KeptRun } from './run-format.ts';
 
-/** A run as stored on this machine, so that later runs can show what changed. */
-export interface KeptRun {
-	/** Also has the size, the size in use and the quota of each database. */
-	readonly report: Report;
-	readonly measured: readonly Measured[];
-}
-
-/** Values of one member that responded. */
-export interface Measured {
-	readonly memberId: string;
-	readonly revision: number;
-	/** Raft entries behind the member that is furthest ahead. */
-	readonly raftLag: number;
-	/** p99 in the sampling window; missing with too few samples. */
-	readonly walFsyncMs?: number;
-	readonly backendCommitMs?: number;
-}
+export type { KeptRun, Measured } from './run-format.ts';
 
 export function keptRunOf(report: Report, facts: Partial<Facts>): KeptRun {
 	const statuses = answersOf(facts.statuses ?? []);

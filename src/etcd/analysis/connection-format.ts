@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { flag, objectOf, text, texts } from '../../base/schema.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import {
@@ -9,37 +8,21 @@ import {
 	type StoredFields,
 	type StoredFormat,
 } from '../../base/stored-format.ts';
-import type { CommandLineFields, Connection } from './connection.ts';
-
-const options = {
-	discoverySrv: v.exactOptional(text),
-	metricsEndpoints: v.exactOptional(texts),
-	caFile: v.exactOptional(text),
-	certFile: v.exactOptional(text),
-	keyFile: v.exactOptional(text),
-	serverName: v.exactOptional(text),
-	user: v.exactOptional(text),
-	skipVerify: v.exactOptional(flag),
-	discover: v.exactOptional(flag),
-	paths: v.exactOptional(texts),
-	access: v.exactOptional(v.picklist(['read-only', 'operations'])),
-	isProduction: v.exactOptional(flag),
-};
+import { connectionOptions, connectionShape, type StoredConnection } from './connection-shape.ts';
+import type { Connection } from './connection.ts';
 
 const defaults: StoredFields = { skipVerify: false, access: 'read-only', isProduction: false };
-
-type StoredConnection = Omit<Connection, 'through' | 'lastKnown' | keyof CommandLineFields>;
 
 /** One entry of `connections.json` or of the setting. Each has its own version, so that the file stays a list. */
 export const connectionFormat: StoredFormat<StoredConnection> = {
 	version: 1,
-	schema: objectOf<StoredConnection>()({ name: v.pipe(text, v.nonEmpty()), endpoints: texts, ...options }),
+	schema: connectionShape,
 	upgrade: withKnownOptions,
 };
 
 /** Users write these entries, too. Unknown fields must not reach a connection: `through` can start programs. */
 function withKnownOptions({ name, endpoints = [], ...fields }: StoredFields): StoredFields {
-	const known = Object.entries(options).filter(
+	const known = Object.entries(connectionOptions).filter(
 		([key, schema]) => fields[key] !== defaults[key] && v.is(schema, fields[key]),
 	);
 	return { name, endpoints, ...Object.fromEntries(known.map(([key]) => [key, fields[key]])) };

@@ -1,21 +1,8 @@
 import { t } from '../../base/localize.ts';
+import type { StoredConnection } from './connection-shape.ts';
 
 /** A saved connection to one cluster: paths, never file contents. Passwords and passphrases are stored elsewhere. */
-export interface Connection extends CommandLineFields {
-	readonly name: string;
-	readonly endpoints: readonly string[];
-	/** A domain whose DNS SRV records name the endpoints. */
-	readonly discoverySrv?: string;
-	/** URLs of `--listen-client-http-urls` or `--listen-metrics-urls`, in any order. */
-	readonly metricsEndpoints?: readonly string[];
-	readonly caFile?: string;
-	readonly certFile?: string;
-	readonly keyFile?: string;
-	readonly serverName?: string;
-	readonly skipVerify?: boolean;
-	readonly user?: string;
-	/** Query every member of the member list, not only the given endpoints. */
-	readonly discover?: boolean;
+export interface Connection extends StoredConnection, CommandLineFields {
 	/** Connects by port-forwards through this API server. Never read from a file: a kubeconfig can start programs. */
 	readonly through?: { readonly file?: string | undefined; readonly context?: string };
 	/** With `discover`, these client URLs are asked if no endpoint responds. Never read from a file of connections. */
@@ -25,12 +12,6 @@ export interface Connection extends CommandLineFields {
 		/** In the order of `urls`. */
 		readonly names?: readonly string[];
 	};
-	/** Files or folders of the workspace that describe the cluster, relative to a workspace folder. */
-	readonly paths?: readonly string[];
-	/** `operations` allows plans to be executed. Default: read-only. */
-	readonly access?: 'read-only' | 'operations';
-	/** The user must type the cluster's name before any change. */
-	readonly isProduction?: boolean;
 }
 
 /** From the flags of etcdctl. Never read from a file. */

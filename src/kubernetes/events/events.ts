@@ -1,25 +1,9 @@
 import { atOnce } from '../../base/at-once.ts';
 import { fieldOf, numberOf, textOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
+import type { KubeEvent } from './event-shape.ts';
 
-/** An event of either API; times in milliseconds since 1970. */
-export interface KubeEvent {
-	readonly uid: string;
-	readonly object: ObjectReference & { readonly uid?: string };
-	readonly related?: ObjectReference & { readonly uid?: string };
-	readonly reason: string;
-	readonly type: string;
-	readonly message: string;
-	/** The reporting component and its node. */
-	readonly source: string;
-	readonly node?: string;
-	readonly first: number;
-	readonly last: number;
-	/** Number of occurrences, which the API combines in one object. */
-	readonly count: number;
-	/** Whether the emitter dropped events, so that `count` is a lower bound. */
-	readonly isLossy: boolean;
-}
+export type { KubeEvent } from './event-shape.ts';
 
 const combined = '(combined from similar events): ';
 

@@ -1,15 +1,9 @@
-import * as v from 'valibot';
-import { flag, moment, number, objectOf, text } from '../../base/schema.ts';
 import { parseStored, withRenamed, withVersion, type StoredFormat, type Unreadable } from '../../base/stored-format.ts';
-import type { KubeEvent } from './events.ts';
+import { keptEventShape, type KeptEvent, type KubeEvent } from './event-shape.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 
-/** A stored event that the API server may have deleted; one line of JSON. */
-export interface KeptEvent extends KubeEvent {
-	/** The last count from the API server; if it restarts at a lower number, the sum continues. */
-	readonly reported: number;
-}
+export type { KeptEvent } from './event-shape.ts';
 
 export interface HistoryLimits {
 	readonly maxAgeMs: number;
@@ -88,30 +82,8 @@ export function* historyOfLines(source: string): Generator<void, ReadHistory> {
 	return { events, unreadable };
 }
 
-const eventObject = objectOf<KubeEvent['object']>()({
-	apiVersion: text,
-	kind: text,
-	namespace: v.exactOptional(text),
-	name: text,
-	uid: v.exactOptional(text),
-});
-
 export const eventFormat: StoredFormat<KeptEvent> = {
 	version: 1,
-	schema: objectOf<KeptEvent>()({
-		uid: text,
-		object: eventObject,
-		related: v.exactOptional(eventObject),
-		reason: text,
-		type: text,
-		message: text,
-		source: text,
-		node: v.exactOptional(text),
-		first: moment,
-		last: moment,
-		count: number,
-		isLossy: flag,
-		reported: number,
-	}),
+	schema: keptEventShape,
 	upgrade: fields => withRenamed(fields, 'told', 'reported'),
 };

@@ -1,22 +1,8 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import type { SshHost } from './ssh-host-shape.ts';
 
-/** A host that `ssh` can reach. JSON without secrets, so that a resumed plan uses the same hosts. */
-export interface SshHost {
-	/** The name that steps refer to. */
-	readonly name: string;
-	/** Destination for `ssh`: an address, or a host in `~/.ssh/config`. */
-	readonly destination: string;
-	readonly user?: string;
-	readonly port?: number;
-	readonly identityFile?: string;
-	/** Replaces `~/.ssh/config`. */
-	readonly configFile?: string;
-	/** Whether commands need `sudo`, which must work without a password. */
-	readonly sudo: boolean;
-	/** In a plan: the machine that runs it, which needs no SSH. */
-	readonly isLocal?: boolean;
-}
+export type { SshHost } from './ssh-host-shape.ts';
 
 /** Credentials for hosts without keys or an agent. Never part of a plan. */
 export interface HostSecrets {

@@ -4,7 +4,7 @@ import { link, open, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import { objectOf } from '../../base/schema.ts';
+import type { Infer } from '../../base/schema.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { detailsOf } from '../../base/node/errors.ts';
@@ -86,13 +86,7 @@ async function takeLock(folder: string, fileName: string, planId: string): Promi
 	});
 }
 
-interface Holder {
-	readonly pid: number;
-	/** Boot and PID namespace in which process IDs are comparable; empty if unknown. */
-	readonly space: string;
-	/** Distinguishes processes that reuse an ID; empty if there is no such process. */
-	readonly startedAt: string;
-}
+type Holder = Omit<Lock, 'planId' | 'host'>;
 
 /** Process IDs are reused after a reboot and in each container. */
 function holderOf(pid: number): Holder {
@@ -153,21 +147,18 @@ async function refuseHeld(path: string, text: string, own: string): Promise<void
 	}
 }
 
-interface Lock extends Holder {
-	readonly planId: string;
-	readonly host: string;
-}
+type Lock = Infer<typeof lockShape>;
+const lockShape = v.object({
+	planId: v.string(),
+	host: v.string(),
+	pid: v.number(),
+	/** Boot and PID namespace in which process IDs are comparable; empty if unknown. */
+	space: v.string(),
+	/** Distinguishes processes that reuse an ID; empty if there is no such process. */
+	startedAt: v.string(),
+});
 
-export const lockFormat: StoredFormat<Lock> = {
-	version: 1,
-	schema: objectOf<Lock>()({
-		planId: v.string(),
-		host: v.string(),
-		pid: v.number(),
-		space: v.string(),
-		startedAt: v.string(),
-	}),
-};
+export const lockFormat: StoredFormat<Lock> = { version: 1, schema: lockShape };
 
 /** Locks of other versions are judged by their age. */
 function parseLock(text: string): Lock | Record<keyof Lock, '?'> {

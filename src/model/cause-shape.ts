@@ -1,0 +1,37 @@
+import * as v from 'valibot';
+import { flag, text, texts, type Infer } from '../base/schema.ts';
+import { stepShape } from './action-shape.ts';
+import { anchorShape, locationShape } from './finding-shape.ts';
+import { impacts } from './impact.ts';
+import { layers } from './layer.ts';
+
+/** An explanation as stored in the report. */
+export type FoundCause = Infer<typeof causeShape>;
+export const causeShape = v.object({
+	cause: text,
+	title: text,
+	/** Completes the sentence "Writes fail because …": no capital letter, no full stop. */
+	because: text,
+	/** Sentences, each with a fact that supports the cause. */
+	evidence: texts,
+	/** All steps as one text. */
+	action: text,
+	/** Missing in runs that earlier releases stored. */
+	steps: v.exactOptional(v.array(stepShape)),
+	impact: v.picklist(impacts),
+	/** Of causes with equal impact, that in the lowest layer is first. Default: `etcd`. */
+	layer: v.exactOptional(v.picklist(layers)),
+	/** What fails, as the start of the first sentence: "The API server on cp3 is down", "15 Deployments cannot start". */
+	effect: v.exactOptional(text),
+	/** Completes "act now if …", for a fault that matters only to clients that Quorum cannot see. */
+	urgentIf: v.exactOptional(text),
+	/** The setting in a file that controls it. */
+	anchor: v.exactOptional(anchorShape),
+	/** The observation that would prove this cause; set if the facts also allow another one. */
+	verify: v.exactOptional(text),
+	/** Names only the part that failed: another cause that explains the same findings is preferred. */
+	isFallback: flag,
+	/** Findings that this cause explains, by `findingKey`. */
+	explains: texts,
+	location: v.exactOptional(locationShape),
+});

@@ -1,0 +1,20 @@
+import * as v from 'valibot';
+import { flag, number, text, type Infer } from '../../base/schema.ts';
+
+/** A host that `ssh` can reach. JSON without secrets, so that a resumed plan uses the same hosts. */
+export type SshHost = Infer<typeof sshHostShape>;
+export const sshHostShape = v.object({
+	/** The name that steps refer to. */
+	name: text,
+	/** Destination for `ssh`: an address, or a host in `~/.ssh/config`. */
+	destination: text,
+	user: v.exactOptional(text),
+	port: v.exactOptional(number),
+	identityFile: v.exactOptional(text),
+	/** Replaces `~/.ssh/config`. */
+	configFile: v.exactOptional(text),
+	/** Whether commands need `sudo`, which must work without a password. */
+	sudo: flag,
+	/** In a plan: the machine that runs it, which needs no SSH. */
+	isLocal: v.exactOptional(flag),
+});
