@@ -35,14 +35,6 @@ export function schemaOf<T>(): <S extends v.GenericSchema>(schema: S & NoInfer<A
 	return schema => schema as v.GenericSchema as v.GenericSchema<T>;
 }
 
-/** `schemaOf` for the fields of an object. */
-export function objectOf<T>(): <E extends v.ObjectEntries>(
-	entries: E & NoInfer<Agreement<T, v.ObjectSchema<E, undefined>>>,
-) => v.GenericSchema<T> {
-	// Safe because of `Agreement`.
-	return entries => v.object(entries) as v.GenericSchema as v.GenericSchema<T>;
-}
-
 export const text = v.string();
 export const texts = v.array(text);
 export const flag = v.boolean();

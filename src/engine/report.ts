@@ -1,56 +1,7 @@
-import type { Vote } from '../model/action.ts';
-import type { ClusterState, FoundCause, KubernetesState } from '../model/cause.ts';
-import type { CheckId } from '../model/check-ids.ts';
-import type { FactName } from '../model/facts.ts';
 import { severities, type Finding, type Verdict } from '../model/finding.ts';
-import type { MemberSummary } from '../model/members.ts';
-import type { Permission } from '../model/permission.ts';
+import type { Report } from './report-shape.ts';
 
-export interface CheckVerdict {
-	readonly check: CheckId;
-	readonly verdict: Verdict;
-}
-
-/** The result of a run, from which all output is made. */
-export interface Report {
-	/** Milliseconds since 1970. */
-	readonly takenAt: number;
-	readonly cluster: { readonly id: string; readonly name: string };
-	readonly members: readonly MemberSummary[];
-	readonly verdicts: readonly CheckVerdict[];
-	/** What works now; missing if no cluster was queried. */
-	readonly state?: ClusterState;
-	/** Missing if no API server was queried. */
-	readonly kubernetes?: KubernetesState;
-	/** The state of the hosts that were read, if the cluster does not show it, as a sentence. */
-	readonly hostSummary?: string;
-	/** The voters of etcd, by which `explain` orders actions. */
-	readonly votes?: readonly Vote[];
-	/** Options that connect the `quorum` commands in remedies to this cluster. */
-	readonly planOptions?: string;
-	/** Every cause that the facts prove. `explain` picks those that are shown. */
-	readonly causes?: readonly FoundCause[];
-	/** What changed shortly before the run, newest first. */
-	readonly changes?: readonly string[];
-	/** Remarks about the run itself, for example that TLS was not verified. */
-	readonly notes: readonly string[];
-	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */
-	readonly crashed?: readonly string[];
-	/** Why a file that may matter was not checked, or only in part: one sentence for each. */
-	readonly uncheckedFiles?: readonly string[];
-	/** A text has no known cause, and no sign that its program works. `notes` has its last errors. */
-	readonly isUnexplained?: true;
-	/** What the API server denied, and to which user. */
-	readonly refused?: Refused;
-	/** The stored run before this one, and its findings that are resolved now. */
-	readonly previous?: { readonly takenAt: number; readonly resolved: readonly Finding[] };
-}
-
-export interface Refused {
-	/** User name as in roles; missing if the API server does not report it. */
-	readonly user?: string;
-	readonly permissions: Partial<Record<FactName, Permission>>;
-}
+export type { CheckVerdict, Refused, Report } from './report-shape.ts';
 
 /** Adds why files were not read, or only in part. With any reason, the report is not a clean result. */
 export function withSkipped(report: Report, reasons: readonly string[]): Report {

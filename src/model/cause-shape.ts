@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { flag, text, texts, type Infer } from '../base/schema.ts';
 import { stepShape } from './action-shape.ts';
-import { anchorShape, locationShape } from './finding-shape.ts';
 import { impacts } from './impact.ts';
 import { layers } from './layer.ts';
+import { anchorShape, locationShape } from './place-shape.ts';
 
 /** An explanation as stored in the report. */
 export type FoundCause = Infer<typeof causeShape>;

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
-import { flag, number, schemaOf, text, texts, textsByName, type Infer } from '../base/schema.ts';
+import { flag, schemaOf, text, texts, textsByName, type Infer } from '../base/schema.ts';
 import { certificate } from './values.ts';
+import { path } from './yaml-path.ts';
 
 /**
  * Aliases and merge keys are resolved; values that are too large or recursive become opaque scalars. A placeholder can add
@@ -63,7 +64,7 @@ const doubt = v.object({
 	/** What shows it, such as the path of a kustomization or the name of an image. */
 	evidence: text,
 	/** Set if it applies only below this path, such as to one container. */
-	within: v.exactOptional(v.array(v.union([text, number]))),
+	within: v.exactOptional(path),
 });
 
 /** One document as written: decoders differ in how they treat duplicate keys, wrong case and missing quotes. */

@@ -1,12 +1,11 @@
 import * as v from 'valibot';
-import { moment, number, objectOf, text, texts, type Infer } from '../base/schema.ts';
+import { moment, number, text, type Infer } from '../base/schema.ts';
 import { certificateFile, componentSpec, configDocument, targets } from './config-shape.ts';
 import { diskShape } from './disk-facts.ts';
 import * as etcd from './etcd-shape.ts';
 import { hostReplyShape } from './host-shape.ts';
 import { kubernetesShapes } from './kubernetes-shape.ts';
-import type { LogTail } from './log-facts.ts';
-import { logShape } from './log-shape.ts';
+import { logShape, logTailShape } from './log-facts.ts';
 import { replies } from './reply-shape.ts';
 import { handshake } from './values.ts';
 
@@ -85,7 +84,7 @@ export const factShapes = {
 	disks: v.array(diskShape),
 	logs: v.array(logShape),
 	/** Only in recordings of `quorum collect`, for the timeline. */
-	logTails: v.array(objectOf<LogTail>()({ document: text, lines: texts })),
+	logTails: v.array(logTailShape),
 	/** The machines that were read, locally or over ssh. */
 	hosts: v.array(hostReplyShape),
 };

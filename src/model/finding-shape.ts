@@ -1,128 +1,88 @@
 import * as v from 'valibot';
-import { flag, moment, number, objectOf, schemaOf, text, texts, textsByName } from '../base/schema.ts';
+import { flag, moment, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
 import { isObject } from '../base/shapes.ts';
 import type { CheckId } from './check-ids.ts';
-import type { FactName } from './facts.ts';
-import { severities } from './finding.ts';
-import type * as F from './finding.ts';
-import type { Fix, FixEdit, FixSafety, NewDocument, PlainValue } from './fix.ts';
+import { fixShape } from './fix.ts';
+import { anchorShape, locationShape, subjectShape } from './place-shape.ts';
+import { severities } from './severity.ts';
+
+/** The values behind a message, as JSON. They tell apart the problems of one subject, so they must not be measurements. */
+export type ProblemData = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
 
 const severity = v.picklist(severities);
-const path = v.array(v.union([text, number]));
-const occurrence = v.exactOptional(number);
-const objectName = { kindName: text, namespace: v.exactOptional(text), name: text };
 
-const subject = schemaOf<F.Subject>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('cluster') }),
-		v.object({ kind: v.literal('member'), id: v.exactOptional(text), name: v.exactOptional(text), endpoint: text }),
-		v.object({ kind: v.literal('file'), document: text }),
-		v.object({ kind: v.literal('object'), apiVersion: text, ...objectName }),
-	]),
-);
-
-export const anchorShape = schemaOf<F.Anchor>()(
-	v.variant('kind', [
-		v.object({
-			kind: v.literal('flag'),
-			component: text,
-			flags: texts,
-			member: v.exactOptional(text),
-			document: v.exactOptional(text),
-		}),
-		v.object({ kind: v.literal('image'), component: text, member: v.exactOptional(text) }),
-		v.object({ kind: v.literal('field'), document: text, path, part: v.picklist(['key', 'value']), occurrence }),
-		v.object({ kind: v.literal('object-field'), group: text, ...objectName, path }),
-		v.object({ kind: v.literal('syntax'), document: text, index: number }),
-	]),
-);
-
-export const locationShape = objectOf<F.Location>()({
-	file: text,
-	line: number,
-	column: number,
-	endLine: number,
-	endColumn: number,
-});
-
-const scalar = v.union([text, number, flag]);
-const value: v.GenericSchema<PlainValue> = v.lazy(() => v.union([scalar, v.array(value), v.record(text, value)]));
-const site = { document: text, path };
-const into = v.union([text, objectOf<NewDocument>()({ apiVersion: text, kind: text })]);
-
-const edit = schemaOf<FixEdit>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('rename'), ...site, occurrence, to: text }),
-		v.object({ kind: v.literal('set'), ...site, value: scalar }),
-		v.object({ kind: v.literal('insert'), ...site, key: text, value }),
-		v.object({ kind: v.literal('insertItem'), ...site, value }),
-		v.object({ kind: v.literal('delete'), ...site, occurrence }),
-		v.object({ kind: v.literal('move'), ...site, into, to: path, key: text, following: v.exactOptional(number) }),
-		v.object({ kind: v.literal('replace'), ...site, value }),
-		v.object({ kind: v.literal('insertDash'), ...site, entry: number }),
-		v.object({ kind: v.literal('removeDash'), ...site }),
-		v.object({ kind: v.literal('insertSeparator'), document: text }),
-		v.object({ kind: v.literal('repairLines'), document: text, stray: v.picklist(['fence', 'comment']) }),
-		v.object({ kind: v.literal('reshape'), ...site, to: v.picklist(['map', 'list']) }),
-		v.object({ kind: v.literal('deleteDocument'), document: text }),
-	]),
-);
-
-const fixSafety = objectOf<FixSafety>()({
-	reason: v.picklist(['sameSettings', 'onlyResult']),
-	releaseOf: v.exactOptional(text),
-});
-
-const proposal = objectOf<F.Proposal>()({
+/** A change to the configuration, in terms of the cluster: only `config` knows the files. */
+export type Proposal = Infer<typeof proposal>;
+const proposal = v.object({
 	component: text,
+	/** Names of the members concerned. */
 	members: texts,
+	/** By flag, without dashes. */
 	flags: v.exactOptional(textsByName),
+	/** Flags to remove. */
 	remove: v.exactOptional(texts),
+	/** A file in which this flag has a number in this range needs no change. */
 	accepted: v.exactOptional(v.object({ flag: text, min: number, max: v.exactOptional(number) })),
+	/** The members run with one of `flags`, so a file that lacks it may not be the one that sets it. */
 	isSet: v.exactOptional(flag),
+	/** The etcd versions that the members run, if `flags` depend on them. */
 	running: v.exactOptional(texts),
+	/** Replaces the version `from` in the image. */
 	version: v.exactOptional(v.object({ from: text, to: text })),
 });
 
 /** Any ID, because other versions have other checks. */
 export const checkIdShape = v.custom<CheckId>(id => typeof id === 'string');
 
-export const findingShape = objectOf<F.Finding>()({
-	check: checkIdShape,
-	key: v.exactOptional(text),
-	data: v.exactOptional(v.custom<F.ProblemData>(isObject)),
-	formerCheck: v.exactOptional(text),
-	title: text,
+/** The changed lines of the first file, and all files that change in the same way. */
+export type ShownChange = Infer<typeof shownChange>;
+const shownChange = v.object({ removed: texts, added: texts, files: texts });
+
+export interface Problem<Data extends ProblemData = ProblemData> extends Infer<typeof problem> {
+	readonly data?: Data;
+}
+const problem = v.object({
 	message: text,
-	remedy: text,
-	severity,
-	subject,
+	subject: subjectShape,
+	/** For causes and views, which never read the message. */
+	data: v.exactOptional(v.custom<ProblemData>(isObject)),
 	anchor: v.exactOptional(anchorShape),
+	/** The place in a file that controls it, if found. Set by a check only for a file of a host. */
 	location: v.exactOptional(locationShape),
-	fix: v.exactOptional(objectOf<Fix>()({ title: text, edits: v.array(edit), automatic: v.exactOptional(fixSafety) })),
+	/** What to do about this problem, if the remedy of the check does not fit. */
+	remedy: v.exactOptional(text),
+	/** Overrides the severity of the check. */
+	severity: v.exactOptional(severity),
+	/** An automatic fix for the file, if there is a clear one. */
+	fix: v.exactOptional(fixShape),
+	/** Settings that fix it, for the files of all members concerned. */
 	proposal: v.exactOptional(proposal),
-	change: v.exactOptional(objectOf<F.ShownChange>()({ removed: texts, added: texts, files: texts })),
-	notApplied: v.exactOptional(v.object({ files: texts, message: text, remedy: text })),
+	/** ID of the other member involved, such as the peer that is not connected. */
 	peerId: v.exactOptional(text),
+	/** Names of the pods concerned, if the subject is their workload. */
 	pods: v.exactOptional(v.array(text)),
-	isHygiene: v.exactOptional(v.literal(true)),
-	firstSeenAt: v.exactOptional(moment),
-	previousSeverity: v.exactOptional(severity),
+	/** The check for files that reported this problem in an earlier release. Comments and settings for it still apply. */
+	formerCheck: v.exactOptional(text),
 });
 
-/** Any name, because other versions have other facts. */
-export const factNameShape = v.custom<FactName>(name => typeof name === 'string');
-
-export const verdictShape = schemaOf<F.Verdict>()(
-	v.variant('kind', [
-		v.object({ kind: v.literal('passed') }),
-		v.object({ kind: v.literal('notApplicable'), reason: text }),
-		v.object({
-			kind: v.literal('unknown'),
-			missing: v.array(factNameShape),
-			reason: text,
-			isBeyondAccess: v.exactOptional(v.literal(true)),
-		}),
-		v.object({ kind: v.literal('failed'), findings: v.array(findingShape), reason: v.exactOptional(text) }),
-	]),
-);
+export type Finding = Infer<typeof findingShape>;
+export const findingShape = v.object({
+	...problem.entries,
+	/** In a stored run, it can be an ID that this version does not have. */
+	check: checkIdShape,
+	/** Unique in its report, and the same in every language. Missing in runs that earlier releases stored. */
+	key: v.exactOptional(text),
+	title: text,
+	remedy: text,
+	severity,
+	/** What `proposal` changes in the files, if they were found. */
+	change: v.exactOptional(shownChange),
+	/** The files that already have `proposal`. The finding then says so, and how to apply them; these are its former texts. */
+	notApplied: v.exactOptional(v.object({ files: texts, message: text, remedy: text })),
+	/** Set for a possible improvement that never causes an outage. */
+	isHygiene: v.exactOptional(v.literal(true)),
+	/** Time of the first run that had it without interruption; the time of this run if it is new. Missing if not known. */
+	firstSeenAt: v.exactOptional(moment),
+	/** Set if it is more severe than in the run before. */
+	previousSeverity: v.exactOptional(severity),
+});

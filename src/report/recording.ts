@@ -1,39 +1,32 @@
-import type { GenericSchema } from 'valibot';
+import * as v from 'valibot';
 import type { Collected } from '../engine/collect.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { factShapes, factsShape } from '../model/facts-shape.ts';
 import { withoutSecrets } from '../engine/redact.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
-import { flag, moment, objectOf, text, textsByName } from '../base/schema.ts';
+import { flag, moment, text, textsByName, type Infer } from '../base/schema.ts';
 import { isObject } from '../base/shapes.ts';
 import { jsonIn, readStored, withVersion, type StoredFields, type StoredFormat } from '../base/stored-format.ts';
 import { t } from '../base/localize.ts';
 
-/** The facts of a run without its verdicts, so that newer checks can judge it again. */
-export interface Recording extends Pick<Collected, 'gaps'> {
-	readonly facts: Omit<Collected['facts'], 'fileErrors'>;
-	readonly format: number;
+type Recorded = Infer<typeof recorded>;
+const recorded = v.object({
 	/** Version of the program that made the recording. */
-	readonly quorum: string;
+	quorum: text,
 	/** Milliseconds since 1970. */
-	readonly takenAt: number;
-	readonly connection: { readonly name: string; readonly skipVerify: boolean };
+	takenAt: moment,
+	connection: v.object({ name: text, skipVerify: flag }),
+	facts: factsShape,
+	// Can also name the facts of a newer version.
+	gaps: textsByName as v.GenericSchema<Collected['gaps']>,
+});
+
+/** The facts of a run without its verdicts, so that newer checks can judge it again. */
+export interface Recording extends Recorded {
+	readonly format: number;
 }
 
-type Recorded = Omit<Recording, 'format'>;
-
-export const recordingFormat: StoredFormat<Recorded> = {
-	version: 1,
-	schema: objectOf<Recorded>()({
-		quorum: text,
-		takenAt: moment,
-		connection: objectOf<Recording['connection']>()({ name: text, skipVerify: flag }),
-		facts: factsShape,
-		// Can also name the facts of a newer version.
-		gaps: textsByName as GenericSchema<Recording['gaps']>,
-	}),
-	upgrade: withPresentCauses,
-};
+export const recordingFormat: StoredFormat<Recorded> = { version: 1, schema: recorded, upgrade: withPresentCauses };
 
 /** Creates a recording without secrets. */
 export function recordingOf(

@@ -1,0 +1,54 @@
+import * as v from 'valibot';
+import { moment, text, texts, type Infer } from '../base/schema.ts';
+import { voteShape } from '../model/action-shape.ts';
+import { causeShape } from '../model/cause-shape.ts';
+import { checkIdShape, findingShape } from '../model/finding-shape.ts';
+import { permissionShape } from '../model/permission-shape.ts';
+import { clusterStateShape, kubernetesStateShape, memberSummaryShape } from '../model/state-shape.ts';
+import { factNameShape, verdictShape } from '../model/verdict-shape.ts';
+
+export type CheckVerdict = Infer<typeof checkVerdict>;
+const checkVerdict = v.object({ check: checkIdShape, verdict: verdictShape });
+
+export type Refused = Infer<typeof refused>;
+const refused = v.object({
+	/** User name as in roles; missing if the API server does not report it. */
+	user: v.exactOptional(text),
+	permissions: v.record(factNameShape, permissionShape),
+});
+
+/** The result of a run, from which all output is made. */
+export type Report = Infer<typeof reportShape>;
+export const reportShape = v.object({
+	/** Milliseconds since 1970. */
+	takenAt: moment,
+	cluster: v.object({ id: text, name: text }),
+	members: v.array(memberSummaryShape),
+	verdicts: v.array(checkVerdict),
+	/** What works now; missing if no cluster was queried. */
+	state: v.exactOptional(clusterStateShape),
+	/** Missing if no API server was queried. */
+	kubernetes: v.exactOptional(kubernetesStateShape),
+	/** Every cause that the facts prove. `explain` picks those that are shown. */
+	causes: v.exactOptional(v.array(causeShape)),
+	/** The voters of etcd, by which `explain` orders actions. */
+	votes: v.exactOptional(v.array(voteShape)),
+	/** The state of the hosts that were read, if the cluster does not show it, as a sentence. */
+	hostSummary: v.exactOptional(text),
+	/** Options that connect the `quorum` commands in remedies to this cluster. */
+	planOptions: v.exactOptional(text),
+	/** What changed shortly before the run, newest first. */
+	changes: v.exactOptional(texts),
+	/** Remarks about the run itself, for example that TLS was not verified. */
+	notes: texts,
+	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */
+	crashed: v.exactOptional(texts),
+	/** Why a file that may matter was not checked, or only in part: one sentence for each. */
+	uncheckedFiles: v.exactOptional(texts),
+	/** A text has no known cause, and no sign that its program works. `notes` has its last errors. */
+	isUnexplained: v.exactOptional(v.literal(true)),
+	/** What the API server denied, and to which user. */
+	refused: v.exactOptional(refused),
+	/** The stored run before this one, and its findings that are resolved now. */
+	previous: v.exactOptional(v.object({ takenAt: moment, resolved: v.array(findingShape) })),
+});
