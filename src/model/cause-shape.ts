@@ -31,6 +31,8 @@ export const causeShape = v.object({
 	verify: v.exactOptional(text),
 	/** Names only the part that failed: another cause that explains the same findings is preferred. */
 	isFallback: flag,
+	/** Only a poll has found it, so its one step is to diagnose. */
+	isUnconfirmed: v.exactOptional(v.literal(true)),
 	/** Findings that this cause explains, by `findingKey`. */
 	explains: texts,
 	location: v.exactOptional(locationShape),

@@ -6,7 +6,7 @@ export { impacts, type Impact } from './impact.ts';
 export type { ClusterState, KubernetesState } from './state-shape.ts';
 
 /** The fields that the engine adds or converts when it stores an explanation. */
-type SetByEngine = 'cause' | 'title' | 'action' | 'steps' | 'isFallback' | 'explains' | 'location';
+type SetByEngine = 'cause' | 'title' | 'action' | 'steps' | 'isFallback' | 'isUnconfirmed' | 'explains' | 'location';
 
 /** Why something is wrong, and what to do first. */
 export interface Explanation<S extends Step = Step> extends Omit<FoundCause, SetByEngine> {

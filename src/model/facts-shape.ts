@@ -30,6 +30,22 @@ const knownSnapshot = v.object({
 	endpointTags: v.exactOptional(v.array(number)),
 });
 
+/** The facts that are sampled over time, at one moment. */
+export type FactSample = Infer<typeof factSample>;
+const factSample = v.object({
+	/** Milliseconds since 1970. */
+	at: moment,
+	/** Missing for a diagnosis. */
+	isPoll: v.exactOptional(v.literal(true)),
+	facts: v.object({
+		statuses: v.exactOptional(replies(etcd.status)),
+		memberLists: v.exactOptional(replies(etcd.memberList)),
+		linearizableReads: v.exactOptional(replies(etcd.timedRead)),
+		health: v.exactOptional(replies(etcd.health)),
+		apiServerHealth: v.exactOptional(kubernetesShapes.apiServerHealth),
+	}),
+});
+
 /** The facts that a recording can contain. */
 export type RecordedFacts = Infer<v.ObjectSchema<typeof factShapes, undefined>>;
 export const factShapes = {
@@ -87,6 +103,8 @@ export const factShapes = {
 	logTails: v.array(logTailShape),
 	/** The machines that were read, locally or over ssh. */
 	hosts: v.array(hostReplyShape),
+	/** Samples over time, oldest first; missing in a single run (`readSeries`). The other facts are those that hold at the newest one. */
+	series: v.array(factSample),
 };
 
 // `Object.fromEntries` loses the names. `v.partial` would also allow `undefined`.

@@ -31,7 +31,7 @@ export type Probe<T> = (signal: AbortSignal, onInterim?: (soFar: T) => void) => 
 export type Probes = { readonly [K in FactName]: Probe<Facts[K]> };
 
 /** `earlierSizes` is added later, because the cluster must be known. */
-export type LiveProbes = Omit<Probes, FileFact | DiskFact | KubernetesFact | 'earlierSizes' | 'hosts'>;
+export type LiveProbes = Omit<Probes, FileFact | DiskFact | KubernetesFact | 'earlierSizes' | 'hosts' | 'series'>;
 
 /** Further facts that are read if a kubeconfig is available. */
 export type KubernetesProbes = Pick<Probes, KubernetesFact>;
