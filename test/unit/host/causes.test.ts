@@ -374,7 +374,7 @@ describe('A model of a node', () => {
 				});
 				assert.equal(
 					summary,
-					'The cluster works. kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 does not respond.',
+					'The cluster still serves requests. kubectl on cp3 cannot reach the API server because https://10.77.0.1:6443 does not respond.',
 				);
 				assert.match(action, /load balancer/);
 			});
@@ -591,7 +591,10 @@ describe('What the cluster and a log say about a host', () => {
 				'E1226 15:27:01.000000       1 status.go:71] "Unhandled Error" err="Get \\"https://10.77.0.12:10250/containerLogs/a/b/c\\": dial tcp 10.77.0.12:10250: connect: connection refused"',
 			];
 		});
-		assert.equal(summary, 'The cluster works. The API server on cp3 is down because of a fault that is not known.');
+		assert.equal(
+			summary,
+			'The cluster still serves requests. The API server on cp3 is down because of a fault that is not known.',
+		);
 	});
 
 	it('names a file system without inodes while all components still run', async () => {
@@ -652,7 +655,7 @@ describe('What the cluster and a log say about a host', () => {
 			const { summary, action } = await replay(state => logAt(state, 5000));
 			assert.match(
 				summary,
-				/^The cluster works\. The kubelet on cp3 cannot do its work because .* does not trust the CA/,
+				/^The cluster still serves requests\. The kubelet on cp3 cannot do its work because .* does not trust the CA/,
 			);
 			assert.doesNotMatch(action, /admin\.conf/);
 		});
