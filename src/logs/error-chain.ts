@@ -1,59 +1,12 @@
+import type { Place } from './failures/failure.ts';
+import { failures, type Failure } from './failures/index.ts';
 import type { Target } from './rules/rule.ts';
 
-/** The last link of an error, most specific first. Source: Go's `net`, `crypto/tls`, `crypto/x509` and `syscall`. */
-const failures = [
-	[
-		'proxy',
-		/proxyconnect tcp(?::(?: (?!\w+=)[^\s"]+){1,20})?|Proxy Authentication Required|connect to the server: (?:Forbidden|Service Unavailable|Bad Gateway)/,
-	],
-	['not-yet-valid', /not yet valid: current time \S+ is before/],
-	[
-		'client-rejected',
-		/remote error: tls: (?:bad certificate|expired certificate|certificate required|unknown certificate)/,
-	],
-	['expired', /certificate has expired/],
-	[
-		'wrong-name',
-		/certificate is valid for .{1,1000}, not [^\s"\\,]+|certificate is not valid for any names|doesn't contain any IP SANs|relies on legacy Common Name/,
-	],
-	['unknown-authority', /certificate signed by unknown authority|certificate is not trusted/],
-	[
-		'wrong-scheme',
-		/HTTP response to HTTPS client|first record does not look like a TLS handshake|HTTP request to an HTTPS server/,
-	],
-	['unknown-host', /no such host|lookup \S+ on \S+ |Temporary failure in name resolution|server misbehaving/],
-	['address-in-use', /address already in use/],
-	['no-address', /bind: cannot assign requested address/],
-	['no-space', /no space left on device|disk quota exceeded/],
-	['read-only', /read-only file system/],
-	['io-error', /input\/output error|structure needs cleaning/],
-	['too-many-files', /too many open files/],
-	['no-route', /no route to host|network is unreachable|host is down|(?<=connect: )invalid argument/],
-	['refused', /connection refused|actively refused it|The connection to the server \S+ was refused/],
-	['permission', /permission denied|operation not permitted/],
-	['not-found', /no such file or directory|is a directory|not a directory/],
-	['unauthorized', /\bUnauthorized\b|asked for the client to provide credentials/],
-	// Admission uses the status of RBAC.
-	['not-admitted', /(?<=is forbidden: )(?![Uu]ser ).{1,2000}/],
-	['forbidden', /\b[Ff]orbidden\b/],
-	[
-		'timeout',
-		/i\/o timeout|TLS handshake timeout|(?:connection|operation) timed out|Client\.Timeout exceeded|context deadline exceeded|request canceled while waiting/,
-	],
-	['closed', /connection reset by peer|: (?:unexpected )?EOF\b|client connection lost/],
-] as const;
-
-export type Failure = (typeof failures)[number][0];
-
 /** An error, reduced to what failed and why. */
-export interface ErrorChain {
+export interface ErrorChain extends Place {
 	readonly failure: Failure;
 	/** The words that show the failure. */
 	readonly words: string;
-	readonly target?: Target | undefined;
-	/** Host and port, or a socket. */
-	readonly address?: string | undefined;
-	readonly path?: string | undefined;
 }
 
 const ports: Readonly<Record<string, Target>> = {
@@ -83,7 +36,7 @@ const fileOperation =
 
 /** Undefined if the text has no known failure. */
 export function parseErrorChain(text: string): ErrorChain | undefined {
-	for (const [failure, pattern] of failures) {
+	for (const { id: failure, pattern } of failures) {
 		const words = pattern.exec(text)?.[0];
 		if (words !== undefined) {
 			// What follows is about the proxy.

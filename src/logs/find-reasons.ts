@@ -1,6 +1,6 @@
 import { layers } from '../model/layer.ts';
 import type { LogMessage } from '../model/log-facts.ts';
-import { matchMessage, matchRule, type LogReason, type Match, type Writer } from './reason.ts';
+import { matchMessage, matchRule, type KeyedReason, type Match, type Writer } from './reason.ts';
 
 export interface Reading extends Writer {
 	/** Somebody chose these lines because they matter, so a single retried error counts. */
@@ -44,7 +44,7 @@ export function findReasons(messages: readonly LogMessage[], reading: Reading): 
 		return match && !isOver(match, messages, index) ? [{ ...match, message, index }] : [];
 	});
 	const hasEnded = messages.some(({ level, isBeforeStart }) => level === 'fatal' && !isBeforeStart);
-	const found = [...Map.groupBy(matches, ({ reason }) => `${reason.id} ${reason.because}`).values()].flatMap(alike => {
+	const found = [...Map.groupBy(matches, ({ reason }) => `${reason.id} ${reason.key}`).values()].flatMap(alike => {
 		const last = alike.findLast(({ message }) => message.level === 'fatal') ?? alike.at(-1);
 		if (!last) {
 			return [];
@@ -147,10 +147,8 @@ function withoutRepeats(found: readonly FoundReason[]): FoundReason[] {
 	return kept;
 }
 
-function repeats(reason: LogReason, first: LogReason): boolean {
+function repeats(reason: KeyedReason, first: KeyedReason): boolean {
 	return (
-		reason.id === first.id ||
-		reason.because === first.because ||
-		(reason.isSymptom === true && reason.target === first.target)
+		reason.id === first.id || reason.key === first.key || (reason.isSymptom === true && reason.target === first.target)
 	);
 }

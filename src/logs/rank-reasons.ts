@@ -37,7 +37,7 @@ export function rankReasons(reasons: readonly ReasonInLog[]): RankedReason[] {
 
 function isSame(a: ReasonInLog, b: ReasonInLog): boolean {
 	// Each member calls itself "this member".
-	return a.reason.because === b.reason.because && a.log.program !== 'etcd';
+	return a.reason.key === b.reason.key && a.log.program !== 'etcd';
 }
 
 function explains(cause: ReasonInLog, { reason, log }: ReasonInLog): boolean {

@@ -2,7 +2,7 @@ import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import { manual, type Step } from '../model/action.ts';
 import type { Layer } from '../model/layer.ts';
-import { chainMeaning, type Meaning } from './chain-reasons.ts';
+import { chainMeaning, fillReason, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { explainPull } from './pull-reasons.ts';
 import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
@@ -30,9 +30,14 @@ export interface LogReason {
 	readonly address?: string | undefined;
 }
 
+export interface KeyedReason extends LogReason {
+	/** Equal for reasons that say the same, in any language. */
+	readonly key: string;
+}
+
 /** A reason with the rule that gave it, if any. */
 export interface Match {
-	readonly reason: LogReason;
+	readonly reason: KeyedReason;
 	readonly rule?: ExplainingRule | undefined;
 }
 
@@ -92,7 +97,7 @@ function reasonOfRule(
 	other: readonly string[],
 	message: string,
 	writer: Writer,
-): LogReason {
+): KeyedReason {
 	const isOwn = isWrittenBy(rule, writer.program);
 	const program = isOwn ? writer.program : (rule.components?.[0] ?? writer.program);
 	const name = nameOf(isOwn ? writer : { program });
@@ -104,7 +109,7 @@ function reasonOfRule(
 	const groups = [...found.slice(1), ...other.slice(1)].filter(Boolean).map(value => wholeMessage(value));
 	const values = [name, ...groups, '', ''];
 	const meaning = {
-		because: t(rule.because, ...values).trim(),
+		...fillReason(rule, values),
 		remedy: t(rule.remedy, ...values),
 		layer: rule.layer === 'workloads' && controlPlanePod.test(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
@@ -119,7 +124,7 @@ function reasonOfRule(
 }
 
 /** If the error that a rule quotes is a fault of the host, the setting that the rule blames is not the cause. */
-function hostReasonIn([whole, ...groups]: RegExpExecArray, writer: Writer): LogReason | undefined {
+function hostReasonIn([whole, ...groups]: RegExpExecArray, writer: Writer): KeyedReason | undefined {
 	return groups
 		.filter(group => group?.includes(': ') && group.length < whole.length)
 		.map(group => matchMessage(group, writer)?.reason)
@@ -151,11 +156,11 @@ function isRelayed(text: string, { target, address }: ErrorChain): boolean {
 
 function reasonOf(
 	id: string,
-	{ because, remedy, layer, isSymptom }: Meaning,
+	{ because, key, remedy, layer, isSymptom }: Meaning,
 	line: string,
 	program: string | undefined,
-): LogReason {
-	return { id, layer: layer ?? ownLayerOf(program), because, line, steps: [manual(remedy)], isSymptom };
+): KeyedReason {
+	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps: [manual(remedy)], isSymptom };
 }
 
 /** The layer of the configuration of a program. */

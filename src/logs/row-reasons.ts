@@ -24,6 +24,7 @@ export function rowReasons(messages: readonly LogMessage[]): FoundReason[] {
 			id: `${kind}-not-ready`,
 			layer: kind === 'node' ? ('kubelet' as const) : ('workloads' as const),
 			because: becauseOf(kind, own),
+			key: own.map(row => `${row.kind} ${labelOf(row)} ${row.state}`).join('\n'),
 			line: first.message.text,
 			steps: [manual(nextStepFor(first))],
 			isSymptom: kind === 'node',

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { parseErrorChain } from '../../logs/error-chain.ts';
+import { findFailure } from '../../logs/failures/index.ts';
 import { manual, type Step } from '../../model/action.ts';
 import type { Anchor } from '../../model/finding.ts';
 import { fieldOf, itemsOf, numberOf, textOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
@@ -126,49 +127,20 @@ export function podsFaultOf(
 /** Why calls fail although there is a server. `setBundle` replaces the CA bundle with the variable CA_BUNDLE. */
 export function callFaultOf(message: string, setBundle: Step['calls']): BackendFault {
 	const { failure, words = '' } = parseErrorChain(message) ?? {};
-	const fault = (reason: string, ...steps: readonly Step[]): BackendFault => ({
-		reason,
-		evidence: [wholeMessage(message)],
-		steps,
-		broken: [],
-	});
-	const bundle = (text: string): Step =>
-		manual(
-			`${text} ${t('If no tool such as cert-manager injects it, set CA_BUNDLE to the CA certificate in base64, and run:')}`,
-			{
-				calls: setBundle,
-			},
-		);
-	const renew = manual(t('Issue a new certificate for its server, and restart its pods if they do not reload it.'));
-	switch (failure) {
-		case 'unknown-authority':
-			return fault(
-				t('its caBundle does not contain the CA of its certificate'),
-				bundle(t('Put the CA that issued its certificate into caBundle.')),
-			);
-		case 'expired':
-			return fault(t('its certificate or its CA has expired'), renew, bundle(t('If the CA is new, update caBundle.')));
-		case 'wrong-name':
-			return fault(t('its certificate is not valid for its name ({0})', words), renew);
-		case 'timeout':
-		case 'no-route':
-			return fault(
-				t('it does not respond in time'),
-				manual(
-					t(
-						'Check whether its server is overloaded, and whether a firewall or a NetworkPolicy blocks the connection from the control plane to its target port.',
-					),
-				),
-			);
-		case 'refused':
-			return fault(
-				t('it refuses the connection'),
-				manual(t('Check that its server runs, and listens on the port that is called: targetPort, for a Service.')),
-			);
-		default:
-			return fault(
-				failure === undefined ? t('its response is an error') : t('the connection fails ({0})', words),
-				manual(t('Compare its address and path with its server, and read the log of the server.')),
-			);
+	const meaning = findFailure(failure)?.ofCall;
+	const fault = { evidence: [wholeMessage(message)], broken: [] };
+	if (!meaning) {
+		return {
+			...fault,
+			reason: failure === undefined ? t('its response is an error') : t('the connection fails ({0})', words),
+			steps: [manual(t('Compare its address and path with its server, and read the log of the server.'))],
+		};
 	}
+	const byHand = t(
+		'If no tool such as cert-manager injects it, set CA_BUNDLE to the CA certificate in base64, and run:',
+	);
+	const steps = meaning.steps.map(step =>
+		step.setsBundle ? manual(`${t(step.remedy)} ${byHand}`, { calls: setBundle }) : manual(t(step.remedy)),
+	);
+	return { ...fault, reason: t(meaning.because, words), steps };
 }

@@ -1,0 +1,89 @@
+import type { FailureRow, MeaningRow } from './failure.ts';
+
+/** Each wording with the same layer and remedy. */
+function worded(wordings: readonly MeaningRow[], common: Pick<MeaningRow, 'layer' | 'remedy'>): MeaningRow[] {
+	return wordings.map(wording => ({ ...common, ...wording }));
+}
+
+const fileUnusable = [{ because: '{0} cannot use {3}: {2}' }, { because: '{0} cannot use a file: {2}' }];
+
+export const hostFailures = [
+	{
+		id: 'address-in-use',
+		pattern: /address already in use/,
+		meanings: [
+			{
+				layer: 'setup',
+				because: '{0} cannot listen on {4}, because another process uses it',
+				remedy: 'Check which process uses {4} (`ss -ltnp`).',
+			},
+			{
+				layer: 'setup',
+				because: '{0} cannot listen on its port, because another process uses it',
+				remedy: 'Check which process uses its port (`ss -ltnp`).',
+			},
+		],
+	},
+	{
+		id: 'no-address',
+		pattern: /bind: cannot assign requested address/,
+		meanings: worded(
+			[
+				{ because: '{0} cannot listen on {4}, because this host does not have that address' },
+				{ because: '{0} cannot listen on its port, because this host does not have that address' },
+			],
+			{
+				layer: 'host',
+				remedy:
+					'Compare it with `ip address`. If the address of the host changed, restore the old one: certificates and the other members depend on it. Otherwise, correct the listen address.',
+			},
+		),
+	},
+	{
+		id: 'no-space',
+		pattern: /no space left on device|disk quota exceeded/,
+		meanings: worded(
+			[{ because: '{0} cannot write {3}, because the disk is full' }, { because: 'the disk of {0} is full' }],
+			{
+				layer: 'host',
+				remedy:
+					'Check `df -h` and `df -i`, and free space on that file system, for example old logs and unused images. Do not delete files in the data directory of etcd.',
+			},
+		),
+		ofPull: {
+			id: 'no-space',
+			fault: 'node',
+			because: 'the disk of the node is full',
+			remedy: 'Free space on the file system of the container runtime.',
+		},
+	},
+	{
+		id: 'read-only',
+		pattern: /read-only file system/,
+		meanings: worded(fileUnusable, {
+			layer: 'host',
+			remedy:
+				'In a pod, check that a volume without readOnly is mounted there. On the host, read `dmesg`: the kernel makes a file system read-only after disk errors.',
+		}),
+	},
+	{
+		id: 'io-error',
+		pattern: /input\/output error|structure needs cleaning/,
+		meanings: worded(fileUnusable, {
+			layer: 'host',
+			remedy:
+				'Read `dmesg` for errors of the disk or the file system. Copy the data to another disk before you repair it.',
+		}),
+	},
+	{
+		id: 'too-many-files',
+		pattern: /too many open files/,
+		meanings: [
+			{
+				layer: 'host',
+				because: '{0} has too many open files',
+				remedy: 'Raise LimitNOFILE of its unit, or of the container runtime. Also check fs.inotify.max_user_instances.',
+			},
+		],
+	},
+] as const satisfies readonly FailureRow[];
