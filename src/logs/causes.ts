@@ -7,7 +7,8 @@ import type { CheckId } from '../model/check-ids.ts';
 import type { Finding } from '../model/finding.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { logChecks } from './checks/index.ts';
-import { failureMessage, groupInWords } from './log-check.ts';
+import { describeGroup } from './describe-group.ts';
+import { failureMessage } from './log-check.ts';
 import { nameOfLog } from './log-name.ts';
 import { currentGroups, groupsWith, reasonsOf, textsOf } from './log-reasons.ts';
 import { rankReasons, type ReasonInLog } from './rank-reasons.ts';
@@ -28,7 +29,7 @@ function findingsIn(log: LogDigest, findings: readonly Finding[]): Finding[] {
 }
 
 function findingsAbout(log: LogDigest, groups: readonly LogGroup[], findings: readonly Finding[]): Finding[] {
-	const messages = [...new Set(groups)].map(group => groupInWords(log, group));
+	const messages = [...new Set(groups)].map(group => describeGroup(log, group));
 	return findingsIn(log, findings).filter(({ message }) => messages.some(each => message.startsWith(each)));
 }
 

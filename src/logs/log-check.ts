@@ -1,9 +1,9 @@
 import { check, type Check } from '../engine/check.ts';
-import { formatDuration } from '../base/duration.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import type { Outcome, Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
+import { describeGroup } from './describe-group.ts';
 import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
 import type { LogReason } from './reason.ts';
@@ -26,7 +26,7 @@ export function topicCheck({ id, title, remedy: usual, severity, remedyFor }: To
 						const remedy =
 							remedyFor?.(log) ?? remedyOfReason(log, group) ?? (row.findingRemedy && t(row.findingRemedy));
 						const severity = severityOf(row, group, rule.severity);
-						const message = groupInWords(log, group);
+						const message = describeGroup(log, group);
 						const subject = { kind: 'file', document: log.document } as const;
 						const end = recoveredAt(log, group);
 						yield end === undefined
@@ -94,26 +94,4 @@ export function* readable(logs: readonly LogDigest[]): Generator<Outcome, LogDig
 		}
 	}
 	return logs.filter(({ lines, foreign }) => foreign < lines);
-}
-
-/** The line with its count, period, and subject. */
-export function groupInWords({ document }: LogDigest, group: LogGroup): string {
-	const { line, text = line, count, lineNumber, first, last, longestMs, details } = group;
-	const times = count === 1 ? t('once, on line {0}', lineNumber) : t('{0} times, first on line {1}', count, lineNumber);
-	const period = first === undefined ? [] : [periodOf(first, last ?? first)];
-	const longest = longestMs === undefined ? [] : [t('longest {0}', formatDuration(longestMs))];
-	const about = [...Map.groupBy(details, ({ field }) => field)].map(
-		([field, each]) => `${field}: ${each.map(({ value, count: number }) => `${value} (${number})`).join(', ')}`,
-	);
-	return t(
-		'{0}: “{1}” {2}.',
-		nameOfLog(document),
-		count === 1 ? text : line,
-		[times, ...period, ...longest, ...about].join('; '),
-	);
-}
-
-function periodOf(first: number, last: number): string {
-	const [from, to] = [new Date(first).toISOString(), new Date(last).toISOString()];
-	return from === to ? from : t('{0} to {1}', from, to);
 }

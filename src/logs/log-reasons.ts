@@ -3,13 +3,9 @@ import { findReasons, recentMs, type FoundReason } from './find-reasons.ts';
 import { kubectlRowIn } from './kubectl-rows.ts';
 import { recoveredAt } from './recovery.ts';
 import { rowReasons } from './row-reasons.ts';
-import { hasError } from './rules/lookup.ts';
 
 /** Up to this many lines are a paste, not a whole log. */
 const excerptLines = 200;
-
-/** Messages of one group begin alike. */
-const comparedLength = 40;
 
 const found = new WeakMap<LogDigest, FoundReason[]>();
 
@@ -42,16 +38,20 @@ function search(log: LogDigest): FoundReason[] {
 /** For a digest that an earlier release stored. */
 function messagesOfGroups(log: LogDigest): LogMessage[] {
 	return currentGroups(log).flatMap(group => {
-		const { count, lineNumber, isFatal } = group;
-		return textsOf(group).map((text): LogMessage => ({ text, level: isFatal ? 'fatal' : 'warn', count, lineNumber }));
+		const { line, count, lineNumber, isFatal } = group;
+		return textsOf(group).map((text): LogMessage => ({
+			text,
+			level: isFatal ? 'fatal' : 'warn',
+			count,
+			lineNumber,
+			group: line,
+		}));
 	});
 }
 
 /** The groups that count these messages. */
 export function groupsWith(log: LogDigest, messages: readonly LogMessage[]): LogGroup[] {
-	return allGroups(log).filter(({ line, text = line }) =>
-		messages.some(message => hasError(message.text, line) ?? message.text.startsWith(text.slice(0, comparedLength))),
-	);
+	return allGroups(log).filter(({ line }) => messages.some(({ group }) => group === line));
 }
 
 /** The groups that describe the state at the end of the log. */

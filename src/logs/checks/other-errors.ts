@@ -1,6 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { t } from '../../base/localize.ts';
-import { groupInWords, readable } from '../log-check.ts';
+import { describeGroup } from '../describe-group.ts';
+import { readable } from '../log-check.ts';
 import { nameOfLog } from '../log-name.ts';
 
 const maxGroups = 10;
@@ -18,7 +19,7 @@ export default check({
 			const fatalFirst = log.otherErrors.toSorted((a, b) => Number(b.isFatal === true) - Number(a.isFatal === true));
 			for (const group of fatalFirst.slice(0, maxGroups)) {
 				yield {
-					message: groupInWords(log, group),
+					message: describeGroup(log, group),
 					subject,
 					...(group.isFatal && {
 						severity: group.isBeforeStart ? 'info' : 'error',

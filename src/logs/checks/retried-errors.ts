@@ -1,6 +1,7 @@
 import { check } from '../../engine/check.ts';
-import { groupInWords, readable } from '../log-check.ts';
-import { persistentCount } from '../log-tally.ts';
+import { describeGroup } from '../describe-group.ts';
+import { readable } from '../log-check.ts';
+import { persistentCount } from '../tally/log-groups.ts';
 
 const maxGroups = 5;
 
@@ -15,7 +16,7 @@ export default check({
 		for (const log of yield* readable(logs)) {
 			for (const group of log.retriedErrors?.slice(0, maxGroups) ?? []) {
 				yield {
-					message: groupInWords(log, group),
+					message: describeGroup(log, group),
 					subject: { kind: 'file', document: log.document },
 					severity: group.count >= persistentCount ? 'warning' : 'info',
 				};

@@ -1,4 +1,4 @@
-import type { KnownLine } from '../log-tally.ts';
+import type { KnownLine } from '../tally/line-reader.ts';
 import { logRules } from './index.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
 import { findTopic } from './topics.ts';
@@ -92,12 +92,6 @@ export function nameOfRule({ pattern, name }: CountingRule): string {
 
 export function ruleNamed(name: string): CountingRule | undefined {
 	return byName.get(name)?.[0];
-}
-
-/** Whether the text contains the error with this name; undefined if no error has it. */
-export function hasError(text: string, name: string): boolean | undefined {
-	const rules = byName.get(name);
-	return rules?.[0]?.inError && rules.some(({ pattern }) => typeof pattern !== 'string' && pattern.test(text));
 }
 
 export function phaseOf({ phase, topic }: CountingRule): KnownLine['phase'] {

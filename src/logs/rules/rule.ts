@@ -1,6 +1,6 @@
 import type { Severity } from '../../model/finding.ts';
 import type { Layer } from '../../model/layer.ts';
-import type { KnownLine } from '../log-tally.ts';
+import type { KnownLine } from '../tally/line-reader.ts';
 import type { LogTopic } from './topics.ts';
 
 /** What an operation was aimed at. */

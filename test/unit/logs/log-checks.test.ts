@@ -60,7 +60,7 @@ describe('log checks', () => {
 		const [finding] = findingsOf(judge(digestOf('x.log', ...lines)));
 		assert.match(
 			finding?.message ?? '',
-			/x\.log: “leader failed.*3 times, first.*line 1; 2026-08-20T12:00:00\.000Z; longest 2 s; to: a.*b/,
+			/x\.log: “leader failed.*3 times, first.*line 1, at 2026-08-20T12:00:00\.000Z\. The longest duration is 2 s\. Field to: a.*b/,
 		);
 	});
 
@@ -124,9 +124,35 @@ describe('log checks', () => {
 		assert.doesNotMatch(`${title} ${finding.message} ${finding.remedy}`, /retr|again/i);
 	});
 
+	it('count errors that differ only in times, ports and IDs as one, and keep the numbers that do not change', () => {
+		const lines = Array.from({ length: 300 }, (_, at) =>
+			line(`Sending HTTP/1.1 500 response to 10.0.0.1:${40000 + at}: a${at}0c0ffee at 08:00:${at % 60}`, {}, 'error'),
+		);
+		assert.deepEqual(
+			findingsOf(judge(digestOf('x', ...lines))).map(({ message }) => /“(.*)” (\d+) times/.exec(message)?.slice(1)),
+			[['Sending HTTP/1.1 500 response to …: … at …', '300']],
+		);
+	});
+
+	it('never quote a text without words', () => {
+		const klog = (text: string) => `E0112 08:00:00.000001    9 a.go:1] ${text}`;
+		const messagesOf = (...lines: readonly string[]) =>
+			findingsOf(judge(digestOf('x', ...lines))).map(each => each.message);
+		const many = Array.from({ length: 260 }, (_, at) => klog(`type_${at} failed`));
+		assert.match(
+			messagesOf(...many)[0] ?? '',
+			/^x has too many types of errors to list\. Not listed: 60, first on line 201/,
+		);
+		assert.match(messagesOf(klog('10.0.0.1:1'), klog('10.0.0.1:2')).join(), /“10\.0\.0\.1:2” 2 times/);
+		assert.match(messagesOf(klog('"" err="never seen"')).join(), /“never seen” once/);
+	});
+
 	it('report unknown errors', () => {
 		const verdict = verdictOf('log/other-errors', digestOf('x', line('never seen', { error: 'why' }, 'error')));
-		assert.match(verdict?.kind === 'failed' ? (verdict.findings[0]?.message ?? '') : '', /never seen.*error: why/);
+		assert.match(
+			verdict?.kind === 'failed' ? (verdict.findings[0]?.message ?? '') : '',
+			/never seen.*Field error: why/,
+		);
 	});
 
 	it('compare the hashes that members logged at each compaction', () => {

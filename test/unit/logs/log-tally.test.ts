@@ -47,13 +47,13 @@ describe('the summary of a log', () => {
 	it('uses limited memory for a log of any length', () => {
 		const tally = newLogTally();
 		for (let index = 0; index < 20_000; index++) {
-			tally.add(JSON.stringify({ level: 'error', msg: `error number ${index}` }));
+			tally.add(JSON.stringify({ level: 'error', msg: `error type_${index}` }));
 			tally.add(line('slow fdatasync', { took: '1s' }));
 			tally.add(line('rejected connection', { 'remote-addr': `10.0.0.1:${index}` }));
 			tally.add(line('finished scheduled compaction', { 'compact-revision': index, hash: index }));
 		}
 		const digest = tally.digest('-');
-		assert.ok(digest.otherErrors.length <= 201);
+		assert.equal(digest.otherErrors.length, 201);
 		assert.equal(
 			digest.otherErrors.reduce((sum, each) => sum + each.count, 0),
 			20_000,

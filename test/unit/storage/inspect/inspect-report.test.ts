@@ -34,7 +34,7 @@ describe('inspecting paths', () => {
 		assert.deepEqual([result.disks.length, result.logs.map(({ lines }) => lines)], [1, [1, 2]]);
 		const text = judgedText(result, true);
 		assert.match(text, /^database: .*\/db$/m);
-		assert.match(text.replace(/\s+/g, ' '), /“slow fdatasync” 2 times, first.*line 1.*longest 2 s/);
+		assert.match(text.replace(/\s+/g, ' '), /“slow fdatasync” 2 times, first.*line 1.*longest duration is 2 s/);
 	});
 
 	it('runs only log checks for a log', async () => {

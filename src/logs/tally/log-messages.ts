@@ -1,21 +1,23 @@
-import { wholeMessage, withoutMiddle } from '../base/whole-message.ts';
-import { lineCleaner } from '../base/secrets.ts';
-import type { LogMessage } from '../model/log-facts.ts';
-import type { LogLine } from './log-line.ts';
+import { wholeMessage, withoutMiddle } from '../../base/whole-message.ts';
+import { lineCleaner } from '../../base/secrets.ts';
+import type { LogMessage } from '../../model/log-facts.ts';
+import type { LogLine } from '../log-line.ts';
+import type { GroupTally } from './group-tally.ts';
+import type { ReadLine } from './line-reader.ts';
+import { isEnd, turnOfYearMs } from './line-values.ts';
 
 /** A message while its log is read. */
 export interface Kept {
 	line: LogLine;
 	lineNumber: number;
 	count: number;
+	group: GroupTally | undefined;
 	readonly phase: LogMessage['phase'];
 }
 
 const maxKinds = 300;
 const maxErrors = 3;
 const longestMessage = 3000;
-/** Without a year, a line that seems to be this much later is from the year before. */
-export const turnOfYearMs = 180 * 86_400_000;
 const technicalFields: ReadonlySet<string> = new Set(['error', 'caller', 'stacktrace']);
 
 /** Keeps the last messages of a log, and of the earlier ones the last of each kind. */
@@ -26,18 +28,21 @@ export class LogMessages {
 	/** By host and program. */
 	readonly #ready = new Map<string, Kept>();
 
-	/** `kind` is undefined for one of the last messages. */
-	add(line: LogLine, lineNumber: number, phase: Kept['phase'], kind: string | undefined): Kept {
+	/** `isLast`: it is one of the last messages, which are all kept. */
+	add(read: ReadLine, group: GroupTally | undefined, isLast: boolean): Kept {
+		const { line, number: lineNumber, kind } = read;
+		const phase = findPhase(read);
 		const kinds = line.level === 'info' || line.level === 'debug' ? this.#infos : this.#problems;
-		const known = kind === undefined ? undefined : kinds.get(kind);
-		const kept = known ?? { line, lineNumber, count: 0, phase };
+		const known = isLast ? undefined : kinds.get(kind);
+		const kept = known ?? { line, lineNumber, count: 0, group, phase };
 		kept.line = line;
 		kept.lineNumber = lineNumber;
+		kept.group = group;
 		kept.count++;
-		if (kind === undefined) {
+		if (isLast) {
 			this.#recent.push(kept);
 		} else if (!known && kinds.size < (phase || isEnd(line) ? 1.2 * maxKinds : maxKinds)) {
-			kinds.set(detached(kind), kept);
+			kinds.set(kind, kept);
 		}
 		if (phase === 'ready' && this.#ready.size < maxKinds) {
 			this.#ready.set(originOf(line), kept);
@@ -45,7 +50,7 @@ export class LogMessages {
 		return kept;
 	}
 
-	messages(): { tail: LogMessage[]; lastErrors: LogMessage[] } {
+	finish(): { tail: LogMessage[]; lastErrors: LogMessage[] } {
 		const clean = lineCleaner();
 		const all = [...this.#problems.values(), ...this.#infos.values(), ...this.#recent]
 			.sort((a, b) => a.lineNumber - b.lineNumber)
@@ -58,7 +63,7 @@ export class LogMessages {
 		return { tail: all.map(({ message }) => message), lastErrors: distinct.slice(-maxErrors) };
 	}
 
-	#messageOf({ line, lineNumber, count, phase }: Kept, clean: (text: string) => string): LogMessage {
+	#messageOf({ line, lineNumber, count, group, phase }: Kept, clean: (text: string) => string): LogMessage {
 		const ready = this.#ready.get(originOf(line));
 		const laterMs = (line.origin?.order ?? 0) - (ready?.line.origin?.order ?? 0);
 		const isOver = ready !== undefined && ready.lineNumber > lineNumber && !(laterMs > 0 && laterMs < turnOfYearMs);
@@ -70,6 +75,7 @@ export class LogMessages {
 			...(line.time !== undefined && { time: line.time }),
 			...(line.program !== undefined && { program: line.program }),
 			...(phase && { phase }),
+			...(group && { group: group.name() }),
 			...(isOver && { isBeforeStart: true }),
 		};
 	}
@@ -79,8 +85,9 @@ function originOf({ origin, program }: LogLine): string {
 	return origin?.name ?? program ?? '';
 }
 
-export function isEnd({ level }: LogLine): boolean {
-	return level === 'panic' || level === 'fatal';
+function findPhase({ state, known }: ReadLine): Kept['phase'] {
+	const phase = state === 'success' ? 'ready' : known?.phase;
+	return phase === 'transient' ? undefined : phase;
 }
 
 /** `message: error key=value …` */
@@ -93,9 +100,4 @@ function textOf({ msg, fields, pairs }: LogLine): string {
 			.map(([name, value]) => `${name}=${JSON.stringify(value)}`)
 			.join(' ');
 	return `${msg}${typeof error === 'string' ? `: ${error}` : ''} ${others}`.trim();
-}
-
-/** A slice of a string keeps all of it in memory. Joining makes a copy. */
-export function detached(text: string): string {
-	return ` ${text}`.slice(1);
 }

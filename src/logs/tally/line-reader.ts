@@ -1,0 +1,115 @@
+import { commandIn } from '../../base/shell/shell-prompt.ts';
+import { withoutPrefix, type Unprefixed } from '../line-prefix.ts';
+import { isOfSystem, parseUnprefixed, plainLine, programOf, type LogLine } from '../log-line.ts';
+import { stateIn, type RunState } from '../program-runs.ts';
+import { programInName, programOfCommand } from '../programs.ts';
+import { comparedLength, detached, isEnd, readHeading, textField, withoutNumbers } from './line-values.ts';
+
+/** Classification of a line: its ID, and the fields for subject and duration. */
+export interface KnownLine {
+	readonly id: string;
+	readonly fields?: readonly string[];
+	/** `start`: a process starts. `ready`: it has started. `transient`: normal while members start one after the other. */
+	readonly phase?: 'start' | 'ready' | 'transient';
+}
+
+export type Recognize = (msg: string, error: string | undefined) => KnownLine | undefined;
+
+interface Classified {
+	readonly known: KnownLine | undefined;
+	/** Equal for lines whose message and error differ only in numbers. */
+	readonly kind: string;
+	/** The same for the message alone. */
+	readonly heading: string;
+}
+
+/** Everything that the parts of a summary need to know about a line. */
+export interface ReadLine extends Classified {
+	readonly line: LogLine;
+	readonly number: number;
+	readonly state: RunState | undefined;
+	/** `system`: of systemd or the kernel. `other`: of a service that is not a part of Kubernetes. */
+	readonly writer: 'program' | 'system' | 'other';
+	/** A line of a journal without a level of its own. */
+	readonly isPlain: boolean;
+}
+
+const maxRemembered = 1000;
+
+/** Parses and classifies each line, once. */
+export class LineReader {
+	recognized = 0;
+	foreign = 0;
+	readonly #recognize: Recognize;
+	readonly #remembered = new Map<string, Classified>();
+	/** The program of the last command, or of the last unit in `systemctl status`. */
+	#commanded: string | undefined;
+
+	constructor(recognize: Recognize) {
+		this.#recognize = recognize;
+	}
+
+	/** `hasProgram`: the content of the log shows which program wrote it. */
+	read(text: string, number: number, hasProgram: boolean): ReadLine {
+		const own = withoutPrefix(text);
+		const parsed = parseUnprefixed(own, this.recognized > 0 || hasProgram, this.#commanded);
+		const line = parsed ?? this.#readPlain(own);
+		const { known, kind, heading } = this.#classify(line);
+		const state = findState(line, known);
+		const isRead = parsed !== undefined || known !== undefined || state !== undefined || line.level === 'error';
+		this.recognized += Number(isRead);
+		this.foreign += Number(!isRead);
+		const isPlain = own.unit !== undefined && line.msg === own.message.trim();
+		return { line, number, known, kind, heading, state, isPlain, writer: parsed ? 'program' : findWriter(own, line) };
+	}
+
+	/** For a line that only its context makes known. */
+	countAsRecognized(): void {
+		this.recognized++;
+		this.foreign--;
+	}
+
+	/** A prompt, or a line of unknown format. Errors of the other services of a host are not those of Kubernetes. */
+	#readPlain(own: Unprefixed): LogLine {
+		const command = own.stamp === undefined ? commandIn(own.message) : undefined;
+		const unit = /^[●○×*] (\S+)\.service\b/.exec(own.message)?.[1];
+		if (command !== undefined || unit !== undefined) {
+			this.#commanded = unit === undefined ? programOfCommand(command ?? '') : programInName(unit);
+			return plainLine({ message: command === undefined ? own.message : `$ ${command}` }, this.#commanded, false);
+		}
+		const program = programOf(own, this.#commanded);
+		const isOfOther = own.unit !== undefined && program === undefined && (isOfSystem(own) || this.recognized > 0);
+		return plainLine(own, program, !isOfOther);
+	}
+
+	/** The table is asked once for lines that differ only in long numbers, such as IDs and the ports of clients. */
+	#classify(line: LogLine): Classified {
+		const { error } = line.fields;
+		const text = typeof error === 'string' ? `${line.msg}: ${error}` : line.msg;
+		const key = text.slice(0, 4 * comparedLength).replace(/\d[\da-f]{5,}|\d{5}/g, '0');
+		let found = this.#remembered.get(key);
+		if (!found) {
+			if (this.#remembered.size >= maxRemembered) {
+				this.#remembered.clear();
+			}
+			const known = this.#recognize(line.msg, textField(line, 'error'));
+			found = { known, kind: detached(withoutNumbers(text)), heading: detached(withoutNumbers(readHeading(line))) };
+			this.#remembered.set(detached(key), found);
+		}
+		return found;
+	}
+}
+
+function findWriter(own: Unprefixed, { program }: LogLine): ReadLine['writer'] {
+	if (isOfSystem(own)) {
+		return 'system';
+	}
+	return own.unit === undefined || program !== undefined ? 'program' : 'other';
+}
+
+function findState(line: LogLine, known: KnownLine | undefined): RunState | undefined {
+	if (isEnd(line)) {
+		return 'error';
+	}
+	return known?.phase === 'start' ? 'starting' : known?.phase === 'ready' ? 'running' : stateIn(line.msg);
+}
