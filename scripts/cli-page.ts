@@ -1,13 +1,35 @@
 import type { Command, Help } from 'commander';
 import { allCommands } from '../src/cli/main.ts';
 
+const exitCodes = `## Exit codes
+
+In general, 0 means success, 1 means that Quorum found a problem, and 2 means that the command could not run. Wrong options and a bug in a check always give 2.
+
+| command | 1 | 2 |
+|---|---|---|
+| \`diagnose\` | A finding at or above \`--fail-on\` (default: \`error\`), or a cause that says "act now" | No member, API server or host responded, or no check had data. Without a problem: most checks could not run\\*, or a file was not read\\* |
+| \`inspect\` | A finding at or above \`--fail-on\`. With a view such as \`keys\`: the file is damaged | No check had data. Without a problem: "No known cause"\\*, or a file was not read\\* |
+| \`lint\` | A finding at or above \`--fail-on\` | All relevant files are unreadable. Without a problem: one of them [could not be read](lint.md#files-that-are-not-checked)\\* |
+| \`lint --render\` | | The file is not valid YAML, or has no control plane |
+| \`events\`, \`capi describe\` | An event or an object at or above \`--fail-on\` | |
+| \`collect\` | | Nothing responded. The file is still saved |
+| any plan, also \`undelete --apply\` | The plan stopped at a step. You can resume it | The plan was refused or did not start |
+| \`recover assess\` | The data of a host is unknown | |
+| \`member list\` | A member is down | |
+| \`alarm list\` | An alarm is active | |
+| \`snapshot list\` | A snapshot is missing, changed or of another cluster | A record is unreadable |
+| \`plan list\` | | A journal is unreadable |
+| \`plan show\` | The plan is not completed | |
+
+With \`--fail-on never\`, findings, causes and the cases marked \\* give 0. For monitoring, use \`--fail-on warning\`.`;
+
 /** `docs/cli.md`: every command with its arguments and options, from the definitions that print `--help`. */
 export function cliPage(): string {
 	const commands = allCommands.map(make => make(() => undefined));
 	const introduction = [
 		'# Command line',
 		'Generated from the commands by `npm run generate`. `quorum help COMMAND` shows the same.',
-		'Exit codes: 0 = no problem at or above `--fail-on`, 1 = at least one problem, or an operation that stopped midway, 2 = the command could not run. `quorum diagnose` also exits with 2 if no member responded, or if most checks could not run; the latter not with `--fail-on never`. `quorum lint` exits with 2 if a file [could not be read](lint.md#files-that-are-not-checked).',
+		exitCodes,
 	];
 	return `${[...introduction, ...commands.flatMap(command => sectionsOf(command, []))].join('\n\n')}\n`;
 }
