@@ -13,7 +13,7 @@ import { whyUnreached } from './exit-code.ts';
 import { appendOption, withDiagnosisFlags, type Flags } from './flags.ts';
 import { notify, printLines } from './print.ts';
 import { version } from './product.ts';
-import { chooseSource } from './sources.ts';
+import { chooseSource } from './choose-source.ts';
 import { terminalHost, uninterrupted } from './terminal.ts';
 
 type CollectFlags = Omit<Flags, 'logs'> & { readonly logs: readonly string[] };
@@ -44,7 +44,7 @@ async function collectFromTerminal(
 	const host = terminalHost();
 	const { logTailsOf } = await import('../logs/log-tails.ts');
 	const [run, logTails] = await uninterrupted(host, () =>
-		Promise.all([runOnce(source, flags, host), logTailsOf(given.logs, host.signal)]),
+		Promise.all([runOnce(source, host), logTailsOf(given.logs, host.signal)]),
 	);
 	const { report, collected, skipVerify } = run;
 	const facts = { ...collected.facts, ...(logTails.length > 0 && { logTails }) };

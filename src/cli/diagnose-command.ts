@@ -1,17 +1,21 @@
 import { access } from 'node:fs/promises';
 import { Command } from 'commander';
+import type { ClusterFiles } from '../app/cluster-files.ts';
 import type { Host, Run } from '../app/diagnose.ts';
 import { render } from '../app/render.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
+import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { toEarlyText } from '../report/text.ts';
+import { chooseSource, type ChosenSource } from './choose-source.ts';
 import { exitOfDiagnosis } from './exit-code.ts';
 import { withFlags, type Flags } from './flags.ts';
+import { userOfTerminal } from './kubernetes-flags.ts';
 import { notify, print } from './print.ts';
 import { version } from './product.ts';
-import { chooseSource, type Source, type SourceRun } from './sources.ts';
+import { readOptions, readSource } from './sources.ts';
 import { terminalHost, uninterrupted } from './terminal.ts';
 
 export function diagnoseCommand(exit: (code: number) => void): Command {
@@ -32,7 +36,7 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 	// A program that reads another format gets only that.
 	const showsEarly = flags.format === 'text' || process.stderr.isTTY;
 	const host = { ...terminalHost(), showEarly: showsEarly ? printEarly : undefined };
-	const run = await uninterrupted(host, () => runOnce(source, flags, host));
+	const run = await uninterrupted(host, () => runOnce(source, host));
 	await print(render(run, flags.format, version, { details: flags.details ?? false }), flags.output);
 	await keep(run, flags);
 	const { code, reason } = exitOfDiagnosis(run, source.isLive, flags.failOn);
@@ -48,12 +52,13 @@ async function printEarly({ report }: Run): Promise<void> {
 }
 
 /** One diagnosis, its findings placed in the configuration files of the cluster. */
-export async function runOnce(source: Source, flags: Flags, host: Host): Promise<SourceRun> {
-	const workspace = await workspaceOf(flags, source, host.signal);
+export async function runOnce(chosen: ChosenSource, host: Host): Promise<SourceRun> {
+	const files = await openFiles(chosen, host.signal);
+	const place = async <R extends Run>(run: R): Promise<R> => (files ? { ...run, report: await files.place(run) } : run);
 	const { showEarly: show } = host;
-	const showEarly = show && (async (run: Run) => show({ ...run, report: await workspace.place(run) }));
-	const learned = await source.run(workspace.specs, { ...host, showEarly }, workspace.ownFiles);
-	return { ...learned, report: await workspace.place(learned) };
+	const showEarly = show && (async (run: Run) => show(await place(run)));
+	const options = { ...readOptions(chosen), files };
+	return place(await diagnose(await readSource(chosen), options, { ...host, ...userOfTerminal, showEarly }));
 }
 
 async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): Promise<void> {
@@ -65,15 +70,14 @@ async function keep(run: ReadRun, { record: path, anonymize = false }: Flags): P
 }
 
 /** Imported only if there are files to read, because it loads the YAML library. */
-async function workspaceOf(
-	{ manifests, workload }: Flags,
-	{ isLive, isOfHosts, isOfStatefulSet }: Source,
-	signal: AbortSignal,
-) {
-	const isOther = manifests.length > 0 || !isLive || (isOfHosts ?? isOfStatefulSet ?? false) || workload !== undefined;
+async function openFiles({ kind, flags }: ChosenSource, signal: AbortSignal): Promise<ClusterFiles | undefined> {
+	const { manifests, workload } = flags;
+	// Nodes bring their own files, and no file of this machine configures a StatefulSet or a workload cluster.
+	const canRunHere = kind === 'endpoints' || (kind === 'kubernetes' && workload === undefined);
+	const isOther = manifests.length > 0 || !canRunHere;
 	const paths = isOther ? manifests : await ownManifests();
 	if (paths.length === 0) {
-		return { specs: [], ownFiles: undefined, place: async ({ report }: Run) => report };
+		return undefined;
 	}
 	const { openClusterFiles } = await import('../app/cluster-files.ts');
 	return openClusterFiles(paths, isOther, signal, isOther ? paths : ['/etc/kubernetes']);

@@ -33,7 +33,7 @@ async function printStatistics({ limit, format, ...flags }: LiveStatsFlags): Pro
 	const [{ liveStatistics, liveColumns }, { headText, jsonLine, rowText }, { enterOf }] = await Promise.all([
 		import('../keys/live-statistics.ts'),
 		import('../storage/inspect/inspect-text.ts'),
-		import('./sources.ts'),
+		import('./enter.ts'),
 	]);
 	const host = terminalHost();
 	const { connection, secrets } = await enterOf(flags);

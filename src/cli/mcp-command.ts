@@ -5,11 +5,11 @@ import { defaultSettings } from '../engine/check.ts';
 import { endpointProblem, socketOf } from '../etcd/analysis/connection.ts';
 import type { ServerHost } from '../mcp/server.ts';
 import type { DiagnosisTarget } from '../mcp/tool.ts';
+import { checkSource } from './choose-source.ts';
 import { runOnce } from './diagnose-command.ts';
 import type { Flags } from './flags.ts';
 import { notifyOfBug } from './print.ts';
 import { readChecks, version } from './product.ts';
-import { sourceOf } from './sources.ts';
 
 export function mcpCommand(): Command {
 	return new Command('mcp')
@@ -30,8 +30,8 @@ const host: ServerHost = {
 		diagnose: async target => {
 			const typed = typedFlags(target);
 			const flags = { ...defaults, ...typed };
-			const source = sourceOf(flags, option => Object.hasOwn(typed, option));
-			return (await runOnce(source, flags, { signal, progress, bug: notifyOfBug })).report;
+			const source = checkSource(flags, option => Object.hasOwn(typed, option));
+			return (await runOnce(source, { signal, progress, bug: notifyOfBug })).report;
 		},
 	}),
 	onError: error => {

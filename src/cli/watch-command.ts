@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import type { ReadRun } from '../app/runs/replay.ts';
+import type { SourceRun } from '../app/sources/diagnose.ts';
 import { BackOff } from '../base/back-off.ts';
 import { ExpectedError, messageOf } from '../base/errors.ts';
 import { escapeLine } from '../base/escape.ts';
@@ -12,7 +13,7 @@ import { runOnce } from './diagnose-command.ts';
 import { whyUnreached } from './exit-code.ts';
 import { timeout, withDiagnosisFlags, type Flags } from './flags.ts';
 import { isReaderGone, notify, print, showStatus, write } from './print.ts';
-import { chooseSource, type Source, type SourceRun } from './sources.ts';
+import { chooseSource, type ChosenSource } from './choose-source.ts';
 import { terminalHost } from './terminal.ts';
 
 interface WatchFlags extends Omit<Flags, 'format'> {
@@ -52,7 +53,7 @@ async function watchFromTerminal(given: WatchFlags, isTyped: (option: keyof Flag
 	const display = displayOf(given);
 	const flags: Flags = { ...given, import: [], format: 'text' };
 	try {
-		await repeat(given.interval, display, await chooseSource(flags, isTyped), flags);
+		await repeat(given.interval, display, await chooseSource(flags, isTyped));
 	} catch (error) {
 		if (!isReaderGone(error)) {
 			throw error;
@@ -63,11 +64,11 @@ async function watchFromTerminal(given: WatchFlags, isTyped: (option: keyof Flag
 }
 
 /** Repeats until SIGINT or SIGTERM. An error in the first diagnosis ends the command, because an option can be wrong. */
-async function repeat(intervalMs: number, display: Display, source: Source, flags: Flags): Promise<void> {
+async function repeat(intervalMs: number, display: Display, source: ChosenSource): Promise<void> {
 	const host = terminalHost(['SIGINT', 'SIGTERM']);
 	const backOff = new BackOff();
 	for (let isFirst = true; !host.signal.aborted; isFirst = false) {
-		const result = await runOnce(source, flags, host)
+		const result = await runOnce(source, host)
 			.then(orFailure)
 			.catch((error: unknown) => {
 				if (!host.signal.aborted && (isFirst || !(error instanceof ExpectedError))) {

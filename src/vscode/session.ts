@@ -19,8 +19,6 @@ export interface SessionRun extends Run {
 	readonly files: ReadonlyMap<string, string>;
 	/** Files of the diagnosed node that the user can open, if it is this machine. */
 	readonly readableFiles?: ReadonlySet<string>;
-	/** Check ID → English title. */
-	readonly titles: ReadonlyMap<string, string>;
 }
 
 export function renamed(run: SessionRun, { key, name }: Pick<Source, 'key' | 'name'>): SessionRun {

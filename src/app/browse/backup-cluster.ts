@@ -1,12 +1,9 @@
 import { basename } from 'node:path';
 import { collect } from '../../engine/collect.ts';
-import type { ComponentSpec } from '../../model/facts.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { kubernetesResources, type ResourceName } from '../../model/kubernetes-resources.ts';
-import type { DiagnoseOptions, Host } from '../diagnose.ts';
-import type { ReadRun } from '../runs/replay.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
-import { backupProbes, clusterAt, diagnoseMoment, type StoredReadable } from '../kubernetes/diagnose-backup.ts';
+import { backupProbes, clusterAt, type StoredReadable } from '../kubernetes/diagnose-backup.ts';
 import type { ShownCluster, Watched } from './live-cluster.ts';
 import { resolveRevision, type OpenBackup } from '../../backup/node/open-backup.ts';
 import type { Row } from './rows.ts';
@@ -64,9 +61,5 @@ export class BackupCluster implements ShownCluster {
 	deletions(): Promise<Deletions> {
 		this.#deletions ??= findDeletions(this.backup, { all: false }, new AbortController().signal);
 		return this.#deletions;
-	}
-
-	diagnose(manifests: readonly ComponentSpec[], options: DiagnoseOptions, host: Host): Promise<ReadRun> {
-		return diagnoseMoment(this.backup, this.revision, manifests, options, host);
 	}
 }

@@ -31,6 +31,7 @@ import type { ContextChoice } from '../../kubernetes/client/kubeconfig/contexts.
 import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
+import { NotConnectedError } from './not-connected.ts';
 import type { Row } from './rows.ts';
 
 export type { Watched };
@@ -229,12 +230,18 @@ export class LiveCluster implements ShownCluster {
 		return this.#state.kind === 'connected' ? this.#cluster : undefined;
 	}
 
-	/** `undefined` if `state` has the reason. An API server that does not respond is a result. */
-	async diagnose(
-		manifests: readonly ComponentSpec[],
-		options: KubernetesOptions,
-		host: Host,
-	): Promise<KubernetesRun | undefined> {
+	/** Connects if necessary. Throws `NotConnectedError` if that fails. */
+	async open(): Promise<OpenCluster> {
+		const state = this.opened() ? this.#state : await this.connect();
+		const cluster = this.opened();
+		if (!cluster) {
+			throw new NotConnectedError(state);
+		}
+		return cluster;
+	}
+
+	/** Throws `NotConnectedError` if it cannot connect. An API server that does not respond is a result. */
+	async diagnose(manifests: readonly ComponentSpec[], options: KubernetesOptions, host: Host): Promise<KubernetesRun> {
 		if (!this.opened() || this.#isRejected) {
 			await (this.#state.kind === 'connecting' ? this.#connecting : this.connect());
 		}
@@ -243,10 +250,13 @@ export class LiveCluster implements ShownCluster {
 		}
 		// For a user who cannot list anything, the report has the health of the API server and the missing role.
 		const cluster = this.#state.kind === 'denied' ? this.#cluster : this.opened();
+		if (!cluster) {
+			throw new NotConnectedError(this.#state);
+		}
 		// The kubeconfig of a workload cluster is not on this machine.
 		const kubernetes = 'context' in this.#source ? this.#source : undefined;
 		const access = { ...options.access, kubernetes, etcd: options.etcd };
-		return cluster && diagnoseOpen(cluster, manifests, { ...options, access }, host);
+		return diagnoseOpen(cluster, manifests, { ...options, access }, host);
 	}
 
 	/**
@@ -342,12 +352,7 @@ async function openSource(source: LiveSource, host: ApiHost, signal: AbortSignal
 		return openCluster(source, host);
 	}
 	const { manager, workload } = source;
-	const state = manager.opened() ? manager.state : await manager.connect();
-	const opened = manager.opened();
-	if (opened === undefined) {
-		throw new ExpectedError('reason' in state ? state.reason : t('This cluster is not connected.'));
-	}
-	return openWorkload(opened, workload, host, signal);
+	return openWorkload(await manager.open(), workload, host, signal);
 }
 
 /** Every user can read version and health, even without permission to list anything. */

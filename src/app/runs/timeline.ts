@@ -59,7 +59,7 @@ function eventEntries({ kubeEvents }: Partial<Facts>): TimelineEntry[] {
 	}));
 }
 
-const checksById = new Map(logChecks.map(check => [check.id, check]));
+const checksById = new Map<string, (typeof logChecks)[number]>(logChecks.map(check => [check.id, check]));
 /** Equal lines with a shorter pause between them are one entry. */
 const pauseMs = 60_000;
 

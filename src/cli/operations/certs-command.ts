@@ -2,7 +2,7 @@ import { Command, Option } from 'commander';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { notify } from '../print.ts';
-import { enterWithoutEndpoints } from '../sources.ts';
+import { enterWithoutEndpoints } from '../enter.ts';
 import { terminalHost } from '../terminal.ts';
 import { withApprovalFlags, type OperationFlags } from './flags.ts';
 import { operateOnHosts } from './operate.ts';
@@ -30,10 +30,10 @@ async function renew(flags: RenewFlags): Promise<number> {
 	if (flags.sshConfig !== undefined && flags.ssh === undefined && flags.hosts === undefined) {
 		throw new ExpectedError(t('--ssh-config requires --ssh or --hosts.'));
 	}
-	const { choiceOf } = await import('../ask-nodes.ts');
+	const { readNodeChoice } = await import('../node-choice.ts');
 	const { surveyCertificates } = await import('../../operations/run/survey-certificates.ts');
 	const { renewalPlan } = await import('../../operations/certificates/renewal-plan.ts');
-	const choice = await choiceOf(flags);
+	const choice = await readNodeChoice(flags);
 	const logins = choice.kind === 'ssh' ? choice.hosts : [];
 	const terminal = terminalHost();
 	const nodes = await surveyCertificates(logins, terminal.signal).finally(() => terminal.done());

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import type { KeyEdit } from '../../operations/run/edit-keys.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
 import { notify, print, printLines } from '../print.ts';
-import { enterOf } from '../sources.ts';
+import { enterOf } from '../enter.ts';
 import { terminalHost } from '../terminal.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { operate } from './operate.ts';

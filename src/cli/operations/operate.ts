@@ -8,7 +8,7 @@ import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { withoutVariables } from '../connection-of.ts';
-import { enterOf, enterWithoutEndpoints } from '../sources.ts';
+import { enterOf, enterWithoutEndpoints } from '../enter.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
 import { demandCluster, terminalPlanHost, type TerminalPlanHost } from './terminal-host.ts';

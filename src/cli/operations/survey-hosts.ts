@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { notify } from '../print.ts';
-import { enterWithoutEndpoints } from '../sources.ts';
+import { enterWithoutEndpoints } from '../enter.ts';
 import type { OperationFlags } from './flags.ts';
 import type { Entered } from './operate.ts';
 

@@ -1,4 +1,6 @@
+import { resolve } from 'node:path';
 import { LanguageModelTextPart, LanguageModelToolResult, Uri, type CancellationToken } from 'vscode';
+import type { DiagnosisSource } from '../../app/sources/source.ts';
 import { messageOf, ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readText } from '../../base/node/read-file.ts';
@@ -7,11 +9,15 @@ import type { DiagnosisTarget } from '../../mcp/tool.ts';
 import type { ToolName } from '../../mcp/tool-names.ts';
 import { tools } from '../../mcp/tools/index.ts';
 import type { App } from '../app.ts';
-import { secretsFor } from '../connection/ask-secrets.ts';
-import { editorHost, runDiagnosis } from '../diagnosis/diagnose.ts';
+import { prepareDiagnosis } from '../connection/diagnose-connection.ts';
+import { diagnoseInEditor } from '../diagnosis/diagnose-in-editor.ts';
+import { recordingKey } from '../diagnosis/replay-recording.ts';
+import { runDiagnosis } from '../diagnosis/run-diagnosis.ts';
+import { openManifests } from '../files/manifests.ts';
 import { diagnoseContext } from '../kubernetes/diagnose-context.ts';
 import { readRunSettings } from '../settings.ts';
 import { withoutSecretsIn } from '../../base/secrets.ts';
+import { signalOf } from '../ui/progress.ts';
 
 /** Runs a tool for the assistant, which gets the message of an error. */
 export async function runTool(
@@ -20,15 +26,15 @@ export async function runTool(
 	input: unknown,
 	token: CancellationToken,
 ): Promise<LanguageModelToolResult> {
-	const host = editorHost(app, { report: () => undefined }, token);
+	const signal = signalOf(token);
 	try {
 		const answer = await tools[name].run(input, {
 			version: app.version,
-			signal: host.signal,
+			signal,
 			settings: readRunSettings().checks,
 			readChecks: () => readText(Uri.joinPath(app.extensionUri, 'docs', 'checks.md').fsPath),
 			diagnose: async target => {
-				const report = await diagnose(app, target, host);
+				const report = await diagnoseTarget(app, target, signal);
 				if (!report) {
 					throw new ExpectedError(t('The diagnosis was canceled.'));
 				}
@@ -45,11 +51,8 @@ export async function runTool(
 }
 
 /** Diagnoses saved connections and contexts like the buttons, so that the report also appears in the sidebar. */
-async function diagnose(
-	app: App,
-	{ connection: name, context, recording, endpoints = [], cacert, cert, key }: DiagnosisTarget,
-	host: ReturnType<typeof editorHost>,
-): Promise<Report | undefined> {
+async function diagnoseTarget(app: App, target: DiagnosisTarget, signal: AbortSignal): Promise<Report | undefined> {
+	const { connection: name, context, recording, endpoints = [] } = target;
 	if (context !== undefined) {
 		return diagnoseContext(app, context);
 	}
@@ -58,13 +61,19 @@ async function diagnose(
 		if (!saved) {
 			throw new ExpectedError(t('Connection "{0}" not found.', name));
 		}
-		const secrets = await secretsFor(app, saved);
-		return secrets && (await runDiagnosis(app, saved, secrets, false))?.report;
+		const diagnosis = await prepareDiagnosis(app, saved);
+		return diagnosis && (await runDiagnosis(app, diagnosis))?.report;
 	}
-	const { checks: settings, ...limits } = readRunSettings();
-	const options = { ...limits, settings, deep: false, only: [] };
+	const key = recording === undefined ? `endpoints:${endpoints.join()}` : recordingKey(Uri.file(resolve(recording)));
+	const manifests = await openManifests(app, key);
+	const run = await diagnoseInEditor(app, toSource(target), manifests, { signal });
+	const kind = recording === undefined ? 'connection' : 'recording';
+	return (await manifests.place(run, { key, name: '', kind, skipVerify: run.skipVerify })).report;
+}
+
+function toSource({ recording, endpoints = [], cacert, cert, key }: DiagnosisTarget): DiagnosisSource {
 	if (recording !== undefined) {
-		return (await (await import('../../app/runs/replay.ts')).replayFile(recording, options)).report;
+		return { kind: 'recording', path: recording };
 	}
 	const connection = {
 		name: '',
@@ -73,6 +82,5 @@ async function diagnose(
 		...(cert !== undefined && { certFile: cert }),
 		...(key !== undefined && { keyFile: key }),
 	};
-	const { diagnoseCluster } = await import('../../app/diagnose.ts');
-	return (await diagnoseCluster(connection, {}, [], options, host)).report;
+	return { kind: 'endpoints', connection, secrets: {} };
 }

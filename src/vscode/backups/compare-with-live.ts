@@ -1,11 +1,11 @@
-import { commands, ProgressLocation, window } from 'vscode';
+import { commands, window } from 'vscode';
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { Difference, Differences } from '../../app/kubernetes/compare-clusters.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { objectLabel, type ObjectReference } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 import { timeInWords } from './backup-node.ts';
 import { chooseBackup } from './choose-backup.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';
@@ -31,10 +31,7 @@ export async function compareWithLive(app: App, which?: unknown, context?: unkno
 	}
 	const { compareClusters } = await import('../../app/kubernetes/compare-clusters.ts');
 	const title = t('Comparing {0} with {1}', backup.name, entry.context.name);
-	const differences = await window.withProgress(
-		{ location: ProgressLocation.Notification, title, cancellable: true },
-		(_, token) => unlessCancelled(token, compareClusters(backup.opened(), opened, signalOf(token))),
-	);
+	const differences = await withProgress(title, ({ signal }) => compareClusters(backup.opened(), opened, signal));
 	if (differences) {
 		// Not awaited, because the list stays open until the user closes it.
 		void choose(app, backup, live.key, differences);

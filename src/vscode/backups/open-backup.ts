@@ -1,9 +1,9 @@
 import { basename, dirname } from 'node:path';
-import { commands, ProgressLocation, Uri, window } from 'vscode';
+import { commands, Uri, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 
 /** Adds a snapshot or data directory to the clusters; prompts for the file if it is missing. Returns its key. */
 export async function openBackup(app: App, file?: unknown): Promise<string | undefined> {
@@ -13,13 +13,8 @@ export async function openBackup(app: App, file?: unknown): Promise<string | und
 	}
 	const { openChoosing } = await import('../storage/choose-in-archive.ts');
 	const title = t('Reading {0}', basename(path));
-	const opened = await window.withProgress(
-		{ location: ProgressLocation.Notification, title, cancellable: true },
-		(_, token) =>
-			unlessCancelled(
-				token,
-				openChoosing(wholeOf(path), each => app.backups.open(each, signalOf(token))),
-			),
+	const opened = await withProgress(title, ({ signal }) =>
+		openChoosing(wholeOf(path), each => app.backups.open(each, signal)),
 	);
 	if (opened) {
 		await commands.executeCommand('quorum.clusters.focus');

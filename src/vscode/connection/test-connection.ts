@@ -1,4 +1,4 @@
-import { ProgressLocation, window } from 'vscode';
+import { window } from 'vscode';
 import type { ConnectionTest, EndpointTest } from '../../app/test-connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -11,6 +11,7 @@ import { readRunSettings } from '../settings.ts';
 import { code, documentOf, literal } from '../../report/markdown-text.ts';
 import { dialsFrom } from './host-name.ts';
 import { chooseConnection } from '../ui/choose.ts';
+import { withProgress } from '../ui/progress.ts';
 
 /** Returns the result of each endpoint. */
 export async function testConnection(app: App, cluster?: unknown): Promise<ConnectionTest | undefined> {
@@ -25,14 +26,10 @@ export async function testAndTell(app: App, saved: SavedConnection): Promise<Con
 		return undefined;
 	}
 	const title = t('Testing {0}', saved.connection.name);
-	const where = { location: ProgressLocation.Notification, title, cancellable: true };
 	const { stageInWords, testConnection: test } = await import('../../app/test-connection.ts');
-	const outcome = await window.withProgress(where, async (_progress, token) => {
-		const abort = new AbortController();
-		token.onCancellationRequested(() => abort.abort());
-		const result = await test(resolvePaths(saved), secrets, readRunSettings().timeoutMs, abort.signal);
-		return token.isCancellationRequested ? undefined : result;
-	});
+	const outcome = await withProgress(title, ({ signal }) =>
+		test(resolvePaths(saved), secrets, readRunSettings().timeoutMs, signal),
+	);
 	if (outcome) {
 		outcome.endpoints.forEach(({ endpoint, stage, message }) => app.log.info(`${endpoint}: ${stage}: ${message}`));
 		void showResult(app, saved, outcome, stageInWords).catch(error => app.log.bug(error));

@@ -1,11 +1,11 @@
-import { ProgressLocation, window } from 'vscode';
+import { window } from 'vscode';
 import { findScheme } from '../../app/find-scheme.ts';
 import { testConnection, type EndpointTest } from '../../app/test-connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isSecure } from '../../etcd/analysis/connection.ts';
 import { readRunSettings } from '../settings.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 import { secretsOf, type Draft } from './draft.ts';
 import { findFileProblem, fileFields, type FileField } from './file-problems.ts';
 
@@ -60,8 +60,5 @@ export async function confirmPlainPassword(endpoints: readonly string[]): Promis
 async function whileConnecting<T>(
 	work: (timeoutMs: number, signal: AbortSignal) => Promise<T>,
 ): Promise<T | undefined> {
-	const where = { location: ProgressLocation.Notification, title: t('Connecting to etcd'), cancellable: true };
-	return window.withProgress(where, (_, token) =>
-		unlessCancelled(token, work(readRunSettings().timeoutMs, signalOf(token))),
-	);
+	return withProgress(t('Connecting to etcd'), ({ signal }) => work(readRunSettings().timeoutMs, signal));
 }

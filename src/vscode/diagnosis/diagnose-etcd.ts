@@ -1,10 +1,9 @@
 import type { App } from '../app.ts';
-import { secretsFor } from '../connection/ask-secrets.ts';
+import { prepareDiagnosis } from '../connection/diagnose-connection.ts';
 import { clusterKeyOf } from '../ui/choose.ts';
 import { chooseCluster } from '../ui/choose-cluster.ts';
-import { runDiagnosis } from './diagnose.ts';
 import { setOfKey } from '../kubernetes/stateful-set-key.ts';
-import { showResult } from './show-result.ts';
+import { showDiagnosis } from './run-diagnosis.ts';
 
 /** Diagnoses a connection, a context, a StatefulSet or a backup. Returns the report for tests and other extensions. */
 export async function diagnoseEtcd(app: App, cluster?: unknown): Promise<unknown> {
@@ -23,11 +22,6 @@ export async function diagnoseAndTell(app: App, cluster: unknown, deep: boolean)
 	if (!('connection' in chosen)) {
 		return (await import('../kubernetes/diagnose-context.ts')).diagnoseContext(app, chosen.key, deep);
 	}
-	const joins = app.session.isRunning(chosen.key);
-	const secrets = await secretsFor(app, chosen);
-	const run = secrets && (await runDiagnosis(app, chosen, secrets, deep));
-	if (run && !joins) {
-		await showResult(app, run);
-	}
-	return run?.report;
+	const diagnosis = await prepareDiagnosis(app, chosen, deep);
+	return diagnosis && showDiagnosis(app, diagnosis);
 }

@@ -2,7 +2,6 @@ import { Uri, window } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { openManifests } from '../files/manifests.ts';
 import { openRun } from './open-run.ts';
 
 /** Diagnoses a cluster from output files of etcd-diagnosis or etcdctl; prompts for the files if they are missing. */
@@ -12,11 +11,9 @@ export async function importReport(app: App, files?: unknown): Promise<Report | 
 	if (paths.length === 0) {
 		return undefined;
 	}
-	const { importFiles } = await import('../../app/runs/import.ts');
 	const name = paths.map(path => path.split(/[/\\]/).pop()).join(', ');
 	const about = { key: `import:${paths.join('|')}`, name, kind: 'import' } as const;
-	const manifests = await openManifests(app, about.key);
-	return (await openRun(app, about, manifests, (options, specs) => importFiles(paths, options, specs))).report;
+	return openRun(app, about, { kind: 'import', paths });
 }
 
 async function askFiles(): Promise<Uri[]> {

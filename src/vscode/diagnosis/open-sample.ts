@@ -12,16 +12,13 @@ export async function openSample(app: App): Promise<Report> {
 	const folder = Uri.joinPath(app.extensionUri, 'media', 'sample');
 	const files = await workspace.fs.readDirectory(folder);
 	const names = files.map(([name]) => name).filter(name => name.endsWith('.yaml'));
-	const [source, manifests, { replay }] = await Promise.all([
+	const [text, manifests] = await Promise.all([
 		readRecordingText(Uri.joinPath(folder, 'recording.json')),
 		readTexts(
 			names.map(name => Uri.joinPath(folder, name)),
 			true,
 		),
-		import('../../app/runs/replay.ts'),
 	]);
 	const about = { key: 'recording:sample', name: t('sample'), kind: 'recording' } as const;
-	return (
-		await openRun(app, about, await parseManifests(manifests), async (options, specs) => replay(source, options, specs))
-	).report;
+	return openRun(app, about, { kind: 'recording', text }, await parseManifests(manifests));
 }

@@ -2,7 +2,6 @@ import { Uri, window, workspace } from 'vscode';
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { openManifests } from '../files/manifests.ts';
 import { openRun } from './open-run.ts';
 import { readUri } from '../read-uri.ts';
 
@@ -13,12 +12,13 @@ export async function replayRecording(app: App, file?: unknown): Promise<Report 
 	if (!uri) {
 		return undefined;
 	}
-	const { replay } = await import('../../app/runs/replay.ts');
-	const source = await readRecordingText(uri);
-	const name = workspace.asRelativePath(uri);
-	const about = { key: `recording:${uri.toString()}`, name, kind: 'recording' } as const;
-	const manifests = await openManifests(app, about.key);
-	return (await openRun(app, about, manifests, async (options, specs) => replay(source, options, specs))).report;
+	const about = { key: recordingKey(uri), name: workspace.asRelativePath(uri), kind: 'recording' } as const;
+	return openRun(app, about, { kind: 'recording', text: await readRecordingText(uri) });
+}
+
+/** Identifies the row of a recording, and what the user has said about its files. */
+export function recordingKey(uri: Uri): string {
+	return `recording:${uri.toString()}`;
 }
 
 async function askFile(): Promise<Uri | undefined> {

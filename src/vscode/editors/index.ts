@@ -9,7 +9,7 @@ export function registerEditors(app: App): Disposable {
 	const options = { supportsMultipleEditorsPerDocument: true, webviewOptions: { retainContextWhenHidden: true } };
 	return Disposable.from(
 		window.registerCustomEditorProvider(databaseEditor, new DatabaseEditor(app), options),
-		window.registerCustomEditorProvider(timelineEditor, new TimelineEditor(), {
+		window.registerCustomEditorProvider(timelineEditor, new TimelineEditor(app), {
 			supportsMultipleEditorsPerDocument: true,
 		}),
 		window.registerCustomEditorProvider(walEditor, new WalEditor(app), options),

@@ -1,7 +1,8 @@
 import { Uri, type CancellationToken, type Memento } from 'vscode';
-import type { Run, OwnFiles } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnose.ts';
+import type { UserFiles } from '../../app/sources/diagnose.ts';
 import type { SortedFiles } from '../../config/belonging/sort-files.ts';
-import type { ComponentSpec, Facts } from '../../model/facts.ts';
+import type { Facts } from '../../model/facts.ts';
 import type { Connections } from '../connection/connections.ts';
 import { readFileAnswers } from './file-answers.ts';
 import {
@@ -19,12 +20,11 @@ export interface Manifests {
 	readonly files: readonly WorkspaceFile[];
 	/** Whether the search stopped at `maxFiles`. */
 	readonly isCutOff: boolean;
-	/** Of all files: checks get them through `ownFiles`. */
-	readonly specs: readonly ComponentSpec[];
-	readonly ownFiles: OwnFiles;
 	/** Files that could not be parsed, for the log. */
 	readonly problems: readonly string[];
 	sort(facts: Partial<Facts>): SortedFiles;
+	/** Also reads the certificates that the files name. */
+	readForDiagnosis(signal: AbortSignal): Promise<UserFiles>;
 	/** Adds positions in the cluster's own files to the findings of a run, and removes suppressed ones. */
 	place(run: Run, source: Source): Promise<PlacedRun>;
 }
@@ -49,30 +49,20 @@ export async function openManifests(app: FileSources, key: string, token?: Cance
 
 /** The YAML parser is loaded on first use. */
 export async function parseManifests(files: readonly WorkspaceFile[]): Promise<Manifests> {
-	const [{ parseFiles, problemsOf, specsOf }, { sortFiles }, { placedIn, saidOf }, { ownFilesIn }] = await Promise.all([
+	const [{ parseFiles, problemsOf }, { sortFiles }, { placedIn, saidOf }] = await Promise.all([
 		import('../../config/parse/index.ts'),
 		import('../../config/belonging/sort-files.ts'),
 		import('./own-files.ts'),
-		import('../../app/own-files.ts'),
 	]);
 	const set = parseFiles(files);
 	const said = saidOf(files);
 	return {
 		files,
 		isCutOff: files.length >= maxFiles,
-		specs: specsOf(set),
-		ownFiles: ownFilesIn(set, () => said),
 		problems: problemsOf(set).map(({ path, line, kind, reason = '' }) => `${path}:${line ?? 1}: ${kind} ${reason}`),
 		sort: facts => sortFiles(set, facts, said),
-		async place(run, source) {
-			const { allChecks } = await import('../../app/checks-for.ts');
-			const { hostChecks } = await import('../../host/checks/index.ts');
-			const { findingsOf } = await import('../../engine/report.ts');
-			// The files of hosts also have findings of lint.
-			const found = findingsOf(run.report).map(({ check, title }) => ({ id: check, title }));
-			const titles = new Map([...found, ...allChecks, ...hostChecks].map(({ id, title }) => [id, title]));
-			return placedIn({ ...run, judged: run.report, source, files: new Map(), titles }, set, files);
-		},
+		readForDiagnosis: async signal => (await import('./user-files.ts')).readUserFiles(set, files, signal),
+		place: async (run, source) => placedIn({ ...run, judged: run.report, source, files: new Map() }, set, files),
 	};
 }
 

@@ -1,6 +1,5 @@
-import { env, ProgressLocation, window } from 'vscode';
+import { env, window } from 'vscode';
 import { reviewEtcdAccess, type PossibleAccess } from '../../app/kubernetes/review-etcd-access.ts';
-import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { etcdctlCommands } from '../../kubernetes/client/calls.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
@@ -8,7 +7,7 @@ import type { EtcdRoute } from '../../model/kubernetes.ts';
 import type { App } from '../app.ts';
 import { chooseContext } from './choose-context.ts';
 import { diagnoseEntry } from './diagnose-context.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 
 /** Finds the deepest access to etcd that the permissions allow, remembers it, and diagnoses. Returns the report. */
 export async function allowEtcdAccess(app: App, cluster?: unknown): Promise<unknown> {
@@ -38,19 +37,11 @@ export async function allowEtcdAccess(app: App, cluster?: unknown): Promise<unkn
 	return diagnoseEntry(app, entry);
 }
 
-function review(app: App, entry: ContextEntry, hasCertificate: boolean): Thenable<PossibleAccess | undefined> {
+function review(app: App, entry: ContextEntry, hasCertificate: boolean): Promise<PossibleAccess | undefined> {
 	const title = t('Checking your permissions in {0}', entry.context.name);
-	return window.withProgress({ location: ProgressLocation.Notification, title, cancellable: true }, (_, token) => {
-		const ask = async () => {
-			const live = await app.kubernetes.cluster(entry);
-			const state = live.opened() ? live.state : await live.connect();
-			const opened = live.opened();
-			if (!opened) {
-				throw new ExpectedError('reason' in state ? state.reason : t('This cluster is not connected.'));
-			}
-			return reviewEtcdAccess(opened, hasCertificate, signalOf(token));
-		};
-		return unlessCancelled(token, ask());
+	return withProgress(title, async ({ signal }) => {
+		const live = await app.kubernetes.cluster(entry);
+		return reviewEtcdAccess(await live.open(), hasCertificate, signal);
 	});
 }
 

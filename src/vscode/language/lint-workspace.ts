@@ -1,4 +1,4 @@
-import { commands, ProgressLocation, window, workspace } from 'vscode';
+import { commands, window, workspace } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { memoize } from '../../base/memoize.ts';
@@ -7,7 +7,7 @@ import { summarizeLint } from '../../report/lint-text.ts';
 import type { App } from '../app.ts';
 import { listLocalFolders } from './lint-folders.ts';
 import { WorkspaceLint } from './workspace-lint.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 
 const workspaceLint = memoize((app: App) => app.editing.own(new WorkspaceLint(app.log, app.editing)));
 
@@ -16,12 +16,11 @@ export async function lintWorkspace(app: App): Promise<string | undefined> {
 	if (listLocalFolders().length === 0) {
 		throw new ExpectedError(t('Open a folder on a disk to lint its files.'));
 	}
-	const options = { location: ProgressLocation.Notification, title: t('Lint Workspace'), cancellable: true };
-	const linted = await window.withProgress(options, (progress, token) => {
-		progress.report({ message: t('Reading files…') });
-		const onFile = (path: string, total: number) =>
-			progress.report({ message: t('Checking {0}', plain(workspace.asRelativePath(path))), increment: 100 / total });
-		return unlessCancelled(token, workspaceLint(app).run(signalOf(token), onFile));
+	const linted = await withProgress(t('Lint Workspace'), ({ signal, report }) => {
+		report(t('Reading files…'));
+		return workspaceLint(app).run(signal, (path, total) =>
+			report(t('Checking {0}', plain(workspace.asRelativePath(path))), 100 / total),
+		);
 	});
 	if (!linted) {
 		return undefined;

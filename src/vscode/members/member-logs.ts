@@ -1,4 +1,4 @@
-import { ProgressLocation, Range, ThemeIcon, window, workspace, type Uri } from 'vscode';
+import { Range, ThemeIcon, window, workspace, type Uri } from 'vscode';
 import { readMemberLog } from '../../app/browse/member-log.ts';
 import type { EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
@@ -8,7 +8,7 @@ import { t } from '../../base/localize.ts';
 import { withDeadline } from '../../base/node/with-deadline.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 import { hostOfMember, logCommands } from './host-commands.ts';
 import { demandMember, type FoundMember } from './member-of.ts';
 import { podOf } from './member-pods.ts';
@@ -65,19 +65,10 @@ function offerLogSteps({ member, state }: FoundMember, reason: string, more: rea
 }
 
 async function readWithProgress(app: App, entry: ContextEntry, pod: EtcdPod): Promise<string | undefined> {
-	const read = async (signal: AbortSignal) => {
-		const live = await app.kubernetes.cluster(entry);
-		const state = live.opened() ? live.state : await live.connect();
-		const opened = live.opened();
-		if (!opened) {
-			throw new ExpectedError('reason' in state ? state.reason : t('This cluster is not connected.'));
-		}
+	return withProgress(t('Reading the log of {0}', pod.name), async ({ signal }) => {
+		const opened = await (await app.kubernetes.cluster(entry)).open();
 		return withDeadline(readMs, [signal], inTime => readMemberLog(opened, pod, inTime));
-	};
-	return window.withProgress(
-		{ location: ProgressLocation.Notification, title: t('Reading the log of {0}', pod.name), cancellable: true },
-		(_, token) => unlessCancelled(token, read(signalOf(token))),
-	);
+	});
 }
 
 async function showLog(app: App, { cluster }: FoundMember, pod: EtcdPod, text: string): Promise<Uri> {

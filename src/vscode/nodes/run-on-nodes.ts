@@ -1,15 +1,11 @@
 import { access, constants } from 'node:fs/promises';
-import { ProgressLocation, window } from 'vscode';
 import type { Run } from '../../app/diagnose.ts';
-import { diagnoseNodes, type NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster } from '../clusters/cluster.ts';
-import { editorHost } from '../diagnosis/diagnose.ts';
-import { openManifests } from '../files/manifests.ts';
+import { runDiagnosis } from '../diagnosis/run-diagnosis.ts';
 import type { SessionRun, Source } from '../session.ts';
-import { readRunSettings } from '../settings.ts';
-import { unlessCancelled } from '../ui/unless-cancelled.ts';
 import { hostFilesOf } from './host-files.ts';
 import { thisMachineKey } from './this-machine.ts';
 
@@ -20,44 +16,30 @@ export function runOnNodes(
 	cluster: Cluster | undefined,
 ): Promise<SessionRun | undefined> {
 	const own = sourceOfNodes(choice);
-	const source = cluster ? sourceOf(cluster) : own;
+	const row = cluster ? sourceOf(cluster) : own;
 	const logins = choice.kind === 'ssh' ? choice.hosts : [];
 	logins.flatMap(({ secrets }) => [secrets?.password, secrets?.passphrase]).forEach(secret => app.log.hide(secret));
-	const where = { location: ProgressLocation.Notification, title: t('Checking {0}', own.name), cancellable: true };
-	return app.session.run(source.key, async () =>
-		window.withProgress(where, async (progress, token) => {
-			const { checks: settings, ...limits } = readRunSettings();
-			const manifests = await openManifests(app, source.key, token);
-			const expected = cluster ? app.clusters.stateOf(source.key).id : '';
-			const isForeign = ({ report }: Run): boolean => expected !== '' && ![expected, ''].includes(report.cluster.id);
-			const host = {
-				...editorHost(app, progress, token, async early =>
-					isForeign(early) ? undefined : manifests.place(early, source),
-				),
-				env: process.env,
-				onMessage: (text: string) => app.log.info(text),
-			};
-			const run = await unlessCancelled(
-				token,
-				diagnoseNodes(choice, { ...limits, deep: false, settings, only: [] }, host),
-			);
-			if (!run) {
-				app.log.info(`${own.name}: cancelled`);
-				return undefined;
-			}
-			if (cluster && isForeign(run)) {
+	const expected = cluster ? app.clusters.stateOf(row.key).id : '';
+	const isForeign = ({ report }: Run): boolean => expected !== '' && ![expected, ''].includes(report.cluster.id);
+	return runDiagnosis(app, {
+		row,
+		title: t('Checking {0}', own.name),
+		findSource: async () => ({ kind: 'nodes', choice }),
+		showsEarly: run => !isForeign(run),
+		async finish(run, manifests) {
+			if (isForeign(run)) {
 				const note = t(
 					'These nodes belong to the etcd cluster {0}, but {1} has the ID {2}.',
 					run.report.cluster.id,
-					cluster.name,
+					row.name,
 					expected,
 				);
 				return manifests.place({ ...run, report: { ...run.report, notes: [note, ...run.report.notes] } }, own);
 			}
-			const placed = await manifests.place(run, source);
+			const placed = await manifests.place(run, row);
 			return choice.kind === 'local' ? { ...placed, readableFiles: await findReadableFiles(run) } : placed;
-		}),
-	);
+		},
+	});
 }
 
 function sourceOfNodes(choice: NodeChoice): Source {

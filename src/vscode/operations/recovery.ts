@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { ProgressLocation, Uri, window, workspace } from 'vscode';
+import { Uri, window, workspace } from 'vscode';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
@@ -17,6 +17,7 @@ import { showBehindPrompt } from '../documents/show.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { clusterOf } from '../clusters/cluster.ts';
 import { rememberHosts } from '../nodes/remembered-hosts.ts';
+import { withProgress } from '../ui/progress.ts';
 
 /** A cluster with the access to its hosts and to etcd. */
 export interface ClusterHosts {
@@ -111,24 +112,10 @@ async function readHostsOf(app: App, saved: SavedConnection, path: string): Prom
 
 /** Inspects all hosts in parallel without changing them. `undefined` if the user cancels. */
 async function surveyHosts(hosts: HostsFile, access: Access): Promise<Survey | undefined> {
-	const where = { location: ProgressLocation.Notification, title: t('Checking the hosts'), cancellable: true };
-	return window.withProgress(where, async (progress, token) => {
-		const abort = new AbortController();
-		token.onCancellationRequested(() => abort.abort());
-		const { survey } = await import('../../operations/run/recover/recover.ts');
-		try {
-			return await survey(hosts, {
-				signal: abort.signal,
-				access,
-				progress: (host, message) => progress.report({ message: `${host}: ${message}` }),
-			});
-		} catch (error) {
-			if (abort.signal.aborted) {
-				return undefined;
-			}
-			throw error;
-		}
-	});
+	const { survey } = await import('../../operations/run/recover/recover.ts');
+	return withProgress(t('Checking the hosts'), ({ signal, report }) =>
+		survey(hosts, { signal, access, progress: (host, message) => report(`${host}: ${message}`) }),
+	);
 }
 
 /** Shows the survey in a page that stays open next to the prompts. */

@@ -1,4 +1,4 @@
-import { ProgressLocation, window } from 'vscode';
+import { window } from 'vscode';
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import {
 	assertFound,
@@ -20,7 +20,7 @@ import { timeInWords, timeOfDeletion, type DeletionRow } from '../backups/backup
 import { chooseBackup } from '../backups/choose-backup.ts';
 import { chooseContext } from '../kubernetes/choose-context.ts';
 import { readRunSettings } from '../settings.ts';
-import { signalOf, unlessCancelled } from '../ui/unless-cancelled.ts';
+import { withProgress } from '../ui/progress.ts';
 import { runAtApiServer } from './run-plan.ts';
 
 /** `what` is a backup, or one of its deleted objects. */
@@ -100,18 +100,14 @@ async function prepare(
 	wanted: Wanted,
 	through: ClusterChoice,
 ): Promise<Prepared | undefined> {
-	const where = { location: ProgressLocation.Notification, title: t('Restore deleted objects'), cancellable: true };
-	return window.withProgress(where, (progress, token) => {
-		const signal = signalOf(token);
-		const work = findDeletions(backup, wanted, signal).then(deletions => {
-			assertFound(deletions);
-			return prepareUndelete(deletions, through, {
-				...{ env: process.env, signal, confirmOtherCluster, isDialog: true },
-				timeoutMs: readRunSettings().timeoutMs,
-				progress: message => progress.report({ message }),
-			});
+	return withProgress(t('Restore deleted objects'), async ({ signal, report }) => {
+		const deletions = await findDeletions(backup, wanted, signal);
+		assertFound(deletions);
+		return prepareUndelete(deletions, through, {
+			...{ env: process.env, signal, confirmOtherCluster, isDialog: true },
+			timeoutMs: readRunSettings().timeoutMs,
+			progress: message => report(message),
 		});
-		return unlessCancelled(token, work);
 	});
 }
 

@@ -1,5 +1,4 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
-import { t } from '../../base/localize.ts';
 import { FindingNode } from './finding-node.ts';
 import { extentOf, type FindingGroup, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -59,7 +58,7 @@ export class FindingGroupNode implements TreeNode {
 					({ run, finding }, index) => new FindingNode(run, finding, `${this.#grouping}/${id}/${check}/${index}`, look),
 				);
 			}
-			const label = t(alike[0]?.run.titles.get(check) ?? check);
+			const label = alike[0]?.finding.title ?? check;
 			return [new FindingGroupNode({ id: `${id}/${check}`, label, found: alike, isOfOneCheck: true }, this.#grouping)];
 		});
 	}

@@ -41,7 +41,7 @@ export class FindingNode implements TreeNode {
 			this.#isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
 		return treeItem({
 			id: this.#id,
-			label: this.#isBelowTitle ? subject : t(this.run.titles.get(check) ?? check),
+			label: this.#isBelowTitle ? subject : this.finding.title,
 			description: rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,

@@ -45,8 +45,9 @@ class VerdictGroupNode implements TreeNode {
 		return this.#kind === 'unknown' && this.#run.report.refused ? this.#run : undefined;
 	}
 
-	children(): TreeNode[] {
-		return this.#verdicts.map(verdict => new VerdictNode(this.#run, verdict));
+	async children(): Promise<TreeNode[]> {
+		const { findTitle } = await import('./check-titles.ts');
+		return this.#verdicts.map(verdict => new VerdictNode(this.#run, verdict, findTitle(verdict)));
 	}
 }
 

@@ -2,7 +2,6 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import type { CheckVerdict } from '../../engine/diagnose.ts';
 import type { FactName } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
-import { t } from '../../base/localize.ts';
 import type { SessionRun } from '../session.ts';
 import { FindingNode } from './finding-node.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -13,8 +12,10 @@ export class VerdictNode implements TreeNode {
 	readonly check: string;
 	readonly #run: SessionRun;
 	readonly #verdict: CheckVerdict['verdict'];
+	readonly #title: string;
 
-	constructor(run: SessionRun, { check, verdict }: CheckVerdict) {
+	constructor(run: SessionRun, { check, verdict }: CheckVerdict, title: string) {
+		this.#title = title;
 		this.check = check;
 		this.#run = run;
 		this.#verdict = verdict;
@@ -22,7 +23,7 @@ export class VerdictNode implements TreeNode {
 
 	item(): TreeItem {
 		const reason = 'reason' in this.#verdict ? this.#verdict.reason : undefined;
-		const title = t(this.#run.titles.get(this.check) ?? this.check);
+		const title = this.#title;
 		const findings = this.#findings();
 		return treeItem({
 			id: `${this.#run.source.key}/check/${this.check}`,

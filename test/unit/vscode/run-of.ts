@@ -16,6 +16,5 @@ export function runOf({ key, facts = {} }: { key: string; facts?: Partial<Facts>
 		judged: report,
 		source: { key, name: key, kind: 'connection', skipVerify: false },
 		files: new Map(),
-		titles: new Map(checks.map(({ id, title }) => [id, title])),
 	};
 }

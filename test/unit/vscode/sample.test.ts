@@ -21,7 +21,7 @@ function openSample() {
 	const run = replay(recording, { settings: defaultSettings, only: [] }, specsOf(set));
 	return {
 		files,
-		run: placedIn({ ...run, judged: run.report, source, files: new Map(), titles: new Map() }, set, files),
+		run: placedIn({ ...run, judged: run.report, source, files: new Map() }, set, files),
 	};
 }
 

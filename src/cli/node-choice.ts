@@ -1,23 +1,12 @@
-import type { Host, Run } from '../app/diagnose.ts';
-import { diagnoseNodes, type NodeChoice, type NodeOptions } from '../app/nodes/diagnose-nodes.ts';
+import type { NodeChoice } from '../app/nodes/diagnose-nodes.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { parseDestination } from '../net/ssh/ssh-host.ts';
 import type { Flags } from './flags.ts';
 import { readHostsFile } from './hosts-file.ts';
-import { userOfTerminal } from './kubernetes-flags.ts';
 
-/** Diagnoses the hosts of `--ssh` or `--hosts`, otherwise this machine. */
-export async function askNodes(
-	flags: Flags,
-	options: NodeOptions,
-	host: Host,
-): Promise<Run & { readonly skipVerify: boolean }> {
-	return diagnoseNodes(await choiceOf(flags), options, { ...host, ...userOfTerminal });
-}
-
-/** The hosts that the options name. */
-export async function choiceOf({
+/** The hosts of `--ssh` or `--hosts`, otherwise this machine. */
+export async function readNodeChoice({
 	ssh,
 	hosts: path,
 	sshConfig,

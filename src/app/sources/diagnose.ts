@@ -1,0 +1,67 @@
+import type { ComponentSpec } from '../../model/facts.ts';
+import type { DiagnoseOptions, OwnFiles } from '../diagnose.ts';
+import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
+import type { DiagnosisSource } from './source.ts';
+
+/** The configuration files that the user has, of any cluster. */
+export interface UserFiles {
+	readonly specs: readonly ComponentSpec[];
+	readonly ownFiles: OwnFiles;
+}
+
+export interface SourceOptions extends Omit<DiagnoseOptions, 'ownFiles'> {
+	/** Not optional: without the files, an error in one of them is not found as the cause. */
+	readonly files: UserFiles | undefined;
+}
+
+export type SourceRun = KubernetesRun;
+
+/**
+ * The diagnosis of the command line, the editor and assistants. Loads only the code for this kind of source. Throws
+ * `ExpectedError` if it could not start.
+ */
+export async function diagnose(
+	source: DiagnosisSource,
+	{ files, ...common }: SourceOptions,
+	host: KubernetesHost,
+): Promise<SourceRun> {
+	const specs = files?.specs ?? [];
+	const options: DiagnoseOptions = { ...common, ownFiles: files?.ownFiles };
+	switch (source.kind) {
+		case 'endpoints': {
+			const { diagnoseCluster } = await import('../diagnose.ts');
+			const run = await diagnoseCluster(source.connection, source.secrets, specs, options, host);
+			return { ...run, skipVerify: source.connection.skipVerify ?? false };
+		}
+		case 'kubernetes': {
+			const { diagnoseKubernetes } = await import('../kubernetes/diagnose.ts');
+			return diagnoseKubernetes(source.choice, specs, { ...options, ...source.reach }, host);
+		}
+		case 'openKubernetes':
+			return source.cluster.diagnose(specs, { ...options, ...source.reach }, host);
+		case 'nodes': {
+			const { diagnoseNodes } = await import('../nodes/diagnose-nodes.ts');
+			return diagnoseNodes(
+				source.choice,
+				{ ...options, manifests: specs, isWindowChosen: source.isWindowChosen },
+				host,
+			);
+		}
+		case 'statefulSet':
+			return (await import('./stateful-set.ts')).diagnoseSelectedSet(source, options, host);
+		case 'openStatefulSet': {
+			const { diagnoseStatefulSet } = await import('../stateful-set/diagnose-stateful-set.ts');
+			return diagnoseStatefulSet(source.cluster, source.set, { ...options, ...source.reach }, host);
+		}
+		case 'backup':
+			return (await import('../kubernetes/diagnose-backup.ts')).diagnoseBackup(source.file, specs, options, host);
+		case 'openBackup': {
+			const { diagnoseMoment } = await import('../kubernetes/diagnose-backup.ts');
+			return diagnoseMoment(source.backup, source.revision, specs, options, host);
+		}
+		case 'recording':
+			return (await import('./recording.ts')).diagnoseRecording(source, specs, options);
+		case 'import':
+			return (await import('../runs/import.ts')).importFiles(source.paths, options, specs);
+	}
+}
