@@ -3,11 +3,9 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import type { Inspection } from '../storage/inspect/inspect.ts';
 import { formatBytes, MiB } from '../base/bytes.ts';
 import { defaultSettings } from '../engine/check.ts';
-import { isNothingKnown } from '../engine/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { failsOn } from './exit-code.ts';
 import { version } from './product.ts';
 import { terminalHost } from './terminal.ts';
 import { isReaderGone, notify, showStatus, write } from './print.ts';
@@ -106,6 +104,7 @@ export function inspectCommand(exit: (code: number) => void): Command {
 async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags): Promise<number> {
 	const { judgedText, judgedJson, targetVersion } = await import('../storage/inspect/inspect-report.ts');
 	const { explainFiles } = await import('../app/explain-text.ts');
+	const { decideVerdict } = await import('../engine/verdict.ts');
 	const host = terminalHost();
 	using _signals = { [Symbol.dispose]: () => host.done() };
 	let bytes = 0;
@@ -128,11 +127,7 @@ async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags):
 		endProgress();
 		await add(flags.format === 'json' ? judgedJson(judged, version) : judgedText(judged, flags.details));
 		await flush();
-		const code = failsOn(judged.report, flags.failOn);
-		if (judged.report.isUnexplained || judged.report.uncheckedFiles) {
-			return code === 0 && flags.failOn !== 'never' ? 2 : code;
-		}
-		return isNothingKnown(judged.report) ? 2 : code;
+		return decideVerdict(judged.report, { source: 'files', failOn: flags.failOn }).exitCode;
 	} catch (error) {
 		if (isReaderGone(error)) {
 			return 0;

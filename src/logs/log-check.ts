@@ -1,49 +1,73 @@
 import { check, type Check } from '../engine/check.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
-import type { Outcome, Severity } from '../model/finding.ts';
+import type { Problem, Severity, Unknown } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { wholeMessage } from '../base/whole-message.ts';
 import { describeGroup } from './describe-group.ts';
 import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
-import type { LogReason } from './reason.ts';
 import { recoveredAt } from './recovery.ts';
 import { ruleNamed, type CountingRule } from './rules/lookup.ts';
 import type { Topic } from './rules/topic.ts';
+import { findTopic } from './rules/topics.ts';
+
+/** These run etcd in their own process. */
+const withEtcd: ReadonlySet<string | undefined> = new Set(['etcd', 'k3s', 'rke2', 'K3s/RKE2']);
 
 /** Creates a check that reports the lines of its topic with their count and period. */
-export function topicCheck({ id, title, remedy: usual, severity, remedyFor }: Topic): Check {
-	const rule = { id, title, remedy: usual, severity };
+export function topicCheck(topic: Topic): Check {
+	const { id, title, remedy, severity, isOfAnyProgram } = topic;
 	return check({
-		...rule,
+		id,
+		title,
+		remedy,
+		severity,
 		needs: ['logs'],
-		params: {},
 		*run({ logs }) {
-			for (const log of yield* readable(logs)) {
-				for (const group of log.groups) {
-					const row = ruleNamed(group.line);
-					if (row && `log/${row.topic}` === rule.id && isReported(log, row, group, rule.severity)) {
-						const remedy =
-							remedyFor?.(log) ?? remedyOfReason(log, group) ?? (row.findingRemedy && t(row.findingRemedy));
-						const severity = severityOf(row, group, rule.severity);
-						const message = describeGroup(log, group);
-						const subject = { kind: 'file', document: log.document } as const;
-						const end = recoveredAt(log, group);
-						yield end === undefined
-							? { message, subject, severity, ...(remedy !== undefined && { remedy }) }
-							: {
-									message: `${message} ${t('It recovered at {0}.', new Date(end).toISOString())}`,
-									subject,
-									severity: severity === 'error' ? 'warning' : severity,
-									remedy: t(
-										'Nothing to repair now. To find out why it happened, read the logs of the other members for this period.',
-									),
-								};
-					}
-				}
+			const read = yield* readable(logs);
+			const problems = read.flatMap(log => log.groups.flatMap(group => findProblem(topic, log, group) ?? []));
+			yield* problems;
+			if (problems.length === 0 && !isOfAnyProgram && read.length > 0 && !read.some(isOfEtcd)) {
+				yield read.some(({ program }) => program === undefined)
+					? { unknown: t('It is not known which program wrote the text.'), missing: ['logs'] }
+					: { notApplicable: t('The text is not a log of etcd.') };
 			}
 		},
 	});
+}
+
+function isOfEtcd({ program, tail = [] }: LogDigest): boolean {
+	return withEtcd.has(program) || tail.some(message => withEtcd.has(message.program));
+}
+
+function findProblem(topic: Topic, log: LogDigest, group: LogGroup): Problem | undefined {
+	const rule = ruleNamed(group.line);
+	if (!rule || findTopic(rule.topic) !== topic || !isReported(log, rule, group, topic.severity)) {
+		return undefined;
+	}
+	const problem = reportGroup(log, group);
+	const severity = severityOf(rule, group, topic.severity);
+	const end = recoveredAt(log, group);
+	if (end !== undefined) {
+		return {
+			...problem,
+			message: `${problem.message} ${t('It recovered at {0}.', new Date(end).toISOString())}`,
+			severity: severity === 'error' ? 'warning' : severity,
+			remedy: t(
+				'Nothing to repair now. To find out why it happened, read the logs of the other members for this period.',
+			),
+		};
+	}
+	const remedy = topic.remedyFor?.(log) ?? remedyOfReason(log, group) ?? (rule.findingRemedy && t(rule.findingRemedy));
+	return { ...problem, severity, ...(remedy !== undefined && { remedy }) };
+}
+
+/** A problem for the lines of one group. */
+export function reportGroup(log: LogDigest, group: LogGroup): Problem {
+	return {
+		message: describeGroup(log, group),
+		subject: { kind: 'file', document: log.document },
+		data: { line: group.line },
+	};
 }
 
 function isReported(
@@ -69,10 +93,6 @@ export function isReportedElsewhere(log: LogDigest, group: LogGroup): boolean {
 	return row ? row.topic !== 'normal' && isReported(log, row, group, 'warning') : group.isFatal === true;
 }
 
-export function failureMessage({ document }: LogDigest, { line }: LogReason): string {
-	return t('{0}: “{1}”', nameOfLog(document), wholeMessage(line));
-}
-
 /** A line that ends a process is an error, unless a later process started successfully. */
 function severityOf({ severity, topic }: CountingRule, group: LogGroup, usual: Severity): Severity {
 	const isEnd = group.isFatal || topic === 'start-refused';
@@ -80,7 +100,7 @@ function severityOf({ severity, topic }: CountingRule, group: LogGroup, usual: S
 }
 
 /** Logs with at least one recognized line; the others are unknown. */
-export function* readable(logs: readonly LogDigest[]): Generator<Outcome, LogDigest[]> {
+export function* readable(logs: readonly LogDigest[]): Generator<Unknown, LogDigest[]> {
 	for (const log of logs) {
 		if (log.lines === 0) {
 			yield { unknown: t('{0} is empty.', nameOfLog(log.document)), missing: ['logs'] };

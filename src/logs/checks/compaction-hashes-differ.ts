@@ -35,6 +35,7 @@ export default check({
 							...[nameOfLog(other.log.document), nameOfLog(log.document), revision],
 						),
 						subject: { kind: 'file', document: log.document },
+						data: { revision },
 					};
 				}
 				first.set(revision, other ?? { log, hash });

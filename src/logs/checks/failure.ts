@@ -1,5 +1,8 @@
+import { t } from '../../base/localize.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
 import { check } from '../../engine/check.ts';
-import { failureMessage, isReportedElsewhere, readable } from '../log-check.ts';
+import { nameOfLog } from '../log-name.ts';
+import { isReportedElsewhere, readable } from '../log-check.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
 
 /** Many programs do not mark the decisive line as fatal, or print it without a level. */
@@ -14,7 +17,8 @@ export default check({
 			for (const { reason, messages } of reasonsOf(log)) {
 				if (!groupsWith(log, messages).some(group => isReportedElsewhere(log, group))) {
 					yield {
-						message: failureMessage(log, reason),
+						message: t('{0}: “{1}”', nameOfLog(log.document), wholeMessage(reason.line)),
+						data: { reason: reason.id },
 						subject: { kind: 'file', document: log.document },
 						remedy: reason.steps.map(({ text }) => text).join(' '),
 					};

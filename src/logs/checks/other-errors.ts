@@ -1,7 +1,6 @@
 import { check } from '../../engine/check.ts';
 import { t } from '../../base/localize.ts';
-import { describeGroup } from '../describe-group.ts';
-import { readable } from '../log-check.ts';
+import { readable, reportGroup } from '../log-check.ts';
 import { nameOfLog } from '../log-name.ts';
 
 const maxGroups = 10;
@@ -12,15 +11,14 @@ export default check({
 	title: 'Other errors in the log',
 	remedy: 'Read the log lines, and search the issues of the program for their text.',
 	severity: 'warning',
+	isCatchAll: true,
 	needs: ['logs'],
 	*run({ logs }) {
 		for (const log of yield* readable(logs)) {
-			const subject = { kind: 'file', document: log.document } as const;
 			const fatalFirst = log.otherErrors.toSorted((a, b) => Number(b.isFatal === true) - Number(a.isFatal === true));
 			for (const group of fatalFirst.slice(0, maxGroups)) {
 				yield {
-					message: describeGroup(log, group),
-					subject,
+					...reportGroup(log, group),
 					...(group.isFatal && {
 						severity: group.isBeforeStart ? 'info' : 'error',
 						remedy: t(
@@ -32,7 +30,7 @@ export default check({
 			if (log.otherErrors.length > maxGroups) {
 				yield {
 					message: t('{0}: {1} more types of errors.', nameOfLog(log.document), log.otherErrors.length - maxGroups),
-					subject,
+					subject: { kind: 'file', document: log.document },
 				};
 			}
 		}

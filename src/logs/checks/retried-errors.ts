@@ -1,6 +1,5 @@
 import { check } from '../../engine/check.ts';
-import { describeGroup } from '../describe-group.ts';
-import { readable } from '../log-check.ts';
+import { readable, reportGroup } from '../log-check.ts';
 import { persistentCount } from '../tally/log-groups.ts';
 
 const maxGroups = 5;
@@ -16,8 +15,7 @@ export default check({
 		for (const log of yield* readable(logs)) {
 			for (const group of log.retriedErrors?.slice(0, maxGroups) ?? []) {
 				yield {
-					message: describeGroup(log, group),
-					subject: { kind: 'file', document: log.document },
+					...reportGroup(log, group),
 					severity: group.count >= persistentCount ? 'warning' : 'info',
 				};
 			}

@@ -19,7 +19,7 @@ import { cardText, jsonLine } from './inspect-text.ts';
 import { diskOf } from './disk-of.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { digestLines, readLog } from '../../logs/log-of.ts';
-import { withLogVerdict } from '../../logs/log-verdict.ts';
+import { findDoubts } from '../../logs/log-doubts.ts';
 import { storedHash } from './stored-database.ts';
 import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
@@ -157,10 +157,10 @@ export function judge(
 ): Report {
 	const checks = [...(disks.length > 0 ? diskChecks : []), ...(logs.length > 0 ? logChecks : [])];
 	const names = new Set(disks.map(({ clusterId }) => clusterId).filter(id => id !== undefined));
-	const about = { name: [...names].join(', '), takenAt: now, notes: notesOn(disks), causes: logCauses };
 	const { facts } = withoutSecrets({ facts: { logs }, gaps: {} });
-	const report = diagnose(checks, { facts: { now, disks, ...facts, targets }, gaps: {} }, settings, about);
-	return withLogVerdict(report, facts.logs ?? []);
+	const doubts = findDoubts(facts.logs ?? []);
+	const about = { name: [...names].join(', '), takenAt: now, notes: notesOn(disks), causes: logCauses, doubts };
+	return diagnose(checks, { facts: { now, disks, ...facts, targets }, gaps: {} }, settings, about);
 }
 
 function notesOn(disks: readonly MemberDisk[]): string[] {

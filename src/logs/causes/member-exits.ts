@@ -1,0 +1,109 @@
+import { wholeMessage } from '../../base/whole-message.ts';
+import type { Proposed } from '../../engine/candidate.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { findingsFrom } from '../../engine/check.ts';
+import { layerHeight } from '../../engine/fold.ts';
+import { manual, type ManualStep } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { LogDigest } from '../../model/log-facts.ts';
+import failure from '../checks/failure.ts';
+import { logChecks } from '../checks/index.ts';
+import type { FoundReason } from '../find-reasons.ts';
+import { nameOfLog } from '../log-name.ts';
+import { groupsWith, reasonsOf } from '../log-reasons.ts';
+import { findingsAbout, findingsIn, isAboutPeers, symptoms } from './log-findings.ts';
+
+interface ReasonInLog extends FoundReason {
+	readonly log: LogDigest;
+}
+
+/** What a program logs on its way out. */
+const ofExit: readonly CheckId[] = ['log/start-refused', 'log/other-errors', 'log/retried-errors'];
+
+/** Their last line only sums up the errors before it. */
+const commands = ['kubeadm', 'kubectl', 'etcdctl'];
+
+/** Neither etcd nor the API server depends on these. */
+const leaves = ['kube-scheduler', 'kube-controller-manager', 'kube-proxy', 'capi', 'kubectl', 'etcdctl'];
+
+/** A message in a log shows why its program stopped or keeps failing. */
+export default manualCause({
+	id: 'log/member-exits',
+	title: 'Log shows what failed',
+	needs: ['logs'],
+	explains: logChecks.map(({ id }) => id),
+	*find({ logs }, findings) {
+		const all = logs
+			.flatMap(log => reasonsOf(log).map(each => ({ ...each, log })))
+			.filter(each => !isUnreachablePeer(each));
+		const { vague = [], exact = [] } = Object.groupBy(all, ({ rule }) => (rule?.kind === 'vague' ? 'vague' : 'exact'));
+		const reasons = new Map<Proposed, ReasonInLog>();
+		// Of equal candidates, the engine keeps the first.
+		for (const each of [...exact, ...vague]) {
+			const { because, line, steps, layer, isSymptom = false } = each.reason;
+			const source = logs.length > 1 ? `${nameOfLog(each.log.document)}: ` : '';
+			const proposed: Proposed<ManualStep> = {
+				because,
+				evidence: [`${source}${wholeMessage(line)}`],
+				action: steps.map(({ text }) => manual(text)),
+				impact: 'redundancy',
+				layer,
+				isSymptom,
+				explains: findExplained(each, findings),
+				followsFrom: candidate => {
+					const other = reasons.get(candidate.proposed);
+					return other !== undefined && (isSame(each, other) || isEffect(each, other));
+				},
+			};
+			reasons.set(proposed, each);
+			yield proposed;
+		}
+	},
+});
+
+/** `log/peers-unreachable` names these members. */
+function isUnreachablePeer({ log, reason, rule, messages }: ReasonInLog): boolean {
+	return (
+		rule === undefined &&
+		/\/(?:refused|timeout|no-route|closed)$/.test(reason.id) &&
+		groupsWith(log, messages).some(isAboutPeers)
+	);
+}
+
+/** The findings of its own lines, and those that follow from it. */
+function findExplained({ log, reason, rule, messages, isFatal }: ReasonInLog, findings: readonly Finding[]): Finding[] {
+	const breaksMember =
+		isFatal || reason.target === 'etcd-peer' || (rule?.components?.[0] === 'etcd' && !rule.isRetried);
+	const following = [
+		...(breaksMember ? symptoms : []),
+		...(isFatal || commands.includes(log.program ?? '') ? ofExit : []),
+	];
+	const own = [
+		...findingsAbout(log, groupsWith(log, messages), findings),
+		...findingsFrom(failure, findings).filter(({ data }) => data.reason === reason.id),
+	];
+	return findingsIn(log, findings).filter(finding => own.includes(finding) || following.includes(finding.check));
+}
+
+function isSame(a: ReasonInLog, b: ReasonInLog): boolean {
+	// Each member calls itself "this member".
+	return a.reason.key === b.reason.key && b.log.program !== 'etcd';
+}
+
+/** A symptom follows from a fault of the same or a lower layer, also in another log if its program needs that one. */
+function isEffect({ reason, log }: ReasonInLog, cause: ReasonInLog): boolean {
+	if (reason.isSymptom !== true) {
+		return false;
+	}
+	if (cause.reason.isSymptom === true && cause.reason.target === reason.target) {
+		return true;
+	}
+	const program = cause.log.program ?? '';
+	const isAbove =
+		program === 'kube-apiserver' && reason.layer !== 'api-server' && cause.reason.target !== reason.target;
+	return (
+		layerHeight(cause.reason.layer) <= layerHeight(reason.layer) &&
+		(cause.log === log || !(isAbove || leaves.includes(program)))
+	);
+}

@@ -1,0 +1,52 @@
+import { wholeMessage } from '../../base/whole-message.ts';
+import { t } from '../../base/localize.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { manual } from '../../model/action.ts';
+import { currentGroups, textsOf } from '../log-reasons.ts';
+import { nameOf, ownLayerOf } from '../reason.ts';
+import { findingsIn } from './log-findings.ts';
+
+/** What a program adds before the error that stopped it. */
+const wrappers = /^(?:[^:"]*\b(?:failed|starting|preparing|command|exited|error)\b[^:"]*: )+/i;
+
+/** The few words of a system error, such as "operation not supported", need their context. */
+function withoutWrappers(text: string): string {
+	const inner = text.replace(wrappers, '');
+	return /^(?:operation not \w+|invalid argument|file exists|no such \w+|exit status \d+|EOF)$/.test(inner)
+		? text
+		: inner;
+}
+
+/** A log ends with a fatal error that no rule explains. */
+export default manualCause({
+	id: 'log/process-ended',
+	title: 'Log ends with an error',
+	needs: ['logs'],
+	explains: ['log/start-refused', 'log/other-errors'],
+	isFallback: true,
+	*find({ logs }, findings) {
+		for (const log of logs) {
+			const last = currentGroups(log)
+				// A server recovers from a panic in a request.
+				.filter(({ isFatal, line }) => isFatal && !line.startsWith('Observed a panic'))
+				.sort((a, b) => a.lineNumber - b.lineNumber)
+				.at(-1);
+			const own = findingsIn(log, findings);
+			if (last && own[0]) {
+				const text = textsOf(last).at(-1) ?? last.line;
+				yield {
+					because: t(
+						'{0} stopped: {1}',
+						log.program === undefined ? t('the process') : nameOf({ program: log.program }),
+						wholeMessage(withoutWrappers(text)).replace(/\.$/, ''),
+					),
+					evidence: [text],
+					action: [manual(own[0].remedy)],
+					impact: 'redundancy',
+					layer: ownLayerOf(log.program),
+					explains: own,
+				};
+			}
+		}
+	},
+});
