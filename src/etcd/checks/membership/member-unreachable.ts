@@ -10,6 +10,7 @@ export default check({
 		'Check that the etcd process is running and that its client port is reachable. If it stopped, the end of its log shows why.',
 	// Source: alert etcdMembersDown of etcd's mixin.
 	severity: 'error',
+	symptomOf: ['outage'],
 	needs: ['statuses'],
 	*run({ statuses }) {
 		yield* omitted(statuses, 'statuses');
