@@ -13,7 +13,7 @@ export interface FoundReason extends Match {
 }
 
 /** An error persists if it is logged this often, also in the last messages or the last minute. Quorum default. */
-const persistentCount = 5;
+export const persistentCount = 5;
 const recentMessages = 40;
 export const recentMs = 60_000;
 const soonMs = 300_000;
@@ -100,7 +100,8 @@ function isOver({ rule, reason }: Match, messages: readonly LogMessage[], index:
 	return endedBy !== undefined && later.some(({ text }) => endedBy.test(text));
 }
 
-function isRecent(messages: readonly LogMessage[], index: number): boolean {
+/** Whether the message at `index` is from the last minute, or without times, among the last ones. */
+export function isRecent(messages: readonly LogMessage[], index: number): boolean {
 	const [time, end] = [messages[index]?.time, messages.findLast(each => each.time !== undefined)?.time];
 	if (time !== undefined && end !== undefined) {
 		return end - time < recentMs;

@@ -5,6 +5,7 @@ export const etcdClientTopics = [
 	{
 		id: 'log/etcd-unreachable',
 		title: 'Component could not connect to etcd',
+		because: '{0} cannot connect to etcd',
 		remedy:
 			'Check that etcd is running on the endpoint in the log line, and read its log. Then check --etcd-servers, --etcd-cafile and the client certificate.',
 		severity: 'error',
@@ -14,6 +15,7 @@ export const etcdClientTopics = [
 	{
 		id: 'log/overloaded',
 		title: 'Requests were rejected with "too many requests"',
+		because: 'etcd gets more requests than it can apply',
 		remedy:
 			'Find the client that writes the most, and check disk latency. Applied entries lag behind committed entries.',
 		severity: 'error',
@@ -22,6 +24,7 @@ export const etcdClientTopics = [
 	{
 		id: 'log/clients-impatient',
 		title: 'Clients send keepalive pings too often',
+		because: 'a client sends keepalive pings too often, so its connection is closed',
 		remedy:
 			'Set --grpc-keepalive-min-time no longer than the keepalive interval of the clients, or increase that interval.',
 		severity: 'warning',
@@ -31,6 +34,7 @@ export const etcdClientTopics = [
 	{
 		id: 'log/authentication-failing',
 		title: 'Authentication or permission checks failed',
+		because: 'etcd does not accept the credentials of a client',
 		remedy: 'Check the user, its password or certificate, and the permissions of its roles.',
 		severity: 'warning',
 		isOfAnyProgram: true,
@@ -39,6 +43,7 @@ export const etcdClientTopics = [
 	{
 		id: 'log/tls-refused',
 		title: 'TLS connections were rejected',
+		because: 'TLS connections of {0} fail',
 		remedy:
 			'Check the error in the log line: an expired certificate, a different CA or plain HTTP. EOF alone is usually the health check of a load balancer.',
 		severity: 'warning',

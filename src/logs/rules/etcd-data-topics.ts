@@ -11,6 +11,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/raft-broken',
 		title: 'Raft state of a member is inconsistent',
+		because: 'the Raft state of {0} is inconsistent',
 		remedy:
 			'Do not restart the member with these files, and keep them. If the other members have quorum, run `quorum member replace NAME`. Otherwise, run `quorum recover assess --hosts hosts.json`.',
 		severity: 'error',
@@ -19,6 +20,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/wal-damaged',
 		title: 'WAL could not be read',
+		because: '{0} cannot read its WAL',
 		remedy:
 			'If the other members have quorum, run `quorum member replace NAME`. Do not delete WAL files. After a repair, check the disk.',
 		severity: 'error',
@@ -27,6 +29,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/snapshot-damaged',
 		title: 'Snapshot could not be read',
+		because: '{0} cannot read its snapshot',
 		remedy:
 			'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
 		severity: 'error',
@@ -35,6 +38,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/database-failing',
 		title: 'Database could not be opened or defragmented',
+		because: '{0} cannot open or defragment its database',
 		remedy:
 			'Make sure that no other etcd process uses the data directory. If none does, check the disk, and run `quorum member replace NAME`.',
 		severity: 'error',
@@ -43,6 +47,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/disk-full',
 		title: 'Disk is full',
+		because: '{0} cannot allocate space on its disk',
 		remedy:
 			'Free disk space, or move the data directory to a larger disk, before you start etcd again. Do not delete files in the data directory.',
 		severity: 'error',
@@ -52,6 +57,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/space-exhausted',
 		title: 'Space quota was exceeded',
+		because: 'etcd rejects writes because of its space quota or another alarm',
 		remedy:
 			'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
 		severity: 'error',
@@ -62,6 +68,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/quota-doubtful',
 		title: 'Space quota is disabled or above the maximum',
+		because: 'the space quota of {0} is disabled or above the maximum',
 		remedy:
 			'Set --quota-backend-bytes on every member to 8589934592 (8 GiB) or less. Restart one member at a time, and only while the cluster tolerates a failure.',
 		severity: 'warning',
@@ -70,6 +77,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/compaction-failing',
 		title: 'Compaction failed',
+		because: '{0} cannot compact its history',
 		remedy:
 			'Check the error in the log line and the disk. Without compaction, the database grows until it reaches its quota.',
 		severity: 'warning',
@@ -78,6 +86,7 @@ export const etcdDataTopics = [
 	{
 		id: 'log/data-corrupt',
 		title: 'Members have different data',
+		because: 'the members of etcd have different data',
 		remedy:
 			'Stop writes if possible. Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. Do not disarm the alarm first.',
 		severity: 'error',
@@ -94,6 +103,8 @@ export const etcdDataTopics = [
 	{
 		id: 'log/forced-new-cluster',
 		title: 'etcd was started with --force-new-cluster',
+		because: '{0} was started with --force-new-cluster',
+		isUrgent: true,
 		remedy:
 			'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, add them with `quorum member add NAME PEER-URL`.',
 		severity: 'warning',

@@ -7,6 +7,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/snapshot-transfer',
 		title: 'Snapshot transfer between members was slow or failed',
+		because: 'a snapshot does not reach another member in time',
 		remedy:
 			'Check the network between the members and their disks. A member that cannot receive a snapshot cannot catch up.',
 		severity: 'warning',
@@ -16,6 +17,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/leader-changes',
 		title: 'Leader changed',
+		because: 'the leader of etcd has changed',
 		remedy: 'Check disk latency, CPU and network of the former leader shortly before each change.',
 		severity: 'warning',
 		isTransient: true,
@@ -25,6 +27,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/no-leader',
 		title: 'Cluster had no leader',
+		because: 'etcd has no leader',
 		remedy:
 			'Make sure that a majority of the members is running and that they can reach each other. Then check disk and network latency at these times.',
 		severity: 'error',
@@ -44,6 +47,8 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/peer-lost',
 		title: 'Connection between members was lost',
+		because: '{0} has lost the connection to a peer',
+		isUrgent: true,
 		remedy:
 			'Check the error in the log line: a member that is down, a firewall or a certificate. Then check the network.',
 		severity: 'warning',
@@ -55,6 +60,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/clock-drift',
 		title: 'Clock difference between members is too high',
+		because: 'the clocks of {0} and a peer differ',
 		remedy: 'Run a time synchronization service (NTP) on every node.',
 		severity: 'warning',
 	},
@@ -62,6 +68,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/network-overloaded',
 		title: 'Raft messages were dropped',
+		because: '{0} drops Raft messages that it cannot deliver in time',
 		remedy: 'Check the bandwidth between the members, and look for a member that receives messages too slowly.',
 		severity: 'warning',
 		isSymptom: true,
@@ -70,6 +77,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/removed-member-running',
 		title: 'Removed member is still running',
+		because: 'a member that was removed from the cluster still runs',
 		remedy:
 			'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`. To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
 		severity: 'error',
@@ -78,6 +86,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/clusters-mixed',
 		title: 'Cluster ID or member ID mismatch between members',
+		because: 'the members do not agree on the ID of the cluster or of a member',
 		remedy:
 			'Compare --initial-cluster, --initial-cluster-token and the peer URLs. One member uses an address or a data directory of another.',
 		severity: 'error',
@@ -86,6 +95,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/joining-failed',
 		title: 'New member could not reach the existing members',
+		because: '{0} cannot reach another member',
 		remedy: 'Check the peer URLs, the firewall and the certificates between the new member and its peers.',
 		severity: 'error',
 		isTransient: true,
@@ -96,6 +106,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/not-published',
 		title: 'Member could not publish itself to the cluster',
+		because: '{0} cannot write to the cluster, so its start does not finish',
 		remedy: 'Start a majority of the members. The member then continues automatically.',
 		severity: 'error',
 		isTransient: true,
@@ -114,6 +125,7 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/reconfiguration-refused',
 		title: 'Membership change was rejected',
+		because: 'etcd refuses to change its members',
 		remedy:
 			'Start the members that are down, then try again. For a member that is lost, run `quorum member replace NAME` before you add others.',
 		severity: 'warning',

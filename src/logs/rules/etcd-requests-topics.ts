@@ -5,6 +5,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/slow-disk',
 		title: 'Disk was too slow for etcd',
+		because: 'the disk or the CPU of {0} is too slow for etcd',
 		remedy:
 			'Use a dedicated local SSD for etcd. Until then, find other processes that write to the disk. If this member is the leader, run `quorum move-leader`.',
 		severity: 'warning',
@@ -13,6 +14,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/slow-requests',
 		title: 'Requests were slow',
+		because: 'etcd needs too long to apply requests',
 		remedy:
 			'Check the key ranges in the log lines. Use pagination for large lists, and check whether disk or CPU was busy at these times.',
 		severity: 'warning',
@@ -23,6 +25,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/reads-waiting',
 		title: 'Linearizable reads waited for the leader',
+		because: 'linearizable reads wait for the leader',
 		remedy: 'Check the network to the leader and the load on the leader at these times.',
 		severity: 'warning',
 		isTransient: true,
@@ -32,6 +35,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/requests-failing',
 		title: 'Invalid requests were rejected',
+		because: 'etcd rejects requests of a client',
 		remedy:
 			'Check the client that sends them. Use smaller values and fewer operations per transaction, and restart lists after a compaction.',
 		severity: 'warning',
@@ -42,6 +46,8 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/health-failing',
 		title: 'Health checks failed',
+		because: 'the health checks of etcd fail',
+		isUrgent: true,
 		remedy: 'Check the other log lines from the same time. The kubelet restarts a member whose health check fails.',
 		severity: 'warning',
 		isTransient: true,
@@ -52,6 +58,7 @@ export const etcdRequestTopics = [
 	{
 		id: 'log/file-descriptors',
 		title: 'File descriptor limit is too low or almost reached',
+		because: '{0} has too few free file descriptors',
 		remedy: 'Raise LimitNOFILE of the systemd service or the limit of the container.',
 		severity: 'warning',
 		isOfAnyProgram: true,

@@ -5,6 +5,7 @@ export const etcdVersionTopics = [
 	{
 		id: 'log/versions-incompatible',
 		title: 'Member versions are not compatible',
+		because: 'the members run etcd versions that are not compatible',
 		remedy:
 			'Bring all members to the same minor version, one minor version at a time. Restart one member at a time, and only while the cluster tolerates a failure.',
 		severity: 'error',
@@ -13,6 +14,7 @@ export const etcdVersionTopics = [
 	{
 		id: 'log/member-stores-differ',
 		title: 'Member lists of v2 store and database differ',
+		because: 'the v2 store and the database of {0} list different members',
 		remedy:
 			'Upgrade every member to the latest 3.5 patch release before you upgrade to 3.6, and compare the member lists afterwards. Restart one member at a time, and only while the cluster tolerates a failure.',
 		severity: 'warning',
@@ -21,6 +23,7 @@ export const etcdVersionTopics = [
 	{
 		id: 'log/v2-content',
 		title: 'etcd v2 data blocks the upgrade',
+		because: '{0} has v2 data, which blocks the upgrade',
 		remedy:
 			'Migrate or delete the v2 data with etcd 3.5 or older. Export the keys first: a snapshot does not contain v2 data.',
 		severity: 'error',
@@ -29,6 +32,7 @@ export const etcdVersionTopics = [
 	{
 		id: 'log/version-refused',
 		title: 'etcd rejected the data version or a downgrade',
+		because: 'etcd does not accept the version of its data',
 		remedy:
 			'Start the same version of etcd that wrote the data. To go back to an older minor version, run `etcdctl downgrade enable VERSION` first.',
 		severity: 'error',

@@ -5,6 +5,7 @@ export const programTopics = [
 	{
 		id: 'log/start-refused',
 		title: 'Process did not start because of its configuration',
+		because: '{0} does not start with its configuration',
 		remedy: 'Fix the setting that is named in the log line.',
 		severity: 'error',
 		isOfAnyProgram: true,
@@ -13,6 +14,7 @@ export const programTopics = [
 	{
 		id: 'log/out-of-memory',
 		title: 'Process was killed because memory ran out',
+		because: '{0} was killed because memory ran out',
 		remedy: 'Give the host more memory, or raise the memory limit of the unit. Then check which process uses it.',
 		severity: 'error',
 		isOfAnyProgram: true,
@@ -21,6 +23,7 @@ export const programTopics = [
 	{
 		id: 'log/api-server-unreachable',
 		title: 'Component could not connect to the API server',
+		because: '{0} cannot connect to the API server',
 		remedy:
 			'Check that kube-apiserver is running on the address in the log line: `crictl ps -a --name kube-apiserver`, then its log. Then check the load balancer.',
 		severity: 'error',
@@ -30,6 +33,7 @@ export const programTopics = [
 	{
 		id: 'log/decryption-failing',
 		title: 'API server cannot decrypt stored objects',
+		because: 'the API server cannot decrypt stored objects',
 		remedy:
 			'Add the key or provider that encrypted the objects to the EncryptionConfiguration of every API server again. Do not delete the objects.',
 		severity: 'error',
@@ -39,6 +43,7 @@ export const programTopics = [
 	{
 		id: 'log/webhook-failing',
 		title: 'Admission webhook blocks requests',
+		because: 'an admission webhook blocks requests',
 		remedy: 'Check the pods, the Service and the certificate of the webhook.',
 		severity: 'error',
 		isOfAnyProgram: true,
@@ -47,6 +52,7 @@ export const programTopics = [
 	{
 		id: 'log/manifest-invalid',
 		title: 'Kubelet cannot read a static pod manifest',
+		because: 'the kubelet cannot read a static pod manifest',
 		remedy: 'Correct the file. `quorum lint FILE` shows the line.',
 		severity: 'error',
 		isOfAnyProgram: true,
@@ -55,6 +61,7 @@ export const programTopics = [
 	{
 		id: 'log/runtime-unhealthy',
 		title: 'Container runtime does not respond to the kubelet',
+		because: 'the container runtime does not respond to {0}',
 		remedy: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
 		severity: 'error',
 		isOfAnyProgram: true,
@@ -63,6 +70,7 @@ export const programTopics = [
 	{
 		id: 'log/container-restarting',
 		title: 'Control plane container restarts repeatedly',
+		because: 'a container of the control plane exits again and again',
 		remedy: 'Read the log of the last attempt: `crictl ps -a --name NAME`, then `crictl logs CONTAINER-ID`.',
 		severity: 'error',
 		isOfAnyProgram: true,

@@ -6,6 +6,10 @@ import type { LogDigest } from '../../model/log-facts.ts';
 export interface Topic {
 	readonly id: CheckId;
 	readonly title: string;
+	/** The cause, if no rule says more. `{0}` is the program. Missing if the lines never show a fault. */
+	readonly because?: string;
+	/** As a cause, it needs action now even if it is only a warning. */
+	readonly isUrgent?: true;
 	readonly remedy: string;
 	readonly severity: Severity;
 	/** Replaces `remedy` if the log shows more. */

@@ -1,0 +1,87 @@
+import { t } from '../../base/localize.ts';
+import type { Proposed } from '../../engine/candidate.ts';
+import { manualCause } from '../../engine/cause.ts';
+import { manual, type ManualStep } from '../../model/action.ts';
+import { severities, type Finding } from '../../model/finding.ts';
+import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
+import { isNoise, isRecent, persistentCount } from '../find-reasons.ts';
+import { currentGroups, reasonsOf } from '../log-reasons.ts';
+import { findWriter } from '../log-writer.ts';
+import { matchMessage, nameOf, ownLayerOf } from '../reason.ts';
+import { ruleNamed } from '../rules/lookup.ts';
+import type { Topic } from '../rules/topic.ts';
+import { findTopic, topics } from '../rules/topics.ts';
+import { findingsAbout, findingsIn } from './log-findings.ts';
+
+interface KnownProblem {
+	readonly topic: Topic;
+	readonly because: string;
+	readonly finding: Finding;
+}
+
+/** A log ends with messages that a check knows, with their remedy, and no message says more. */
+export default manualCause({
+	id: 'log/known-problem',
+	title: 'Log shows a known problem',
+	needs: ['logs'],
+	explains: topics.map(({ id }) => id),
+	isFallback: true,
+	*find({ logs }, findings) {
+		const hasReason = logs.some(log => reasonsOf(log).length > 0);
+		const proposedTopics = new Map<Proposed, Topic>();
+		for (const log of logs.filter(each => reasonsOf(each).length === 0)) {
+			const [worst] = currentGroups(log)
+				.flatMap(group => findProblem(log, group, findings) ?? [])
+				.filter(({ topic }) => !(topic.isSymptom && hasReason))
+				.sort(byWeight);
+			if (worst) {
+				const { topic, finding } = worst;
+				const proposed: Proposed<ManualStep> = {
+					because: t(worst.because, nameOf(findWriter(log))),
+					evidence: [finding.message],
+					action: [manual(finding.remedy)],
+					impact: finding.severity === 'error' || topic.isUrgent ? 'redundancy' : 'load',
+					layer: topic.isOfAnyProgram ? ownLayerOf(log.program) : 'etcd',
+					explains: findingsIn(log, findings).filter(({ check }) => check === topic.id),
+					followsFrom: other => proposedTopics.get(other.proposed) === topic,
+				};
+				proposedTopics.set(proposed, topic);
+				yield proposed;
+			}
+		}
+	},
+});
+
+function findProblem(log: LogDigest, group: LogGroup, findings: readonly Finding[]): KnownProblem | undefined {
+	const rule = ruleNamed(group.line);
+	const topic = findTopic(rule?.topic);
+	const [finding] = findingsAbout(log, [group], findings);
+	// A rule with a lower severity is for a harmless line of its topic.
+	const isHarmless = rule?.severity !== undefined && rule.severity !== 'error' && rule.severity !== topic?.severity;
+	if (topic?.because === undefined || !finding || isHarmless || !isOpen(log, group)) {
+		return undefined;
+	}
+	// A program that works also logs some warnings.
+	const persists = !topic.isSymptom && group.count >= persistentCount;
+	return finding.severity === 'error' || !log.isRunning || persists
+		? { topic, because: topic.because, finding }
+		: undefined;
+}
+
+/** The lines are among the last ones, not those of a shutdown, and were not already judged as a reason. */
+function isOpen({ tail = [], program, ending }: LogDigest, { line }: LogGroup): boolean {
+	const index = tail.findLastIndex(({ group }) => group === line);
+	const text = tail[index]?.text;
+	if (text === undefined || ending === 'signal' || ending === 'success') {
+		return false;
+	}
+	return isRecent(tail, index) && !isNoise(text) && matchMessage(text, { program }) === undefined;
+}
+
+/** Errors first, and a fault before a symptom. */
+function byWeight(a: KnownProblem, b: KnownProblem): number {
+	return (
+		severities.indexOf(a.finding.severity) - severities.indexOf(b.finding.severity) ||
+		Number(a.topic.isSymptom === true) - Number(b.topic.isSymptom === true)
+	);
+}
