@@ -84,22 +84,8 @@ export function joinWrapped(lines: readonly CopiedLine[]): CopiedLine[] {
 	if (width < narrowest || width > widest) {
 		return [...lines];
 	}
-	const breaks = new Set<CopiedLine>();
-	const widths: number[] = [];
-	let first: CopiedLine | undefined;
-	for (const [index, line] of lines.entries()) {
-		const before = lines[index - 1];
-		if (first && before && continues(line.text, before, first.text, width)) {
-			breaks.add(line);
-			widths.push(before.width);
-		} else {
-			first = line;
-		}
-	}
-	// A terminal drops a space in its last column.
-	const isCut =
-		widths.every(each => each >= width - 2) && widths.filter(each => each === width).length * 2 > widths.length;
-	const isSure = (widths.length > 1 && (isCut || width <= 132)) || usualWidths.has(width) || usualWidths.has(width - 2);
+	const breaks = findBreaks(lines, width);
+	const { isCut, isSure } = judgeBreaks([...breaks.values()], width);
 	const joined: CopiedLine[] = [];
 	for (const [index, line] of lines.entries()) {
 		const [last, before] = [joined.at(-1), lines[index - 1]];
@@ -112,6 +98,32 @@ export function joinWrapped(lines: readonly CopiedLine[]): CopiedLine[] {
 		}
 	}
 	return joined;
+}
+
+/** The lines that can continue the one before, with the width of that one. */
+function findBreaks(lines: readonly CopiedLine[], width: number): Map<CopiedLine, number> {
+	const breaks = new Map<CopiedLine, number>();
+	let first: CopiedLine | undefined;
+	for (const [index, line] of lines.entries()) {
+		const before = lines[index - 1];
+		if (first && before && continues(line.text, before, first.text, width)) {
+			breaks.set(line, before.width);
+		} else {
+			first = line;
+		}
+	}
+	return breaks;
+}
+
+/** `isCut`: the lines were broken at a column, not between words. `isSure`: they are not long by chance. */
+function judgeBreaks(widths: readonly number[], width: number): { readonly isCut: boolean; readonly isSure: boolean } {
+	// A terminal drops a space in its last column.
+	const isCut =
+		widths.every(each => each >= width - 2) && widths.filter(each => each === width).length * 2 > widths.length;
+	return {
+		isCut,
+		isSure: (widths.length > 1 && (isCut || width <= 132)) || usualWidths.has(width) || usualWidths.has(width - 2),
+	};
 }
 
 /** In a journal every line has a prefix. An open quote goes on in the next line, and so does the error that ends a command. */
