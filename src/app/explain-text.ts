@@ -10,7 +10,13 @@ import { digestCopied } from '../logs/log-of.ts';
 import { programOfLines } from '../logs/programs.ts';
 import type { Finding } from '../model/finding.ts';
 import type { LogDigest } from '../model/log-facts.ts';
-import { judge, judgeFiles, type JudgedFiles, type JudgeOptions } from '../storage/inspect/inspect-report.ts';
+import {
+	judge,
+	judgeFiles,
+	prepareFiles,
+	type JudgedFiles,
+	type JudgeOptions,
+} from '../storage/inspect/inspect-report.ts';
 import { importForeign } from './runs/import.ts';
 
 export type ExplainOptions = Pick<JudgeOptions, 'settings' | 'targets' | 'now'>;
@@ -35,7 +41,7 @@ export function explainText(text: string, name: string, options: ExplainOptions)
 		options,
 		reports,
 	);
-	return together(judge([], log ? [log] : [], options), reports);
+	return together(judge(prepareFiles([], log ? [log] : []), options), reports);
 }
 
 /** The same for files, folders and standard input, which can also be etcd's own files. */
@@ -45,7 +51,10 @@ export async function explainFiles(
 	signal: AbortSignal,
 ): Promise<JudgedFiles> {
 	const reports: Report[] = [];
-	const judged = await judgeFiles(paths, options, signal, (lines, name) => readText(lines, name, options, reports));
+	const judged = await judgeFiles(paths, options, signal, {
+		read: (lines, name) => readText(lines, name, options, reports),
+		judge,
+	});
 	return { ...judged, report: together(judged.report, reports) };
 }
 

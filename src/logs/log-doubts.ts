@@ -3,9 +3,29 @@ import { wholeMessage } from '../base/whole-message.ts';
 import type { LogDigest } from '../model/log-facts.ts';
 import { nameOfLog } from './log-name.ts';
 
+/** Logs of which the ending and the last errors are quoted. */
+const maxQuoted = 5;
+
+/** Quorum knows no line by which these show that they work. */
+const addOns: ReadonlySet<string | undefined> = new Set([undefined, 'coredns', 'flannel', 'kube-proxy']);
+
 /** A text is healthy only if its program is known, and runs or ended successfully. Otherwise, these say what it shows. */
 export function findDoubts(logs: readonly LogDigest[]): string[] {
-	return logs.filter(log => !showsHealth(log)).flatMap(notesOn);
+	const doubtful = logs.filter(log => !showsHealth(log));
+	const more = doubtful.length - maxQuoted;
+	return more > 1
+		? [...doubtful.slice(0, maxQuoted).flatMap(notesOn), t('{0} more logs do not show that their program runs.', more)]
+		: doubtful.flatMap(notesOn);
+}
+
+/** Beside the logs of a working cluster, a folder has some that say nothing about it: of add-ons, and of other software. */
+export function findQuietLogs(logs: readonly LogDigest[]): LogDigest[] {
+	return logs.some(showsHealth) ? logs.filter(log => !showsHealth(log) && isQuiet(log)) : [];
+}
+
+function isQuiet({ program, ending, unread, tail = [], lastErrors = [] }: LogDigest): boolean {
+	const endsWithError = lastErrors.some(({ lineNumber }) => lineNumber === tail.at(-1)?.lineNumber);
+	return addOns.has(program) && ending === undefined && unread === undefined && !endsWithError;
 }
 
 function showsHealth({ program, isRunning, ending }: LogDigest): boolean {
@@ -27,13 +47,22 @@ function endingOf({ document, program, ending, foreign, lines }: LogDigest): str
 	if (foreign >= lines) {
 		return t('{0} is not an etcd file and contains no log lines of etcd or Kubernetes.', name);
 	}
+	if (program === undefined) {
+		return describeUnknown(name, ending);
+	}
 	if (ending === 'error') {
-		return t('{0}: {1} ended with an error.', name, program ?? t('the component'));
+		return t('{0}: {1} ended with an error.', name, program);
 	}
-	if (ending === 'signal') {
-		return t('{0}: {1} was stopped by a signal.', name, program ?? t('the component'));
-	}
-	return program === undefined
-		? t('{0}: it is not known which program wrote this.', name)
+	return ending === 'signal'
+		? t('{0}: {1} was stopped by a signal.', name, program)
 		: t('{0} does not show whether {1} runs or how it ended.', name, program);
+}
+
+function describeUnknown(name: string, ending: LogDigest['ending']): string {
+	if (ending === 'error') {
+		return t('{0}: its program ended with an error.', name);
+	}
+	return ending === 'signal'
+		? t('{0}: its program was stopped by a signal.', name)
+		: t('{0}: it is not known which program wrote this.', name);
 }

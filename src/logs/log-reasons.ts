@@ -1,6 +1,7 @@
 import type { LogDigest, LogGroup, LogMessage } from '../model/log-facts.ts';
 import { findReasons, recentMs, type FoundReason } from './find-reasons.ts';
 import { kubectlRowIn } from './kubectl-rows.ts';
+import { findWriter } from './log-writer.ts';
 import { recoveredAt } from './recovery.ts';
 import { rowReasons } from './row-reasons.ts';
 
@@ -17,14 +18,14 @@ export function reasonsOf(log: LogDigest): FoundReason[] {
 }
 
 function search(log: LogDigest): FoundReason[] {
-	const { tail = messagesOfGroups(log), program, ending, lines } = log;
+	const { tail = messagesOfGroups(log), ending, lines } = log;
 	// A later file of this log has a successful start.
 	if (tail.every(({ isBeforeStart }) => isBeforeStart)) {
 		return [];
 	}
 	const isPaste = lines <= excerptLines;
 	const hasStarted = tail.some(({ phase }) => phase === 'ready');
-	const reasons = findReasons(tail, { program, isMixed: isPaste, isExcerpt: isPaste && !hasStarted });
+	const reasons = findReasons(tail, { ...findWriter(log), isMixed: isPaste, isExcerpt: isPaste && !hasStarted });
 	const current = reasons.filter(({ messages, isFatal }) => {
 		const groups = groupsWith(log, messages);
 		const hasRecovered = groups.length > 0 && groups.every(group => recoveredAt(log, group) !== undefined);

@@ -12,6 +12,7 @@ import { FolderError, resolveLink, walkFolder } from '../base/node/walk-folder.t
 import { isText, packingOf } from '../base/packed-form.ts';
 import { parseLogLine } from './log-line.ts';
 import { standardInput } from './log-name.ts';
+import { withoutCopies } from './pod-log-path.ts';
 
 /** Whether a path can be a log by its content: text, or compressed and not unpacked by `unpackLogs`. */
 export function hasLogContent(path: string): boolean {
@@ -58,7 +59,7 @@ export async function unpackLogs(
 	const unpacked = await unpackFiles(packed, wants, options);
 	const { log = [], text = [], other = [] } = Object.groupBy(unpacked.files, each => kinds.get(each.path) ?? 'text');
 	const pathsOf = (files: UnpackedFiles['files']): string[] => files.map(each => each.path).sort();
-	return { ...unpacked, logs: pathsOf(log), texts: pathsOf([...log, ...text]), others: other };
+	return { ...unpacked, logs: withoutCopies(pathsOf(log)), texts: pathsOf([...log, ...text]), others: other };
 }
 
 function isLog({ name, head }: PlainFile): boolean {
@@ -78,7 +79,7 @@ export async function logsBelow(folder: string, signal: AbortSignal): Promise<st
 	if (readHead(folder) !== undefined || folder === standardInput) {
 		return [];
 	}
-	const named: string[] = [];
+	const [files, links]: [string[], string[]] = [[], []];
 	try {
 		for await (const { path, entry } of walkFolder(folder, { signal })) {
 			// The folder `member` can be a link to another disk.
@@ -86,7 +87,7 @@ export async function logsBelow(folder: string, signal: AbortSignal): Promise<st
 				return [];
 			}
 			if (isLogName(entry.name)) {
-				named.push(path);
+				(entry.isSymbolicLink() ? links : files).push(path);
 			}
 		}
 	} catch (error) {
@@ -96,12 +97,15 @@ export async function logsBelow(folder: string, signal: AbortSignal): Promise<st
 		}
 		throw error;
 	}
-	const haveLines = await Promise.all(named.map(path => hasLines(path, folder)));
-	return named.filter((_path, index) => haveLines[index]).sort();
+	// Of several paths to one file, the last remains: its own.
+	const named = withoutCopies([...links, ...files]);
+	const byFile = new Map(await Promise.all(named.map(async path => [await findFile(path, folder), path] as const)));
+	byFile.delete(undefined);
+	return [...byFile.values()].sort();
 }
 
-/** False for links to folders, and to logs of deleted containers. */
-async function hasLines(path: string, folder: string): Promise<boolean> {
+/** Undefined for links to folders, and to logs of deleted containers. */
+async function findFile(path: string, folder: string): Promise<string | undefined> {
 	const target = await resolveLink(path, folder);
 	if (target?.kind === 'other') {
 		throw new ReadError(path, new Error(t('not a regular file')));
@@ -112,7 +116,7 @@ async function hasLines(path: string, folder: string): Promise<boolean> {
 			new Error(t('it is a link to {0}, outside the directory. To read it, name the file itself.', target.path)),
 		);
 	}
-	return target?.kind === 'file';
+	return target?.kind === 'file' ? target.path : undefined;
 }
 
 /** Reads a log in batches of lines, with limited memory. */

@@ -100,7 +100,7 @@ function reasonOfRule(
 ): KeyedReason {
 	const isOwn = isWrittenBy(rule, writer.program);
 	const program = isOwn ? writer.program : (rule.components?.[0] ?? writer.program);
-	const name = nameOf(isOwn ? writer : { program });
+	const name = nameOf(isOwn || writer.program === undefined ? { program, name: writer.name } : { program });
 	const below = rule.layer === 'host' ? undefined : hostReasonIn(found, { program, name });
 	if (below) {
 		return { ...below, line: message };

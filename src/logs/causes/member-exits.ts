@@ -87,6 +87,10 @@ function findExplained({ log, reason, rule, messages, isFatal }: ReasonInLog, fi
 }
 
 function isSame(a: ReasonInLog, b: ReasonInLog): boolean {
+	if (a.log.program === undefined && b.log.program === undefined && !a.rule && a.reason.address !== undefined) {
+		// Many pods can have the same error with one server.
+		return a.reason.id === b.reason.id && a.reason.address === b.reason.address;
+	}
 	// Each member calls itself "this member".
 	return a.reason.key === b.reason.key && b.log.program !== 'etcd';
 }

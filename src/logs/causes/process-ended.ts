@@ -3,6 +3,7 @@ import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { manual } from '../../model/action.ts';
 import { currentGroups, textsOf } from '../log-reasons.ts';
+import { findWriter } from '../log-writer.ts';
 import { nameOf, ownLayerOf } from '../reason.ts';
 import { findingsIn } from './log-findings.ts';
 
@@ -33,11 +34,12 @@ export default manualCause({
 				.at(-1);
 			const own = findingsIn(log, findings);
 			if (last && own[0]) {
+				const writer = findWriter(log);
 				const text = textsOf(last).at(-1) ?? last.line;
 				yield {
 					because: t(
 						'{0} stopped: {1}',
-						log.program === undefined ? t('the process') : nameOf({ program: log.program }),
+						writer.program === undefined ? (writer.name ?? t('the process')) : nameOf(writer),
 						wholeMessage(withoutWrappers(text)).replace(/\.$/, ''),
 					),
 					evidence: [text],

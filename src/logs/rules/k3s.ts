@@ -14,9 +14,18 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 		},
 		{
 			id: 'k3s-server-unreachable',
-			pattern: /failed to get CA certs.{0,200}(https:\/\/[^\s/"\\]+)\/cacerts\\?"?: (.*)/,
+			pattern: /failed to get CA certs.{0,200}(https:\/\/[^\s/"\\]+)\/cacerts\\?"?: ((?:[^"\\]|"[^"]*")*)/,
 			because: '{0} cannot reach {1}: {2}',
 			remedy: 'Check `server` in the configuration, whether that server runs, and the firewall.',
+			variants: [
+				{
+					// An agent reaches its servers through a load balancer of its own.
+					id: 'k3s-balancer-without-server',
+					pattern: /https:\/\/(?:127\.0\.0\.1|\[::1\]):6444\/cacerts/,
+					because: 'the load balancer of {0} on this node reaches no server',
+					remedy: 'Check `server` in the configuration, whether that server runs, and the firewall.',
+				},
+			],
 		},
 		{
 			id: 'k3s-setting-differs',

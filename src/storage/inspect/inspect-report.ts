@@ -4,26 +4,25 @@ import { hasLogContent, isEmpty, isLogName } from '../../logs/log-source.ts';
 import { diskChecks } from '../checks/index.ts';
 import { logCauses } from '../../logs/causes.ts';
 import { logChecks } from '../../logs/checks/index.ts';
-import type { CheckSettings } from '../../engine/check.ts';
+import type { Cause } from '../../engine/cause.ts';
+import type { Check, CheckSettings } from '../../engine/check.ts';
 import { diagnose, type Report } from '../../engine/diagnose.ts';
 import { compareDisks, type DiskComparison } from '../analysis/disk-comparison.ts';
 import { diskLabel } from '../analysis/disks.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
-import type { Targets } from '../../model/facts.ts';
+import type { Facts, Targets } from '../../model/facts.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { jsonReportOf } from '../../report/json.ts';
 import { toFindingsText } from '../../report/text.ts';
 import { t } from '../../base/localize.ts';
 import { cardText, jsonLine } from './inspect-text.ts';
-import { diskOf } from './disk-of.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { digestLines, readLog } from '../../logs/log-of.ts';
-import { findDoubts } from '../../logs/log-doubts.ts';
-import { storedHash } from './stored-database.ts';
+import { findDoubts, findQuietLogs } from '../../logs/log-doubts.ts';
+import { readDisks, type ReadOptions } from './read-disks.ts';
 import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
-import { Target } from './target.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
 import { acrossRotations } from '../../logs/rotated-logs.ts';
 import { withSkipped } from '../../engine/report.ts';
@@ -32,14 +31,31 @@ import { openInputs } from './open-inputs.ts';
 
 export { targetVersion } from '../../config/lint/target-version.ts';
 
-export interface JudgeOptions {
+export interface JudgeOptions extends ReadOptions {
 	readonly settings: CheckSettings;
 	/** Version of etcd that will use the files. */
 	readonly targets: Targets;
 	readonly now: number;
-	readonly walDir?: string;
-	readonly onRead?: (bytes: number) => void;
 }
+
+/** The facts of files, and what the engine needs to judge them. */
+export interface PreparedFiles {
+	readonly facts: Pick<Facts, 'disks' | 'logs'>;
+	readonly checks: readonly Check[];
+	readonly causes: readonly Cause[];
+	readonly notes: readonly string[];
+	readonly doubts: readonly string[];
+}
+
+/** Reads short texts, which can contain more than logs, and judges that together with the files. */
+export interface TextReader {
+	/** Returns the part that is a log, if any. */
+	read(lines: readonly string[], name: string): LogDigest | undefined;
+	judge(files: PreparedFiles, options: JudgeOptions): Report;
+}
+
+/** With more logs, the text has one line about all of them, and one entry for each check. */
+const maxListedLogs = 3;
 
 /** Facts and problems of members' files and logs. */
 export interface JudgedFiles {
@@ -50,12 +66,12 @@ export interface JudgedFiles {
 	readonly report: Report;
 }
 
-/** Reads the files or logs at each path, then checks each one and compares them. Changes nothing. `readText` reads a short text. */
+/** Reads the files or logs at each path, then checks each one and compares them. Changes nothing. */
 export async function judgeFiles(
 	given: readonly string[],
 	options: JudgeOptions,
 	signal: AbortSignal,
-	readText: (lines: readonly string[], name: string) => LogDigest | undefined = digestLines,
+	reader: TextReader = { read: digestLines, judge },
 ): Promise<JudgedFiles> {
 	using inputs = await openInputs(given, signal, options.onRead);
 	using wal = options.walDir === undefined ? undefined : await openEtcdPath(options.walDir, signal, options.onRead);
@@ -68,7 +84,7 @@ export async function judgeFiles(
 	const logs: LogDigest[] = [];
 	for (const path of paths.filter(isLog)) {
 		const read = await readLog(path, signal, options.onRead);
-		const log = Array.isArray(read) ? readText(read, path) : read;
+		const log = Array.isArray(read) ? reader.read(read, path) : read;
 		if (log) {
 			logs.push(log);
 		}
@@ -79,11 +95,19 @@ export async function judgeFiles(
 		...logs.flatMap(log => log.unread ?? []),
 		...disks.flatMap(disk => disk.unread.map(each => each.reason)),
 	];
+	const current = acrossRotations(logs);
+	// The user expects an answer about a file that they name.
+	const quiet = findQuietLogs(current)
+		.map(({ document }) => document)
+		.filter(path => !given.includes(path));
 	return {
 		disks,
 		logs,
 		rows: [...disks.map(summaryRow), ...logs.map(logRow)],
-		report: withSkipped(judge(disks, acrossRotations(logs), options), [...inputs.skipped, ...unread]),
+		report: withSkipped(reader.judge(prepareFiles(disks, current, new Set(quiet)), options), [
+			...inputs.skipped,
+			...unread,
+		]),
 	};
 }
 
@@ -107,9 +131,12 @@ export function judgedText({ rows, disks, logs, report }: JudgedFiles, details =
 	const ofDisks = disks.map((disk, index) =>
 		cardText(summary.columns(), rows.length > 1 ? { path: disk.document, ...rows[index] } : (rows[index] ?? {})),
 	);
-	const ofLogs = logs.map(log => cardText(logColumns(), { ...logRow(log), log: nameOfLog(log.document) }));
+	const isBrief = !details && logs.length > maxListedLogs;
+	const ofLogs = isBrief
+		? [`${t('Read {0} logs. Use --details to list them, and all findings.', logs.length)}\n`]
+		: logs.map(log => cardText(logColumns(), { ...logRow(log), log: nameOfLog(log.document) }));
 	const comparison = disks.length > 1 ? [comparisonText(compareDisks(disks))] : [];
-	return [...ofDisks, ...comparison, toFindingsText(report, { details }), ...ofLogs].join('\n');
+	return [...ofDisks, ...comparison, toFindingsText(report, { details, isBrief }), ...ofLogs].join('\n');
 }
 
 /** The ranking for a recovery, best first, with obstacles. */
@@ -136,31 +163,30 @@ export function judgedJson({ rows, disks, report }: JudgedFiles, quorum: string)
 	return [...rows.map(jsonLine), jsonLine({ report: jsonReportOf(report, quorum), ...comparison })].join('');
 }
 
-/** The facts without checks. */
-export async function readDisks(
-	paths: readonly string[],
-	signal: AbortSignal,
-	{ walDir, onRead }: Pick<JudgeOptions, 'walDir' | 'onRead'> = {},
-): Promise<MemberDisk[]> {
-	const disks: MemberDisk[] = [];
-	for (const path of paths) {
-		disks.push(await withTarget(path, walDir, onRead, target => diskOf(target, signal)));
-	}
-	return withHashes(disks, signal, onRead);
+/** Only the checks that apply to the given kinds of files. `quiet` logs need not show that their program runs. */
+export function prepareFiles(
+	disks: readonly MemberDisk[],
+	given: readonly LogDigest[],
+	quiet: ReadonlySet<string> = new Set(),
+): PreparedFiles {
+	const read = given.filter(({ document, foreign, lines }) => foreign < lines || !quiet.has(document));
+	const { logs = [] } = withoutSecrets({ facts: { logs: read }, gaps: {} }).facts;
+	const ofQuiet =
+		quiet.size > 0
+			? [t('Logs that do not show whether their program runs: {0} of {1}.', quiet.size, given.length)]
+			: [];
+	return {
+		facts: { disks, logs },
+		checks: [...(disks.length > 0 ? diskChecks : []), ...(logs.length > 0 ? logChecks : [])],
+		causes: logCauses,
+		notes: [...notesOn(disks), ...ofQuiet],
+		doubts: findDoubts(logs.filter(({ document }) => !quiet.has(document))),
+	};
 }
 
-/** Runs only the checks that apply to the given kinds of files. */
-export function judge(
-	disks: readonly MemberDisk[],
-	logs: readonly LogDigest[],
-	{ settings, targets, now }: JudgeOptions,
-): Report {
-	const checks = [...(disks.length > 0 ? diskChecks : []), ...(logs.length > 0 ? logChecks : [])];
-	const names = new Set(disks.map(({ clusterId }) => clusterId).filter(id => id !== undefined));
-	const { facts } = withoutSecrets({ facts: { logs }, gaps: {} });
-	const doubts = findDoubts(facts.logs ?? []);
-	const about = { name: [...names].join(', '), takenAt: now, notes: notesOn(disks), causes: logCauses, doubts };
-	return diagnose(checks, { facts: { now, disks, ...facts, targets }, gaps: {} }, settings, about);
+export function judge({ facts, checks, ...about }: PreparedFiles, { settings, targets, now }: JudgeOptions): Report {
+	const name = [...new Set(facts.disks.flatMap(({ clusterId }) => clusterId ?? []))].join(', ');
+	return diagnose(checks, { facts: { ...facts, now, targets }, gaps: {} }, settings, { ...about, name, takenAt: now });
 }
 
 function notesOn(disks: readonly MemberDisk[]): string[] {
@@ -169,46 +195,6 @@ function notesOn(disks: readonly MemberDisk[]): string[] {
 		.map(({ document }) =>
 			t('{0}: etcd wrote to its files while they were being read. The data shown may be inconsistent.', document),
 		);
-}
-
-/** Adds hashes at the newest revision that all databases have. */
-async function withHashes(
-	disks: readonly MemberDisk[],
-	signal: AbortSignal,
-	onRead: JudgeOptions['onRead'],
-): Promise<MemberDisk[]> {
-	const databases = disks.map(({ database }) => database).filter(database => database !== undefined);
-	const revision = Math.min(...databases.map(database => database.revision));
-	const isCompacted = databases.some(({ compactRevision }) => compactRevision > revision);
-	if (databases.length < 2 || isCompacted) {
-		return [...disks];
-	}
-	const hashed: MemberDisk[] = [];
-	for (const disk of disks) {
-		const { document, database } = disk;
-		hashed.push(
-			database ? { ...disk, database: { ...database, hash: await hashOf(document, revision, signal, onRead) } } : disk,
-		);
-	}
-	return hashed;
-}
-
-function hashOf(path: string, revision: number, signal: AbortSignal, onRead: JudgeOptions['onRead']) {
-	return withTarget(path, undefined, onRead, target => storedHash(target, revision, signal));
-}
-
-async function withTarget<T>(
-	path: string,
-	walDir: string | undefined,
-	onRead: JudgeOptions['onRead'],
-	work: (target: Target) => Promise<T>,
-): Promise<T> {
-	const target = new Target(path, walDir, onRead);
-	try {
-		return await work(target);
-	} finally {
-		target.close();
-	}
 }
 
 /** A damaged file of etcd can look like text, so its name decides first. */

@@ -13,7 +13,7 @@ import { certificateOf, parsePem } from '../../../net/certificates.ts';
 import type { HostSecrets } from '../../../net/ssh/ssh-host.ts';
 import { UnreachableError } from '../../../net/ssh/ssh.ts';
 import { isLogIncomplete } from '../../../storage/analysis/disk-comparison.ts';
-import { readDisks } from '../../../storage/inspect/inspect-report.ts';
+import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
 import { askMembers } from './ask-members.ts';
 

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../../base/errors.ts';
-import { readDisks } from '../../../storage/inspect/inspect-report.ts';
+import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision } from '../../recovery/decide.ts';
 import { isHostOf } from '../../recovery/stored-members.ts';

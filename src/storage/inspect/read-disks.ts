@@ -1,0 +1,62 @@
+import type { MemberDisk } from '../../model/disk-facts.ts';
+import { diskOf } from './disk-of.ts';
+import { storedHash } from './stored-database.ts';
+import { Target } from './target.ts';
+
+export interface ReadOptions {
+	readonly walDir?: string;
+	readonly onRead?: (bytes: number) => void;
+}
+
+/** The facts without checks. */
+export async function readDisks(
+	paths: readonly string[],
+	signal: AbortSignal,
+	{ walDir, onRead }: ReadOptions = {},
+): Promise<MemberDisk[]> {
+	const disks: MemberDisk[] = [];
+	for (const path of paths) {
+		disks.push(await withTarget(path, walDir, onRead, target => diskOf(target, signal)));
+	}
+	return withHashes(disks, signal, onRead);
+}
+
+/** Adds hashes at the newest revision that all databases have. */
+async function withHashes(
+	disks: readonly MemberDisk[],
+	signal: AbortSignal,
+	onRead: ReadOptions['onRead'],
+): Promise<MemberDisk[]> {
+	const databases = disks.map(({ database }) => database).filter(database => database !== undefined);
+	const revision = Math.min(...databases.map(database => database.revision));
+	const isCompacted = databases.some(({ compactRevision }) => compactRevision > revision);
+	if (databases.length < 2 || isCompacted) {
+		return [...disks];
+	}
+	const hashed: MemberDisk[] = [];
+	for (const disk of disks) {
+		const { document, database } = disk;
+		hashed.push(
+			database ? { ...disk, database: { ...database, hash: await hashOf(document, revision, signal, onRead) } } : disk,
+		);
+	}
+	return hashed;
+}
+
+function hashOf(path: string, revision: number, signal: AbortSignal, onRead: ReadOptions['onRead']) {
+	return withTarget(path, undefined, onRead, target => storedHash(target, revision, signal));
+}
+
+async function withTarget<T>(
+	path: string,
+	walDir: string | undefined,
+	onRead: ReadOptions['onRead'],
+	work: (target: Target) => Promise<T>,
+): Promise<T> {
+	const target = new Target(path, walDir, onRead);
+	try {
+		return await work(target);
+	} finally {
+		target.close();
+	}
+}
