@@ -30,13 +30,16 @@ export default manualCause({
 		const hasReason = logs.some(log => reasonsOf(log).length > 0);
 		const proposedTopics = new Map<Proposed, Topic>();
 		for (const log of logs.filter(each => reasonsOf(each).length === 0)) {
-			const [worst] = currentGroups(log)
+			const current = currentGroups(log);
+			const ends = current.filter(({ isFatal }) => isFatal);
+			const [worst] = (ends.length > 0 ? ends : current)
 				.flatMap(group => findProblem(log, group, findings) ?? [])
 				.filter(({ topic }) => !(topic.isSymptom && hasReason))
 				.sort(byWeight);
 			if (worst) {
 				const { topic, finding } = worst;
 				const proposed: Proposed<ManualStep> = {
+					variant: { id: 'log/known-problem', title: finding.title },
 					because: t(worst.because, nameOf(findWriter(log))),
 					evidence: [finding.message],
 					action: [manual(finding.remedy)],

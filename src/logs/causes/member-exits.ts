@@ -12,6 +12,7 @@ import { logChecks } from '../checks/index.ts';
 import type { FoundReason } from '../find-reasons.ts';
 import { nameOfLog } from '../log-name.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
+import { findTitle } from './cause-title.ts';
 import { findingsAbout, findingsIn, isAboutPeers, symptoms } from './log-findings.ts';
 
 interface ReasonInLog extends FoundReason {
@@ -44,6 +45,10 @@ export default manualCause({
 			const { because, line, steps, layer, isSymptom = false } = each.reason;
 			const source = logs.length > 1 ? `${nameOfLog(each.log.document)}: ` : '';
 			const proposed: Proposed<ManualStep> = {
+				variant: {
+					id: 'log/member-exits',
+					title: findTitle(layer, findingsAbout(each.log, groupsWith(each.log, each.messages), findings)),
+				},
 				because,
 				evidence: [`${source}${wholeMessage(line)}`],
 				action: steps.map(({ text }) => manual(text)),

@@ -69,6 +69,13 @@ describe('A message that has a check and a remedy, but no explanation of its own
 		]);
 	});
 
+	it('is no second cause beside the error that ended the program', () => {
+		assert.deepEqual(judged(drift(0), etcd(1, 'panic', 'never seen')).causes, ['this member stopped: never seen']);
+		assert.deepEqual(judged(drift(0), etcd(1, 'panic', 'unexpected committed entry index')).causes, [
+			'the Raft state of this member is inconsistent',
+		]);
+	});
+
 	it('can be a cause for every check that reports a fault', () => {
 		const without = topics.filter(({ because, severity }) => because === undefined && severity !== 'info');
 		assert.deepEqual(
@@ -85,6 +92,11 @@ describe('A cause in a copied text', () => {
 		);
 		assert.match(text, /act now/);
 		assert.equal(exitCode, 1);
+	});
+
+	it('has the title of the check that knows its line, or else of the broken layer', () => {
+		assert.match(judged(etcd(0, 'panic', 'walpb: crc mismatch')).text, /^1\. WAL could not be read \(/m);
+		assert.match(judged(etcd(0, 'fatal', 'read /a/b: input/output error')).text, /^1\. Problem on the host \(/m);
 	});
 
 	it('tells the load balancer of a K3s agent from its server, and has no stray quote', () => {
