@@ -34,11 +34,16 @@ export function parseUrl(text: string, isLenient = false): Url | undefined {
 			? undefined
 			: { scheme: lower, host: '', hostname: '', port: '', path: plain };
 	}
-	const hasAuthority = plain.startsWith('//') && (scheme !== undefined || !plain.startsWith('///'));
+	return parseHostAndPath(lower, plain, isLenient);
+}
+
+/** `scheme` is empty if the URL has none. `plain` starts with a slash. */
+function parseHostAndPath(scheme: string, plain: string, isLenient: boolean): Url | undefined {
+	const hasAuthority = plain.startsWith('//') && (scheme !== '' || !plain.startsWith('///'));
 	const [, authority = '', path = ''] = hasAuthority ? (/^\/\/([^/]*)(.*)$/s.exec(plain) ?? []) : ['', '', plain];
 	const host = hostOf(authority);
-	const isLoose = host && !isLenient && /^https?$/.test(lower) && /^[^[:]*:.*:/.test(host.host);
-	return host && !isLoose && !badEscape.test(path) ? { scheme: lower, ...host, path } : undefined;
+	const isLoose = host && !isLenient && /^https?$/.test(scheme) && /^[^[:]*:.*:/.test(host.host);
+	return host && !isLoose && !badEscape.test(path) ? { scheme, ...host, path } : undefined;
 }
 
 function hostOf(authority: string): Pick<Url, 'host' | 'hostname' | 'port'> | undefined {

@@ -57,17 +57,8 @@ export class InvalidHostError extends ExpectedError {
 
 /** Reads one host for recovery and for lint. Throws `InvalidHostError`, whose message starts with `where`. */
 export function readHostEntry(value: unknown, where: string): HostEntry {
-	// Each property is validated before use.
-	const entry = Object(value) as Record<string, unknown>;
-	const keyOf = (field: HostField): string | undefined =>
-		[field, ...spellings[field]].find(key => entry[key] !== undefined && entry[key] !== '');
-	const text = (field: HostField): string | undefined => {
-		const found = entry[keyOf(field) ?? field];
-		if (found !== undefined && typeof found !== 'string') {
-			throw new InvalidHostError(t('{0}: "{1}" must be a string.', where, field), keyOf(field));
-		}
-		return found === '' ? undefined : found;
-	};
+	const fields = readFields(value, where);
+	const { entry, text } = fields;
 	const destination = text('host');
 	const folder = text('folder');
 	const name = text('name') ?? destination ?? folder?.split(/[/\\]+/).findLast(part => part !== '');
@@ -84,6 +75,33 @@ export function readHostEntry(value: unknown, where: string): HostEntry {
 	if (destination === undefined) {
 		return { ...shared, ...(folder !== undefined && { folder }), secrets: {} };
 	}
+	return { ...shared, ...readSshHost(destination, fields, where) };
+}
+
+interface Fields {
+	readonly entry: Readonly<Record<string, unknown>>;
+	/** The spelling with which the entry sets a field. */
+	readonly keyOf: (field: HostField) => string | undefined;
+	/** Undefined if it is missing or empty. Throws if it is not a string. */
+	readonly text: (field: HostField) => string | undefined;
+}
+
+function readFields(value: unknown, where: string): Fields {
+	// Each property is validated before use.
+	const entry = Object(value) as Record<string, unknown>;
+	const keyOf = (field: HostField): string | undefined =>
+		[field, ...spellings[field]].find(key => entry[key] !== undefined && entry[key] !== '');
+	const text = (field: HostField): string | undefined => {
+		const found = entry[keyOf(field) ?? field];
+		if (found !== undefined && typeof found !== 'string') {
+			throw new InvalidHostError(t('{0}: "{1}" must be a string.', where, field), keyOf(field));
+		}
+		return found === '' ? undefined : found;
+	};
+	return { entry, keyOf, text };
+}
+
+function readSshHost(destination: string, { entry, keyOf, text }: Fields, where: string): Omit<HostEntry, 'name'> {
 	for (const field of ['host', 'username'] as const) {
 		const word = text(field) ?? '';
 		// ssh configurations can pass both to a shell.
@@ -106,7 +124,6 @@ export function readHostEntry(value: unknown, where: string): HostEntry {
 	const passphrase = text('passphrase');
 	const configFile = text('ssh_config');
 	return {
-		...shared,
 		ssh: {
 			destination,
 			...(user !== undefined && { user }),

@@ -1,7 +1,7 @@
 import { configCheck } from '../../analysis/config-check.ts';
 import { fieldAt, problemAt, scalarOf, setFix, sitesAt, textsAt, type Site } from '../../analysis/config-tree.ts';
 import { notOneOf } from '../../analysis/not-one-of.ts';
-import { typeProblem } from '../../schema/flags/flag-types.ts';
+import { typeProblem } from '../../schema/flags/value-types.ts';
 import { nearest } from '../../../base/nearest.ts';
 import type { Outcome } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
@@ -117,6 +117,10 @@ function* judgeScheduler(root: Site, gap: Gap | undefined, minor: number): Gener
 		}
 		names.add(name);
 	}
+	yield* judgePlugins(root, gap, minor);
+}
+
+function* judgePlugins(root: Site, gap: Gap | undefined, minor: number): Generator<Outcome> {
 	for (const site of textsAt(root, 'profiles.*.plugins.*.enabled.*.name', 'profiles.*.plugins.*.disabled.*.name')) {
 		const meant = schedulerPlugins.includes(site.text) ? undefined : nearest(site.text, schedulerPlugins, 2);
 		if (removedPlugins.test(site.text)) {

@@ -45,9 +45,9 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 	const { flag, written } = setting;
 	const minor = minorVersionOf(component);
 	const known = kubernetesFlag(component.name, flag);
-	const at = (message: string, fix?: Fix) => problemAt(setting.nameSite, message, { part: setting.namePart, fix });
 	if (/^-[^-]./.test(written) && component.origin !== 'arguments') {
-		const problem = at(
+		const problem = problemAtName(
+			setting,
 			t('{0} requires two dashes: "--{1}".', component.name, flag),
 			known && flagFix(t('Use "{0}"', `--${flag}`), component, { ...setting, written: `--${flag}` }, flag),
 		);
@@ -58,12 +58,26 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 		const { first = oldestMinor, last = Infinity } = known;
 		if (last < (minor ?? Infinity)) {
 			const message = t('"{0}" was removed in Kubernetes {1}.', flag, `1.${last + 1}`);
-			return asRemoved(at(message, removeSetting(t('Remove the flag'), setting)), gapOf(component), flag, last + 1);
+			return asRemoved(
+				problemAtName(setting, message, removeSetting(t('Remove the flag'), setting)),
+				gapOf(component),
+				flag,
+				last + 1,
+			);
 		}
 		return minor !== undefined && !isIn(known, minor)
-			? asUnknown(at(t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`)), gapOf(component))
+			? asUnknown(
+					problemAtName(setting, t('"{0}" does not exist before Kubernetes {1}.', flag, `1.${first}`)),
+					gapOf(component),
+				)
 			: undefined;
 	}
+	return describeUnknownFlag(component, setting);
+}
+
+function describeUnknownFlag(component: Component, setting: Setting): Problem | undefined {
+	const { flag } = setting;
+	const minor = minorVersionOf(component);
 	// Names that are not flags at all are reported by another rule. Only a systemd unit proves that the node runs Linux.
 	if (!/^[a-z0-9][\w.-]*$/i.test(flag) || (isForWindows(component.name, flag) && component.origin !== 'systemd-unit')) {
 		return undefined;
@@ -76,8 +90,9 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 	}
 	const problem =
 		meant === undefined
-			? at(t('{0} has no flag "{1}".', component.name, flag))
-			: at(
+			? problemAtName(setting, t('{0} has no flag "{1}".', component.name, flag))
+			: problemAtName(
+					setting,
 					t('{0} has no flag "{1}". Did you mean "{2}"?', component.name, flag, meant),
 					automaticIfOnly(
 						isTypo(flag, meant) && isOnlyMeaning(flag, meant, kubernetesFlagNames(component.name, minor), component),
@@ -86,4 +101,8 @@ function problemOf(component: Component, setting: Setting): Problem | undefined 
 					),
 				);
 	return asUnknown(problem, gapOf(component), isTypo(flag, meant));
+}
+
+function problemAtName(setting: Setting, message: string, fix?: Fix): Problem {
+	return problemAt(setting.nameSite, message, { part: setting.namePart, fix });
 }

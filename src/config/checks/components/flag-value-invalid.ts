@@ -10,13 +10,13 @@ import {
 	isUnvalidated,
 	rangeProblem,
 	resourceProblem,
-	typeProblem,
 } from '../../schema/flags/flag-types.ts';
 import { isForWindows, kubernetesFlag } from '../../schema/flags/kubernetes-flags.ts';
 import { allowedValues, itemsOfValue, removedValue } from '../../schema/flags/kubernetes-values.ts';
 import { flagFix } from '../../schema/fixes/setting-fix.ts';
 import { isQuoted, type Setting } from '../../schema/settings.ts';
 import { asRemoved, asUnknown, gapOf, isTypo } from '../../schema/coverage.ts';
+import { typeProblem } from '../../schema/flags/value-types.ts';
 
 /** A component does not start if it cannot parse a value. */
 export default configCheck({
@@ -72,20 +72,23 @@ function* judgeEntries({ flag, site }: Setting): Generator<Problem> {
 /** Completion shows longer lists. */
 const maxListed = 8;
 
-function* unknownItems(component: Component, setting: Setting, text: string) {
+function* unknownItems(component: Component, setting: Setting, text: string): Generator<Problem> {
 	const { name } = component;
 	const minor = minorVersionOf(component);
 	const allowed = allowedValues(name, setting.flag, minor);
+	if (!allowed) {
+		return;
+	}
 	// The parser of flags does not trim the items of a list.
-	if (allowed && !setting.isField && /, | ,/.test(text)) {
+	if (!setting.isField && /, | ,/.test(text)) {
 		const whole = text.replaceAll(' ', '');
 		yield problemAt(setting.site, t('{0} reads the space next to a comma as a part of the value.', name), {
 			fix: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole),
 			remedy: t('Use "{0}".', whole),
 		});
 	}
-	const gap = allowed && gapOf(component);
-	for (const item of allowed && gap?.kind !== 'older' ? itemsOfValue(name, setting.flag, text) : []) {
+	const gap = gapOf(component);
+	for (const item of gap?.kind === 'older' ? [] : itemsOfValue(name, setting.flag, text)) {
 		const removed = removedValue(setting.flag, item);
 		if (removed !== undefined && removed <= (minor ?? Infinity)) {
 			const message = t('"{0}" was removed in Kubernetes {1}.', item, `1.${removed}`);
@@ -93,29 +96,37 @@ function* unknownItems(component: Component, setting: Setting, text: string) {
 			continue;
 		}
 		const isOfWindows = component.origin !== 'systemd-unit' && isForWindows(name, `${setting.flag}=${item}`);
-		if (allowed?.includes(item) || item === '' || isOfWindows) {
-			continue;
+		if (!allowed.includes(item) && item !== '' && !isOfWindows) {
+			yield describeUnknownItem(component, setting, text, item, allowed);
 		}
-		const meant = nearest(item, allowed ?? []);
-		const whole = meant === undefined ? undefined : text.replace(item, meant);
-		const message =
-			meant === undefined
-				? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
-				: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
-		const fix =
-			whole === undefined || setting.isField
-				? undefined
-				: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
-		const found = problemAt(setting.site, message, {
-			fix,
-			...(allowed &&
-				allowed.length <= maxListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
-		});
-		// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
-		const isStable = setting.isField && gap?.kind === 'unversioned';
-		const problem = asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
-		yield setting.flag === 'storage-backend'
-			? { ...problem, formerCheck: 'config/apiserver-storage-unusual' }
-			: problem;
 	}
+}
+
+function describeUnknownItem(
+	component: Component,
+	setting: Setting,
+	text: string,
+	item: string,
+	allowed: readonly string[],
+): Problem {
+	const { name } = component;
+	const gap = gapOf(component);
+	const meant = nearest(item, allowed);
+	const whole = meant === undefined ? undefined : text.replace(item, meant);
+	const message =
+		meant === undefined
+			? t('{0} does not support "{1}" in "{2}".', name, item, setting.flag)
+			: t('{0} does not support "{1}" in "{2}". Did you mean "{3}"?', name, item, setting.flag, meant);
+	const fix =
+		whole === undefined || setting.isField
+			? undefined
+			: flagFix(t('Use "{0}"', whole), component, setting, setting.flag, whole);
+	const found = problemAt(setting.site, message, {
+		fix,
+		...(allowed.length <= maxListed && { remedy: t('Use one of: {0}.', allowed.filter(Boolean).join(', ')) }),
+	});
+	// Fields are in an API version, whose values stay valid: only a newer release or a fork can have others.
+	const isStable = setting.isField && gap?.kind === 'unversioned';
+	const problem = asUnknown(found, isStable ? undefined : gap, isTypo(item, meant));
+	return setting.flag === 'storage-backend' ? { ...problem, formerCheck: 'config/apiserver-storage-unusual' } : problem;
 }

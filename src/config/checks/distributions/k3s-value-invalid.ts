@@ -2,7 +2,7 @@ import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt, textsAt } from '../../analysis/config-tree.ts';
 import { parseAddress, parseSubnet } from '../../../base/formats/ip.ts';
 import { t } from '../../../base/localize.ts';
-import { portRangeOf, typeProblem } from '../../schema/flags/flag-types.ts';
+import { portRangeOf, typeProblem } from '../../schema/flags/value-types.ts';
 
 const address = [parseAddress, '10.0.0.10'] as const;
 const subnet = [parseSubnet, '10.42.0.0/16'] as const;

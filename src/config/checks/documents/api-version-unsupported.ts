@@ -36,7 +36,6 @@ export default configCheck({
 		const gap = schemaGapOf(around, newestMinor);
 		const { apiVersion, kind } = root.document;
 		const site = fieldAt(root, 'apiVersion');
-		const [group = ''] = apiVersion.toLowerCase().split('/');
 		const api = kubeadmApis[apiVersion];
 		const { version } = kubernetesOf(bundle, targets);
 		const minor = version.major === 1 ? version.minor : newestKubernetes.minor;
@@ -52,67 +51,86 @@ export default configCheck({
 			});
 			return;
 		}
-		if (!kind.startsWith('kubeadm/') || !api) {
-			const name = kind.split('/')[1] ?? '';
-			const versions = apiVersionsOf(group, name);
-			const right = versions.at(-1);
-			const removed = removedApis[apiVersion];
-			// Other kinds of a group can have other versions, so only a kind with a schema is judged.
-			if (right !== undefined && !versions.includes(apiVersion) && !(removed !== undefined && minor < removed)) {
-				const unknown = kind.startsWith('kubeadm/')
-					? t('{0} does not exist.', apiVersion)
-					: t('{0} has no kind "{1}".', apiVersion, name);
-				const message =
-					removed === undefined ? unknown : t('{0} was removed in Kubernetes {1}.', apiVersion, `1.${removed}`);
-				const problem = problemAt(site, message, {
-					fix: setFix(t('Use "{0}"', right), site, right),
-					remedy: t('Use "{0}".', right),
-				});
-				yield removed === undefined
-					? asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap)
-					: withoutVersion(problem, gap, apiVersion, removed);
-			}
-			return;
-		}
-		if (api.refused !== undefined && minor >= api.refused) {
-			const message = t(
-				'kubeadm {0} does not support {1}, which was removed in {2}.',
-				`1.${minor}`,
-				apiVersion,
-				`1.${api.refused}`,
-			);
-			yield withoutVersion(migrating(site, message, minor, bundle, 'error'), gap, apiVersion, api.refused);
-		} else if (minor < api.since) {
-			const message = t(
-				'kubeadm {0} does not support {1}, which was added in {2}.',
-				`1.${minor}`,
-				apiVersion,
-				`1.${api.since}`,
-			);
-			// kubeadm also deploys the previous minor version.
-			yield minor === api.since - 1
-				? problemAt(site, message, {
-						severity: 'warning',
-						remedy: t(
-							'Use release {0} of kubeadm, which can also deploy Kubernetes {1}.',
-							`1.${api.since}`,
-							`1.${minor}`,
-						),
-					})
-				: problemAt(site, message);
-		} else if (api.deprecated !== undefined && minor >= api.deprecated) {
-			const message = t(
-				'{0} is deprecated since kubeadm {1} and is removed in {2}.',
-				apiVersion,
-				`1.${api.deprecated}`,
-				`1.${api.refused ?? 0}`,
-			);
-			// With a gap, the release is not known, or so old that the file is only history.
-			const note = gap?.kind === 'unversioned' ? ` ${gap.note}` : '';
-			yield migrating(site, message + note, minor, bundle, gap ? 'info' : 'warning');
-		}
+		const reader = { minor, gap, bundle };
+		yield* kind.startsWith('kubeadm/') && api ? judgeKubeadmApi(site, api, reader) : judgeOtherApi(site, reader);
 	},
 });
+
+/** The release that reads the file. */
+interface Reader {
+	readonly minor: number;
+	readonly gap: Gap | undefined;
+	readonly bundle: Surroundings['bundle'];
+}
+
+function* judgeOtherApi(site: Site, { minor, gap }: Reader): Generator<Problem> {
+	const { apiVersion, kind } = site.document;
+	const [group = ''] = apiVersion.toLowerCase().split('/');
+	const name = kind.split('/')[1] ?? '';
+	const versions = apiVersionsOf(group, name);
+	const right = versions.at(-1);
+	const removed = removedApis[apiVersion];
+	// Other kinds of a group can have other versions, so only a kind with a schema is judged.
+	if (right !== undefined && !versions.includes(apiVersion) && !(removed !== undefined && minor < removed)) {
+		const unknown = kind.startsWith('kubeadm/')
+			? t('{0} does not exist.', apiVersion)
+			: t('{0} has no kind "{1}".', apiVersion, name);
+		const message =
+			removed === undefined ? unknown : t('{0} was removed in Kubernetes {1}.', apiVersion, `1.${removed}`);
+		const problem = problemAt(site, message, {
+			fix: setFix(t('Use "{0}"', right), site, right),
+			remedy: t('Use "{0}".', right),
+		});
+		yield removed === undefined
+			? asUnknown(problem, gap?.kind === 'unversioned' ? undefined : gap)
+			: withoutVersion(problem, gap, apiVersion, removed);
+	}
+}
+
+function* judgeKubeadmApi(
+	site: Site,
+	api: (typeof kubeadmApis)[string],
+	{ minor, gap, bundle }: Reader,
+): Generator<Problem> {
+	const { apiVersion } = site.document;
+	if (api.refused !== undefined && minor >= api.refused) {
+		const message = t(
+			'kubeadm {0} does not support {1}, which was removed in {2}.',
+			`1.${minor}`,
+			apiVersion,
+			`1.${api.refused}`,
+		);
+		yield withoutVersion(migrating(site, message, minor, bundle, 'error'), gap, apiVersion, api.refused);
+	} else if (minor < api.since) {
+		const message = t(
+			'kubeadm {0} does not support {1}, which was added in {2}.',
+			`1.${minor}`,
+			apiVersion,
+			`1.${api.since}`,
+		);
+		// kubeadm also deploys the previous minor version.
+		yield minor === api.since - 1
+			? problemAt(site, message, {
+					severity: 'warning',
+					remedy: t(
+						'Use release {0} of kubeadm, which can also deploy Kubernetes {1}.',
+						`1.${api.since}`,
+						`1.${minor}`,
+					),
+				})
+			: problemAt(site, message);
+	} else if (api.deprecated !== undefined && minor >= api.deprecated) {
+		const message = t(
+			'{0} is deprecated since kubeadm {1} and is removed in {2}.',
+			apiVersion,
+			`1.${api.deprecated}`,
+			`1.${api.refused ?? 0}`,
+		);
+		// With a gap, the release is not known, or so old that the file is only history.
+		const note = gap?.kind === 'unversioned' ? ` ${gap.note}` : '';
+		yield migrating(site, message + note, minor, bundle, gap ? 'info' : 'warning');
+	}
+}
 
 /** The removals of API versions are known for all releases. Without a version, the migration is still offered. */
 function withoutVersion(problem: Problem, gap: Gap | undefined, apiVersion: string, removed: number): Problem {

@@ -78,7 +78,6 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 			isKnownName: true,
 		};
 	}
-	const kind = document.kind.split('/')[1] ?? '';
 	const names = Object.keys(known);
 	// `extraArgs` for `kubeletExtraArgs`.
 	const longer = names.filter(each => name.length > 3 && each.toLowerCase().endsWith(name.toLowerCase()));
@@ -96,6 +95,12 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 	if (argument) {
 		return { ...argument, isKnownName: true };
 	}
+	return explainWrongPlace(site, name, around) || renamed || { message: t('Unknown field "{0}".', name) };
+}
+
+function explainWrongPlace(site: UnknownField['site'], name: string, around: Surroundings): Explanation | undefined {
+	const { document, path } = site;
+	const kind = document.kind.split('/')[1] ?? '';
 	const misplaced = findMisplacement(site, shapeOf(document.apiVersion, kind) ?? {});
 	if (misplaced) {
 		return { ...misplaced, remedy: t('Move it there. It has no effect here.'), isMistyped: true };
@@ -113,5 +118,5 @@ function explain({ site, name, known }: UnknownField, around: Surroundings): Exp
 			isKnownName: true,
 		};
 	}
-	return renamed || { message: t('Unknown field "{0}".', name) };
+	return undefined;
 }

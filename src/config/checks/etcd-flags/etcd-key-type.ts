@@ -37,7 +37,6 @@ function* judge(site: Site, type: KeyType | undefined): Generator<Outcome> {
 	if (type === undefined || type === 'any' || (node.kind === 'scalar' && (node.opaque || node.type === 'null'))) {
 		return;
 	}
-	const scalar = scalarOf(site);
 	switch (type) {
 		case 'tls':
 			if (node.kind !== 'map') {
@@ -50,28 +49,43 @@ function* judge(site: Site, type: KeyType | undefined): Generator<Outcome> {
 			}
 			break;
 		case 'string':
-			if (!scalar || scalar.node.type !== 'string') {
-				const texts = itemSites(site).map(item => scalarOf(item)?.text ?? '');
-				const message =
-					node.kind === 'list'
-						? t('This must be a single string: "{0}".', texts.join(','))
-						: t('This must be a string. Put it in quotes.');
-				const fix = scalar && setFix(t('Add quotes'), site, scalar.text);
-				yield problemAt(site, message, { fix: automaticIfOnly(isDecimal(scalar?.text), fix) });
-			}
+			yield* judgeString(site);
 			break;
 		case 'bool':
-			if (scalar?.node.type !== 'bool') {
-				const isPlain = /^(?:true|false)$/.test(scalar?.text ?? '');
-				const fix = isPlain ? setFix(t('Remove quotes'), site, scalar?.text === 'true') : undefined;
-				yield problemAt(site, t('This must be true or false, without quotes.'), { fix: automaticIfOnly(true, fix) });
-			}
+			yield* judgeBoolean(site);
 			break;
 		default:
-			// 1e4 becomes an integer in the conversion to JSON.
-			if (scalar?.node.type !== 'int' && !(scalar?.node.type === 'float' && Number.isInteger(Number(scalar.text)))) {
-				yield problemAt(site, messageOf(type), { fix: numberFix(site, type) });
-			}
+			yield* judgeInteger(site, type);
+	}
+}
+
+function* judgeString(site: Site): Generator<Outcome> {
+	const scalar = scalarOf(site);
+	if (!scalar || scalar.node.type !== 'string') {
+		const texts = itemSites(site).map(item => scalarOf(item)?.text ?? '');
+		const message =
+			site.node.kind === 'list'
+				? t('This must be a single string: "{0}".', texts.join(','))
+				: t('This must be a string. Put it in quotes.');
+		const fix = scalar && setFix(t('Add quotes'), site, scalar.text);
+		yield problemAt(site, message, { fix: automaticIfOnly(isDecimal(scalar?.text), fix) });
+	}
+}
+
+function* judgeBoolean(site: Site): Generator<Outcome> {
+	const scalar = scalarOf(site);
+	if (scalar?.node.type !== 'bool') {
+		const isPlain = /^(?:true|false)$/.test(scalar?.text ?? '');
+		const fix = isPlain ? setFix(t('Remove quotes'), site, scalar?.text === 'true') : undefined;
+		yield problemAt(site, t('This must be true or false, without quotes.'), { fix: automaticIfOnly(true, fix) });
+	}
+}
+
+function* judgeInteger(site: Site, type: KeyType): Generator<Outcome> {
+	const scalar = scalarOf(site);
+	// 1e4 becomes an integer in the conversion to JSON.
+	if (scalar?.node.type !== 'int' && !(scalar?.node.type === 'float' && Number.isInteger(Number(scalar.text)))) {
+		yield problemAt(site, messageOf(type), { fix: numberFix(site, type) });
 	}
 }
 

@@ -31,18 +31,22 @@ export default configCheck({
 		if (token?.node.kind === 'map') {
 			yield* judgeToken(token);
 		}
-		const path = file && fieldAt(file, 'kubeConfigPath');
-		if (file?.node.kind === 'map' && !isSet(path)) {
-			yield problemAt(path ?? file, t('"{0}" is required.', 'kubeConfigPath'), { part: 'key' });
-		}
-		for (const site of textsAt(root, 'discovery.file.kubeConfigPath')) {
-			const scheme = parseUrl(site.text)?.scheme;
-			if (scheme !== undefined && scheme !== '' && scheme !== 'https' && scheme !== 'file') {
-				yield problemAt(site, t('Only https:// URLs and local paths are supported.'));
-			}
-		}
+		yield* judgeFile(root, file);
 	},
 });
+
+function* judgeFile(root: Site, file: Site | undefined): Generator<Outcome> {
+	const path = file && fieldAt(file, 'kubeConfigPath');
+	if (file?.node.kind === 'map' && !isSet(path)) {
+		yield problemAt(path ?? file, t('"{0}" is required.', 'kubeConfigPath'), { part: 'key' });
+	}
+	for (const site of textsAt(root, 'discovery.file.kubeConfigPath')) {
+		const scheme = parseUrl(site.text)?.scheme;
+		if (scheme !== undefined && scheme !== '' && scheme !== 'https' && scheme !== 'file') {
+			yield problemAt(site, t('Only https:// URLs and local paths are supported.'));
+		}
+	}
+}
 
 function* judgeToken(token: Site): Generator<Outcome> {
 	const endpoint = fieldAt(token, 'apiServerEndpoint');

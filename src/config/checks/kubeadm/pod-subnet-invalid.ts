@@ -9,6 +9,7 @@ import { settingOf, type Component } from '../../schema/components.ts';
 import { holds, mayHold } from '../../schema/flags/flag-rules.ts';
 import { switchOf } from '../../analysis/go-scalar.ts';
 import { goNumber } from '../../../base/formats/go-values.ts';
+import type { Setting } from '../../schema/settings.ts';
 
 /** Each node gets a part of this subnet for its pods, so the subnet must be larger than the part. */
 export default configCheck({
@@ -57,23 +58,23 @@ function* judgeAsManager(manager: Component, podSubnet: Site | undefined): Gener
 	if (!site || isOff || !(podSubnet ?? holds(manager, 'allocate-node-cidrs'))) {
 		return;
 	}
-	for (const { mask, width } of subnets?.flatMap(text => parseSubnet(text) ?? []) ?? []) {
-		// Another rule reports one size for two families.
-		const common = subnets?.length === 1 ? settingOf(manager, 'node-cidr-mask-size') : undefined;
-		const given = settingOf(manager, familyFlag(width)) ?? common;
-		const nodeMask = given && given.text !== '0' ? goNumber(given.text) : defaultMask(width);
-		const message = nodeMask === undefined ? undefined : describeMasks(mask, nodeMask, width === 128);
-		if (message !== undefined) {
-			const remedy = t('Set {0} to a mask that fits the pod subnet, or change the pod subnet.', given?.flag ?? '');
-			yield given ? problemAt(given.site, message, { remedy }) : problemAt(site, message);
-		} else if (mask === nodeMask) {
-			const one = t(
-				'The pod subnet /{0} is large enough for only one node, because each node gets a /{1}.',
-				mask,
-				mask,
-			);
-			yield problemAt(site, one, { severity: 'warning' });
-		}
+	// Another rule reports one size for two families.
+	const common = subnets?.length === 1 ? settingOf(manager, 'node-cidr-mask-size') : undefined;
+	for (const subnet of subnets?.flatMap(text => parseSubnet(text) ?? []) ?? []) {
+		yield* judgeNodeMask(site, subnet, settingOf(manager, familyFlag(subnet.width)) ?? common);
+	}
+}
+
+/** `given` is the flag that sets the size of the subnet of a node. */
+function* judgeNodeMask(site: Site, { mask, width }: Subnet, given: Setting | undefined): Generator<Problem> {
+	const nodeMask = given && given.text !== '0' ? goNumber(given.text) : defaultMask(width);
+	const message = nodeMask === undefined ? undefined : describeMasks(mask, nodeMask, width === 128);
+	if (message !== undefined) {
+		const remedy = t('Set {0} to a mask that fits the pod subnet, or change the pod subnet.', given?.flag ?? '');
+		yield given ? problemAt(given.site, message, { remedy }) : problemAt(site, message);
+	} else if (mask === nodeMask) {
+		const one = t('The pod subnet /{0} is large enough for only one node, because each node gets a /{1}.', mask, mask);
+		yield problemAt(site, one, { severity: 'warning' });
 	}
 }
 

@@ -78,20 +78,32 @@ function problemOf(
 			),
 		);
 	}
+	const misplaced = describeWrongTable(field, isOpen, paths);
+	if (misplaced !== undefined) {
+		return at(misplaced);
+	}
+	return isOpen || (node.kind === 'map' && node.entries.length === 0)
+		? undefined
+		: { ...at(t('containerd 1.7 to 2.4 have no key "{0}" here.', key)), severity: 'info' };
+}
+
+function describeWrongTable(
+	{ key, path, node }: Site & { readonly key: string },
+	isOpen: boolean,
+	paths: KnownKeys['paths'],
+): string | undefined {
 	const isNamePart = node.kind === 'map' && /^(?:host|mirrors|configs|auths)$/.test(String(path.at(-3)));
 	const [home] = paths.filter(each => each.at(-1) === key && !(each.at(-2) === '*' && isNamePart));
 	if (isNamePart && !home) {
-		return at(t('A dot starts a new table. Put the whole name of the registry in quotes.'));
+		return t('A dot starts a new table. Put the whole name of the registry in quotes.');
 	}
 	if (home && (!isOpen || important.test(key))) {
 		const table = home
 			.slice(0, -1)
 			.map((step, index) => (step !== '*' ? step : home[index - 1] === 'runtimes' ? 'runc' : 'NAME'));
 		return table.length === 0
-			? at(t('"{0}" must be above the first table.', key))
-			: at(t('"{0}" belongs in [{1}].', key, tableName(table)));
+			? t('"{0}" must be above the first table.', key)
+			: t('"{0}" belongs in [{1}].', key, tableName(table));
 	}
-	return isOpen || (node.kind === 'map' && node.entries.length === 0)
-		? undefined
-		: { ...at(t('containerd 1.7 to 2.4 have no key "{0}" here.', key)), severity: 'info' };
+	return undefined;
 }

@@ -19,17 +19,7 @@ export default configCheck({
 	kinds: [...componentKinds, 'kubeadm/ResetConfiguration', 'kubelet/KubeletConfiguration'],
 	*each(root, around) {
 		for (const kubelet of componentsOf(root, around, 'kubelet')) {
-			for (const setting of ['container-runtime-endpoint', 'image-service-endpoint'].map(flag =>
-				settingOf(kubelet, flag),
-			)) {
-				if (setting?.text?.endsWith('dockershim.sock') && (minorVersionOf(kubelet) ?? 24) >= 24) {
-					// The runtime of the node is not known, and its running pods depend on it: no fix.
-					const { fix: _fix, ...problem } = dockershim(setting.site);
-					yield problem;
-				} else if (setting?.text && !setting.site.path.includes('criSocket')) {
-					yield* judgeEndpoint(kubelet, setting, setting.text);
-				}
-			}
+			yield* judgeKubelet(kubelet);
 		}
 		if (!root.document.kind.startsWith('kubeadm/')) {
 			return;
@@ -37,31 +27,50 @@ export default configCheck({
 		for (const site of textsAt(root, 'nodeRegistration.criSocket', 'criSocket')) {
 			if (/dockershim\.sock$/.test(site.text)) {
 				yield* kubernetesOf(around.bundle, around.targets).version.minor < 24 ? [] : [dockershim(site)];
-				continue;
+			} else {
+				yield* judgeCriSocket(site, site.text);
 			}
-			// Windows nodes use a named pipe.
-			if (site.text.startsWith('npipe://')) {
-				continue;
-			}
-			if (site.text.startsWith('unix://')) {
-				yield* parseUrl(site.text)
-					? findLostFolder(site, site.text, meant => setFix(t('Use "{0}"', meant), site, meant), 'error')
-					: [problemAt(site, t('"{0}" is not a valid URL.', site.text), { severity: 'error' })];
-				continue;
-			}
-			const whole = `unix://${site.text}`;
-			const fix = site.text.startsWith('/') ? setFix(t('Use "{0}"', whole), site, whole) : undefined;
-			const message = fix
-				? t('A socket path without "unix://" is deprecated.')
-				: t('kubeadm supports only unix sockets and would change this to "{0}".', whole);
-			const isReadable = parseUrl(whole) !== undefined;
-			yield problemAt(site, message, {
-				fix: automaticIfSame(isReadable, fix),
-				severity: isReadable ? (fix ? 'info' : 'warning') : 'error',
-			});
 		}
 	},
 });
+
+function* judgeKubelet(kubelet: Component): Generator<Problem> {
+	for (const setting of ['container-runtime-endpoint', 'image-service-endpoint'].map(flag =>
+		settingOf(kubelet, flag),
+	)) {
+		if (setting?.text?.endsWith('dockershim.sock') && (minorVersionOf(kubelet) ?? 24) >= 24) {
+			// The runtime of the node is not known, and its running pods depend on it: no fix.
+			const { fix: _fix, ...problem } = dockershim(setting.site);
+			yield problem;
+		} else if (setting?.text && !setting.site.path.includes('criSocket')) {
+			yield* judgeEndpoint(kubelet, setting, setting.text);
+		}
+	}
+}
+
+/** The socket in a configuration of kubeadm. */
+function* judgeCriSocket(site: Site, text: string): Generator<Problem> {
+	// Windows nodes use a named pipe.
+	if (text.startsWith('npipe://')) {
+		return;
+	}
+	if (text.startsWith('unix://')) {
+		yield* parseUrl(text)
+			? findLostFolder(site, text, meant => setFix(t('Use "{0}"', meant), site, meant), 'error')
+			: [problemAt(site, t('"{0}" is not a valid URL.', text), { severity: 'error' })];
+		return;
+	}
+	const whole = `unix://${text}`;
+	const fix = text.startsWith('/') ? setFix(t('Use "{0}"', whole), site, whole) : undefined;
+	const message = fix
+		? t('A socket path without "unix://" is deprecated.')
+		: t('kubeadm supports only unix sockets and would change this to "{0}".', whole);
+	const isReadable = parseUrl(whole) !== undefined;
+	yield problemAt(site, message, {
+		fix: automaticIfSame(isReadable, fix),
+		severity: isReadable ? (fix ? 'info' : 'warning') : 'error',
+	});
+}
 
 /** Source: `GetAddressAndDialer` of k8s.io/cri-client. Windows also has `npipe` and `tcp`. */
 function judgeEndpoint(kubelet: Component, setting: Setting, text: string): Problem[] {

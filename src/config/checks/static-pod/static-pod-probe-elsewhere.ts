@@ -83,8 +83,8 @@ function* judgePorts(component: Component): Generator<Problem> {
 /** kubeadm does not take the address of its probes from the flags. */
 function* judgeKubeadmProbes(component: Component, probes: Probes): Generator<Problem> {
 	const { name } = component;
-	const [port, address] = [settingOf(component, 'secure-port'), settingOf(component, 'bind-address')];
-	const [probedPort, probedHost] = [knownText(probes.port), knownText(probes.host)];
+	const port = settingOf(component, 'secure-port');
+	const probedPort = knownText(probes.port);
 	if (port && probedPort !== undefined && /^[1-9]\d*$/.test(port.text ?? '') && port.text !== probedPort) {
 		const remedy =
 			name === 'kube-apiserver'
@@ -93,10 +93,18 @@ function* judgeKubeadmProbes(component: Component, probes: Probes): Generator<Pr
 		const message = t('{0} listens on port {1}, but its probes use port {2}.', name, port.text ?? '', probedPort);
 		yield problemAt(port.site, message, { remedy });
 	}
+	if (name === 'kube-apiserver') {
+		yield* judgeBindAddress(component, knownText(probes.host));
+	}
+}
+
+function* judgeBindAddress(apiServer: Component, probedHost: string | undefined): Generator<Problem> {
+	const { name } = apiServer;
+	const address = settingOf(apiServer, 'bind-address');
 	const [bound, probed] = [parseAddress(address?.text ?? ''), parseAddress(probedHost ?? '')];
 	// kubeadm never advertises a loopback address.
 	const isElsewhere = probed ? probed.bits !== bound?.bits : /^(?:127\.|::1$)/.test(address?.text ?? '');
-	if (name === 'kube-apiserver' && address && bound && bound.bits !== 0n && isElsewhere) {
+	if (address && bound && bound.bits !== 0n && isElsewhere) {
 		const message = t('{0} listens only on {1}, but its probes use the advertise address.', name, address.text ?? '');
 		yield problemAt(address.site, message, { remedy: t('Remove bind-address.') });
 	}

@@ -1,7 +1,7 @@
 import { parseUrl } from '../../../base/formats/url.ts';
 import type { Version } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
-import { typeProblem } from '../flags/flag-types.ts';
+import { typeProblem } from '../flags/value-types.ts';
 import { goInteger } from '../../../base/formats/go-values.ts';
 
 const words: Readonly<Record<string, readonly string[]>> = {

@@ -7,7 +7,6 @@ import {
 	flagIn,
 	flagNumber,
 	hasDefaultNumber,
-	holds,
 	holdsByDefault,
 	isGateOn,
 	mayHold,
@@ -15,134 +14,145 @@ import {
 	rulesOf,
 	type FlagRule,
 } from './flag-rules.ts';
-import { portRangeOf } from './flag-types.ts';
+import { portRangeOf } from './value-types.ts';
 import { itemsOfValue } from './kubernetes-values.ts';
 import { isRefusedLabel, refusedLabel } from '../node-labels.ts';
 import { findFlagOrField } from '../rule-fields.ts';
 import { problemAtSettings } from '../setting-problem.ts';
 import type { Setting } from '../settings.ts';
+import { readTerms, type RuleTerms } from './rule-terms.ts';
+
+/** By the kind of the rule. */
+const finders = new Map<string, (terms: RuleTerms) => Problem | undefined>([
+	['exclusive', findBothSet],
+	['exclusive-values', findBothSet],
+	['requires', findUnmetRequirement],
+	['requires-one', findNoAlternative],
+	['requires-keys', findMissingKey],
+	['together', findOnlyOneSet],
+	['greater', findWrongOrder],
+	['at-least', findWrongOrder],
+	['within', findPortOutOfRange],
+	['same-family', findMixedFamilies],
+	['no-common-value', findCommonValue],
+	['requires-gate', findDisabledGate],
+	['required', findMissing],
+	['only-value', findOtherValue],
+	['restricted-value', findRefusedLabel],
+	['refused-value', findRefusedValue],
+]);
 
 /** How the settings of a component break one rule of its validation. */
 export function findConflict(component: Component, rule: FlagRule): Problem | undefined {
-	const [first = '', second = '', ...others] = rule.flags;
-	// Since 1.29, the API server treats these flags as set even if they are empty.
-	const countsIfEmpty = first.startsWith('oidc-') && rule.since !== undefined;
-	const one = countsIfEmpty ? settingOf(component, first) : holds(component, first);
-	const other = holds(component, second);
-	const isOfFile = [first, second].some(term => settingOf(component, flagIn(term))?.isField);
-	const name = (term: string) => {
-		const setting = settingOf(component, flagIn(term));
-		return (setting ? setting.isField : isOfFile) ? fieldOf(component, term) : term;
-	};
-	/** Marks the first setting that the file has. Names the values that the user cannot see. */
-	const at = (settings: readonly (Setting | undefined)[], message: string, remedy?: string) => {
-		const defaults = [first, second].flatMap(term => describeDefault(component, flagIn(term), name));
-		const problem = problemAtSettings(settings, [message, ...defaults].join(' '));
-		return problem && remedy !== undefined ? { ...problem, remedy } : problem;
-	};
-	const requires = (a: string, b: string) => t('"{0}" requires "{1}".', name(a), name(b));
-	switch (rule.kind) {
-		case 'exclusive':
-		case 'exclusive-values': {
-			const isUnused = first === 'maxParallelImagePulls' && hasDefaultNumber(component, first);
-			const message = t('"{0}" and "{1}" cannot be used together.', name(first), name(second));
-			return one && other && !isUnused ? at(laterFirst(component, one, other), message) : undefined;
-		}
-		case 'requires': {
-			const opposite = settingOf(component, flagIn(second));
-			const isWanted = one ?? holdsByDefault(component, first);
-			const isMissing = opposite ?? (one?.isField || !isSetElsewhere(component, second));
-			const isOfQos = second === 'cgroups-per-qos';
-			const remedy = isOfQos ? t('Enable {0}, or set {1} to "none".', name(second), name(flagIn(first))) : undefined;
-			return isWanted && isMissing && !mayHold(component, second) && !holdsByDefault(component, second)
-				? at([one, opposite], requires(first, second), remedy)
-				: undefined;
-		}
-		case 'requires-one':
-			return one && !component.isPartial && ![second, ...others].some(term => mayHold(component, term))
-				? at([one], t('"{0}" requires one of: {1}.', name(first), [second, ...others].map(name).join(', ')))
-				: undefined;
-		case 'requires-keys': {
-			const keys = (setting: Setting) => setting.text?.split(',').map(pair => pair.trim().split(/[=<]/)[0] ?? '');
-			const key = one && other && keys(one)?.find(each => keys(other)?.includes(each) === false);
-			return key ? at([other], t('"{0}" is in "{1}", but not in "{2}".', key, name(first), name(second))) : undefined;
-		}
-		case 'together': {
-			const [present, missing] = one ? [first, second] : [second, first];
-			const emptied = settingOf(component, missing);
-			return Boolean(one) !== Boolean(other) && (emptied || !isSetElsewhere(component, missing))
-				? at([one ?? other, emptied], requires(present, missing))
-				: undefined;
-		}
-		case 'greater':
-		case 'at-least': {
-			const [a, b] = [flagNumber(component, first), flagNumber(component, second)];
-			const isUnused =
-				first.startsWith('leader-elect-') && switchOf(settingOf(component, 'leader-elect')?.text) === false;
-			const isWrong = !isUnused && a !== undefined && b !== undefined && (rule.kind === 'greater' ? a <= b : a < b);
-			const message =
-				rule.kind === 'greater'
-					? t('"{0}" must be greater than "{1}".', name(first), name(second))
-					: t('"{0}" must not be less than "{1}".', name(first), name(second));
-			return isWrong ? at([settingOf(component, first), settingOf(component, second)], message) : undefined;
-		}
-		case 'within': {
-			const port = flagNumber(component, first) ?? 0;
-			const range = (other ? other.text : findFlagOrField(component.name, second)?.default) ?? '';
-			const [lowest, highest] = portRangeOf(range) ?? [port, port];
-			return port > 0 && (port < lowest || port > highest)
-				? problemAtSettings([one], t('"{0}" must be within "{1}" ({2}).', first, second, range))
-				: undefined;
-		}
-		case 'same-family': {
-			const [[a], [b]] = [readFamilies(one?.text), readFamilies(other?.text)];
-			if (a === undefined || b === undefined || a === b) {
-				return undefined;
-			}
-			const message = t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b);
-			return at([one, other], message, t('Put an {0} subnet first for Services, or advertise an {1} address.', b, a));
-		}
-		case 'no-common-value': {
-			const items = (setting: Setting | undefined) => itemsOfValue(component.name, first, setting?.text ?? '');
-			const common = items(one).find(item => items(other).includes(item));
-			return common === undefined
-				? undefined
-				: at([other, one], t('"{0}" is in "{1}" and in "{2}".', common, name(first), name(second)));
-		}
-		case 'requires-gate': {
-			const isUnused =
-				findFlagOrField(component.name, first)?.type === 'duration' && hasDefaultNumber(component, first);
-			// The gates of a joining node are in the cluster.
-			const isElsewhere = component.name === 'kubelet' && component.isPartial && !one?.isField;
-			return one && !isUnused && !isElsewhere && !isGateOn(component, second)
-				? at(
-						[one],
-						t('"{0}" requires the feature gate "{1}".', name(first), second),
-						t('Enable the feature gate, or remove the setting.'),
-					)
-				: undefined;
-		}
-		case 'required':
-			return findMissing(component, rule);
-		case 'only-value': {
-			const [flag = '', value] = first.split('=');
-			const setting = settingOf(component, flag);
-			return setting?.text !== undefined && !['', value].includes(setting.text)
-				? at([setting], t('{0} supports only "{1}".', component.name, name(first)))
-				: undefined;
-		}
-		case 'restricted-value': {
-			const label = settingOf(component, first)?.text?.split(',').find(isRefusedLabel);
-			return label === undefined ? undefined : at([settingOf(component, first)], refusedLabel(label));
-		}
-		case 'refused-value':
-			return at([one], t('{0} does not support "{1}" any more.', component.name, name(first)));
-		default:
-			return undefined;
-	}
+	return finders.get(rule.kind)?.(readTerms(component, rule));
 }
 
-function findMissing(component: Component, rule: FlagRule): Problem | undefined {
+function findBothSet({ component, first, second, one, other, name, at }: RuleTerms): Problem | undefined {
+	const isUnused = first === 'maxParallelImagePulls' && hasDefaultNumber(component, first);
+	const message = t('"{0}" and "{1}" cannot be used together.', name(first), name(second));
+	return one && other && !isUnused ? at(laterFirst(component, one, other), message) : undefined;
+}
+
+function findUnmetRequirement({ component, first, second, one, name, at }: RuleTerms): Problem | undefined {
+	const opposite = settingOf(component, flagIn(second));
+	const isWanted = one ?? holdsByDefault(component, first);
+	const isMissing = opposite ?? (one?.isField || !isSetElsewhere(component, second));
+	const isOfQos = second === 'cgroups-per-qos';
+	const remedy = isOfQos ? t('Enable {0}, or set {1} to "none".', name(second), name(flagIn(first))) : undefined;
+	return isWanted && isMissing && !mayHold(component, second) && !holdsByDefault(component, second)
+		? at([one, opposite], t('"{0}" requires "{1}".', name(first), name(second)), remedy)
+		: undefined;
+}
+
+function findNoAlternative({ component, rule, first, one, name, at }: RuleTerms): Problem | undefined {
+	const alternatives = rule.flags.slice(1);
+	return one && !component.isPartial && !alternatives.some(term => mayHold(component, term))
+		? at([one], t('"{0}" requires one of: {1}.', name(first), alternatives.map(name).join(', ')))
+		: undefined;
+}
+
+function findMissingKey({ first, second, one, other, name, at }: RuleTerms): Problem | undefined {
+	const keys = (setting: Setting) => setting.text?.split(',').map(pair => pair.trim().split(/[=<]/)[0] ?? '');
+	const key = one && other && keys(one)?.find(each => keys(other)?.includes(each) === false);
+	return key ? at([other], t('"{0}" is in "{1}", but not in "{2}".', key, name(first), name(second))) : undefined;
+}
+
+function findOnlyOneSet({ component, first, second, one, other, name, at }: RuleTerms): Problem | undefined {
+	const [present, missing] = one ? [first, second] : [second, first];
+	const emptied = settingOf(component, missing);
+	return Boolean(one) !== Boolean(other) && (emptied || !isSetElsewhere(component, missing))
+		? at([one ?? other, emptied], t('"{0}" requires "{1}".', name(present), name(missing)))
+		: undefined;
+}
+
+function findWrongOrder({ component, rule, first, second, name, at }: RuleTerms): Problem | undefined {
+	const [a, b] = [flagNumber(component, first), flagNumber(component, second)];
+	const isUnused = first.startsWith('leader-elect-') && switchOf(settingOf(component, 'leader-elect')?.text) === false;
+	const isWrong = !isUnused && a !== undefined && b !== undefined && (rule.kind === 'greater' ? a <= b : a < b);
+	const message =
+		rule.kind === 'greater'
+			? t('"{0}" must be greater than "{1}".', name(first), name(second))
+			: t('"{0}" must not be less than "{1}".', name(first), name(second));
+	return isWrong ? at([settingOf(component, first), settingOf(component, second)], message) : undefined;
+}
+
+function findPortOutOfRange({ component, first, second, one, other }: RuleTerms): Problem | undefined {
+	const port = flagNumber(component, first) ?? 0;
+	const range = (other ? other.text : findFlagOrField(component.name, second)?.default) ?? '';
+	const [lowest, highest] = portRangeOf(range) ?? [port, port];
+	return port > 0 && (port < lowest || port > highest)
+		? problemAtSettings([one], t('"{0}" must be within "{1}" ({2}).', first, second, range))
+		: undefined;
+}
+
+function findMixedFamilies({ first, second, one, other, at }: RuleTerms): Problem | undefined {
+	const [[a], [b]] = [readFamilies(one?.text), readFamilies(other?.text)];
+	if (a === undefined || b === undefined || a === b) {
+		return undefined;
+	}
+	const message = t('"{0}" starts with an {1} subnet, but "{2}" is an {3} address.', first, a, second, b);
+	return at([one, other], message, t('Put an {0} subnet first for Services, or advertise an {1} address.', b, a));
+}
+
+function findCommonValue({ component, first, second, one, other, name, at }: RuleTerms): Problem | undefined {
+	const items = (setting: Setting | undefined) => itemsOfValue(component.name, first, setting?.text ?? '');
+	const common = items(one).find(item => items(other).includes(item));
+	return common === undefined
+		? undefined
+		: at([other, one], t('"{0}" is in "{1}" and in "{2}".', common, name(first), name(second)));
+}
+
+function findDisabledGate({ component, first, second, one, name, at }: RuleTerms): Problem | undefined {
+	const isUnused = findFlagOrField(component.name, first)?.type === 'duration' && hasDefaultNumber(component, first);
+	// The gates of a joining node are in the cluster.
+	const isElsewhere = component.name === 'kubelet' && component.isPartial && !one?.isField;
+	return one && !isUnused && !isElsewhere && !isGateOn(component, second)
+		? at(
+				[one],
+				t('"{0}" requires the feature gate "{1}".', name(first), second),
+				t('Enable the feature gate, or remove the setting.'),
+			)
+		: undefined;
+}
+
+function findOtherValue({ component, first, name, at }: RuleTerms): Problem | undefined {
+	const [flag = '', value] = first.split('=');
+	const setting = settingOf(component, flag);
+	return setting?.text !== undefined && !['', value].includes(setting.text)
+		? at([setting], t('{0} supports only "{1}".', component.name, name(first)))
+		: undefined;
+}
+
+function findRefusedLabel({ component, first, at }: RuleTerms): Problem | undefined {
+	const label = settingOf(component, first)?.text?.split(',').find(isRefusedLabel);
+	return label === undefined ? undefined : at([settingOf(component, first)], refusedLabel(label));
+}
+
+function findRefusedValue({ component, first, one, name, at }: RuleTerms): Problem | undefined {
+	return at([one], t('{0} does not support "{1}" any more.', component.name, name(first)));
+}
+
+function findMissing({ component, rule }: RuleTerms): Problem | undefined {
 	const isSet = ({ kind, flags }: FlagRule) => kind === 'required' && flags.some(flag => settingOf(component, flag));
 	// A file with only some of the required flags is incomplete.
 	const isWhole = !component.isPartial && rulesOf(component.name).filter(isSet).length > 1;
@@ -150,17 +160,6 @@ function findMissing(component: Component, rule: FlagRule): Problem | undefined 
 	return start && !isSet(rule) && rule.flags[0] !== 'etcd-servers'
 		? problemAt(start, t('{0} requires "{1}".', component.name, rule.flags.join('", "')))
 		: undefined;
-}
-
-function describeDefault(component: Component, flag: string, name: (term: string) => string): string[] {
-	const value = settingOf(component, flag) ? undefined : findFlagOrField(component.name, flag)?.default;
-	return value === undefined ? [] : [t('The default of "{0}" is {1}.', name(flag), value)];
-}
-
-/** The name of a flag in the configuration file of its component. */
-function fieldOf({ name }: Component, term: string): string {
-	const [flag = '', ...value] = term.split('=');
-	return [findFlagOrField(name, flag)?.field ?? flag, ...value].join('=');
 }
 
 function laterFirst({ settings }: Component, a: Setting, b: Setting): Setting[] {

@@ -4,80 +4,8 @@ import { t } from '../../../base/localize.ts';
 import { nearest } from '../../../base/nearest.ts';
 import { isPlaceholder } from '../../../base/placeholder.ts';
 import type { KubernetesFlag } from './kubernetes-flags.ts';
-import { goBoolean, goInteger, goNumber } from '../../../base/formats/go-values.ts';
-
-/** Why etcd or a Kubernetes component cannot parse a value of this type; undefined if it can. */
-export function typeProblem(type: string, text: string): string | undefined {
-	switch (type) {
-		case 'bool':
-			return goBoolean(text) === undefined ? t('"{0}" is not a boolean. Use true or false.', text) : undefined;
-		case 'int':
-			return goInteger(text) === undefined ? t('"{0}" is not an integer.', text) : undefined;
-		case 'float':
-			return /^[-+]?(?:\d[\d_]*(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?$/i.test(text)
-				? undefined
-				: t('"{0}" is not a number.', text);
-		case 'duration':
-			return goDuration(text) === undefined ? t('"{0}" is not a valid duration.', text) : undefined;
-		case 'ip':
-			return text === '' || parseAddress(text.trim()) ? undefined : t('"{0}" is not an IP address.', text);
-		case 'ipport': {
-			const [, address = text] = /^(?:\[([^\]]+)\]|([^:]+)):\d+$/.exec(text)?.filter(part => part !== undefined) ?? [];
-			return text === '' || parseAddress(address)
-				? undefined
-				: t('"{0}" is not an IP address with an optional port.', text);
-		}
-		case 'map':
-		case 'boolMap':
-			return text.split(',').every(pair => pair.trim() === '' || pair.includes('='))
-				? undefined
-				: t('"{0}" is not a list of key=value.', text);
-		// Pairs such as memory.available<200Mi.
-		case 'limits':
-			return text.split(',').every(pair => pair.trim() === '' || pair.includes('<'))
-				? undefined
-				: t('"{0}" is not a list of signal<value.', text);
-		case 'intList':
-			return text.split(',').every(item => goInteger(item.trim()) !== undefined)
-				? undefined
-				: t('"{0}" is not a list of integers.', text);
-		case 'namedCertKey':
-			return text.includes(',') ? undefined : t('"{0}" is not a pair of files. Use tls.crt,tls.key.', text);
-		case 'multimap':
-			return text === '' || text.includes(':') ? undefined : t('"{0}" is not a pair of name:value.', text);
-		case 'vmodule':
-			return text.split(',').every(pair => pair === '' || /^[^=]+=\d+$/.test(pair))
-				? undefined
-				: t('"{0}" is not a list of pattern=level.', text);
-		case 'taints':
-			return text
-				.split(',')
-				.every(taint => taint === '' || /^[^=:]+(?:=[^=:]*)?:(?:NoSchedule|PreferNoSchedule|NoExecute)$/.test(taint))
-				? undefined
-				: t('"{0}" is not a taint. Use key=value:NoSchedule, for example.', text);
-		case 'reservedMemory':
-			return text === '' || /^\d+:[^=]+=/.test(text)
-				? undefined
-				: t('"{0}" is not reserved memory. Use 0:memory=1Gi, for example.', text);
-		case 'quantity':
-			return isQuantity(text) ? undefined : t('"{0}" is not a quantity. Use 10Mi, for example.', text);
-		case 'portRange':
-			return text === '' || portRangeOf(text) ? undefined : t('"{0}" is not a port range.', text);
-		default:
-			return undefined;
-	}
-}
-
-function isQuantity(text: string): boolean {
-	return /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[KMGTPE]i|[numkMGTPE]|[eE][-+]?\d+)?$/.test(text);
-}
-
-/** Parses `30000-32767`, `30000+2767` or one port. */
-export function portRangeOf(text: string): readonly [first: number, last: number] | undefined {
-	const [, start, sign, end = start] = /^(\d+)(?:([-+])(\d+))?$/.exec(text) ?? [];
-	const [first, last] = [Number(start), Number(end) + (sign === '+' ? Number(start) : 0)];
-	return first <= last && last <= 65_535 ? [first, last] : undefined;
-}
+import { goNumber } from '../../../base/formats/go-values.ts';
+import { typeProblem } from './value-types.ts';
 
 /** Why a number or duration is outside the range that its component allows. */
 export function rangeProblem(

@@ -2,7 +2,7 @@ import { t } from '../../../base/localize.ts';
 import { nearest } from '../../../base/nearest.ts';
 import type { Severity } from '../../../model/finding.ts';
 import type { ScalarSite } from '../../analysis/config-tree.ts';
-import { typeProblem } from '../flags/flag-types.ts';
+import { typeProblem } from '../flags/value-types.ts';
 
 /** Why a text is not a valid value. */
 export interface Fault {
