@@ -47,29 +47,15 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 	if (typeof runs === 'string') {
 		return runs;
 	}
-	const { 'initial-advertise-peer-urls': peers, 'advertise-client-urls': clients, ...flags } = look.flags;
-	const name = flags['name'] ?? host.memberName;
-	const [peerUrl] = peers?.split(',') ?? [];
-	const [clientUrl] = clients?.split(',') ?? [];
-	if (name === undefined || peerUrl === undefined || clientUrl === undefined) {
+	const member = readMember(look, host.memberName);
+	if (!member) {
 		return t('{0}: the manifest or unit does not contain the name, peer URL and client URL of the member.', host.name);
-	}
-	if (look.supervisor === 'static-pod' && look.isDataDirAssumed) {
-		return t('{0}: the manifest does not show which directory of the host etcd uses.', host.name);
-	}
-	const data = dataStateOf(assessment);
-	// A plan would replace files that it cannot copy, or use a directory that is not mounted.
-	if (data.kind === 'unknown' && assessment.data) {
-		return t('{0}: {1}', host.name, data.reason);
 	}
 	const dataDir = dataDirOf(look);
 	const walDir = look.walDir === `${dataDir}/member/wal` ? undefined : look.walDir;
-	if (walDir !== undefined && !isOwnFolder(walDir, look)) {
-		return t(
-			'{0}: the WAL directory {1} cannot be moved aside, because it is a volume of the pod or overlaps with the data of the member.',
-			host.name,
-			walDir,
-		);
+	const obstacle = findDataObstacle(assessment, look, walDir);
+	if (obstacle !== undefined) {
+		return obstacle;
 	}
 	return {
 		name: host.name,
@@ -78,15 +64,47 @@ export function actHostOf(assessment: Assessment, planId: string): ActHost | str
 		runs,
 		dataDir,
 		wal: walDir === undefined ? undefined : { dir: walDir, kept: `${walDir}.quorum-${planId}` },
-		etcdDataDir: flags['data-dir'] ?? dataDir,
+		etcdDataDir: look.flags['data-dir'] ?? dataDir,
 		manifestFolder: look.manifestFolder ?? manifestFolder,
 		liveManifests: look.liveManifests ?? [],
 		kept: `${dataDir}/quorum-${planId}`,
 		hasData: hasData(assessment),
-		memberName: name,
-		peerUrl,
-		clientUrl,
+		...member,
 	};
+}
+
+/** `listedName` is the name in the hosts file. */
+function readMember(
+	{ flags }: HostLook,
+	listedName: string | undefined,
+): Pick<ActHost, 'memberName' | 'peerUrl' | 'clientUrl'> | undefined {
+	const memberName = flags['name'] ?? listedName;
+	const [peerUrl] = flags['initial-advertise-peer-urls']?.split(',') ?? [];
+	const [clientUrl] = flags['advertise-client-urls']?.split(',') ?? [];
+	return memberName === undefined || peerUrl === undefined || clientUrl === undefined
+		? undefined
+		: { memberName, peerUrl, clientUrl };
+}
+
+/** Why a plan cannot copy or move the files of the member. */
+function findDataObstacle(assessment: Assessed, look: HostLook, walDir: string | undefined): string | undefined {
+	const { host } = assessment;
+	if (look.supervisor === 'static-pod' && look.isDataDirAssumed) {
+		return t('{0}: the manifest does not show which directory of the host etcd uses.', host.name);
+	}
+	const data = dataStateOf(assessment);
+	// A plan would replace files that it cannot copy, or use a directory that is not mounted.
+	if (data.kind === 'unknown' && assessment.data) {
+		return t('{0}: {1}', host.name, data.reason);
+	}
+	if (walDir !== undefined && !isOwnFolder(walDir, look)) {
+		return t(
+			'{0}: the WAL directory {1} cannot be moved aside, because it is a volume of the pod or overlaps with the data of the member.',
+			host.name,
+			walDir,
+		);
+	}
+	return undefined;
 }
 
 function isOwnFolder(walDir: string, look: HostLook): boolean {

@@ -4,7 +4,7 @@ import { isIdentified, type Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { MemberClient } from '../../../etcd/client/member-client.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
-import type { Status } from '../../../model/facts.ts';
+import type { RequestFailure, Status } from '../../../model/facts.ts';
 import type { Condition, EtcdCondition, Plan } from '../../plan.ts';
 
 const timeoutMs = 5000;
@@ -50,6 +50,30 @@ export async function demandAccess(
 	const failures = answers.flatMap(({ url, answer }) =>
 		answer instanceof ProbeError && urls.includes(url) ? [{ url, ...answer.silence }] : [],
 	);
+	assertCredentials(urls, failures, needs, access, isNew);
+	// A host on which etcd is stopped refuses the connection, which proves the network path.
+	const closed = failures.find(
+		({ url, stage, message }) =>
+			stage === 'dns' || (stage === 'tcp' && (!message.includes('ECONNREFUSED') || needs?.running.includes(url))),
+	);
+	if (isNew && closed) {
+		throw new ExpectedError(
+			t(
+				'This machine cannot reach {0}, which the plan needs after it has stopped etcd. {1} Run Quorum on a machine that reaches the client ports of etcd, such as a control plane node. No changes were made.',
+				closed.url,
+				closed.message.replace(/\.?$/, '.'),
+			),
+		);
+	}
+}
+
+function assertCredentials(
+	urls: readonly string[],
+	failures: readonly (RequestFailure & { readonly url: string })[],
+	needs: Plan['access'],
+	access: Access,
+	isNew: boolean,
+): void {
 	const isAccepted = failures.length < urls.length;
 	// In a resumed plan, a learner rejects a user while no voter responds.
 	const refusal = isNew || !isAccepted ? failures.find(({ stage }) => refusals.includes(stage)) : undefined;
@@ -71,20 +95,6 @@ export async function demandAccess(
 	if (missing !== undefined) {
 		throw new ExpectedError(
 			t('This plan requires access to etcd. No changes were made. Specify --cacert, --cert and --key. {0}', missing),
-		);
-	}
-	// A host on which etcd is stopped refuses the connection, which proves the network path.
-	const closed = failures.find(
-		({ url, stage, message }) =>
-			stage === 'dns' || (stage === 'tcp' && (!message.includes('ECONNREFUSED') || needs?.running.includes(url))),
-	);
-	if (isNew && closed) {
-		throw new ExpectedError(
-			t(
-				'This machine cannot reach {0}, which the plan needs after it has stopped etcd. {1} Run Quorum on a machine that reaches the client ports of etcd, such as a control plane node. No changes were made.',
-				closed.url,
-				closed.message.replace(/\.?$/, '.'),
-			),
 		);
 	}
 }

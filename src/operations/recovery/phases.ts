@@ -1,0 +1,76 @@
+import { t } from '../../base/localize.ts';
+import type { Step } from '../plan.ts';
+import type { ActHost } from './act-host.ts';
+import { checkStep, isMovable, walBytes } from './check-step.ts';
+import { apiServerStep, restartStep, stopControlPlaneStep } from './control-plane-steps.ts';
+import {
+	fenceByHandSteps,
+	fenceStep,
+	healthStep,
+	noLeader,
+	rejoinSteps,
+	spaceStep,
+	type LeftOut,
+} from './force-plan.ts';
+import { inPart, namesOf } from './step-parts.ts';
+
+/** The other members receive a database of `databaseBytes`. The data of `cleared` is moved aside. */
+export function checkAll(
+	first: ActHost,
+	firstBytes: number,
+	others: readonly ActHost[],
+	cleared: readonly ActHost[],
+	databaseBytes: number,
+	allowsLeader: boolean,
+): Step[] {
+	const check = (host: ActHost, bytes: number) =>
+		checkStep(host, Math.ceil(bytes), [
+			...(allowsLeader ? [] : [noLeader(host)]),
+			...(cleared.includes(host) ? [isMovable(host)] : []),
+		]);
+	return inPart(t('Check programs, disk space and permissions on {0}', namesOf([first, ...others])), [
+		check(first, firstBytes),
+		...others.map(host => check(host, databaseBytes * 1.1 + walBytes)),
+	]);
+}
+
+/** Stops the API servers, then etcd. */
+export function stopAll(hosts: readonly ActHost[], left: readonly LeftOut[], allowsLeader: boolean): Step[] {
+	const stopControlPlane = (host: ActHost): Step =>
+		allowsLeader ? stopControlPlaneStep(host) : { ...stopControlPlaneStep(host), precheck: noLeader(host) };
+	const controlPlanes = withApiServer(hosts);
+	return [
+		...fenceByHandSteps(left),
+		...inPart(t('Stop the control plane on {0}', namesOf(controlPlanes)), controlPlanes.map(stopControlPlane)),
+		...inPart(
+			t('Stop etcd on {0}', namesOf(hosts)),
+			hosts.map(host => fenceStep(host, allowsLeader)),
+		),
+	];
+}
+
+/** The API server of a host uses the member on that host, so it starts when that member is a voter. */
+export function rejoinAll(first: ActHost, others: readonly ActHost[]): Step[] {
+	const all = [first, ...others];
+	return [
+		...others.flatMap((host, index) =>
+			inPart(t('Move the data of {0} aside and rejoin it with the data of {1}', host.name, first.name), [
+				...rejoinSteps(host, all.slice(0, index + 1)),
+				...withApiServer([host]).map(restartStep),
+			]),
+		),
+		...lastSteps(all),
+	];
+}
+
+export function lastSteps(hosts: readonly ActHost[]): Step[] {
+	const [first] = hosts;
+	return inPart(t('Check all members, their data and the API servers'), [
+		...(first ? [healthStep(first, hosts), spaceStep(first, hosts)] : []),
+		...withApiServer(hosts).map(apiServerStep),
+	]);
+}
+
+export function withApiServer(hosts: readonly ActHost[]): ActHost[] {
+	return hosts.filter(({ look }) => look.hasApiServer);
+}
