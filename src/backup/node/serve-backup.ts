@@ -3,7 +3,7 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { exactJsonText, parseExactJson } from '../../base/formats/exact-json.ts';
 import { t } from '../../base/localize.ts';
-import { answerRead, RequestError } from '../answer.ts';
+import { answerRead, RequestError, type ReadRequest } from '../answer.ts';
 import { versionPage } from '../discovery-answers.ts';
 import { patched } from '../patched.ts';
 import { StoredCluster } from '../stored-cluster.ts';
@@ -145,7 +145,7 @@ function answerOf(clusters: Clusters, { method, url = '', headers }: IncomingMes
 			// An empty schema: kubectl reads it before it writes, and shows its own error instead of ours if there is none.
 			return { status: 200 };
 		}
-		const review = method === 'POST' && /^\/apis\/authorization\.k8s\.io\/v1\/(selfsubject\w+reviews)$/.exec(path)?.[1];
+		const review = findReviewKind(method, path);
 		if (review) {
 			return { status: 201, now, body: reviewOf(review, sent) };
 		}
@@ -157,29 +157,41 @@ function answerOf(clusters: Clusters, { method, url = '', headers }: IncomingMes
 		if (method !== 'GET') {
 			throw new RequestError(405, 'MethodNotAllowed', t('This is a backup. It can be read but not changed.'));
 		}
-		if (['1', 'true'].includes(query.get('watch') ?? '')) {
-			if (query.has('sendInitialEvents')) {
-				throw new RequestError(400, 'BadRequest', t('sendInitialEvents is not supported. List the objects first.'));
-			}
-			return { status: 200, now, isWatch: true };
-		}
-		if (!served.showSecrets && query.get('labelSelector')?.includes('owner=helm')) {
-			throw new RequestError(
-				403,
-				'Forbidden',
-				t('Helm stores its releases in Secrets. Start quorum serve with --show-secrets.'),
-			);
-		}
-		if (path === '/version' && served.cluster.apiServerVersion() === undefined) {
-			// Helm needs any version. Only kubeadm and similar tools run the API server as a pod, whose image shows it.
-			return { status: 200, now, body: versionPage('v0.0.0') };
-		}
-		const request = { path, query, accept: headers.accept ?? '' };
-		return { status: 200, now, body: answerRead(served.cluster, request, { now, unreadable: 'list' }) };
+		return answerGet(served, { path, query, accept: headers.accept ?? '' });
 	} catch (error) {
 		const refusal = error instanceof RequestError ? error : new RequestError(500, 'InternalError', String(error));
 		return { status: refusal.status, body: refusal.body, ...(now !== undefined && { now }) };
 	}
+}
+
+/** A review of permissions is sent like a write, but changes nothing. */
+function findReviewKind(method: string | undefined, path: string): string | undefined {
+	return method === 'POST'
+		? /^\/apis\/authorization\.k8s\.io\/v1\/(selfsubject\w+reviews)$/.exec(path)?.[1]
+		: undefined;
+}
+
+function answerGet(served: Served, request: ReadRequest): Answer {
+	const { now } = served;
+	const { path, query } = request;
+	if (['1', 'true'].includes(query.get('watch') ?? '')) {
+		if (query.has('sendInitialEvents')) {
+			throw new RequestError(400, 'BadRequest', t('sendInitialEvents is not supported. List the objects first.'));
+		}
+		return { status: 200, now, isWatch: true };
+	}
+	if (!served.showSecrets && query.get('labelSelector')?.includes('owner=helm')) {
+		throw new RequestError(
+			403,
+			'Forbidden',
+			t('Helm stores its releases in Secrets. Start quorum serve with --show-secrets.'),
+		);
+	}
+	if (path === '/version' && served.cluster.apiServerVersion() === undefined) {
+		// Helm needs any version. Only kubeadm and similar tools run the API server as a pod, whose image shows it.
+		return { status: 200, now, body: versionPage('v0.0.0') };
+	}
+	return { status: 200, now, body: answerRead(served.cluster, request, { now, unreadable: 'list' }) };
 }
 
 /** `kubectl diff` asks what an object would be after a change. Hidden values of Secrets are already replaced in `stored`. */

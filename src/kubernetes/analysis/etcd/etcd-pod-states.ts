@@ -76,14 +76,11 @@ function stateOf(
 	const status = answersOf(statuses).find(({ endpoint }) => endpoint === member.clientUrl)?.answer;
 	const container = failingContainerOf(pod, member.container);
 	const [scheduled, ready] = [conditionOf(pod, 'PodScheduled'), conditionOf(pod, 'Ready')];
-	const isSilent = !status && statuses.some(reply => reply.endpoint === member.clientUrl && isUnanswered(reply));
 	if (pod.metadata.deletionTimestamp !== undefined) {
 		return status ? undefined : { state: 'terminating', message: t('Pod {0} is terminating.', name) };
 	}
 	if (ready?.status === 'True') {
-		// Without a readiness probe, a container is ready between two crashes.
-		const etcd = containerStatusesOf(pod).find(each => each.name === member.container);
-		return isSilent && etcd?.ended ? crashing(name, etcd) : undefined;
+		return status ? undefined : findCrashWhileReady(member, pod, statuses);
 	}
 	if (scheduled?.status === 'False') {
 		return {
@@ -91,19 +88,13 @@ function stateOf(
 			message: t('Pod {0} cannot be scheduled: {1}', name, wholeMessage(scheduled.message)),
 		};
 	}
-	if (!container && containerStatusesOf(pod).length > 0 && itemsOf(pod, 'spec', 'readinessGates').length === 0) {
-		// Only the node controller marks a pod as not ready while all its containers are.
+	if (!container && isMarkedByNodeController(pod)) {
 		const message = t('Pod {0} is not ready, because its node {1} is not.', name, nodeNameOf(pod) ?? '');
 		return status ? undefined : { state: 'node-lost', message };
 	}
-	const isWaiting = container?.waiting !== undefined && container.waiting.reason !== 'CrashLoopBackOff';
-	if (container?.ended && !isWaiting && !(status && container.name === member.container)) {
-		return crashing(name, container);
-	}
-	if (!status && (!container || !isRunning(container))) {
-		const { reason = textOf(pod, 'status', 'phase') ?? '', message = '' } = container?.waiting ?? {};
-		const detail = message === '' ? reason : `${reason}: ${wholeMessage(message)}`;
-		return { state: 'waiting', container, message: t('Pod {0} does not start: {1}', name, detail) };
+	const stopped = findStoppedContainer(member, pod, container, status !== undefined);
+	if (stopped) {
+		return stopped;
 	}
 	const message = t('Pod {0} runs, but is not ready.', name);
 	if (!status) {
@@ -112,6 +103,41 @@ function stateOf(
 	// The checks of etcd report a member that responds and does not work.
 	const reads = answersOf(linearizableReads).some(({ endpoint }) => endpoint === member.clientUrl);
 	return reads && status.errors.length === 0 ? { state: 'unserved', container, message } : undefined;
+}
+
+/** Without a readiness probe, a container is ready between two crashes. */
+function findCrashWhileReady(
+	member: StatefulSetMember,
+	pod: KubeObject,
+	statuses: Facts['statuses'],
+): Omit<DownPod, 'member'> | undefined {
+	const isSilent = statuses.some(reply => reply.endpoint === member.clientUrl && isUnanswered(reply));
+	const etcd = containerStatusesOf(pod).find(each => each.name === member.container);
+	return isSilent && etcd?.ended ? crashing(member.pod, etcd) : undefined;
+}
+
+/** Only the node controller marks a pod as not ready while all its containers are. */
+function isMarkedByNodeController(pod: KubeObject): boolean {
+	return containerStatusesOf(pod).length > 0 && itemsOf(pod, 'spec', 'readinessGates').length === 0;
+}
+
+function findStoppedContainer(
+	member: StatefulSetMember,
+	pod: KubeObject,
+	container: ContainerStatus | undefined,
+	responds: boolean,
+): Omit<DownPod, 'member'> | undefined {
+	const name = member.pod;
+	const isWaiting = container?.waiting !== undefined && container.waiting.reason !== 'CrashLoopBackOff';
+	if (container?.ended && !isWaiting && !(responds && container.name === member.container)) {
+		return crashing(name, container);
+	}
+	if (!responds && (!container || !isRunning(container))) {
+		const { reason = textOf(pod, 'status', 'phase') ?? '', message = '' } = container?.waiting ?? {};
+		const detail = message === '' ? reason : `${reason}: ${wholeMessage(message)}`;
+		return { state: 'waiting', container, message: t('Pod {0} does not start: {1}', name, detail) };
+	}
+	return undefined;
 }
 
 function isUnanswered(reply: Facts['statuses'][number]): boolean {

@@ -95,15 +95,7 @@ export function podsOfSet(set: EtcdSet): SetPod[] {
 
 /** `existing` is missing for a pod that the template describes. */
 export function describePod({ namespace, object: set }: EtcdSet, name: string, existing?: KubeObject): SetPod {
-	const object = existing ?? {
-		apiVersion: 'v1',
-		kind: 'Pod',
-		metadata: { namespace, name, uid: '' },
-		spec: {
-			containers: itemsOf(set, 'spec', 'template', 'spec', 'containers'),
-			subdomain: textOf(set, 'spec', 'serviceName'),
-		},
-	};
+	const object = existing ?? createFromTemplate(set, namespace, name);
 	const spec = etcdContainerIn(fieldOf(object, 'spec'));
 	const flags = etcdFlagsOf(spec, object);
 	const advertised = listOf(flags['advertise-client-urls']).filter(url => isKnown(url) && isHttp(url));
@@ -113,12 +105,7 @@ export function describePod({ namespace, object: set }: EtcdSet, name: string, e
 	const port = portOf(listen.find(url => url.startsWith(scheme)) ?? listen[0]) ?? clientPortOf(spec);
 	const url = own.find(each => each.includes(`//${name}.`)) ?? own[0];
 	const named = url ?? advertised.find(isLoopback);
-	const [ca, cert, key] = [
-		flags['trusted-ca-file'] ?? flags['sidecar-ca-cert-bundle-path'],
-		// Gardener's wrapper of etcd has a client certificate.
-		flags['etcd-client-cert-path'] ?? flags['cert-file'],
-		flags['etcd-client-key-path'] ?? flags['key-file'],
-	];
+	const certificates = scheme === 'https' ? readCertificateFiles(flags) : undefined;
 	const metricsPort = portOf(listOf(flags['listen-metrics-urls']).find(each => !each.startsWith('https:')));
 	return {
 		namespace,
@@ -129,7 +116,7 @@ export function describePod({ namespace, object: set }: EtcdSet, name: string, e
 		clientUrl: url?.startsWith(`${scheme}:`) ? url : `${scheme}://${dnsNameOf(object)}:${port}`,
 		clientPort: port,
 		...(metricsPort !== undefined && { metricsPort }),
-		...(scheme === 'https' && cert !== undefined && key !== undefined && { certificates: { ca, cert, key } }),
+		...(certificates && { certificates }),
 		variables: variableNames(spec),
 		flags,
 		object,
@@ -137,6 +124,28 @@ export function describePod({ namespace, object: set }: EtcdSet, name: string, e
 		spec,
 		serverName: flags['etcd-server-name'] ?? (named === undefined ? undefined : new URL(named).hostname),
 	};
+}
+
+function createFromTemplate(set: EtcdSet['object'], namespace: string, name: string): KubeObject {
+	return {
+		apiVersion: 'v1',
+		kind: 'Pod',
+		metadata: { namespace, name, uid: '' },
+		spec: {
+			containers: itemsOf(set, 'spec', 'template', 'spec', 'containers'),
+			subdomain: textOf(set, 'spec', 'serviceName'),
+		},
+	};
+}
+
+function readCertificateFiles(flags: SetPod['flags']): SetPod['certificates'] {
+	const [ca, cert, key] = [
+		flags['trusted-ca-file'] ?? flags['sidecar-ca-cert-bundle-path'],
+		// Gardener's wrapper of etcd has a client certificate.
+		flags['etcd-client-cert-path'] ?? flags['cert-file'],
+		flags['etcd-client-key-path'] ?? flags['key-file'],
+	];
+	return cert === undefined || key === undefined ? undefined : { ca, cert, key };
 }
 
 function listOf(urls: string | undefined): string[] {
