@@ -4,12 +4,24 @@ import { clusterCauses } from '../kubernetes/causes/index.ts';
 import { clusterChecks } from '../kubernetes/checks/index.ts';
 import etcdPodFails from '../kubernetes/causes/etcd-pod-fails.ts';
 import etcdPodDown from '../kubernetes/checks/etcd/etcd-pod-down.ts';
-import { causeInSet } from './stateful-set/set-advice.ts';
+import { causeInSet, checkInSet } from './stateful-set/set-advice.ts';
 import { hostChecks } from '../host/checks/index.ts';
 import type { Cause } from '../engine/cause.ts';
 import type { Check } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
-import { kubernetesFacts } from '../model/kubernetes.ts';
+import type { CommandWriter } from '../engine/commands.ts';
+import { ExpectedError } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import { stateOf } from '../etcd/analysis/state.ts';
+import { notesOnHosts, summarizeHosts } from '../host/analysis/summary.ts';
+import { findAccessLimits } from '../kubernetes/analysis/etcd/access-limits.ts';
+import { notesOn } from '../kubernetes/analysis/etcd/etcd-route-facts.ts';
+import { labelOfSet, notesOnSets } from '../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
+import { kubernetesStateOf } from '../kubernetes/analysis/state.ts';
+import { refutations } from '../kubernetes/causes/refutations.ts';
+import { readingEvents } from '../kubernetes/events/events.ts';
+import { presentIdOf } from '../model/former-check-ids.ts';
+import { hasKubernetes, type Rules } from './rules.ts';
 
 /** Checks for a Kubernetes cluster and its etcd. */
 export const allChecks: readonly Check[] = [...clusterChecks, ...etcdChecks];
@@ -26,19 +38,52 @@ export const statefulSetChecks: readonly Check[] = [
 	...etcdChecks.filter(({ id }) => !notInStatefulSets.includes(id)),
 ];
 
-/** The causes that apply, with actions that work there. */
-export function causesFor({ facts }: Collected): readonly Cause[] {
-	const set = facts.etcdAccess?.statefulSet;
-	return set ? [etcdPodFails, ...etcdCauses.map(cause => causeInSet(cause, set))] : allCauses;
-}
-
 /** The checks that apply: without a Kubernetes API server, only those of etcd. */
-export function checksFor({ facts, gaps }: Collected): readonly Check[] {
+export function checksFor(collected: Collected): readonly Check[] {
+	const { facts } = collected;
 	const set = facts.etcdAccess?.statefulSet;
 	if (set) {
 		// Clients reach a single member by its Service, and charts let it advertise the loopback address.
 		return statefulSetChecks.filter(({ id }) => set.members.length > 1 || id !== 'etcd/advertised-url-unusable');
 	}
-	const hasKubernetes = kubernetesFacts.some(name => facts[name] !== undefined || gaps[name] !== undefined);
-	return [...(facts.hosts ? hostChecks : []), ...(hasKubernetes ? allChecks : etcdChecks)];
+	return [...(facts.hosts ? hostChecks : []), ...(hasKubernetes(collected) ? allChecks : etcdChecks)];
+}
+
+/** The checks of `all` that `only` names; all if it is empty. Throws `ExpectedError` for an ID that no check has. */
+export function chooseChecks(only: readonly string[], all: readonly Check[] = etcdChecks): readonly Check[] {
+	const ids = only.map(presentIdOf);
+	const unknownId = ids.find(id => ![...allChecks, ...hostChecks].some(check => check.id === id));
+	if (unknownId !== undefined) {
+		throw new ExpectedError(t('Unknown check "{0}".', unknownId));
+	}
+	return only.length === 0 ? all : all.filter(check => ids.includes(check.id));
+}
+
+/** The rules for any facts of a cluster. In a StatefulSet, their advice is that which works there. */
+export function* chooseRules(
+	collected: Collected,
+	writer: CommandWriter,
+	only: readonly string[],
+): Generator<void, Rules> {
+	const { facts, gaps } = collected;
+	const { hosts, etcdAccess } = facts;
+	yield* readingEvents(facts.kubeEvents?.objects ?? []);
+	const set = etcdAccess?.statefulSet;
+	const checks = chooseChecks(only, checksFor(collected));
+	const kubernetes = kubernetesStateOf(facts);
+	const hostSummary = hosts && summarizeHosts(hosts, stateOf(facts), kubernetes, gaps.apiServerHealth);
+	return {
+		checks: set ? checks.map(check => checkInSet(check, facts, writer)) : checks,
+		causes: set ? [etcdPodFails, ...etcdCauses.map(cause => causeInSet(cause, set))] : allCauses,
+		refutations,
+		limits: findAccessLimits(collected),
+		notes: [
+			...(set ? [t('This report is about the etcd in StatefulSet {0}.', labelOfSet(set))] : []),
+			...notesOnHosts(hosts ?? []),
+			...(etcdAccess ? notesOn(etcdAccess, facts.apiServerMetrics) : []),
+			...notesOnSets(facts),
+		],
+		...(kubernetes && { kubernetes }),
+		...(hostSummary !== undefined && { hostSummary }),
+	};
 }

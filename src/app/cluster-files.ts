@@ -5,15 +5,15 @@ import { openWorkspace } from '../config/lint/workspace.ts';
 import { readCertificateFiles } from '../config/node/certificate-files.ts';
 import { certificatePathsOf, specsOf, type ManifestSet } from '../config/parse/index.ts';
 import type { Report } from '../engine/diagnose.ts';
+import { withHostLocations } from '../host/host-files.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
 import type { Run, OwnFiles } from './diagnose.ts';
 import { ownFilesIn } from './own-files.ts';
-import { withLint } from './lint-manifests.ts';
 
 export interface ClusterFiles {
 	readonly specs: readonly ComponentSpec[];
 	readonly ownFiles: OwnFiles;
-	/** The report with the errors of the cluster's files, and with its findings on their lines. */
+	/** The report with its findings on their lines. */
 	place(run: Run): Promise<Report>;
 }
 
@@ -40,7 +40,7 @@ export async function openClusterFiles(
 				.filter(({ answer }) => isNamed && answer === 'no')
 				.map(({ path, reason }) => t('{0} is not used, because it is for another cluster. {1}', path, reason));
 			const workspace = { set: own, specs: specsOf(own), notes: [...notes, ...fewOf(unused)] };
-			return placeInWorkspace(await withLint(run, workspace, certificateRoots, signal), workspace);
+			return withHostLocations(placeInWorkspace(run.report, workspace), run.report, facts);
 		},
 	};
 }

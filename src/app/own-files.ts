@@ -12,6 +12,7 @@ export function ownFilesIn(
 ): OwnFiles {
 	return {
 		specs: facts => ownSpecsOf(set, facts, saidFor(facts)),
-		errors: facts => findOwnFileErrors(sortFiles(set, facts, saidFor(facts)).own, facts.now ?? 0, certificateFiles),
+		errors: (facts, settings) =>
+			findOwnFileErrors(sortFiles(set, facts, saidFor(facts)).own, settings, facts.now ?? 0, certificateFiles),
 	};
 }

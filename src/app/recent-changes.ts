@@ -61,5 +61,5 @@ export function recentChangesOf(facts: Partial<Facts>): string[] {
 /** In whole seconds or minutes. */
 function roundly(ms: number): string {
 	const unit = ms < 60_000 ? 1000 : 60_000;
-	return formatDuration(Math.round(ms / unit) * unit);
+	return formatDuration(Math.max(1, Math.round(ms / unit)) * unit);
 }

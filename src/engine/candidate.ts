@@ -1,13 +1,14 @@
 import type { ActionStep, Step } from '../model/action.ts';
 import type { Explanation } from '../model/cause.ts';
+import type { Facts } from '../model/facts.ts';
 import type { Finding, Location } from '../model/finding.ts';
 
 /** What a cause yields: an explanation, and how it relates to the findings and to other explanations. */
 export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	/** Default: all findings that the cause was given. */
 	readonly explains?: readonly Finding[];
-	/** For a cause that has several public IDs. The title is translated. */
-	readonly variant?: { readonly id: string; readonly title: string };
+	/** For a cause that has several public IDs. */
+	readonly variant?: Variant;
 	/** Its line in a file of a host. Files of the workspace are found by `anchor`. */
 	readonly location?: Location | undefined;
 	/** It was seen on the host. What the cluster only infers from the same findings follows from it. */
@@ -22,6 +23,12 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly offLimits?: OffLimits;
 }
 
+/** The title is translated. */
+export interface Variant {
+	readonly id: string;
+	readonly title: string;
+}
+
 export interface OffLimits {
 	/** All names and addresses of the hosts. */
 	readonly aliases: ReadonlySet<string>;
@@ -30,6 +37,9 @@ export interface OffLimits {
 	/** Replaces the remedy of each finding about them. */
 	readonly remedy: string;
 }
+
+/** Whether the facts contradict a candidate. `all` includes it. */
+export type Refutation = (candidate: Candidate, facts: Partial<Facts>, all: readonly Candidate[]) => boolean;
 
 /** An explanation that is not yet folded with the others. */
 export interface Candidate {

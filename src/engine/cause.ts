@@ -3,10 +3,11 @@ import type { CheckId } from '../model/check-ids.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import type { Check, CheckSettings } from './check.ts';
 import type { Crashes } from './crashes.ts';
 import { restoredBy, type ManualStep, type Step } from '../model/action.ts';
 import { actionText } from './action-text.ts';
-import type { Candidate, Proposed } from './candidate.ts';
+import type { Candidate, Proposed, Refutation, Variant } from './candidate.ts';
 import { foldCauses } from './fold.ts';
 import { writeSteps, type CommandWriter } from './commands.ts';
 
@@ -20,6 +21,10 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 	readonly uses?: readonly Use[];
 	/** IDs of the checks whose findings may follow from this cause. */
 	readonly explains: readonly CheckId[];
+	/** It gets the findings of all checks, and picks them by what they are about. */
+	readonly explainsAny?: true;
+	/** All its public IDs, if it has several. */
+	readonly variants?: () => readonly Variant[];
 	/** Names only the part that failed, not the reason: used if no other cause explains the findings. */
 	readonly isFallback?: true;
 	/** Set by `manualCause`. Any other cause needs an incident that runs its action on a real cluster. */
@@ -32,6 +37,7 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 		facts: Pick<Facts, Need> & Partial<Pick<Facts, Use>>,
 		findings: readonly Finding[],
 		restored: ReadonlySet<string>,
+		settings: CheckSettings,
 	): Iterable<Proposed<S>>;
 }
 
@@ -60,20 +66,30 @@ export function inOrder(causes: readonly Cause[], ids: readonly string[]): Cause
 	return causes.toSorted((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id));
 }
 
-/** Every cause that explains at least one finding, and does not follow from another. */
+/** What causes need besides facts and findings. */
+export interface CauseContext {
+	readonly checks: readonly Check[];
+	readonly settings: CheckSettings;
+	readonly crashes: Crashes;
+	readonly refutations?: readonly Refutation[] | undefined;
+	readonly writer?: CommandWriter | undefined;
+}
+
+/** Every candidate that no fact refutes and that does not follow from another. */
 export function* findCauses(
 	causes: readonly Cause[],
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
-	crashes: Crashes,
-	writer?: CommandWriter,
-): Generator<void, FoundCause[]> {
+	context: CauseContext,
+): Generator<void, Candidate[]> {
+	const { checks, crashes, refutations = [] } = context;
 	const found: Candidate[] = [];
 	for (const each of causes) {
-		const finding = findCandidates(each, facts, findings, restoredIn(found), writer);
+		const finding = findCandidates(each, facts, findings, restoredIn(found), context);
 		found.push(...(yield* crashes.contain(each.id, finding, () => [])));
 	}
-	return foldCauses(found, findings).map(toFoundCause);
+	const standing = found.filter(each => !refutations.some(refutes => refutes(each, facts, found)));
+	return foldCauses(standing, findings, checks);
 }
 
 function restoredIn(found: readonly Candidate[]): Set<string> {
@@ -86,23 +102,19 @@ function* findCandidates(
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
 	restored: ReadonlySet<string>,
-	writer: CommandWriter | undefined,
+	{ settings, writer }: CauseContext,
 ): Generator<void, Candidate[]> {
 	const found: Candidate[] = [];
-	const possible = findings.filter(({ check }) => each.explains.includes(check));
+	const possible = each.explainsAny ? findings : findings.filter(({ check }) => each.explains.includes(check));
 	if (possible.length > 0 && each.needs.every(name => facts[name] !== undefined)) {
 		// Safe because every fact of `needs` is present.
-		for (const proposed of each.find(facts as Facts, possible, restored)) {
+		for (const proposed of each.find(facts as Facts, possible, restored, settings)) {
 			const { explains = possible, variant = { id: each.id, title: t(each.title) } } = proposed;
-			if (explains.length > 0) {
+			// Hosts are off limits even if no finding is about them.
+			if (explains.length > 0 || proposed.offLimits) {
 				const isFallback = proposed.isFallback ?? each.isFallback ?? false;
-				found.push({
-					...variant,
-					isFallback,
-					proposed,
-					steps: writeSteps(proposed.action, writer),
-					findings: explains,
-				});
+				const steps = writeSteps(proposed.action, writer);
+				found.push({ ...variant, isFallback, proposed, steps, findings: explains });
 			}
 		}
 	}
@@ -110,8 +122,8 @@ function* findCandidates(
 	return found;
 }
 
-function toFoundCause({ id, title, isFallback, proposed, steps, findings }: Candidate): FoundCause {
-	const { because, evidence, impact, layer, effect, anchor, verify, location } = proposed;
+export function toFoundCause({ id, title, isFallback, proposed, steps, findings }: Candidate): FoundCause {
+	const { because, evidence, impact, layer, effect, anchor, verify, location, urgentIf } = proposed;
 	return {
 		cause: id,
 		title,
@@ -124,6 +136,7 @@ function toFoundCause({ id, title, isFallback, proposed, steps, findings }: Cand
 		explains: findings.map(findingKey),
 		...(layer !== undefined && { layer }),
 		...(effect !== undefined && { effect }),
+		...(urgentIf !== undefined && { urgentIf }),
 		...(anchor && { anchor }),
 		...(verify !== undefined && { verify }),
 		...(location && { location }),

@@ -1,32 +1,37 @@
 import { atOnce } from '../base/at-once.ts';
 import { factsOf, isEnabled, paramsOf, pause, severityIn, type Check, type CheckSettings } from './check.ts';
-import { findCauses, type Cause } from './cause.ts';
+import type { Refutation } from './candidate.ts';
+import { findCauses, toFoundCause, type Cause } from './cause.ts';
 import type { Collected } from './collect.ts';
-import type { ClusterState, KubernetesState } from '../model/cause.ts';
+import type { FoundCause } from '../model/cause.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { severities, type Finding, type Outcome, type Problem, type Severity, type Verdict } from '../model/finding.ts';
 import { clusterIdOf, summarizeMembers } from '../model/members.ts';
 import { t } from '../base/localize.ts';
+import { confirmSteps } from './confirm-steps.ts';
 import { Crashes } from './crashes.ts';
-import type { Vote } from '../model/action.ts';
 import type { CommandWriter } from './commands.ts';
 import { withKeys } from './finding-keys.ts';
+import { withinLimits, type AccessLimits } from './limits.ts';
+import { withSafeRemedies } from './off-limits.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
 
 // Code that loads with the extension imports these from their own file, which needs no engine.
 export * from './report.ts';
 
-interface About {
+/** The parts of a report that describe the run and the cluster. */
+type Described = 'takenAt' | 'state' | 'kubernetes' | 'hostSummary' | 'changes' | 'votes' | 'planOptions';
+
+export interface About extends Pick<Report, Described> {
 	readonly name: string;
-	readonly takenAt: number;
 	readonly notes?: readonly string[];
-	readonly state?: ClusterState;
-	readonly kubernetes?: KubernetesState;
-	readonly changes?: readonly string[];
 	/** Evaluated after the checks. Of equally good causes, the first is preferred. */
 	readonly causes?: readonly Cause[];
-	readonly votes?: readonly Vote[];
+	readonly refutations?: readonly Refutation[];
 	readonly writer?: CommandWriter;
+	/** For facts that a poll has renewed: the causes of the diagnosis, whose steps can still hold. */
+	readonly diagnosed?: readonly FoundCause[] | undefined;
+	readonly limits?: AccessLimits | undefined;
 	/** What the facts leave open. If no cause and no specific error is found, the report is unexplained, with these notes. */
 	readonly doubts?: readonly string[];
 	/** Secrets that are still in the facts, to remove them from the error of a check that throws. */
@@ -51,33 +56,61 @@ export function* diagnosing(
 	about: About,
 ): Generator<void, Report> {
 	const { facts } = collected;
-	const verdicts: CheckVerdict[] = [];
-	const crashes = new Crashes(about.secrets);
-	const unknown = (reason: string): Verdict => ({ kind: 'unknown', missing: [], reason });
+	const {
+		name,
+		notes = [],
+		causes = [],
+		refutations,
+		writer,
+		limits,
+		doubts = [],
+		secrets,
+		diagnosed,
+		...described
+	} = about;
+	const crashes = new Crashes(secrets);
+	const verdicts = verdictsOfFiles(facts.fileErrors, crashes);
 	for (const check of checks.filter(each => isEnabled(each, settings))) {
-		const verdict = yield* crashes.contain(check.id, judging(check, collected, settings), unknown);
+		const verdict = yield* crashes.contain(check.id, judging(check, collected, settings, limits), unknown);
 		verdicts.push({ check: check.id, verdict });
 		yield;
 	}
 	const findings = findingsOf({ verdicts });
-	const causes = yield* findCauses(about.causes ?? [], facts, findings, crashes, about.writer);
+	const found = yield* findCauses(causes, facts, findings, { checks, settings, crashes, refutations, writer });
 	const isSpecific = ({ check, severity }: Finding): boolean =>
 		severity === 'error' && !checks.some(({ id, isCatchAll }) => isCatchAll && id === check);
-	const doubts = about.doubts?.length && causes.length === 0 && !findings.some(isSpecific) ? about.doubts : [];
+	const isUnexplained = doubts.length > 0 && found.length === 0 && !findings.some(isSpecific);
 	return {
-		takenAt: about.takenAt,
-		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name: about.name },
+		votes: [],
+		...described,
+		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name },
 		members: summarizeMembers(facts),
-		verdicts,
-		...(about.state && { state: about.state }),
-		...(about.kubernetes && { kubernetes: about.kubernetes }),
-		causes,
-		votes: about.votes ?? [],
-		...(about.changes && { changes: about.changes }),
-		notes: [...crashes.notes.values(), ...(about.notes ?? []), ...doubts],
-		...(doubts.length > 0 && { isUnexplained: true }),
+		verdicts: withSafeRemedies(verdicts, found),
+		causes: confirmSteps(found.filter(each => each.findings.length > 0).map(toFoundCause), facts, diagnosed),
+		notes: [...crashes.notes.values(), ...notes, ...(isUnexplained ? doubts : [])],
+		...(isUnexplained && { isUnexplained }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};
+}
+
+function unknown(reason: string): Verdict {
+	return { kind: 'unknown', missing: [], reason };
+}
+
+/** Errors in the files of a cluster are findings like those of its checks. */
+function verdictsOfFiles(files: Facts['fileErrors'] | undefined, crashes: Crashes): CheckVerdict[] {
+	const errors = Map.groupBy(files?.errors.map(({ finding }) => finding) ?? [], ({ check }) => check);
+	const verdicts: CheckVerdict[] = [...errors].map(([check, findings]) => ({
+		check,
+		verdict: { kind: 'failed', findings },
+	}));
+	for (const { check, note } of files?.crashes ?? []) {
+		crashes.notes.set(check, note);
+		if (!verdicts.some(each => each.check === check)) {
+			verdicts.push({ check, verdict: unknown(note) });
+		}
+	}
+	return verdicts;
 }
 
 /** The facts that the enabled checks read, and those that every report shows. */
@@ -86,14 +119,19 @@ export function factsNeeded(checks: readonly Check[], settings: CheckSettings): 
 	return new Set([...shown, ...checks.filter(check => isEnabled(check, settings)).flatMap(factsOf)]);
 }
 
-function* judging(check: Check, { facts, gaps }: Collected, settings: CheckSettings): Generator<void, Verdict> {
+function* judging(
+	check: Check,
+	{ facts, gaps }: Collected,
+	settings: CheckSettings,
+	limits: AccessLimits | undefined,
+): Generator<void, Verdict> {
 	const { needs, helps = [] } = check;
 	const isThere = (name: FactName) => facts[name] !== undefined;
 	const read = [...needs, ...helps];
 	const missing = read.some(isThere) ? needs.filter(name => !isThere(name)) : read;
 	if (missing.length > 0) {
 		const reasons = missing.map(name => gaps[name] ?? t('This data was not collected.'));
-		return { kind: 'unknown', missing, reason: [...new Set(reasons)].join(' ') };
+		return withinLimits(check.id, { kind: 'unknown', missing, reason: [...new Set(reasons)].join(' ') }, limits);
 	}
 	const outcomes: Outcome[] = [];
 	const empty = Object.fromEntries(helps.map(name => [name, []]));
@@ -104,7 +142,7 @@ function* judging(check: Check, { facts, gaps }: Collected, settings: CheckSetti
 		}
 		yield;
 	}
-	return verdictOf(check, outcomes, severityIn(settings, check));
+	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check)), limits);
 }
 
 function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severity | 'off' | undefined): Verdict {

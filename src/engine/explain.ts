@@ -1,6 +1,6 @@
 import { impacts, type ClusterState, type FoundCause, type KubernetesState } from '../model/cause.ts';
 import { findingKey, severities, type Finding, type Severity } from '../model/finding.ts';
-import { layers } from '../model/layer.ts';
+import { layerHeight } from './fold.ts';
 import { findingsOf, type Report } from './report.ts';
 import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';
@@ -74,7 +74,7 @@ function byUrgency(causes: readonly ExplainedCause[], state: ClusterState | unde
 	const isFound = !isFailing && causes.some(each => isOnHost(each) && !each.isFallback);
 	const rankOf = ({ impact, isFallback }: FoundCause): number =>
 		impacts.indexOf(impact) + (isFound && isFallback ? impacts.length : 0);
-	return causes.toSorted((a, b) => rankOf(a) - rankOf(b) || heightOf(a) - heightOf(b));
+	return causes.toSorted((a, b) => rankOf(a) - rankOf(b) || layerHeight(a.layer) - layerHeight(b.layer));
 }
 
 function isOnHost({ effect, impact }: FoundCause): boolean {
@@ -88,7 +88,7 @@ function withChanges([first, ...others]: ExplainedCause[], changes: readonly str
 	}
 	// They are changes of the control plane.
 	const latest = first.impact === 'workloads' ? '' : changes.slice(0, 3).join(', ');
-	const evidence = latest === '' ? first.evidence : [...first.evidence, t('Shortly before: {0}.', latest)];
+	const evidence = latest === '' ? first.evidence : [...first.evidence, t('Recent changes: {0}.', latest)];
 	return [{ ...first, evidence }, ...others];
 }
 
@@ -112,10 +112,6 @@ function pickCauses(found: readonly FoundCause[], findings: readonly Finding[]):
 		const { steps = [{ kind: 'manual', text: best.each.action }] } = best.each;
 		picked.push({ ...best.each, steps, findings: best.covers, alternatives });
 	}
-}
-
-function heightOf({ layer = 'etcd' }: FoundCause): number {
-	return layers.indexOf(layer);
 }
 
 interface Ranked {

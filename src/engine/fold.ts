@@ -1,11 +1,16 @@
 import type { Finding } from '../model/finding.ts';
 import { layers, type Layer } from '../model/layer.ts';
 import type { Candidate } from './candidate.ts';
+import type { Check } from './check.ts';
 import { withoutOffLimits } from './off-limits.ts';
 
 /** Removes the candidates that follow from others. The rest keep their order. */
-export function foldCauses(candidates: readonly Candidate[], findings: readonly Finding[]): Candidate[] {
-	return withoutOffLimits(withoutEffects(withoutInferred(candidates)), findings);
+export function foldCauses(
+	candidates: readonly Candidate[],
+	findings: readonly Finding[],
+	checks: readonly Check[],
+): Candidate[] {
+	return withoutOffLimits(withoutEffects(withoutInferred(candidates, checks)), findings);
 }
 
 export function layerHeight(layer: Layer = 'etcd'): number {
@@ -13,19 +18,25 @@ export function layerHeight(layer: Layer = 'etcd'): number {
 }
 
 /** What was seen on a host replaces what the cluster infers about it. */
-function withoutInferred(candidates: readonly Candidate[]): readonly Candidate[] {
+function withoutInferred(candidates: readonly Candidate[], checks: readonly Check[]): readonly Candidate[] {
 	const observed = candidates.filter(({ proposed }) => proposed.isObserved);
 	if (observed.length === 0) {
 		return candidates;
 	}
 	const seen = new Set(observed.flatMap(({ findings }) => findings));
 	const proved = new Set(observed.flatMap(({ isFallback, findings }) => (isFallback ? [] : findings)));
+	// A symptom of the whole cluster is no evidence for one cause rather than another.
+	const symptoms = new Set(
+		checks.flatMap(({ id, symptomOf = [] }) =>
+			symptomOf.includes('outage') || symptomOf.includes('nodeDown') ? id : [],
+		),
+	);
 	const isReplaced = ({ proposed, findings }: Candidate): boolean => {
-		const own = findings.filter(({ subject }) => subject.kind !== 'cluster');
+		const own = findings.filter(({ check, subject }) => subject.kind !== 'cluster' || !symptoms.has(check));
 		const follows = findings.some(each => proved.has(each)) && own.every(each => proved.has(each));
 		return follows || (proposed.isPointer === true && (own.length === 0 || own.some(each => seen.has(each))));
 	};
-	return candidates.filter(each => each.proposed.isObserved || !isReplaced(each));
+	return candidates.filter(each => each.proposed.isObserved || each.proposed.offLimits || !isReplaced(each));
 }
 
 /** From the lowest layer upward, each effect gives its findings to the first remaining candidate that it follows from. */

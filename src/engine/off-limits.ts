@@ -2,6 +2,7 @@ import { hostOf } from '../base/hosts.ts';
 import type { ActionStep } from '../model/action.ts';
 import type { Finding } from '../model/finding.ts';
 import type { Candidate } from './candidate.ts';
+import type { CheckVerdict } from './report.ts';
 
 /** A candidate that puts hosts off limits replaces all others about them, and no step of the rest acts on them. */
 export function withoutOffLimits(candidates: readonly Candidate[], findings: readonly Finding[]): Candidate[] {
@@ -32,6 +33,23 @@ export function withoutOffLimits(candidates: readonly Candidate[], findings: rea
 				.map(step => (isThere(step) ? { ...step, text: `${warning} ${step.text}` } : step)),
 		}));
 	return [{ ...guard, findings: [...new Set([guard, ...replaced].flatMap(each => each.findings))] }, ...rest];
+}
+
+/** The remedy of a check could start a host that is off limits. */
+export function withSafeRemedies(
+	verdicts: readonly CheckVerdict[],
+	candidates: readonly Candidate[],
+): readonly CheckVerdict[] {
+	const { offLimits, explains = [] } = candidates.find(({ proposed }) => proposed.offLimits)?.proposed ?? {};
+	if (!offLimits) {
+		return verdicts;
+	}
+	const safe = (finding: Finding): Finding =>
+		explains.includes(finding) ? { ...finding, remedy: offLimits.remedy } : finding;
+	return verdicts.map(({ check, verdict }) => ({
+		check,
+		verdict: verdict.kind === 'failed' ? { ...verdict, findings: verdict.findings.map(safe) } : verdict,
+	}));
 }
 
 export function isOfWholeCluster({ subject }: Finding): boolean {

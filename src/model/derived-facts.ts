@@ -1,4 +1,5 @@
-import type { Finding } from './finding.ts';
+import type { CheckId } from './check-ids.ts';
+import type { Finding } from './finding-shape.ts';
 import type { DocumentId } from './values.ts';
 
 /** Computed from files each time that facts are judged, and never recorded. */
@@ -11,17 +12,24 @@ export interface FileErrors {
 	readonly errors: readonly FileError[];
 	/** The static pods among the user's files. */
 	readonly staticPods: readonly StaticPodFile[];
-	/** By the ID of each rule that threw, the note about it. */
-	readonly crashes: Readonly<Record<string, string>>;
+	/** The rules that threw, with the note about each. */
+	readonly crashes: readonly { readonly check: CheckId; readonly note: string }[];
 }
 
 export interface FileError {
 	readonly finding: Finding;
-	/** `kubelet`: it does not even start the pod. `program`: it exits or cannot serve. Missing if the program runs with it. */
-	readonly refusedBy?: 'kubelet' | 'program' | undefined;
+	/** `kubelet`: it does not even start the pod. `program`: it exits. `peers`: they reject it. Missing if it works anyway. */
+	readonly refusedBy?: 'kubelet' | 'program' | 'peers' | undefined;
+	/** What a log would name: the first word of the line, the word at the error, and the path of the file on its host. */
+	readonly key?: string | undefined;
+	readonly word?: string | undefined;
+	readonly path?: string | undefined;
 }
 
 export interface StaticPodFile {
 	readonly document: DocumentId;
 	readonly node: string;
+	readonly component: string;
+	readonly memberName?: string;
+	readonly flags: Readonly<Record<string, string>>;
 }

@@ -16,7 +16,7 @@ export const scenarios = {
 		cause: 'config/manifest-refused',
 		first: /kube-apiserver on cp2 does not start: .*"etcd-server"/,
 	},
-	'certificates-expired': { cause: 'config/manifest-refused', first: /etcd on cp3 does not start: .*expired/ },
+	'certificates-expired': { cause: 'config/manifest-refused', first: /certificate of etcd on cp3 has expired/ },
 	'peer-port-blocked': { cause: 'etcd/peer-link-broken', first: /cp3 is cut off from all other members/ },
 	'kubelet-stopped': { cause: 'kubernetes/kubelet-stopped', first: /the kubelet on cp3 has stopped reporting/ },
 	'quota-used-up': { cause: 'etcd/space-used-up', first: /Writes fail because .*NOSPACE/ },

@@ -60,21 +60,28 @@ export async function diagnoseNodes(
 	const leftMs = early.some(({ state }) => hasWaited(state)) ? timeoutMs * (1 - shareOfHost) + extraMs : timeoutMs;
 	const limits = { timeoutMs: Math.min(timeoutMs, Math.round(leftMs)), windowMs: skipsWindow ? 0 : options.windowMs };
 	const secrets = choice.kind === 'ssh' ? choice.hosts.flatMap(login => Object.values(login.secrets ?? {})) : [];
+	const notes = foreign.map(each =>
+		t('{0} has other CAs than the first host, so its cluster was not queried.', each.name),
+	);
 	const reading = Promise.all(pending);
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
 		const hosts = (await reading).map(({ reply }) => reply);
 		const name = hosts.map(each => each.name).join(', ');
-		return judge({ ...asked, facts: { ...asked.facts, hosts } }, secrets, { name }, options, takenAt, host.signal);
+		return judge(
+			{ ...asked, facts: { ...asked.facts, hosts } },
+			secrets,
+			{ name, notes },
+			options,
+			takenAt,
+			host.signal,
+		);
 	};
 	const [asked] = await Promise.all([
 		askCluster(nodes, { ...options, ...limits }, isOutage, takenAt, host, soFar => judgeWith(judgeAsked, soFar)),
 		reading,
 	]);
 	const run = await judgeWith(judgeLive, asked);
-	const notes = foreign.map(each =>
-		t('{0} has other CAs than the first host, so its cluster was not queried.', each.name),
-	);
-	return { ...run, report: { ...run.report, notes: [...run.report.notes, ...notes] }, skipVerify: false };
+	return { ...run, skipVerify: false };
 }
 
 function hasWaited({ components, kubeconfigs }: HostState): boolean {

@@ -4,7 +4,6 @@ import { parseRecording } from '../../report/recording.ts';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
 import { judgeRun, type DiagnoseOptions, type Run } from '../diagnose.ts';
-import { withHosts } from '../nodes/judge-hosts.ts';
 import { isAnswered } from '../../model/reply.ts';
 
 /** A run from a recording or from reports of other tools. */
@@ -13,7 +12,7 @@ export interface ReadRun extends Run {
 	readonly skipVerify: boolean;
 }
 
-type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access'>;
+type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles'>;
 
 /** Judges a recorded run again with the current checks. `manifests` replace the recorded ones, if any. */
 export function replay(source: string, options: Judging, manifests: readonly ComponentSpec[] = []): ReadRun {
@@ -21,7 +20,7 @@ export function replay(source: string, options: Judging, manifests: readonly Com
 	const known = connection.skipVerify ? withUnverifiedHandshakes(facts) : facts;
 	const collected = { facts: { ...known, ...(manifests.length > 0 && { manifests }) }, gaps };
 	return {
-		...withHosts(judgeRun(collected, connection, options, takenAt), options),
+		...judgeRun(collected, connection, options, takenAt),
 		skipVerify: connection.skipVerify,
 	};
 }

@@ -1,9 +1,8 @@
 import { t } from '../../base/localize.ts';
 import type { Cause } from '../../engine/cause.ts';
 import { commandOf, type CommandWriter } from '../../engine/commands.ts';
-import type { CheckVerdict, Report } from '../../engine/report.ts';
+import type { Check } from '../../engine/check.ts';
 import { longTimeout, respondingVoters } from '../../etcd/steps/steps.ts';
-import { labelOfSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import {
 	applicablePart,
 	editStep,
@@ -13,7 +12,7 @@ import {
 } from '../../kubernetes/analysis/etcd/stateful-set-advice.ts';
 import { manual, type Step, type StepMember } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { Finding } from '../../model/finding.ts';
+import type { Problem } from '../../model/finding.ts';
 import type { StatefulSetEtcd, StatefulSetMember } from '../../model/kubernetes.ts';
 import { sameUrl } from '../../model/members.ts';
 import { variableOfFlag } from '../../model/flags.ts';
@@ -22,8 +21,8 @@ import { variableOfFlag } from '../../model/flags.ts';
 export function causeInSet(cause: Cause, set: StatefulSetEtcd): Cause {
 	return {
 		...cause,
-		*find(facts, findings, restored) {
-			for (const { anchor: _anchor, action, verify, ...found } of cause.find(facts, findings, restored)) {
+		*find(facts, findings, ...context) {
+			for (const { anchor: _anchor, action, verify, ...found } of cause.find(facts, findings, ...context)) {
 				const proof = verify === undefined ? undefined : (applicablePart(verify) ?? t('Read the logs of the pods.'));
 				yield { ...found, ...(proof !== undefined && { verify: proof }), action: stepsInSet(action, set) };
 			}
@@ -109,12 +108,8 @@ export function writerInSet(
 /** Charts serve the pod network without TLS by default. That is unsafe, but no fault of a sound installation. */
 const chartDefaults = ['etcd/plain-http', 'etcd/client-auth-off'];
 
-/** The report of a StatefulSet: without places in files, and with remedies that work in a StatefulSet. */
-export function reportInSet(report: Report, facts: Partial<Facts>, writer: CommandWriter): Report {
-	const set = facts.etcdAccess?.statefulSet;
-	if (!set) {
-		return report;
-	}
+/** A check of etcd without places in files, and with remedies that work in a StatefulSet. */
+export function checkInSet(check: Check, facts: Partial<Facts>, writer: CommandWriter): Check {
 	const defragment = (): string => {
 		const commands = respondingVoters({ statuses: facts.statuses ?? [] }).map(({ endpoint }) => {
 			const call = { program: 'etcdctl', args: [longTimeout, 'defrag'], endpoints: [endpoint] } as const;
@@ -125,20 +120,20 @@ export function reportInSet(report: Report, facts: Partial<Facts>, writer: Comma
 			commands.join(', '),
 		);
 	};
-	const findingInSet = ({ anchor: _anchor, proposal: _proposal, ...finding }: Finding): Finding => ({
-		...finding,
-		severity: finding.severity === 'error' && chartDefaults.includes(finding.check) ? 'warning' : finding.severity,
-		remedy:
-			finding.check === 'etcd/database-fragmented' ? defragment() : (applicablePart(finding.remedy) ?? noPlanText()),
-	});
-	const verdicts = report.verdicts.map(({ check, verdict }): CheckVerdict =>
-		verdict.kind === 'failed'
-			? { check, verdict: { ...verdict, findings: verdict.findings.map(findingInSet) } }
-			: { check, verdict },
-	);
+	const problemInSet = ({ anchor: _anchor, proposal: _proposal, ...problem }: Problem): Problem => {
+		const { severity = check.severity, remedy = t(check.remedy) } = problem;
+		return {
+			...problem,
+			severity: severity === 'error' && chartDefaults.includes(check.id) ? 'warning' : severity,
+			remedy: check.id === 'etcd/database-fragmented' ? defragment() : (applicablePart(remedy) ?? noPlanText()),
+		};
+	};
 	return {
-		...report,
-		verdicts,
-		notes: [t('This report is about the etcd in StatefulSet {0}.', labelOfSet(set)), ...report.notes],
+		...check,
+		*run(...input) {
+			for (const outcome of check.run(...input)) {
+				yield outcome && 'message' in outcome ? problemInSet(outcome) : outcome;
+			}
+		},
 	};
 }

@@ -1,25 +1,64 @@
-import { defaultSettings } from '../../engine/check.ts';
+import type { CheckSettings } from '../../engine/check.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
-import type { FileErrors } from '../../model/derived-facts.ts';
+import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { CertificateFile } from '../../model/facts.ts';
-import { nodeOf, specsOf, type ManifestSet } from '../parse/index.ts';
+import type { Finding } from '../../model/finding.ts';
+import { nodeOf, specsOf, type ManifestSet, type ParsedFile } from '../parse/index.ts';
 import { withTriedFixes } from './fix-files.ts';
 import { lintParsed } from './lint.ts';
+import { findRefusal } from './refusals.ts';
 
 /** The errors in the user's files of a cluster. */
-export function findOwnFileErrors(set: ManifestSet, now: number, all: readonly CertificateFile[]): FileErrors {
+export function findOwnFileErrors(
+	set: ManifestSet,
+	settings: CheckSettings,
+	now: number,
+	all: readonly CertificateFile[],
+): FileErrors {
 	const specs = specsOf(set);
 	const certificateFiles = all.filter(each => specs.some(({ document }) => document === each.document));
-	const options = { settings: defaultSettings, targets: {}, now, certificateFiles };
-	const staticPods = specs.flatMap(({ document }) => {
-		const node = nodeOf(document, set);
-		return node === undefined ? [] : [{ document, node }];
+	const options = { settings, targets: {}, now, certificateFiles };
+	const { report } = withTriedFixes(lintParsed(set.files, options), options);
+	const staticPods = specs.flatMap(spec => {
+		const node = nodeOf(spec.document, set);
+		return node === undefined ? [] : [{ ...spec, node }];
 	});
-	return { ...errorsIn(withTriedFixes(lintParsed(set.files, options), options).report), staticPods };
+	return {
+		errors: errorsIn(report).map(each => describeError(each, set.files)),
+		staticPods,
+		crashes: crashesIn(report),
+	};
 }
 
-function errorsIn(report: Report): FileErrors {
-	const errors = findingsOf(report).filter(({ severity }) => severity === 'error');
-	const crashes = (report.crashed ?? []).map(id => [id, report.notes.find(note => note.includes(id)) ?? ''] as const);
-	return { errors: errors.map(finding => ({ finding })), staticPods: [], crashes: Object.fromEntries(crashes) };
+/** The errors in the files of one host. Their texts lack secrets, so no fix is made, and a removed value is not judged. */
+export function findHostFileErrors(files: readonly ParsedFile[], settings: CheckSettings, now: number): FileErrors {
+	const { report } = lintParsed(files, { settings, targets: {}, now });
+	const errors = errorsIn(report)
+		.filter(finding => !lineOf(finding, files).includes('(removed'))
+		.map(({ fix: _fix, ...finding }) => describeError(finding, files));
+	return { errors, staticPods: [], crashes: crashesIn(report) };
+}
+
+function errorsIn(report: Report): Finding[] {
+	return findingsOf(report).filter(({ severity }) => severity === 'error');
+}
+
+function crashesIn({ crashed = [], verdicts }: Report): FileErrors['crashes'] {
+	return verdicts.flatMap(({ check, verdict }) =>
+		verdict.kind === 'unknown' && crashed.includes(check) ? { check, note: verdict.reason } : [],
+	);
+}
+
+function lineOf({ location }: Finding, files: readonly ParsedFile[]): string {
+	const text = files.find(({ source }) => source.path === location?.file)?.source.text;
+	return text?.split('\n')[(location?.line ?? 0) - 1] ?? '';
+}
+
+function describeError(finding: Finding, files: readonly ParsedFile[]): FileError {
+	const line = lineOf(finding, files);
+	const firstWord = (text: string): string | undefined => /[a-z][\w-]{3,}/i.exec(text)?.[0];
+	const refusedBy = findRefusal(finding);
+	// The log of a refused handshake names no file.
+	const word = refusedBy === 'peers' ? 'certificate' : firstWord(line.slice((finding.location?.column ?? 1) - 1));
+	return { finding, refusedBy, key: firstWord(line), word };
 }

@@ -1,10 +1,11 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { check, type Check } from '../../engine/check.ts';
+import { check, type Check, type CheckWith } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import type { HostComponent, HostPart } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
+import { locateOn } from './locate.ts';
 import { machinesOf, nodeSubject, type Machine, type Place } from './machine.ts';
 
 /** Something wrong on a host. It is a finding, and also a cause if it has `because` and something suffers from it. */
@@ -12,6 +13,8 @@ export interface Fault {
 	readonly message: string;
 	readonly severity?: Severity | undefined;
 	readonly place?: Place | undefined;
+	/** The one that the fault is about, if it only says that a component does not work. */
+	readonly component?: HostComponent | undefined;
 	/** Completes the sentence "The API server is down because …". */
 	readonly because?: string | undefined;
 	readonly evidence?: readonly string[] | undefined;
@@ -36,21 +39,27 @@ interface HostRule<P extends string> extends Omit<Check<'hosts', P>, 'uses' | 'n
 	faults(machine: Machine, params: Readonly<Record<P, number>>, all: readonly Machine[]): Iterable<Fault>;
 }
 
-export type HostCheck = Check & Pick<HostRule<string>, 'layer' | 'faults'>;
+/** `index` is the place of the fault among those that its check yields for the host. */
+type FaultData = { readonly index: number; readonly component?: string };
+
+export type HostCheck = CheckWith<FaultData> & Pick<HostRule<string>, 'layer' | 'faults'>;
 
 /** Creates a check that judges each host. */
 export function hostCheck<P extends string = never>({ reads, layer, faults, ...rule }: HostRule<P>): HostCheck {
-	const judged = check<'hosts', P>({
+	const judged = check<'hosts', P, never, never, FaultData>({
 		...rule,
 		needs: ['hosts'],
-		*run({ hosts }, params): Generator<Outcome> {
+		*run({ hosts }, params): Generator<Outcome<FaultData>> {
 			yield* hosts.flatMap(host => ('failure' in host ? [{ unknown: host.failure.message }] : []));
 			const machines = machinesOf(hosts);
 			for (const machine of machines) {
 				const unread = machine.state.unread.filter(({ part }) => reads.includes(part));
 				yield* unread.map(({ reason }) => ({ unknown: unreadInWords(machine, reason) }));
-				for (const { message, severity = rule.severity } of faults(machine, params, machines)) {
-					yield { message, severity, subject: nodeSubject(machine) };
+				for (const [index, fault] of [...faults(machine, params, machines)].entries()) {
+					const { message, severity = rule.severity, component, place } = fault;
+					const location = locateOn(machine, place);
+					const data = { index, ...(component && { component: component.component }) };
+					yield { message, severity, subject: nodeSubject(machine), data, ...(location && { location }) };
 				}
 			}
 		},

@@ -1,5 +1,6 @@
 import type { Subject } from '../../model/finding.ts';
 import type { HostComponent, HostFile, HostName, HostPart, HostReply, HostState } from '../../model/host.ts';
+import type { Layer } from '../../model/layer.ts';
 import { variableOfFlag } from '../../model/flags.ts';
 
 /** A host that was read. */
@@ -77,4 +78,12 @@ export function placeOfFlag(component: HostComponent, state: HostState, flag: st
 /** The volume or the setting that names the data directory of etcd. */
 export function placeOfData(etcd: HostComponent, state: HostState): Place | undefined {
 	return placeIn(etcd, state, `path: ${state.etcdData?.path}`) ?? placeOfFlag(etcd, state, 'data-dir');
+}
+
+export function layerOf({ component }: Pick<HostComponent, 'component'>): Layer {
+	const known: Readonly<Record<string, Layer>> = { etcd: 'etcd', 'kube-apiserver': 'api-server' };
+	if (runtimes.includes(component)) {
+		return 'runtime';
+	}
+	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
 }

@@ -1,50 +1,33 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { LogExplanation, LogReason } from '../../logs/explain.ts';
+import { findStartFailure } from '../../logs/start-failure.ts';
 import type { Step } from '../../model/action.ts';
-import type { Finding } from '../../model/finding.ts';
-import { hostFileName, type HostComponent } from '../../model/host.ts';
-import type { Layer } from '../../model/layer.ts';
+import type { FileError } from '../../model/derived-facts.ts';
+import type { HostComponent } from '../../model/host.ts';
 import { conditionOf, needsOf, withDependents } from '../analysis/condition.ts';
 import { explainLastRun, finalError, presentLines } from '../analysis/last-log.ts';
-import {
-	agentOf,
-	filesOf,
-	isRead,
-	placeIn,
-	placeOfData,
-	placeOfFlag,
-	runtimes,
-	type Machine,
-} from '../analysis/machine.ts';
-import { byHand, enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
+import { agentOf, isRead, layerOf, placeIn, placeOfData, placeOfFlag, type Machine } from '../analysis/machine.ts';
+import { enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
+import { explainFile, findErrorsOf } from './explain-file.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
 import { listensElsewhere, suspended } from './explain-process.ts';
-import type { HostExplanation, Reason } from './explanation.ts';
-import { locateOn } from './locate.ts';
+import { componentFails, serviceStopped, type HostExplanation, type Reason } from './explanation.ts';
+import { locateOn } from '../analysis/locate.ts';
 
 /** Explains a component that does not work although all that it needs works. Undefined if it only starts, or fails for a moment. */
 export function explainComponent(
 	one: HostComponent,
 	machine: Machine,
-	lint: readonly Finding[],
+	lint: readonly FileError[],
 ): HostExplanation | undefined {
 	const { state } = machine;
 	const log = explainLastRun(one, state);
 	const isStarting = conditionOf(one, state) === 'starting';
-	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, state);
-	// The probes of a diagnosis make etcd log this.
-	const isSilent = presentLines(one, state).every(line => line.includes('rejected connection'));
-	// A running program also logs errors that it overcomes.
-	const isStuck = !one.process || log.ending !== undefined || isSilent;
-	const isDecisive = !isStarting || isStuck || logged?.layer === 'setup';
-	const known = isDecisive ? logged : undefined;
 	const reason =
 		suspended(one, machine) ??
-		refusedFile(one, machine, lint, known, isStarting) ??
-		(known?.id === 'etcd-data-lost' ? emptyFolder(known, one, machine) : undefined) ??
-		(known && fromLog(known, one, machine)) ??
+		explainStart(one, machine, log, lint) ??
 		listensElsewhere(one, machine) ??
 		((isStarting && !hasFailed(one, machine, log)) || isHiccup(one, log) ? undefined : unexplained(one, machine, log));
 	return (
@@ -56,6 +39,35 @@ export function explainComponent(
 			...reason,
 			evidence: [conditionInWords(one, machine), ...(reason.evidence ?? [])],
 		}
+	);
+}
+
+/** By an error in its files, or by its log. */
+function explainStart(
+	one: HostComponent,
+	machine: Machine,
+	log: LogExplanation,
+	lint: readonly FileError[],
+): Reason | undefined {
+	const { state } = machine;
+	const isStarting = conditionOf(one, state) === 'starting';
+	const logged = log.reasons.find(({ isSymptom }) => !isSymptom) ?? reasonOfKubelet(one, state);
+	// The probes of a diagnosis make etcd log this.
+	const isSilent = presentLines(one, state).every(line => line.includes('rejected connection'));
+	// A running program also logs errors that it overcomes.
+	const isStuck = !one.process || log.ending !== undefined || isSilent;
+	const reasons = logged && (!isStarting || isStuck || logged.layer === 'setup') ? [logged] : [];
+	const errors = findErrorsOf(one, machine, lint);
+	const failure = findStartFailure({ reasons, errors, isStarting });
+	if (failure?.kind === 'file') {
+		return {
+			...explainFile(failure.error, failure.logged, one, machine),
+			findings: errors.map(({ finding }) => finding),
+		};
+	}
+	const [reason] = reasons;
+	return (
+		reason && ((reason.id === 'etcd-data-lost' && emptyFolder(reason, one, machine)) || fromLog(reason, one, machine))
 	);
 }
 
@@ -76,61 +88,6 @@ function isHiccup({ process, health }: HostComponent, { reasons }: LogExplanatio
 	return process !== undefined && isOnlyEtcd && reasons.length === 0;
 }
 
-function layerOf({ component }: HostComponent): Layer {
-	const known: Readonly<Record<string, Layer>> = { etcd: 'etcd', 'kube-apiserver': 'api-server' };
-	if (runtimes.includes(component)) {
-		return 'runtime';
-	}
-	return ['kubelet', 'k3s', 'rke2'].includes(component) ? 'kubelet' : (known[component] ?? 'controllers');
-}
-
-/** The kubelet does not even start these. */
-const rejections = ['config/yaml-invalid', 'config/static-pod-invalid', 'config/static-pod-volume-missing'];
-
-/** A file can have an error that the program tolerates, so a reason in the log must be about the same setting. */
-function refusedFile(
-	one: HostComponent,
-	machine: Machine,
-	lint: readonly Finding[],
-	logged: LogReason | undefined,
-	isStarting: boolean,
-): Reason | undefined {
-	const errors = filesOf(one, machine.state).flatMap(({ path, text }) =>
-		lint.flatMap(finding => {
-			const { file, line = 0, column = 1 } = finding.location ?? {};
-			const written = text.split('\n')[line - 1] ?? '';
-			const words = [written.slice(column - 1), written].map(part => /[a-z][\w-]{3,}/i.exec(part)?.[0]);
-			const isLogged = [path, ...words].some(word => word !== undefined && logged?.line.includes(word));
-			return file === hostFileName(machine, path) ? [{ finding, path, line, isLogged, key: words[1] }] : [];
-		}),
-	);
-	const isCertain = ({ finding }: (typeof errors)[number]): boolean => rejections.includes(finding.check);
-	const first =
-		errors.find(({ isLogged, key = '' }) => isLogged && logged?.line.includes(key)) ??
-		errors.find(each => each.isLogged || isCertain(each)) ??
-		(logged || isStarting ? undefined : errors[0]);
-	if (!first) {
-		return undefined;
-	}
-	const { finding, path, line, key } = first;
-	const sentence = finding.message.replace(/[.?!](?: .*)?$/, '');
-	const isSyntax = /yaml-invalid|toml-invalid/.test(finding.check);
-	const format = finding.check.includes('toml') ? 'TOML' : 'YAML';
-	const detail = key === undefined || sentence.includes(key) ? sentence : t('{0}: {1}', key, sentence);
-	return {
-		id: 'host/file-refused',
-		title: t('Component does not start because of an error in its file'),
-		layer: one.supervisor === 'static-pod' ? 'setup' : layerOf(one),
-		because: isSyntax
-			? t('line {0} of {1} is not valid {2}', line, path, format)
-			: t('of line {0} of {1}: {2}', line, path, detail),
-		evidence: [finding.message, ...(logged ? [wholeMessage(logged.line)] : [])],
-		location: finding.location,
-		findings: errors.map(each => each.finding),
-		steps: [byHand(machine, finding.remedy), ...startAgain(one, machine)],
-	};
-}
-
 function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
 	const { flag, path, address, needsReplacement } = reason;
 	const user = reason.id.endsWith('/permission') ? 'runAsUser' : undefined;
@@ -147,8 +104,7 @@ function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reaso
 			: readLog(one, machine, t('Fix what the error says.'));
 	});
 	return {
-		id: 'host/component-fails',
-		title: t('Log of a component shows why it fails'),
+		...componentFails(),
 		layer: reason.layer,
 		because: reason.because,
 		evidence: [wholeMessage(reason.line)],
@@ -188,8 +144,7 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	const isStopped = unit?.active === 'inactive' && (unit.result === 'success' || !hasError);
 	if (!process && isStopped) {
 		return {
-			id: 'host/service-stopped',
-			title: t('Service is stopped'),
+			...serviceStopped(),
 			because: hasDependents ? t('{0} is not running', component) : t('its unit is stopped'),
 			evidence: [t('The unit {0} is inactive ({1}).', unit.name, unit.enabled ?? t('stopped'))],
 			steps: startService(one, machine),
@@ -213,9 +168,9 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	const isKilled = log.ending === 'signal' && one.supervisor === 'static-pod';
 	return {
 		...unknown,
-		because: hasDependents ? state : t('of a fault that is not known'),
+		because: hasDependents ? state : t('it fails for a reason that Quorum did not find'),
 		evidence: [
-			isRead(machine.state, 'logs') ? t('Its log shows no known reason.') : t('Its log could not be read.'),
+			isRead(machine.state, 'logs') ? t('Quorum found no cause in its log.') : t('Its log could not be read.'),
 			...(isKilled ? [t('Its last run was stopped by a signal, as after a failed liveness probe.')] : []),
 		],
 		location: isKilled ? locateOn(machine, placeIn(one, machine.state, 'livenessProbe')) : undefined,

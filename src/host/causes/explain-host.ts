@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
-import { paramsOf, type CheckSettings } from '../../engine/check.ts';
+import { findingsFrom, paramsOf, type CheckSettings } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
+import type { FileError } from '../../model/derived-facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { hostFileName } from '../../model/host.ts';
 import { brokenOn, needsOf, withDependents } from '../analysis/condition.ts';
@@ -10,7 +11,6 @@ import { byHand, run, startAgain } from '../analysis/steps.ts';
 import { hostChecks } from '../checks/index.ts';
 import { explainComponent } from './explain-component.ts';
 import type { HostExplanation } from './explanation.ts';
-import { locateOn } from './locate.ts';
 
 export interface FoundFault {
 	readonly check: HostCheck;
@@ -25,14 +25,18 @@ export function faultsOf(
 	findings: readonly Finding[],
 	settings: CheckSettings,
 ): FoundFault[] {
-	return hostChecks
-		.filter(({ id }) => findings.some(({ check }) => check === id))
-		.flatMap(check =>
-			[...check.faults(machine, paramsOf(check, settings), all)].flatMap(fault => {
-				const finding = findings.find(each => each.check === check.id && each.message === fault.message);
-				return finding ? [{ check, fault, finding }] : [];
-			}),
-		);
+	return hostChecks.flatMap(check => {
+		const own = findingsFrom(check, findings).filter(finding => isOfMachine(finding, machine));
+		const faults = own.length > 0 ? [...check.faults(machine, paramsOf(check, settings), all)] : [];
+		return faults.flatMap((fault, index) => {
+			const finding = own.find(({ data }) => data.index === index);
+			return finding ? [{ check, fault, finding }] : [];
+		});
+	});
+}
+
+export function isOfMachine({ subject }: Finding, { name }: Machine): boolean {
+	return subject.kind === 'object' && subject.name === name;
 }
 
 /**
@@ -42,7 +46,7 @@ export function faultsOf(
 export function explainHost(
 	machine: Machine,
 	faults: readonly FoundFault[],
-	lint: readonly Finding[],
+	lint: readonly FileError[],
 ): HostExplanation[] {
 	const { state } = machine;
 	const all = faults.flatMap(each => explainFault(each, machine) ?? []);
@@ -117,7 +121,7 @@ function explainFault({ check, fault, finding }: FoundFault, machine: Machine): 
 		because,
 		evidence: [fault.message, ...(fault.evidence ?? [])],
 		steps: isComplete ? steps : [...steps, ...restarts],
-		location: locateOn(machine, fault.place),
+		location: finding.location,
 		components: withDependents([...stopped, ...disables], state),
 		effect,
 		findings: [finding],

@@ -2,14 +2,13 @@ import { t } from '../../base/localize.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { byHand, run, startAgain } from '../analysis/steps.ts';
-import type { Reason } from './explanation.ts';
-import { locateOn } from './locate.ts';
+import { processSuspended, wrongAddress, type Reason } from './explanation.ts';
+import { locateOn } from '../analysis/locate.ts';
 
 export function suspended({ component, process }: HostComponent, machine: Machine): Reason | undefined {
 	return process?.isStopped
 		? {
-				id: 'host/process-suspended',
-				title: t('Process is suspended'),
+				...processSuspended(),
 				because: t('{0} is suspended by a signal', component),
 				steps: [run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)])],
 			}
@@ -37,8 +36,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	const end = t('Then end the old process. A kubelet that has never reached an API server does not stop it.');
 	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
 	return {
-		id: 'host/listens-elsewhere',
-		title: t('Component listens at another address than its probes use'),
+		...wrongAddress(),
 		layer: 'setup',
 		because: t('{0} listens on {1}, but its manifest expects it at {2}', component, addresses, probed.host),
 		location: locateOn(machine, flag ? placeOfFlag(one, state, flag) : placeIn(one, state, 'livenessProbe')),

@@ -1,8 +1,35 @@
+import { t } from '../../base/localize.ts';
+import type { Variant } from '../../engine/candidate.ts';
 import type { Step } from '../../model/action.ts';
 import type { Finding, Location } from '../../model/finding.ts';
 import type { HostComponent } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
 import type { Machine } from '../analysis/machine.ts';
+
+export function fileRefused(): Variant {
+	return { id: 'host/file-refused', title: t('Component does not start because of an error in its file') };
+}
+
+export function componentFails(): Variant {
+	return { id: 'host/component-fails', title: t('Log of a component shows why it fails') };
+}
+
+export function serviceStopped(): Variant {
+	return { id: 'host/service-stopped', title: t('Service is stopped') };
+}
+
+export function processSuspended(): Variant {
+	return { id: 'host/process-suspended', title: t('Process is suspended') };
+}
+
+export function wrongAddress(): Variant {
+	return { id: 'host/listens-elsewhere', title: t('Component listens at another address than its probes use') };
+}
+
+/** The causes on a host that have no check of their own. */
+export function hostVariants(): Variant[] {
+	return [componentFails(), fileRefused(), serviceStopped(), processSuspended(), wrongAddress()];
+}
 
 /** Why something on one host does not work. */
 export interface HostExplanation {

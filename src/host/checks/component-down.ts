@@ -15,7 +15,7 @@ export default hostCheck({
 	*faults(machine) {
 		for (const component of brokenOn(machine.state)) {
 			const isStarting = conditionOf(component, machine.state) === 'starting';
-			yield { message: conditionInWords(component, machine), severity: isStarting ? 'warning' : 'error' };
+			yield { message: conditionInWords(component, machine), component, severity: isStarting ? 'warning' : 'error' };
 		}
 	},
 });

@@ -32,6 +32,7 @@ export default manualCause({
 					),
 				],
 				impact: 'outage',
+				isPointer: true,
 			};
 		}
 	},

@@ -1,6 +1,7 @@
 import { aboutNode, nodeOfLog, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { worksOnHost } from '../../host/analysis/node-condition.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 
 /**
@@ -11,10 +12,12 @@ export default manualCause({
 	id: 'kubernetes/control-plane-down',
 	title: 'Control plane of a node does not run',
 	needs: ['podLogs'],
-	uses: ['pods'],
+	uses: ['pods', 'hosts'],
 	explains: nodeSymptoms,
-	*find({ podLogs, pods }, findings) {
-		const refused = podLogs.filter(each => each.lines.some(isAuthorizationError));
+	*find({ podLogs, pods, ...facts }, findings) {
+		const refused = podLogs.filter(
+			each => each.lines.some(isAuthorizationError) && !worksOnHost(nodeOfLog(each, pods), facts),
+		);
 		for (const [node, logs] of Map.groupBy(refused, log => nodeOfLog(log, pods))) {
 			const hasEtcd = logs.some(({ container }) => container === 'etcd');
 			yield {
@@ -28,6 +31,7 @@ export default manualCause({
 				],
 				action: [diagnoseHosts(t('Find the first part of the node that fails.'), [node])],
 				impact: 'redundancy',
+				isPointer: true,
 				explains: findings.filter(finding => aboutNode(finding, node)),
 			};
 		}

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { explainError, explainLog, type LogReason } from '../../logs/explain.ts';
+import { findStartFailure } from '../../logs/start-failure.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernetes.ts';
@@ -117,9 +118,9 @@ function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: P
 		.filter(log => log.pod === member.pod && log.container === containerName && state !== 'unserved')
 		.toSorted((a, b) => Number(a.previous) - Number(b.previous));
 	const explained = logs.map(({ lines }) => explainLog(lines, isEtcd ? 'etcd' : containerName, who));
-	const reasons = explained.flatMap(each => each.reasons);
-	const reason = reasons.find(({ isSymptom }) => !isSymptom);
-	if (reason) {
+	const failure = findStartFailure({ reasons: explained.flatMap(each => each.reasons) });
+	if (failure?.kind === 'log') {
+		const { reason } = failure;
 		const needsRecovery = reason.needsReplacement === true || recoveryReasons.includes(reason.id);
 		return {
 			because: reason.because,

@@ -6,6 +6,8 @@ const all = [...Object.values(kubernetes), ...Object.values(clusterApi)].flat();
 
 /** Causes found from Kubernetes facts. */
 export const clusterCauses: readonly Cause[] = inOrder(all, [
+	'kubernetes/node-not-a-member',
+	'host/component-fails',
 	'kubernetes/access-expired',
 	'kubernetes/api-server-silent',
 	'kubernetes/etcd-restored',
@@ -13,7 +15,6 @@ export const clusterCauses: readonly Cause[] = inOrder(all, [
 	'kubernetes/provider-limit',
 	'kubernetes/etcd-pod-fails',
 	'kubernetes/kubelet-stopped',
-	'kubernetes/etcd-exits',
 	'kubernetes/component-exits',
 	'kubernetes/control-plane-down',
 	'kubernetes/etcd-unreachable',

@@ -71,6 +71,7 @@ export default manualCause({
 					),
 				],
 				impact: workloads.length > 0 ? 'workloads' : 'redundancy',
+				isPointer: true,
 				explains: [...new Set([...own, ...dependents.findings])],
 			};
 		}

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { allChecks } from '../../../src/app/checks-for.ts';
-import { provedPart } from '../../../src/app/early-report.ts';
+import { provedPart } from '../../../src/engine/proved-part.ts';
 import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { explain } from '../../../src/engine/explain.ts';

@@ -17,6 +17,10 @@ const proved: readonly (string | undefined)[] = [
 	...stallStories.flatMap(({ incidents }) => incidents.map(({ cause }) => cause)),
 	// test/cluster/workloads.test.ts
 	...podIncidents.map(({ cause }) => cause),
+	// test/cluster/node-faults.test.ts, for each recipe
+	'host/component-fails',
+	// test/cluster/recovery.test.ts
+	'kubernetes/node-not-a-member',
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];

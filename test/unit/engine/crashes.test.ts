@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { mock } from 'node:test';
-import { withLint } from '../../../src/app/lint-manifests.ts';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
+import { ownFilesIn } from '../../../src/app/own-files.ts';
 import { finish } from '../../../src/base/node/yielding.ts';
 import { failsOn } from '../../../src/cli/exit-code.ts';
 import { configChecks } from '../../../src/config/checks/index.ts';
@@ -153,13 +154,8 @@ describe('A check or cause that throws', () => {
 
 		it('is shown in a diagnosis that lints manifests', async () => {
 			const id = breakFirst(configChecks, 'boom');
-			const workspace = { set: setOf({ f: etcdPod('--name=a') }), specs: [], notes: [] };
-			const report = await withLint(
-				{ collected, report: reportOf([passing]) },
-				workspace,
-				[],
-				new AbortController().signal,
-			);
+			const ownFiles = ownFilesIn(setOf({ f: etcdPod('--name=a') }), () => () => true);
+			const { report } = judgeRun(collected, { name: '' }, { settings: defaultSettings, only: [], ownFiles }, 0);
 			assert.deepEqual(report.crashed, [id]);
 			assert.match(report.notes.join(), /boom/);
 		});

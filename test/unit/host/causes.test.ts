@@ -179,7 +179,7 @@ describe('A model of a node', () => {
 
 		it('does not blame it for a kubelet that has run for a day', async () => {
 			const { summary } = await withSwap(state => (found(part(state, 'kubelet').health).outcome = 'timeout'));
-			assert.match(summary, /because of a fault that is not known/);
+			assert.match(summary, /because it fails for a reason that Quorum did not find/);
 		});
 
 		it('accepts it if the configuration or a flag allows it', async () => {
@@ -265,7 +265,10 @@ describe('A model of a node', () => {
 		});
 
 		it('does not blame an old kill', async () => {
-			assert.match((await killed(false, 30 * minute)).summary, /because of a fault that is not known/);
+			assert.match(
+				(await killed(false, 30 * minute)).summary,
+				/because it fails for a reason that Quorum did not find/,
+			);
 		});
 
 		it('knows the name of the process of K3s', async () => {
@@ -481,7 +484,9 @@ describe('A model of a node', () => {
 					summary,
 				);
 				assert.ok(
-					causes.some(({ because }) => ['of a fault that is not known', 'its unit is stopped'].includes(because)),
+					causes.some(({ because }) =>
+						['it fails for a reason that Quorum did not find', 'its unit is stopped'].includes(because),
+					),
 					summary,
 				);
 			});
@@ -509,7 +514,7 @@ describe('A model of a node', () => {
 				behindNat(state);
 				end(state, 'kube-apiserver');
 			});
-			assert.match(summary, /because of a fault that is not known/);
+			assert.match(summary, /because it fails for a reason that Quorum did not find/);
 		});
 	});
 
@@ -593,7 +598,7 @@ describe('What the cluster and a log say about a host', () => {
 		});
 		assert.equal(
 			summary,
-			'The cluster still serves requests. The API server on cp3 is down because of a fault that is not known.',
+			'The cluster still serves requests. The API server on cp3 is down because it fails for a reason that Quorum did not find.',
 		);
 	});
 
@@ -676,7 +681,7 @@ describe('What the cluster and a log say about a host', () => {
 			['apiServerHealth', 'nodes', 'pods'].forEach(name => Reflect.deleteProperty(facts, name));
 			gaps['apiServerHealth'] = 'Access is denied.';
 		});
-		assert.equal(summary, 'etcd works. etcd responds, but the API server could not be queried: Access is denied.');
+		assert.equal(summary, 'etcd works. The API server could not be queried: Access is denied.');
 	});
 
 	it('names the address that the peer certificate of a member lacks', async () => {

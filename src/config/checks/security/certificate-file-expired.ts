@@ -4,6 +4,9 @@ import { t } from '../../../base/localize.ts';
 import { kubeconfigCertificates, namedCertificates } from '../../schema/certificate-settings.ts';
 import { certificateAge, limitsInDays } from '../../../model/certificate-age.ts';
 
+/** The component uses the certificate itself, unlike one in the kubeconfig of an administrator. */
+const ofComponent = { isOfComponent: true };
+
 /** Other components reject an expired certificate. */
 export default check({
 	id: 'config/certificate-file-expired',
@@ -32,9 +35,10 @@ export default check({
 			const until = certificate.notAfter.slice(0, 10);
 			const { state, leftDays: left } = certificateAge(certificate, now, limits);
 			if (state === 'expired') {
-				yield problemAt(site, t('This certificate expired on {0}.', until));
+				yield { ...problemAt(site, t('This certificate expired on {0}.', until)), data: ofComponent };
 			} else if (state === 'not-yet-valid') {
-				yield problemAt(site, t('This certificate is not valid before {0}.', certificate.notBefore.slice(0, 10)));
+				const message = t('This certificate is not valid before {0}.', certificate.notBefore.slice(0, 10));
+				yield { ...problemAt(site, message), data: ofComponent };
 			} else if (state === 'expiring') {
 				yield problemAt(site, t('This certificate expires on {0}, in {1} days.', until, left), { severity: 'warning' });
 			}

@@ -1,6 +1,6 @@
 import type { Location } from '../../model/finding.ts';
 import { hostFileName } from '../../model/host.ts';
-import { findSetting, type Machine, type Place } from '../analysis/machine.ts';
+import { findSetting, type Machine, type Place } from './machine.ts';
 
 export function locateOn(machine: Machine, place: Place | undefined): Location | undefined {
 	const file = machine.state.files.find(({ path }) => path === place?.path);

@@ -1,63 +1,55 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { actionText } from '../../engine/action-text.ts';
-import { writeSteps, type CommandWriter } from '../../engine/commands.ts';
-import { findingsOf, type Report } from '../../engine/report.ts';
+import type { Candidate, Proposed } from '../../engine/candidate.ts';
+import { cause } from '../../engine/cause.ts';
+import { stateOf } from '../../etcd/analysis/state.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
 import { compareAllHosts, othersThan, replaceByHand, replacePlan } from '../../etcd/steps/member-steps.ts';
 import { conditionOf, isOwnAddress } from '../../host/analysis/condition.ts';
-import { componentIn, type Machine } from '../../host/analysis/machine.ts';
-import type { HostExplanation } from '../../host/causes/explanation.ts';
-import { conditionInWords } from '../../host/checks/component-down.ts';
-import { aboutNode, nodeSymptoms } from '../../kubernetes/analysis/node-symptoms.ts';
+import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { explainHost, faultsOf, isOfMachine } from '../../host/causes/explain-host.ts';
+import { hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
+import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import type { Step } from '../../model/action.ts';
-import type { FoundCause, Impact } from '../../model/cause.ts';
+import type { Impact } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { findingKey, type Finding } from '../../model/finding.ts';
+import type { Finding } from '../../model/finding.ts';
 import type { HostComponent } from '../../model/host.ts';
 
-/** The causes on hosts, and those of the cluster that do not follow from them. */
-export function joinCauses(
-	explanations: readonly HostExplanation[],
-	report: Report,
-	facts: Partial<Facts>,
-	writer: CommandWriter,
-): FoundCause[] {
-	const findings = findingsOf(report);
-	const alike = Map.groupBy(explanations, ({ id, because, steps }) => JSON.stringify([id, because, steps]));
-	const own = [...alike.values()].flatMap(([first, ...others]) =>
-		first ? [causeOf([first, ...others], report, facts, writer)] : [],
-	);
-	const folded = new Set(own.flatMap(({ isFallback, explains }) => (isFallback ? [] : explains)));
-	const byKey = new Map(findings.map(finding => [findingKey(finding), finding]));
-	const follows = ({ explains }: FoundCause): boolean =>
-		explains.some(key => folded.has(key)) && explains.every(key => folded.has(key) || isOfCluster(byKey.get(key)));
-	// These only say to look at the node.
-	const seen = new Set(own.flatMap(({ explains }) => explains));
-	const isVague = ({ cause, explains }: FoundCause): boolean =>
-		cause === 'kubernetes/api-server-silent'
-			? own.length > 0
-			: /^kubernetes\/(?:control-plane-down|kubelet-stopped)$/.test(cause) &&
-				explains.some(key => seen.has(key) && !isOfCluster(byKey.get(key)));
-	const rest = (report.causes ?? []).filter(each => !follows(each) && !isVague(each));
-	// A member that runs without quorum, and the API server above it, show the fault of the cluster.
-	const symptoms = own.filter(({ isFallback }) => isFallback);
-	const ofEtcd = rest.find(({ cause, impact }) => cause.startsWith('etcd/') && impact === 'outage');
-	if (ofEtcd && symptoms.length > 0 && explanations.every(each => !each.isSymptom || runsEtcd(each.machine))) {
-		const explains = [...ofEtcd.explains, ...symptoms.flatMap(each => each.explains)];
-		return [
-			...own.filter(each => !each.isFallback),
-			...rest.map(each => (each === ofEtcd ? { ...each, explains } : each)),
-		];
-	}
-	return [...own, ...rest];
-}
+/**
+ * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. A fault that
+ * a check of the host finds is a cause with the ID of that check.
+ */
+export default cause({
+	id: 'host/component-fails',
+	title: 'Log of a component shows why it fails',
+	variants: hostVariants,
+	needs: ['hosts'],
+	uses: ['fileErrors', 'statuses', 'memberLists', 'linearizableReads', 'apiServerHealth', 'now'],
+	explains: nodeSymptoms,
+	explainsAny: true,
+	*find(facts, findings, _restored, settings) {
+		const machines = machinesOf(facts.hosts);
+		const explanations = machines.flatMap(machine =>
+			explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors?.errors ?? []),
+		);
+		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
+		const mayFollow = explanations.every(({ isSymptom, machine }) => !isSymptom || runsEtcd(machine));
+		const alike = Map.groupBy(explanations, ({ id, because, steps }) => JSON.stringify([id, because, steps]));
+		for (const [first, ...others] of alike.values()) {
+			if (first) {
+				const proposed = propose([first, ...others], facts, findings);
+				yield first.isSymptom && mayFollow ? { ...proposed, followsFrom: isOutageOfEtcd } : proposed;
+			}
+		}
+	},
+});
 
-function isOfCluster(finding: Finding | undefined): boolean {
-	return finding?.subject.kind === 'cluster' && nodeSymptoms.includes(finding.check);
+function isOutageOfEtcd({ id, proposed }: Candidate): boolean {
+	return id.startsWith('etcd/') && proposed.impact === 'outage';
 }
 
 function runsEtcd({ state }: Machine): boolean {
@@ -65,33 +57,28 @@ function runsEtcd({ state }: Machine): boolean {
 	return etcd === undefined || etcd.process !== undefined;
 }
 
-function causeOf(
+/** One cause for the same explanation on several hosts. */
+function propose(
 	alike: readonly [HostExplanation, ...HostExplanation[]],
-	report: Report,
 	facts: Partial<Facts>,
-	writer: CommandWriter,
-): FoundCause {
+	findings: readonly Finding[],
+): Proposed {
 	const [first] = alike;
-	const { id, title, because, layer, location, isSymptom = false } = first;
-	const findings = findingsOf(report);
-	const { needsReplacement, beforeReplacement = [] } = first;
-	const action = needsReplacement ? [...beforeReplacement, ...replacement(first, report, facts)] : first.steps;
-	const steps = writeSteps(action, writer);
+	const { id, title, because, layer, location, isSymptom = false, needsReplacement, beforeReplacement = [] } = first;
 	const explains = alike.flatMap(each => [...each.findings, ...findings.filter(one => followsFrom(one, each, facts))]);
 	const effect = effectOf(alike);
 	return {
-		cause: id,
-		title,
+		variant: { id, title },
 		because,
 		layer,
+		location,
 		evidence: [...new Set(alike.flatMap(each => each.evidence))],
-		action: actionText(steps),
-		steps,
-		impact: impactOf(alike, report),
+		action: needsReplacement ? [...beforeReplacement, ...replacement(first, facts)] : first.steps,
+		impact: impactOf(alike, facts),
 		isFallback: isSymptom,
-		explains: [...new Set(explains.map(findingKey))],
+		isObserved: true,
+		explains: [...new Set(explains)],
 		...(effect !== undefined && { effect }),
-		...(location && { location }),
 	};
 }
 
@@ -100,9 +87,9 @@ const has = (components: readonly HostComponent[], ...names: readonly string[]):
 
 function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [] }: Partial<Facts>): boolean {
 	const { machine, components, explains = [] } = explanation;
-	const { check, message, subject } = finding;
+	const { check, data, subject } = finding;
 	if (check === 'host/component-down') {
-		return components.some(one => conditionInWords(one, machine) === message);
+		return isOfMachine(finding, machine) && components.some(({ component }) => component === data?.['component']);
 	}
 	const { file, line } = finding.location ?? {};
 	if (subject.kind === 'file') {
@@ -150,10 +137,10 @@ function effectOf(alike: readonly HostExplanation[]): string | undefined {
 	return isDown ? t('{0} on {1} is down', what, where) : t('{0} on {1} cannot do its work', what, where);
 }
 
-function impactOf(alike: readonly HostExplanation[], { state, kubernetes }: Report): Impact {
+function impactOf(alike: readonly HostExplanation[], facts: Partial<Facts>): Impact {
 	const components = alike.flatMap(each => each.components);
 	if (has(components, 'kube-apiserver', 'etcd', 'k3s', 'rke2')) {
-		const isServed = state?.reads === 'work' && kubernetes?.isReady !== false;
+		const isServed = stateOf(facts)?.reads === 'work' && facts.apiServerHealth?.readyz.ok !== false;
 		return !isServed ? 'outage' : has(components, 'kube-apiserver', 'k3s', 'rke2') ? 'api-server' : 'redundancy';
 	}
 	// No other member takes over the work of a kubelet or a client.
@@ -161,12 +148,12 @@ function impactOf(alike: readonly HostExplanation[], { state, kubernetes }: Repo
 }
 
 /** Only members with quorum can give a member new data. */
-function replacement({ machine }: HostExplanation, { state }: Report, facts: Partial<Facts>): Step[] {
+function replacement({ machine }: HostExplanation, facts: Partial<Facts>): Step[] {
 	const { statuses = [], memberLists = [], now = 0 } = facts;
 	const name = componentIn(machine.state, 'etcd')?.flags['name'];
 	const known = { ...facts, statuses, memberLists, now };
 	const listed = currentMembers(known).find(member => member.name === name);
-	if (!listed || state?.reads !== 'work') {
+	if (!listed || stateOf(facts)?.reads !== 'work') {
 		return [compareAllHosts()];
 	}
 	const member = listedMember(listed);

@@ -1,7 +1,8 @@
 import { t } from '../base/localize.ts';
-import type { Check } from '../engine/check.ts';
-import { explain, type ExplainedCause } from '../engine/explain.ts';
-import { findingsOf, type CheckVerdict, type Report } from '../engine/report.ts';
+import type { Check } from './check.ts';
+import { explain, type ExplainedCause } from './explain.ts';
+import { findingsOf, type CheckVerdict, type Report } from './report.ts';
+import type { CheckId } from '../model/check-ids.ts';
 import type { FactName } from '../model/facts.ts';
 import { findingKey } from '../model/finding.ts';
 import { quorumOf } from '../model/members.ts';
@@ -10,7 +11,7 @@ import { quorumOf } from '../model/members.ts';
 const sampled: readonly FactName[] = ['metrics', 'pauses', 'apiServerMetrics', 'apiServerMetricsLater'];
 
 /** An election gives these findings for a moment. */
-const ofElections: readonly string[] = ['etcd/no-leader', 'etcd/leader-disagreement', 'etcd/term-growing'];
+const ofElections: readonly CheckId[] = ['etcd/no-leader', 'etcd/leader-disagreement', 'etcd/term-growing'];
 
 /** Of a report that was made before the second sample, the part that is already proved; undefined without a cause. */
 export function provedPart(report: Report, checks: readonly Check[]): Report | undefined {
@@ -33,7 +34,7 @@ export function provedPart(report: Report, checks: readonly Check[]): Report | u
 	const causes = (report.causes ?? []).filter(found =>
 		proved.some(({ cause, because }) => cause === found.cause && because === found.because),
 	);
-	const note = t('This is proved so far. Sampling goes on, and the complete report can have further faults.');
+	const note = t('Sampling goes on. The complete report can have more causes.');
 	return { ...report, verdicts, causes, notes: [...report.notes, note] };
 }
 

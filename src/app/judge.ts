@@ -1,0 +1,137 @@
+import { t } from '../base/localize.ts';
+import { finish } from '../base/node/yielding.ts';
+import { isEnabled } from '../engine/check.ts';
+import type { Collected } from '../engine/collect.ts';
+import { diagnosing } from '../engine/diagnose.ts';
+import { removingSecrets } from '../engine/redact.ts';
+import type { Connection } from '../etcd/analysis/connection.ts';
+import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
+import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
+import { stateOf } from '../etcd/analysis/state.ts';
+import { votesOf } from '../etcd/analysis/votes.ts';
+import { quorum, respondingVoters } from '../etcd/steps/steps.ts';
+import type { ClusterState } from '../model/cause.ts';
+import type { FileErrors } from '../model/derived-facts.ts';
+import type { Facts } from '../model/facts.ts';
+import { commandWriter } from './command-writer.ts';
+import type { DiagnoseOptions, Run } from './diagnosis.ts';
+import type { FilesOfHosts } from './nodes/files-of-hosts.ts';
+import { recentChangesOf } from './recent-changes.ts';
+import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
+import { addToHistory, readRunHistory } from './runs/run-history.ts';
+
+/** The source of the facts, with its remarks about the run. */
+export type Judged = Pick<Connection, 'name' | 'skipVerify'> & { readonly notes?: readonly string[] };
+export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes' | 'diagnosed'>;
+
+/** `judgeAsked` with the earlier runs of the same cluster on this machine. */
+export async function judgeLive(
+	asked: Collected,
+	secrets: readonly string[],
+	source: Judged,
+	options: DiagnoseOptions,
+	takenAt: number,
+	signal: AbortSignal,
+): Promise<Run> {
+	const history = await readRunHistory(asked.facts);
+	const facts = { ...asked.facts, earlierSizes: history.sizes };
+	const run = await judgeAsked({ ...asked, facts }, secrets, source, options, takenAt, signal);
+	return addToHistory(run, history, options);
+}
+
+/** Judges collected facts, and loads only the rules for them. Yields to the event loop, so that the run can be canceled. */
+export async function judgeAsked(
+	asked: Collected,
+	secrets: readonly string[],
+	source: Judged,
+	options: Judging,
+	takenAt: number,
+	signal: AbortSignal,
+): Promise<Run> {
+	// Secrets are removed first: everything below is shown, saved and shared.
+	const collected = await finish(removingSecrets(asked, secrets), signal);
+	const { hosts } = collected.facts;
+	const isOnlyEtcd = !hasKubernetes(collected) && !hosts && !options.ownFiles && options.only.length === 0;
+	const chooseRules = isOnlyEtcd ? chooseEtcdRules : (await import('./checks-for.ts')).chooseRules;
+	const hostFiles = hosts && (await import('./nodes/files-of-hosts.ts')).parseFilesOfHosts(hosts);
+	return finish(judging(collected, source, options, takenAt, { chooseRules, hostFiles }), signal, 1);
+}
+
+interface Loaded {
+	readonly chooseRules: ChooseRules;
+	readonly hostFiles: FilesOfHosts | undefined;
+}
+
+/** The one way from the facts of a cluster to its report. */
+export function* judging(
+	given: Collected,
+	source: Judged,
+	options: Judging,
+	takenAt: number,
+	{ chooseRules, hostFiles }: Loaded,
+): Generator<void, Run> {
+	const { settings, only, access, ownFiles, quotaBytes } = options;
+	const quota = withGivenQuota(given.facts, quotaBytes);
+	const facts =
+		ownFiles && quota.facts.manifests ? { ...quota.facts, manifests: ownFiles.specs(quota.facts) } : quota.facts;
+	const collected = { ...given, facts };
+	const writer = commandWriter(facts, access);
+	const { checks, notes: notesOfRules = [], ...rules } = yield* chooseRules(collected, writer, only);
+	const state = stateOf(facts);
+	const off = checks.filter(check => !isEnabled(check, settings)).map(({ id }) => id);
+	const notes = [
+		...(off.length > 0 ? [t('The setting quorum.severity disables these checks: {0}', off.join(', '))] : []),
+		...(source.skipVerify
+			? [t('TLS certificates were not verified: the responses may come from a different server.')]
+			: []),
+		...notesOfRules,
+		...notesOnMembers(facts, state),
+		...quota.notes,
+		...(source.notes ?? []),
+	];
+	const planOptions = writer
+		.quorum(quorum(respondingVoters({ statuses: facts.statuses ?? [] })))
+		?.replace(/^quorum /, '');
+	const fileErrors = joinErrors([
+		...(ownFiles ? [ownFiles.errors({ now: takenAt, ...quota.facts }, settings)] : []),
+		...(only.length === 0 && hostFiles ? hostFiles.errors(settings, takenAt) : []),
+	]);
+	const report = yield* diagnosing(checks, { ...collected, facts: { ...facts, fileErrors } }, settings, {
+		...rules,
+		name: source.name,
+		takenAt,
+		notes,
+		writer,
+		diagnosed: options.diagnosed,
+		votes: votesOf(facts),
+		changes: recentChangesOf(facts),
+		...(state && { state }),
+		...(planOptions && { planOptions }),
+	});
+	const judgedWith = { only, ownFiles, quotaBytes, ...(access && { access }) };
+	return { collected, report: hostFiles?.place(report) ?? report, checks, options: judgedWith };
+}
+
+function joinErrors(all: readonly FileErrors[]): FileErrors {
+	return {
+		errors: all.flatMap(({ errors }) => errors),
+		staticPods: all.flatMap(({ staticPods }) => staticPods),
+		crashes: all.flatMap(({ crashes }) => crashes),
+	};
+}
+
+function notesOnMembers(facts: Partial<Facts>, state: ClusterState | undefined): string[] {
+	const onlyLocal = notesOnLocalMembers(facts);
+	// With discovery, a member that was not queried advertises the address of another one.
+	const isDiscovered = facts.etcdAccess !== undefined || facts.endpoints?.some(({ source }) => source !== 'given');
+	if (state?.notQueried === undefined || onlyLocal.length > 0 || isDiscovered) {
+		return onlyLocal;
+	}
+	return [
+		t(
+			'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
+			state.notQueried,
+			state.members,
+		),
+	];
+}

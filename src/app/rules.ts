@@ -1,0 +1,33 @@
+import type { Check } from '../engine/check.ts';
+import type { Collected } from '../engine/collect.ts';
+import type { CommandWriter } from '../engine/commands.ts';
+import type { About } from '../engine/diagnose.ts';
+import { causes } from '../etcd/causes/index.ts';
+import { checks } from '../etcd/checks/index.ts';
+import { kubernetesFacts } from '../model/kubernetes.ts';
+
+/** What the engine needs for one kind of cluster, besides the state of etcd. */
+export interface Rules extends Pick<
+	About,
+	'causes' | 'refutations' | 'limits' | 'kubernetes' | 'hostSummary' | 'notes'
+> {
+	readonly checks: readonly Check[];
+}
+
+/** Works in steps, because it can read thousands of objects. */
+export type ChooseRules = (
+	collected: Collected,
+	writer: CommandWriter,
+	only: readonly string[],
+) => Generator<void, Rules>;
+
+/** For endpoints alone. `checks-for.ts` has the rules for all other facts, and is much larger. */
+export function* chooseEtcdRules(): Generator<void, Rules> {
+	yield;
+	return { checks, causes };
+}
+
+/** Whether an API server was asked. */
+export function hasKubernetes({ facts, gaps }: Collected): boolean {
+	return kubernetesFacts.some(name => facts[name] !== undefined || gaps[name] !== undefined);
+}

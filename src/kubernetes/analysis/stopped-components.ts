@@ -1,0 +1,97 @@
+import { votersOf } from '../../etcd/analysis/quorum.ts';
+import type { MemberFacts } from '../../etcd/steps/member-steps.ts';
+import { worksOnHost } from '../../host/analysis/node-condition.ts';
+import type { FileError, StaticPodFile } from '../../model/derived-facts.ts';
+import type { ComponentSpec, Facts } from '../../model/facts.ts';
+import { textOf } from '../../model/kubernetes.ts';
+import { sameUrl } from '../../model/members.ts';
+import { answersOf, failedReplies } from '../../model/reply.ts';
+import { componentSpecsOf } from './component-specs.ts';
+import { etcdPodsIn } from './etcd/etcd-pods.ts';
+import { componentOf, containerStatusesOf, controlPlanePods } from './pods.ts';
+
+/** A component of the control plane on one node, with what can show why it does not run. */
+export interface StoppedComponent {
+	readonly component: string;
+	readonly node: string;
+	readonly pod: string;
+	/** Only for etcd: its name as a member, and the endpoints at which it did not respond. */
+	readonly member?: string | undefined;
+	readonly endpoints: readonly string[];
+	/** The end of its log. */
+	readonly lines: readonly string[];
+	/** The errors in its manifest, if it does not run with that file. */
+	readonly errors: readonly FileError[];
+}
+
+type ComponentFacts = MemberFacts & Partial<Facts>;
+
+/** One entry for each component that has the log of a failing pod, a manifest with errors, or both. */
+export function findStoppedComponents(facts: ComponentFacts): StoppedComponent[] {
+	const logged = findByLog(facts);
+	const refused = findByFile(facts);
+	const isSame = (a: StoppedComponent, b: StoppedComponent): boolean =>
+		a.component === b.component && (a.node === b.node || (a.member !== undefined && a.member === b.member));
+	return [
+		...refused.map(each => ({ ...each, lines: logged.find(other => isSame(each, other))?.lines ?? [] })),
+		...logged.filter(each => !refused.some(other => isSame(each, other))),
+	];
+}
+
+function findByLog(facts: ComponentFacts): StoppedComponent[] {
+	const { pods: { objects = [] } = {}, podLogs = [] } = facts;
+	const linesOf = (pod: string, namespace: string | undefined): string[] =>
+		podLogs.filter(log => log.pod === pod && log.namespace === namespace).flatMap(log => log.lines);
+	// A member that has a leader can still log the faults of its clients.
+	const voting = votersOf(facts).flatMap(({ member, state }) => (state === 'answered' ? member.name : []));
+	const members = etcdPodsIn(objects)
+		.filter(({ memberName }) => !voting.includes(memberName))
+		.map(({ name: pod, namespace, node, memberName }) => {
+			return { component: 'etcd', node, pod, member: memberName || node, lines: linesOf(pod, namespace) };
+		});
+	const others = controlPlanePods(objects)
+		.map(each => {
+			const { name: pod, namespace } = each.metadata;
+			const [component = '', node = ''] = [componentOf(each), textOf(each, 'spec', 'nodeName')];
+			return { component, node, pod, lines: linesOf(pod, namespace) };
+		})
+		.filter(({ component, node }) => component !== 'etcd' && !worksOnHost(node, facts));
+	return [...members, ...others].flatMap(each => (each.lines.length > 0 ? { ...each, endpoints: [], errors: [] } : []));
+}
+
+function findByFile(facts: ComponentFacts): StoppedComponent[] {
+	const { staticPods = [], errors: all = [] } = facts.fileErrors ?? {};
+	return staticPods.flatMap(file => {
+		const { component, node, document, memberName = node } = file;
+		const errors = all.filter(({ finding: { subject } }) => subject.kind === 'file' && subject.document === document);
+		if (errors.length === 0 || !isStopped(file, facts)) {
+			return [];
+		}
+		const [member, endpoints] = component === 'etcd' ? [memberName, failedEndpoints(file, facts)] : [undefined, []];
+		return { component, node, pod: `${component}-${node}`, member, endpoints, lines: [], errors };
+	});
+}
+
+/** Whether the facts show that the component does not run with the flags of this file. */
+function isStopped(file: StaticPodFile, facts: ComponentFacts): boolean {
+	const { component, memberName, flags } = file;
+	if (component === 'etcd' && facts.statuses.length > 0) {
+		const isDown = votersOf(facts).some(({ member, state }) => member.name === memberName && state === 'down');
+		const responds = answersOf(facts.statuses).some(reply => reply.memberName === memberName);
+		return !responds && (isDown || failedEndpoints(file, facts).length > 0);
+	}
+	const pods = controlPlanePods(facts.pods?.objects ?? [], component);
+	const ready = pods.filter(pod => containerStatusesOf(pod).every(status => status.ready));
+	const isSame = (live: ComponentSpec) => Object.entries(flags).every(([flag, value]) => live.flags[flag] === value);
+	return pods.length > 0 && !componentSpecsOf(ready).some(isSame);
+}
+
+/** Without a member list, only the address shows which member an endpoint is. Each node has the same loopback address. */
+function failedEndpoints({ flags, memberName }: StaticPodFile, { statuses, fileErrors }: ComponentFacts): string[] {
+	const isOnlyFile = fileErrors?.staticPods.filter(({ component }) => component === 'etcd').length === 1;
+	const lists = [flags['advertise-client-urls'], isOnlyFile ? flags['listen-client-urls'] : undefined];
+	const urls = lists.flatMap(list => list?.split(',') ?? []);
+	return failedReplies(statuses)
+		.filter(each => (each.memberName ? each.memberName === memberName : urls.some(url => sameUrl(url, each.endpoint))))
+		.map(({ endpoint }) => endpoint);
+}
