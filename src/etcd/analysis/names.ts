@@ -1,19 +1,11 @@
-import type { CheckId } from '../../model/check-ids.ts';
 import type { From } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
+import { noQuorumSymptoms } from '../../model/symptom-checks.ts';
 
 /** The name of a member, or the host and port of an endpoint whose member is not known. */
 export function nameOf({ memberName, endpoint }: Pick<From, 'memberName' | 'endpoint'>): string {
 	return memberName || endpoint.replace(/^https?:\/\//, '');
 }
-
-/** Findings of members that run, if the missing ones cause lost quorum. */
-const withoutQuorum: readonly CheckId[] = [
-	'etcd/no-leader',
-	'etcd/read-fails',
-	'etcd/health-failing',
-	'etcd/read-indexes-failing',
-];
 
 /** Findings about one of these members or about the whole cluster. Members are matched by ID or endpoint. */
 export function findingsAbout(findings: readonly Finding[], members: readonly From[]): Finding[] {
@@ -22,7 +14,7 @@ export function findingsAbout(findings: readonly Finding[], members: readonly Fr
 	return findings.filter(
 		({ check, subject, peerId }) =>
 			subject.kind !== 'member' ||
-			(isLost && withoutQuorum.includes(check)) ||
+			(isLost && noQuorumSymptoms.includes(check)) ||
 			[subject.id, subject.endpoint, peerId].some(each => known.has(each)),
 	);
 }

@@ -3,6 +3,7 @@ import { memoize } from '../../base/memoize.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { dependentSymptoms, spreadingSymptoms } from '../../model/symptom-checks.ts';
 import { dependencyGraphOf } from './dependency-graph.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from './lookup.ts';
 import { hasRecovered, lacksPods, stormsOf } from './recovery.ts';
@@ -33,46 +34,8 @@ export const dependencyFacts = [
 	'volumeAttachments',
 ] as const;
 
-/** Checks of what many others need: their findings show how the fault spreads. */
-const linkChecks: readonly CheckId[] = [
-	'kubernetes/api-service-unavailable',
-	'kubernetes/cluster-dns-down',
-	'kubernetes/conversion-webhook-broken',
-	'kubernetes/node-network-unavailable',
-	'kubernetes/webhook-calls-fail',
-	'kubernetes/webhook-without-endpoints',
-];
-
 /** For `explains` of a cause: the checks that report the state of an object, and not a mistake in it. */
-export const dependentChecks: readonly CheckId[] = [
-	...linkChecks,
-	'kubernetes/autoscaler-stuck',
-	'kubernetes/claim-not-bound',
-	'kubernetes/container-out-of-memory',
-	'kubernetes/container-restarts-often',
-	'kubernetes/container-waiting',
-	'kubernetes/csi-driver-missing',
-	'kubernetes/device-plugin-down',
-	'kubernetes/disruption-budget-blocks',
-	'kubernetes/event-storm',
-	'kubernetes/failed-pods-left',
-	'kubernetes/ingress-backend-missing',
-	'kubernetes/job-failed',
-	'kubernetes/namespace-stuck',
-	'kubernetes/node-agent-down',
-	'kubernetes/node-not-ready',
-	'kubernetes/pod-not-ready',
-	'kubernetes/pod-stuck-creating',
-	'kubernetes/pod-stuck-terminating',
-	'kubernetes/pod-unschedulable',
-	'kubernetes/pods-not-created',
-	'kubernetes/pods-not-scheduled',
-	'kubernetes/pods-refused',
-	'kubernetes/rollout-stuck',
-	'kubernetes/sandbox-creation-fails',
-	'kubernetes/service-without-endpoints',
-	'kubernetes/volume-attach-fails',
-];
+export const dependentChecks: readonly CheckId[] = [...spreadingSymptoms, ...dependentSymptoms];
 
 export interface Dependents {
 	/** The findings about the broken objects and about all that fails because of them. */
@@ -128,7 +91,7 @@ export function dependentsOf(
 			const object = lookUp(facts, each);
 			return !object || lacksPods(object) || keys.has(`Creation/${keyOf(each)}`);
 		}),
-		links: own.filter(({ check }) => linkChecks.includes(check)).map(({ message }) => message),
+		links: own.filter(({ check }) => spreadingSymptoms.includes(check)).map(({ message }) => message),
 		keys,
 	};
 }

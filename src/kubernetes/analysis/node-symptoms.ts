@@ -1,33 +1,13 @@
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { textOf, type KubeObject, type Listing, type PodLog } from '../../model/kubernetes.ts';
-import { outageSymptoms } from '../../etcd/analysis/symptoms.ts';
+import { nodeDownSymptoms, outageSymptoms } from '../../model/symptom-checks.ts';
 import { lookUp, type Lists, type Named } from './lookup.ts';
 import { runsEtcd } from './nodes.ts';
 import { readyPodsOf } from './recovery.ts';
 
 /** Checks that also fail if a node, or etcd on it, is down. */
-export const nodeSymptoms: readonly CheckId[] = [
-	...outageSymptoms,
-	'etcd/tls-refused',
-	'kubernetes/api-endpoints-differ',
-	'kubernetes/api-server-loses-etcd',
-	'kubernetes/api-server-missing',
-	'kubernetes/api-server-not-ready',
-	'kubernetes/control-plane-pod-crashing',
-	'kubernetes/control-plane-pod-missing',
-	'kubernetes/control-plane-pod-not-ready',
-	'kubernetes/container-restarts-often',
-	'kubernetes/container-waiting',
-	'kubernetes/etcd-pod-restarted',
-	'kubernetes/leader-lost',
-	'kubernetes/node-agent-down',
-	'kubernetes/node-lease-stale',
-	'kubernetes/node-not-ready',
-	'kubernetes/node-problem-events',
-	'kubernetes/pod-not-ready',
-	'kubernetes/pod-stuck-terminating',
-];
+export const nodeSymptoms: readonly CheckId[] = [...outageSymptoms, ...nodeDownSymptoms, 'etcd/tls-refused'];
 
 /** Findings about a node, its etcd member, the connections of other members to it, its static pods, or the whole cluster. */
 export function aboutNode({ subject, message }: Finding, node: string): boolean {

@@ -1,6 +1,6 @@
 import { manualCause } from '../../../engine/cause.ts';
 import { loadsOf } from '../../analysis/client-load.ts';
-import { explainLoad, loadSymptoms } from './client-overload.ts';
+import { explainLoad, loadEffects } from './client-overload.ts';
 
 /** A fifth of the load that is a fault by itself. Quorum default. */
 const heavy = 0.2;
@@ -14,7 +14,7 @@ export default manualCause({
 	title: 'A member is too slow for the load of its clients',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics'],
-	explains: loadSymptoms,
+	explains: loadEffects,
 	isFallback: true,
 	*find(facts, findings) {
 		// A moderate load is no reason for a process to pause.

@@ -6,6 +6,7 @@ import type { Explanation } from '../../../model/cause.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
+import { loadSymptoms } from '../../../model/symptom-checks.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { loadMessage, loadsOf, type Load } from '../../analysis/client-load.ts';
 import { sampleValue } from '../../analysis/counters.ts';
@@ -13,14 +14,6 @@ import { requestsByResource } from '../../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { findClient } from '../../steps/client-steps.ts';
-
-/** What any load can cause on a member. */
-export const slowness: readonly CheckId[] = [
-	'etcd/slow-apply',
-	'etcd/slow-read',
-	'etcd/slow-requests',
-	'etcd/requests-failing',
-];
 
 const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 	reads: ['etcd/open-read-transactions'],
@@ -46,7 +39,7 @@ const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 
 const needsNoMemory = ['watchRestarts', 'signIns', 'locks'];
 
-export const loadSymptoms = [...new Set([...slowness, ...Object.values(consequences).flat()])];
+export const loadEffects = [...new Set([...loadSymptoms, ...Object.values(consequences).flat()])];
 
 /** One explanation for the loads of one kind, the heaviest first. It folds `own` and what this kind of load can cause. */
 export function explainLoad(
@@ -57,7 +50,7 @@ export function explainLoad(
 ): Explanation<ManualStep> & { readonly explains: readonly Finding[] } {
 	const { reply, second } = load.watch;
 	const replies = [load, ...others].map(({ watch }) => watch.reply);
-	const caused = [...slowness, ...(consequences[load.kind] ?? [])];
+	const caused = [...loadSymptoms, ...(consequences[load.kind] ?? [])];
 	const following = findingsAbout(findings, replies).filter(({ check }) => caused.includes(check));
 	const memory = needsNoMemory.includes(load.kind) ? undefined : sampleValue(second, 'process_resident_memory_bytes');
 	const isFailing = following.some(
@@ -85,7 +78,7 @@ export default manualCause({
 	title: 'A client overloads etcd',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics'],
-	explains: ['etcd/client-load', ...loadSymptoms],
+	explains: ['etcd/client-load', ...loadEffects],
 	*find(facts, findings) {
 		const byMessage = new Map(findings.map(finding => [finding.message, finding]));
 		const reported = loadsOf(facts.metrics).filter(load => byMessage.has(loadMessage(load)));

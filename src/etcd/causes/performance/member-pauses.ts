@@ -8,14 +8,12 @@ import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
 import type { Impact } from '../../../model/cause.ts';
-import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts, From } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
+import { slowDiskSymptoms } from '../../../model/symptom-checks.ts';
 import { giveCpu, moveLeaderFrom } from '../../steps/slowness-steps.ts';
 
 const sign = 'etcd/process-pauses';
-const diskSigns: readonly CheckId[] = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
-
 /** The default election timeout. */
 const electionMs = 1000;
 
@@ -25,7 +23,7 @@ export default cause({
 	title: 'Process of a member does not run at times',
 	needs: ['pauses', 'statuses'],
 	uses: ['metrics'],
-	explains: [sign, ...diskSigns, ...delaySymptoms, ...outageSymptoms],
+	explains: [sign, ...slowDiskSymptoms, ...delaySymptoms, ...outageSymptoms],
 	*find(facts, findings) {
 		const signs = findings.filter(({ check }) => check === sign);
 		const members = answersOf(facts.pauses)
@@ -38,7 +36,7 @@ export default cause({
 		const withSlowDisk = members.filter(member => waitsLongerForDisk(member, facts.metrics ?? []));
 		const ofDisks = withSlowDisk.flatMap(member => findingsOfMember(findings, member));
 		const following = followingFrom(findings, members, facts).filter(
-			finding => !diskSigns.includes(finding.check) || !ofDisks.includes(finding),
+			finding => !slowDiskSymptoms.includes(finding.check) || !ofDisks.includes(finding),
 		);
 		const names = namesOf(members.map(nameOf));
 		const longestMs = Math.max(...members.map(each => each.longestMs));

@@ -15,10 +15,15 @@ import type { Finding } from '../../../model/finding.ts';
 import { answersOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
+import { slowDiskSymptoms } from '../../../model/symptom-checks.ts';
 import { moveLeaderFrom, onHostOf } from '../../steps/slowness-steps.ts';
 
-const signs: readonly CheckId[] = ['etcd/one-slow-disk', 'etcd/slow-wal-fsync', 'etcd/slow-backend-commit'];
-const whileSlow: readonly CheckId[] = [...signs, ...delaySymptoms, 'etcd/slow-snapshot', 'etcd/slow-compaction'];
+const whileSlow: readonly CheckId[] = [
+	...slowDiskSymptoms,
+	...delaySymptoms,
+	'etcd/slow-snapshot',
+	'etcd/slow-compaction',
+];
 
 /** A write needs two syncs in a row, so from here it takes longer than the default election timeout. */
 const severeMs = 500;
@@ -113,7 +118,12 @@ function checkCpu(replies: readonly Answered<MetricsWindow>[]): Step {
 
 function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: readonly Finding[]): Disk | undefined {
 	const own = findingsOfMember(findings, reply);
-	const [outlier, wal, commit] = signs.map(id => own.find(({ check }) => check === id));
+	const find = (id: CheckId): Finding | undefined => own.find(({ check }) => check === id);
+	const [outlier, wal, commit] = [
+		find('etcd/one-slow-disk'),
+		find('etcd/slow-wal-fsync'),
+		find('etcd/slow-backend-commit'),
+	];
 	if (wal && isWalStalled(reply, { alarms: [], serializableReads: [], ...facts })) {
 		return { reply, grade: 'hangs', meanMs: 0, sign: wal };
 	}

@@ -12,6 +12,7 @@ export default check({
 	remedy: 'Check the etcd log from that time for a lost leader, a slow disk or CPU starvation.',
 	// Source: the counter etcd_server_health_failures in etcd's health.go.
 	severity: 'warning',
+	symptomOf: ['outage', 'waiting'],
 	needs: ['metrics'],
 	helps: ['health'],
 	params: {

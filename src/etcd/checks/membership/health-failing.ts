@@ -12,6 +12,7 @@ export default check({
 	remedy: 'The reason names the failing check. Look for the cause in the etcd log from that time.',
 	// Source: etcd's health.go. /livez and /readyz exist since etcd 3.4.29 and 3.5.11.
 	severity: 'error',
+	symptomOf: ['outage', 'waiting', 'noQuorum'],
 	needs: ['health'],
 	helps: ['statuses', 'memberLists', 'serializableReads', 'linearizableReads'],
 	*run(facts) {

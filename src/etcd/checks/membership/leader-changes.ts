@@ -23,6 +23,7 @@ export default check({
 		'Check for slow disks, CPU starvation, and a slow or lossy network. Raise --election-timeout only after that. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: alert etcdHighNumberOfLeaderChanges of etcd's mixin.
 	severity: 'warning',
+	symptomOf: ['outage', 'election', 'delay'],
 	needs: ['metrics', 'now'],
 	params: {
 		warnCount: {

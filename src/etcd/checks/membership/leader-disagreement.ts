@@ -16,6 +16,7 @@ export default check({
 	remedy:
 		'Check for a network partition. Every member must reach the peer port of every other member, in both directions.',
 	severity: 'error',
+	symptomOf: ['outage', 'election'],
 	needs: ['statuses'],
 	helps: ['statusesLater', 'memberLists'],
 	*run({ statuses, statusesLater, memberLists }) {

@@ -13,6 +13,7 @@ export default check({
 	title: 'Member lags behind the leader',
 	remedy: 'Check disk latency, CPU usage and the network of that member.',
 	severity: 'warning',
+	symptomOf: ['outage', 'delay'],
 	needs: ['statuses'],
 	helps: ['statusesLater'],
 	params: {

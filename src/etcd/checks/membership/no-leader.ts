@@ -12,6 +12,7 @@ export default check({
 	remedy: 'Check why elections fail: peer ports in both directions, network latency, slow disks and CPU starvation.',
 	// Source: alert etcdNoLeader of etcd's mixin.
 	severity: 'error',
+	symptomOf: ['outage', 'waiting', 'noQuorum'],
 	needs: ['statuses'],
 	helps: ['statusesLater', 'linearizableReads', 'memberLists'],
 	*run({ statuses, statusesLater, linearizableReads, memberLists }) {

@@ -12,6 +12,7 @@ export default check({
 		'Start the missing voter again, or run `quorum member replace NAME` for it, before any maintenance on the other members.',
 	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.
 	severity: 'warning',
+	symptomOf: ['outage'],
 	needs: ['memberLists'],
 	helps: ['statuses', 'peerConnections', 'metrics'],
 	*run(facts) {

@@ -12,6 +12,7 @@ export default check({
 	remedy:
 		'Start the failed members again with their data. If that is not possible, `quorum recover assess --hosts hosts.json` shows the ways to recover and what each loses.',
 	severity: 'error',
+	symptomOf: ['outage'],
 	needs: ['memberLists'],
 	helps: ['statuses', 'linearizableReads', 'peerConnections', 'metrics'],
 	*run(facts) {

@@ -12,6 +12,7 @@ export default check({
 	remedy:
 		'Check its log, its disk and its connection to the leader. Remove it from the client endpoints until reads succeed.',
 	severity: 'error',
+	symptomOf: ['outage', 'waiting', 'noQuorum'],
 	needs: [],
 	helps: ['statuses', 'serializableReads', 'linearizableReads'],
 	*run(facts) {

@@ -11,6 +11,7 @@ export default check({
 	remedy:
 		'Find the member that does not receive heartbeats from the leader, and fix its network. Keep --pre-vote at its default, true.',
 	severity: 'warning',
+	symptomOf: ['outage', 'election'],
 	needs: ['statuses'],
 	helps: ['statusesLater'],
 	*run({ statuses, statusesLater }) {

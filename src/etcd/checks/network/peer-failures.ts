@@ -13,6 +13,7 @@ export default check({
 	remedy: 'Check the network and the firewall between the peer ports of the two hosts.',
 	// Source: alert etcdMembersDown of etcd's mixin. One failure is normal when a connection is opened again.
 	severity: 'warning',
+	symptomOf: ['outage'],
 	needs: ['metrics'],
 	helps: ['memberLists', 'statuses'],
 	params: {

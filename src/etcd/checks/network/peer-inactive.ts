@@ -16,6 +16,7 @@ export default check({
 	remedy: 'Check the firewall and DNS names between the peer ports of the two hosts, in both directions.',
 	// Source: etcd's metrics.go of the package rafthttp.
 	severity: 'warning',
+	symptomOf: ['outage'],
 	needs: ['metrics'],
 	helps: ['memberLists', 'statuses'],
 	*run(facts) {

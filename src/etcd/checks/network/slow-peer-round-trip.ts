@@ -23,6 +23,7 @@ export default check({
 		'Check the network between the two hosts. If the distance is intended, raise --heartbeat-interval and --election-timeout on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
 	// Source: alert etcdMemberCommunicationSlow of etcd's mixin, and etcd's tuning guide.
 	severity: 'warning',
+	symptomOf: ['delay'],
 	needs: ['metrics', 'now'],
 	helps: ['memberLists', 'statuses', 'manifests'],
 	params: {

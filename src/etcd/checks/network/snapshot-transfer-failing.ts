@@ -11,6 +11,7 @@ export default check({
 	remedy: 'Check the network between the two members, the free disk space of the receiver, and the database size.',
 	// Source: the metrics etcd_network_snapshot_send_failures and _receive_failures, absent until the first failure.
 	severity: 'warning',
+	symptomOf: ['outage'],
 	needs: ['metrics'],
 	*run({ metrics }) {
 		for (const watch of yield* watched(metrics)) {

@@ -12,6 +12,7 @@ export default check({
 	title: 'Member has a backlog of committed entries',
 	remedy: 'Check disk latency and CPU usage of that member, and look for very large requests.',
 	severity: 'warning',
+	symptomOf: ['delay'],
 	needs: ['statuses'],
 	helps: ['statusesLater'],
 	params: {

@@ -11,6 +11,7 @@ export default check({
 	remedy: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.',
 	// Source: etcd's raft.go. Only the leader sends heartbeats, so these counters do not change on other members.
 	severity: 'warning',
+	symptomOf: ['outage', 'delay'],
 	needs: ['metrics'],
 	params: {
 		warnCount: {

@@ -12,6 +12,7 @@ export default check({
 	title: 'Disk of one member is much slower than the others',
 	remedy: 'Check that host for a failing disk, a noisy neighbor, or a full or shared volume.',
 	severity: 'warning',
+	symptomOf: ['slowDisk'],
 	needs: ['metrics', 'now'],
 	helps: ['statuses', 'memberLists'],
 	params: {

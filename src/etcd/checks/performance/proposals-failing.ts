@@ -16,6 +16,7 @@ export default check({
 		'Check whether the leader was lost, and whether members are slow or disconnected. See also the findings about leader, disks and peers.',
 	// Source: alert etcdHighNumberOfFailedProposals of etcd's mixin.
 	severity: 'warning',
+	symptomOf: ['outage', 'waiting'],
 	needs: ['metrics', 'now'],
 	params: {
 		perSecond: {

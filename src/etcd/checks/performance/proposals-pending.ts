@@ -15,6 +15,7 @@ export default check({
 		'Check disk latency and the network between the members, and reduce the load from the clients that write the most.',
 	// Source: the metric etcd_server_proposals_pending.
 	severity: 'warning',
+	symptomOf: ['outage', 'delay', 'waiting'],
 	needs: ['metrics'],
 	params: {
 		warnCount: {

@@ -11,6 +11,7 @@ export default check({
 	remedy: 'Check disk latency and CPU usage of the leader, and the network between this member and the leader.',
 	// Source: the metric etcd_server_read_indexes_failed_total.
 	severity: 'warning',
+	symptomOf: ['outage', 'delay', 'waiting', 'noQuorum'],
 	needs: ['metrics'],
 	params: {
 		warnCount: {

@@ -12,6 +12,7 @@ export default check({
 	remedy:
 		'Check the gRPC code: Unavailable means a lost leader, DeadlineExceeded a slow disk or network, ResourceExhausted a full quota or overload.',
 	severity: 'warning',
+	symptomOf: ['outage', 'waiting', 'load'],
 	needs: ['metrics'],
 	params: {
 		warnPercent: {

@@ -17,6 +17,7 @@ export default check({
 	remedy: 'Check for very large requests, a slow disk and CPU starvation.',
 	// Source: the default of etcd's --warning-apply-duration.
 	severity: 'warning',
+	symptomOf: ['delay', 'load'],
 	needs: ['metrics', 'now'],
 	params: {
 		warnMs: {

@@ -13,6 +13,7 @@ export default check({
 		'Move other workloads off the disk of etcd, or move etcd with its data directory to a dedicated, fast local disk (SSD or NVMe). Stop one member at a time, and only while the cluster tolerates a failure.',
 	// Source: etcd's FAQ and mixin.
 	severity: 'warning',
+	symptomOf: ['slowDisk'],
 	needs: ['metrics', 'now'],
 	params: {
 		warnMs: {

@@ -13,6 +13,7 @@ export default check({
 	title: 'Reads from a member are slow',
 	remedy: 'Check for CPU starvation, a slow disk, very large requests, or a slow network path to the member.',
 	severity: 'warning',
+	symptomOf: ['outage', 'delay', 'waiting', 'load'],
 	needs: [],
 	helps: ['serializableReads', 'linearizableReads'],
 	params: {

@@ -16,6 +16,7 @@ export default check({
 		'Check the findings about disks, peers and apply latency, and look for clients that list a very large number of keys at once.',
 	// Source: alert etcdGRPCRequestsSlow of etcd's mixin. Without locks and elections, which wait by design.
 	severity: 'warning',
+	symptomOf: ['outage', 'delay', 'waiting', 'load'],
 	needs: ['metrics', 'now'],
 	params: {
 		warnMs: {

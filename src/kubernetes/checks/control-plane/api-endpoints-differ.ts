@@ -10,6 +10,7 @@ export default check({
 	title: 'kubernetes Service has wrong or missing endpoints',
 	remedy: 'Check for stale API server leases, and check the --advertise-address of the API servers.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['endpointSlices', 'pods'],
 	*run({ endpointSlices, pods }) {
 		const servers = controlPlanePods(pods.objects, 'kube-apiserver');

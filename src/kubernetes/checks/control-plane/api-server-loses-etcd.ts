@@ -8,6 +8,7 @@ export default check({
 	remedy:
 		'If all API servers report this, etcd has lost quorum. If only one does, check its etcd member and its etcd client certificate.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['apiServerHealth'],
 	helps: ['cacheSample'],
 	// Source: kubernetes.io, Kubernetes API health endpoints

@@ -10,6 +10,7 @@ export default check({
 	title: 'API server is missing on a control plane node',
 	remedy: 'Check the kube-apiserver static pod on the affected node.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['leases', 'nodes', 'now'],
 	params: {
 		staleSeconds: {

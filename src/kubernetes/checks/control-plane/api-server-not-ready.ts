@@ -7,6 +7,7 @@ export default check({
 	title: 'API server is not ready',
 	remedy: 'Check the log of the kube-apiserver pod for the failing check.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['apiServerHealth'],
 	// Source: kubernetes.io, Kubernetes API health endpoints
 	*run({ apiServerHealth: { livez, readyz, silence } }) {

@@ -12,6 +12,7 @@ export default check({
 	title: 'Control plane pod is crashing',
 	remedy: 'Check the log of its last run, and compare its manifest with the manifests on the other nodes.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
 	params: {
 		recentMinutes: {

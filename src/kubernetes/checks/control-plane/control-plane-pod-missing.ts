@@ -11,6 +11,7 @@ export default check({
 	title: 'Control plane component is missing on a node',
 	remedy: 'Check /etc/kubernetes/manifests and the kubelet log on that node.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['nodes', 'pods'],
 	*run({ nodes, pods }) {
 		const present = controlPlanePods(pods.objects);

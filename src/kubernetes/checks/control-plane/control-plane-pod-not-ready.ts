@@ -11,6 +11,7 @@ export default check({
 	title: 'Control plane pod is not ready',
 	remedy: 'Check its node and its log. Do not restart this component on another node in the meantime.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
 	*run({ pods, now }) {
 		for (const pod of (yield* seenPods(pods.objects)).filter(hasDroppedOut)) {

@@ -8,6 +8,7 @@ export default check({
 	title: 'High rate of events with the same reason',
 	remedy: 'Check the component that reports these events. It is probably stuck in a retry loop.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['kubeEvents', 'pods', 'deployments', 'now'],
 	params: {
 		perMinute: {

@@ -15,6 +15,7 @@ export default check({
 	title: 'kube-scheduler or kube-controller-manager has no leader',
 	remedy: 'Check the log of the lease holder. A slow etcd can cause it to lose the lease.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['leases', 'now'],
 	params: {
 		graceSeconds: {

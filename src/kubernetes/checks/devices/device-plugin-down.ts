@@ -9,6 +9,7 @@ export default check({
 	title: 'Device plugin is not running on all nodes',
 	remedy: 'Check its pod on the affected node, and restart it.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['daemonSets'],
 	*run({ daemonSets }) {
 		for (const set of daemonSets.objects.filter(isDevicePlugin)) {

@@ -12,6 +12,7 @@ export default check({
 	title: 'etcd pod restarted after a failure',
 	remedy: 'Check the log of its last run. For OOMKilled, give it more memory.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
 	params: {
 		hours: {

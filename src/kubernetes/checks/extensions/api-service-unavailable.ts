@@ -9,6 +9,7 @@ export default check({
 	title: 'Aggregated API is not available',
 	remedy: 'Restore the Service behind the APIService, or delete the APIService if it is not needed.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: ['apiServices'],
 	*run({ apiServices }) {
 		for (const service of apiServices.objects) {

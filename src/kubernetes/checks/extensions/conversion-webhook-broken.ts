@@ -12,6 +12,7 @@ export default check({
 	title: 'CustomResourceDefinition is not usable',
 	remedy: 'Restore the pods behind the Service of the conversion webhook.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: ['customResourceDefinitions', 'services', 'endpointSlices'],
 	helps: ['storageReads'],
 	*run(facts) {

@@ -16,6 +16,7 @@ export default check({
 	title: 'Calls to an admission webhook fail',
 	remedy: 'Check the certificate and the caBundle of the webhook, and the network path from the control plane to it.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: [
 		'validatingWebhookConfigurations',
 		'mutatingWebhookConfigurations',

@@ -10,6 +10,7 @@ export default check({
 	title: 'Admission webhook has no ready endpoints',
 	remedy: 'Restore the pods behind the webhook Service, or set failurePolicy to Ignore until they are ready.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: ['validatingWebhookConfigurations', 'mutatingWebhookConfigurations', 'services', 'endpointSlices'],
 	*run(facts) {
 		for (const { configuration, webhook, name, index, isFatal } of webhooksOf(facts)) {

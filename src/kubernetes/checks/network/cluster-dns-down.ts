@@ -11,6 +11,7 @@ export default check({
 	title: 'Cluster DNS pods are not ready',
 	remedy: 'Check the logs of the CoreDNS pods. "Loop" means that CoreDNS forwards queries to itself.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: ['deployments', 'daemonSets'],
 	*run({ deployments, daemonSets }) {
 		const servers = dnsServersOf({ deployments, daemonSets });

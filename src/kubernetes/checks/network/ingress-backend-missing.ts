@@ -9,6 +9,7 @@ export default check({
 	title: 'Ingress refers to a missing resource',
 	remedy: 'Create the missing Service, IngressClass or TLS Secret, or correct the reference.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['ingresses', 'ingressClasses', 'services', 'secrets'],
 	*run({ ingresses, ingressClasses, services, secrets }) {
 		for (const ingress of ingresses.objects) {

@@ -11,6 +11,7 @@ export default check({
 	title: 'Service has no ready endpoints',
 	remedy: 'Make the selector match the labels of the pods, and make sure that the pods are ready.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['services', 'endpointSlices', 'pods'],
 	*run({ services, endpointSlices, pods }) {
 		for (const service of services.objects) {

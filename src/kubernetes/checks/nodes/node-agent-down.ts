@@ -13,6 +13,7 @@ export default check({
 	title: 'kube-proxy or the network plugin is not ready on a node',
 	remedy: 'Check the pod of kube-proxy or of the network plugin on that node.',
 	severity: 'error',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods', 'daemonSets', 'nodes'],
 	*run({ pods, daemonSets, nodes }) {
 		const agents = daemonSets.objects.filter(

@@ -12,6 +12,7 @@ export default check({
 	title: 'Node is Ready but its kubelet does not renew its lease',
 	remedy: 'Check the kubelet and the latency of the API server.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['leases', 'nodes', 'now'],
 	params: {
 		seconds: {

@@ -9,6 +9,7 @@ export default check({
 	title: 'Pod network is not available on a node',
 	remedy: 'Check the pods of the network plugin on that node.',
 	severity: 'error',
+	symptomOf: ['spreading'],
 	needs: ['nodes'],
 	*run({ nodes }) {
 		for (const node of nodes.objects) {

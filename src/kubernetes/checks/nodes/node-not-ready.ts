@@ -9,6 +9,7 @@ export default check({
 	title: 'Node is not ready',
 	remedy: 'If the message shows a cause, fix it. Otherwise check the machine, its network and the kubelet.',
 	severity: 'error',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['nodes'],
 	*run({ nodes }) {
 		for (const node of nodes.objects) {

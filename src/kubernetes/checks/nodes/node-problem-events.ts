@@ -35,6 +35,7 @@ export default check({
 	title: 'Node events report kernel, disk or memory problems',
 	remedy: 'Check the kernel log of the node. Replace a failing disk, or free memory.',
 	severity: 'warning',
+	symptomOf: ['nodeDown'],
 	needs: ['kubeEvents', 'nodes', 'pods', 'now'],
 	params: {
 		minutes: {

@@ -13,6 +13,7 @@ export default check({
 	title: 'PersistentVolumeClaim is not bound',
 	remedy: 'Check its events for problems with the storage class, the provisioner or the zone.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['persistentVolumeClaims', 'storageClasses', 'pods', 'kubeEvents', 'now'],
 	params: {
 		minutes: {

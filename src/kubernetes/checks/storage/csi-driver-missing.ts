@@ -9,6 +9,7 @@ export default check({
 	title: 'Node lacks a CSI driver that its volumes need',
 	remedy: 'Check the pod of the CSI driver on that node.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['csiNodes', 'volumeAttachments', 'nodes'],
 	*run({ csiNodes, volumeAttachments, nodes }) {
 		const drivers = new Map(

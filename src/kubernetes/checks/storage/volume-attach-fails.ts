@@ -11,6 +11,7 @@ export default check({
 	title: 'Volume cannot be attached or detached',
 	remedy: 'Check the CSI driver. If the node is permanently gone, delete its VolumeAttachment.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['volumeAttachments', 'nodes', 'kubeEvents', 'pods', 'now'],
 	*run({ volumeAttachments, nodes, kubeEvents, pods, now }) {
 		const known = new Map(nodes.objects.map(node => [node.metadata.name, node]));

@@ -9,6 +9,7 @@ export default check({
 	title: 'HorizontalPodAutoscaler cannot scale',
 	remedy: 'Restore the metrics that it reads (metrics-server), or refer to an existing workload.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['horizontalPodAutoscalers'],
 	*run({ horizontalPodAutoscalers }) {
 		for (const autoscaler of horizontalPodAutoscalers.objects) {

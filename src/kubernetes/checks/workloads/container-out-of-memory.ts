@@ -10,6 +10,7 @@ export default check({
 	title: 'Container ran out of memory (OOMKilled)',
 	remedy: 'Raise its memory limit, or find out what uses the memory.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['pods', 'now'],
 	params: {
 		hours: {

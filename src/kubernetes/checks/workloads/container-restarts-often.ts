@@ -11,6 +11,7 @@ export default check({
 	title: 'Container restarts often',
 	remedy: 'Check the log of its last run with `kubectl logs POD -n NAMESPACE -c CONTAINER --previous`.',
 	severity: 'warning',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods', 'now'],
 	params: {
 		restarts: {

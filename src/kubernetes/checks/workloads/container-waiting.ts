@@ -15,6 +15,7 @@ export default check({
 	remedy:
 		'Fix the cause named in the reason: the image or its registry, a missing ConfigMap or Secret, or the error in its last log.',
 	severity: 'error',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods'],
 	*run({ pods }) {
 		const sights: Sight[] = [];

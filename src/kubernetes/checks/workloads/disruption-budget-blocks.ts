@@ -12,6 +12,7 @@ export default check({
 	title: 'PodDisruptionBudget blocks all evictions',
 	remedy: 'Run at least one pod more than minAvailable, or set unhealthyPodEvictionPolicy to AlwaysAllow.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['podDisruptionBudgets', 'pods', 'nodes'],
 	*run({ podDisruptionBudgets, pods, nodes }) {
 		const draining = new Set(

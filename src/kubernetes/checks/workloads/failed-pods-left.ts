@@ -11,6 +11,7 @@ export default check({
 	title: 'Evicted or rejected pods were not deleted',
 	remedy: 'Check why the node evicted or rejected the pods, then delete them.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['pods'],
 	*run({ pods }) {
 		const sights = pods.objects.flatMap((pod): Sight[] => {

@@ -10,6 +10,7 @@ export default check({
 	title: 'Job failed',
 	remedy: 'Check the logs of the pods of this Job.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['jobs', 'now'],
 	params: {
 		days: {

@@ -19,6 +19,7 @@ export default check({
 	remedy:
 		'Fix the cause shown in the message: a broken aggregated API, or the controller that owns the finalizer. Do not remove the finalizer by hand.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['namespaces', 'now'],
 	params: {
 		minutes: {

@@ -16,6 +16,7 @@ export default check({
 	title: 'Pod is running but not ready',
 	remedy: 'Check the readiness probe and the services that it depends on.',
 	severity: 'warning',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods', 'kubeEvents', 'now'],
 	params: {
 		minutes: {

@@ -23,6 +23,7 @@ export default check({
 	title: 'Pod is stuck before its containers start',
 	remedy: 'Fix the cause shown in the events: the volume, the node network or the device.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['pods', 'kubeEvents', 'now'],
 	params: {
 		minutes: {

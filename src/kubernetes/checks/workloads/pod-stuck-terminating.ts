@@ -13,6 +13,7 @@ export default check({
 	remedy:
 		'Bring the node back, or fix the controller that owns the finalizer. Delete the node only if its machine is shut down: otherwise the pod can run twice.',
 	severity: 'warning',
+	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods', 'nodes', 'now'],
 	params: {
 		minutes: {

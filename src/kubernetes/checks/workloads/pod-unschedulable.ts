@@ -13,6 +13,7 @@ export default check({
 	title: 'Pod cannot be scheduled',
 	remedy: 'Provide what the pod requires, or lower its requirements: resources, node selectors, tolerations, volumes.',
 	severity: 'warning',
+	symptomOf: ['dependent'],
 	needs: ['pods', 'kubeEvents', 'now'],
 	params: {
 		minutes: {

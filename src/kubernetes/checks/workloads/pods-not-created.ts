@@ -10,6 +10,7 @@ export default check({
 	title: 'Deployment has no pods',
 	remedy: 'Read the log of kube-controller-manager.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['deployments', 'pods', 'kubeEvents', 'now'],
 	*run(facts) {
 		for (const deployment of deploymentsWithoutPods(facts, facts.now)) {

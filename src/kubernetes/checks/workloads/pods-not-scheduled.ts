@@ -10,6 +10,7 @@ export default check({
 	title: 'No scheduler handles a pod',
 	remedy: 'Check that the scheduler runs, and that schedulerName of the pod is correct.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['pods', 'now'],
 	params: {
 		minutes: {

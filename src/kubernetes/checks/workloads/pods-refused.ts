@@ -14,6 +14,7 @@ export default check({
 	remedy:
 		'Fix the cause shown in the message: the quota, the Pod Security Standard of the namespace, the webhook or the service account.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['kubeEvents', 'deployments', 'statefulSets', 'daemonSets', 'jobs', 'now'],
 	params: {
 		minutes: {

@@ -11,6 +11,7 @@ export default check({
 	remedy:
 		'Check the newest pods of the workload. If they cannot start, roll back with `kubectl rollout undo KIND/NAME -n NAMESPACE`.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['deployments', 'statefulSets', 'daemonSets', 'now'],
 	params: {
 		minutes: {

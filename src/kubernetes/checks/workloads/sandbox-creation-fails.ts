@@ -11,6 +11,7 @@ export default check({
 	title: 'Pod sandbox creation fails on a node',
 	remedy: 'Check the network plugin on that node and whether it has free IP addresses.',
 	severity: 'error',
+	symptomOf: ['dependent'],
 	needs: ['kubeEvents', 'pods', 'now'],
 	params: {
 		minutes: {

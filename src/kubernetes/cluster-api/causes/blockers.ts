@@ -4,12 +4,13 @@ import { cause, type Cause } from '../../../engine/cause.ts';
 import { manual } from '../../../model/action.ts';
 import type { Explanation } from '../../../model/cause.ts';
 import type { Finding } from '../../../model/finding.ts';
+import { blockedSymptoms } from '../../../model/symptom-checks.ts';
 import { ageOf } from '../../analysis/time.ts';
 import { effectAt, sentenceOf, type Blocker, type BlockerKind } from '../blockers/blocker.ts';
 import { needsControllers, walkAll, type Walked } from '../blockers/walk.ts';
 import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { staleNote } from '../providers.ts';
-import { blockedCheck, findingsAbout, symptomChecks } from './symptoms.ts';
+import { blockedCheck, findingsAbout } from './symptoms.ts';
 
 /** Each blocker that the check has reported is a cause, and folds the findings about the objects that wait for it. */
 function causeOf({
@@ -26,7 +27,7 @@ function causeOf({
 		title,
 		needs: fleetNeeds,
 		uses: fleetUses,
-		explains: [blockedCheck, ...symptomChecks],
+		explains: [blockedCheck, ...blockedSymptoms],
 		*find(facts, findings) {
 			for (const walked of walkAll(facts)) {
 				const { blockers, stopped } = walked;

@@ -4,6 +4,7 @@ import { cause } from '../../../engine/cause.ts';
 import { kubectl, manual, type Step } from '../../../model/action.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { fieldOf, numberOf, type KubeObject } from '../../../model/kubernetes.ts';
+import { blockedSymptoms } from '../../../model/symptom-checks.ts';
 import { dependencyFacts, dependentChecks, dependentsOf } from '../../analysis/dependents.ts';
 import { labelsOf } from '../../analysis/nodes.ts';
 import { containerStatusesOf } from '../../analysis/pods.ts';
@@ -15,7 +16,7 @@ import { onObject } from '../blockers/steps.ts';
 import { needsControllers, walkAll, type Walked } from '../blockers/walk.ts';
 import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { controllersIn, isCoreController, isStopped, staleNote } from '../providers.ts';
-import { blockedCheck, findingsAbout, symptomChecks } from './symptoms.ts';
+import { blockedCheck, findingsAbout } from './symptoms.ts';
 
 /** A stopped controller also stops its webhooks, and leaves every status as it was. */
 export default cause({
@@ -23,7 +24,7 @@ export default cause({
 	title: 'Cluster API controller has no ready pod',
 	needs: [...fleetNeeds, 'deployments'],
 	uses: [...fleetUses, ...dependencyFacts],
-	explains: ['cluster-api/controllers-down', blockedCheck, ...symptomChecks, ...dependentChecks],
+	explains: ['cluster-api/controllers-down', blockedCheck, ...blockedSymptoms, ...dependentChecks],
 	*find(facts, findings) {
 		for (const controller of controllersIn(facts.deployments).filter(isStopped)) {
 			const pods = (facts.pods?.objects ?? []).filter(
@@ -74,7 +75,7 @@ function waitingIn({ family, blockers }: Walked, findings: readonly Finding[]): 
 		.filter(needsControllers)
 		.flatMap(blocker =>
 			findingsAbout(findings, [family.cluster, blocker.object, ...blocker.covers]).filter(
-				({ check, message }) => symptomChecks.includes(check) || message === sentenceOf(blocker),
+				({ check, message }) => blockedSymptoms.includes(check) || message === sentenceOf(blocker),
 			),
 		);
 }

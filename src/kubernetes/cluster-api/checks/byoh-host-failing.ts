@@ -31,6 +31,7 @@ export default check({
 	remedy:
 		'Check the agent log on the host. The agent requires socat, ethtool, conntrack and ebtables, and an empty /run/kubeadm.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['byoHosts', 'byoMachines', 'kubeEvents', 'now'],
 	params: {
 		minutes: {

@@ -12,6 +12,7 @@ export default check({
 	title: 'No BYOH host is available for a Machine',
 	remedy: 'Register a host, or set the labels of a host to match the selector.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['byoMachines', 'byoHosts'],
 	*run({ byoMachines, byoHosts }) {
 		const free = byoHosts.objects.filter(

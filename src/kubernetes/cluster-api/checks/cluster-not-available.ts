@@ -21,6 +21,7 @@ export default check({
 	title: 'Workload cluster is not available',
 	remedy: 'Run `quorum capi describe NAME` to find the object that causes the problem.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'now'],
 	uses: ['machines'],
 	params: {

@@ -14,6 +14,7 @@ export default check({
 	title: 'Control plane scaling or upgrade is blocked',
 	remedy: 'First fix the problem that the controller reports.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['kubeEvents', 'kubeadmControlPlanes', 'machines', 'now'],
 	*run({ kubeEvents, kubeadmControlPlanes, machines, now }) {
 		const controlPlanes = yield* clusterApiObjects(kubeadmControlPlanes);

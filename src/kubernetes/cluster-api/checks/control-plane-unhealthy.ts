@@ -18,6 +18,7 @@ export default check({
 	title: 'Workload cluster control plane component is unhealthy',
 	remedy: 'Check the logs of the pod in the workload cluster.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['kubeadmControlPlanes', 'machines', 'now'],
 	*run({ kubeadmControlPlanes, machines, now }) {
 		for (const controlPlane of yield* clusterApiObjects(kubeadmControlPlanes)) {

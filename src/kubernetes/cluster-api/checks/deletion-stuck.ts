@@ -12,6 +12,7 @@ export default check({
 	remedy:
 		'Fix what blocks the deletion: a PodDisruptionBudget, a volume on the node, or the component that set the deletion hook.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'machines', 'now'],
 	params: {
 		minutes: {

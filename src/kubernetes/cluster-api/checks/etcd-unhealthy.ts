@@ -12,6 +12,7 @@ export default check({
 	title: 'Workload cluster etcd is unhealthy',
 	remedy: 'Check the etcd members and alarms from within the workload cluster.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['kubeadmControlPlanes', 'machines', 'now'],
 	*run({ kubeadmControlPlanes, machines, now }) {
 		for (const controlPlane of yield* clusterApiObjects(kubeadmControlPlanes)) {

@@ -12,6 +12,7 @@ export default check({
 	remedy:
 		'Find the common cause of the unhealthy Machines. The limit is unhealthyLessThanOrEqualTo (maxUnhealthy in v1beta1).',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['machineHealthChecks', 'machines'],
 	*run({ machineHealthChecks, machines }) {
 		for (const own of yield* clusterApiObjects(machineHealthChecks)) {

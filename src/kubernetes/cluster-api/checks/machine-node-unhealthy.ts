@@ -11,6 +11,7 @@ export default check({
 	title: 'Node of a Machine is unhealthy',
 	remedy: 'Run `kubectl describe node NODE` in the workload cluster.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['machines', 'now'],
 	params: {
 		minutes: {

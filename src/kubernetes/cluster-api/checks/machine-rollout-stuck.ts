@@ -13,6 +13,7 @@ export default check({
 	title: 'Machine rollout is stuck',
 	remedy: 'Check the newest Machine, and check what blocks the drain of the oldest one.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['kubeadmControlPlanes', 'machineDeployments', 'now'],
 	uses: ['machines'],
 	params: {

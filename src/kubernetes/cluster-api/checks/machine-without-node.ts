@@ -12,6 +12,7 @@ export default check({
 	title: 'Machine has not joined the cluster as a node',
 	remedy: 'Read the cloud-init log on the machine, and compare the providerID of Machine and node.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['machines', 'now'],
 	params: {
 		minutes: {

@@ -11,6 +11,7 @@ export default check({
 	title: 'Cluster API object is paused',
 	remedy: 'After the maintenance, set spec.paused to false or remove the annotation cluster.x-k8s.io/paused.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'kubeadmControlPlanes', 'machineDeployments', 'machines', 'now'],
 	params: {
 		minutes: {

@@ -11,6 +11,7 @@ export default check({
 	title: 'Cluster refers to a kind that is not installed',
 	remedy: 'Install the provider with `clusterctl init`.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'machines', 'customResourceDefinitions'],
 	*run({ clusters, machines, customResourceDefinitions }) {
 		const known = new Set(

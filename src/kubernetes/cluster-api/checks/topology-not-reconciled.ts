@@ -10,6 +10,7 @@ export default check({
 	title: 'Cluster topology is not reconciled',
 	remedy: 'Correct the variables of the Cluster or the templates of its ClusterClass.',
 	severity: 'warning',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'clusterClasses', 'now'],
 	*run({ clusters, clusterClasses, now }) {
 		for (const cluster of yield* clusterApiObjects(clusters)) {

@@ -12,6 +12,7 @@ export default check({
 	title: 'Controllers cannot reach a workload cluster',
 	remedy: 'Check its control plane endpoint, its load balancer and its kubeconfig Secret.',
 	severity: 'error',
+	symptomOf: ['blocked'],
 	needs: ['clusters', 'machines', 'now'],
 	params: {
 		minutes: {
