@@ -1,22 +1,28 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { checkFolders, fileOfCheck, isCheckKind, writeCheckLists, type CheckKind } from './check-files.ts';
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, posix } from 'node:path';
+import { checkFolders, checkIds, fileOfCheck, isCheckKind, writeCheckLists, type CheckKind } from './check-files.ts';
 
 /**
- * `npm run new-check -- etcd/my-check` creates a check, its test, and its fixture. They pass initially: change the fixture
- * to contain the fault, then change the check until the test passes again.
+ * `npm run new-check -- etcd/storage/my-check` creates the check `etcd/my-check` in the topic `storage`, its test, and its
+ * fixture. They pass initially: change the fixture to contain the fault, then change the check until the test passes again.
  */
-const [id = ''] = process.argv.slice(2);
-const [kind = '', name = ''] = id.split('/');
+const [, kind = '', topic, name = ''] = /^([^/]+)\/(?:([^/]+)\/)?([^/]+)$/.exec(process.argv[2] ?? '') ?? [];
+const id = `${kind}/${name}`;
 const kinds = ['etcd', 'config', 'kubernetes', 'cluster-api'] as const;
 
 if (kind === 'host') {
 	fail('There is no template for a host check. Copy src/host/checks/swap-on.ts, as CONTRIBUTING.md describes.');
 }
 if (!kinds.some(each => each === kind) || !isCheckKind(kind) || !/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
-	fail(`Usage: npm run new-check -- KIND/NAME, for example etcd/my-check. KIND is one of ${kinds.join(', ')}.`);
+	fail(
+		`Usage: npm run new-check -- KIND/TOPIC/NAME, for example etcd/storage/my-check. KIND is one of ${kinds.join(', ')}.`,
+	);
 }
-const files = kind === 'etcd' ? etcdFiles() : kind === 'config' ? configFiles() : objectFiles(kind);
+if (checkIds(kind).includes(id)) {
+	fail(`The check ${id} already exists: ${fileOfCheck(id)}`);
+}
+const checkFile = `${chooseFolder(kind)}/${name}.ts`;
+const files = kind === 'etcd' ? etcdFiles() : kind === 'config' ? configFiles() : objectFiles();
 const existing = [...files.keys()].filter(path => existsSync(path));
 if (existing.length > 0) {
 	fail(`${existing.join(', ')} already exists.`);
@@ -38,6 +44,23 @@ function fail(message: string): never {
 	process.exit(2);
 }
 
+/** A new topic needs its folder first, so that a mistyped one is noticed. */
+function chooseFolder(kind: CheckKind): string {
+	const folder = checkFolders[kind];
+	const topics = readdirSync(folder, { withFileTypes: true }).flatMap(each => (each.isDirectory() ? each.name : []));
+	if (topics.length === 0) {
+		return topic === undefined ? folder : fail(`The checks of ${kind} have no topics. Use ${id}.`);
+	}
+	return topic !== undefined && topics.includes(topic)
+		? `${folder}/${topic}`
+		: fail(`Use ${kind}/TOPIC/${name}. TOPIC is a folder in ${folder}: ${topics.join(', ')}.`);
+}
+
+/** The path by which the new check imports a file of src. */
+function importPath(path: string): string {
+	return posix.relative(dirname(checkFile), `src/${path}`);
+}
+
 function testFile(): string {
 	const tests: Partial<Record<CheckKind, string>> = {
 		etcd: `test/unit/etcd/checks/${name}.test.ts`,
@@ -49,10 +72,10 @@ function testFile(): string {
 function etcdFiles(): ReadonlyMap<string, string> {
 	return new Map([
 		[
-			fileOfCheck(id),
-			`import { check } from '../../engine/check.ts';
-import { answered, labelOf, subjectOf } from '../../model/reply.ts';
-import { t } from '../../base/localize.ts';
+			checkFile,
+			`import { check } from '${importPath('engine/check.ts')}';
+import { answered, labelOf, subjectOf } from '${importPath('model/reply.ts')}';
+import { t } from '${importPath('base/localize.ts')}';
 
 /** Why it matters: what happens if nobody acts. */
 export default check({
@@ -64,7 +87,9 @@ export default check({
 	*run({ statuses }) {
 		for (const reply of yield* answered(statuses, 'statuses')) {
 			if (reply.answer.version === '0.0.0') {
-				yield { message: t('{0} runs etcd {1}.', labelOf(reply), reply.answer.version), subject: subjectOf(reply) };
+				const { version } = reply.answer;
+				const message = t('{0} runs etcd {1}.', labelOf(reply), version);
+				yield { message, subject: subjectOf(reply), data: { version } };
 			}
 		}
 	},
@@ -74,7 +99,7 @@ export default check({
 		[
 			testFile(),
 			`import assert from 'node:assert/strict';
-import check from '../../../../${fileOfCheck(id)}';
+import check from '../../../../${checkFile}';
 import status from '../../../fixtures/etcd/${name}.json' with { type: 'json' };
 import {
 	answering,
@@ -95,9 +120,9 @@ describe('${id}', () => {
 		isQuiet(check, factsOf());
 	});
 
-	it('reports the member', () => {
+	it('reports the version', () => {
 		const statuses = except(healthy, 1, answering(1, statusOf(1, status)));
-		assert.match(onlyFinding(check, factsOf({ statuses })).message, /m1/);
+		assert.deepEqual(onlyFinding(check, factsOf({ statuses })).data, { version: '0.0.0' });
 	});
 
 	it('is unknown if a member does not respond', () => {
@@ -115,10 +140,10 @@ function configFiles(): ReadonlyMap<string, string> {
 	const bad = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\nclusterName: example\n`;
 	return new Map([
 		[
-			fileOfCheck(id),
-			`import { configCheck } from '../analysis/config-check.ts';
-import { problemAt, scalarOf, sitesAt } from '../analysis/config-tree.ts';
-import { t } from '../../base/localize.ts';
+			checkFile,
+			`import { configCheck } from '${importPath('config/analysis/config-check.ts')}';
+import { problemAt, scalarOf, sitesAt } from '${importPath('config/analysis/config-tree.ts')}';
+import { t } from '${importPath('base/localize.ts')}';
 
 /** Why it matters: what happens with such a file. */
 export default configCheck({
@@ -142,16 +167,14 @@ export default configCheck({
 	]);
 }
 
-function objectFiles(kind: CheckKind): ReadonlyMap<string, string> {
-	const up = '../'.repeat(checkFolders[kind].split('/').length - 1);
-	const analysis = kind === 'kubernetes' ? '../analysis' : '../../analysis';
+function objectFiles(): ReadonlyMap<string, string> {
 	return new Map([
 		[
-			fileOfCheck(id),
-			`import { check } from '${up}engine/check.ts';
-import { called, fieldAnchor, problemWith } from '${analysis}/problem.ts';
-import { fieldOf } from '${up}model/kubernetes.ts';
-import { t } from '${up}base/localize.ts';
+			checkFile,
+			`import { check } from '${importPath('engine/check.ts')}';
+import { called, fieldAnchor, problemWith } from '${importPath('kubernetes/analysis/problem.ts')}';
+import { fieldOf } from '${importPath('model/kubernetes.ts')}';
+import { t } from '${importPath('base/localize.ts')}';
 
 /** Why it matters: what happens if nobody acts. */
 export default check({
@@ -174,7 +197,7 @@ export default check({
 		],
 		[
 			`test/scenes/${name}.ts`,
-			`import check from '../../${fileOfCheck(id)}';
+			`import check from '../../${checkFile}';
 import { nodeOf } from '../support/kubernetes-objects.ts';
 import { scene, type Scene } from './scene.ts';
 
