@@ -59,14 +59,17 @@ export default check({
 		const [most] = seen.sort((a, b) => b.perSpan - a.perSpan);
 		if (most && most.perSpan >= warnCount) {
 			yield {
-				message: t(
-					'{0} saw {1} leader changes {2}, on average {3} in {4} minutes.',
-					most.label,
-					most.changes,
-					most.span,
-					Number(most.perSpan.toFixed(1)),
-					spanMinutes,
-				),
+				message:
+					most.perSpan === most.changes
+						? t('{0} saw {1} leader changes {2}.', most.label, most.changes, most.span)
+						: t(
+								'{0} saw {1} leader changes {2}, on average {3} in {4} minutes.',
+								most.label,
+								most.changes,
+								most.span,
+								Number(most.perSpan.toFixed(1)),
+								spanMinutes,
+							),
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),
 			};

@@ -53,7 +53,7 @@ export default check({
 					message:
 						meanMs >= verySlowMs
 							? t(
-									'{0}: mean WAL fsync latency is {1} ({2} fsyncs {3}).',
+									'{0}: mean WAL fsync latency is {1} (fsyncs {3}: {2}).',
 									labelOf(reply),
 									formatDuration(meanMs),
 									count,
