@@ -6,6 +6,7 @@ import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import { type Finding } from '../../model/finding.ts';
 import type { TextEdit } from '../../model/fix.ts';
 import { targetsOf } from '../analysis/config-check.ts';
+import { rootOf, textAt } from '../analysis/config-tree.ts';
 import { checksOfSeveral, configChecks } from '../checks/index.ts';
 import { applyEdits, parseFile, type ParsedFile } from '../parse/index.ts';
 import { secretsOf } from './secrets.ts';
@@ -30,7 +31,7 @@ export function changeOf(before: ParsedFile, edits: readonly TextEdit[]): Change
 
 /**
  * The errors that the files have only after a change. Every fix and migration passes here before it is offered. An error
- * that stays in its place with other words is not new, unless it is one of `fixed`, which the change should remove.
+ * that moves with its text, or stays in its place, is not new, unless it is one of `fixed`, which the change should remove.
  */
 export function addedErrors(
 	changes: readonly Change[],
@@ -48,17 +49,27 @@ export function addedErrors(
 		changes.map(change => change.before),
 		context,
 	);
-	const meant = new Set(fixed.map(placeKey));
-	const gone = unmatched(before, after, errorKey).filter(error => !meant.has(placeKey(error)));
+	const kept = unmatched(before, fixed, placeKey);
+	const gone = unmatched(kept, after, textKey);
 	const secrets = changes.flatMap(change => change.after.configs.flatMap(secretsOf));
-	return unmatched(unmatched(after, before, errorKey), gone, placeKey).map(error => ({
+	return unmatched(unmatched(after, kept, textKey), gone, placeKey).map(error => ({
 		...error,
 		message: withoutSecretsIn(error.message, secrets),
 	}));
 }
 
-function errorKey({ check, message }: Finding): string {
-	return `${check} ${message}`;
+/** The same for an error that has only moved. `errorsIn` puts the text that it marks into its data. */
+function textKey({ check, data }: Finding): string {
+	return JSON.stringify([check, data]);
+}
+
+/** The key or the scalar that a finding marks. */
+function findMarkedText({ anchor }: Finding, documents: readonly ConfigDocument[]): string | undefined {
+	if (anchor?.kind !== 'field') {
+		return undefined;
+	}
+	const document = documents.find(({ id }) => id === anchor.document);
+	return anchor.part === 'key' ? String(anchor.path.at(-1)) : document && textAt(rootOf(document), ...anchor.path);
 }
 
 /** Says what else must change. */
@@ -99,7 +110,9 @@ function errorsIn(files: readonly ParsedFile[], { settings, targets, others = []
 	return [
 		...files.flatMap(({ configs }) => run(checksOfOne, configs, targetsOf(configs[0], all, targets))),
 		...run(checksOfSeveral, all, targets),
-	].filter(({ severity }) => severity === 'error');
+	]
+		.filter(({ severity }) => severity === 'error')
+		.map(error => ({ ...error, data: { ...error.data, marked: findMarkedText(error, all) } }));
 }
 
 /** Each of `others` cancels one error with its key. */
