@@ -23,9 +23,9 @@ const silence = v.object({
 	/**
 	 * More detail than the stage: not supported by this version or role; too much data to hash without asking; the member
 	 * has not reached the requested revision; the imported files do not show whether it was queried; the port responded
-	 * to a handshake in plain text.
+	 * to a handshake in plain text; it closed a connection in plain text without a response.
 	 */
-	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted', 'no-tls'])),
+	cause: v.exactOptional(v.picklist(['unsupported', 'too-large', 'lagging', 'omitted', 'no-tls', 'may-need-tls'])),
 });
 
 /** The response of one endpoint when all were queried. No response is a fact, not an error. */

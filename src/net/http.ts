@@ -108,6 +108,7 @@ export class PageReader {
 				t(
 					'The server closed the connection without a response. It requires TLS (https://), or it is a proxy that reaches no member.',
 				),
+				'may-need-tls',
 			);
 		}
 		if (code === 'HPE_INVALID_CONSTANT') {

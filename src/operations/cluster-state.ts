@@ -31,6 +31,8 @@ export interface MemberState extends Member {
 	readonly status?: Status;
 	/** Why the member did not respond. */
 	readonly silence?: string;
+	/** It was not queried: see `isOutOfReach`. */
+	readonly isOnlyLocal?: true;
 	/** The status names a leader that the member does not reach. */
 	readonly isStale?: boolean;
 	readonly quotaBytes?: number;
@@ -53,13 +55,9 @@ export function isLive(member: MemberState): member is LiveMember {
 	return member.endpoint !== undefined && member.status !== undefined;
 }
 
-export function onlyLocalText(): string {
-	return t('reachable only on its own host');
-}
-
 /** Whether it was not queried, because its client URL leads to another member from here. */
-export function isOutOfReach({ silence }: MemberState): boolean {
-	return silence === onlyLocalText();
+export function isOutOfReach({ isOnlyLocal }: MemberState): boolean {
+	return isOnlyLocal === true;
 }
 
 export function liveMembers({ members }: ClusterState): LiveMember[] {

@@ -71,9 +71,9 @@ export function isEndedByElection({ stage, message }: RequestFailure): boolean {
 	return stage === 'etcd' && message.includes('leader changed');
 }
 
-/** Whether the host responds, and nothing listens on the port. */
+/** Whether the host responds, and nothing listens on the port, in the words of Node.js, Go or a SOCKS proxy. */
 export function isPortClosed({ silence }: FailedReply): boolean {
-	return /REFUSED/i.test(silence.message);
+	return /ECONNREFUSED|(?:connect|connection|actively)\W*refused/i.test(silence.message);
 }
 
 /** What the responses prove about quorum: at least `alive` and at most `possible` of `count` voters take part. */

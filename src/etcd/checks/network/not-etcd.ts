@@ -18,7 +18,7 @@ export default check({
 				yield {
 					message: t('The service at {0} is not etcd: {1}', labelOf(silent), silent.silence.message),
 					subject: subjectOf(silent),
-					...(silent.silence.message.includes('https://') && {
+					...(silent.silence.cause === 'may-need-tls' && {
 						remedy: t(
 							'Use https:// in the endpoint. If it is a proxy or load balancer, check its backends, and diagnose with the client URLs of the members.',
 						),

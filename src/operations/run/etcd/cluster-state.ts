@@ -4,7 +4,7 @@ import { ExpectedError } from '../../../base/errors.ts';
 import type { Alarm, Member, MemberList, Status } from '../../../model/facts.ts';
 import { sameUrl } from '../../../model/members.ts';
 import { t } from '../../../base/localize.ts';
-import { onlyLocalText, type MemberState } from '../../cluster-state.ts';
+import type { MemberState } from '../../cluster-state.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
@@ -33,7 +33,7 @@ interface Answered {
 	readonly isStale: Promise<boolean>;
 }
 
-type Outcome = Answered | { readonly endpoint: string; readonly silence: string };
+type Outcome = Answered | { readonly endpoint: string; readonly silence: string; readonly isOnlyLocal?: true };
 
 /** Reads the state of every listed member, not only of the given endpoints, because all count for quorum. */
 export async function seeCluster(
@@ -147,7 +147,8 @@ async function lookAt(
 	if (isOnlyLocal(member, members)) {
 		// A given endpoint that does not respond can be a tunnel to this member.
 		const [endpoint = ''] = member.clientUrls;
-		const failed = asked.find(each => 'silence' in each) ?? { endpoint, silence: onlyLocalText() };
+		const notQueried: Outcome = { endpoint, silence: t('reachable only on its own host'), isOnlyLocal: true };
+		const failed = asked.find(each => 'silence' in each) ?? notQueried;
 		return { ...failed, id: member.id };
 	}
 	const silent = asked.find(each => 'silence' in each && member.clientUrls.some(url => sameUrl(url, each.endpoint)));
@@ -180,6 +181,7 @@ async function stateOf(
 		...(own && 'status' in own && { status: own.status }),
 		...(own && 'status' in own && (await own.isStale) && { isStale: true }),
 		...(own && 'silence' in own && { silence: own.silence }),
+		...(own && 'isOnlyLocal' in own && { isOnlyLocal: true }),
 		...(own && 'quotaBytes' in own && own.quotaBytes !== undefined && { quotaBytes: own.quotaBytes }),
 	};
 }

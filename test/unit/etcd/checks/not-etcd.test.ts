@@ -35,7 +35,7 @@ describe('etcd/not-etcd', () => {
 	});
 
 	it('names the scheme if the server requires TLS', () => {
-		const statuses = each(i => statusOf(i)).with(1, silent(1, 'protocol', 'It probably requires TLS: use https://'));
+		const statuses = each(i => statusOf(i)).with(1, silent(1, 'protocol', 'Closed.', 'may-need-tls'));
 		assert.match(
 			onlyFinding(check, factsOf({ statuses })).remedy,
 			/^Use https:\/\/ in the endpoint\. If it is a proxy/,
