@@ -1,5 +1,5 @@
 import type { FactName, From, Reply, RequestFailure } from './facts.ts';
-import type { Outcome, Subject } from './finding.ts';
+import type { NotApplicable, Subject, Unknown } from './finding.ts';
 import { t } from '../base/localize.ts';
 
 export type Answered<T> = From & { readonly answer: T };
@@ -23,12 +23,12 @@ export function isOmitted(reply: Reply<unknown>): boolean {
 }
 
 /** Yields unknown for these endpoints, in a check that judges how members fail to respond. */
-export function* omitted(replies: readonly Reply<unknown>[], fact: FactName): Generator<Outcome> {
+export function* omitted(replies: readonly Reply<unknown>[], fact: FactName): Generator<Unknown> {
 	yield* unknownFor(failedReplies(replies).filter(isOmitted), fact);
 }
 
 /** One sentence for all endpoints that failed for the same reason. */
-function* unknownFor(silent: readonly FailedReply[], fact: FactName): Generator<Outcome> {
+function* unknownFor(silent: readonly FailedReply[], fact: FactName): Generator<Unknown> {
 	for (const [message, alike] of Map.groupBy(silent, ({ silence }) => silence.message)) {
 		yield { unknown: t('{0}: {1}', alike.map(labelOf).join(', '), message), missing: [fact] };
 	}
@@ -39,7 +39,10 @@ function* unknownFor(silent: readonly FailedReply[], fact: FactName): Generator<
  * the verdict is never `passed` for a member that was not checked. Members whose version or role does not support the
  * request (a learner has no hash) are skipped. Use it as `const seen = yield* answered(facts.statuses, 'statuses')`.
  */
-export function* answered<T>(replies: readonly Reply<T>[], fact: FactName): Generator<Outcome, Answered<T>[]> {
+export function* answered<T>(
+	replies: readonly Reply<T>[],
+	fact: FactName,
+): Generator<Unknown | NotApplicable, Answered<T>[]> {
 	if (replies.length === 0) {
 		yield { unknown: t('No member was queried.'), missing: [fact] };
 	}

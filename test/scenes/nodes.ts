@@ -100,7 +100,7 @@ export const nodeScenes: readonly Scene[] = [
 		{
 			name: 'a custom condition fails',
 			given: { nodes: [inState('StorageReady', 'False')] },
-			findings: [{ severity: 'warning', message: /StorageReady is False/ }],
+			findings: [{ severity: 'warning', data: { condition: 'StorageReady' } }],
 		},
 	),
 	scene(
@@ -143,7 +143,7 @@ export const nodeScenes: readonly Scene[] = [
 		{
 			name: 'a control plane node is short of disk',
 			given: { nodes: [controlPlaneNodeOf('cp-1', { states: { DiskPressure: 'True' } })] },
-			findings: [{ severity: 'error', message: /DiskPressure/ }],
+			findings: [{ severity: 'error', data: { condition: 'DiskPressure' } }],
 		},
 		{
 			name: 'the disk is filling up',

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Check } from '../../src/engine/check.ts';
 import type { Facts } from '../../src/model/facts.ts';
-import type { Anchor, Finding, Severity } from '../../src/model/finding.ts';
+import type { Anchor, Finding, ProblemData, Severity } from '../../src/model/finding.ts';
 import type { KubeObject, Listing } from '../../src/model/kubernetes.ts';
 import { resourceNames, type ResourceName } from '../../src/model/kubernetes-resources.ts';
 import { factsOf } from '../support/facts.ts';
@@ -30,7 +30,8 @@ export interface Fault {
 
 interface ExpectedFinding {
 	readonly severity: Severity;
-	readonly message: RegExp;
+	readonly message?: RegExp;
+	readonly data?: ProblemData;
 	/**
 	 * `etcd --data-dir`, `etcd@m0 image` or `Service/default/web spec.ports.0`. If it is missing, the finding must have no
 	 * anchor: it is shown on the name of its object.
@@ -44,7 +45,11 @@ export function scene(check: Check, silent: readonly Staging[], ...faults: reado
 
 export function assertFindings(actual: readonly Finding[], expected: readonly ExpectedFinding[]): void {
 	assert.equal(actual.length, expected.length, actual.map(({ message }) => message).join('\n') || 'No findings.');
-	expected.forEach(({ message }, index) => assert.match(actual[index]?.message ?? '', message));
+	expected.forEach(({ message, data }, index) => {
+		assert.ok(message ?? data, 'A scene names the message or the data of each finding.');
+		assert.match(actual[index]?.message ?? '', message ?? /./);
+		assert.deepEqual(data && actual[index]?.data, data);
+	});
 	assert.deepEqual(
 		actual.map(({ severity, anchor }) => ({ severity, anchor: anchor && formatAnchor(anchor) })),
 		expected.map(({ severity, anchor }) => ({ severity, anchor })),

@@ -109,7 +109,11 @@ export const storageScenes: readonly Scene[] = [
 		name: 'a claim names an unknown class',
 		given: { persistentVolumeClaims: [open] },
 		findings: [
-			{ severity: 'error', message: /fast, which/, anchor: 'PersistentVolumeClaim/default/data spec.storageClassName' },
+			{
+				severity: 'error',
+				data: { storageClass: 'fast' },
+				anchor: 'PersistentVolumeClaim/default/data spec.storageClassName',
+			},
 		],
 	}),
 	scene(

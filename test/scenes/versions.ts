@@ -102,7 +102,7 @@ export const versionScenes: readonly Scene[] = [
 	scene(eventStorm, [{ kubeEvents: [kubeEventOf('BackOff', w1, 'x', { count: 100 })] }], {
 		name: 'one source floods events',
 		given: { kubeEvents: [kubeEventOf('Sync', w1, 'x', { count: 5000 })] },
-		findings: [{ severity: 'warning', message: /Sync Node: 5000 events.*278.*minute/ }],
+		findings: [{ severity: 'warning', data: { storm: 'Sync Node' }, message: /5000 events.*278.*minute/ }],
 	}),
 	scene(
 		etcdSnapshotFailed,

@@ -151,7 +151,13 @@ export const workloadScenes: readonly Scene[] = [
 		{
 			name: 'a container keeps crashing',
 			given: { pods: [podOf('web', { running: crashing({ exitCode: 127 }) })] },
-			findings: [{ severity: 'error', message: /container main.*with code 127.*command was not/ }],
+			findings: [
+				{
+					severity: 'error',
+					data: { container: 'main', image: undefined, reason: 'CrashLoopBackOff' },
+					message: /with code 127.*command was not/,
+				},
+			],
 		},
 		{
 			name: 'an image cannot be pulled',
@@ -294,7 +300,7 @@ export const workloadScenes: readonly Scene[] = [
 					autoscalerOf({ AbleToScale: 'True', ScalingActive: ['False', 'FailedGetResourceMetric', 'no metrics'] }),
 				],
 			},
-			findings: [{ severity: 'warning', message: /cannot read.*no metrics/ }],
+			findings: [{ severity: 'warning', data: { condition: 'ScalingActive' }, message: /no metrics/ }],
 		},
 	),
 	scene(
@@ -403,7 +409,7 @@ export const workloadScenes: readonly Scene[] = [
 					),
 				],
 			},
-			findings: [{ severity: 'error', message: /Secret gone, which/ }],
+			findings: [{ severity: 'error', data: { kind: 'Secret', name: 'gone' } }],
 		},
 	),
 	scene(

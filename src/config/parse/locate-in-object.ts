@@ -1,4 +1,4 @@
-import type { Anchor, Location, Problem, YamlPath } from '../../model/finding.ts';
+import type { Anchor, Location, Problem, ProblemData, YamlPath } from '../../model/finding.ts';
 import type { ManifestDocument } from './document.ts';
 import { locate } from './locate.ts';
 import { locationOf } from './location.ts';
@@ -7,7 +7,7 @@ import type { Range } from './source.ts';
 import { readYaml } from './yaml/yaml-file.ts';
 import type { YamlValue } from './yaml/yaml-value.ts';
 
-type Located = Pick<Problem, 'anchor' | 'subject' | 'message'>;
+type Located = Pick<Problem, 'anchor' | 'subject' | 'data'>;
 
 /** Parses the YAML of one object of a cluster. The result finds the line of a problem in it. */
 export function locatorOf(text: string): (problem: Located) => Location {
@@ -21,7 +21,7 @@ export function locatorOf(text: string): (problem: Located) => Location {
 }
 
 function rangeOf(problem: Located, document: ManifestDocument, root: YamlValue, set: ManifestSet): Range {
-	const { anchor, subject, message } = problem;
+	const { anchor, subject, data = {} } = problem;
 	if (anchor?.kind === 'object-field' && anchor.kindName === root.get('kind')?.text()) {
 		return document.find(anchor.path, 'value');
 	}
@@ -31,7 +31,7 @@ function rangeOf(problem: Located, document: ManifestDocument, root: YamlValue, 
 	}
 	const ofMember: Anchor = { kind: 'flag', component: 'etcd', flags: ['name'] };
 	const wanted = anchor ? forAnyMember(anchor) : subject.kind === 'member' ? ofMember : undefined;
-	return (wanted && locate(wanted, set)) ?? document.find(statusPathOf(root, message) ?? ['metadata', 'name'], 'value');
+	return (wanted && locate(wanted, set)) ?? document.find(findStatusPath(root, data) ?? ['metadata', 'name'], 'value');
 }
 
 /** In the last known state of `kubeadm-config`, fields are listed by their paths. */
@@ -52,24 +52,23 @@ function forAnyMember(anchor: Anchor): Anchor | undefined {
 	}
 }
 
-/** The state of a container or the condition that the message quotes. */
-function statusPathOf(root: YamlValue, message: string): YamlPath | undefined {
-	const pathsIn = (list: string, ...fields: readonly YamlPath[]) =>
-		fields.flatMap(field =>
-			(root.at('status', list)?.items() ?? []).map((_item, index) => ['status', list, index, ...field]),
+const states = [
+	['state', 'waiting', 'reason'],
+	['state', 'terminated', 'reason'],
+	['lastState', 'terminated', 'reason'],
+];
+
+/** The state of the `container` or the `condition` that the data of a problem name. */
+function findStatusPath(root: YamlValue, { container, condition }: ProblemData): YamlPath | undefined {
+	const pathsIn = (list: string, key: string, wanted: unknown, fields: readonly YamlPath[]): YamlPath[] =>
+		(root.at('status', list)?.items() ?? []).flatMap((item, index) =>
+			wanted !== undefined && item.get(key)?.text() === wanted
+				? fields.map(field => ['status', list, index, ...field])
+				: [],
 		);
-	const states = [
-		['state', 'waiting', 'reason'],
-		['state', 'terminated', 'reason'],
-		['lastState', 'terminated', 'reason'],
-	];
-	const textAt = (path: YamlPath) => root.at(...path)?.text() ?? '';
-	const isQuoted = (path: YamlPath) => textAt(path) !== '' && message.includes(textAt(path));
-	// Conditions often share their time and message, and `Ready` sums them up.
-	const conditions = (field: string) => {
-		const paths = pathsIn('conditions', [field]);
-		return [...paths.filter(path => textAt(path.with(-1, 'type')) === 'Ready'), ...paths];
-	};
-	const condition = ['type', 'message', 'reason', 'lastTransitionTime'].flatMap(conditions).find(isQuoted);
-	return pathsIn('containerStatuses', ...states).find(isQuoted) ?? condition?.with(-1, 'status');
+	return [
+		...pathsIn('containerStatuses', 'name', container, states),
+		...pathsIn('initContainerStatuses', 'name', container, states),
+		...pathsIn('conditions', 'type', condition, [['status']]),
+	].find(path => root.at(...path) !== undefined);
 }

@@ -1,5 +1,5 @@
 import type { FactName, Facts, Member, Reply } from '../../model/facts.ts';
-import type { Outcome, Subject } from '../../model/finding.ts';
+import type { NotApplicable, Outcome, Subject, Unknown } from '../../model/finding.ts';
 import { clusterIdOf } from '../../model/members.ts';
 import { answered, answersOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
@@ -46,7 +46,7 @@ export function isLeftover(member: Member, { statuses, memberLists }: About): bo
 	return !alive.has(member.id) && others.some(({ peerUrls }) => peerUrls.some(url => member.peerUrls.includes(url)));
 }
 
-export function* knownCurrentMembers(about: About): Generator<Outcome, readonly Member[]> {
+export function* knownCurrentMembers(about: About): Generator<Unknown | NotApplicable, readonly Member[]> {
 	const members = currentMembers(about);
 	if (members.length === 0) {
 		const { length } = yield* answered(ofCluster(about.memberLists, about.statuses), 'memberLists');

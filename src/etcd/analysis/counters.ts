@@ -1,6 +1,6 @@
 import { formatDuration } from '../../base/duration.ts';
 import type { Facts, MetricsWindow, Sample } from '../../model/facts.ts';
-import type { Outcome } from '../../model/finding.ts';
+import type { NotApplicable, Outcome, Unknown } from '../../model/finding.ts';
 import { answered, labelOf, type Answered } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 
@@ -30,7 +30,7 @@ export interface Watch {
  * Returns the members whose counters can be compared over the window. Members with a single sample, a restart or no
  * response are yielded as unknown. Use it as `const watches = yield* watched(facts.metrics)`.
  */
-export function* watched(metrics: Facts['metrics']): Generator<Outcome, Watch[]> {
+export function* watched(metrics: Facts['metrics']): Generator<Unknown | NotApplicable, Watch[]> {
 	const watches: Watch[] = [];
 	for (const reply of yield* answered(metrics, 'metrics')) {
 		const watch = watchOf(reply);

@@ -19,7 +19,7 @@ export function* judgeFailures(
 	facts: Pick<Facts, 'metrics'> & Partial<Facts>,
 	limits: FailureLimits,
 	isMeant: (failure: Failure) => boolean,
-): Generator<Outcome> {
+): Generator<Outcome<Pick<Failure, 'method' | 'code'>>> {
 	const watches = yield* watched(facts.metrics);
 	for (const { reply, second } of watches) {
 		if (!second.some(({ name }) => name === handledRequests)) {
@@ -32,7 +32,8 @@ export function* judgeFailures(
 			const { reply } = failure.watch;
 			const { remedy, flags = [] } = meaningOf(failure, facts);
 			const anchor = etcdFlagAnchor([...flags, 'listen-client-urls'], reply);
-			yield { message: failureMessage(failure), severity, remedy, subject: subjectOf(reply), anchor };
+			const data = { method: failure.method, code: failure.code };
+			yield { message: failureMessage(failure), data, severity, remedy, subject: subjectOf(reply), anchor };
 		}
 	}
 }

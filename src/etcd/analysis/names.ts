@@ -27,6 +27,11 @@ export function findingsOfMember(findings: readonly Finding[], { memberId, endpo
 	);
 }
 
+/** Whether a finding is about this very endpoint. A member can respond at several. */
+export function isAtEndpoint({ subject }: Finding, { endpoint }: From): boolean {
+	return subject.kind === 'member' && subject.endpoint === endpoint;
+}
+
 /** All findings, except that another member does not respond, which is a fault of its own. */
 export function exceptOthersDown(findings: readonly Finding[], members: readonly From[]): Finding[] {
 	const own = findingsAbout(findings, members);

@@ -8,20 +8,28 @@ import { answersOf } from '../../model/reply.ts';
 import { watchOf } from './counters.ts';
 import { failureMessage, failuresOf } from './failed-requests.ts';
 import { meaningOf } from './failure-meanings.ts';
-import { nameOf } from './names.ts';
+import { isAtEndpoint, nameOf } from './names.ts';
 import { allNamesOf, namesOf } from '../../base/name-list.ts';
 import { stepMember } from './votes.ts';
 import { findClient } from '../steps/client-steps.ts';
 import { etcdctl } from '../steps/steps.ts';
+import { findingsFrom } from '../../engine/check.ts';
+import requestsFailing from '../checks/performance/requests-failing.ts';
+import requestsRejected from '../checks/performance/requests-rejected.ts';
 
 /** One explanation for each meaning, over all members and methods. */
 export function* explainFailures(
 	facts: Pick<Facts, 'metrics'> & Partial<Facts>,
 	findings: readonly Finding[],
 ): Generator<Explanation & { readonly explains: readonly Finding[] }> {
-	const byMessage = new Map(findings.map(finding => [finding.message, finding]));
+	const ofFailures = [requestsFailing, requestsRejected].flatMap(check => findingsFrom(check, findings));
 	const reported = failuresOf(answersOf(facts.metrics).flatMap(reply => watchOf(reply) ?? [])).flatMap(failure => {
-		const finding = byMessage.get(failureMessage(failure));
+		const finding = ofFailures.find(
+			each =>
+				each.data.method === failure.method &&
+				each.data.code === failure.code &&
+				isAtEndpoint(each, failure.watch.reply),
+		);
 		return finding ? [{ ...failure, finding, meaning: meaningOf(failure, facts) }] : [];
 	});
 	for (const alike of Map.groupBy(reported, ({ code, meaning }) => `${code} ${meaning.remedy}`).values()) {

@@ -7,6 +7,8 @@ import { dependentSymptoms, spreadingSymptoms } from '../../model/symptom-checks
 import { dependencyGraphOf } from './dependency-graph.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from './lookup.ts';
 import { hasRecovered, lacksPods, stormsOf } from './recovery.ts';
+import { findingsFrom } from '../../engine/check.ts';
+import eventStorm from '../checks/control-plane/event-storm.ts';
 
 /** For `uses` of a cause. Pass the whole `facts` of `find` to `dependentsOf`: the index is kept for that object. */
 export const dependencyFacts = [
@@ -107,9 +109,11 @@ const findingsByKey = memoize((findings: readonly Finding[], facts: Lists) => {
 	return Map.groupBy(keyed, ({ keys }) => keys[0]);
 });
 
-function keysOf({ check, subject, message, anchor, pods = [] }: Finding, facts: Lists): string[] {
-	if (check === 'kubernetes/event-storm') {
-		const events = stormsOf(facts).get(/^[^:：]*/.exec(message)?.[0] ?? '') ?? [];
+function keysOf(finding: Finding, facts: Lists): string[] {
+	const { check, subject, anchor, pods = [] } = finding;
+	const [ofStorm] = findingsFrom(eventStorm, [finding]);
+	if (ofStorm) {
+		const events = stormsOf(facts).get(ofStorm.data.storm) ?? [];
 		return events
 			.filter(event => !hasRecovered(event, facts))
 			.map(({ reason, object }) =>

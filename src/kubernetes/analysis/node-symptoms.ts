@@ -1,3 +1,4 @@
+import { hostOf } from '../../base/hosts.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { textOf, type KubeObject, type Listing, type PodLog } from '../../model/kubernetes.ts';
@@ -10,12 +11,12 @@ import { readyPodsOf } from './recovery.ts';
 export const nodeSymptoms: readonly CheckId[] = [...outageSymptoms, ...nodeDownSymptoms, 'etcd/tls-refused'];
 
 /** Findings about a node, its etcd member, the connections of other members to it, its static pods, or the whole cluster. */
-export function aboutNode({ subject, message }: Finding, node: string): boolean {
+export function aboutNode({ subject, data }: Finding, node: string): boolean {
 	switch (subject.kind) {
 		case 'cluster':
 			return true;
 		case 'member':
-			return subject.name === node || message.split(/[\s,():]+|\.(?=\s|$)/).includes(node);
+			return [subject.name, hostOf(subject.endpoint), data?.peer].includes(node);
 		case 'object':
 			return subject.name === node || subject.name.endsWith(`-${node}`) || subject.kindName === 'EndpointSlice';
 		default:

@@ -2,6 +2,7 @@ import type { Anchor, Outcome, Problem, Subject, YamlPath } from '../../model/fi
 import {
 	objectLabel,
 	referenceOf,
+	type Condition,
 	type KubeObject,
 	type Listing,
 	type ObjectReference,
@@ -18,12 +19,18 @@ export function subjectOfObject({ apiVersion, kind, namespace, name }: ObjectRef
 	return { kind: 'object', apiVersion, kindName: kind, ...(namespace !== undefined && { namespace }), name };
 }
 
-export function problemWith(
-	object: KubeObject,
-	message: string,
-	more: Partial<Pick<Problem, 'anchor' | 'severity' | 'remedy' | 'proposal'>> = {},
-): Problem {
-	return { message, subject: subjectOfObject(referenceOf(object)), ...more };
+interface Details extends Pick<Problem, 'anchor' | 'severity' | 'remedy' | 'proposal' | 'data'> {
+	/** The condition of the object that shows the problem. An editor opens the object there. */
+	readonly condition?: Pick<Condition, 'type'> | undefined;
+}
+
+export function problemWith(object: KubeObject, message: string, { condition, ...more }: Details = {}): Problem {
+	return {
+		message,
+		subject: subjectOfObject(referenceOf(object)),
+		...(condition && { data: { condition: condition.type } }),
+		...more,
+	};
 }
 
 /** Location of a field of the object in a workspace file. */

@@ -1,5 +1,5 @@
 import type { Facts } from '../../model/facts.ts';
-import type { Outcome } from '../../model/finding.ts';
+import type { Problem } from '../../model/finding.ts';
 import { containersOf } from './pods.ts';
 import { called, problemWith } from './problem.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
@@ -36,7 +36,7 @@ export type ReferencedFact = keyof typeof referenced;
 export function* missingReferences<F extends ReferencedFact>(
 	facts: TemplateFacts & Pick<Facts, F>,
 	kinds: readonly F[],
-): Generator<Outcome> {
+): Generator<Problem<{ readonly kind: string; readonly name: string }>> {
 	const there = kinds.map(fact => [fact, namesOf(facts[fact])] as const);
 	for (const { workload, spec } of podTemplatesOf(facts)) {
 		for (const [fact, names] of there) {
@@ -44,7 +44,8 @@ export function* missingReferences<F extends ReferencedFact>(
 			const namespace = kubernetesResources[fact].namespaced ? workload.metadata.namespace : undefined;
 			for (const name of new Set(namesIn(spec))) {
 				if (name !== undefined && facts[fact].served && !names.has(`${namespace ?? ''}/${name}`)) {
-					yield problemWith(workload, t('{0} refers to {1} {2}, which does not exist.', called(workload), kind, name));
+					const message = t('{0} refers to {1} {2}, which does not exist.', called(workload), kind, name);
+					yield { ...problemWith(workload, message), data: { kind, name } };
 				}
 			}
 		}

@@ -10,8 +10,7 @@ import { failedPullsOf, imageAnchor, type FailedPull } from '../analysis/workloa
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, nodeNameOf } from '../analysis/pods.ts';
-import { waitingDetail } from '../analysis/workloads/waiting.ts';
-import { workloadOf } from '../analysis/workloads/workloads.ts';
+import { findMissingSecrets, withoutOtherContainers } from '../analysis/workloads/pull-findings.ts';
 import { eventsOf } from '../events/events.ts';
 import { pullSteps, type PullGroup } from '../steps/image-pull-steps.ts';
 
@@ -29,7 +28,6 @@ export default manualCause({
 		}
 		const components = new Set(controlPlanePods(facts.pods.objects));
 		const ofWorkloads = findings.filter(({ check }) => dependentChecks.includes(check));
-		const references = new Map(findings.map(finding => [finding.message, finding]));
 		const running = nodesByImage(facts);
 		const isMissing = missingSecretsIn(facts);
 		const others = pulls.filter(({ pod }) => !components.has(pod));
@@ -40,10 +38,7 @@ export default manualCause({
 				...explanation,
 				effect: effectOf(group, follow.workloads, facts),
 				evidence: [...explanation.evidence, ...follow.links],
-				explains: [
-					...withoutOtherContainers(follow.findings, group),
-					...referenceMessagesOf(group, facts).flatMap(message => references.get(message) ?? []),
-				],
+				explains: [...withoutOtherContainers(follow.findings, group), ...findMissingSecrets(findings, group, facts)],
 			};
 		}
 		// The other nodes stand in for a component of the control plane.
@@ -220,32 +215,6 @@ function effectOf({ pulls }: PullGroup, followed: readonly Named[], lists: Lists
 	);
 	const words = workloadsInWords(workloads);
 	return isServing ? t('Some pods of {0} cannot start', words) : t('{0} cannot start', words);
-}
-
-/** Another container of the same pod can crash, or have its image in another registry. */
-function withoutOtherContainers(findings: readonly Finding[], { pulls }: PullGroup): Finding[] {
-	const byWorkload = Map.groupBy(pulls, ({ pod }) => keyOf(workloadOf(pod)));
-	return findings.filter(({ check, subject, message }) => {
-		const own = subject.kind === 'object' && byWorkload.get(keyOf({ ...subject, kind: subject.kindName }));
-		if (!own || (check !== 'kubernetes/container-waiting' && check !== 'kubernetes/container-restarts-often')) {
-			return true;
-		}
-		return own.some(({ container }) => {
-			const detail = container && waitingDetail(container);
-			return detail !== undefined && message.endsWith(detail);
-		});
-	});
-}
-
-/** As `kubernetes/reference-missing` reports the missing pull secrets. */
-function referenceMessagesOf({ pulls, secrets, lacksSecrets }: PullGroup, lists: Lists): string[] {
-	const byNamespace = Map.groupBy(lacksSecrets ? secrets : [], ({ namespace }) => namespace);
-	const messages = pulls.flatMap(({ pod }) =>
-		(byNamespace.get(pod.metadata.namespace) ?? []).map(({ name }) =>
-			t('{0} refers to {1} {2}, which does not exist.', keyOf(topWorkload(lists, namedOf(pod))), 'Secret', name),
-		),
-	);
-	return [...new Set(messages)];
 }
 
 function few(names: readonly string[], most = 3): string {

@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
+import { findingsFrom } from '../../engine/check.ts';
 import { kubectl, manual, type Step } from '../../model/action.ts';
-import type { CheckId } from '../../model/check-ids.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { keyOf, type Lists, type Named } from '../analysis/lookup.ts';
@@ -10,6 +10,8 @@ import { refusalsOf } from '../analysis/workloads/refusals.ts';
 import { inNamespace } from '../analysis/selectors.ts';
 import { stallsOf } from '../analysis/workloads/stalls.ts';
 import { retryCreation, shortName } from '../steps/object-steps.ts';
+import configurationMissing from '../checks/workloads/configuration-missing.ts';
+import referenceMissing from '../checks/workloads/reference-missing.ts';
 
 /** Source: the kubelet, the scheduler and the admission plugins of Kubernetes. */
 const kinds = [
@@ -29,7 +31,7 @@ const kinds = [
 	{ kind: 'RuntimeClass', list: 'runtimeClasses', pattern: /RuntimeClass "([a-z0-9][\w.-]{0,252})" not found/ },
 ] as const;
 
-const referenceChecks: readonly CheckId[] = ['kubernetes/reference-missing', 'kubernetes/configuration-missing'];
+const referenceChecks = [referenceMissing, configurationMissing];
 
 interface Missing extends Named {
 	/** Set if the object exists, but lacks this key. */
@@ -42,7 +44,7 @@ export default cause({
 	title: 'An object that pods need does not exist',
 	needs: ['now'],
 	uses: [...dependencyFacts, ...kinds.map(({ list }) => list)],
-	explains: [...dependentChecks, ...referenceChecks],
+	explains: [...dependentChecks, ...referenceChecks.map(({ id }) => id)],
 	*find(facts, findings) {
 		const waiting = [
 			...stallsOf(facts).map(({ pod, message }) => ({ message, broken: pod, namespace: pod.metadata.namespace })),
@@ -55,21 +57,22 @@ export default cause({
 			const missing = missingIn(facts, each.message, each.namespace);
 			return missing ? [{ ...each, missing }] : [];
 		});
+		const ofWorkloads = findings.filter(({ check }) => dependentChecks.includes(check));
 		const references = Map.groupBy(
-			findings.filter(({ check }) => referenceChecks.includes(check)),
+			referenceChecks.flatMap(check => findingsFrom(check, findings)),
 			({ subject }) => (subject.kind === 'object' ? keyOf({ ...subject, kind: subject.kindName }) : ''),
 		);
 		for (const all of Map.groupBy(waiting, ({ missing }) => `${keyOf(missing)} ${missing.key}`).values()) {
 			const [first] = all;
 			const broken = all.map(each => each.broken);
-			const { findings: own, workloads, links } = dependentsOf(facts, findings, broken);
+			const { findings: own, workloads, links } = dependentsOf(facts, ofWorkloads, broken);
 			if (!first || workloads.length === 0) {
 				continue;
 			}
 			const { kind, name, key } = first.missing;
 			const named = workloads
 				.flatMap(workload => references.get(keyOf(workload)) ?? [])
-				.filter(({ message }) => message.includes(`${kind} ${name}`));
+				.filter(({ data }) => data.kind === kind && data.name === name);
 			const refused = broken.filter((each): each is Named => !('metadata' in each));
 			yield {
 				effect: t('{0} cannot start', workloadsInWords(workloads)),

@@ -1,11 +1,13 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
+import { findingsFrom } from '../../engine/check.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { kubectl, manual, type ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { ApiServerHealth } from '../../model/kubernetes.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { unreadableIn, type Unreadable, type UnreadableReason } from '../analysis/etcd/unreadable-objects.ts';
+import objectsUndecodable from '../checks/etcd/objects-undecodable.ts';
 
 /** Nothing renews its Lease while the API server is not ready. */
 const whileNotReady: readonly CheckId[] = [
@@ -26,7 +28,7 @@ export default manualCause({
 			? findings.filter(({ check }) => whileNotReady.includes(check))
 			: [];
 		for (const [reason, all] of Map.groupBy(unreadableIn(storageReads, apiServerMetrics), each => each.reason)) {
-			const own = findings.filter(({ message }) => all.some(({ error }) => message.includes(error)));
+			const own = findingsFrom(objectsUndecodable, findings).filter(({ data }) => data.reason === reason);
 			const lists = all.map(({ resource }) => kubectl('get', resource, '--all-namespaces', '--output=name'));
 			yield {
 				effect: t('The API server cannot list {0}', namesOf(all.map(({ resource }) => resource))),

@@ -1,9 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { cause } from '../../engine/cause.ts';
+import { findingsFrom } from '../../engine/check.ts';
 import { kubectl, manual } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
-import type { CheckId } from '../../model/check-ids.ts';
+import type { Finding } from '../../model/finding.ts';
 import { fieldOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
@@ -18,17 +19,18 @@ import { isOlder } from '../analysis/time.ts';
 import type { KubeEvent } from '../events/events.ts';
 import { podsFaultOf } from '../analysis/backend-fault.ts';
 import { onObject } from '../steps/object-steps.ts';
+import storageClassMissing from '../checks/storage/storage-class-missing.ts';
 
 type ObjectFacts = Lists & { readonly now: number };
 
 /** Equal `because` means the same fault. */
 interface StorageFault extends Pick<Explanation, 'because' | 'evidence' | 'action' | 'anchor'> {
 	readonly broken: readonly (KubeObject | string)[];
-	/** The check that reports it for the cluster or a StatefulSet, and a text in its message. */
-	readonly reported?: readonly [check: CheckId, text: string];
+	/** The findings that report it for the cluster or a StatefulSet. */
+	readonly findReports?: (findings: readonly Finding[]) => readonly Finding[];
 }
 
-const [classMissing, noDefault] = ['kubernetes/storage-class-missing', 'kubernetes/default-storage-class'] as const;
+const noDefault = 'kubernetes/default-storage-class';
 
 /** Claims that get no volume, and volumes that are not attached or mounted. */
 export default cause({
@@ -36,14 +38,14 @@ export default cause({
 	title: 'Pods do not get their volumes',
 	needs: ['persistentVolumeClaims', 'storageClasses', 'now'],
 	uses: [...dependencyFacts, 'podLogs'],
-	explains: [...dependentChecks, classMissing, noDefault],
+	explains: [...dependentChecks, storageClassMissing.id, noDefault],
 	*find(facts, findings) {
 		for (const all of Map.groupBy([...claimFaults(facts), ...mountFaults(facts)], ({ because }) => because).values()) {
 			const [first] = all;
 			if (!first) {
 				continue;
 			}
-			const { broken: _broken, reported, ...fault } = first;
+			const { broken: _broken, findReports, ...fault } = first;
 			const { findings: own, workloads } = dependentsOf(
 				facts,
 				findings,
@@ -55,12 +57,7 @@ export default cause({
 				...fault,
 				impact: waiting.length > 0 ? 'workloads' : 'load',
 				layer: 'controllers',
-				explains: [
-					...new Set([
-						...own,
-						...findings.filter(({ check, message }) => check === reported?.[0] && message.includes(reported[1])),
-					]),
-				],
+				explains: [...new Set([...own, ...(findReports?.(findings) ?? [])])],
 			};
 		}
 	},
@@ -95,7 +92,8 @@ function* claimFaults(facts: ObjectFacts): Generator<StorageFault> {
 				],
 				anchor: fieldAnchor(claim, 'spec', 'storageClassName'),
 				broken: claims,
-				reported: [classMissing, `StorageClass ${name}`],
+				findReports: findings =>
+					findingsFrom(storageClassMissing, findings).filter(({ data }) => data.storageClass === name),
 			};
 		} else if (name === undefined && own.length > 0) {
 			const mark = 'storageclass.kubernetes.io/is-default-class=true';
@@ -109,7 +107,7 @@ function* claimFaults(facts: ObjectFacts): Generator<StorageFault> {
 					}),
 				],
 				broken: waiting,
-				reported: [noDefault, ''],
+				findReports: findings => findings.filter(({ check }) => check === noDefault),
 			};
 		} else if (provisioner !== undefined && waiting[0]) {
 			const errors = own.filter(({ reason }) => reason === 'ProvisioningFailed');

@@ -1,6 +1,7 @@
 import { isHttp, isLoopback } from '../../../base/hosts.ts';
 import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
+import { findingsFrom } from '../../../engine/check.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import type { Facts, Member } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
@@ -10,9 +11,10 @@ import { increasesOf, totalOf, watchOf } from '../../analysis/counters.ts';
 import { handledRequests, withMethod } from '../../analysis/failed-requests.ts';
 import { findingsAbout } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { endpointsOfMember, unusableUrlMessage, unusableUrls } from '../../analysis/unusable-urls.ts';
+import { endpointsOfMember, unusableUrlMessage, unusableUrls, type UnusableUrl } from '../../analysis/unusable-urls.ts';
 import { listedMember } from '../../analysis/votes.ts';
 import { restart } from '../../steps/steps.ts';
+import advertisedUrlUnusable from '../../checks/network/advertised-url-unusable.ts';
 
 const flag = 'advertise-client-urls';
 
@@ -26,9 +28,10 @@ export default cause({
 	*find(known, findings) {
 		const facts = { advertisedUrls: [], peerConnections: [], metrics: [], ...known };
 		const members = currentMembers(facts);
-		const wrong = unusableUrls(members, facts).filter(
-			each => each.which !== undefined && findings.some(({ message }) => message === unusableUrlMessage(each)),
-		);
+		const reported = findingsFrom(advertisedUrlUnusable, findings);
+		const isReported = ({ member, url }: UnusableUrl): boolean =>
+			reported.some(({ subject, data }) => subject.kind === 'member' && subject.id === member.id && data.url === url);
+		const wrong = unusableUrls(members, facts).filter(each => each.which !== undefined && isReported(each));
 		const first = wrong.find(({ isForeign }) => isForeign) ?? wrong[0];
 		if (!first) {
 			return;

@@ -1,6 +1,7 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import { t } from '../../../base/localize.ts';
 import { manualCause } from '../../../engine/cause.ts';
+import { findingsFrom } from '../../../engine/check.ts';
 import { manual, type ManualStep } from '../../../model/action.ts';
 import type { Explanation } from '../../../model/cause.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
@@ -11,9 +12,10 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { loadMessage, loadsOf, type Load } from '../../analysis/client-load.ts';
 import { sampleValue } from '../../analysis/counters.ts';
 import { requestsByResource } from '../../analysis/load-by-resource.ts';
-import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { findingsAbout, isAtEndpoint, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { findClient } from '../../steps/client-steps.ts';
+import clientLoad from '../../checks/performance/client-load.ts';
 
 const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 	reads: ['etcd/open-read-transactions'],
@@ -80,11 +82,13 @@ export default manualCause({
 	uses: ['apiServerMetrics'],
 	explains: ['etcd/client-load', ...loadEffects],
 	*find(facts, findings) {
-		const byMessage = new Map(findings.map(finding => [finding.message, finding]));
-		const reported = loadsOf(facts.metrics).filter(load => byMessage.has(loadMessage(load)));
+		const ofLoads = findingsFrom(clientLoad, findings);
+		const findReport = ({ kind, isOfCluster, watch }: Load): Finding | undefined =>
+			ofLoads.find(each => each.data.kind === kind && (isOfCluster || isAtEndpoint(each, watch.reply)));
+		const reported = loadsOf(facts.metrics).filter(findReport);
 		for (const [first, ...others] of Map.groupBy(reported, ({ kind }) => kind).values()) {
 			if (first) {
-				const own = [first, ...others].flatMap(load => byMessage.get(loadMessage(load)) ?? []);
+				const own = [first, ...others].flatMap(load => findReport(load) ?? []);
 				yield explainLoad([first, ...others], own, findings, facts);
 			}
 		}

@@ -16,6 +16,7 @@ export default check({
 		for (const found of unusableUrls(yield* knownCurrentMembers(facts), facts)) {
 			yield {
 				message: unusableUrlMessage(found),
+				data: { url: found.url },
 				severity: found.isForeign ? 'error' : 'warning',
 				subject: subjectOfMember(found.member),
 				anchor: etcdFlagAnchor(['advertise-client-urls'], { memberName: found.member.name }),

@@ -19,8 +19,9 @@ export default check({
 		// Kubernetes needs no gateway, so a cluster that other clients use is sound without it.
 		const severity = works || isUnused(metrics) ? 'warning' : 'info';
 		for (const reply of replies) {
-			const found = { message: gatewayMessage(reply), subject: subjectOf(reply) };
-			switch (gatewayFaultOf(reply.answer)) {
+			const fault = gatewayFaultOf(reply.answer);
+			const found = { message: gatewayMessage(reply), subject: subjectOf(reply), data: { fault } };
+			switch (fault) {
 				case 'off':
 					yield { ...found, severity, anchor: etcdFlagAnchor(['enable-grpc-gateway', 'config-file'], reply) };
 					break;

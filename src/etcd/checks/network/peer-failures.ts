@@ -46,6 +46,7 @@ export default check({
 						}),
 						subject: subjectOf(watch.reply),
 						peerId: id,
+						data: { peer: name },
 						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], watch.reply),
 					};
 				}

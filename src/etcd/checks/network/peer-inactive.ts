@@ -40,6 +40,7 @@ export default check({
 						}),
 						subject: subjectOf(reply),
 						peerId: id,
+						data: { peer: name },
 						anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], reply),
 					};
 				}

@@ -124,6 +124,7 @@ function* judge(
 			),
 			subject: subjectOf(reply),
 			peerId,
+			data: { peer },
 			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	} else if (isSlow && p99) {
@@ -139,6 +140,7 @@ function* judge(
 						),
 			subject: subjectOf(reply),
 			peerId,
+			data: { peer },
 			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	}

@@ -28,6 +28,7 @@ export default check({
 			const { reply } = load.watch;
 			yield {
 				message: loadMessage(load),
+				data: { kind: load.kind },
 				remedy: load.remedy,
 				subject: load.isOfCluster ? { kind: 'cluster' } : subjectOf(reply),
 				anchor: etcdFlagAnchor(['listen-client-urls'], reply),

@@ -2,7 +2,7 @@ import { labelsOf } from '../nodes.ts';
 import { controllerOf } from '../owners.ts';
 import { controlPlanePods } from '../pods.ts';
 import { subjectOfObject } from '../problem.ts';
-import type { Problem } from '../../../model/finding.ts';
+import type { Problem, ProblemData } from '../../../model/finding.ts';
 import { type KubeObject, objectLabel, type ObjectReference, referenceOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -25,23 +25,24 @@ export function workloadOf(pod: KubeObject): ObjectReference {
 }
 
 /** An observation about a pod; those with the same key are one problem of the workload. */
-export interface Sight {
+export interface Sight<Data extends ProblemData = ProblemData> {
 	readonly pod: KubeObject;
 	readonly key: string;
 	readonly detail: string;
+	readonly data?: Data;
 }
 
-export interface WorkloadSight {
+export interface WorkloadSight<Data extends ProblemData = ProblemData> {
 	readonly workload: ObjectReference;
 	/** `Deployment/shop/web (web-x, web-y)`. */
 	readonly label: string;
-	/** For the problem: the workload as its subject, and all pods concerned. */
-	readonly about: Pick<Problem, 'subject' | 'pods'>;
+	/** For the problem: the workload as its subject, all pods concerned, and the data of the first. */
+	readonly about: Pick<Problem<Data>, 'subject' | 'pods' | 'data'>;
 	readonly key: string;
 	readonly detail: string;
 }
 
-export function perWorkload(sights: readonly Sight[]): WorkloadSight[] {
+export function perWorkload<Data extends ProblemData>(sights: readonly Sight<Data>[]): WorkloadSight<Data>[] {
 	const groups = Map.groupBy(sights, ({ pod, key }) => `${objectLabel(workloadOf(pod))}|${key}`);
 	return [...groups.values()].flatMap(group => {
 		const [first] = group;
@@ -49,11 +50,20 @@ export function perWorkload(sights: readonly Sight[]): WorkloadSight[] {
 	});
 }
 
-function sightOf({ pod, key, detail }: Sight, names: readonly string[]): WorkloadSight {
+function sightOf<Data extends ProblemData>(
+	{ pod, key, detail, data }: Sight<Data>,
+	names: readonly string[],
+): WorkloadSight<Data> {
 	const workload = workloadOf(pod);
 	const few = names.length > 3 ? [...names.slice(0, 3), t('{0} more', names.length - 3)] : names;
 	const label = workload.kind === 'Pod' ? objectLabel(workload) : `${objectLabel(workload)} (${few.join(', ')})`;
-	return { workload, label, about: { subject: subjectOfObject(workload), pods: names }, key, detail };
+	return {
+		workload,
+		label,
+		about: { subject: subjectOfObject(workload), pods: names, ...(data && { data }) },
+		key,
+		detail,
+	};
 }
 
 /** Excludes control plane pods, which have their own checks. */

@@ -33,7 +33,10 @@ export default check({
 			for (const { name, waiting, ended, restarts: count } of containerStatusesOf(pod)) {
 				const anchor = flagAnchor(componentOf(pod) ?? name);
 				if (waiting?.reason === 'CrashLoopBackOff') {
-					yield problemWith(pod, t('{0} keeps crashing: {1}.', called(pod), endWords(ended)), { anchor });
+					yield problemWith(pod, t('{0} keeps crashing: {1}.', called(pod), endWords(ended)), {
+						data: { container: name },
+						anchor,
+					});
 				} else if (
 					ended &&
 					!isLost(ended) &&
@@ -45,6 +48,7 @@ export default check({
 						pod,
 						t('{0} restarted {1} times and crashed recently: {2}.', called(pod), count, endWords(ended)),
 						{
+							data: { container: name },
 							severity: 'warning',
 							anchor,
 						},

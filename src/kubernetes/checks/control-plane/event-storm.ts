@@ -48,6 +48,7 @@ export default check({
 						event.source,
 					),
 					subject: { kind: 'cluster' },
+					data: { storm: key },
 				};
 			}
 		}

@@ -20,7 +20,7 @@ export default check({
 				yield problemWith(
 					cluster,
 					t('{0} is not ready: {1} {2}', called(cluster), phase || (ready?.reason ?? ''), ready?.message ?? ''),
-					{ severity: 'error' },
+					{ condition: ready, severity: 'error' },
 				);
 			}
 			if (textOf(cluster, 'spec', 'persistence', 'type') === 'ephemeral') {

@@ -21,6 +21,7 @@ export default check({
 					(type.endsWith('Degraded') && status === 'True') || (type.endsWith('Available') && status === 'False');
 				if (isBad) {
 					yield problemWith(etcd, t('{0}: {1} {2}: {3}', called(etcd), type, reason, message), {
+						condition: { type },
 						severity: type.startsWith('EtcdMembers') ? 'error' : 'warning',
 					});
 				}
@@ -47,6 +48,7 @@ export default check({
 			for (const { type, status, reason, message } of conditionsOf(etcd)) {
 				if ((good.includes(type) && status === 'False') || (type === 'ClusterIDMismatch' && status === 'True')) {
 					yield problemWith(etcd, t('{0}: {1} {2}: {3}', called(etcd), type, reason, message), {
+						condition: { type },
 						severity: type === 'Ready' || type === 'ClusterIDMismatch' ? 'error' : 'warning',
 					});
 				}

@@ -17,9 +17,10 @@ export default check({
 			return;
 		}
 		const { namespace } = statefulSet;
-		for (const { member, message, state } of downPodsOf(statefulSet, facts)) {
+		for (const { member, message, state, container } of downPodsOf(statefulSet, facts)) {
 			const subject = subjectOfObject({ apiVersion: 'v1', kind: 'Pod', namespace, name: member.pod });
-			yield { message, subject, severity: state === 'unserved' ? 'warning' : 'error' };
+			const data = { container: container?.name, condition: container ? 'Ready' : 'PodScheduled' };
+			yield { message, subject, data, severity: state === 'unserved' ? 'warning' : 'error' };
 		}
 	},
 });

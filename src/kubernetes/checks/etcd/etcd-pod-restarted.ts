@@ -24,7 +24,7 @@ export default check({
 	},
 	*run({ pods, now }, { hours }) {
 		for (const pod of yield* seenPods(pods.objects, 'etcd')) {
-			for (const { ended, restarts } of containerStatusesOf(pod)) {
+			for (const { name, ended, restarts } of containerStatusesOf(pod)) {
 				const isBad =
 					ended && !isLost(ended) && (ended.exitCode ?? 0) !== 0 && !isOlder(now, ended.finishedAt, hours * 3_600_000);
 				if (isBad && restarts > 0) {
@@ -38,6 +38,7 @@ export default check({
 							endWords(ended),
 						),
 						{
+							data: { container: name },
 							severity: ended.reason === 'OOMKilled' ? 'error' : 'warning',
 						},
 					);

@@ -38,6 +38,7 @@ export default check({
 				});
 			} else if (voter.status === 'False') {
 				yield problemWith(node, t('{0}: {1}, {2}', called(node), voter.reason, voter.message), {
+					condition: voter,
 					severity: voter.reason === 'MemberIsLearner' ? 'warning' : 'error',
 				});
 			} else if (

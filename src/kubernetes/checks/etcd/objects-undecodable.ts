@@ -19,8 +19,12 @@ export default check({
 			subject: { kind: 'cluster' },
 			anchor: flagAnchor('kube-apiserver', 'encryption-provider-config'),
 		} as const;
-		for (const { resource, error } of unreadableIn(storageReads, apiServerMetrics)) {
-			yield { message: t('A stored object makes the list of {0} fail. {1}', resource, error), ...where };
+		for (const { resource, reason, error } of unreadableIn(storageReads, apiServerMetrics)) {
+			yield {
+				message: t('A stored object makes the list of {0} fail. {1}', resource, error),
+				data: { resource, reason },
+				...where,
+			};
 		}
 		for (const [resource, count] of decodeFailuresIn(apiServerMetrics)) {
 			if (!storageReads.some(read => read.resource === resource)) {

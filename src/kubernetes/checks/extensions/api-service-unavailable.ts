@@ -18,6 +18,7 @@ export default check({
 				yield problemWith(
 					service,
 					t('The API {0} is not available: {1} {2}', service.metadata.name, available.reason, available.message),
+					{ condition: available },
 				);
 			} else if (available?.status === 'Unknown') {
 				yield { unknown: t('The API server does not know whether the API {0} is available.', service.metadata.name) };

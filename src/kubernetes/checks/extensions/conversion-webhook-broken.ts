@@ -34,7 +34,7 @@ export default check({
 				yield problemWith(
 					definition,
 					t('The schema of {0} is not structural: {1}', definition.metadata.name, wholeMessage(loose.message)),
-					{ severity: 'warning', remedy: t('Correct the schema of the CustomResourceDefinition.') },
+					{ condition: loose, severity: 'warning', remedy: t('Correct the schema of the CustomResourceDefinition.') },
 				);
 			}
 			const refused = conditionOf(definition, 'NamesAccepted');
@@ -43,6 +43,7 @@ export default check({
 					definition,
 					t('The names of {0} are not accepted: {1}', definition.metadata.name, refused.message),
 					{
+						condition: refused,
 						remedy: t(
 							'Rename the resource, or delete the CustomResourceDefinition that uses the name. That also deletes all of its objects.',
 						),

@@ -40,6 +40,7 @@ function* failing(object: KubeObject, name: string, part?: Json) {
 			yield problemWith(
 				object,
 				t('{0}: condition {1} is False: {2}', name, type, wholeMessage(`${reason} ${message}`.trim())),
+				{ condition: { type } },
 			);
 		}
 	}

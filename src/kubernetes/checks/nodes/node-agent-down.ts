@@ -25,7 +25,9 @@ export default check({
 			for (const pod of own.filter(
 				each => ready.has(nodeNameOf(each) ?? '') && conditionOf(each, 'Ready')?.status === 'False',
 			)) {
-				yield problemWith(pod, t('{0} is not ready on {1}.', called(agent), nodeNameOf(pod) ?? '?'));
+				yield problemWith(pod, t('{0} is not ready on {1}.', called(agent), nodeNameOf(pod) ?? '?'), {
+					condition: { type: 'Ready' },
+				});
 			}
 		}
 	},

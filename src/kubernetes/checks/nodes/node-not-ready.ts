@@ -15,11 +15,14 @@ export default check({
 		for (const node of nodes.objects) {
 			const ready = conditionOf(node, 'Ready');
 			if (ready?.status === 'False') {
-				yield problemWith(node, t('{0} is not ready: {1}', called(node), ready.message || ready.reason));
+				yield problemWith(node, t('{0} is not ready: {1}', called(node), ready.message || ready.reason), {
+					condition: ready,
+				});
 			} else if (ready?.status === 'Unknown') {
 				yield problemWith(
 					node,
 					t('{0}: the kubelet has not reported its status since {1}.', called(node), ready.lastTransitionTime || '?'),
+					{ condition: ready },
 				);
 			} else if (ready === undefined) {
 				yield problemWith(node, t('{0} has no Ready condition.', called(node)), { severity: 'warning' });

@@ -18,9 +18,14 @@ export default check({
 			for (const { type, status, reason, message } of conditionsOf(node)) {
 				const severity = Object.hasOwn(problemsWhenTrue, type) ? problemsWhenTrue[type] : undefined;
 				if (severity !== undefined && status === 'True') {
-					yield problemWith(node, t('{0}: {1}, {2}', called(node), type, message || reason), { severity });
+					yield problemWith(node, t('{0}: {1}, {2}', called(node), type, message || reason), {
+						condition: { type },
+						severity,
+					});
 				} else if (goodWhenTrue.has(type) && !toldElsewhere.has(type) && status === 'False') {
-					yield problemWith(node, t('{0}: condition {1} is False: {2}', called(node), type, message || reason));
+					yield problemWith(node, t('{0}: condition {1} is False: {2}', called(node), type, message || reason), {
+						condition: { type },
+					});
 				}
 			}
 		}

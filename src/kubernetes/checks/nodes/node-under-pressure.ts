@@ -17,6 +17,7 @@ export default check({
 			for (const { type, status, message } of conditionsOf(node).filter(condition => pressures.has(condition.type))) {
 				if (status === 'True') {
 					yield problemWith(node, t('{0}: {1}, {2}', called(node), type, message), {
+						condition: { type },
 						severity: isControlPlane(node) ? 'error' : 'warning',
 					});
 				}

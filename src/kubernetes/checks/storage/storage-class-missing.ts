@@ -28,9 +28,11 @@ export default check({
 			const name = textOf(object, ...field);
 			// An empty name disables dynamic provisioning.
 			if (name !== undefined && name !== '' && !known.has(name)) {
-				yield problemWith(object, t('{0} refers to StorageClass {1}, which does not exist.', called(object), name), {
-					anchor: fieldAnchor(object, ...field),
-				});
+				const message = t('{0} refers to StorageClass {1}, which does not exist.', called(object), name);
+				yield {
+					...problemWith(object, message, { anchor: fieldAnchor(object, ...field) }),
+					data: { storageClass: name },
+				};
 			}
 		}
 	},

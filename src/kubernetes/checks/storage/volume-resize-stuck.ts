@@ -30,7 +30,7 @@ export default check({
 					(type.endsWith('Error') || isOlder(now, lastTransitionTime || undefined, minutes * 60_000)),
 			);
 			if (stuck) {
-				yield problemWith(claim, t('{0}: {1} {2}', called(claim), stuck.type, stuck.message));
+				yield problemWith(claim, t('{0}: {1} {2}', called(claim), stuck.type, stuck.message), { condition: stuck });
 			}
 		}
 	},

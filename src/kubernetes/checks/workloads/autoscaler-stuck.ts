@@ -17,9 +17,13 @@ export default check({
 				conditionOf(autoscaler, type),
 			);
 			if (able?.status === 'False') {
-				yield problemWith(autoscaler, t('{0} cannot scale: {1}', called(autoscaler), able.message));
+				yield problemWith(autoscaler, t('{0} cannot scale: {1}', called(autoscaler), able.message), {
+					condition: able,
+				});
 			} else if (active?.status === 'False' && active.reason !== 'ScalingDisabled') {
-				yield problemWith(autoscaler, t('{0} cannot read its metrics: {1}', called(autoscaler), active.message));
+				yield problemWith(autoscaler, t('{0} cannot read its metrics: {1}', called(autoscaler), active.message), {
+					condition: active,
+				});
 			} else if (limited?.status === 'True' && limited.reason === 'TooManyReplicas') {
 				yield problemWith(
 					autoscaler,
@@ -28,7 +32,7 @@ export default check({
 						called(autoscaler),
 						numberOf(autoscaler, 'spec', 'maxReplicas') ?? '?',
 					),
-					{ severity: 'info' },
+					{ condition: limited, severity: 'info' },
 				);
 			}
 		}

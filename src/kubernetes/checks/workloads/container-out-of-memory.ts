@@ -29,7 +29,12 @@ export default check({
 						waiting?.reason !== 'CrashLoopBackOff' &&
 						!isOlder(now, ended.finishedAt, hours * 3_600_000),
 				)
-				.map(({ name, restarts }) => ({ pod, key: name, detail: t('container {0} ({1} restarts)', name, restarts) })),
+				.map(({ name, restarts }) => ({
+					pod,
+					key: name,
+					data: { container: name },
+					detail: t('container {0} ({1} restarts)', name, restarts),
+				})),
 		);
 		for (const { about, label, detail } of perWorkload(sights)) {
 			yield {

@@ -40,6 +40,7 @@ export default check({
 				.map(each => ({
 					pod,
 					key: each.name,
+					data: { container: each.name },
 					detail: t('container {0} restarted {1} times; {2}.', each.name, each.restarts, endWords(each.ended)),
 				})),
 		);

@@ -8,6 +8,9 @@ import { fieldAnchorIn } from '../../../model/anchor.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { itemsOf, objectLabel, textOf } from '../../../model/kubernetes.ts';
 
+/** For a failed pull, `reason` is the ID of the rule that knows its error; else it is the reason of the kubelet. */
+type Waiting = { readonly container: string; readonly image: string | undefined; readonly reason: string | undefined };
+
 /** The container does not start until the cause is fixed. */
 export default check({
 	id: 'kubernetes/container-waiting',
@@ -18,7 +21,7 @@ export default check({
 	symptomOf: ['nodeDown', 'dependent'],
 	needs: ['pods'],
 	*run({ pods }) {
-		const sights: Sight[] = [];
+		const sights: Sight<Waiting>[] = [];
 		/** Webhooks add containers, so only the sole container of a pod has a known place in the template. */
 		const soleImages = new Set<string>();
 		for (const pod of workloadPods(pods.objects)) {
@@ -29,9 +32,10 @@ export default check({
 				}
 				// A failed pull alternates between ErrImagePull and ImagePullBackOff.
 				const pull = failedPullOf(pod, container);
-				const reason = container.waiting?.reason ?? 'CrashLoopBackOff';
-				const key = `${container.name}|${pull ? `${pull.image}|${pull.reason?.rule.id}` : reason}`;
-				sights.push({ pod, key, detail });
+				const reason = pull ? pull.reason?.rule.id : (container.waiting?.reason ?? 'CrashLoopBackOff');
+				const data = { container: container.name, image: pull?.image, reason };
+				const key = JSON.stringify(data);
+				sights.push({ pod, key, detail, data });
 				const [first, second] = pull ? itemsOf(pod, 'spec', 'containers') : [];
 				if (textOf(first, 'name') === container.name && second === undefined) {
 					soleImages.add(`${objectLabel(workloadOf(pod))}|${key}`);
@@ -39,7 +43,7 @@ export default check({
 			}
 		}
 		for (const { workload, about, label, key, detail } of perWorkload(sights)) {
-			const problem: Problem = { message: t('{0}: {1}', label, detail), ...about };
+			const problem: Problem<Waiting> = { message: t('{0}: {1}', label, detail), ...about };
 			const path = [...podSpecPath(workload.kind), 'containers', 0, 'image'];
 			yield soleImages.has(`${objectLabel(workload)}|${key}`)
 				? { ...problem, anchor: fieldAnchorIn({ ...workload, kindName: workload.kind }, ...path) }

@@ -24,7 +24,9 @@ export default check({
 		for (const job of jobs.objects) {
 			const failed = conditionOf(job, 'Failed');
 			if (failed?.status === 'True' && !isOlder(now, failed.lastTransitionTime, days * 86_400_000)) {
-				yield problemWith(job, t('{0} failed: {1} {2}', called(job), failed.reason, failed.message));
+				yield problemWith(job, t('{0} failed: {1} {2}', called(job), failed.reason, failed.message), {
+					condition: failed,
+				});
 			}
 		}
 	},

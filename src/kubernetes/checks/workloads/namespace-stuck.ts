@@ -33,17 +33,16 @@ export default check({
 		for (const namespace of namespaces.objects) {
 			const { deletionTimestamp, name } = namespace.metadata;
 			if (deletionTimestamp !== undefined && isOlder(now, deletionTimestamp, minutes * 60_000)) {
-				const why = troubles
-					.map(type => conditionOf(namespace, type))
-					.find(condition => condition?.status === 'True')?.message;
+				const condition = troubles.map(type => conditionOf(namespace, type)).find(each => each?.status === 'True');
 				yield problemWith(
 					namespace,
 					t(
 						'Namespace {0} has been terminating since {1}. {2}',
 						name,
 						deletionTimestamp,
-						why ?? t('The cause is not reported.'),
+						condition?.message ?? t('The cause is not reported.'),
 					),
+					{ condition },
 				);
 			}
 		}

@@ -45,7 +45,14 @@ export default check({
 				return [];
 			}
 			const probe = lastProbes.get(pod.metadata.uid);
-			return [{ pod, key: isDown ? down : ready.reason, detail: wholeMessage(probe?.message ?? ready.message) }];
+			return [
+				{
+					pod,
+					key: isDown ? down : ready.reason,
+					detail: wholeMessage(probe?.message ?? ready.message),
+					data: { condition: ready.type },
+				},
+			];
 		});
 		for (const { about, label, key, detail } of perWorkload(sights)) {
 			yield key === down

@@ -48,6 +48,7 @@ export default check({
 						{
 							pod,
 							key: scheduled.reason + templateOf(scheduled.message),
+							data: { condition: scheduled.type },
 							detail:
 								scheduled.reason === 'SchedulingGated'
 									? t('it has scheduling gates that are not removed yet.')

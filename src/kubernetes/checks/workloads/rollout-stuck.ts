@@ -26,9 +26,13 @@ export default check({
 			const progressing = conditionOf(deployment, 'Progressing');
 			const failure = conditionOf(deployment, 'ReplicaFailure');
 			if (progressing?.status === 'False') {
-				yield problemWith(deployment, t('{0} is not progressing: {1}', called(deployment), progressing.message));
+				yield problemWith(deployment, t('{0} is not progressing: {1}', called(deployment), progressing.message), {
+					condition: progressing,
+				});
 			} else if (failure?.status === 'True') {
-				yield problemWith(deployment, t('{0} cannot create pods: {1}', called(deployment), failure.message));
+				yield problemWith(deployment, t('{0} cannot create pods: {1}', called(deployment), failure.message), {
+					condition: failure,
+				});
 			}
 		}
 		for (const workload of [...statefulSets.objects, ...daemonSets.objects].filter(each =>

@@ -1,7 +1,7 @@
 import { t } from '../../../base/localize.ts';
 import type { Step } from '../../../model/action.ts';
 import type { Anchor, Severity } from '../../../model/finding.ts';
-import type { KubeObject } from '../../../model/kubernetes.ts';
+import type { Condition, KubeObject } from '../../../model/kubernetes.ts';
 import { ageOf } from '../../analysis/time.ts';
 
 export type BlockerKind = 'missing' | 'pause' | 'version' | 'unhealthy' | 'replacement' | 'deletion' | 'not-ready';
@@ -13,6 +13,10 @@ export interface Blocker {
 	readonly object: KubeObject;
 	/** Blockers of a Cluster with the same value have one cause, such as a template that several pools name. */
 	readonly shared?: string | undefined;
+	/** The condition that `because` quotes. */
+	readonly condition?: Condition | undefined;
+	/** For a deletion: the hooks, finalizers or reason that hold it, as the objects state them. */
+	readonly heldBy?: string | undefined;
 	readonly effect: string;
 	readonly because: string;
 	readonly evidence: readonly string[];
@@ -55,8 +59,12 @@ export function sentenceOf({ effect, because }: Blocker): string {
 }
 
 /** A real machine needs minutes to start or to drain, so such a wait must not read like a fault. */
-export function effectAt({ effect, isUnusual }: Blocker, severity: Severity | undefined): string {
-	return severity === 'info' && !isUnusual ? t('This can be normal: {0}', effect) : effect;
+export function canBeNormal({ isUnusual }: Blocker, severity: Severity | undefined): boolean {
+	return severity === 'info' && !isUnusual;
+}
+
+export function effectAt(blocker: Blocker, severity: Severity | undefined): string {
+	return canBeNormal(blocker, severity) ? t('This can be normal: {0}', blocker.effect) : blocker.effect;
 }
 
 /** `Cluster fleet/prod` */

@@ -20,6 +20,7 @@ function reported(family: Family, source: ClusterApiReference, condition: Condit
 	return {
 		kind: 'not-ready',
 		object: cluster,
+		condition,
 		effect: t('{0} is not reconciled', inWords(cluster)),
 		because: t('{0} reports {1}={2}: {3}', name, type, status, reasonWords(condition)),
 		evidence: [],

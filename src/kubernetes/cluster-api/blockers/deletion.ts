@@ -67,16 +67,18 @@ export function deletionOf(family: Family, object: KubeObject, covers: readonly 
 	if (hooks[0] !== undefined) {
 		const because = t('{0} waits for the deletion hook {1}', shortName(object), hooks.join(', '));
 		const anchor = fieldAnchor(object, 'metadata', 'annotations', hooks[0]);
-		return { ...common, because, anchor, action: hookSteps(object, hooks), isUnusual: true };
+		return { ...common, because, heldBy: hooks.join(), anchor, action: hookSteps(object, hooks), isUnusual: true };
 	}
 	if (foreign.length > 0) {
 		const because = t('{0} waits for its finalizers: {1}', shortName(holder), foreign.join(', '));
-		return { ...common, because, action: finalizerSteps(holder, foreign), isWait: true, isUnusual: true };
+		const heldBy = `${shortName(holder)} ${foreign.join()}`;
+		return { ...common, because, heldBy, action: finalizerSteps(holder, foreign), isWait: true, isUnusual: true };
 	}
 	const reason = error ?? stage;
 	const finalizers = (object.metadata.finalizers ?? []).join(', ');
 	return {
 		...common,
+		heldBy: reason ? `${shortName(error ? holder : object)} ${reasonWords(reason)}` : finalizers,
 		because: reason
 			? t('{0} reports {1}', shortName(error ? holder : object), reasonWords(reason))
 			: t('{0} waits for its finalizers: {1}', shortName(object), finalizers),

@@ -39,6 +39,7 @@ function blockerOf(family: Family, pool: Pool, stage: Stage, others: readonly St
 	const blocker: Blocker = {
 		kind: 'not-ready',
 		object: machine,
+		condition,
 		effect: effectOf(family, pool, stage),
 		because:
 			role === 'node'

@@ -5,7 +5,7 @@ import { familyOf, objectsOf, poolsOf, templatePathOf, type Family, type FleetFa
 import { clusterApiReference, isPaused } from '../objects.ts';
 import { isInitializing, lastChangeOf } from '../progress.ts';
 import { controllerFor, isStopped } from '../providers.ts';
-import type { Blocker } from './blocker.ts';
+import { shortName, type Blocker } from './blocker.ts';
 import { connectionOf, infrastructureOf, ownerOf, topologyOf, unprocessedOf } from './cluster.ts';
 import { deletionOf } from './deletion.ts';
 import { providedStage, stageOf } from './machine.ts';
@@ -111,8 +111,8 @@ function deletionsOf(family: Family, machines: readonly KubeObject[], covers: re
 		.filter(({ metadata }) => metadata.deletionTimestamp !== undefined)
 		.map(each => deletionOf(family, each, []))
 		.sort((a, b) => (a.since ?? '').localeCompare(b.since ?? ''));
-	const groups = Map.groupBy(all, ({ because, object }) =>
-		because.replaceAll(object.metadata.name, '').replace(/\d/g, ''),
+	const groups = Map.groupBy(all, ({ object, heldBy = shortName(object) }) =>
+		heldBy.replaceAll(object.metadata.name, '').replace(/\d/g, ''),
 	);
 	return [...groups.values()].flatMap(group =>
 		group.slice(0, 1).map(first => ({ ...first, covers: [...covers, ...group.map(({ object }) => object)] })),
@@ -151,10 +151,11 @@ function stoppedControllersOf(family: Family): KubeObject[] {
 }
 
 /** Whether a blocker can follow from a stopped controller or its webhook. */
-export function needsControllers({ kind, isWait, because }: Blocker): boolean {
+export function needsControllers({ kind, isWait, condition }: Blocker): boolean {
+	const quoted = condition ? `${condition.type} ${condition.reason} ${condition.message}` : '';
 	return (
 		isWait === true ||
-		(kind === 'not-ready' && /webhook|controller logs|RemoteConnectionProbe|ProbeFailed/.test(because))
+		(kind === 'not-ready' && /webhook|controller logs|RemoteConnectionProbe|ProbeFailed/.test(quoted))
 	);
 }
 

@@ -6,11 +6,11 @@ import type { Explanation } from '../../../model/cause.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { blockedSymptoms } from '../../../model/symptom-checks.ts';
 import { ageOf } from '../../analysis/time.ts';
-import { effectAt, sentenceOf, type Blocker, type BlockerKind } from '../blockers/blocker.ts';
+import { canBeNormal, effectAt, type Blocker, type BlockerKind } from '../blockers/blocker.ts';
 import { needsControllers, walkAll, type Walked } from '../blockers/walk.ts';
 import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { staleNote } from '../providers.ts';
-import { blockedCheck, findingsAbout } from './symptoms.ts';
+import { blockedCheck, findingsAbout, findReport } from './symptoms.ts';
 
 /** Each blocker that the check has reported is a cause, and folds the findings about the objects that wait for it. */
 function causeOf({
@@ -32,7 +32,7 @@ function causeOf({
 			for (const walked of walkAll(facts)) {
 				const { blockers, stopped } = walked;
 				const reported = blockers.filter(
-					each => each.kind === kind && !(stopped.length > 0 && needsControllers(each)) && findingOf(each, findings),
+					each => each.kind === kind && !(stopped.length > 0 && needsControllers(each)) && findReport(each, findings),
 				);
 				reported.sort((a, b) => Number(b.isOutage) - Number(a.isOutage));
 				for (const [first, ...others] of Map.groupBy(reported, each => each.shared ?? each).values()) {
@@ -43,11 +43,6 @@ function causeOf({
 			}
 		},
 	});
-}
-
-function findingOf(blocker: Blocker, findings: readonly Finding[]): Finding | undefined {
-	const sentence = sentenceOf(blocker);
-	return findingsAbout(findings, [blocker.object]).find(({ message }) => message === sentence);
 }
 
 function explanationOf(
@@ -66,11 +61,12 @@ function explanationOf(
 		const age = formatDuration(ageOf(family.facts.now, blocker.since) ?? 0);
 		evidence.unshift(t('There was no progress for {0}. No error is reported, so this step may only be slow.', age));
 	}
-	const explains = [...all.flatMap(each => findingOf(each, findings) ?? []), ...symptoms];
+	const explains = [...all.flatMap(each => findReport(each, findings) ?? []), ...symptoms];
 	const impact = explains.some(({ severity }) => severity === 'error') ? 'workloads' : 'load';
-	const effect = effectAt(blocker, impact === 'load' ? findingOf(blocker, findings)?.severity : 'error');
+	const severity = impact === 'load' ? findReport(blocker, findings)?.severity : 'error';
+	const effect = effectAt(blocker, severity);
 	const action = [...blocker.action];
-	if (effect !== blocker.effect) {
+	if (canBeNormal(blocker, severity)) {
 		action.unshift(manual(t('Wait as long as this step usually takes with your provider. Go on only after that.')));
 	}
 	return { effect, because, evidence, action, impact, layer: 'workloads', explains, ...(anchor && { anchor }) };

@@ -11,12 +11,12 @@ import { containerStatusesOf } from '../../analysis/pods.ts';
 import { fieldAnchor } from '../../analysis/problem.ts';
 import { isPodReady } from '../../analysis/recovery.ts';
 import { selects } from '../../analysis/selectors.ts';
-import { inWords, sentenceOf } from '../blockers/blocker.ts';
+import { inWords } from '../blockers/blocker.ts';
 import { onObject } from '../blockers/steps.ts';
 import { needsControllers, walkAll, type Walked } from '../blockers/walk.ts';
 import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { controllersIn, isCoreController, isStopped, staleNote } from '../providers.ts';
-import { blockedCheck, findingsAbout } from './symptoms.ts';
+import { blockedCheck, findingsAbout, findReport } from './symptoms.ts';
 
 /** A stopped controller also stops its webhooks, and leaves every status as it was. */
 export default cause({
@@ -75,7 +75,7 @@ function waitingIn({ family, blockers }: Walked, findings: readonly Finding[]): 
 		.filter(needsControllers)
 		.flatMap(blocker =>
 			findingsAbout(findings, [family.cluster, blocker.object, ...blocker.covers]).filter(
-				({ check, message }) => blockedSymptoms.includes(check) || message === sentenceOf(blocker),
+				each => blockedSymptoms.includes(each.check) || each === findReport(blocker, findings),
 			),
 		);
 }

@@ -1,7 +1,10 @@
 import { memoize } from '../../../base/memoize.ts';
+import { findingsFrom } from '../../../engine/check.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { keyOf } from '../../analysis/lookup.ts';
+import type { Blocker } from '../blockers/blocker.ts';
+import blocked from '../checks/blocked.ts';
 
 export const blockedCheck = 'cluster-api/blocked';
 
@@ -11,4 +14,14 @@ const bySubject = memoize((findings: readonly Finding[]) =>
 
 export function findingsAbout(findings: readonly Finding[], objects: readonly KubeObject[]): Finding[] {
 	return [...new Set(objects)].flatMap(each => bySubject(findings).get(keyOf(each)) ?? []);
+}
+
+/** The finding that reports a blocker; undefined while it is too young. */
+export function findReport(
+	{ object, kind, shared, condition }: Blocker,
+	findings: readonly Finding[],
+): Finding | undefined {
+	return findingsFrom(blocked, findingsAbout(findings, [object])).find(
+		({ data }) => data.kind === kind && data.shared === shared && data.condition === condition?.type,
+	);
 }

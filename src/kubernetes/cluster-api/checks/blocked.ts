@@ -38,8 +38,9 @@ export default check({
 		for (const blocker of walkAll(facts).flatMap(({ blockers }) => blockers)) {
 			const severity = severityOf(blocker, facts.now, patience);
 			if (severity) {
-				const problem = problemWith(blocker.object, sentenceOf(blocker), { severity });
-				yield blocker.anchor ? { ...problem, anchor: blocker.anchor } : problem;
+				const { object, anchor, kind, shared, condition } = blocker;
+				const problem = problemWith(object, sentenceOf(blocker), { severity, ...(anchor && { anchor }) });
+				yield { ...problem, data: { kind, shared, condition: condition?.type } };
 			}
 		}
 	},

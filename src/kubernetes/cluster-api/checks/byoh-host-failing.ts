@@ -57,7 +57,7 @@ export default check({
 				yield problemWith(
 					object,
 					t('{0}: condition {1} is False: {2}', called(object), first.condition.type, reasonWords(first.condition)),
-					{ severity: first.severity },
+					{ condition: first.condition, severity: first.severity },
 				);
 			} else if (event) {
 				yield problemWith(object, t('{0}: {1}, {2}', called(object), event.reason, wholeMessage(event.message)), {

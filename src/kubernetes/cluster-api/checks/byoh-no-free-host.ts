@@ -32,6 +32,7 @@ export default check({
 						free.length,
 					),
 					{
+						condition: ready,
 						severity: fitting.length === 0 ? 'error' : 'warning',
 					},
 				);

@@ -53,6 +53,7 @@ export default check({
 						called(cluster),
 						bad.length > 0 ? `${bad.join(', ')}: ${reasonWords(available)}` : reasonWords(available),
 					),
+					{ condition: available },
 				);
 			}
 		}

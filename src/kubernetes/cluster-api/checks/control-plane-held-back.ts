@@ -41,7 +41,9 @@ export default check({
 			const newest = own.reduce<KubeEvent | undefined>((a, b) => (a && a.last >= b.last ? a : b), undefined);
 			const why = newest ? wholeMessage(newest.message) : change.message.includes('blocked') && reasonWords(change);
 			if (why) {
-				yield problemWith(controlPlane, t('Scaling or upgrade of {0} is blocked: {1}', called(controlPlane), why));
+				yield problemWith(controlPlane, t('Scaling or upgrade of {0} is blocked: {1}', called(controlPlane), why), {
+					condition: change,
+				});
 			}
 		}
 	},

@@ -27,6 +27,7 @@ export default check({
 					const bad = failing(machine, type);
 					if (bad && hasLasted(bad, now)) {
 						yield problemWith(machine, t('{0}: condition {1} is False: {2}', called(machine), type, reasonWords(bad)), {
+							condition: bad,
 							...(type.startsWith('Node')
 								? { severity: 'warning', remedy: t('Check the labels and taints of the node.') }
 								: { severity: 'error' }),

@@ -45,7 +45,11 @@ export default check({
 							: hooks.length > 0
 								? hooks.join(', ')
 								: t('The cause is not reported.');
-				yield problemWith(object, t('{0} has been terminating since {1}: {2}', called(object), deletionTimestamp, why));
+				yield problemWith(
+					object,
+					t('{0} has been terminating since {1}: {2}', called(object), deletionTimestamp, why),
+					{ condition: deleting?.status === 'True' ? deleting : old },
+				);
 			}
 		}
 	},

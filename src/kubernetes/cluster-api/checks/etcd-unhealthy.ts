@@ -35,6 +35,7 @@ export default check({
 						names || '?',
 						reasonWords(healthy),
 					),
+					{ condition: healthy },
 				);
 			} else if (healthy?.status === 'Unknown') {
 				yield {

@@ -19,6 +19,7 @@ export default check({
 			const allowed = failing(own, 'RemediationAllowed');
 			if (allowed && unhealthyOf(own, ofSameCluster(machines, own)).length > 0) {
 				yield problemWith(own, t('{0} does not remediate Machines: {1}', called(own), reasonWords(allowed)), {
+					condition: allowed,
 					anchor: fieldAnchor(own, ...limitPathOf(own)),
 				});
 			}

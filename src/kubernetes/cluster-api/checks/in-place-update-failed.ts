@@ -16,7 +16,11 @@ export default check({
 		for (const machine of yield* clusterApiObjects(machines)) {
 			const updating = clusterApiCondition(machine, 'Updating');
 			if (updating && /Failed/.test(updating.reason)) {
-				yield problemWith(machine, t('The in-place update of {0} failed: {1}', called(machine), reasonWords(updating)));
+				yield problemWith(
+					machine,
+					t('The in-place update of {0} failed: {1}', called(machine), reasonWords(updating)),
+					{ condition: updating },
+				);
 			}
 		}
 	},

@@ -33,6 +33,7 @@ export default check({
 				yield problemWith(
 					machine,
 					t('Node {0} of {1} is unhealthy: {2}', nodeNameOfMachine(machine) ?? '', called(machine), reasonWords(node)),
+					{ condition: node },
 				);
 			}
 		}

@@ -46,6 +46,7 @@ export default check({
 						reasonWords(stuck),
 						stuck.status,
 					),
+					{ condition: stuck },
 				);
 			}
 		}

@@ -43,6 +43,7 @@ export default check({
 						phase,
 						failure ?? (why ? `${why.type}: ${reasonWords(why)}` : t('no condition shows the cause.')),
 					),
+					{ condition: why },
 				);
 				const remedy =
 					why?.type === 'InfrastructureReady'

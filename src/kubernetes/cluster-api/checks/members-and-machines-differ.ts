@@ -25,7 +25,7 @@ export default check({
 			const found = conditions.find(({ status, message }) => status !== 'True' && mismatch.test(message));
 			// A member joins before its Machine has a node.
 			if (found && hasLasted(found, now) && !own.some(machine => isSettling(machine, now))) {
-				yield problemWith(controlPlane, t('{0}: {1}', called(controlPlane), reasonWords(found)));
+				yield problemWith(controlPlane, t('{0}: {1}', called(controlPlane), reasonWords(found)), { condition: found });
 			}
 		}
 	},

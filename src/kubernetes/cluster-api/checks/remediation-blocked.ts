@@ -28,6 +28,7 @@ export default check({
 						? t('{0} is waiting to be replaced. Unmet condition: {1}', called(machine), broken.join(' '))
 						: t('{0} is waiting to be replaced: {1}', called(machine), condition ? reasonWords(condition) : ''),
 					{
+						condition,
 						anchor: fieldAnchor(controlPlane, 'spec', 'replicas'),
 						...(broken.length === 0 && { remedy: t('Check the logs of the control plane controller.') }),
 					},

@@ -46,6 +46,7 @@ export default check({
 							called(machine),
 							waiting ? reasonWords(waiting) : '',
 						),
+						{ condition: waiting },
 					);
 				}
 			}

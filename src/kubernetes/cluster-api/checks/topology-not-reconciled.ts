@@ -24,9 +24,12 @@ export default check({
 				yield problemWith(
 					cluster,
 					t('The topology of {0} is not reconciled: {1}', called(cluster), reasonWords(topology)),
-					isHeld
-						? { severity: 'info', remedy: t('Wait for the pending upgrade or lifecycle hook.') }
-						: { severity: topology.reason.includes('Failed') ? 'error' : 'warning' },
+					{
+						condition: topology,
+						...(isHeld
+							? { severity: 'info', remedy: t('Wait for the pending upgrade or lifecycle hook.') }
+							: { severity: topology.reason.includes('Failed') ? 'error' : 'warning' }),
+					},
 				);
 			}
 		}
@@ -34,7 +37,7 @@ export default check({
 			const bad =
 				failing(clusterClass, 'VariablesReady', 'VariablesReconciled') ?? failing(clusterClass, 'RefVersionsUpToDate');
 			if (bad && hasLasted(bad, now)) {
-				yield problemWith(clusterClass, t('{0}: {1}', called(clusterClass), reasonWords(bad)));
+				yield problemWith(clusterClass, t('{0}: {1}', called(clusterClass), reasonWords(bad)), { condition: bad });
 			}
 		}
 	},

@@ -32,7 +32,9 @@ export default check({
 				const since = latestOf([probe.lastTransitionTime, initialized?.lastTransitionTime]);
 				const isExpected = isInitializing(cluster) || cluster.metadata.deletionTimestamp !== undefined;
 				if (!isExpected && isOlder(now, since, minutes * 60_000)) {
-					yield problemWith(cluster, t('{0} is not reachable: {1}', called(cluster), reasonWords(probe)));
+					yield problemWith(cluster, t('{0} is not reachable: {1}', called(cluster), reasonWords(probe)), {
+						condition: probe,
+					});
 				}
 			}
 		}
@@ -44,6 +46,7 @@ export default check({
 		);
 		for (const machine of cut) {
 			yield problemWith(machine, t('The controllers have no connection to the node of {0}.', called(machine)), {
+				condition: { type: 'NodeHealthy' },
 				severity: 'warning',
 			});
 		}

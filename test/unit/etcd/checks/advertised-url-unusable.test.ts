@@ -27,7 +27,7 @@ describe('etcd/advertised-url-unusable', () => {
 	it('reports a wildcard address', () => {
 		const finding = onlyFinding(check, advertising('http://0.0.0.0:2379'));
 		assert.equal(finding.severity, 'warning');
-		assert.match(finding.message, /m1.*address/);
+		assert.deepEqual(finding.data, { url: 'http://0.0.0.0:2379' });
 		assert.deepEqual(finding.anchor, {
 			kind: 'flag',
 			component: 'etcd',

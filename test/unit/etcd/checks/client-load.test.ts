@@ -13,15 +13,22 @@ describe('etcd/client-load', () => {
 		watchedFacts(pageOf(start, [handled('OK', 0)]), pageOf({ ...start, ...values }, more));
 
 	it('names the kind of load', () => {
-		for (const [facts, message] of [
+		for (const [facts, kind, message] of [
 			[
 				after({ etcd_network_client_grpc_sent_bytes_total: 1e9 }, handled('OK', 10)),
+				'reads',
 				/large range reads \(10 reads in 10 s\)/,
 			],
-			[after({ process_cpu_seconds_total: 9 }, handled('OK', 100, 'Authenticate')), /sign in 10 times per second/],
-			[after({}, handled('OK', 6, 'Snapshot')), /6 snapshots in 10 s/],
+			[
+				after({ process_cpu_seconds_total: 9 }, handled('OK', 100, 'Authenticate')),
+				'signIns',
+				/sign in 10 times per second/,
+			],
+			[after({}, handled('OK', 6, 'Snapshot')), 'maintenance', /6 snapshots in 10 s/],
 		] as const) {
-			assert.match(findingsIn(check, facts)[0]?.message ?? '', message);
+			const [finding] = findingsIn(check, facts);
+			assert.deepEqual(finding?.data, { kind });
+			assert.match(finding.message, message);
 		}
 		const waiting = pageOf({}, [labelled('grpc_server_started_total', { grpc_method: 'Lock' }, 40)]);
 		assert.match(

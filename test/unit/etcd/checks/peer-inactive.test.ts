@@ -44,7 +44,8 @@ describe('etcd/peer-inactive', () => {
 		]) {
 			const [finding, ...more] = findingsIn(check, facts);
 			assert.deepEqual(more, []);
-			assert.match(finding?.message ?? '', /^m1 .* has no connection to m2/);
+			assert.deepEqual(finding?.data, { peer: 'm2' });
+			assert.match(finding.message, /^m1 .* has no connection/);
 		}
 	});
 

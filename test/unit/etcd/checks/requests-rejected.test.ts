@@ -20,7 +20,8 @@ describe('etcd/requests-rejected', () => {
 	] as const) {
 		it(`names ${method} with ${code}`, () => {
 			const [finding] = findingsIn(check, facts(method, code, 30));
-			assert.match(finding?.message ?? '', new RegExp(`30 of 30 ${method} requests failed with ${code}`));
+			assert.deepEqual(finding?.data, { method, code });
+			assert.match(finding.message, /30 of 30/);
 			assert.match(finding?.remedy ?? '', remedy);
 		});
 	}
