@@ -45,7 +45,17 @@ const forbidSyntax = {
 };
 
 /** Each guard is a rule of its own, because a later block replaces the options that an earlier one gave to the same rule. */
-const guards = ['layers', 'clock', 'file-modules', 'workspace-files', 'prompts', 'terminal', 'flags', 'certificates'];
+const guards = [
+	'layers',
+	'clock',
+	'file-modules',
+	'workspace-files',
+	'prompts',
+	'terminal',
+	'flags',
+	'certificates',
+	'sentences',
+];
 
 const anyImport =
 	':matches(ImportDeclaration, ExportNamedDeclaration, ExportAllDeclaration, ImportExpression, TSImportType)';
@@ -125,6 +135,8 @@ const flagValue = `:matches(${[
 	'MemberExpression[computed=true]:matches([object.name="flags"], [object.property.name="flags"], [object.callee.name=/[fF]lags(Of)?$/])',
 	'MemberExpression[property.name="text"]:matches([object.name="setting"], [object.callee.name="settingOf"])',
 ].join(', ')})`;
+
+const translation = 'CallExpression[callee.name="t"]';
 
 /**
  * One guarded way through each boundary. The files in `ignores` are those ways, and the few with a need of their own: databases
@@ -217,6 +229,23 @@ const boundaries = [
 					selector: `:matches(CallExpression[callee.object.name='Date'], NewExpression[callee.name='Date']):has(Identifier[name=/^not(After|Before)$/])`,
 					message: 'Judge the age of a certificate with model/certificate-age.ts.',
 				},
+			],
+		},
+	},
+	{
+		files: ['src/**/*.ts'],
+		rules: {
+			'quorum/sentences': [
+				'error',
+				...[
+					`BinaryExpression[operator=/^[=!]==$/] > ${translation}`,
+					`SwitchCase > ${translation}.test`,
+					`CallExpression[callee.property.name=/^(includes|(starts|ends)With|(i|lastI)ndexOf|has|get|test|exec)$/] > ${translation}.arguments`,
+					`MemberExpression[property.name=/^(includes|(starts|ends)With|(i|lastI)ndexOf|match|search)$/] > ${translation}.object`,
+				].map(selector => ({
+					selector,
+					message: 'A translated sentence is only shown. Compare data or a typed field.',
+				})),
 			],
 		},
 	},
