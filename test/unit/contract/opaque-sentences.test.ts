@@ -14,7 +14,7 @@ const sample: Readonly<Record<string, readonly string[]>> = {
 	'recordings/lab/cluster-api.json.br': ['side-by-side', 'core-down', 'no-template', 'hook'],
 	'recordings/lab/objects.json.br': ['secret-missing', 'class-missing', 'key-removed', 'webhook-and-two-other-faults'],
 	'recordings/lab/kubelet-stopped.json.gz': ['recording.json'],
-	'recordings/lab/etcd-flag.json.gz': ['recording.json'],
+	'recordings/lab/node-off.json.gz': ['recording.json'],
 	'recordings/lab/registries.json.br': ['recording.json'],
 	'fixtures/etcd-grades/recordings.json.br': ['busy-sign-in-for-each-request', 'busy-expired-lease-and-leader-paused'],
 };
