@@ -86,7 +86,7 @@ function visit(node: ts.Node, found: Found): void {
 			visitTranslation(node, found);
 		} else if (node.expression.text === 'sentences') {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(table => visitTable(table, found));
-		} else if (['cause', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)) {
+		} else if (['cause', 'manualCause', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)) {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(value => visitCheck(value, found));
 		}
 	}
