@@ -16,7 +16,7 @@ import { healthOfApiServer } from '../../kubernetes/client/own-facts.ts';
 import type { Facts, Reply } from '../../model/facts.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { identify, quorumOf } from '../../model/members.ts';
-import { answersOf, isAnswered, isOmitted } from '../../model/reply.ts';
+import { answersOf, isOmitted } from '../../model/reply.ts';
 import { deadlineError } from '../../net/request-failure.ts';
 import { accessOf } from '../../etcd/client/connect.ts';
 import { orUnknown, type KubernetesOptions } from './diagnose.ts';
@@ -97,12 +97,17 @@ async function askMembers(
 	const endpoints = pods.map(({ clientUrl }) => ({ url: clientUrl, source: 'discovered' as const }));
 	const { signal } = budget;
 	const probes = etcdProbes({ endpoints, clients, access, budget, runSignal: signal, ...withoutExtras });
-	const [statuses, memberLists, linearizableReads] = await closing(clients, () =>
-		Promise.all([probes.statuses(signal), probes.memberLists(signal), probes.linearizableReads(signal)]),
+	const [statuses, statusesLater, memberLists, linearizableReads] = await closing(clients, () =>
+		Promise.all([
+			probes.statuses(signal),
+			probes.statusesLater(signal),
+			probes.memberLists(signal),
+			probes.linearizableReads(signal),
+		]),
 	);
 	return statuses.every(isOmitted)
 		? undefined
-		: { endpoints, statuses: withHanging(statuses), memberLists, linearizableReads };
+		: { endpoints, statuses: withHanging(statuses, clients), statusesLater, memberLists, linearizableReads };
 }
 
 /** The health pages on the metrics port need no certificate. */
@@ -117,18 +122,20 @@ async function askHealth(
 	const replies = await closing(clients, () => askAll(clients, healthOf));
 	// A timeout can come from a member that hangs, so it counts against what the diagnosis saw.
 	const isUnavailable = replies.length === 0 || (replies.every(isOmitted) && !budget.signal.aborted);
-	return isUnavailable ? {} : { health: withHanging(replies).map((reply, index) => ofPod(reply, asked[index])) };
+	return isUnavailable
+		? {}
+		: { health: withHanging(replies, clients).map((reply, index) => ofPod(reply, asked[index])) };
 }
 
 /**
  * A timeout behind a port-forward proves nothing alone. If the port-forward was open and most members responded through
  * theirs, this member hangs.
  */
-function withHanging<T>(replies: readonly Reply<T>[]): Reply<T>[] {
+function withHanging<T>(replies: readonly Reply<T>[], clients: readonly MemberClient[]): Reply<T>[] {
 	const { silence } = deadlineError(pollMs, true);
 	const doOthersWork = answersOf(replies).length >= quorumOf(replies.length);
-	return replies.map(reply =>
-		doOthersWork && !isAnswered(reply) && reply.silence.message === silence.message ? { ...reply, silence } : reply,
+	return replies.map((reply, index) =>
+		doOthersWork && isOmitted(reply) && clients[index]?.hasTimedOutInTunnel ? { ...reply, silence } : reply,
 	);
 }
 

@@ -37,6 +37,7 @@ export class MemberClient {
 	readonly #budget: Budget;
 	readonly #closed = new AbortController();
 	#isConnected = false;
+	#hasTimedOutInTunnel = false;
 	#hasAddress = false;
 	/** The host of the first direct connection. */
 	#dialed: string | undefined;
@@ -288,9 +289,16 @@ export class MemberClient {
 			return lookupError(this.#dialed, this.#budget.timeoutMs);
 		}
 		const silence = deadlineError(this.#budget.timeoutMs, this.#isConnected);
-		return this.#access.dial && !this.#access.isTlsRemote && !(this.#access.isTunnelSound && this.#isConnected)
-			? new ProbeError('etcd', silence.message, 'omitted')
-			: silence;
+		if (this.#access.dial && !this.#access.isTlsRemote && !(this.#access.isTunnelSound && this.#isConnected)) {
+			this.#hasTimedOutInTunnel = this.#isConnected;
+			return new ProbeError('etcd', silence.message, 'omitted');
+		}
+		return silence;
+	}
+
+	/** A request got no response through an open tunnel, so either the member or the tunnel hangs. */
+	get hasTimedOutInTunnel(): boolean {
+		return this.#hasTimedOutInTunnel;
 	}
 
 	async #inTime<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
