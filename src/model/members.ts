@@ -1,6 +1,8 @@
 import type { Facts, From, Member, Reply, Status } from './facts.ts';
+import { findHealthReply, reportsNoLeader } from './health-pages.ts';
 import { withoutProxyAnswers } from './proxies.ts';
-import { answersOf, isAnswered } from './reply.ts';
+import { answersOf, isAnswered, isOmitted } from './reply.ts';
+import { areMembersUnseen } from './series.ts';
 import type { MemberSummary } from './state-shape.ts';
 
 export type { MemberSummary } from './state-shape.ts';
@@ -9,6 +11,9 @@ type Identifying = Pick<Facts, 'statuses' | 'memberLists'>;
 
 /** All members in any member list and all queried endpoints. A member with two endpoints is listed once. */
 export function summarizeMembers(facts: Partial<Facts>): MemberSummary[] {
+	if (areMembersUnseen(facts)) {
+		return [];
+	}
 	const known = { statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] };
 	const asked = uniqueMembers(known.statuses.map(reply => summarizeReply(reply, facts)));
 	const ids = new Set(asked.map(member => member.id));
@@ -28,7 +33,8 @@ function summarizeReply(reply: Reply<Status>, facts: Partial<Facts>): MemberSumm
 	};
 	if (!isAnswered(reply)) {
 		const listed = knownMembers({ memberLists: [], ...facts }).find(({ id }) => id === reply.memberId);
-		return { ...base, role: listed?.isLearner ? 'learner' : 'unknown' };
+		const byPage = isOmitted(reply) && summarizeHealthPage(reply, facts);
+		return { ...base, role: listed?.isLearner ? 'learner' : 'unknown', ...byPage };
 	}
 	const { answer } = reply;
 	const quotaBytes = quotaOf(reply, facts.metrics ?? []);
@@ -42,6 +48,14 @@ function summarizeReply(reply: Reply<Status>, facts: Partial<Facts>): MemberSumm
 		dbSizeInUseBytes: answer.dbSizeInUseBytes,
 		...(quotaBytes !== undefined && { quotaBytes }),
 	};
+}
+
+/** Without a client certificate, a member responds only with its health page. */
+function summarizeHealthPage(member: From, facts: Partial<Facts>): Partial<MemberSummary> {
+	const page = findHealthReply(facts, member);
+	return page && isAnswered(page)
+		? { asked: true, reachable: true, ...(reportsNoLeader(page.answer) && { isLeaderless: true }) }
+		: {};
 }
 
 function summarizeUnasked(member: Member): MemberSummary {

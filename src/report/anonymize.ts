@@ -1,5 +1,6 @@
 import type { Facts, Member } from '../model/facts.ts';
 import { kubernetesFacts } from '../model/kubernetes.ts';
+import { readSeries } from '../model/series.ts';
 import { pseudonyms, type Pseudonyms } from './pseudonyms.ts';
 import type { Recording } from './recording.ts';
 import { t } from '../base/localize.ts';
@@ -30,8 +31,12 @@ function withoutObjects({ facts, gaps }: Recording): Pick<Recording, 'facts' | '
 	const rest = Object.fromEntries(Object.entries(facts).filter(([name]) => !there.some(fact => fact === name)));
 	// kubeadm files are compared only with those objects.
 	const manifests = facts.manifests?.filter(({ component }) => component !== 'kubeadm');
+	const series = facts.series?.map(({ facts: { apiServerHealth: _, ...ofEtcd }, ...sample }) => ({
+		...sample,
+		facts: ofEtcd,
+	}));
 	return {
-		facts: { ...rest, ...(manifests && { manifests }) },
+		facts: { ...rest, ...(manifests && { manifests }), ...(series && { series }) },
 		gaps: { ...gaps, ...Object.fromEntries(there.map(name => [name, why])) },
 	};
 }
@@ -58,7 +63,9 @@ function collectNames(facts: Partial<Facts>, names: Pseudonyms): void {
 				names.distinguished(value);
 		}
 	});
-	for (const list of facts.memberLists ?? []) {
+	for (const list of [facts, ...readSeries(facts).map(sample => sample.facts)].flatMap(
+		each => each.memberLists ?? [],
+	)) {
 		const members: readonly Member[] = 'answer' in list ? list.answer.members : [];
 		members.forEach(member => names.of('member', member.name));
 	}

@@ -4,17 +4,15 @@ import { join } from 'node:path';
 import { LiveCluster } from '../../src/app/browse/live-cluster.ts';
 import { diagnoseOpen, limitsOf } from '../../src/app/kubernetes/diagnose.ts';
 import { pollCluster, type PollOptions } from '../../src/app/kubernetes/poll-cluster.ts';
-import { judgePoll } from '../../src/app/live/judge-poll.ts';
 import { reviewEtcdAccess } from '../../src/app/kubernetes/review-etcd-access.ts';
 import { controlPlaneOf as controlPlaneIn } from '../../src/kubernetes/analysis/control-plane.ts';
 import { openCluster, type OpenCluster } from '../../src/kubernetes/client/open-cluster.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf } from '../../src/engine/diagnose.ts';
-import { clusterStateOf } from '../../src/vscode/clusters/cluster-state.ts';
-import { nothingKnown } from '../../src/vscode/clusters/knowledge.ts';
 import { diagnose, quorum, verdictOf, type JsonReport } from '../support/command-line.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
+import { stateAfter as stateAfterPolls, withoutFiles } from '../support/polls.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 
 const portOf = (url: string | undefined): number => Number(new URL(url ?? '').port);
@@ -128,21 +126,12 @@ describe('quorum diagnose --route', function () {
 	it('shows a member that hangs, stops or returns after a diagnosis with etcdctl', () =>
 		withLive('admin', async opened => {
 			const settings = defaultSettings;
-			const shown = run => ({ ...run, judged: run.report, files: new Map() });
 			const options = { route: 'exec', timeoutMs: 5000, windowMs: 0, deep: false, settings, only: [] } as const;
 			const host = { signal, progress: () => undefined, bug: assert.ifError };
-			const diagnoseNow = async () => shown(await diagnoseOpen(opened, [], options, host));
+			const diagnoseNow = async () => withoutFiles(await diagnoseOpen(opened, [], options, host));
 			const stateAfter = async (diagnosis, laterMs = 0) => {
 				const facts = await pollCluster(opened, options, signal);
-				const about = { name: '', skipVerify: false, secrets: [], settings, takenAt: Date.now() };
-				const poll = shown(await judgePoll({ facts, gaps: {} }, about, signal));
-				const state = clusterStateOf({
-					...nothingKnown,
-					diagnosis,
-					poll,
-					polledAt: Date.now() + laterMs,
-					isLive: true,
-				});
+				const state = await stateAfterPolls(diagnosis, { ...facts, now: Date.now() + laterMs });
 				const checks = findingsOf(state.shown.report).map(({ check }) => check);
 				return {
 					short: state.health.short,

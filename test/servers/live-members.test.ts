@@ -3,9 +3,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { setTimeout } from 'node:timers/promises';
 import { diagnoseCluster } from '../../src/app/diagnose.ts';
-import { judgePoll } from '../../src/app/live/judge-poll.ts';
 import { MemberPoller } from '../../src/app/live/member-poller.ts';
-import { withPoll } from '../../src/app/live/with-poll.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
 import { explain } from '../../src/engine/explain.ts';
@@ -13,8 +11,9 @@ import type { Connection } from '../../src/etcd/analysis/connection.ts';
 import type { Finding } from '../../src/model/finding.ts';
 import { answersOf } from '../../src/model/reply.ts';
 import { healthOf } from '../../src/report/health.ts';
-import { isUnconfirmed } from '../../src/report/unconfirmed-cause.ts';
+import type { SessionRun } from '../../src/vscode/session.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
+import { stateAfter, withoutFiles } from '../support/polls.ts';
 import { freePort } from '../support/ports.ts';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy.ts';
 
@@ -22,15 +21,19 @@ const { signal } = new AbortController();
 const timeoutMs = 2000;
 
 async function diagnose(connection: Connection, secrets = {}) {
-	const options = { timeoutMs, windowMs: 0, deep: false, settings: defaultSettings, only: [] };
-	const host = { signal, progress: () => undefined, bug: assert.ifError };
-	return (await diagnoseCluster(connection, secrets, [], options, host)).report;
+	return (await diagnosisOf(connection, secrets)).report;
 }
 
-async function pollUntil(poller: MemberPoller, short: string): Promise<Report> {
+async function diagnosisOf(connection: Connection, secrets = {}) {
+	const options = { timeoutMs, windowMs: 0, deep: false, settings: defaultSettings, only: [] };
+	const host = { signal, progress: () => undefined, bug: assert.ifError };
+	return withoutFiles(await diagnoseCluster(connection, secrets, [], options, host));
+}
+
+async function pollUntil(poller: MemberPoller, short: string, diagnosis?: SessionRun): Promise<Report> {
 	for (const deadline = Date.now() + 30_000; ; await setTimeout(100)) {
-		const about = { name: 'prod', skipVerify: false, secrets: [], settings: defaultSettings, takenAt: Date.now() };
-		const { report } = await judgePoll(await poller.poll({ timeoutMs, signal, bug: assert.ifError }), about, signal);
+		const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
+		const { report } = (await stateAfter(diagnosis, facts)).shown;
 		if (healthOf(report).short === short || Date.now() > deadline) {
 			assert.equal(healthOf(report).short, short);
 			return report;
@@ -44,13 +47,13 @@ describe('The live state of a cluster', () => {
 	let cluster: Cluster;
 	let connection: Connection;
 	let poller: MemberPoller;
-	let healthy: Report;
+	let healthy: SessionRun;
 
 	before(async () => {
 		cluster = await startCluster({ size: 3, quotaBytes: 1_000_000 });
 		connection = { name: 'prod', endpoints: cluster.endpoints.slice(0, 1), discover: true };
 		poller = new MemberPoller(connection, {});
-		healthy = await diagnose(connection);
+		healthy = await diagnosisOf(connection);
 	});
 
 	after(async () => {
@@ -59,14 +62,14 @@ describe('The live state of a cluster', () => {
 	});
 
 	it('leaves a diagnosis as it is while nothing changes', async () => {
-		const now = withPoll(healthy, await pollUntil(poller, '3/3 healthy'));
-		assert.deepEqual([now.verdicts, now.takenAt], [healthy.verdicts, healthy.takenAt]);
+		const now = await pollUntil(poller, '3/3 healthy', healthy);
+		assert.deepEqual([now.verdicts, now.takenAt], [healthy.report.verdicts, healthy.report.takenAt]);
 	});
 
 	it('uses the last known members if the only endpoint is dead, but not those of another cluster', async () => {
 		await cluster.member(0).kill();
 		await pollUntil(poller, '2/3 healthy');
-		const lastKnown = { clusterId: healthy.cluster.id, urls: cluster.endpoints };
+		const lastKnown = { clusterId: healthy.report.cluster.id, urls: cluster.endpoints };
 		assert.equal(healthOf(await diagnose({ ...connection, lastKnown })).short, '2/3 healthy');
 		const other = await diagnose({ ...connection, lastKnown: { ...lastKnown, clusterId: 'abc' } });
 		assert.deepEqual(
@@ -79,17 +82,20 @@ describe('The live state of a cluster', () => {
 
 	it('shows a lost quorum without steps of its own, and drops the symptoms of an outage that has ended', async () => {
 		await cluster.member(1).kill();
-		const lost = withPoll(healthy, await pollUntil(poller, 'no quorum, 1/3 respond'));
+		const lost = await pollUntil(poller, 'no quorum, 1/3 respond', healthy);
 		assert.equal(healthOf(lost).level, 'error');
-		assert.ok(checksOf(lost).isSupersetOf(checksOf(healthy)));
-		assert.deepEqual(explain(lost).causes.map(isUnconfirmed), [true]);
+		assert.ok(checksOf(lost).isSupersetOf(checksOf(healthy.report)));
+		assert.deepEqual(
+			explain(lost).causes.map(({ isUnconfirmed }) => isUnconfirmed),
+			[true],
+		);
 
-		const outage = await diagnose({ ...connection, endpoints: cluster.endpoints });
-		const still = withPoll(outage, await pollUntil(poller, 'no quorum, 1/3 respond'));
-		assert.equal(explain(still).causes[0]?.action, explain(outage).causes[0]?.action);
+		const outage = await diagnosisOf({ ...connection, endpoints: cluster.endpoints });
+		const still = await pollUntil(poller, 'no quorum, 1/3 respond', outage);
+		assert.equal(explain(still).causes[0]?.action, explain(outage.report).causes[0]?.action);
 
 		await Promise.all([cluster.member(0).restart(), cluster.member(1).restart()]);
-		const back = withPoll(outage, await pollUntil(poller, '3/3 healthy'));
+		const back = await pollUntil(poller, '3/3 healthy', outage);
 		assert.deepEqual(
 			explain(back).risks.map(({ check }) => check),
 			[],
@@ -99,18 +105,16 @@ describe('The live state of a cluster', () => {
 
 	it('drops the findings about a member that was removed', async () => {
 		await cluster.etcdctl(['member', 'add', 'new', '--learner', `--peer-urls=http://127.0.0.1:${await freePort()}`]);
-		const before = await diagnose(connection);
-		const added = before.members.find(({ role }) => role === 'learner');
+		const before = await diagnosisOf(connection);
+		const added = before.report.members.find(({ role }) => role === 'learner');
 		const isAbout = ({ subject }: Finding) => subject.kind === 'member' && subject.id === added?.id;
 		await cluster.etcdctl(['member', 'remove', added?.id ?? '']);
-		const [learner] = findingsOf(before).filter(isAbout);
-		assert.ok(learner);
-		// Like each finding that a poll does not decide.
-		const verdict = { kind: 'failed', findings: [{ ...learner, check: 'etcd/other' }] } as const;
-		const diagnosis = { ...before, verdicts: [...before.verdicts, { check: 'etcd/other', verdict }] };
-		let poll = await pollUntil(poller, '3/3 healthy');
-		for (let count = 0; poll.members.length > 3 && count < 20; count++) poll = await pollUntil(poller, '3/3 healthy');
-		assert.deepEqual(findingsOf(withPoll(diagnosis, poll)).filter(isAbout), []);
+		assert.ok(findingsOf(before.report).some(isAbout));
+		let now = await pollUntil(poller, '3/3 healthy', before);
+		for (let count = 0; now.members.length > 3 && count < 20; count++) {
+			now = await pollUntil(poller, '3/3 healthy', before);
+		}
+		assert.deepEqual(findingsOf(now).filter(isAbout), []);
 	});
 
 	it('shows a new alarm', async () => {
@@ -119,7 +123,24 @@ describe('The live state of a cluster', () => {
 				await cluster.etcdctl(['put', 'large', 'x'.repeat(100_000)]);
 			}
 		}, /space exceeded/);
-		assert.ok(checksOf(withPoll(healthy, await pollUntil(poller, 'writes fail'))).has('etcd/alarm-nospace'));
+		assert.ok(checksOf(await pollUntil(poller, 'writes fail', healthy)).has('etcd/alarm-nospace'));
+	});
+
+	it('keeps the steps of a diagnosis when it judges again, until a member stops', async () => {
+		const full = await diagnosisOf(connection);
+		const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
+		const { report } = (await stateAfter(full, { ...facts, now: Date.now() + 60_000 })).shown;
+		assert.notEqual(report.verdicts, full.report.verdicts);
+		assert.deepEqual(checksOf(report), checksOf(full.report));
+		const kindsOf = (each: Report) => explain(each).causes.map(({ steps }) => steps.map(({ kind }) => kind));
+		assert.deepEqual(kindsOf(report), kindsOf(full.report));
+		assert.ok(explain(report).causes.some(({ steps }) => steps.length > 1));
+		await cluster.member(2).kill();
+		const { causes } = explain(await pollUntil(poller, 'writes fail, 2/3 respond', full));
+		assert.deepEqual(
+			causes.map(({ isUnconfirmed }) => isUnconfirmed),
+			[true, true],
+		);
 	});
 });
 
@@ -261,14 +282,14 @@ describe('A cluster in which no member responds', () => {
 	});
 
 	it('tells closed ports from a member that hangs, also after a diagnosis', async () => {
-		const before = await diagnose(connection);
+		const before = await diagnosisOf(connection);
 		const port = Number(new URL(cluster.member(1).clientUrl).port);
 		const hanging = createServer(socket => socket.on('error', () => socket.destroy()).resume());
 		await once(hanging.listen(port, '127.0.0.1'), 'listening');
 		const poller = new MemberPoller(connection, {});
 		try {
 			assert.deepEqual(refusedIn(await diagnose(connection)), ['m0', 'm2']);
-			assert.deepEqual(refusedIn(withPoll(before, await pollUntil(poller, 'no member responds'))), ['m0', 'm2']);
+			assert.deepEqual(refusedIn(await pollUntil(poller, 'no member responds', before)), ['m0', 'm2']);
 		} finally {
 			poller.close();
 			hanging.close();

@@ -1,10 +1,13 @@
 import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
+import { listedAs } from './votes.ts';
 import { isDown, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { answersOf, failedReplies, type FailedReply } from '../../model/reply.ts';
+import { findHealthReply, isSameMember, reportsAlarm } from '../../model/health-pages.ts';
+import { answersOf, failedReplies, isOmitted, type FailedReply } from '../../model/reply.ts';
+import { areMembersUnseen, isDiagnosisOld, isPolled } from '../../model/series.ts';
 import { quorumOf } from '../../model/members.ts';
 
 type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
@@ -12,9 +15,39 @@ type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> 
 /** What works now. Nothing is written: writes work if the revision grows, and fail if an alarm or lost quorum blocks it. */
 export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
 	const { statuses, memberLists, linearizableReads } = facts;
+	if (areMembersUnseen(facts)) {
+		return undefined;
+	}
 	return statuses && memberLists && linearizableReads && statuses.length > 0
 		? stateOfKnown({ ...facts, statuses, memberLists, linearizableReads })
-		: undefined;
+		: readHealthPages(facts);
+}
+
+/** Without a client certificate. If all pages are well and the voters are not known, the API server says more. */
+function readHealthPages(facts: Partial<Facts>): ClusterState | undefined {
+	const { statuses = [], memberLists = [], health = [] } = facts;
+	const voters = votersOf({ statuses, memberLists }).map(({ member }) => listedAs(member));
+	const replies = voters.length > 0 ? voters.map(voter => findHealthReply(facts, voter)) : health;
+	const asked = replies.flatMap(reply => (reply && !isOmitted(reply) ? reply : []));
+	// A page has its own port, and does not show that its member serves clients.
+	const failing = failedReplies(statuses).filter(reply => !isOmitted(reply));
+	const pages = answersOf(asked).filter(reply => !failing.some(status => isSameMember(status, reply)));
+	const hasAlarm = pages.some(({ answer }) => reportsAlarm(answer));
+	const isTelling = hasAlarm || asked.some(isDown) || (voters.length > 0 && isPolled(facts));
+	if (health.length === 0 || !isTelling) {
+		return undefined;
+	}
+	const healthy = pages.filter(({ answer }) => answer.health?.ok).length;
+	const notQueried = replies.length - asked.length;
+	return {
+		// The page reads a key with quorum.
+		reads: healthy > 0 ? 'work' : 'unknown',
+		writes: hasAlarm ? 'fail' : 'unknown',
+		windowMs: 0,
+		members: replies.length,
+		healthy,
+		...(notQueried > 0 && { notQueried }),
+	};
 }
 
 function stateOfKnown(facts: StateFacts): ClusterState {
@@ -79,10 +112,9 @@ function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly V
 	return silent.length > 0 && silent.every(isFailure) ? 'fail' : 'unknown';
 }
 
-function writesOf(
-	{ statuses, alarms = [], metrics = [] }: StateFacts,
-	reads: ClusterState['reads'],
-): Pick<ClusterState, 'writes' | 'windowMs'> {
+function writesOf(facts: StateFacts, reads: ClusterState['reads']): Pick<ClusterState, 'writes' | 'windowMs'> {
+	const { statuses, alarms = [] } = facts;
+	const metrics = isDiagnosisOld(facts) ? [] : (facts.metrics ?? []);
 	const watches = answersOf(ofCluster(metrics, statuses)).flatMap(reply => watchOf(reply) ?? []);
 	const windowMs = Math.max(0, ...watches.map(({ seconds }) => seconds * 1000));
 	const fromStatuses = answersOf(ofCluster(statuses, statuses)).flatMap(({ answer }) => answer.errors.flatMap(alarmIn));

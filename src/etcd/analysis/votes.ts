@@ -1,6 +1,7 @@
 import type { StepMember, Vote } from '../../model/action.ts';
 import type { Facts, From, Member } from '../../model/facts.ts';
-import { answersOf, failedReplies } from '../../model/reply.ts';
+import { findHealthReply } from '../../model/health-pages.ts';
+import { answersOf, failedReplies, isAnswered } from '../../model/reply.ts';
 import { hasPeer, listsPeers, newestOf } from './counters.ts';
 import { nameOf } from './names.ts';
 import { isDown, isPortClosed, votersOf, type Voter } from './quorum.ts';
@@ -10,8 +11,12 @@ export function stepMember(from: From): StepMember {
 	return { id: from.memberId ?? from.endpoint, name: nameOf(from), endpoint: from.endpoint };
 }
 
-export function listedMember({ id, name, clientUrls, peerUrls }: Member): StepMember {
-	return stepMember({ memberId: id, memberName: name, endpoint: clientUrls[0] ?? peerUrls[0] ?? '' });
+export function listedMember(member: Member): StepMember {
+	return stepMember(listedAs(member));
+}
+
+export function listedAs({ id, name, clientUrls, peerUrls }: Member): From {
+	return { memberId: id, memberName: name, endpoint: clientUrls[0] ?? peerUrls[0] ?? '' };
 }
 
 /** Which voters take part in the quorum. A member that does not serve this connection can still vote. */
@@ -21,8 +26,9 @@ export function votesOf({
 	metrics = [],
 	peerConnections = [],
 	manifests = [],
+	health = [],
 }: Partial<Facts>): Vote[] {
-	const facts = { statuses, memberLists, metrics, peerConnections };
+	const facts = { statuses, memberLists, metrics, peerConnections, health };
 	const voters = votersOf(facts);
 	if (voters.length === 0 && statuses.length > 2) {
 		// Without a member list, the endpoints are the best estimate.
@@ -37,7 +43,7 @@ export function votesOf({
 
 function voteOf(
 	{ member, state }: Voter,
-	{ statuses, memberLists, metrics }: Pick<Facts, 'statuses' | 'memberLists' | 'metrics'>,
+	{ statuses, memberLists, metrics, health }: Pick<Facts, 'statuses' | 'memberLists' | 'metrics' | 'health'>,
 ): Vote['state'] {
 	// A member that lists only itself has a leader, but in a cluster of its own.
 	const lists = answersOf(memberLists);
@@ -61,5 +67,7 @@ function voteOf(
 	if (pages.length > 0) {
 		return isConnected ? 'votes' : 'down';
 	}
-	return state === 'silent' ? 'votes' : 'unknown';
+	// A health page that is well has read a key with quorum.
+	const page = findHealthReply({ health }, listedAs(member));
+	return state === 'silent' || (page && isAnswered(page) && page.answer.health?.ok) ? 'votes' : 'unknown';
 }

@@ -1,12 +1,12 @@
-import type { Run } from '../../app/diagnose.ts';
-import { findingsOf, type Report } from '../../engine/report.ts';
-import { findingKey } from '../../model/finding.ts';
+import type { Run } from '../../app/diagnosis.ts';
+import type { Collected } from '../../engine/collect.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
 import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
 import { knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
+import type { Poll } from './take-poll.ts';
 
 /** State that was not seen again for this long is old. */
 const liveMs = 10_000;
@@ -152,7 +152,7 @@ export class ClusterModel {
 		this.#cluster = cluster;
 		this.#knowledge = {
 			...this.#knowledge,
-			poll: poll && renamed(poll, cluster),
+			poll: poll && { ...poll, run: renamed(poll.run, cluster) },
 			diagnosis: diagnosis && renamed(diagnosis, cluster),
 		};
 		this.#publish({}, true);
@@ -199,46 +199,49 @@ export class ClusterModel {
 		const [{ keepPolling }] = await Promise.all([import('./polling.ts'), this.#restored]);
 		const listener = {
 			wantsEarly: () => !this.#knowledge.isLive,
-			onPoll: (run: Run) => this.#takePoll(cluster, run, signal),
+			onPoll: (polled: Collected, takenAt: number) => this.#takePoll(cluster, polled, takenAt, signal),
 			onProblem: (problem: string) => this.#publish({ problem, isLive: false, isConnecting: false }),
 		};
 		await keepPolling(this.#app, cluster, listener, signal);
 	}
 
-	async #takePoll(cluster: Cluster, run: Run, signal: AbortSignal): Promise<void> {
+	async #takePoll(cluster: Cluster, polled: Collected, takenAt: number, signal: AbortSignal): Promise<void> {
 		const before = this.#knowledge.poll;
-		const isSame = before !== undefined && situationOf(before.judged) === situationOf(run.report);
-		const poll = isSame ? refreshed(before, run) : await this.#place(cluster, run);
+		const judged = await this.#judgePoll(cluster, this.#knowledge, polled, takenAt, signal);
 		if (signal.aborted) {
 			return;
 		}
-		this.#markSeen('poll', run);
-		this.#publish({ poll, polledAt: Date.now(), isConnecting: false, problem: undefined });
-		if (!isSame) {
-			this.#storeRun('poll', poll);
+		const { run, judgedFacts } = judged;
+		// The run with the facts of the poll alone: those of the diagnosis are stored with it.
+		const own = { ...run, collected: judged.polled, report: { ...run.report, takenAt } };
+		this.#markSeen('poll', own);
+		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
+		if (judgedFacts !== before?.judgedFacts) {
+			this.#storeRun('poll', own);
 		}
 	}
 
-	/** Keeps the result of `place` unless a later poll has other findings. */
+	/** Keeps the result of `place` unless a later poll was judged again. */
 	async placePollAgain(place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
-		const { mergedFacts } = await loadDerivation();
-		const { poll, diagnosis } = this.#knowledge;
-		if (poll) {
-			const facts = mergedFacts(diagnosis?.collected.facts ?? {}, poll.collected.facts);
-			const placed = await place({ ...poll, collected: { ...poll.collected, facts } });
-			const latest = this.#knowledge.poll;
-			if (latest && situationOf(latest.judged) === situationOf(poll.judged)) {
-				this.#publish({ poll: refreshed(placed, latest) });
-			}
+		const [{ withNewerFacts }, { poll }] = [await import('./take-poll.ts'), this.#knowledge];
+		const placed = poll && (await place(poll.run));
+		const latest = this.#knowledge.poll;
+		if (placed && latest?.judgedFacts === poll.judgedFacts) {
+			this.#publish({ poll: { ...latest, run: withNewerFacts(placed, latest.run.collected) } });
 		}
 	}
 
-	/** The diagnosis knows more of the cluster than a poll, which helps to find its files. */
-	async #place(cluster: Cluster, run: Run): Promise<SessionRun> {
-		const [{ placeRun }, { mergedFacts }] = await Promise.all([import('./place-run.ts'), loadDerivation()]);
-		const facts = mergedFacts(this.#knowledge.diagnosis?.collected.facts ?? {}, run.collected.facts);
-		const placed = await placeRun(this.#app, cluster, { ...run, collected: { ...run.collected, facts } });
-		return { ...placed, collected: run.collected };
+	async #judgePoll(
+		cluster: Cluster,
+		earlier: Pick<Knowledge, 'diagnosis' | 'poll'>,
+		polled: Collected,
+		takenAt: number,
+		signal = new AbortController().signal,
+	): Promise<Poll> {
+		const [{ takePoll }, { placeRun }] = await Promise.all([import('./take-poll.ts'), import('./place-run.ts')]);
+		const about = { ...sourceOf(cluster), settings: readRunSettings().checks };
+		const place = (run: Run) => placeRun(this.#app, cluster, run);
+		return takePoll(earlier, polled, takenAt, { about, place, signal });
 	}
 
 	#markSeen(kind: RunKind, run: Run): void {
@@ -276,13 +279,15 @@ export class ClusterModel {
 		const [judge, { placeRun }] = await Promise.all([import('./restore.ts'), import('./place-run.ts')]);
 		const source = { ...sourceOf(cluster), skipVerify: diagnosed?.connection.skipVerify ?? false };
 		const diagnosis =
-			diagnosed && (await placeRun(this.#app, cluster, await judge.judgeStoredDiagnosis(cluster, diagnosed)));
-		const poll = polled && (await this.#place(cluster, await judge.judgeStoredPoll(cluster, polled)));
+			diagnosed &&
+			(await placeRun(this.#app, cluster, await judge.judgeStoredDiagnosis(this.#app, cluster, diagnosed)));
+		const isLater = polled && polled.takenAt >= (diagnosed?.takenAt ?? 0);
+		const poll = isLater && (await this.#judgePoll(cluster, { diagnosis, poll: undefined }, polled, polled.takenAt));
 		if (this.#cluster?.key !== cluster.key || targetOf(this.#cluster) !== targetOf(cluster)) {
 			return;
 		}
 		if (poll && !this.#knowledge.poll) {
-			this.#knowledge = { ...this.#knowledge, poll, polledAt: poll.report.takenAt };
+			this.#knowledge = { ...this.#knowledge, poll: { ...poll, seenAt: polled.takenAt } };
 		}
 		if (diagnosis && !this.#app.session.latest(cluster.key)) {
 			this.#restoredAt = diagnosis.report.takenAt;
@@ -305,9 +310,6 @@ export class ClusterModel {
 	#publish(change: Partial<Knowledge>, isForced = false): void {
 		this.#knowledge = { ...this.#knowledge, ...change };
 		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
-		if (state.diagnosis && hasLeader(state.diagnosis.report) && !hasLeader(state)) {
-			this.#knowledge = { ...this.#knowledge, leaderLostOf: state.diagnosis.report.takenAt };
-		}
 		const appearance = derivation?.appearanceOf(state) ?? '';
 		if (isForced || !derivation || appearance !== this.#appearance) {
 			this.#state = state;
@@ -322,30 +324,10 @@ async function openStore({ storageUri }: App, cluster: Cluster): Promise<Cluster
 	return new ClusterStore(storageUri.fsPath, cluster.key, targetOf(cluster) ?? '');
 }
 
-function hasLeader({ members }: Pick<Report, 'members'>): boolean {
-	return members.some(({ role }) => role === 'leader');
-}
-
 function keepsRuns(): boolean {
 	return (readRunSettings().keepRuns ?? 0) > 0;
 }
 
 function settingsOf({ access }: Cluster): string {
 	return access.kind === 'connection' ? JSON.stringify(access.saved) : '';
-}
-
-function situationOf(report: Report): string {
-	const members = report.members.map(({ id, role, reachable }) => [id, role, reachable]);
-	return JSON.stringify([
-		report.cluster.id,
-		members,
-		report.state,
-		report.kubernetes,
-		findingsOf(report).map(findingKey),
-	]);
-}
-
-/** Keeps the places of the findings, and the time since when they hold. */
-function refreshed(before: SessionRun, { collected, report: { members } }: Run): SessionRun {
-	return { ...before, collected, report: { ...before.report, members }, judged: { ...before.judged, members } };
 }

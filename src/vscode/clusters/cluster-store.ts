@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import { record } from '../../app/runs/record.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

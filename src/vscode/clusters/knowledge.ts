@@ -1,30 +1,26 @@
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
-import { soleClusterIdOf } from '../../model/members.ts';
+import { soleClusterIdOf, summarizeMembers } from '../../model/members.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterState } from './cluster.ts';
 import type { KnownMembers, RunKind } from './cluster-store.ts';
+import type { Poll } from './take-poll.ts';
 
 /** All that is known of a cluster. */
 export interface Knowledge extends Pick<
 	ClusterState,
 	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
 > {
-	/** The latest poll; its time is that of the first poll with the same findings. */
-	readonly poll: SessionRun | undefined;
-	readonly polledAt: number;
+	readonly poll: Poll | undefined;
 	/** The proved part of a diagnosis in progress. */
 	readonly early?: SessionRun | undefined;
 	readonly known: KnownMembers | undefined;
 	readonly isLive: boolean;
-	/** The time of a diagnosis whose leader a poll has not seen. */
-	readonly leaderLostOf?: number;
 }
 
 export const nothingKnown: Knowledge = {
 	diagnosis: undefined,
 	poll: undefined,
-	polledAt: 0,
 	known: undefined,
 	isLive: false,
 	isDiagnosing: false,
@@ -55,12 +51,12 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 
 /** Changes only if the members that responded agree on their cluster. A URL that was not asked may not work from here. */
 export function knownAfter(
-	{ report, collected }: Run,
+	{ collected }: Pick<Run, 'collected'>,
 	kind: RunKind,
 	before: KnownMembers | undefined,
 ): KnownMembers | undefined {
 	const clusterId = soleClusterIdOf(collected.facts.statuses ?? []);
-	const members = report.members
+	const members = summarizeMembers(collected.facts)
 		.filter(({ id, endpoint, asked }) => id && endpoint && asked)
 		.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
 	// The URLs that work on a node may not work from here, and the user can have named the nodes of another cluster.

@@ -1,4 +1,4 @@
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { openManifests, parseManifests, type FileSources } from '../files/manifests.ts';
 import type { SessionRun } from '../session.ts';

@@ -1,12 +1,11 @@
 import { setTimeout } from 'node:timers/promises';
-import type { Run } from '../../app/diagnose.ts';
-import { judgePoll } from '../../app/live/judge-poll.ts';
 import { messageOf } from '../../base/errors.ts';
 import type { Collected } from '../../engine/collect.ts';
+import { withoutSecrets } from '../../engine/redact.ts';
 import { failedReplies } from '../../model/reply.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
-import { sourceOf, type Cluster } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
 import { openPoller, type Poller } from './pollers.ts';
 
 /** With the default time limit of 5 s, a member that hangs is shown within 7 s. */
@@ -17,7 +16,8 @@ const longPauseMs = 30_000;
 export interface PollListener {
 	/** Whether a poll that has not ended is better than what is shown. */
 	wantsEarly(): boolean;
-	onPoll(poll: Run, signal: AbortSignal): Promise<void>;
+	/** Gets the facts without secrets, and the time at which the poll began. */
+	onPoll(polled: Collected, takenAt: number): Promise<void>;
 	onProblem(problem: string): void;
 }
 
@@ -37,7 +37,7 @@ export async function keepPolling(
 			if (!poller || signal.aborted) {
 				break;
 			}
-			const polled = await pollOnce(app, cluster, poller, listener, signal);
+			const polled = await pollOnce(app, poller, listener, signal);
 			isHopeless = polled !== undefined && isRejected(polled);
 			logged = undefined;
 		} catch (error) {
@@ -55,16 +55,15 @@ export async function keepPolling(
 
 async function pollOnce(
 	app: App,
-	cluster: Cluster,
 	poller: Poller,
 	listener: PollListener,
 	signal: AbortSignal,
 ): Promise<Collected | undefined> {
-	const { timeoutMs, checks: settings } = readRunSettings();
-	const about = { ...sourceOf(cluster), secrets: poller.secrets, settings, takenAt: Date.now() };
+	const { timeoutMs } = readRunSettings();
+	const takenAt = Date.now();
 	const report = async (collected: Collected) => {
 		signal.throwIfAborted();
-		await listener.onPoll(await judgePoll(collected, about, signal), signal);
+		await listener.onPoll(withoutSecrets(collected, poller.secrets), takenAt);
 	};
 	let early: Promise<void> | undefined;
 	const onMembers = (soFar: Collected) => {

@@ -1,8 +1,9 @@
-import { judgeLive, type Run } from '../../app/diagnose.ts';
-import { judgePoll } from '../../app/live/judge-poll.ts';
+import type { Run } from '../../app/diagnosis.ts';
+import { judgeLive } from '../../app/judge.ts';
 import type { CommandAccess } from '../../app/command-writer.ts';
 import type { Recording } from '../../report/recording.ts';
 import { resolvePaths } from '../connection/local-paths.ts';
+import { openManifests, type FileSources } from '../files/manifests.ts';
 import { readRunSettings } from '../settings.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -10,18 +11,16 @@ const never = new AbortController().signal;
 
 /** Judges a stored diagnosis with the present checks, settings and language. Connects to nothing. */
 export async function judgeStoredDiagnosis(
+	app: FileSources,
 	cluster: Cluster,
 	{ facts, gaps, takenAt, connection }: Recording,
 ): Promise<Run> {
 	const { checks: settings, timeoutMs, windowMs } = readRunSettings();
-	const options = { settings, timeoutMs, windowMs, deep: false, only: [], access: commandAccessOf(cluster) };
+	// The errors in these files are not recorded.
+	const { ownFiles } = await (await openManifests(app, cluster.key)).readForDiagnosis(never);
+	const options = { settings, timeoutMs, windowMs, deep: false, only: [], access: commandAccessOf(cluster), ownFiles };
 	const run = await judgeLive({ facts, gaps }, [], { ...connection, name: cluster.name }, options, takenAt, never);
 	return { ...run, earlier: (run.earlier ?? []).filter(({ report }) => report.takenAt < takenAt) };
-}
-
-export function judgeStoredPoll({ name }: Cluster, { facts, gaps, takenAt, connection }: Recording): Promise<Run> {
-	const about = { ...connection, name, secrets: [], settings: readRunSettings().checks, takenAt };
-	return judgePoll({ facts, gaps }, about, never);
 }
 
 function commandAccessOf({ access }: Cluster): CommandAccess {

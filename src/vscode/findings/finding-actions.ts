@@ -2,7 +2,6 @@ import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
-import { isUnconfirmed } from '../../report/unconfirmed-cause.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
@@ -36,7 +35,7 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 	const located = !isCause && about.location && !hostFilesOf(run.collected.facts).has(about.location.file);
 	const isLost =
 		isCause &&
-		!isUnconfirmed(about) &&
+		!about.isUnconfirmed &&
 		recoverable.has(about.cause) &&
 		(about.impact === 'outage' || findings.some(({ check }) => check === 'etcd/quorum-lost'));
 	return [

@@ -1,61 +1,25 @@
 import assert from 'node:assert/strict';
-import { judgeRun } from '../../../src/app/diagnose.ts';
-import { judgePoll } from '../../../src/app/live/judge-poll.ts';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
+import { pollChecks } from '../../../src/app/live/poll-checks.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { explain } from '../../../src/engine/explain.ts';
-import { checks } from '../../../src/etcd/checks/index.ts';
-import type { Facts } from '../../../src/model/facts.ts';
-import { identify } from '../../../src/model/members.ts';
 import { appearanceOf, clusterStateOf } from '../../../src/vscode/clusters/cluster-state.ts';
 import { knownAfter, nothingKnown, type Knowledge } from '../../../src/vscode/clusters/knowledge.ts';
 import { byUrgency, stateInWords } from '../../../src/vscode/clusters/state-words.ts';
 import { actionsOf } from '../../../src/vscode/findings/finding-actions.ts';
-import type { SessionRun } from '../../../src/vscode/session.ts';
 import { clusterId, each, endpoints, except, factsOf, ids, now, silent, statusOf } from '../../support/facts.ts';
 import { listingOf } from '../../support/kubernetes-facts.ts';
 import { staticPodOf } from '../../support/kubernetes-objects.ts';
+import { diagnosisOf, down, later, pagesOf, pollOf, well } from '../../support/polled-facts.ts';
+import { source, stateAfter, takePolls, withoutFiles } from '../../support/polls.ts';
 
-const source = { key: 'prod', name: 'prod', kind: 'connection', skipVerify: false } as const;
-const placed = { source, files: new Map(), titles: new Map() };
-const later = now + 120_000;
-
-function diagnosisOf(facts: Partial<Facts> = {}): SessionRun {
-	const collected = { facts: identify(factsOf(facts)), gaps: {} };
-	const run = judgeRun(
-		collected,
-		source,
-		{ settings: defaultSettings, only: checks.filter(({ isHygiene }) => !isHygiene).map(({ id }) => id) },
-		now,
-	);
-	return { ...run, ...placed, judged: run.report };
-}
-
-async function pollOf(changed: Partial<Facts> = {}): Promise<SessionRun> {
-	const { endpoints, statuses, memberLists, linearizableReads } = factsOf(changed);
-	const collected = { facts: identify({ endpoints, statuses, memberLists, linearizableReads }), gaps: {} };
-	const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
-	const run = await judgePoll(collected, about, new AbortController().signal);
-	return { ...run, ...placed, judged: run.report };
-}
-
-function down(...indexes: number[]): Partial<Facts> {
-	const { statuses, memberLists, linearizableReads } = factsOf();
-	const lose = (replies, lost = indexes) => lost.reduce((all, index) => except(all, index, silent(index)), replies);
-	return {
-		statuses: lose(statuses),
-		memberLists: lose(memberLists),
-		linearizableReads: lose(linearizableReads, indexes.length > 1 ? [0, 1, 2] : indexes),
-	};
-}
-
-const stateOf = (known: Partial<Knowledge>) =>
-	clusterStateOf({ ...nothingKnown, isLive: true, polledAt: later, ...known });
-const words = (known: Partial<Knowledge>) => stateInWords(stateOf(known), () => 'as of then');
+const stateOf = (known: Partial<Knowledge>) => clusterStateOf({ ...nothingKnown, isLive: true, ...known });
+const words = state => stateInWords(state, () => 'as of then');
 
 describe('The state of a cluster', () => {
 	it('has members and health from a poll alone, but no run that could read as "no problems"', async () => {
-		const { health, members, run } = stateOf({ poll: await pollOf() });
+		const { health, members, run } = await stateAfter(undefined, pollOf());
 		assert.deepEqual([health.level, health.short, members.length, run], ['healthy', '3/3 healthy', 3, undefined]);
 	});
 
@@ -63,24 +27,26 @@ describe('The state of a cluster', () => {
 		const old = { diagnosis: diagnosisOf(), isLive: false };
 		assert.equal(stateOf({ diagnosis: diagnosisOf() }).health.level, 'healthy');
 		assert.equal(stateOf(old).health.level, 'unknown');
-		assert.equal(words(old), '3/3 healthy, as of then');
-		assert.equal(stateOf({ ...old, poll: await pollOf(down(0, 1)) }).health.level, 'error');
+		assert.equal(words(stateOf(old)), '3/3 healthy, as of then');
+		assert.equal(stateOf({ ...old, poll: await takePolls(old.diagnosis, [pollOf(down(0, 1))]) }).health.level, 'error');
 	});
 
 	it('follows a later poll, and ignores an earlier one', async () => {
-		const known = { diagnosis: diagnosisOf(), poll: await pollOf(down(0, 1)) };
-		assert.equal(words(known), 'no quorum, 1/3 respond');
+		const state = await stateAfter(diagnosisOf(), pollOf(down(0, 1)));
+		assert.equal(words(state), 'no quorum, 1/3 respond');
 		assert.deepEqual(
-			stateOf(known).members.filter(({ role }) => role === 'leader'),
+			state.members.filter(({ role }) => role === 'leader'),
 			[],
 		);
-		assert.equal(words({ ...known, polledAt: now - 1 }), '3/3 healthy');
+		assert.equal(words(await stateAfter(diagnosisOf(), pollOf(down(0, 1), now - 1))), '3/3 healthy');
+		const poll = await takePolls(undefined, [pollOf(down(0, 1))]);
+		assert.equal(words(stateOf({ diagnosis: diagnosisOf(), poll })), '3/3 healthy');
 	});
 
-	it('keeps a finding that a poll cannot judge while a member stops and returns', async () => {
+	it('keeps a finding about the size while a member stops and returns', async () => {
 		const statuses = each(index => statusOf(index, { quotaBytes: 100_000_000, dbSizeBytes: 85_000_000 }));
 		const diagnosis = diagnosisOf({ ...down(2), statuses: except(statuses, 2, silent(2)) });
-		const { run, health } = stateOf({ diagnosis, poll: await pollOf() });
+		const { run, health } = await stateAfter(diagnosis, pollOf({ statuses }));
 		const found = findingsOf(run.report).map(({ check }) => check);
 		assert.ok(found.includes('etcd/quota-near-limit'));
 		assert.ok(!found.includes('etcd/member-unreachable'));
@@ -93,21 +59,17 @@ describe('The state of a cluster', () => {
 		const errors = [`memberID:${BigInt(`0x${ids[0]}`)} alarm:NOSPACE `];
 		const diagnosis = diagnosisOf({ statuses: each(index => statusOf(index, { ...full, errors })), alarms });
 		assert.equal(stateOf({ diagnosis }).health.short, 'writes fail');
-		const { run, health } = stateOf({ diagnosis, poll: await pollOf() });
+		const { run, health } = await stateAfter(diagnosis, pollOf({ statuses: each(index => statusOf(index, full)) }));
 		const found = new Set(findingsOf(run.report).map(({ check }) => check));
 		assert.deepEqual([health.level, found], ['warning', new Set(['etcd/quota-near-limit'])]);
 	});
 
 	it('is healthy again after an outage during which it was diagnosed', async () => {
 		const diagnosis = diagnosisOf({ ...down(0, 1), metrics: [0, 1, 2].map(index => silent(index)) });
-		const { run } = stateOf({ diagnosis, poll: await pollOf() });
-		const unknown = { kind: 'unknown', missing: [], reason: '' } as const;
-		const verdicts = diagnosis.report.verdicts.map(each =>
-			each.verdict.kind === 'failed' ? each : { ...each, verdict: unknown },
-		);
-		const blind = { ...diagnosis, report: { ...diagnosis.report, verdicts } };
+		const { run } = await stateAfter(diagnosis, pollOf());
 		assert.deepEqual(findingsOf(run.report), []);
-		assert.equal(stateOf({ diagnosis: blind, poll: await pollOf() }).health.level, 'healthy');
+		const blind = { ...diagnosis, collected: { facts: pollOf(down(0, 1), now), gaps: {} } };
+		assert.equal((await stateAfter(blind, pollOf())).health.level, 'healthy');
 	});
 
 	it('offers no recovery for a cause that only a poll has found', async () => {
@@ -117,20 +79,20 @@ describe('The state of a cluster', () => {
 				'quorum.recoverCluster',
 			),
 		);
-		assert.ok(!commandsOf(stateOf({ poll: await pollOf(down(0, 1)) })).includes('quorum.recoverCluster'));
+		assert.ok(!commandsOf(await stateAfter(undefined, pollOf(down(0, 1)))).includes('quorum.recoverCluster'));
 	});
 
 	it('does not show the diagnosis of another cluster at the same address', async () => {
-		const poll = await pollOf({ statuses: each(index => statusOf(index, { clusterId: 'abc' })) });
-		const { id, diagnosis } = stateOf({ diagnosis: diagnosisOf(), poll });
+		const poll = pollOf({ statuses: each(index => statusOf(index, { clusterId: 'abc' })) });
+		const { id, diagnosis } = await stateAfter(diagnosisOf(), poll);
 		assert.deepEqual([id, diagnosis], ['abc', undefined]);
 	});
 
 	it('is not green if another cluster has taken over the address', async () => {
-		const poll = await pollOf();
-		const known = knownAfter(poll, 'poll', { clusterId: 'abc', members: [] });
-		assert.equal(knownAfter(poll, 'poll', known).formerId, 'abc');
-		assert.equal(knownAfter(poll, 'diagnosis', known).formerId, undefined);
+		const poll = await takePolls(undefined, [pollOf()]);
+		const known = knownAfter(poll.run, 'poll', { clusterId: 'abc', members: [] });
+		assert.equal(knownAfter(poll.run, 'poll', known).formerId, 'abc');
+		assert.equal(knownAfter(poll.run, 'diagnosis', known).formerId, undefined);
 		const state = stateOf({ poll, known });
 		assert.deepEqual(
 			[state.health.level, stateInWords(state, String)],
@@ -140,10 +102,12 @@ describe('The state of a cluster', () => {
 
 	it('remembers no member that was not queried', async () => {
 		const { statuses, linearizableReads } = factsOf();
-		const poll = await pollOf({ statuses: statuses.slice(0, 1), linearizableReads: linearizableReads.slice(0, 1) });
-		assert.equal(poll.report.members.length, 3);
+		const poll = await takePolls(undefined, [
+			pollOf({ statuses: statuses.slice(0, 1), linearizableReads: linearizableReads.slice(0, 1) }),
+		]);
+		assert.equal(poll.run.report.members.length, 3);
 		assert.deepEqual(
-			knownAfter(poll, 'poll', undefined).members.map(({ id }) => id),
+			knownAfter(poll.run, 'poll', undefined).members.map(({ id }) => id),
 			ids.slice(0, 1),
 		);
 	});
@@ -153,24 +117,28 @@ describe('The state of a cluster', () => {
 			clusterId,
 			members: ids.map((id, index) => ({ id, name: `cp-${index}`, endpoint: endpoints[index] })),
 		};
-		const { id, members, health } = stateOf({ poll: await pollOf(down(0, 1, 2)), known });
+		const { id, members, health } = stateOf({ poll: await takePolls(undefined, [pollOf(down(0, 1, 2))]), known });
 		assert.deepEqual([id, members.map(({ name }) => name)], [clusterId, ['cp-0', 'cp-1', 'cp-2']]);
 		assert.deepEqual([health.level, health.short], ['error', 'no member responds']);
 	});
 
 	it('is not green for a context without access to etcd if an etcd pod is not ready', async () => {
-		const pollWith = async (Ready: string): Promise<SessionRun> => {
-			const ok = { ok: true, checks: [] };
+		const pollWith = (Ready: string, at = later) => {
 			const pods = ['True', 'True', Ready].map((Ready, index) =>
 				staticPodOf('etcd', `cp-${index}`, { states: { Ready } }),
 			);
-			const facts = { apiServerHealth: { livez: ok, readyz: ok }, pods: listingOf(...pods) };
-			const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
-			const run = await judgePoll({ facts, gaps: {} }, about, new AbortController().signal);
-			return { ...run, ...placed, judged: run.report };
+			return { now: at, apiServerHealth: factsOf().apiServerHealth, pods: listingOf(...pods) };
 		};
-		const [healthy, lost] = await Promise.all([pollWith('True'), pollWith('False')]);
-		const { health } = stateOf({ diagnosis: healthy, poll: lost });
+		const diagnosisWith = (Ready: string) =>
+			withoutFiles(
+				judgeRun(
+					{ facts: pollWith(Ready, now), gaps: {} },
+					source,
+					{ settings: defaultSettings, only: pollChecks },
+					now,
+				),
+			);
+		const { health } = await stateAfter(diagnosisWith('True'), pollWith('False'));
 		assert.deepEqual(
 			[health.level, health.short, health.sentence],
 			[
@@ -179,52 +147,36 @@ describe('The state of a cluster', () => {
 				'The API server works, but 2 of 3 etcd pods are ready. Error: Pod/kube-system/etcd-cp-2 is not ready.',
 			],
 		);
-		assert.equal(stateOf({ diagnosis: lost, poll: healthy }).health.short, 'API server ready');
+		assert.equal((await stateAfter(diagnosisWith('False'), pollWith('True'))).health.short, 'API server ready');
 	});
 
 	describe('with health pages only', () => {
-		async function pollWith(page): Promise<SessionRun> {
-			const health = endpoints.map(endpoint => ({ endpoint, ...page }));
-			const about = { ...source, secrets: [], settings: defaultSettings, takenAt: later };
-			const run = await judgePoll(
-				{ facts: { health, apiServerHealth: factsOf().apiServerHealth }, gaps: {} },
-				about,
-				new AbortController().signal,
-			);
-			return { ...run, ...placed, judged: run.report };
-		}
 		const hasLeader = ({ members }) => members.some(({ role }) => role === 'leader');
 
 		it('does not name the old leader again after an outage', async () => {
-			const known = {
-				diagnosis: diagnosisOf(),
-				poll: await pollWith({ answer: { health: { ok: true, reason: '' } } }),
-			};
-			assert.ok(hasLeader(stateOf(known)));
-			const after = stateOf({ ...known, leaderLostOf: now });
+			assert.ok(hasLeader(await stateAfter(diagnosisOf(), pagesOf(well))));
+			const outage = pagesOf([silent(0, 'deadline', ''), well, well], later - 2000);
+			const after = await stateAfter(diagnosisOf(), outage, pagesOf(well));
 			assert.deepEqual([hasLeader(after), after.health.short], [false, '3/3 healthy']);
 		});
 
 		it('does not call members healthy whose pages did not arrive in time', async () => {
-			const poll = await pollWith({ silence: { stage: 'etcd', message: '', cause: 'omitted' } });
-			const state = stateOf({ diagnosis: diagnosisOf(), poll, polledAt: now + 1000 });
+			const poll = pagesOf({ silence: { stage: 'etcd', message: '', cause: 'omitted' } }, now + 1000);
+			const state = await stateAfter(diagnosisOf(), poll);
 			assert.deepEqual([hasLeader(state), state.health.level], [false, 'unknown']);
 		});
 
 		it('keeps the finding of a member whose health page worked while its client port did not', async () => {
-			const poll = await pollWith({ answer: { health: { ok: true, reason: '' } } });
-			const { health, shown } = stateOf({
-				diagnosis: diagnosisOf({ ...down(2), health: poll.collected.facts.health }),
-				poll,
-			});
+			const poll = pagesOf(well);
+			const { health, shown } = await stateAfter(diagnosisOf({ ...down(2), health: poll.health }), poll);
 			assert.equal(health.short, '2/3 healthy');
 			assert.ok(findingsOf(shown.report).some(({ check }) => check === 'etcd/member-unreachable'));
 		});
 
 		for (const alarm of ['NOSPACE', 'CORRUPT']) {
 			it(`does not take the alarm ${alarm} as a sign of health or of working reads`, async () => {
-				const poll = await pollWith({ answer: { health: { ok: false, reason: `ALARM ${alarm}` } } });
-				const { health, shown } = stateOf({ diagnosis: diagnosisOf(), poll });
+				const poll = pagesOf({ answer: { health: { ok: false, reason: `ALARM ${alarm}` } } });
+				const { health, shown } = await stateAfter(diagnosisOf(), poll);
 				assert.deepEqual([shown.report.state.healthy, shown.report.state.reads], [0, 'unknown']);
 				assert.equal(health.level, 'error');
 				assert.match(
@@ -235,12 +187,12 @@ describe('The state of a cluster', () => {
 		}
 
 		it('keeps what a diagnosis saw during the same alarm', async () => {
-			const poll = await pollWith({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
+			const poll = pagesOf({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
 			const diagnosis = diagnosisOf({
 				alarms: each(() => [{ memberId: ids[0], alarm: 'NOSPACE' }]),
-				health: poll.collected.facts.health,
+				health: poll.health,
 			});
-			const { shown } = stateOf({ diagnosis, poll });
+			const { shown } = await stateAfter(diagnosis, poll);
 			assert.deepEqual(
 				[shown.report.takenAt, shown.report.state.reads, shown.report.state.writes],
 				[now, 'work', 'fail'],
@@ -248,8 +200,8 @@ describe('The state of a cluster', () => {
 		});
 
 		it('names a new alarm', async () => {
-			const poll = await pollWith({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
-			const { health, shown } = stateOf({ diagnosis: diagnosisOf(), poll });
+			const poll = pagesOf({ answer: { health: { ok: false, reason: 'ALARM NOSPACE' } } });
+			const { health, shown } = await stateAfter(diagnosisOf(), poll);
 			assert.equal(health.short, 'writes fail');
 			assert.match(findingsOf(shown.report)[0].message, /NOSPACE/);
 		});
@@ -258,23 +210,22 @@ describe('The state of a cluster', () => {
 	it('keeps the cause from the nodes while a poll sees the same outage from outside', async () => {
 		const seen = diagnosisOf(down(2));
 		const diagnosis = { ...seen, collected: { ...seen.collected, facts: { ...seen.collected.facts, hosts: [] } } };
-		const lost = await pollOf(down(0, 1, 2));
-		const since = (poll, takenAt) => ({ ...poll, report: { ...poll.report, takenAt } });
-		assert.equal(stateOf({ diagnosis, poll: since(lost, now - 1000) }).shown.report, diagnosis.report);
-		assert.equal(stateOf({ diagnosis, poll: lost }).members.filter(({ reachable }) => reachable).length, 0);
-		assert.equal(stateOf({ diagnosis, poll: since(await pollOf(), now + 1000) }).health.short, '3/3 healthy');
+		const lostAt = at => pollOf(down(0, 1, 2), at);
+		assert.deepEqual((await stateAfter(diagnosis, lostAt(now - 1000), lostAt(later))).shown.report, diagnosis.report);
+		assert.equal((await stateAfter(diagnosis, lostAt(later))).members.filter(({ reachable }) => reachable).length, 0);
+		assert.equal((await stateAfter(diagnosis, pollOf({}, now + 1000))).health.short, '3/3 healthy');
 		assert.equal(knownAfter(diagnosis, 'diagnosis', undefined), undefined);
 	});
 
 	it('looks the same after a poll without news', async () => {
-		const poll = await pollOf();
-		assert.equal(appearanceOf(stateOf({ poll })), appearanceOf(stateOf({ poll, polledAt: later + 2000 })));
-		assert.notEqual(appearanceOf(stateOf({ poll })), appearanceOf(stateOf({ poll: await pollOf(down(2)) })));
+		const first = appearanceOf(await stateAfter(undefined, pollOf()));
+		assert.equal(appearanceOf(await stateAfter(undefined, pollOf(), pollOf({}, later + 2000))), first);
+		assert.notEqual(appearanceOf(await stateAfter(undefined, pollOf(), pollOf(down(2), later + 2000))), first);
 	});
 
 	it('puts a live outage first in the status bar, and the sample last', async () => {
-		const lost = stateOf({ poll: await pollOf(down(0, 1)) });
-		const healthy = stateOf({ poll: await pollOf() });
+		const lost = await stateAfter(undefined, pollOf(down(0, 1)));
+		const healthy = await stateAfter(undefined, pollOf());
 		const sample = stateOf({ diagnosis: { ...diagnosisOf(down(0, 1)), source: { ...source, kind: 'recording' } } });
 		assert.deepEqual([sample, healthy, lost].sort(byUrgency), [lost, healthy, sample]);
 	});

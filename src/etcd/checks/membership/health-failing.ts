@@ -2,7 +2,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import type { Facts, From, Health } from '../../../model/facts.ts';
 import { hasLeader } from '../../analysis/leadership.ts';
-import { answered, answersOf, isAnswered, labelOf, subjectOf } from '../../../model/reply.ts';
+import { answered, answersOf, isAnswered, isOmitted, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
 /** Probes and load balancers use these endpoints: a member that fails one is restarted or gets no more requests. */
@@ -52,7 +52,7 @@ function failingPages({ health, livez, readyz }: Health): { readonly name: strin
 
 /** Whether other checks report every reason: an alarm, a missing leader, or a read that also failed for us. */
 function isReportedElsewhere(reason: string, from: From, facts: ReadFacts): boolean {
-	if (facts.statuses.length === 0) {
+	if (facts.statuses.every(isOmitted)) {
 		// Those checks need the status.
 		return false;
 	}

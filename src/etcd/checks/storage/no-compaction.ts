@@ -6,6 +6,7 @@ import type { Facts } from '../../../model/facts.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { answered, answersOf, memberNames } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { findDiagnosedSample } from '../../../model/series.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
 
 /** Without compaction, the database only grows. In Kubernetes, the API server compacts every five minutes. Elsewhere, compaction must be configured. */
@@ -17,6 +18,7 @@ export default check({
 	severity: 'info',
 	needs: ['now', 'statuses', 'metrics'],
 	helps: ['hashes', 'manifests'],
+	uses: ['series'],
 	params: {
 		historyRevisions: {
 			default: 100_000,
@@ -32,7 +34,9 @@ export default check({
 		},
 	},
 	*run(facts, { historyRevisions, kubernetesMinutes }) {
-		const members = yield* answered(ofCluster(facts.statuses, facts.statuses), 'statuses');
+		// A poll sees newer revisions, but not the compactions since the metrics were read.
+		const statuses = findDiagnosedSample(facts)?.statuses ?? facts.statuses;
+		const members = yield* answered(ofCluster(statuses, statuses), 'statuses');
 		const compacted = compactRevisionOf(facts);
 		if (compacted === undefined) {
 			yield { unknown: t('Neither the metrics nor a hash show the last compaction.'), missing: ['metrics', 'hashes'] };

@@ -1,4 +1,5 @@
 import { t } from '../../../base/localize.ts';
+import { findNewestTime } from '../../../model/series.ts';
 import { isStarting } from '../../analysis/backends.ts';
 import { check } from '../../../engine/check.ts';
 import { componentOf, containerStatusesOf, hasDroppedOut } from '../../analysis/pods.ts';
@@ -13,7 +14,9 @@ export default check({
 	severity: 'warning',
 	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
-	*run({ pods, now }) {
+	uses: ['series'],
+	*run(facts) {
+		const [{ pods }, now] = [facts, findNewestTime(facts)];
 		for (const pod of (yield* seenPods(pods.objects)).filter(hasDroppedOut)) {
 			const component = componentOf(pod) ?? '';
 			const reason = containerStatusesOf(pod).find(({ waiting }) => waiting)?.waiting?.reason;
