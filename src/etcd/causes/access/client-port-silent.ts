@@ -6,11 +6,12 @@ import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../../analysis/quorum.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import type { Facts } from '../../../model/facts.ts';
-import { answersOf, failedReplies } from '../../../model/reply.ts';
+import { answersOf, failedReplies, type FailedReply } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { manual } from '../../../model/action.ts';
+import { manual, type ManualStep } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { giveCpu } from '../../steps/slowness-steps.ts';
+import type { Explanation } from '../../../model/cause.ts';
 
 /** The process runs, but clients cannot use it. It still votes if its peers receive data from it. */
 export default manualCause({
@@ -38,34 +39,10 @@ export default manualCause({
 					explains: findingsAbout(findings, [reply]),
 				};
 			} else if (isVoting || peer?.answer.status !== undefined) {
-				const isClosed = isPortClosed(reply);
 				yield {
-					because: isVoting
-						? isClosed
-							? t('nothing listens at the client URL of {0}, although the member runs', name)
-							: t('the client port of {0} does not respond, although the member runs', name)
-						: t('{0} has started, but has not joined the cluster', name),
-					evidence: [
-						`${name}: ${reply.silence.message}`,
-						isVoting ? t('Its peers receive data from it.') : t('Its peer port {0} responds.', peer?.endpoint ?? ''),
-					],
-					action: [
-						manual(
-							isVoting
-								? isClosed
-									? t('Compare {0} with the `--listen-client-urls` of this member.', reply.endpoint)
-									: t(
-											'Check the firewall in front of {0}, and the number of open files and connections of etcd (`ls /proc/PID/fd | wc -l`). If it has reached its limit, raise the limit and restart it. Otherwise, check whether the process is short of CPU (`vmstat 1`).',
-											reply.endpoint,
-										)
-								: usesPeerTls({ peerConnections })
-									? t('The end of its log shows what it waits for. Check the peer ports and peer certificates.')
-									: t('The end of its log shows what it waits for. Check the peer ports.'),
-							{ members: [stepMember(reply)], effect: isVoting ? 'interrupts' : 'restores' },
-						),
-					],
-					// Clients leave a closed port at once, but wait at one that hangs.
-					impact: !isVoting ? 'redundancy' : reply.silence.stage === 'deadline' ? 'workloads' : 'load',
+					...(isVoting
+						? explainVoter(reply)
+						: explainNotJoined(reply, peer?.endpoint ?? '', usesPeerTls({ peerConnections }))),
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};
@@ -73,6 +50,41 @@ export default manualCause({
 		}
 	},
 });
+
+type Explained = Pick<Explanation<ManualStep>, 'because' | 'evidence' | 'action' | 'impact'>;
+
+function explainVoter(reply: FailedReply): Explained {
+	const name = nameOf(reply);
+	const isClosed = isPortClosed(reply);
+	const advice = isClosed
+		? t('Compare {0} with the `--listen-client-urls` of this member.', reply.endpoint)
+		: t(
+				'Check the firewall in front of {0}, and the number of open files and connections of etcd (`ls /proc/PID/fd | wc -l`). If it has reached its limit, raise the limit and restart it. Otherwise, check whether the process is short of CPU (`vmstat 1`).',
+				reply.endpoint,
+			);
+	return {
+		because: isClosed
+			? t('nothing listens at the client URL of {0}, although the member runs', name)
+			: t('the client port of {0} does not respond, although the member runs', name),
+		evidence: [`${name}: ${reply.silence.message}`, t('Its peers receive data from it.')],
+		action: [manual(advice, { members: [stepMember(reply)], effect: 'interrupts' })],
+		// Clients leave a closed port at once, but wait at one that hangs.
+		impact: reply.silence.stage === 'deadline' ? 'workloads' : 'load',
+	};
+}
+
+function explainNotJoined(reply: FailedReply, peerUrl: string, hasPeerTls: boolean): Explained {
+	const name = nameOf(reply);
+	const advice = hasPeerTls
+		? t('The end of its log shows what it waits for. Check the peer ports and peer certificates.')
+		: t('The end of its log shows what it waits for. Check the peer ports.');
+	return {
+		because: t('{0} has started, but has not joined the cluster', name),
+		evidence: [`${name}: ${reply.silence.message}`, t('Its peer port {0} responds.', peerUrl)],
+		action: [manual(advice, { members: [stepMember(reply)], effect: 'restores' })],
+		impact: 'redundancy',
+	};
+}
 
 /** Whether another member received data from this one in the window. */
 function hasSentTo(id: string | undefined, metrics: Facts['metrics']): boolean {
