@@ -47,8 +47,7 @@ function fieldCompletions(source: SourceFile, offset: number, targets: Targets):
 }
 
 function itemsAt(cursor: Cursor, around: Surroundings): Completions | undefined {
-	const { site, role, range } = cursor;
-	const { document, path } = site;
+	const { role, range } = cursor;
 	const flags =
 		words(cursor, around) ??
 		listedFlags(cursor, around) ??
@@ -60,6 +59,13 @@ function itemsAt(cursor: Cursor, around: Surroundings): Completions | undefined 
 	if (versions) {
 		return { range, items: versions };
 	}
+	return completeStructure(cursor, around);
+}
+
+/** The fields of the document, and the arguments of its components. */
+function completeStructure(cursor: Cursor, around: Surroundings): Completions | undefined {
+	const { site, role, range } = cursor;
+	const { document, path } = site;
 	const component = componentAt(role === 'key' ? path : path.slice(0, -2));
 	const shape = shapeAt(shapeOfDocument(document), path);
 	if (

@@ -44,9 +44,8 @@ export function configDocumentOf(
 	root: YamlValue,
 	{ bundle, folder, errors, part, isOursByText, isInInvalid }: Standing,
 ): ConfigDocument {
-	const written = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
 	const name = root.get('kind')?.text() ?? '';
-	const apiVersion = findMeantApi(written, name) ?? written;
+	const apiVersion = readApiVersion(root, name);
 	const document = (kind: string, node: ConfigNode): ConfigDocument => ({
 		id,
 		kind,
@@ -75,6 +74,12 @@ export function configDocumentOf(
 	}
 	const isJudged = !kind.startsWith('other/') || apiVersion === '' || part !== undefined;
 	return document(kind, isJudged ? configNodeOf(root.source, root.node) : { kind: 'map', entries: [] });
+}
+
+/** The API version that is meant, also if it is misspelled. */
+function readApiVersion(root: YamlValue, kindName: string): string {
+	const written = root.get('apiVersion')?.text() ?? misspeltVersion(root) ?? '';
+	return findMeantApi(written, kindName) ?? written;
 }
 
 /** Both use the same format in different folders; some settings exist only in one of them. */

@@ -49,13 +49,7 @@ export function* parseYamlInSteps(
 		return part;
 	};
 	// The library composes a document in one step, so the items of the top-level lists are composed apart.
-	const root = tokens.find(token => token.type === 'document')?.value;
-	const lists = new Map<number | undefined, CST.BlockSequence>();
-	for (const { value } of root?.type === 'block-map' ? root.items : []) {
-		if (value?.type === 'block-seq') {
-			lists.set(value.offset, { ...value, items: value.items.splice(1) });
-		}
-	}
+	const lists = detachListItems(tokens);
 	const document = compose(tokens);
 	if (!document) {
 		return undefined;
@@ -79,6 +73,18 @@ export function* parseYamlInSteps(
 	document.errors.sort((a, b) => a.pos[0] - b.pos[0]);
 	checkAliases(text, [document]);
 	return document;
+}
+
+/** Leaves only the first item in each top-level list. Returns the others, by the offset of their list. */
+function detachListItems(tokens: readonly CST.Token[]): Map<number | undefined, CST.BlockSequence> {
+	const root = tokens.find(token => token.type === 'document')?.value;
+	const lists = new Map<number | undefined, CST.BlockSequence>();
+	for (const { value } of root?.type === 'block-map' ? root.items : []) {
+		if (value?.type === 'block-seq') {
+			lists.set(value.offset, { ...value, items: value.items.splice(1) });
+		}
+	}
+	return lists;
 }
 
 function* tokensOf(text: string): Generator<void, CST.Token[]> {

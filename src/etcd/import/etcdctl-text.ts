@@ -80,6 +80,11 @@ function simpleRow(line: string): Row[] {
 		const url = /https?:[^\s\],]+/.exec(text)?.[0] ?? id;
 		return [{ endpoint: url, health: String(isHealthy), took: '0s', error: isHealthy ? '' : `${result}: ${text}` }];
 	}
+	return readCommaRow(line);
+}
+
+/** A line of `endpoint hashkv`, `member list` or `endpoint status`. */
+function readCommaRow(line: string): Row[] {
 	const cells = line.split(/, ?/);
 	if (/^\S+:\d+, \d+, \d+$/.test(line)) {
 		return [named('endpoint,hash,hash revision', cells)];

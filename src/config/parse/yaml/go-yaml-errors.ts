@@ -65,9 +65,15 @@ function errorOfPair({ key, value }: Pair, isInFlow: boolean, text: string, anch
 		const isValid = isMap(merged) || (isSeq(value) && value.items.every(item => isMap(anchors.follow(item))));
 		return isValid || merged === undefined ? undefined : errorAt(start, t('the value of "<<" must be a map.'), 2);
 	}
-	if (!isInFlow || !isNode(value) || !value.range) {
+	return isInFlow && isNode(value) ? findFlowError(key, value, text) : undefined;
+}
+
+/** For a pair in brackets. */
+function findFlowError(key: Node, value: Node, text: string): SyntaxError | undefined {
+	if (!key.range || !value.range) {
 		return undefined;
 	}
+	const [start, end] = key.range;
 	const beforeValue = text.slice(start, value.range[0]);
 	if (isScalar(key) && key.type === 'PLAIN' && beforeValue.endsWith(':') && isCollection(value)) {
 		return errorAt(end, t('a space is missing after the colon.'));

@@ -25,14 +25,8 @@ export function spansOf(text: string): Span[] {
 	/** The unquoted text that the next line can continue. */
 	let plain: { start: number; end: number } | undefined;
 	for (let at = 0; at < text.length; at = endOfLine(text, at) + 1) {
-		head.lastIndex = at;
-		const [whole = '', lead = '', key] = head.exec(text) ?? [];
-		const start = at + whole.length;
-		const rest = text.slice(start, endOfLine(text, start));
-		const column = lead.search(/\S|$/);
-		const [first] = rest.trim();
-		const isBlock = first !== '#' && blockHeader.test(rest) && (key === undefined || /^[|>]/.test(rest));
-		if (plain && key === undefined && !isBlock && first !== '#' && (column > indent || (whole + rest).trim() === '')) {
+		const { start, rest, column, first, isBlock, hasKey, isEmpty, ownIndent } = readLine(text, at);
+		if (plain && !hasKey && !isBlock && first !== '#' && (column > indent || isEmpty)) {
 			plain.end = start + rest.length + 1;
 			continue;
 		}
@@ -40,8 +34,7 @@ export function spansOf(text: string): Span[] {
 			plain.end = at + column;
 			plain = undefined;
 		}
-		const dash = lead.trimEnd().length - 1;
-		indent = key !== undefined ? lead.length : dash >= 0 ? dash : indent;
+		indent = ownIndent ?? indent;
 		if (first === undefined || first === '#' || /^---(?:\s|$)/.test(rest)) {
 			continue;
 		}
@@ -51,11 +44,7 @@ export function spansOf(text: string): Span[] {
 			spans.push({ kind: 'block', start, end: at, indent: parent, isClosed: true });
 		} else if ('"\'[{'.includes(first)) {
 			const kind = '[{'.includes(first) ? 'flow' : 'quoted';
-			const end = unclosed.has(kind)
-				? undefined
-				: kind === 'flow'
-					? readFlow(text, start).end
-					: endOfQuoted(text, start);
+			const end = unclosed.has(kind) ? undefined : findClosing(text, start, kind);
 			at = end ?? start + rest.length;
 			spans.push({ kind, start, end: at, indent, isClosed: end !== undefined });
 			if (end === undefined) {
@@ -68,6 +57,46 @@ export function spansOf(text: string): Span[] {
 		}
 	}
 	return spans;
+}
+
+interface Line {
+	/** Offset of `rest`, the text after dashes, key, anchor and tag. */
+	readonly start: number;
+	readonly rest: string;
+	/** The first character of `rest` that is not white space. */
+	readonly first: string | undefined;
+	readonly column: number;
+	/** Column of its key, or else of its last dash. */
+	readonly ownIndent: number | undefined;
+	readonly hasKey: boolean;
+	readonly isBlock: boolean;
+	readonly isEmpty: boolean;
+}
+
+function readLine(text: string, at: number): Line {
+	head.lastIndex = at;
+	const [whole = '', lead = '', key] = head.exec(text) ?? [];
+	const start = at + whole.length;
+	const rest = text.slice(start, endOfLine(text, start));
+	const [first] = rest.trim();
+	const hasKey = key !== undefined;
+	const dash = lead.trimEnd().length - 1;
+	const dashIndent = dash >= 0 ? dash : undefined;
+	return {
+		start,
+		rest,
+		first,
+		column: lead.search(/\S|$/),
+		ownIndent: hasKey ? lead.length : dashIndent,
+		hasKey,
+		isBlock: first !== '#' && blockHeader.test(rest) && (!hasKey || /^[|>]/.test(rest)),
+		isEmpty: first === undefined && whole.trim() === '',
+	};
+}
+
+/** The offset after the closing bracket or quote. */
+function findClosing(text: string, start: number, kind: 'flow' | 'quoted'): number | undefined {
+	return kind === 'flow' ? readFlow(text, start).end : endOfQuoted(text, start);
 }
 
 /** The offset of a quote, and the one after its closing quote. */

@@ -56,17 +56,12 @@ export function flagFix(
 		return undefined;
 	}
 	const document = process.root.document.id;
-	const { nameSite, namePart, site, text } = setting;
+	const { nameSite, namePart, site } = setting;
 	const own = nameSite.occurrence === undefined ? {} : { occurrence: nameSite.occurrence };
 	const written = setting.isVariable ? variableOf(flag) : flag;
 	if (setting.isWord) {
-		const dashes = /^-*/.exec(setting.written)?.[0] ?? '--';
-		if (setting.isInScript || text === undefined || (setting.isApart && value !== undefined)) {
-			return undefined;
-		}
-		const adding = setting.flag.at(-1) === setting.written.at(-1) ? '' : (/[+-]$/.exec(setting.written)?.[0] ?? '');
-		const word = setting.isApart ? `${dashes}${flag}` : `${dashes}${flag}${adding}=${value ?? text}`;
-		return { title, edits: [{ document, kind: 'set', path: site.path, value: word }] };
+		const word = rewriteWord(setting, flag, value);
+		return word === undefined ? undefined : { title, edits: [{ document, kind: 'set', path: site.path, value: word }] };
 	}
 	const name =
 		namePart === 'key'
@@ -81,6 +76,17 @@ export function flagFix(
 			...(value === undefined || !hasValue ? [] : [{ document, kind: 'set' as const, path: site.path, value }]),
 		],
 	};
+}
+
+/** The new item of a list of arguments; undefined if the change does not fit into this one item. */
+function rewriteWord(setting: Setting, flag: string, value: string | undefined): string | undefined {
+	const { text } = setting;
+	const dashes = /^-*/.exec(setting.written)?.[0] ?? '--';
+	if (setting.isInScript || text === undefined || (setting.isApart && value !== undefined)) {
+		return undefined;
+	}
+	const adding = setting.flag.at(-1) === setting.written.at(-1) ? '' : (/[+-]$/.exec(setting.written)?.[0] ?? '');
+	return setting.isApart ? `${dashes}${flag}` : `${dashes}${flag}${adding}=${value ?? text}`;
 }
 
 /** `ETCD_QUOTA_BACKEND_BYTES` for `quota-backend-bytes`. */
