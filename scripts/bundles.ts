@@ -6,8 +6,9 @@ import protobuf from 'protobufjs';
 import { nodeBuiltins } from './node-builtins.ts';
 
 /**
- * The bundles. The extension has lazy chunks for a fast start. The command line has one file for `diagnose` and one for
- * everything else, started by a small script that uses cached compiled code, because loading a dozen chunks is slower.
+ * The bundles. The extension has lazy chunks for a fast start. The command line has one bundle for `diagnose` and one for
+ * everything else, started by a small script that uses cached compiled code. `diagnose` has the code for endpoints in one
+ * chunk, and loads other chunks for other sources.
  * Large libraries have files of their own, which both load on first use.
  */
 export const entries = {
@@ -69,10 +70,10 @@ const apart: Plugin = {
 };
 
 /**
- * Puts all code that activation needs into one chunk instead of about fifty, each of which costs a round trip to the module
- * loader of VS Code. esbuild groups modules by the entry points that reach them, so each dynamic import also imports the entry.
+ * Puts all code that the start needs into one chunk instead of about fifty, each of which costs a round trip to the module
+ * loader. esbuild groups modules by the entry points that reach them, so each dynamic import also imports the entry.
  */
-const oneStartupChunk: Plugin = {
+const oneStartupChunk = (entry: string): Plugin => ({
 	name: 'one-startup-chunk',
 	setup(build) {
 		build.onResolve({ filter: /^\..*\.ts$/, namespace: 'file' }, ({ path, kind, resolveDir }) =>
@@ -81,10 +82,10 @@ const oneStartupChunk: Plugin = {
 		build.onLoad({ filter: /.*/, namespace: 'lazy' }, async ({ path }) => {
 			const names = /^export default |\bdefault }/m.test(await readFile(path, 'utf8')) ? ['*', '{ default }'] : ['*'];
 			const exports = names.map(each => `export ${each} from ${JSON.stringify(`./${path}`)};`);
-			return { contents: [`import './${entries.extension}';`, ...exports].join('\n'), resolveDir: resolve('.') };
+			return { contents: [`import './${entry}';`, ...exports].join('\n'), resolveDir: resolve('.') };
 		});
 	},
-};
+});
 
 /** Chooses among the files that libraries publish. Their code is bundled as it is. */
 export const libraries: Plugin = {
@@ -114,7 +115,12 @@ const constants = {
 };
 
 export function bundleOptions(name: keyof typeof entries): BuildOptions & { metafile: true } {
-	return { ...common(name), ...(name === 'web' && forBrowser), ...(/^(cli|library)-/.test(name) && forScripts) };
+	return {
+		...common(name),
+		...(name === 'web' && forBrowser),
+		...(/^(cli|library)-/.test(name) && forScripts),
+		...(name === 'cli-diagnose' && forChunkedScripts),
+	};
 }
 
 /** CommonJS, because Node.js can only cache the compiled code of scripts. */
@@ -123,6 +129,9 @@ const forScripts: Omit<BuildOptions, 'metafile'> = {
 	outExtension: { '.js': '.cjs' },
 	define: { ...constants, 'import.meta.dirname': '__dirname' },
 };
+
+/** esbuild splits only ES modules. The build converts each chunk to a script. */
+const forChunkedScripts: Omit<BuildOptions, 'metafile'> = { format: 'esm', chunkNames: 'cli-diagnose-[hash]' };
 
 /** The web extension host needs a single CommonJS file without Node.js modules. */
 const forBrowser: Omit<BuildOptions, 'metafile'> = {
@@ -134,6 +143,7 @@ const forBrowser: Omit<BuildOptions, 'metafile'> = {
 };
 
 function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
+	const isSplit = name === 'extension' || name === 'cli-diagnose';
 	return {
 		entryPoints: { [name]: entries[name] },
 		chunkNames: `chunks/${name}-[hash]`,
@@ -143,7 +153,7 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		...(name === 'webview'
 			? { platform: 'browser', format: 'iife', target: 'es2024' }
 			: { platform: 'node', format: 'esm', target: 'node20.19' }),
-		splitting: name === 'extension',
+		splitting: isSplit,
 		minify: true,
 		legalComments: 'none',
 		metafile: true,
@@ -152,7 +162,7 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		logLevel: 'warning',
 		define: constants,
 		plugins:
-			name === 'webview' ? [] : [nodeBuiltins, libraries, apart, ...(name === 'extension' ? [oneStartupChunk] : [])],
+			name === 'webview' ? [] : [nodeBuiltins, libraries, apart, ...(isSplit ? [oneStartupChunk(entries[name])] : [])],
 		// Provided by VS Code.
 		external: ['vscode'],
 	};

@@ -1,4 +1,3 @@
-import { checksFor } from './checks-for.ts';
 import { controlPlaneOf } from '../kubernetes/analysis/control-plane.ts';
 import { formats, type Format } from '../report/index.ts';
 import type { TextOptions } from '../report/text.ts';
@@ -6,7 +5,7 @@ import type { Run } from './diagnose.ts';
 
 /** Formats a run; `quorum` is the version of this program. */
 export function render(
-	{ report, collected, earlier }: Pick<Run, 'report' | 'collected' | 'earlier'>,
+	{ report, collected, earlier, checks = [] }: Pick<Run, 'report' | 'collected' | 'earlier' | 'checks'>,
 	format: Format,
 	quorum: string,
 	options: TextOptions = {},
@@ -16,7 +15,7 @@ export function render(
 			report,
 			facts: collected.facts,
 			controlPlane: controlPlaneOf(collected.facts),
-			checks: checksFor(collected),
+			checks,
 			...(earlier && { earlier }),
 			...options,
 		},

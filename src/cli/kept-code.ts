@@ -3,7 +3,13 @@ import { basename, dirname, join } from 'node:path';
 import { Script } from 'node:vm';
 import { cacheFolder } from '../base/node/state-folder.ts';
 
-type Wrapper = (module: { exports: unknown }, folder: string) => void;
+type Wrapper = (module: { exports: unknown }, folder: string, require: (path: string) => unknown) => void;
+
+/** The exports of the chunks that were loaded, by their paths. */
+const chunks = new Map<string, unknown>();
+
+/** Each stores the code of a file that had to be compiled. */
+const compiled: (() => void)[] = [];
 
 /**
  * Runs a bundled CommonJS file with the code that V8 compiled in an earlier run, and stores it after a run that had to
@@ -13,17 +19,27 @@ type Wrapper = (module: { exports: unknown }, folder: string) => void;
 export function loadKept(file: string): unknown {
 	const kept = join(cacheFolder(), 'code', nameFor(file));
 	const cachedData = readKept(kept);
-	const script = new Script(`(function (module, __dirname) {${readFileSync(file, 'utf8')}\n})`, {
+	const script = new Script(`(function (module, __dirname, require) {${readFileSync(file, 'utf8')}\n})`, {
 		filename: file,
 		...(cachedData && { cachedData }),
 	});
 	if (cachedData === undefined || script.cachedDataRejected) {
-		process.once('exit', () => keep(kept, basename(file), script.createCachedData()));
+		if (compiled.length === 0) {
+			process.once('exit', () => compiled.forEach(store => store()));
+		}
+		compiled.push(() => keep(kept, file, script.createCachedData()));
 	}
 	const module = { exports: {} as unknown };
 	// Safe because the script above is this function.
-	(script.runInThisContext() as Wrapper)(module, dirname(file));
+	(script.runInThisContext() as Wrapper)(module, dirname(file), path => loadChunk(join(dirname(file), path)));
 	return module.exports;
+}
+
+function loadChunk(file: string): unknown {
+	if (!chunks.has(file)) {
+		chunks.set(file, loadKept(file));
+	}
+	return chunks.get(file);
 }
 
 /** V8 checks versions and flags, but only the length of the source. All files of npm packages have the same `mtime`. */
@@ -47,14 +63,18 @@ function isOwn(path: string): boolean {
 }
 
 /** Errors are ignored: without a writable home directory, only the speed is lost. Deletes the code of older builds. */
-function keep(path: string, name: string, data: Buffer): void {
+function keep(path: string, file: string, data: Buffer): void {
 	const folder = dirname(path);
 	try {
 		mkdirSync(folder, { recursive: true, mode: 0o700 });
 		const draft = `${path}.${process.pid}`;
 		writeFileSync(draft, data, { mode: 0o600 });
 		renameSync(draft, path);
-		const older = readdirSync(folder).filter(each => each.startsWith(`${name}-`) && each !== basename(path));
+		// The name of a chunk changes with its content.
+		const otherScripts = readdirSync(dirname(file)).filter(name => name !== basename(file));
+		const isCurrent = (each: string) =>
+			each === basename(path) || otherScripts.some(name => each.startsWith(`${name}-`));
+		const older = readdirSync(folder).filter(each => !isCurrent(each));
 		older.forEach(each => rmSync(join(folder, each), { force: true }));
 	} catch {
 		// Storing the code is optional.

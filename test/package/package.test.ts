@@ -133,8 +133,8 @@ describe('The package', () => {
 	});
 
 	it('contains a command line that diagnoses etcd without any large library', async () => {
-		const folder = join(dir, 'two-files');
-		for (const file of ['cli.js', 'cli-diagnose.cjs']) {
+		const folder = join(dir, 'without-libraries');
+		for (const file of ['cli.js', ...globSync('cli-diagnose*.cjs', { cwd: join(installed, 'dist') })]) {
 			cpSync(join(installed, 'dist', file), join(folder, file));
 		}
 		const endpoints = cluster?.endpoints.join(',') ?? '';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { chmodSync, readdirSync, statSync, truncateSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { chmodSync, readdirSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { run } from '../../../scripts/setup/exec.mjs';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
@@ -44,6 +44,23 @@ describe('the cache of compiled code', function () {
 		assert.equal(await say(), 'two');
 		assert.equal(kept().length, 1);
 		assert.notDeepEqual(kept(), before);
+	});
+
+	it('is kept for each chunk, which is loaded once, and deleted with the chunk', async () => {
+		const writeWith = (chunk: string) => {
+			writeFileSync(join(dir, chunk), 'let count = 0; module.exports = { next: () => ++count };');
+			const next = `require('./${chunk}').next()`;
+			writeFileSync(bundle(), `module.exports = { say: () => \`\${${next}} \${${next}}\` };`);
+		};
+		writeWith('first.cjs');
+		assert.equal(await say(), '1 2');
+		rmSync(join(dir, 'first.cjs'));
+		writeWith('second.cjs');
+		await say();
+		assert.deepEqual(
+			kept().map(path => basename(path).split('-')[0]),
+			['bundle.cjs', 'second.cjs'],
+		);
 	});
 
 	it('is rebuilt if it is damaged or writable by others', async () => {
