@@ -16,11 +16,6 @@ export function findingsOf(report: Pick<Report, 'verdicts'>): Finding[] {
 		.sort((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
 }
 
-/** The notes about checks and causes that threw, for a report that takes over only a part of this one. */
-export function crashNotesOf({ crashed = [], notes }: Report): string[] {
-	return notes.filter(note => crashed.some(id => note.includes(id)));
-}
-
 /** Whether no check had the data that it needs: such a run proves nothing. */
 export function isNothingKnown({ verdicts }: Pick<Report, 'verdicts'>): boolean {
 	const kinds = new Set(verdicts.map(({ verdict }) => verdict.kind));

@@ -27,7 +27,11 @@ export default hostCheck({
 			const place = placeIn(service, state, 'disabled_plugins');
 			const isDisabled = state.files.some(({ text }) => /^ *disabled_plugins *= *\[[^\]]{0,500}cri["']/m.test(text));
 			const logged = explainLastRun(service, state).reasons.find(({ id }) => id === 'runtime-cri-not-loaded');
-			const quoted = logged?.because.match(/"[^"]+"|`[^`]+`/g)?.map(word => word.replaceAll('`', '')) ?? [];
+			const quoted =
+				logged?.line
+					.replace(/^.*?(?=invalid |failed to create|unable to load)/s, '')
+					.match(/"[^"\s]+"|`[^`]+`/g)
+					?.map(word => word.replaceAll('`', '')) ?? [];
 			yield {
 				message: t('{0} on {1} runs, but does not serve the CRI.', service.component, name),
 				because: isDisabled

@@ -13,6 +13,7 @@ import { clusterChecks } from '../../../src/kubernetes/checks/index.ts';
 const sample: Readonly<Record<string, readonly string[]>> = {
 	'recordings/lab/cluster-api.json.br': ['side-by-side', 'core-down', 'no-template', 'hook'],
 	'recordings/lab/objects.json.br': ['secret-missing', 'class-missing', 'key-removed', 'webhook-and-two-other-faults'],
+	'recordings/lab/nodes.json.br': ['disk-full', 'runtime', 'kubelet-certificate'],
 	'recordings/lab/kubelet-stopped.json.gz': ['recording.json'],
 	'recordings/lab/node-off.json.gz': ['recording.json'],
 	'recordings/lab/registries.json.br': ['recording.json'],
