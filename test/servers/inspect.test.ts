@@ -340,7 +340,10 @@ describe('quorum inspect with the files of a running etcd', function () {
 				const { stderr } = await quorum(['inspect', stopped, 'diff', dataDir]);
 				assert.ok(stderr.includes(`Only ${dataDir} has later writes`), stderr);
 			});
-			assert.equal((await quorum(['inspect', stopped, 'diff', stopped])).stderr, '');
+			assert.match(
+				(await quorum(['inspect', stopped, 'diff', stopped])).stderr,
+				/^Both have the same data at revision \d+\.\n$/,
+			);
 			const pages = await quorum(['inspect', dataDir, 'pages', '--format', 'json']);
 			assert.ok(pages.stderr === '' || /etcd was writing/.test(pages.stderr), pages.stderr);
 		} finally {

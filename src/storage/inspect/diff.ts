@@ -1,11 +1,10 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
+import { describeLaterWrites, describeSides, readSides } from './diff-sides.ts';
 import { crc32c } from '../format/crc32c.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../format/live-keys.ts';
 import type { KeyValue } from '../format/key-value.ts';
 import { finish, yieldingBetween } from '../../base/node/yielding.ts';
-import { newestStoredRevision } from './hash.ts';
 import { prefixFilter, refuseCompacted } from './keys.ts';
 import { bytesField, printable } from './printable.ts';
 import type { Row, Subcommand } from './subcommand.ts';
@@ -22,14 +21,16 @@ export const diff: Subcommand = {
 		revisionA: t('revision in first database'),
 		revisionB: t('revision in second database'),
 	}),
-	async *rows(target, { argument, revision, prefix }, signal) {
+	async *rows(target, { argument, revision, prefix, format }, signal) {
 		if (argument === undefined) {
 			throw new ExpectedError(t('Specify what to compare with: inspect PATH diff OTHER.'));
 		}
 		using opened = await openEtcdPath(argument, signal);
 		const other = new Target(opened.path);
 		try {
-			const at = revision ?? (await commonRevision(target, other));
+			const sides = revision === undefined ? await readSides(target, other) : undefined;
+			const at = revision ?? sides?.behind.newest;
+			let differing = 0;
 			const keysOfA = await keysAt(target, at, prefix, signal);
 			const keysOfB = await keysAt(other, at, prefix, signal);
 			const [a, b] = [new Values(target), new Values(other)];
@@ -38,12 +39,19 @@ export const diff: Subcommand = {
 				const [inA, inB] = [keysOfA.get(name), keysOfB.get(name)];
 				const difference = differenceOf(a, inA, b, inB);
 				if (difference !== undefined) {
+					differing++;
 					yield rowOf(bytesOf(name), difference, inA, inB);
 				}
 			}
 			a.end();
 			b.end();
 			target.takeAll(other);
+			if (sides) {
+				const isWhole = prefix === undefined && target.damageCount === 0 && !target.isMixed;
+				// A script reads the rows, and can take any message for a problem.
+				const verdict = isWhole && format !== 'json' ? [describeSides(sides, differing)] : [];
+				target.notes.push(...describeLaterWrites(sides), ...verdict);
+			}
 		} finally {
 			other.close();
 		}
@@ -52,30 +60,7 @@ export const diff: Subcommand = {
 
 type Difference = 'only in the first' | 'only in the second' | 'revision' | 'value';
 
-/** An empty list of differences must not pass for equal data, so later writes get a note. */
-async function commonRevision(target: Target, other: Target): Promise<number> {
-	const [own, others] = [await newestOf(target), await newestOf(other)];
-	const common = Math.min(own, others);
-	if (own !== others) {
-		const { path } = own > others ? target : other;
-		target.notes.push(
-			t(
-				'Compared at revision {0}. Only {1} has later writes, up to revision {2}. They are not listed here: `{3}` shows them last.',
-				common,
-				path,
-				Math.max(own, others),
-				shellCommand(['quorum', 'inspect', path, 'keys', '--revisions']),
-			),
-		);
-	}
-	return common;
-}
-
-function newestOf(target: Target): Promise<number> {
-	return target.readDatabase(async database => newestStoredRevision(database), { follow: true });
-}
-
-function keysAt(target: Target, revision: number, prefix: string | undefined, signal: AbortSignal) {
+function keysAt(target: Target, revision: number | undefined, prefix: string | undefined, signal: AbortSignal) {
 	return target.readDatabase(
 		database => {
 			refuseCompacted(database, revision);

@@ -19,6 +19,7 @@ export interface InspectOptions {
 	readonly types?: readonly string[];
 	readonly key?: string;
 	readonly raw?: boolean;
+	readonly format?: 'text' | 'json';
 }
 
 export type Cell = string | number | boolean | undefined | readonly string[] | Readonly<Record<string, unknown>>;

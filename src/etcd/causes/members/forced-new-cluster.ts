@@ -11,7 +11,6 @@ import { stepMember } from '../../analysis/votes.ts';
 import { startAlone } from '../../steps/keep-one-member.ts';
 import {
 	compareAllHosts,
-	contentsAt,
 	contentsInWords,
 	dataDirOf,
 	identityOf,
@@ -64,9 +63,10 @@ export default cause({
 			yield {
 				because: t('{0} lists only itself, and may have been forced into a cluster of its own', alone.name),
 				evidence: [
-					t('No response from {0}, where newer data can be. Do not delete it.', names(others)),
+					t('No response from {0}. Do not delete the data there: it can be newer.', names(others)),
+					t('If the cluster had more members, first diagnose again with all endpoints.'),
 					...contents,
-					...(uptime === undefined ? [] : [t('{0} started {1} ago.', alone.name, formatDuration(uptime))]),
+					...(uptime ? [t('{0} started {1} ago.', alone.name, formatDuration(uptime))] : []),
 				],
 				action: [
 					...chooseSide(alone, others[0], others, facts),
@@ -79,29 +79,28 @@ export default cause({
 	},
 });
 
-/** Changes nothing. A higher revision alone proves nothing, because both sides count their own writes. */
+/** Changes nothing before the decision. A higher revision alone proves nothing, because both sides count their own writes. */
 function chooseSide(alone: StepMember, first: StepMember, others: readonly StepMember[], facts: MemberFacts): Step[] {
 	const { path, hint } = dataDirOf(first, facts);
 	const compare = t(
-		'Copy the snapshot to the host of each of these members, and compare it there: {0}. A member has writes that {1} lacks if its revision is above {2}, or if the second command lists keys. Entries after its consistent index are only in its WAL, and are not compared. If it has members whose endpoints you did not give, diagnose again with all of them.',
+		'Find out who has the newer data: compare the snapshot with the data of {0}. The last line of the output says which side has writes that the other lacks.',
 		names(others),
-		alone.name,
-		contentsAt(alone.endpoint, facts)?.revision ?? 0,
 	);
 	return [
 		saveSnapshot(alone, facts.now),
+		manual(t('Copy the snapshot to the host of {0}.', names(others))),
 		manual(compare + hint, {
 			members: others,
 			host: hostOf(first),
-			calls: [
-				onHost('quorum', 'inspect', path('')),
-				onHost('quorum', 'inspect', path(''), 'diff', snapshotName(alone, facts.now)),
-			],
+			calls: [onHost('quorum', 'inspect', path(''), 'diff', snapshotName(alone, facts.now))],
+			warning: t('The last writes before a crash can be only in the WAL, which is not compared.'),
 		}),
+		manual(t('Decide whose data you need. To keep the data of {0}, skip the next step.', names(others))),
 		manual(
 			t(
-				'Continue only if they have such writes, and you need them more than the writes that only {0} has. Otherwise keep {0} and skip all later steps: remove `--force-new-cluster` from its configuration if it is there, move the data of the others aside, and add each with `quorum member add NAME PEER-URL`.',
+				'Only to keep the data of {0}: remove `--force-new-cluster` from its configuration, move the data of {1} aside, and add each of them with `quorum member add NAME PEER-URL`. Then you are done: skip all later steps.',
 				alone.name,
+				names(others),
 			),
 		),
 	];

@@ -170,7 +170,7 @@ describe('Members that respond are not taken for the truth', () => {
 		assert.equal(cause?.cause, 'etcd/forced-new-cluster');
 		assert.deepEqual(
 			cause.steps.map(({ kind }) => kind),
-			['run', 'manual', 'manual', 'stop', 'manual', 'start', 'plan'],
+			['run', 'manual', 'manual', 'manual', 'manual', 'stop', 'manual', 'start', 'plan'],
 		);
 		assert.deepEqual(
 			cause.steps.at(-1)?.members?.map(({ name }) => name),

@@ -111,8 +111,15 @@ describe('A member that lists only itself', () => {
 			0,
 			steps.findIndex(({ kind }) => kind === 'stop'),
 		);
-		assert.match(commandsIn(before), /snapshot save (\S+)\n.*\nquorum inspect \S+ diff \1$/);
-		assert.match(before.at(-1)?.text ?? '', /^Continue only if.*Otherwise keep m0.*remove `--force-new-cluster`/);
+		assert.match(commandsIn(before), /snapshot save (\S+)\nquorum inspect \S+ diff \1$/);
+		assert.match(
+			before.at(-2)?.text ?? '',
+			/^Decide whose data you need\. To keep the data of \S+, skip the next step/,
+		);
+		assert.match(
+			before.at(-1)?.text ?? '',
+			/^Only to keep the data of m0: remove `--force-new-cluster`.*skip all later/,
+		);
 	});
 
 	it('gets a quorum again in a cluster of two', () => {
