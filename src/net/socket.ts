@@ -4,6 +4,7 @@ import { checkServerIdentity, connect as connectTls, type SecureContext, type TL
 import { messageOf } from '../base/errors.ts';
 import type { Handshake } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
+import { hasExpired } from '../model/certificate-age.ts';
 import { detailsOf, opensslReason } from '../base/node/errors.ts';
 import type { Access } from './access.ts';
 import { certificateOf, describeCertificate, parsePem } from './certificates.ts';
@@ -131,12 +132,12 @@ function chainOf(socket: TLSSocket): Handshake['chain'] {
 function refusal({ untrusted, nameMismatch, chain: [leaf] }: Handshake, access: Access): ProbeError {
 	const shown = leaf ? describeCertificate(leaf) : t('none');
 	if (untrusted === 'CERT_HAS_EXPIRED') {
+		// OpenSSL has this code for any certificate of the chain.
 		return new ProbeError(
 			'tls',
-			t(
-				'The server certificate has expired: {0}. Renew it on the server. With kubeadm, run `kubeadm certs renew all` on each control plane node. etcd loads it without a restart. Restart the other static pods on one node at a time.',
-				shown,
-			),
+			hasExpired(leaf, Date.now())
+				? t('The server certificate has expired: {0}.', shown)
+				: t('The CA certificate of the server has expired. Server certificate: {0}.', shown),
 		);
 	}
 	// With `allowPartialTrustChain`, an issuer that is trusted needs no issuer of its own.

@@ -6,6 +6,7 @@ export { default as alarmActive } from './data/alarm-active.ts';
 export { default as alarmLeft } from './data/alarm-left.ts';
 export { default as apiServerEndpoints } from './access/api-server-endpoints.ts';
 export { default as behindProxy } from './access/behind-proxy.ts';
+export { default as caExpired } from './access/ca-expired.ts';
 export { default as certificateExpired } from './access/certificate-expired.ts';
 export { default as clientBusy } from './performance/client-busy.ts';
 export { default as clientOverload } from './performance/client-overload.ts';

@@ -8,7 +8,7 @@ import { manual } from '../../../model/action.ts';
 /** If all members deny access, nothing is known about the cluster. If one does, its settings differ from the others. */
 export default manualCause({
 	id: 'etcd/access-refused',
-	title: 'Members refuse this connection',
+	title: 'Connection to etcd is rejected',
 	needs: ['linearizableReads'],
 	explains: [
 		'etcd/tls-refused',

@@ -30,7 +30,7 @@ export default cause({
 				action: [
 					manual(
 						t(
-							'Renew the server certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node). The peer certificate is mostly as old.',
+							'Renew the server certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node). Also renew the peer certificate if it is as old.',
 							names,
 						),
 						{ members, replaceFiles: ['--cert-file', '--key-file'], repair: 'renew' },

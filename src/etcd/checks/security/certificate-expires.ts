@@ -17,6 +17,7 @@ interface Shown {
 	readonly certificate: Certificate;
 	readonly subject: Subject;
 	readonly anchor?: Anchor;
+	readonly remedy?: string;
 }
 
 /** When a certificate expires, all connections that need it fail at once, often with the whole control plane. */
@@ -93,7 +94,12 @@ function certificatesIn({ certificates, ownCertificates }: Pick<Facts, 'certific
 	const cluster = { subject: { kind: 'cluster' } } as const;
 	return [
 		...leaves,
-		...own.map(certificate => ({ whose: t('The client certificate of this connection'), certificate, ...cluster })),
+		...own.map(certificate => ({
+			whose: t('The client certificate of this connection'),
+			certificate,
+			remedy: t('Renew the client certificate. No member needs a restart.'),
+			...cluster,
+		})),
 		...[...unique.values()].map(certificate => ({
 			whose: t('The CA certificate "{0}"', certificate.subject),
 			certificate,
@@ -103,10 +109,10 @@ function certificatesIn({ certificates, ownCertificates }: Pick<Facts, 'certific
 	];
 }
 
-function* judge({ whose, certificate, subject, anchor }: Shown, now: number, limits: AgeLimits): Iterable<Outcome> {
+function* judge({ whose, certificate, ...about }: Shown, now: number, limits: AgeLimits): Iterable<Outcome> {
 	const age = certificateAge(certificate, now, limits);
 	if (age.severity) {
-		yield { subject, ...(anchor && { anchor }), severity: age.severity, message: describeAge(whose, certificate, age) };
+		yield { ...about, severity: age.severity, message: describeAge(whose, certificate, age) };
 	}
 }
 
