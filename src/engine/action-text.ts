@@ -14,7 +14,7 @@ export function stepText({ kind, text, warning, host, commands = [] }: ActionSte
 }
 
 export function byHandTitle(): string {
-	return t('Or, instead of this plan:');
+	return t('Without the plan:');
 }
 
 export interface ActionLine {

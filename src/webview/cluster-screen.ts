@@ -29,8 +29,21 @@ export function clusterScreen(host: PageHost): void {
 			settle();
 		}
 	});
+	document.addEventListener('click', ({ target }) => {
+		if (target instanceof HTMLElement && target.matches('button.copy') && target.previousElementSibling) {
+			copyCommand(target.previousElementSibling, target);
+		}
+	});
 	settle();
 	host.postMessage('ready');
+}
+
+/** If the browser denies access to the clipboard, the command is selected for the user to copy. */
+function copyCommand(command: Element, button: HTMLElement): void {
+	navigator.clipboard.writeText(command.textContent).then(
+		() => button.toggleAttribute('data-copied', true),
+		() => getSelection()?.selectAllChildren(command),
+	);
 }
 
 function firstSight(name: string, seen: Set<string>): HTMLElement | undefined {

@@ -7,10 +7,9 @@ import { mainChangeOf } from '../cause-change.ts';
 import { sentencesOf, urgencyOf } from '../headline.ts';
 import { nothingFound } from '../nothing-found.ts';
 import { severityWord } from '../report-words.ts';
-import { html, prose, type Html } from './html.ts';
+import { html, type Html } from './html.ts';
 import { shortLocation, type PageAction, type PageLinks } from './links.ts';
-import { byHandTitle, stepText } from '../../engine/action-text.ts';
-import type { ActionStep } from '../../model/action.ts';
+import { remedyPart, stepList } from './advice-part.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
 const maxShown = 3;
@@ -30,16 +29,17 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 function causeCard(each: ExplainedCause, number: number, explained: Explained, links: PageLinks): Html {
 	const { title, steps, findings, alternatives, verify } = each;
 	const changed = mainChangeOf(each);
+	const buttons = links.actionsOf?.(each) ?? [];
 	return html`<article class="card ${canWait(each, explained) ? 'warning' : 'error'}">
 		${heading(`${number}. ${title}`, urgencyOf(each, explained), place(each, links))}
 		${sentencesOf(each, explained).map(sentence => html`<p>${sentence}</p>`)}
-		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps)}</div>
+		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps, links, buttons)}</div>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
 		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
 		${changed && html`<p>${t('Proposed change for "{0}":', changed.title)}</p>`} ${diff(changed?.change)}
-		${actions(links.actionsOf?.(each))}
+		${actions(buttons)}
 		<details>
-			<summary>${t('Why? Findings that follow from this cause: {0}', findings.length)}</summary>
+			<summary>${t('Symptoms ({0})', findings.length)}</summary>
 			<ul>
 				${findings.map(
 					finding =>
@@ -53,24 +53,6 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 	</article> `;
 }
 
-function stepList(steps: readonly ActionStep[]): Html {
-	const items = steps.map(step => {
-		const commands = (step.commands ?? []).map(command => html`<pre class="command">${command}</pre>`);
-		const byHand =
-			step.byHand &&
-			html`<details>
-				<summary>${byHandTitle()}</summary>
-				${stepList(step.byHand)}
-			</details>`;
-		return html`${prose(stepText(step))}${commands}${byHand}`;
-	});
-	return items.length === 1
-		? html`${items}`
-		: html`<ol>
-				${items.map(item => html`<li>${item}</li>`)}
-			</ol>`;
-}
-
 /** Equal findings of several members share the title, the actions that are the same and, if it is the same, the remedy. */
 function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClosed = false): Html {
 	const { severity, title, findings, check } = group;
@@ -81,7 +63,7 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 	const items = findings.map(
 		finding =>
 			html`<p>${finding.message} ${isOne ? undefined : place(finding, links)}</p>
-				${diff(finding.change)} ${hasOneRemedy ? undefined : remedyOf(finding)}
+				${diff(finding.change)} ${hasOneRemedy ? undefined : remedyPart(finding, links, links.actionsOf?.(finding))}
 				${isOne ? undefined : actions(links.actionsOf?.(finding).filter(({ label }) => !shared.some(each => each.label === label)))}`,
 	);
 	const [shown, rest] = [items.slice(0, maxShown), items.slice(maxShown)];
@@ -94,7 +76,8 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 					${rest}
 				</details>`
 	}
-	${hasOneRemedy ? remedyOf(first) : undefined} ${shared.length === 0 ? checkName(check, links) : actions(shared)}`;
+	${hasOneRemedy ? remedyPart(first, links, links.actionsOf?.(first)) : undefined}
+	${shared.length === 0 ? checkName(check, links) : actions(shared)}`;
 	return isClosed
 		? html`<details class="card ${severity}">
 				<summary>
@@ -123,10 +106,6 @@ function diff(change: ShownChange | undefined): Html | undefined {
 ${change.removed.map(line => html`<del>${line}</del>`)}${change.added.map(line => html`<ins>${line}</ins>`)}</pre>
 			${change.files.length > 1 ? html`<p class="dim">${t('The same change in {0} files', change.files.length)}</p>` : undefined}`
 	);
-}
-
-function remedyOf({ remedy }: Finding): Html {
-	return html`<p class="action"><strong>${t('What to do:')}</strong> ${prose(remedy)}</p>`;
 }
 
 /** The recommended action is a button, and the others are links. */

@@ -29,11 +29,11 @@ function escaped(text: string): string {
 
 const commandOrFlag = /`([^`]+)`|(?<![\w-])--\w(?:[\w=,:/.-]*\w)?/g;
 
-/** Shows commands in backticks, and flags, as code. */
-export function prose(text: string): Html {
-	return {
-		html: escaped(text).replace(commandOrFlag, (flag, command?: string) => codeOf(command ?? flag)),
-	};
+/** Shows commands in backticks, and flags, as code. `after` follows each command that has arguments. */
+export function prose(text: string, after?: Html): Html {
+	const markup = (flag: string, command?: string): string =>
+		codeOf(command ?? flag) + (after && /^[a-z][\w-]* /.test(command ?? '') ? after.html : '');
+	return { html: escaped(text).replace(commandOrFlag, markup) };
 }
 
 /** A break inside a flag makes it hard to read, but long commands need one. */

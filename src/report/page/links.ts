@@ -12,6 +12,8 @@ export interface PageLinks {
 	actionsOf?(about: Finding | ExplainedCause | ProblemGroup): readonly PageAction[];
 	/** Compares the report with an earlier one, by its time. */
 	compareWith?(takenAt: number): string;
+	/** The page has the script that its copy buttons need. */
+	readonly canCopy?: boolean;
 	readonly actions?: readonly PageAction[];
 }
 

@@ -12,7 +12,7 @@ h1 { font-size: 1.45em; font-weight: 500; line-height: 1.3; margin: 0; overflow-
 h2, caption, legend { font-size: .95em; font-weight: 600; margin: 0; padding: 0 0 6px; text-align: start; } h2:not(:first-child) { margin-top: 20px; }
 h3 { display: inline; font-size: 1.02em; margin: 0; overflow-wrap: anywhere; } .dim { color: var(--dim); } p { margin: 4px 0; overflow-wrap: anywhere; }
 a { color: var(--link); } p.dim a { text-decoration: underline; } code, .check, pre { font-family: var(--vscode-editor-font-family, ui-monospace, monospace); font-size: .9em; } code { color: inherit; background: none; white-space: nowrap; } .action code { background: var(--code); } code.long, .place, .check { white-space: normal; overflow-wrap: anywhere; }
-a:focus-visible, summary:focus-visible { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 1px; }
+a:focus-visible, button:focus-visible, summary:focus-visible { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 1px; }
 summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; padding-inline-start: 20px; } dt { overflow-wrap: anywhere; } dd { color: var(--dim); margin: 0 0 6px 20px; overflow-wrap: anywhere; }
 .note { border-inline-start: 3px solid var(--warning); padding-inline-start: 8px; } footer { margin-top: 24px; color: var(--dim); }
 .visually-hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
@@ -31,7 +31,9 @@ main.text { display: block; max-width: 900px; }
 .card { background: var(--panel); border: 1px solid var(--line); border-inline-start: 4px solid var(--dim); padding: 8px 12px; margin: 0 0 10px; }
 .card.error { border-inline-start-color: var(--error); } .card.warning { border-inline-start-color: var(--warning); } .card.info { border-inline-start-color: var(--info); }
 .urgency { color: var(--dim); font-size: .92em; margin-inline-start: 6px; } article.error .urgency { color: var(--fg); font-weight: 600; border: 1px solid var(--error); border-radius: 9px; padding: 0 7px; white-space: nowrap; } .place { font-size: .92em; }
-pre { margin: 6px 0; padding: 4px 8px; background: var(--code); overflow-wrap: anywhere; white-space: normal; } pre.command { white-space: pre-wrap; user-select: all; } .action ol { margin: 4px 0; padding-inline-start: 2em; } del, ins { display: block; white-space: pre-wrap; text-decoration: none; padding-inline-start: 2ch; text-indent: -2ch; } del::before { content: '- '; } ins::before { content: '+ '; }
+pre { margin: 6px 0; padding: 4px 8px; background: var(--code); overflow-wrap: anywhere; white-space: normal; } pre.command { flex: 1; min-width: 0; white-space: pre-wrap; user-select: all; } .copyable { display: flex; align-items: baseline; }
+.copy { margin-inline-start: 6px; padding: 0 6px; border: 1px solid var(--line); background: none; color: var(--link); font: inherit; font-size: .85em; cursor: pointer; white-space: nowrap; } .copy::before { content: attr(aria-label); } .copy[data-copied]::after { content: ' ✓'; }
+ .action ol { margin: 4px 0; padding-inline-start: 2em; } del, ins { display: block; white-space: pre-wrap; text-decoration: none; padding-inline-start: 2ch; text-indent: -2ch; } del::before { content: '- '; } ins::before { content: '+ '; }
 del { background: var(--vscode-diffEditor-removedLineBackground, light-dark(#ffebe9, #4b1818)); } ins { background: var(--vscode-diffEditor-insertedLineBackground, light-dark(#dafbe1, #373d29)); }
 
 table { border-collapse: collapse; width: 100%; margin-top: 18px; font-size: .92em; } th, td { text-align: start; font-weight: 400; padding: 3px 10px 3px 0; vertical-align: middle; white-space: nowrap; } tr > :last-child { padding-inline-end: 0; } thead th { color: var(--dim); }

@@ -2,7 +2,6 @@ import { languageTag, t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
 import { healthOf, type Health, type HealthLevel } from '../health.ts';
 import type { ReportedRun } from '../run.ts';
-import { summaryOf } from '../text.ts';
 import { controlPlaneSection, controlPlaneStyle } from './control-plane-section.ts';
 import { actions, findingsSection } from './findings-section.ts';
 import { keptRunOf } from '../kept-run.ts';
@@ -12,7 +11,7 @@ import { latencySection } from './latency-section.ts';
 import type { PageLinks } from './links.ts';
 import { membersSection } from './members-section.ts';
 import { pageStyle } from './page-style.ts';
-import { findingsOf } from '../../engine/diagnose.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
 
 /** The report as one HTML file without scripts or external resources. */
 export function toHtml(run: ReportedRun, quorum: string): string {
@@ -65,13 +64,18 @@ export function documentOf(
 
 /** The content of a cluster's page in the editor. Without a run, nothing is known of the cluster yet. */
 export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live: LiveView): Html {
-	const about = [live.name, live.status, run && live.isDiagnosed ? summaryOf(run.report) : ''];
+	const about = [live.name, live.status, run && live.isDiagnosed ? countChecks(run.report) : ''];
 	const notes = [...live.notes, ...(run?.report.notes ?? [])];
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
 		${headerOf(live.health, about, notes, links)}
 		<section aria-label="${t('Plans and access')}">${live.parts.map(part => html`<div>${part}</div>`)}</section>
-		${run ? mainOf(run, links, live) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
+		${run ? mainOf(run, { ...links, canCopy: true }, live) : html`<main><p>${t('Not diagnosed yet.')}</p></main>`}
 	</div>`;
+}
+
+/** The findings and the checks that could not run have their own cards. */
+function countChecks({ verdicts }: Report): string {
+	return t('checks passed: {0}', verdicts.filter(({ verdict }) => verdict.kind === 'passed').length);
 }
 
 function nameOf({ report }: ReportedRun): string {
@@ -80,7 +84,7 @@ function nameOf({ report }: ReportedRun): string {
 
 function bodyOf(run: ReportedRun, links: PageLinks): Html {
 	const { report } = run;
-	return html`${headerOf(healthOf(report), [nameOf(run), summaryOf(report)], report.notes, links)}${mainOf(run, links, { isDiagnosed: true, hasChanged: false })}`;
+	return html`${headerOf(healthOf(report), [nameOf(run), countChecks(report)], report.notes, links)}${mainOf(run, links, { isDiagnosed: true, hasChanged: false })}`;
 }
 
 const signs: Readonly<Record<HealthLevel, string>> = { healthy: '✓', warning: '!', error: '✕', unknown: '?' };

@@ -19,6 +19,12 @@ export function verdictOfText(report: Report): Pick<Health, 'level' | 'sentence'
 	return { level, sentence: sentence ?? nothingFound(report) };
 }
 
+/** The same without a label, for a place that has its own. */
+export function briefVerdictOfText(report: Report): string {
+	const { cause } = decideVerdict(report, { source: 'files' }).firstLine;
+	return cause && cause.effect === undefined ? cause.because : verdictOfText(report).sentence;
+}
+
 /** The page that explains a copied text. `name` says where it is from. */
 export function textPageOf(report: Report, name: string, links: PageLinks): string {
 	const title = t('Explanation of {0}', name);
