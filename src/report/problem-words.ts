@@ -3,6 +3,7 @@ import type { ProblemGroup } from '../engine/explain.ts';
 import { namesOf } from '../base/name-list.ts';
 import type { Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
+import { labelOf } from '../model/reply.ts';
 import { subjectName } from './subject.ts';
 
 /** A longer message is left to the list of findings, and the headline has its title. */
@@ -13,7 +14,8 @@ export function messageOf({ message, subject }: Finding, members: readonly Membe
 	const text =
 		subject.kind === 'file' ? message.replace(subject.document, () => fileNameIn(subject.document)) : message;
 	return members.reduce(
-		(before, { name, endpoint }) => (name === '' ? before : before.replaceAll(`${name} (${endpoint})`, () => name)),
+		(before, { name, endpoint }) =>
+			name === '' ? before : before.replaceAll(labelOf({ memberName: name, endpoint }), () => name),
 		text,
 	);
 }

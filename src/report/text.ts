@@ -21,6 +21,8 @@ export interface TextOptions {
 	readonly countsUnknown?: boolean;
 	/** For files without a cause: one entry for each check, instead of every finding. */
 	readonly isBrief?: boolean;
+	/** The early report, if it is still on the same terminal. Its steps are not printed again. */
+	readonly shownEarly?: Report | undefined;
 }
 
 const width = 100;
@@ -153,9 +155,14 @@ function whenOf(each: ExplainedCause, report: Report, explained: Explained): str
 }
 
 /** Evidence, location and action of a cause, and the number of findings that it explains. */
-function causeLines(each: ExplainedCause, sentences: readonly string[], { details }: TextOptions): string[] {
+function causeLines(
+	each: ExplainedCause,
+	sentences: readonly string[],
+	{ details, shownEarly }: TextOptions,
+): string[] {
 	const { steps, location, findings, alternatives, verify } = each;
 	const indent = '   ';
+	const isShown = shownEarly && !details && explain(shownEarly).causes.some(early => isSameAction(early, each));
 	const more = details ? 0 : sentences.length - maxSentences;
 	const seen =
 		more > 1
@@ -165,7 +172,9 @@ function causeLines(each: ExplainedCause, sentences: readonly string[], { detail
 	return [
 		...seen.flatMap(sentence => wrapped(indent + sentence, indent)),
 		...(location ? [indent + formatLocation(location)] : []),
-		...stepLines(steps, indent, details ?? false),
+		...(isShown
+			? [`${indent}→ ${t('Follow the steps that are printed above.')}`]
+			: stepLines(steps, indent, details ?? false)),
 		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
 		...alternatives.flatMap(other =>
 			wrapped(indent + t('Or {0}. To be sure: {1}', other.because, other.verify ?? ''), indent),
@@ -185,6 +194,12 @@ function causeLines(each: ExplainedCause, sentences: readonly string[], { detail
 					`${indent}  `,
 				)),
 	];
+}
+
+function isSameAction(a: ExplainedCause, b: ExplainedCause): boolean {
+	const keyOf = ({ cause, steps }: ExplainedCause) =>
+		JSON.stringify([cause, steps.map(({ kind, members, setFlags, commands }) => [kind, members, setFlags, commands])]);
+	return keyOf(a) === keyOf(b);
 }
 
 /** A command is never wrapped, so that it can be copied. */

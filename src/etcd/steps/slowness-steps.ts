@@ -33,12 +33,17 @@ export function onHostOf(members: readonly From[], text: string, ...commands: re
 
 export function giveCpu(members: readonly From[], { statuses }: StatusFacts): ManualStep[] {
 	const text = t(
-		'Check the CPU limit of etcd on {0}, and its host for load (column r), swapping (si, so) and steal time (st). Give etcd more CPU or memory, or stop what competes with it. A restart does not help.',
+		'Check the CPU limit of etcd on {0}, and its host for load (column r), swapping (si, so) and steal time (st).',
 		namesOf(members.map(nameOf)),
 	);
-	const step = onHostOf(members, text, ['vmstat', '1', '3']);
 	const silent = members.filter(({ endpoint }) => statuses.some(each => each.endpoint === endpoint && isDown(each)));
-	return [silent.length > 0 ? { ...step, members: silent.map(stepMember), effect: 'restores' } : step];
+	return [
+		onHostOf(members, text, ['vmstat', '1', '3']),
+		manual(
+			t('Give etcd more CPU or memory, or stop what competes with it. A restart does not help.'),
+			silent.length > 0 ? { members: silent.map(stepMember), effect: 'restores' } : {},
+		),
+	];
 }
 
 export function checkNetwork(members: readonly From[]): ManualStep {

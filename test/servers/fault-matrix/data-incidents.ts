@@ -90,7 +90,7 @@ const withoutPlans: readonly Incident[] = [
 		},
 		cause: 'etcd/data-corrupt',
 		says: /m0 has more data than the majority, which may have lost it/,
-		advises: [/m0 has 221 keys/, /m1 has 1 keys/],
+		advises: [/m0 has 221 keys/, /m1 has 1 key /],
 		folds: ['etcd/data-differs'],
 	},
 	{

@@ -2,8 +2,8 @@ import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
 import { manual } from '../../../model/action.ts';
 import { answersOf } from '../../../model/reply.ts';
-import { gatewayFaultOf, gatewayMessage } from '../../analysis/gateway.ts';
-import { nameOf } from '../../analysis/names.ts';
+import { gatewayFaultOf } from '../../analysis/gateway.ts';
+import { findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { restart } from '../../steps/steps.ts';
@@ -17,9 +17,9 @@ export default cause({
 	*find(facts, findings) {
 		for (const fault of ['off', 'broken'] as const) {
 			const replies = answersOf(facts.jsonGateways).filter(({ answer }) => gatewayFaultOf(answer) === fault);
-			const explains = findings.filter(
-				({ message, severity }) => severity !== 'info' && replies.some(reply => gatewayMessage(reply) === message),
-			);
+			const explains = replies
+				.flatMap(reply => findingsOfMember(findings, reply))
+				.filter(({ severity }) => severity !== 'info');
 			const [first] = explains;
 			if (first) {
 				const members = replies.map(stepMember);
@@ -35,6 +35,7 @@ export default cause({
 							? [restart(members, { setFlags: ['--enable-grpc-gateway=true'] })]
 							: [manual(first.remedy, { members, replaceFiles: ['--cert-file', '--key-file'] }), restart(members)],
 					impact: 'load',
+					urgentIf: t('you use Patroni, APISIX or another HTTP client'),
 					...(first.anchor && { anchor: first.anchor }),
 					explains,
 				};

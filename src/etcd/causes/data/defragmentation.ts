@@ -4,15 +4,14 @@ import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown } from '../../analysis/quorum.ts';
-import { manualCause } from '../../../engine/cause.ts';
+import { cause } from '../../../engine/cause.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { manual } from '../../../model/action.ts';
 
 /** A member does not respond during defragmentation. If a majority is defragmented at once, the whole cluster waits. */
-export default manualCause({
+export default cause({
 	id: 'etcd/defragmentation',
-	title: 'Members are being defragmented',
+	title: 'Defragmentation is running',
 	needs: ['metrics', 'statuses'],
 	explains: [...outageSymptoms, 'etcd/defragmentation-running'],
 	*find({ metrics, statuses }, findings) {
@@ -32,12 +31,11 @@ export default manualCause({
 				: busy.length === 1
 					? t('{0} is being defragmented', nameOf(first))
 					: t('{0} are being defragmented', namesOf(busy.map(nameOf))),
-			evidence: [t('Requests wait until the defragmentation ends. No data is lost.')],
-			action: [
-				manual(
-					t('Wait until it ends, and change nothing. Next time, defragment one member at a time, the leader last.'),
-				),
+			evidence: [
+				t('Requests wait until the defragmentation ends. No data is lost.'),
+				...(busy.length > 1 ? [t('Next time, defragment one member at a time, the leader last.')] : []),
 			],
+			action: [{ kind: 'wait', text: t('Wait until it ends, and change nothing.') }],
 			impact: !isBlocked ? 'load' : busy.length > statuses.length / 2 ? 'outage' : 'redundancy',
 			anchor: etcdFlagAnchor(['data-dir'], first),
 			explains: findingsAbout(findings, busy),

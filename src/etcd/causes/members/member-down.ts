@@ -39,6 +39,7 @@ export default cause({
 		const isLost = isAll || findings.some(({ check }) => check === 'etcd/quorum-lost');
 		const hanging = down.filter(each => isHanging([each]));
 		yield {
+			variant: { id: 'etcd/member-down', title: describeDown(down) },
 			because: withUnresolved(isAll ? noneOf(down) : reasonOf(down), hanging, facts),
 			evidence: [
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
@@ -74,6 +75,13 @@ function isUnresolved(down: readonly FailedReply[]): boolean {
 
 function isHanging(down: readonly FailedReply[]): boolean {
 	return down.every(({ silence }) => silence.stage === 'deadline');
+}
+
+function describeDown(down: readonly FailedReply[]): string {
+	if (isStopped(down)) {
+		return down.length === 1 ? t('Member is not running') : t('Members are not running');
+	}
+	return down.length === 1 ? t('Member does not respond') : t('Members do not respond');
 }
 
 function noneOf(down: readonly FailedReply[]): string {

@@ -22,7 +22,7 @@ export default check({
 				message:
 					tolerated === 0
 						? t('With two voters, one failure loses quorum, so there is more risk than with one.')
-						: t('{0} voters tolerate as many failures as {1}: {2}.', voters, voters - 1, tolerated),
+						: t('{0} voters tolerate no more failures than {1} voters.', voters, voters - 1),
 				subject: { kind: 'cluster' },
 				anchor: etcdFlagAnchor(['initial-cluster']),
 			};

@@ -10,6 +10,7 @@ export default check({
 	title: 'TLS handshake is failing',
 	remedy: 'Compare the CA, the client certificate and the scheme of the endpoint with the configuration of the member.',
 	severity: 'error',
+	symptomOf: ['nodeDown'],
 	needs: ['statuses'],
 	*run({ statuses }) {
 		yield* omitted(statuses, 'statuses');

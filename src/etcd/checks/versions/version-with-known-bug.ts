@@ -59,6 +59,6 @@ function messageOf({ text, names }: VersionGroup, known: KnownBugsOf): string {
 
 function fixWords({ patch, fixedIn }: KnownBugsOf): string {
 	return patch && patch.version !== fixedIn
-		? t('All but {1} of them are fixed in {0}, all in {2}.', patch.version, patch.remaining, fixedIn)
+		? t('Version {0} fixes some of them, and {1} fixes all.', patch.version, fixedIn)
 		: t('Fixed in {0}.', fixedIn);
 }

@@ -25,7 +25,7 @@ describe('etcd/even-member-count', () => {
 		const four = [memberOf(0), memberOf(1), memberOf(2), memberOf(0, { id: 'abc' })];
 		assert.match(
 			onlyFinding(check, factsOf({ memberLists: each(() => memberListOf({ members: four })) })).message,
-			/4 voters tolerate as many failures as 3: 1/,
+			/4 voters tolerate no more failures than 3 voters/,
 		);
 	});
 

@@ -33,7 +33,7 @@ describe('etcd/version-with-known-bug', () => {
 		const finding = onlyFinding(check, running('3.5.2'));
 		assert.equal(finding.severity, 'error');
 		assert.match(finding.message, /etcd 3\.5\.2.*m1.*has known bugs: a crash under load.*more/);
-		assert.match(finding.message, /All but 1 of them.*3\.7\.4/);
+		assert.match(finding.message, /Version 3\.5\.\d+ fixes some of them, and 3\.7\.4 fixes all/);
 		assert.deepEqual(finding.subject, { kind: 'cluster' });
 	});
 
