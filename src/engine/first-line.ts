@@ -17,6 +17,8 @@ export interface FirstLine {
 	readonly status: ClusterStatus;
 	/** The cause with the worst impact. */
 	readonly cause: ExplainedCause | undefined;
+	/** How many further causes of an outage there are, so that `cause` is not the whole reason. */
+	readonly otherOutages: number;
 	/** Why the status is unknown. */
 	readonly blocker: ExplainedCause | undefined;
 	/** The worst finding without a cause, unless a cause matters more. Never a possible improvement. */
@@ -43,6 +45,7 @@ export function decideFirstLine(explained: FirstLineInput): FirstLine {
 	return {
 		status,
 		cause,
+		otherOutages: causes.filter(each => each !== cause && each.impact === 'outage').length,
 		blocker: cause && status === 'unknown' ? findBlocker([cause, ...causes], explained) : undefined,
 		problem: causes.every(each => canWait(each, explained)) ? problem : undefined,
 		gap: cause || isFailing(status) ? undefined : gap,

@@ -86,6 +86,7 @@ export const slowDiskSymptoms: readonly CheckId[] = [
 
 /** A node is down. The checks of `outage` need not declare this, too. */
 export const nodeDownSymptoms: readonly CheckId[] = [
+	'etcd/tls-refused',
 	'kubernetes/api-endpoints-differ',
 	'kubernetes/api-server-loses-etcd',
 	'kubernetes/api-server-missing',

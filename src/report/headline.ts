@@ -3,6 +3,7 @@ import { mainCauseOf, type Explained, type ExplainedCause } from '../engine/expl
 import { decideFirstLine, type FirstLine, type FirstLineInput } from '../engine/first-line.ts';
 import type { Report } from '../engine/report.ts';
 import { decideUrgency, type ClusterStates, type JudgedCause } from '../engine/urgency.ts';
+import { hasFinding } from '../engine/verdict.ts';
 import { nothingFound } from './nothing-found.ts';
 import { briefProblem } from './problem-words.ts';
 import { describeState, describeStateBefore, describeStateWithCause, describeStatus } from './state-words.ts';
@@ -14,6 +15,10 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (sentences.length === 0) {
 		return undefined;
 	}
+	if (line.otherOutages > 0) {
+		const count = line.otherOutages;
+		sentences.push(count === 1 ? t('There is 1 more cause.') : t('There are {0} more causes.', count));
+	}
 	if (line.problem) {
 		const problem = briefProblem(line.problem, explained.members ?? []);
 		sentences.push(line.problem.severity === 'error' ? t('Error: {0}', problem) : t('Warning: {0}', problem));
@@ -24,6 +29,14 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 /** The first line for any source, also for a text that has no known cause. */
 export function summarize(report: Report, explained: Explained): string | undefined {
 	return report.isUnexplained ? nothingFound(report) : headlineOf(explained);
+}
+
+/** The first line for many files without a cause, whose findings can begin far below. */
+export function summarizeFindings(report: Report): string {
+	if (!hasFinding(report, 'info')) {
+		return nothingFound(report);
+	}
+	return hasFinding(report, 'error') ? t('No known cause.') : t('No errors found.');
 }
 
 function describeWithoutCause({ status, gap }: FirstLine, explained: FirstLineInput): string[] {

@@ -6,7 +6,7 @@ import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
 import { textTable, widthOf } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
-import { headlineOf, sentencesOf, summarize, urgencyOf } from './headline.ts';
+import { headlineOf, sentencesOf, summarize, summarizeFindings, urgencyOf } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
@@ -86,9 +86,10 @@ export function toFindingsText(report: Report, { details = false, isBrief = fals
 	const explained = explain(report);
 	const options = {
 		details: details || (explained.causes.length === 0 && !isBrief),
+		isBrief,
 		countsUnknown: !details && report.isUnexplained === true,
 	};
-	const headline = summarize(report, explained);
+	const headline = summarize(report, explained) ?? (isBrief ? summarizeFindings(report) : undefined);
 	return textOf([
 		headline === undefined ? [] : [headline],
 		...judgement(report, explained, options),
@@ -105,7 +106,7 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
-		isQuiet && !report.isUnexplained ? [nothingFound(report)] : [],
+		isQuiet && !report.isUnexplained && !options.isBrief ? [nothingFound(report)] : [],
 		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
 		planOptionLines(report, explained, options),
 		unknown === 0

@@ -68,6 +68,15 @@ describe('The first line of a report', () => {
 		});
 	}
 
+	it('says that an outage has more than one cause', () => {
+		const [a, b] = [findingOf('a'), findingOf('b')];
+		const causes = [a, b].map(each => causeOf(each, { impact: 'outage' }));
+		assert.equal(
+			firstLine(textOf([a, b], { state: down, causes })),
+			'Reads and writes fail because the disk is slow. There is 1 more cause.',
+		);
+	});
+
 	it('does not say that the cluster works while its API server is not ready', () => {
 		const text = textOf([], { state: sound, kubernetes: { isReady: false } });
 		assert.equal(firstLine(text), 'etcd works, but the API server is not ready.');

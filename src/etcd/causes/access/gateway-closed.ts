@@ -1,11 +1,13 @@
 import { t } from '../../../base/localize.ts';
 import { cause } from '../../../engine/cause.ts';
+import { findingsFrom } from '../../../engine/check.ts';
 import { manual } from '../../../model/action.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { gatewayFaultOf } from '../../analysis/gateway.ts';
-import { findingsOfMember, nameOf } from '../../analysis/names.ts';
+import { nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { stepMember } from '../../analysis/votes.ts';
+import gatewayUnusable from '../../checks/network/gateway-unusable.ts';
 import { restart } from '../../steps/steps.ts';
 
 /** The gateway fails on some members only, or on a cluster that no client uses by gRPC. */
@@ -17,9 +19,9 @@ export default cause({
 	*find(facts, findings) {
 		for (const fault of ['off', 'broken'] as const) {
 			const replies = answersOf(facts.jsonGateways).filter(({ answer }) => gatewayFaultOf(answer) === fault);
-			const explains = replies
-				.flatMap(reply => findingsOfMember(findings, reply))
-				.filter(({ severity }) => severity !== 'info');
+			const explains = findingsFrom(gatewayUnusable, findings).filter(
+				({ data, severity }) => severity !== 'info' && data.fault === fault,
+			);
 			const [first] = explains;
 			if (first) {
 				const members = replies.map(stepMember);

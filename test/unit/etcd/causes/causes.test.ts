@@ -471,7 +471,7 @@ describe('causes', () => {
 		const [first] = explain(diagnose(allChecks, { facts, gaps: {} }, defaultSettings, about)).causes;
 		assert.deepEqual(first?.evidence.slice(1), [
 			'Most objects are events (90000), pods (45000).',
-			'Shortly before: m1 started 5 s ago.',
+			'Recent changes: m1 started 5 s ago.',
 		]);
 	});
 
