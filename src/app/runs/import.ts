@@ -2,12 +2,24 @@ import { mergeFound } from '../../etcd/import/merge.ts';
 import { beginsLikeOutput, readForeign } from '../../etcd/import/read.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
+import type { Collected } from '../../engine/collect.ts';
 import { withoutSecrets } from '../../engine/redact.ts';
 import { t } from '../../base/localize.ts';
-import { judgeRun, type DiagnoseOptions } from '../diagnose.ts';
+import type { DiagnoseOptions } from '../diagnosis.ts';
+import { judgeRun } from '../judge-at-once.ts';
 import { foreignFilesAt, type ForeignFile } from './foreign-files.ts';
 import type { ReadRun } from './replay.ts';
 import { withSkipped } from '../../engine/report.ts';
+
+export interface ImportedFacts {
+	readonly collected: Collected;
+	readonly takenAt: number;
+	readonly skipVerify: boolean;
+	/** What was imported. */
+	readonly notes: readonly string[];
+	/** Why files were not read. */
+	readonly skipped: readonly string[];
+}
 
 /** Judges reports of etcd-diagnosis and output of etcdctl. */
 export function importForeign(
@@ -15,6 +27,13 @@ export function importForeign(
 	options: Pick<DiagnoseOptions, 'settings' | 'only'>,
 	manifests: readonly ComponentSpec[] = [],
 ): ReadRun {
+	const { collected, takenAt, skipVerify, notes, skipped } = importFacts(files, manifests);
+	const run = judgeRun(collected, { name: '', skipVerify, notes }, options, takenAt);
+	return { ...run, report: withSkipped(run.report, skipped), skipVerify };
+}
+
+/** Their facts, without secrets. Throws `ExpectedError` if there are none. */
+export function importFacts(files: readonly ForeignFile[], manifests: readonly ComponentSpec[] = []): ImportedFacts {
 	const skipped: string[] = [];
 	const read = files.flatMap(file => foundIn(file, skipped).map(found => ({ file, found })));
 	if (read.length === 0) {
@@ -25,13 +44,11 @@ export function importForeign(
 	const { facts, gaps } = mergeFound(found, takenAt);
 	const skipVerify = found.some(each => each.skipVerify);
 	const collected = withoutSecrets({ facts: { ...facts, manifests }, gaps });
-	const { report } = judgeRun(collected, { name: '', skipVerify }, options, takenAt);
 	const notes = [
-		...report.notes,
 		...read.map(({ file, found: { kind } }) => t('Imported {0} ({1}).', file.path, kind)),
 		t('The report uses the modification time of the files because they do not contain the collection time.'),
 	];
-	return { collected, report: withSkipped({ ...report, notes }, skipped), skipVerify };
+	return { collected, takenAt, skipVerify, notes, skipped };
 }
 
 /** A file that was found can look like output of etcdctl and be something else. */

@@ -163,6 +163,30 @@ describe('a copied text', () => {
 		assert.ok(findingsOf(report).some(({ check }) => check === 'etcd/alarm-nospace'));
 	});
 
+	it('is one run of logs, answers of etcd and configuration', () => {
+		const report = explained(
+			...['$ etcdctl alarm list', 'memberID:10276657743932975437 alarm:NOSPACE'],
+			...[
+				'$ cat config.yaml',
+				'apiVersion: kubelet.config.k8s.io/v1beta1',
+				'kind: KubeletConfiguration',
+				'cgroupDrivr: a',
+			],
+			...['$ journalctl -u kubelet', klog('F', 'unknown flag: --nope')],
+		);
+		const kinds = (ids: readonly string[]) => [...new Set(ids.map(id => id.replace(/\/.*/, '')))].sort();
+		assert.deepEqual(kinds(findingsOf(report).map(({ check }) => check)), ['config', 'etcd', 'log']);
+		assert.deepEqual(kinds((report.causes ?? []).map(({ cause }) => cause)), ['etcd', 'log']);
+		assert.equal(new Set(report.verdicts.map(({ check }) => check)).size, report.verdicts.length);
+	});
+
+	it('is not without a known cause if its configuration has an error', () => {
+		const file = ['$ cat config.yaml', 'apiVersion: kubelet.config.k8s.io/v1beta1', 'kind: KubeletConfiguration'];
+		const log = ['$ journalctl -u kubelet', starts, odd];
+		assert.equal(explained(...file, ...log).isUnexplained, true);
+		assert.equal(explained(...file, 'maxPods: many', ...log).isUnexplained, undefined);
+	});
+
 	it('keeps lines apart that only happen to be equally long', () => {
 		const lines = [1, 2, 3].map(
 			n => `https://10.0.0.${n}:2379 is healthy: successfully committed proposal: took = 9ms`,
