@@ -206,17 +206,16 @@ export class ClusterModel {
 	}
 
 	async #takePoll(cluster: Cluster, polled: Collected, takenAt: number, signal: AbortSignal): Promise<void> {
+		const { keepOwnFacts } = await import('./take-poll.ts');
 		const before = this.#knowledge.poll;
 		const judged = await this.#judgePoll(cluster, this.#knowledge, polled, takenAt, signal);
 		if (signal.aborted) {
 			return;
 		}
-		const { run, judgedFacts } = judged;
-		// The run with the facts of the poll alone: those of the diagnosis are stored with it.
-		const own = { ...run, collected: judged.polled, report: { ...run.report, takenAt } };
+		const own = keepOwnFacts(judged);
 		this.#markSeen('poll', own);
 		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
-		if (judgedFacts !== before?.judgedFacts) {
+		if (judged.judgedFacts !== before?.judgedFacts) {
 			this.#storeRun('poll', own);
 		}
 	}

@@ -1,6 +1,6 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
-import { soleClusterIdOf, summarizeMembers } from '../../model/members.ts';
+import { soleClusterIdOf } from '../../model/members.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterState } from './cluster.ts';
 import type { KnownMembers, RunKind } from './cluster-store.ts';
@@ -51,12 +51,12 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 
 /** Changes only if the members that responded agree on their cluster. A URL that was not asked may not work from here. */
 export function knownAfter(
-	{ collected }: Pick<Run, 'collected'>,
+	{ report, collected }: Run,
 	kind: RunKind,
 	before: KnownMembers | undefined,
 ): KnownMembers | undefined {
 	const clusterId = soleClusterIdOf(collected.facts.statuses ?? []);
-	const members = summarizeMembers(collected.facts)
+	const members = report.members
 		.filter(({ id, endpoint, asked }) => id && endpoint && asked)
 		.map(({ id, name, endpoint }) => ({ id, name, endpoint }));
 	// The URLs that work on a node may not work from here, and the user can have named the nodes of another cluster.

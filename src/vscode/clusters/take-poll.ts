@@ -4,6 +4,7 @@ import type { CurrentFacts } from '../../app/live/current-facts.ts';
 import { chooseFacts, judgeCurrent, needsJudging, type About } from '../../app/live/judge-current.ts';
 import type { Collected } from '../../engine/collect.ts';
 import { summarizeMembers } from '../../model/members.ts';
+import { findNewestTime } from '../../model/series.ts';
 import type { SessionRun } from '../session.ts';
 
 /** A cluster after its latest poll. */
@@ -45,6 +46,12 @@ export async function takePoll(
 	}
 	const run = await judge.place(await judgeCurrent(current, diagnosis, judge.about, judge.signal));
 	return { ...taken, run: { ...run, source: diagnosis?.source ?? run.source }, judgedFacts: current };
+}
+
+/** The poll without the facts and members of the diagnosis, which is stored by itself. */
+export function keepOwnFacts({ run, polled }: Poll): SessionRun {
+	const report = { ...run.report, takenAt: findNewestTime(polled.facts), members: summarizeMembers(polled.facts) };
+	return { ...run, collected: polled, report };
 }
 
 /** Keeps the findings and their places, and shows the newest sizes. */
