@@ -163,11 +163,20 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 			steps: [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)],
 		};
 	}
+	return { ...unknown, ...describeSilentFailure(one, machine, log) };
+}
+
+function describeSilentFailure(
+	one: HostComponent,
+	machine: Machine,
+	log: LogExplanation,
+): Omit<Reason, 'id' | 'title'> {
+	const { component, process } = one;
+	const hasDependents = withDependents([one], machine.state).length > 1;
 	const reader = one.log || one.unit ? one : (agentOf(machine.state) ?? one);
 	const state = process ? t('{0} runs, but does not work', component) : t('{0} is not running', component);
 	const isKilled = log.ending === 'signal' && one.supervisor === 'static-pod';
 	return {
-		...unknown,
 		because: hasDependents ? state : t('it fails for a reason that Quorum did not find'),
 		evidence: [
 			isRead(machine.state, 'logs') ? t('Quorum found no cause in its log.') : t('Its log could not be read.'),

@@ -7,7 +7,7 @@ import { HostFacts } from '../host-facts.ts';
 import { maskState } from '../mask/mask-state.ts';
 import { linesOf } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
-import { nodeOf } from '../state/node.ts';
+import { readNode } from '../state/node.ts';
 import { stateAnswerScript, stateScript } from '../state/scripts.ts';
 import { unreadOf } from '../state/unread.ts';
 import { runScript } from './collect.ts';
@@ -59,7 +59,7 @@ function stateOf(facts: HostFacts, unit: string | undefined): Omit<HostState, 'n
 	const hostname = facts.get('hostname')?.trim() ?? '';
 	const isRoot = facts.get('user')?.trim() === '0';
 	const machine = machineOf(facts);
-	const node = nodeOf(facts, hostname, unit);
+	const node = readNode(facts, hostname, unit);
 	const credentials = credentialsOf(facts, node.components);
 	const urls = [
 		...credentials.kubeconfigs.map(({ server }) => server ?? ''),

@@ -78,29 +78,32 @@ export function reasonOfPod(down: DownPod, name: string, set: StatefulSetEtcd, f
 				action: describe(t('Bring the node {0} back. Do not force the deletion of the pod.', node)),
 			};
 		}
-		case 'waiting': {
-			const error =
-				down.container?.waiting?.message ||
-				lastWarning(facts, pod?.metadata.uid, reason => reason !== 'FailedScheduling');
-			const known = error ? explainError(error, 'kubelet') : undefined;
-			const remedy = known && applicablePart(known.steps.map(({ text }) => text).join(' '));
-			return {
-				because: error ? t('{0} cannot start: {1}', name, known?.because ?? clause(error)) : t('{0} is starting', name),
-				evidence,
-				action: [
-					...describe(remedy ?? t('If the pod does not start, fix what its events name.')),
-					...(error ? replaceSteps(down, set) : []),
-				],
-				isWaiting: !error,
-			};
-		}
+		case 'waiting':
+			return reasonOfWaiting(down, name, set, facts);
 		default:
 			return reasonInLog(down, name, set, facts);
 	}
 }
 
+function reasonOfWaiting(down: DownPod, name: string, set: StatefulSetEtcd, facts: PodFacts): PodReason {
+	const { member, pod, message } = down;
+	const error =
+		down.container?.waiting?.message || lastWarning(facts, pod?.metadata.uid, reason => reason !== 'FailedScheduling');
+	const known = error ? explainError(error, 'kubelet') : undefined;
+	const remedy = known && applicablePart(known.steps.map(({ text }) => text).join(' '));
+	return {
+		because: error ? t('{0} cannot start: {1}', name, known?.because ?? clause(error)) : t('{0} is starting', name),
+		evidence: [message],
+		action: [
+			describeStep(set, member.pod, remedy ?? t('If the pod does not start, fix what its events name.')),
+			...(error ? replaceSteps(down, set) : []),
+		],
+		isWaiting: !error,
+	};
+}
+
 function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: PodFacts): PodReason {
-	const { member, pod, container, state, message } = down;
+	const { member, container, state, message } = down;
 	const containerName = container?.name ?? member.container;
 	const isEtcd = containerName === member.container;
 	const who = isEtcd ? name : t('container {0} of {1}', containerName, name);
@@ -128,16 +131,37 @@ function reasonInLog(down: DownPod, name: string, set: StatefulSetEtcd, facts: P
 			action: needsRecovery ? [manual(noPlanText())] : [...correct(reason, set, readLog), ...replaceSteps(down, set)],
 		};
 	}
+	// A start script writes no level.
+	const ofLastRun = logs.find(log => log.previous === (container !== undefined && isRunning(container)));
+	const lastError = explained.find(each => each.lastError)?.lastError ?? ofLastRun?.lines.at(-1);
+	return reasonWithoutRule(down, set, facts, { who, readLog, lastError });
+}
+
+/** The container that fails, and the end of its log. */
+interface FailingContainer {
+	readonly who: string;
+	readonly readLog: ManualStep;
+	readonly lastError: string | undefined;
+}
+
+function reasonWithoutRule(
+	down: DownPod,
+	set: StatefulSetEtcd,
+	facts: PodFacts,
+	{ who, readLog, lastError }: FailingContainer,
+): PodReason {
+	const { member, pod, container, state, message } = down;
 	const probe = lastWarning(facts, pod?.metadata.uid, each => each === 'Unhealthy');
 	const evidence = probe === undefined ? [message] : [message, probe];
 	// A probe ends etcd with SIGTERM, or with SIGKILL after the grace period.
 	const isStopped = [0, 137, 143].includes(container?.ended?.exitCode ?? -1);
-	if (isCrash && !(isStopped && (probe !== undefined || (container && isRunning(container))))) {
-		// A start script writes no level.
-		const lastLines = logs.filter(log => log.previous === (container !== undefined && isRunning(container)));
-		const last = explained.find(each => each.lastError)?.lastError ?? lastLines[0]?.lines.at(-1);
+	if (state === 'crashing' && !(isStopped && (probe !== undefined || (container && isRunning(container))))) {
 		return {
-			because: t('{0} keeps ending: {1}', who, last === undefined ? endWords(container?.ended) : clause(last)),
+			because: t(
+				'{0} keeps ending: {1}',
+				who,
+				lastError === undefined ? endWords(container?.ended) : clause(lastError),
+			),
 			evidence,
 			action: [readLog, editStep(set, t('Correct what the log names.')), ...replaceSteps(down, set)],
 		};

@@ -1,0 +1,62 @@
+import { goBoolean } from '../../base/formats/go-values.ts';
+import { flagValues } from '../../config/parse/command-line.ts';
+import type { HostComponent } from '../../model/host.ts';
+import type { HostFacts } from '../host-facts.ts';
+import { filesIn } from '../static-pods.ts';
+import { serviceOf } from '../systemd-unit.ts';
+import { foundAt } from './answers.ts';
+import { staticPodsOf } from './components.ts';
+import { socketOf, type NodePart } from './layout.ts';
+import { nonEmptyText, type NodeFiles } from './node-files.ts';
+import { runtimeAt } from './runtime.ts';
+
+/** A node of K3s or RKE2. */
+export function readRancherNode(
+	facts: HostFacts,
+	files: NodeFiles,
+	rancher: HostComponent,
+	hostname: string,
+): NodePart {
+	const name = rancher.component;
+	const { setting, isOn } = readSettings(facts, files, rancher);
+	const root = setting('data-dir') ?? `/var/lib/rancher/${name}`;
+	const nodeName = setting('node-name') ?? hostname.toLowerCase();
+	const builtIn = isOn('docker') ? 'cri-dockerd' : 'containerd';
+	const socket = socketOf(setting('container-runtime-endpoint') ?? `/run/k3s/${builtIn}/${builtIn}.sock`);
+	const agent = isOn('disable-agent') ? {} : { nodeName, runtime: runtimeAt(facts, socket, undefined) };
+	const manifestFolder = name === 'rke2' ? `${root}/agent/pod-manifests` : undefined;
+	const manifests = manifestFolder === undefined ? [] : filesIn(facts, manifestFolder);
+	manifests.forEach(({ subject, text }) => files.keep(subject, 'manifest', text));
+	const pods = manifestFolder === undefined ? [] : staticPodsOf(facts, manifests, nodeName, false);
+	return {
+		setup: { ...agent, ...(manifestFolder !== undefined && { manifestFolder }) },
+		components: [{ ...rancher, flags: { 'data-dir': root, ...rancher.flags } }, ...pods],
+		folders: [root, '/var/lib/kubelet'],
+		dataDir: foundAt(facts, `${root}/server/db/etcd/member`) === 'folder' ? `${root}/server/db/etcd` : undefined,
+	};
+}
+
+interface RancherSettings {
+	setting(key: string): string | undefined;
+	isOn(key: string): boolean;
+}
+
+/** A flag goes before the configuration files, and these before a variable. */
+function readSettings(facts: HostFacts, files: NodeFiles, { component, flags, unit }: HostComponent): RancherSettings {
+	const configFile = flags['config'] ?? `/etc/rancher/${component}/config.yaml`;
+	const dropIns = filesIn(facts, `${configFile}.d`).filter(({ subject }) => /\.ya?ml$/i.test(subject));
+	const config = files.readSettings(configFile, dropIns, 'distribution-config');
+	const unitName = unit?.name ?? '';
+	const { variables = {}, args = [] } = serviceOf(facts, unitName, facts.get('service', unitName) ?? '') ?? {};
+	const setting = (key: string): string | undefined =>
+		flags[key] ?? config.text(key) ?? nonEmptyText(variables[`${component}_${key}`.toUpperCase().replaceAll('-', '_')]);
+	const isOn = (key: string): boolean => {
+		// There is no table of these flags, so a bare one would take the next word as its value.
+		const inUnit = flagValues(
+			component,
+			args.map(word => (word === `--${key}` ? `${word}=true` : word)),
+		);
+		return goBoolean(inUnit[key] ?? flags[key] ?? String(config.field(key) ?? setting(key))) === true;
+	};
+	return { setting, isOn };
+}
