@@ -3,7 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed, Variant } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
-import { votersOf } from '../../etcd/analysis/quorum.ts';
+import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
@@ -18,7 +18,6 @@ import type { CheckId } from '../../model/check-ids.ts';
 import type { FileError } from '../../model/derived-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
-import { quorumOf } from '../../model/members.ts';
 import { findStoppedComponents, type StoppedComponent } from '../analysis/stopped-components.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { flagAnchor } from '../analysis/problem.ts';
@@ -141,14 +140,9 @@ function followsFromFile(finding: Finding, { component, node, endpoints }: Stopp
 	return isOwn && (isMissing || (stopped.includes('kube-apiserver') && ofApiServer.includes(check)));
 }
 
-/** A member can only be replaced while the others have quorum. */
 function replacement({ needsReplacement }: LogReason, name: string, facts: EtcdFacts): ManualStep[] | undefined {
-	const listed = currentMembers(facts).find(member => member.name === name);
-	const voters = votersOf(facts);
-	const others = voters.filter(({ member, state }) => state === 'answered' && member.id !== listed?.id);
-	return listed && needsReplacement && others.length >= quorumOf(voters.length)
-		? stopAndReplace(listed, facts).map(asManual)
-		: undefined;
+	const listed = needsReplacement ? findReplaceable(name, facts) : undefined;
+	return listed && stopAndReplace(listed, facts).map(asManual);
 }
 
 /** The last step brings a member of etcd back. Without quorum, the vote of an empty member can decide an election. */

@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
-import { currentMembers } from '../../etcd/analysis/cluster.ts';
+import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
@@ -152,7 +152,7 @@ function replacement({ machine }: HostExplanation, facts: Partial<Facts>): Step[
 	const { statuses = [], memberLists = [], now = 0 } = facts;
 	const name = componentIn(machine.state, 'etcd')?.flags['name'];
 	const known = { ...facts, statuses, memberLists, now };
-	const listed = currentMembers(known).find(member => member.name === name);
+	const listed = findReplaceable(name, known);
 	if (!listed || stateOf(facts)?.reads !== 'work') {
 		return [compareAllHosts()];
 	}
