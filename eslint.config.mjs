@@ -289,6 +289,11 @@ export default tseslint.config(
 		plugins: { quorum: { rules: Object.fromEntries(guards.map(name => [name, forbidSyntax])) } },
 		rules: { 'no-console': 'error' },
 	},
+	{
+		// Plans and lint rules tend to grow by one branch for each case.
+		files: ['src/{operations,config/checks,config/schema}/**/*.ts'],
+		rules: { complexity: ['error', 20] },
+	},
 	...layers.flatMap(layerRules),
 	...boundaries,
 );

@@ -11,6 +11,7 @@ const examples = [
 	[check, 'new Date();', 'quorum/clock'],
 	['src/logs/checks/some.ts', 'performance.now();', 'quorum/clock'],
 	[app, 'Date.now();', undefined],
+	['src/operations/some.ts', `use(() => ${'isSet && '.repeat(20)}isSet);`, 'complexity'],
 	[check, 'process.cwd();', 'no-restricted-globals'],
 	[check, "import '../../vscode/app.ts';", 'quorum/layers'],
 	[check, "export * from '../../app/connect.ts';", 'quorum/layers'],
