@@ -8,7 +8,7 @@ import { runsEtcd } from './nodes.ts';
 import { readyPodsOf } from './recovery.ts';
 
 /** Checks that also fail if a node, or etcd on it, is down. */
-export const nodeSymptoms: readonly CheckId[] = [...outageSymptoms, ...nodeDownSymptoms, 'etcd/tls-refused'];
+export const nodeSymptoms: readonly CheckId[] = [...outageSymptoms, ...nodeDownSymptoms];
 
 /** Findings about a node, its etcd member, the connections of other members to it, its static pods, or the whole cluster. */
 export function aboutNode({ subject, data }: Finding, node: string): boolean {
