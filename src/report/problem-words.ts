@@ -20,8 +20,9 @@ export function messageOf({ message, subject }: Finding, members: readonly Membe
 	);
 }
 
+/** The logs of pods have only a number, so they keep their folder. */
 function fileNameIn(path: string): string {
-	return path.replace(/^.*[/\\]/, '');
+	return path.replace(/^.*[/\\](?!\d+\.log)/, '');
 }
 
 /** The title of a problem with its subjects. */

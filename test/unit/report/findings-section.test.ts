@@ -30,7 +30,7 @@ describe('The findings on the page', () => {
 		const causes = [{ ...cause, steps, findings: [setting('quota'), setting('retention')] }];
 		assert.match(
 			findingsSection(report, { ...explained, causes }, {}).html,
-			/change for \S+No retention.*?<ins>--retention=1.*?Why\?.*?<ins>--quota=1/s,
+			/change for \S+No retention.*?<ins>--retention=1.*?Symptoms.*?<ins>--quota=1/s,
 		);
 	});
 });

@@ -180,6 +180,13 @@ describe('The messages of a report', () => {
 		assert.ok(words(text).includes(words(group)), text);
 	});
 
+	it('name a file without its folder, but the log of a pod with it', () => {
+		for (const name of ['kubelet.log', 'etcd/0.log']) {
+			const subject = { kind: 'file', document: `/logs/pods/${name}` } as const;
+			assert.ok(textOf([findingOf(subject.document, { subject })]).includes(`error  ${name} fails.`));
+		}
+	});
+
 	it('include the evidence that the action can refer to', () => {
 		const web = findingOf('web');
 		const evidence = ['One.', 'Two.', 'Three.', 'Four.', 'Five.'];
