@@ -9,13 +9,24 @@ export function registerLiveDiagnostics(app: App): Disposable {
 	const collection = languages.createDiagnosticCollection('quorum-live');
 	let timer: NodeJS.Timeout | undefined;
 	let shown: readonly SessionRun[] = [];
+	const { markers } = app.editing;
+	// Lint reports after each keystroke, and new markers make VS Code cancel a request for quick fixes.
+	let assumed: { readonly uri: string; readonly check: string; readonly covers: boolean }[] = [];
+	const isCovered = (uri: string, check: string) => {
+		const covers = markers.covers(uri, check);
+		assumed.push({ uri, check, covers });
+		return covers;
+	};
+	const onLint = () => assumed.some(({ uri, check, covers }) => markers.covers(uri, check) !== covers) && soon();
 	const update = async () => {
 		if (shown.length + app.clusters.runs().length === 0) {
 			return;
 		}
 		const { markersOf } = await import('./live-markers.ts');
 		shown = app.clusters.runs();
-		const byFile = Map.groupBy(shown.flatMap(markersOf), ({ uri }) => uri.toString());
+		assumed = [];
+		const all = shown.flatMap(run => markersOf(run, isCovered));
+		const byFile = Map.groupBy(all, ({ uri }) => uri.toString());
 		collection.clear();
 		collection.set([...byFile].map(([uri, each]) => [Uri.parse(uri), each.map(({ diagnostic }) => diagnostic)]));
 	};
@@ -36,6 +47,7 @@ export function registerLiveDiagnostics(app: App): Disposable {
 		collection,
 		followFiles(app),
 		app.clusters.onDidChange(onCluster),
+		markers.onDidChange(onLint),
 		workspace.onDidOpenTextDocument(onDocument),
 		workspace.onDidChangeTextDocument(({ document }) => onDocument(document)),
 		{ dispose: () => clearTimeout(timer) },

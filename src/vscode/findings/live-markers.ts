@@ -29,11 +29,13 @@ export function findMarked(diagnostic: Diagnostic): MarkedFindings | undefined {
 	return marked.get(diagnostic);
 }
 
-export function markersOf(run: SessionRun): Marker[] {
+/** Omits the errors in files that lint marks itself: its markers follow each edit, and have the quick fixes. */
+export function markersOf(run: SessionRun, isCovered: (uri: string, check: string) => boolean): Marker[] {
 	const find = finderOf(run);
 	const placed = findingsOf(run.report)
 		.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
-		.map(finding => ({ finding, place: find(finding) }));
+		.map(finding => ({ finding, place: find(finding) }))
+		.filter(({ finding: { check }, place }) => !check.startsWith('config/') || !isCovered(place.uri.toString(), check));
 	const groups = Map.groupBy(placed, ({ finding, place: { uri, range } }) =>
 		[uri.toString(), range.start.line, causeOfFinding(run.report, finding)?.cause ?? finding.check].join(' '),
 	);

@@ -13,6 +13,8 @@ export class FileMarkers {
 	readonly #saved: Record<'workspace' | 'compared', FindingsByFile> = { workspace: new Map(), compared: new Map() };
 	readonly #versionsChanged = new EventEmitter<void>();
 	readonly onDidChangeVersions = this.#versionsChanged.event;
+	readonly #changed = new EventEmitter<void>();
+	readonly onDidChange = this.#changed.event;
 	#versions: ReadonlyMap<string, Targets> = new Map();
 
 	/** The versions that Lint Workspace took from the folder of a file. Its editor uses them, so that opening it changes no marker. */
@@ -41,13 +43,23 @@ export class FileMarkers {
 		[...uris].filter(uri => !this.#open.has(uri)).forEach(uri => this.#show(uri));
 	}
 
+	/** Whether lint shows the findings of a rule in this file. For an open file it does, also after the last one was fixed. */
+	covers(uri: string, check: string): boolean {
+		return this.#open.has(uri) || this.#findingsIn(uri).some(finding => finding.check === check);
+	}
+
 	dispose(): void {
+		this.#changed.dispose();
 		this.#versionsChanged.dispose();
 		this.#collection.dispose();
 	}
 
+	#findingsIn(uri: string): readonly Finding[] {
+		return this.#open.get(uri) ?? this.#saved.workspace.get(uri) ?? this.#saved.compared.get(uri) ?? [];
+	}
+
 	#show(key: string): void {
-		const findings = this.#open.get(key) ?? this.#saved.workspace.get(key) ?? this.#saved.compared.get(key) ?? [];
+		const findings = this.#findingsIn(key);
 		const uri = Uri.parse(key);
 		if (findings.length > 0) {
 			this.#collection.set(
@@ -57,5 +69,6 @@ export class FileMarkers {
 		} else if (this.#collection.has(uri)) {
 			this.#collection.delete(uri);
 		}
+		this.#changed.fire();
 	}
 }

@@ -1,10 +1,11 @@
 import { DiagnosticTag, Range, type Diagnostic } from 'vscode';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { readRunSettings, readTargets } from '../settings.ts';
 import { createMarker } from './marker.ts';
 
 /** The editor strikes through what is deprecated, and fades what has no effect. */
-const tags: Readonly<Record<string, DiagnosticTag[]>> = {
+const tags: Readonly<Partial<Record<CheckId, DiagnosticTag[]>>> = {
 	'config/cluster-api-version-old': [DiagnosticTag.Deprecated],
 	'config/etcd-flag-deprecated': [DiagnosticTag.Deprecated],
 	'config/flag-deprecated': [DiagnosticTag.Deprecated],

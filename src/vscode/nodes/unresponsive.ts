@@ -1,4 +1,5 @@
 import { findingsOf } from '../../engine/report.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import type { App } from '../app.ts';
@@ -6,7 +7,7 @@ import { isBackupKey } from '../backups/backups.ts';
 import type { SessionRun } from '../session.ts';
 
 /** Checks that show that something on a node does not respond. The reason is on that node. */
-const symptoms: ReadonlySet<string> = new Set([
+const symptoms: ReadonlySet<CheckId> = new Set([
 	'etcd/member-unreachable',
 	'etcd/quorum-lost',
 	'kubernetes/api-server-missing',
