@@ -8,6 +8,7 @@ import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
+import type { Report } from '../engine/report.ts';
 import { toEarlyText } from '../report/text.ts';
 import { chooseSource, type ChosenSource } from './choose-source.ts';
 import { exitOfDiagnosis } from './exit-code.ts';
@@ -35,20 +36,24 @@ async function diagnoseFromTerminal(flags: Flags, isTyped: (option: keyof Flags)
 	const source = await chooseSource(flags, isTyped);
 	// A program that reads another format gets only that.
 	const showsEarly = flags.format === 'text' || process.stderr.isTTY;
+	let early: Report | undefined;
+	// On stderr, so that stdout has only the complete report.
+	const printEarly = async ({ report }: Run): Promise<void> => {
+		early = report;
+		notify(...toEarlyText(report).split('\n'));
+	};
 	const host = { ...terminalHost(), showEarly: showsEarly ? printEarly : undefined };
 	const run = await uninterrupted(host, () => runOnce(source, host));
-	await print(render(run, flags.format, version, { details: flags.details ?? false }), flags.output);
+	// Only on one screen can the report refer to the steps above it.
+	const isOneScreen = process.stdout.isTTY && process.stderr.isTTY && flags.output === undefined;
+	const look = { details: flags.details ?? false, shownEarly: isOneScreen ? early : undefined };
+	await print(render(run, flags.format, version, look), flags.output);
 	await keep(run, flags);
 	const { code, reason } = exitOfDiagnosis(run, source.isLive, flags.failOn);
 	if (reason !== undefined) {
 		notify(reason);
 	}
 	return code;
-}
-
-/** On stderr, so that stdout has only the complete report. */
-async function printEarly({ report }: Run): Promise<void> {
-	notify(...toEarlyText(report).split('\n'));
 }
 
 /** One diagnosis, its findings placed in the configuration files of the cluster. */

@@ -5,7 +5,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { mayBeForeign } from '../../etcd/import/read.ts';
 import { isLog } from '../../logs/is-log.ts';
-import { verdictOfText } from '../../report/page/text-page.ts';
+import { briefVerdictOfText } from '../../report/page/text-page.ts';
 import { lintOptions } from '../language/finding-diagnostics.ts';
 import { isOurs } from '../language/ours.ts';
 
@@ -30,7 +30,7 @@ export function lensesOf(document: TextDocument, token: CancellationToken): Code
 	if (isConfiguration || (!isOfKnownProgram && (report?.causes ?? []).length === 0)) {
 		return [];
 	}
-	const sentence = report && findingsOf(report).length > 0 ? verdictOfText(report).sentence : undefined;
+	const sentence = report && findingsOf(report).length > 0 ? briefVerdictOfText(report) : undefined;
 	// VS Code reads `$(name)` as an icon.
 	const title = sentence
 		? `Quorum: ${wholeMessage(sentence, maxTitleLength).replaceAll('$(', '\\$(')}`
