@@ -34,8 +34,6 @@ const longestJson = 256 * 1024;
 /** What systemd and the kernel log when they end a program or cannot start it. */
 const ended =
 	/^(?=.*\b(etcd|kubelet|kube-[a-z-]+|k3s|rke2)\b).*(?:killed by the OOM killer|Out of memory: Killed process|status=203\/EXEC|at step EXEC|locate executable)/i;
-/** systemd reports that a program failed; its last line is the reason. */
-export const failedExit = /\bsystemd(?:\[\d+\])?: .*main process exited, code=(?:exited, status=[1-9]|dumped)/i;
 const oldForm = /(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d(?:\.\d+)?) ([DINWEC]) \| (?:[\w./-]+: )?(.*)$/s;
 /** etcd 2. */
 const goForm = /^(\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d) (?:etcd\w*|raft\w*|wal): (.*)$/s;

@@ -84,7 +84,7 @@ describe('The folder that `kind export logs` writes', () => {
 	it('has a short report if the cluster is healthy', async () => {
 		const { code, stdout } = await runInProcess(['inspect', '.'], exportKind());
 		assert.doesNotMatch(stdout, /No known cause|Cause:|could not run/);
-		assert.match(stdout, /whether their program runs: 5 of 12\.[^]*Read 12 logs\./);
+		assert.match(stdout, /^No errors found\.[^]*whether their program runs: 5 of 12\.[^]*Read 12 logs\./);
 		assert.ok(stdout.split('\n').length < 20, stdout);
 		assert.equal(code, 0);
 	});
