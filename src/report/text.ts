@@ -1,33 +1,31 @@
 import type { CheckVerdict, Report } from '../engine/diagnose.ts';
-import { explain, type Explained, type ExplainedCause, type ProblemGroup } from '../engine/explain.ts';
+import { explain, type Explained, type ProblemGroup } from '../engine/explain.ts';
 import type { Finding } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
 import { escapeLine } from '../base/escape.ts';
 import { t } from '../base/localize.ts';
-import { textTable, widthOf } from '../base/text-table.ts';
+import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
-import { headlineOf, sentencesOf, summarize, summarizeFindings, urgencyOf } from './headline.ts';
+import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
 import { roleWord, severityWord, sizeOf } from './report-words.ts';
 import { messageOf, titleOf } from './problem-words.ts';
-import { actionLines } from '../engine/action-text.ts';
+import { causeSections, type CauseOptions } from './cause-text.ts';
+import { formatLocation, width, wrapped } from './text-lines.ts';
 
-export interface TextOptions {
-	/** Show every finding with its remedy, and the reason of each check that could not run. */
-	readonly details?: boolean;
+export interface TextOptions extends CauseOptions {
 	/** With `details`, count the checks that could not run instead of listing them. */
 	readonly countsUnknown?: boolean;
 	/** For files without a cause: one entry for each check, instead of every finding. */
 	readonly isBrief?: boolean;
-	/** The early report, if it is still on the same terminal. Its steps are not printed again. */
-	readonly shownEarly?: Report | undefined;
 }
 
-const width = 100;
-/** What is shown without `details`: causes, sentences of each, and other problems. Each is shown whole. */
-const [maxCauses, maxSentences, maxProblems] = [5, 12, 5];
+export { formatLocation };
+
+/** Problems without a cause that are shown without `details`. */
+const maxProblems = 5;
 
 /** The report for a terminal: state and cause first, then what to do, then everything else. */
 export function toText(report: Report, options: TextOptions = {}): string {
@@ -54,19 +52,6 @@ export function toEarlyText(report: Report): string {
 
 function noteLines({ notes }: Report): string[] {
 	return notes.flatMap(note => wrapped(`! ${note}`, '  '));
-}
-
-function causeSections(report: Report, explained: Explained, options: TextOptions): string[][] {
-	const { causes } = explained;
-	const shown = options.details || causes.length <= maxCauses + 1 ? causes : causes.slice(0, maxCauses);
-	const more = causes.length - shown.length;
-	return [
-		shown.flatMap((each, index) => [
-			`${index + 1}. ${each.title} (${whenOf(each, report, explained)})`,
-			...causeLines(each, sentencesOf(each, explained), options),
-		]),
-		more > 0 ? [t('{0} more causes. Use --details to list them.', more)] : [],
-	];
 }
 
 function missingRole({ refused }: Report, { details }: TextOptions): (readonly string[])[] {
@@ -150,71 +135,6 @@ function clusterLine({ cluster, takenAt }: Report): string {
 	return t('etcd cluster {0}, {1}', name === '' ? '?' : name, new Date(takenAt).toISOString());
 }
 
-/** How urgent a cause is, and since when it exists. */
-function whenOf(each: ExplainedCause, report: Report, explained: Explained): string {
-	return [urgencyOf(each, explained), sinceInWords(each.findings, report) ?? []].flat().join(', ');
-}
-
-/** Evidence, location and action of a cause, and the number of findings that it explains. */
-function causeLines(
-	each: ExplainedCause,
-	sentences: readonly string[],
-	{ details, shownEarly }: TextOptions,
-): string[] {
-	const { steps, location, findings, alternatives, verify } = each;
-	const indent = '   ';
-	const isShown = shownEarly && !details && explain(shownEarly).causes.some(early => isSameAction(early, each));
-	const more = details ? 0 : sentences.length - maxSentences;
-	const seen =
-		more > 1
-			? [...sentences.slice(0, maxSentences), t('{0} more facts. Use --details to list them.', more)]
-			: sentences;
-	const checks = [...new Set(findings.map(({ check }) => check))].join(', ');
-	return [
-		...seen.flatMap(sentence => wrapped(indent + sentence, indent)),
-		...(location ? [indent + formatLocation(location)] : []),
-		...(isShown
-			? [`${indent}→ ${t('Follow the steps that are printed above.')}`]
-			: stepLines(steps, indent, details ?? false)),
-		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
-		...alternatives.flatMap(other =>
-			wrapped(indent + t('Or {0}. To be sure: {1}', other.because, other.verify ?? ''), indent),
-		),
-		...(details
-			? [
-					indent + t('Explains:'),
-					...findings.flatMap(one =>
-						wrapped(`${indent}  ${severityWord(one.severity)}  ${one.message}  [${one.check}]`, `${indent}    `),
-					),
-				]
-			: wrapped(
-					indent +
-						(findings.length === 1
-							? t('explains 1 finding: {0}', checks)
-							: t('explains {0} findings: {1}', findings.length, checks)),
-					`${indent}  `,
-				)),
-	];
-}
-
-function isSameAction(a: ExplainedCause, b: ExplainedCause): boolean {
-	const keyOf = ({ cause, steps }: ExplainedCause) =>
-		JSON.stringify([cause, steps.map(({ kind, members, setFlags, commands }) => [kind, members, setFlags, commands])]);
-	return keyOf(a) === keyOf(b);
-}
-
-/** A command is never wrapped, so that it can be copied. */
-function stepLines(steps: ExplainedCause['steps'], margin: string, details: boolean): string[] {
-	const lines = actionLines(steps, details).flatMap(({ indent, label, text, isCommand }, index) => {
-		const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
-		return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
-	});
-	if (!details && steps.some(({ byHand }) => byHand)) {
-		lines.push(`${margin}  ${t('Use --details to show the steps without this plan.')}`);
-	}
-	return lines;
-}
-
 /** Each problem once; with details, each of its findings and their remedies. */
 function groupLines(groups: readonly ProblemGroup[], report: Report, { details }: TextOptions): string[] {
 	if (details) {
@@ -262,10 +182,6 @@ function findingLines(finding: Finding, report: Report): string[] {
 	];
 }
 
-export function formatLocation({ file, line, column }: NonNullable<Finding['location']>): string {
-	return `${file}:${line}:${column}`;
-}
-
 /** Each reason once, followed by the checks that it affects. */
 function unknownLines({ verdicts }: Report): string[] {
 	const unknown = verdicts.filter(({ verdict }) => verdict.kind === 'unknown');
@@ -274,25 +190,6 @@ function unknownLines({ verdicts }: Report): string[] {
 		...wrapped(`  ${reason}`, '  '),
 		...wrapped(`    ${each.map(({ check }) => check).join(', ')}`, '    '),
 	]);
-}
-
-/** Wraps a text at `width` columns; `indent` starts each line except the first. */
-function wrapped(text: string, indent = ''): string[] {
-	// The indent keeps a line of a message from looking like one of the report.
-	return text.split(/\r?\n/).flatMap((line, index) => wrappedLine(index === 0 ? line : `${indent}  ${line}`, indent));
-}
-
-function wrappedLine(text: string, indent: string): string[] {
-	const lines: string[] = [];
-	for (const word of text.split(/(?<=\S) /)) {
-		const last = lines.at(-1);
-		if (last !== undefined && widthOf(last) + 1 + widthOf(word) <= width) {
-			lines[lines.length - 1] = `${last} ${word}`;
-		} else {
-			lines.push(last === undefined ? word : indent + word.trimStart());
-		}
-	}
-	return lines;
 }
 
 function memberTable(members: readonly MemberSummary[]): string[] {

@@ -1,0 +1,96 @@
+import { t } from '../base/localize.ts';
+import { actionLines } from '../engine/action-text.ts';
+import { explain, type Explained, type ExplainedCause } from '../engine/explain.ts';
+import type { Report } from '../engine/report.ts';
+import { sentencesOf, urgencyOf } from './headline.ts';
+import { severityWord } from './report-words.ts';
+import { sinceInWords } from './since.ts';
+import { formatLocation, wrapped } from './text-lines.ts';
+
+export interface CauseOptions {
+	/** Show every finding with its remedy, and the reason of each check that could not run. */
+	readonly details?: boolean;
+	/** The early report, if it is still on the same terminal. Its steps are not printed again. */
+	readonly shownEarly?: Report | undefined;
+}
+
+/** What is shown without `details`: causes, and sentences of each. Each is shown whole. */
+const [maxCauses, maxSentences] = [5, 12];
+
+export function causeSections(report: Report, explained: Explained, options: CauseOptions): string[][] {
+	const { causes } = explained;
+	const shown = options.details || causes.length <= maxCauses + 1 ? causes : causes.slice(0, maxCauses);
+	const more = causes.length - shown.length;
+	return [
+		shown.flatMap((each, index) => [
+			`${index + 1}. ${each.title} (${whenOf(each, report, explained)})`,
+			...causeLines(each, sentencesOf(each, explained), options),
+		]),
+		more > 0 ? [t('{0} more causes. Use --details to list them.', more)] : [],
+	];
+}
+
+/** How urgent a cause is, and since when it exists. */
+function whenOf(each: ExplainedCause, report: Report, explained: Explained): string {
+	return [urgencyOf(each, explained), sinceInWords(each.findings, report) ?? []].flat().join(', ');
+}
+
+/** Evidence, location and action of a cause, and the number of findings that it explains. */
+function causeLines(
+	each: ExplainedCause,
+	sentences: readonly string[],
+	{ details, shownEarly }: CauseOptions,
+): string[] {
+	const { steps, location, findings, alternatives, verify } = each;
+	const indent = '   ';
+	const isShown = shownEarly && !details && explain(shownEarly).causes.some(early => isSameAction(early, each));
+	const more = details ? 0 : sentences.length - maxSentences;
+	const seen =
+		more > 1
+			? [...sentences.slice(0, maxSentences), t('{0} more facts. Use --details to list them.', more)]
+			: sentences;
+	const checks = [...new Set(findings.map(({ check }) => check))].join(', ');
+	return [
+		...seen.flatMap(sentence => wrapped(indent + sentence, indent)),
+		...(location ? [indent + formatLocation(location)] : []),
+		...(isShown
+			? [`${indent}→ ${t('Follow the steps that are printed above.')}`]
+			: stepLines(steps, indent, details ?? false)),
+		...(alternatives.length > 0 && verify ? wrapped(indent + t('To be sure: {0}', verify), indent) : []),
+		...alternatives.flatMap(other =>
+			wrapped(indent + t('Or {0}. To be sure: {1}', other.because, other.verify ?? ''), indent),
+		),
+		...(details
+			? [
+					indent + t('Explains:'),
+					...findings.flatMap(one =>
+						wrapped(`${indent}  ${severityWord(one.severity)}  ${one.message}  [${one.check}]`, `${indent}    `),
+					),
+				]
+			: wrapped(
+					indent +
+						(findings.length === 1
+							? t('explains 1 finding: {0}', checks)
+							: t('explains {0} findings: {1}', findings.length, checks)),
+					`${indent}  `,
+				)),
+	];
+}
+
+function isSameAction(a: ExplainedCause, b: ExplainedCause): boolean {
+	const keyOf = ({ cause, steps }: ExplainedCause) =>
+		JSON.stringify([cause, steps.map(({ kind, members, setFlags, commands }) => [kind, members, setFlags, commands])]);
+	return keyOf(a) === keyOf(b);
+}
+
+/** A command is never wrapped, so that it can be copied. */
+function stepLines(steps: ExplainedCause['steps'], margin: string, details: boolean): string[] {
+	const lines = actionLines(steps, details).flatMap(({ indent, label, text, isCommand }, index) => {
+		const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
+		return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
+	});
+	if (!details && steps.some(({ byHand }) => byHand)) {
+		lines.push(`${margin}  ${t('Use --details to show the steps without this plan.')}`);
+	}
+	return lines;
+}
