@@ -116,10 +116,9 @@ function memberBeside(path: string, { files }: ManifestSet): string | undefined 
 
 /** The node of a static pod, from its file or from that of etcd in the same folder. */
 export function nodeOf(document: string, set: ManifestSet): string | undefined {
-	const file = set.files.find(({ descriptions }) =>
-		descriptions.some(each => each.document === document && each.origin === 'static-pod'),
-	);
-	return file && memberBeside(file.source.path, set);
+	const isPod = (each: Description) => each.document === document && each.origin === 'static-pod';
+	const file = set.files.find(({ descriptions }) => descriptions.some(isPod));
+	return file && (file.descriptions.find(isPod)?.memberName ?? memberBeside(file.source.path, set));
 }
 
 function folderOf(path: string): string {
