@@ -103,6 +103,8 @@ export async function judgeCurrent(
 	};
 	const run = await judgeAsked(current, [], about, judging, hasChanged ? polledAt : before.takenAt, signal);
 	const history = earlier.map(({ report }) => report).filter(({ takenAt }) => takenAt < before.takenAt);
-	const report = withHistory({ ...run.report, ...(before.refused && { refused: before.refused }) }, history);
+	// The ages of the recent changes are those at the time of the diagnosis.
+	const changes = hasChanged ? [] : (run.report.changes ?? []);
+	const report = withHistory({ ...run.report, changes, ...(before.refused && { refused: before.refused }) }, history);
 	return { ...diagnosis, ...run, report };
 }

@@ -34,6 +34,8 @@ export class ClusterModel {
 	#appearance = '';
 	#isGone = false;
 	#views = 0;
+	/** Counts each start and end of `placePollAgain`. */
+	#placings = 0;
 	#polling: AbortController | undefined;
 	#aging: NodeJS.Timeout | undefined;
 	#restored: Promise<void> | undefined;
@@ -208,25 +210,33 @@ export class ClusterModel {
 	async #takePoll(cluster: Cluster, polled: Collected, takenAt: number, signal: AbortSignal): Promise<void> {
 		const { keepOwnFacts } = await import('./take-poll.ts');
 		const before = this.#knowledge.poll;
+		const placings = this.#placings;
 		const judged = await this.#judgePoll(cluster, this.#knowledge, polled, takenAt, signal);
 		if (signal.aborted) {
 			return;
 		}
+		if (placings !== this.#placings) {
+			// The files have changed in the meantime, so its findings can be at old places.
+			return this.#takePoll(cluster, polled, takenAt, signal);
+		}
 		const own = keepOwnFacts(judged);
+		const isNew = judged.judgedFacts !== before?.judgedFacts;
 		this.#markSeen('poll', own);
-		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
-		if (judged.judgedFacts !== before?.judgedFacts) {
+		this.#publish({ poll: judged, isConnecting: false, problem: undefined }, isNew);
+		if (isNew) {
 			this.#storeRun('poll', own);
 		}
 	}
 
 	/** Keeps the result of `place` unless a later poll was judged again. */
 	async placePollAgain(place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
+		this.#placings++;
 		const [{ withNewerFacts }, { poll }] = [await import('./take-poll.ts'), this.#knowledge];
 		const placed = poll && (await place(poll.run));
 		const latest = this.#knowledge.poll;
-		if (placed && latest?.judgedFacts === poll.judgedFacts) {
-			this.#publish({ poll: { ...latest, run: withNewerFacts(placed, latest.run.collected) } });
+		if (placed && placed !== poll.run && latest?.judgedFacts === poll.judgedFacts) {
+			this.#placings++;
+			this.#publish({ poll: { ...latest, run: withNewerFacts(placed, latest.run.collected) } }, true);
 		}
 	}
 

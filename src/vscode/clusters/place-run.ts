@@ -6,6 +6,7 @@ import { sourceOf, type Cluster } from './cluster.ts';
 
 /** Puts the findings of a poll or of a stored run on the files of its cluster. */
 export async function placeRun(app: FileSources, cluster: Cluster, run: Run): Promise<SessionRun> {
-	const manifests = findingsOf(run.report).length === 0 ? parseManifests([]) : openManifests(app, cluster.key);
+	const needsNoFiles = findingsOf(run.report).length === 0 && !run.collected.facts.manifests;
+	const manifests = needsNoFiles ? parseManifests([]) : openManifests(app, cluster.key);
 	return (await manifests).place(run, sourceOf(cluster));
 }
