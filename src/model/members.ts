@@ -3,6 +3,9 @@ import { findHealthReply, reportsNoLeader } from './health-pages.ts';
 import { withoutProxyAnswers } from './proxies.ts';
 import { answersOf, isAnswered, isOmitted } from './reply.ts';
 import { areMembersUnseen } from './series.ts';
+
+// Code that loads with the extension imports these from their own file, which is small.
+export { quorumOf, soleClusterIdOf } from './agreement.ts';
 import type { MemberSummary } from './state-shape.ts';
 
 export type { MemberSummary } from './state-shape.ts';
@@ -113,12 +116,6 @@ export function clusterIdOf(facts: Pick<Facts, 'statuses'>): string {
 	return [...counts].sort((a, b) => b[1] - a[1])[0]?.[0] ?? '';
 }
 
-/** Undefined if no member responded, or if the members disagree. */
-export function soleClusterIdOf(statuses: Facts['statuses']): string | undefined {
-	const [id, other] = new Set(answersOf(statuses).map(({ answer }) => answer.clusterId));
-	return other === undefined ? id : undefined;
-}
-
 /**
  * Adds the member's ID and name to every reply, also for endpoints without a response: from the status of the same
  * endpoint, or by the client URLs in the member lists.
@@ -179,8 +176,4 @@ function identifier(facts: Identifying, endpoints: Facts['endpoints']): (from: F
 export function sameUrl(a: string, b: string): boolean {
 	const plain = (url: string) => url.toLowerCase().replace(/(?<!\/)\/+$/, '');
 	return plain(a) === plain(b);
-}
-
-export function quorumOf(count: number): number {
-	return Math.floor(count / 2) + 1;
 }

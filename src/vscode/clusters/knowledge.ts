@@ -1,6 +1,6 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
-import { soleClusterIdOf } from '../../model/members.ts';
+import { soleClusterIdOf } from '../../model/agreement.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterState } from './cluster.ts';
 import type { KnownMembers, RunKind } from './cluster-store.ts';
