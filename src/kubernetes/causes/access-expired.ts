@@ -6,7 +6,10 @@ import type { KubernetesCertificates } from '../../model/kubernetes.ts';
 import type { Certificate } from '../../model/values.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
 
-/** kubeadm issues its certificates together, so only the nodes show which others have expired. */
+/**
+ * Your client certificate or the certificate of the API server has expired. kubeadm issues its certificates together, so
+ * check the nodes for others.
+ */
 export default manualCause({
 	id: 'kubernetes/access-expired',
 	title: 'Certificate for the API server has expired',

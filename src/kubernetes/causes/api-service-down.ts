@@ -9,7 +9,10 @@ import { serviceOf } from '../analysis/webhooks.ts';
 import { callFaultOf, serviceFaultOf } from '../analysis/backend-fault.ts';
 import { onObject } from '../steps/object-steps.ts';
 
-/** The namespace controller must list every API before it deletes a namespace. */
+/**
+ * The Service, the pods or the certificate of an aggregated API do not work. Autoscalers can then stop, and namespaces
+ * cannot be deleted.
+ */
 export default cause({
 	id: 'kubernetes/api-service-down',
 	title: 'Server of an aggregated API does not work',

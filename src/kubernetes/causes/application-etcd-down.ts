@@ -15,7 +15,10 @@ import { isPodReady } from '../analysis/recovery.ts';
 import { eventsOf } from '../events/events.ts';
 import { onObject, shortName } from '../steps/object-steps.ts';
 
-/** In a diagnosis of the cluster, which sees only the pods of such an etcd and not its members. */
+/**
+ * Most pods of an etcd StatefulSet are not ready, or it was scaled below its quorum. A diagnosis of the cluster sees only
+ * its pods, not its members.
+ */
 export default manualCause({
 	id: 'kubernetes/application-etcd-down',
 	title: 'etcd of an application does not work',

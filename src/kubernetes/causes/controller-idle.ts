@@ -10,7 +10,7 @@ import { retryCreation } from '../steps/object-steps.ts';
 const account = 'replicaset-controller';
 const role = `system:controller:${account}`;
 
-/** One controller of a controller manager that runs. `controller-stopped` is the cause if all of them have stopped. */
+/** Deployments get no pods although the controller manager runs, for example because its ClusterRoleBinding is missing. */
 export default cause({
 	id: 'kubernetes/controller-idle',
 	title: 'ReplicaSet controller does not create pods',

@@ -11,7 +11,10 @@ import { serviceOf } from '../analysis/webhooks.ts';
 import { callFaultOf, serviceFaultOf } from '../analysis/backend-fault.ts';
 import { onObject } from '../steps/object-steps.ts';
 
-/** No step turns the conversion off: objects would then be stored with the fields of another version. */
+/**
+ * The Service, the pods or the certificate of a conversion webhook do not work. No step turns the conversion off, because
+ * objects would then be stored with the fields of another version.
+ */
 export default cause({
 	id: 'kubernetes/conversion-webhook-down',
 	title: 'Conversion webhook does not work',

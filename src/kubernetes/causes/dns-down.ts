@@ -7,7 +7,10 @@ import { isFinished, readyPodsOf } from '../analysis/recovery.ts';
 import { podsSelected } from '../analysis/selectors.ts';
 import { podsFaultOf } from '../analysis/backend-fault.ts';
 
-/** Applications that crash at the same time are not folded: nothing shows that DNS is their reason. */
+/**
+ * CoreDNS has no ready pod. Applications that crash at the same time keep their findings, because nothing shows that DNS
+ * is their reason.
+ */
 export default cause({
 	id: 'kubernetes/dns-down',
 	title: 'Cluster DNS does not work',

@@ -4,7 +4,7 @@ import { manual } from '../../model/action.ts';
 
 const newer = 'kubernetes/cache-newer-than-etcd';
 
-/** The cache no longer changes, so all Leases in it look as if nobody renewed them. */
+/** The cache of an API server is newer than etcd. The cache no longer changes, so all Leases in it look expired. */
 export default manualCause({
 	id: 'kubernetes/etcd-restored',
 	title: 'etcd was restored while the API server kept running',

@@ -5,7 +5,7 @@ import { manual } from '../../model/action.ts';
 
 const lost = 'kubernetes/api-server-loses-etcd';
 
-/** An API server without etcd serves only its cache: its lists are old, and nobody can renew a lease. */
+/** An API server responds, but cannot reach etcd. It serves only its cache, so lists are old and Leases cannot be renewed. */
 export default manualCause({
 	id: 'kubernetes/etcd-unreachable',
 	title: 'API server cannot reach etcd',

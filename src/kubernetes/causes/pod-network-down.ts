@@ -25,7 +25,10 @@ interface NetworkFault extends Pick<Explanation, 'because' | 'evidence' | 'actio
 
 type ObjectFacts = Lists & { readonly now: number };
 
-/** The network plugin or kube-proxy. The agent of a node comes first, because the other signs follow from it. */
+/**
+ * The network plugin or kube-proxy fails, or there are no free pod addresses. The agent of a node is named first, because
+ * the other signs follow from it.
+ */
 export default cause({
 	id: 'kubernetes/pod-network-down',
 	title: 'Pod network does not work',

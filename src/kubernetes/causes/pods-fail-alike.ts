@@ -21,7 +21,10 @@ interface Common {
 	readonly broken: readonly (KubeObject | string)[];
 }
 
-/** For errors that no other cause knows: says what the failing pods have in common. */
+/**
+ * No other cause applies, and failing workloads have something in common: an error of the kubelet, a node, an injected
+ * container or a tiny memory limit.
+ */
 export default manualCause({
 	id: 'kubernetes/pods-fail-alike',
 	title: 'Several workloads fail in the same way',

@@ -18,7 +18,7 @@ interface Rule {
 	readonly anchor?: Anchor | undefined;
 }
 
-/** A quota, a LimitRange, Pod Security, an admission policy or a webhook that works and says no. */
+/** A ResourceQuota, a LimitRange, Pod Security, an admission policy or a working webhook rejects new pods. */
 export default cause({
 	id: 'kubernetes/pods-rejected',
 	title: 'A quota or a policy rejects pods',

@@ -9,7 +9,10 @@ import { providerOf, storageSizesIn } from '../analysis/providers.ts';
 
 const nearQuota = 'kubernetes/storage-near-quota';
 
-/** The user of a managed cluster can neither raise the quota nor defragment, only store less. */
+/**
+ * The database of a managed cluster is close to the limit of its provider. You can neither raise the limit nor defragment,
+ * only store less.
+ */
 export default manualCause({
 	id: 'kubernetes/provider-limit',
 	title: 'Database fills the limit of the provider',

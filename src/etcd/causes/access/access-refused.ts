@@ -5,7 +5,10 @@ import { failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual } from '../../../model/action.ts';
 
-/** If all members deny access, nothing is known about the cluster. If one does, its settings differ from the others. */
+/**
+ * Members reject the password or the TLS handshake, or do not respond like etcd. If all do, nothing is known about the
+ * cluster. If one does, its settings differ from the others.
+ */
 export default manualCause({
 	id: 'etcd/access-refused',
 	title: 'Connection to etcd is rejected',

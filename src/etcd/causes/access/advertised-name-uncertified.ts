@@ -9,7 +9,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { restart } from '../../steps/steps.ts';
 
-/** The certificate is valid for the endpoint of this connection, but for none of the URLs that the member advertises. */
+/** The server certificate is valid for the endpoint of this connection, but for none of the URLs that the member advertises. */
 export default cause({
 	id: 'etcd/advertised-name-uncertified',
 	title: 'Server certificate lacks the advertised address',

@@ -15,7 +15,10 @@ import { start } from '../../steps/steps.ts';
 
 const component = 'kube-apiserver';
 
-/** An API server uses only the members in its --etcd-servers: it fails with them, although etcd still has quorum. */
+/**
+ * No member in `--etcd-servers` of an API server responds. It uses only these members, so it fails although etcd still has
+ * quorum.
+ */
 export default cause({
 	id: 'etcd/api-server-endpoints',
 	title: 'API server uses only etcd members that do not respond',

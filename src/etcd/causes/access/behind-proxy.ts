@@ -5,7 +5,7 @@ import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 
-/** All endpoints are proxies, so nothing is known about members and quorum. */
+/** All endpoints are gRPC proxies, so nothing is known about members and quorum. */
 export default manualCause({
 	id: 'etcd/behind-proxy',
 	title: 'Members are behind a gRPC proxy',

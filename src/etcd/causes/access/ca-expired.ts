@@ -11,7 +11,10 @@ import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { names, stampOf } from '../../steps/steps.ts';
 
-/** No new connection can be verified, but open ones stay: the members keep their quorum until they are restarted. */
+/**
+ * The CA has expired, so no new connection can be verified. Open connections stay, so the members keep their quorum until
+ * they are restarted.
+ */
 export default manualCause({
 	id: 'etcd/ca-expired',
 	title: 'CA certificate has expired',

@@ -10,7 +10,7 @@ import { stepMember } from '../../analysis/votes.ts';
 import { restart } from '../../steps/steps.ts';
 import { hasExpired } from '../../../model/certificate-age.ts';
 
-/** Clients reject a member whose server certificate has expired. Its peer certificate often expires on the same day. */
+/** The server certificate of a member has expired, so clients reject it. Its peer certificate often expires on the same day. */
 export default cause({
 	id: 'etcd/certificate-expired',
 	title: 'Server certificate has expired',

@@ -13,7 +13,10 @@ import { stepMember } from '../../analysis/votes.ts';
 import { giveCpu } from '../../steps/slowness-steps.ts';
 import type { Explanation } from '../../../model/cause.ts';
 
-/** The process runs, but clients cannot use it. It still votes if its peers receive data from it. */
+/**
+ * The process of a member runs, but its client port is closed or does not respond. It still votes if its peers receive
+ * data from it.
+ */
 export default manualCause({
 	id: 'etcd/client-port-silent',
 	title: 'Member runs, but does not serve clients',

@@ -1,7 +1,7 @@
 import { cause } from '../../../engine/cause.ts';
 import { explainFailures } from '../../analysis/request-explanations.ts';
 
-/** The members are healthy, and a client sends what they do not accept. */
+/** The members are healthy, but a client sends requests that they do not accept. */
 export default cause({
 	id: 'etcd/client-rejected',
 	title: 'etcd rejects the requests of a client',

@@ -10,7 +10,10 @@ import { stepMember } from '../../analysis/votes.ts';
 import gatewayUnusable from '../../checks/network/gateway-unusable.ts';
 import { restart } from '../../steps/steps.ts';
 
-/** The gateway fails on some members only, or on a cluster that no client uses by gRPC. */
+/**
+ * The JSON gateway is off or cannot reach its member. This is a cause if only some members are affected, or if no client
+ * uses gRPC.
+ */
 export default cause({
 	id: 'etcd/gateway-closed',
 	title: 'Clients cannot use the JSON gateway',

@@ -4,7 +4,7 @@ import { manual } from '../../../model/action.ts';
 import { resolveSteps } from '../../steps/space-steps.ts';
 import { awaitVoters, respondingVoters } from '../../steps/steps.ts';
 
-/** Used if sizes or quotas are not known, as in most output of etcdctl. */
+/** The NOSPACE alarm is active, and sizes or quotas are not known, as in most output of etcdctl. */
 export default cause({
 	id: 'etcd/alarm-active',
 	title: 'NOSPACE alarm is active',

@@ -5,7 +5,10 @@ import { cause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
 import { disarmPlan } from '../../steps/space-steps.ts';
 
-/** etcd never clears the alarm by itself: writes fail until it is disarmed, even if space was freed. */
+/**
+ * The NOSPACE alarm is active although there is free space. etcd never clears it by itself, so writes fail until you
+ * disarm it.
+ */
 export default cause({
 	id: 'etcd/alarm-left',
 	title: 'NOSPACE alarm is still active, although space was freed',

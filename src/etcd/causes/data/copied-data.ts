@@ -15,8 +15,8 @@ import { respondingVoters, start, stop } from '../../steps/steps.ts';
 import type { Step } from '../../../model/action.ts';
 
 /**
- * A data directory contains the ID of its member. With a copy of it, for example from a cloned machine, two processes have
- * one ID, and the last one that started sets the name and client URLs of both in the member list.
+ * Two processes have the same member ID, because one started with a copy of the data directory, such as from a cloned
+ * machine. The last one that started sets the name and client URLs of both in the member list.
  */
 export default cause({
 	id: 'etcd/copied-data',

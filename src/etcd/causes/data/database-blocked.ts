@@ -10,7 +10,10 @@ import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts
 import { t } from '../../../base/localize.ts';
 import { manual } from '../../../model/action.ts';
 
-/** The process serves only pages that do not need the database. Older versions do not report a defragmentation. */
+/**
+ * A member answers only requests that do not need its database. The reason is a stalled disk, or a defragmentation that an
+ * older version does not report.
+ */
 export default manualCause({
 	id: 'etcd/database-blocked',
 	title: 'Members run, but their databases are blocked',

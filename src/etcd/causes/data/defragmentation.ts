@@ -8,7 +8,10 @@ import { cause } from '../../../engine/cause.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
-/** A member does not respond during defragmentation. If a majority is defragmented at once, the whole cluster waits. */
+/**
+ * A member reports a running defragmentation, and does not serve requests until it ends. If a majority is defragmented at
+ * once, the whole cluster waits.
+ */
 export default cause({
 	id: 'etcd/defragmentation',
 	title: 'Defragmentation is running',

@@ -15,7 +15,10 @@ import { allVoters, disarmPlan, freeSpaceSteps, learnersOf, resolveSteps } from 
 import { awaitVoters, restart } from '../../steps/steps.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
 
-/** Also before the quota is reached. The first step depends on what uses the space: a smaller quota, free pages, old revisions, or live data. */
+/**
+ * A database has reached its space quota, or soon will. The first step depends on what uses the space: a smaller quota,
+ * free pages, old revisions or live data.
+ */
 export default cause({
 	id: 'etcd/space-used-up',
 	title: 'Database fills its space quota',

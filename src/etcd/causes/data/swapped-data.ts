@@ -10,7 +10,10 @@ import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { inspectData, type MemberFacts } from '../../steps/member-steps.ts';
 import { etcdctl, respondingVoters } from '../../steps/steps.ts';
 
-/** Disks were attached to the wrong hosts, or hosts swapped addresses. Each of the two then dials itself instead of the other. */
+/**
+ * Disks were attached to the wrong hosts, or hosts swapped addresses. Each of the two members then connects to itself
+ * instead of the other.
+ */
 export default cause({
 	id: 'etcd/swapped-data',
 	title: 'Two members have swapped their data directories or addresses',

@@ -26,9 +26,9 @@ import { hostOf, names, respondingVoters, saveSnapshot, snapshotName, start, sto
 const disagreements = ['etcd/leader-disagreement', 'etcd/member-lists-differ', 'etcd/revision-diverges'] as const;
 
 /**
- * `--force-new-cluster` removes all other members from the list. They end when the forced member tells them so, although they
- * can have newer data. A first kubeadm node that lost its data also lists only itself, and so does the last member after
- * a removal or a recovery. Only the files of the others show which side has the data.
+ * A member lists only itself, although you gave other endpoints. `--force-new-cluster` removes all other members, which
+ * can have newer data. A first kubeadm node that lost its data looks the same, and so does the last member after a removal
+ * or a recovery. Only the files of the others show which side has the data.
  */
 export default cause({
 	id: 'etcd/forced-new-cluster',

@@ -15,7 +15,7 @@ import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 import { quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
 
-/** Used if the reason why members do not respond is not known. */
+/** Members do not respond, and no other cause shows why. */
 export default cause({
 	id: 'etcd/member-down',
 	title: 'Members do not respond',

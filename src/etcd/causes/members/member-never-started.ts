@@ -12,7 +12,10 @@ import { joinFlags } from '../../steps/member-steps.ts';
 import { etcdctl, quorum, respondingVoters, saveSnapshot, start } from '../../steps/steps.ts';
 import { failedReplies } from '../../../model/reply.ts';
 
-/** A new voter counts for quorum at once: `member add` on a single member stops it until the second one has started. */
+/**
+ * A member was added, but has never started. A new voter counts for quorum at once, so a cluster of one stops until the
+ * second member runs.
+ */
 export default cause({
 	id: 'etcd/member-never-started',
 	title: 'New member has not started',

@@ -12,7 +12,10 @@ import { manual } from '../../../model/action.ts';
 /** etcd opens its connections within seconds. Quorum default. */
 const settledMs = 30_000;
 
-/** Connections and leadership are still changing after a start, and a process that fails repeatedly starts often. */
+/**
+ * A member has just started, so connections and leadership are still changing. If this cause returns, the process may be
+ * crashing repeatedly.
+ */
 export default manualCause({
 	id: 'etcd/member-restarted',
 	title: 'Member has just restarted',

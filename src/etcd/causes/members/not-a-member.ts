@@ -10,7 +10,7 @@ import { stepMember } from '../../analysis/votes.ts';
 import { compareData, joinByHand, moveDataAside, unlessLearner, type MemberFacts } from '../../steps/member-steps.ts';
 import { awaitVoters, quorum, respondingVoters, stop } from '../../steps/steps.ts';
 
-/** A removed member stops, and does not start again with its old data. */
+/** An endpoint belongs to no member in the member list. A removed member stops, and does not start again with its old data. */
 export default cause({
 	id: 'etcd/not-a-member',
 	title: 'Endpoint does not belong to a member',

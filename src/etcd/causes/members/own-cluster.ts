@@ -26,8 +26,8 @@ import { awaitVoters, respondingVoters, saveSnapshot } from '../../steps/steps.t
 type Lists = Pick<Facts, 'memberLists'>;
 
 /**
- * A member that is started with an empty data directory and `--initial-cluster-state=new`, or from a snapshot, creates
- * its own cluster or waits for one. While it waits, only its peer port responds.
+ * A member was started from a snapshot, or with an empty data directory and `--initial-cluster-state=new`. It creates its
+ * own cluster or waits for one. While it waits, only its peer port responds.
  */
 export default cause({
 	id: 'etcd/own-cluster',

@@ -16,7 +16,10 @@ import { etcdctl, quorum, respondingVoters, restart } from '../../steps/steps.ts
 type Peer = Reply<PeerConnection>;
 type PeerFacts = Pick<Facts, 'peerConnections' | 'statuses'> & Partial<Pick<Facts, 'manifests'>>;
 
-/** Peers connect to the URL in the member list. If a member's address changes, the list must be updated. */
+/**
+ * A member does not listen at its peer URL in the member list. Peers connect to that URL, so the list must be updated when
+ * an address changes.
+ */
 export default cause({
 	id: 'etcd/peer-address-changed',
 	title: 'Member is not reachable at its peer URL',

@@ -13,7 +13,10 @@ import { hasExpired } from '../../../model/certificate-age.ts';
 
 const ownFiles = ['--peer-cert-file', '--peer-key-file'];
 
-/** Members reject a peer whose certificate they cannot verify. Its client port may not open either. */
+/**
+ * The peer certificate of a member has expired, is from another CA, or is not valid for its peer URL. The others reject
+ * it, and its client port may not open.
+ */
 export default cause({
 	id: 'etcd/peer-certificate',
 	title: 'Peer certificate is not accepted by the other members',

@@ -14,8 +14,8 @@ import { isPortClosed } from '../../analysis/quorum.ts';
 import { hostOf } from '../../steps/steps.ts';
 
 /**
- * Open connections outlive their names, so the fault shows when a member restarts: it accepts connections of clients, and
- * waits for its peers. Names that only the members can resolve are common, so a name alone proves nothing.
+ * Members wait for their peers, and the host names in the peer URLs do not resolve. Open connections keep working, so this
+ * shows after a restart. A name alone proves nothing, because often only the members can resolve it.
  */
 export default manualCause({
 	id: 'etcd/peer-names',

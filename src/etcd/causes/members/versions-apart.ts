@@ -9,7 +9,7 @@ import { t } from '../../../base/localize.ts';
 import { manual } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
 
-/** Members more than one minor version apart reject each other, so the minority does not take part in the cluster. */
+/** Members are more than one minor version apart. They reject each other, so the minority does not take part in the cluster. */
 export default manualCause({
 	id: 'etcd/versions-apart',
 	title: 'Member runs an incompatible version',

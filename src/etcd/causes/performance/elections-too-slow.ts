@@ -17,7 +17,7 @@ import { checkNetwork } from '../../steps/slowness-steps.ts';
 /** An election needs a sync on the candidate and one on a voter. Two of these are half of the default election timeout. */
 const slowSyncMs = 250;
 
-/** A candidate starts again if the votes do not arrive within the election timeout, so with slower round trips none wins. */
+/** No member becomes the leader, because the votes do not arrive within the election timeout. */
 export default cause({
 	id: 'etcd/elections-too-slow',
 	title: 'Network is too slow for an election',

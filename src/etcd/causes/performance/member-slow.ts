@@ -32,7 +32,10 @@ const urgentMs = 2000;
 /** A slower disk can be the reason for a delay: half of the default heartbeat interval. */
 const fastDiskMs = 50;
 
-/** A process that is throttled, swapped out or paused is late with everything, also with what needs no disk and no peer. */
+/**
+ * A member is late with everything, also with requests that need no disk and no peer. Its process is throttled, swapped
+ * out or paused.
+ */
 const memberStarved = manualCause({
 	id: 'etcd/member-starved',
 	title: 'Process of a member runs too slowly',
@@ -56,7 +59,10 @@ const memberStarved = manualCause({
 	},
 });
 
-/** A linearizable read differs from a serializable one by a round trip to the leader, and from there to a majority. */
+/**
+ * Linearizable reads are slow or fail, but serializable ones are fast. They differ by a round trip to the leader, and from
+ * there to a majority.
+ */
 const slowNetwork = manualCause({
 	id: 'etcd/slow-network',
 	title: 'Network between members is slow or loses packets',

@@ -6,7 +6,7 @@ import { newestOf, sampleValue } from '../../analysis/counters.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { findClient } from '../../steps/client-steps.ts';
 
-/** etcd keeps the events that a client has not read yet. */
+/** A client reads its watch events too slowly, so etcd must keep them. */
 export default manualCause({
 	id: 'etcd/watcher-behind',
 	title: 'A client does not keep up with its watches',
