@@ -23,54 +23,47 @@ const recoverable = new Set(['etcd/member-down', 'etcd/member-never-started', 'e
  * group, only the actions for all its findings together.
  */
 export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | ProblemGroup): FindingAction[] {
-	const { source } = run;
+	const { key } = run.source;
 	const isCause = 'cause' in about;
 	if (!isCause && 'findings' in about) {
-		return textActions(source.key, about.findings);
+		return textActions(key, about.findings);
 	}
 	const findings = isCause ? about.findings : [about];
 	const [first] = findings;
-	const { repair, args = [] } = (isCause ? repairOfCause(source, about) : repairOfFinding(run, about)) ?? {};
-	const changed = isCause ? mainChangeOf(about) : about;
-	const located = !isCause && about.location && !hostFilesOf(run.collected.facts).has(about.location.file);
-	const isLost =
-		isCause &&
-		!about.isUnconfirmed &&
-		recoverable.has(about.cause) &&
-		(about.impact === 'outage' || findings.some(({ check }) => check === 'etcd/quorum-lost'));
 	return [
-		...(repair
-			? [
-					{
-						title: repairLabel(repair),
-						command: 'quorum.fixFinding',
-						args,
-						isMain: true as const,
-					},
-				]
-			: []),
-		...(changed?.change
-			? [
-					{
-						title:
-							changed.change.files.length === 1 ? t('Change File') : t('Change {0} Files', changed.change.files.length),
-						command: 'quorum.changeFiles',
-						args: [source.key, findingKey(changed)],
-						...(!repair && { isMain: true as const }),
-					},
-				]
-			: []),
-		...(needsNodes(run, findings)
-			? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [source.key] }]
-			: []),
-		...(source.kind === 'connection' && isLost
-			? [{ title: t('Recover from Quorum Loss…'), command: 'quorum.recoverCluster', args: [source.key] }]
-			: []),
-		...(located && first
-			? [{ title: t('Ignore Here'), command: 'quorum.ignoreFinding', args: [source.key, findingKey(first)] }]
-			: []),
-		...(first ? textActions(source.key, [first]) : []),
+		...fixActions(run, about),
+		...(needsNodes(run, findings) ? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [key] }] : []),
+		...(isCause ? recoverActions(run, about) : ignoreActions(run, about)),
+		...(first ? textActions(key, [first]) : []),
 	];
+}
+
+/** A plan for the cluster comes before a change of files. */
+function fixActions(run: SessionRun, about: Finding | ExplainedCause): FindingAction[] {
+	const isCause = 'cause' in about;
+	const { repair, args = [] } = (isCause ? repairOfCause(run.source, about) : repairOfFinding(run, about)) ?? {};
+	const changed = isCause ? mainChangeOf(about) : about;
+	const actions: FindingAction[] = repair ? [{ title: repairLabel(repair), command: 'quorum.fixFinding', args }] : [];
+	if (changed?.change) {
+		const count = changed.change.files.length;
+		const title = count === 1 ? t('Change File') : t('Change {0} Files', count);
+		actions.push({ title, command: 'quorum.changeFiles', args: [run.source.key, findingKey(changed)] });
+	}
+	return actions.map((action, index) => (index === 0 ? { ...action, isMain: true } : action));
+}
+
+function recoverActions({ source }: SessionRun, cause: ExplainedCause): FindingAction[] {
+	const isLost = cause.impact === 'outage' || cause.findings.some(({ check }) => check === 'etcd/quorum-lost');
+	return source.kind === 'connection' && isLost && recoverable.has(cause.cause) && !cause.isUnconfirmed
+		? [{ title: t('Recover from Quorum Loss…'), command: 'quorum.recoverCluster', args: [source.key] }]
+		: [];
+}
+
+/** The file of a host cannot be edited. */
+function ignoreActions({ source, collected }: SessionRun, finding: Finding): FindingAction[] {
+	return finding.location && !hostFilesOf(collected.facts).has(finding.location.file)
+		? [{ title: t('Ignore Here'), command: 'quorum.ignoreFinding', args: [source.key, findingKey(finding)] }]
+		: [];
 }
 
 function textActions(key: string, findings: readonly [Finding, ...Finding[]]): FindingAction[] {
