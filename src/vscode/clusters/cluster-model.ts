@@ -220,10 +220,9 @@ export class ClusterModel {
 			return this.#takePoll(cluster, polled, takenAt, signal);
 		}
 		const own = keepOwnFacts(judged);
-		const isNew = judged.judgedFacts !== before?.judgedFacts;
 		this.#markSeen('poll', own);
-		this.#publish({ poll: judged, isConnecting: false, problem: undefined }, isNew);
-		if (isNew) {
+		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
+		if (judged.judgedFacts !== before?.judgedFacts) {
 			this.#storeRun('poll', own);
 		}
 	}

@@ -50,7 +50,8 @@ export function appearanceOf({ health, members, shown, facts, ...state }: Cluste
 	return JSON.stringify([
 		{ ...health, at: health.isLive ? 0 : health.at },
 		members.map(({ dbSizeBytes, dbSizeInUseBytes, ...member }) => [member, sizes(dbSizeBytes, dbSizeInUseBytes)]),
-		shown && findingsOf(shown.report).map(finding => [findingKey(finding), finding.location]),
+		shown && findingsOf(shown.report).map(finding => [findingKey(finding), finding.message, finding.location]),
+		shown?.report.causes?.map(({ because, action }) => [because, action]),
 		controlPlanePods(facts.pods?.objects ?? []).map(({ metadata, status }) => [metadata.name, status]),
 		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem, state.formerId],
 	]);
