@@ -4,6 +4,7 @@ import { factsOf, type Check } from '../src/engine/check.ts';
 import { fileOfCheck } from './check-files.ts';
 import { configExamples } from './examples.ts';
 import { catalogOf } from './words.ts';
+import { rollingRestart } from '../src/engine/remedy.ts';
 
 /** The comments above the checks in Chinese. They are not in the catalog, which VS Code reads at each activation. */
 export const reasonsPath = 'scripts/check-reasons.zh-cn.json';
@@ -74,7 +75,7 @@ async function sectionOf(check: Check, language: Language): Promise<string> {
 	return [
 		`## ${check.id}`,
 		`**${say(check.title)}${labels.stop}** ${say(why)}`,
-		`${labels.remedy} ${say(check.remedy)}`,
+		`${labels.remedy} ${say(check.remedy)}${check.needsRestart ? ` ${say(rollingRestart)}` : ''}`,
 		about.join(' '),
 		...(params.length > 0 ? [[labels.parameters, '|---|---|---|---|---|', ...params].join('\n')] : []),
 		...exampleOf(check.id, language),

@@ -28,6 +28,8 @@ export interface Check<
 	readonly title: string;
 	/** What the user should do about it, in one sentence. */
 	readonly remedy: string;
+	/** The remedy takes effect after a restart of the members. `describeRemedy` adds how to do that safely. */
+	readonly needsRestart?: true;
 	readonly severity: Severity;
 	/** About a possible improvement, never about an outage: reports show it last, on one line. */
 	readonly isHygiene?: true;

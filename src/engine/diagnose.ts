@@ -15,6 +15,7 @@ import { withKeys } from './finding-keys.ts';
 import { withinLimits, type AccessLimits } from './limits.ts';
 import { withSafeRemedies } from './off-limits.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
+import { describeRemedy, hasOneVoter } from './remedy.ts';
 
 // Code that loads with the extension imports these from their own file, which needs no engine.
 export * from './report.ts';
@@ -142,13 +143,13 @@ function* judging(
 		}
 		yield;
 	}
-	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check)), limits);
+	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), hasOneVoter(facts)), limits);
 }
 
-function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severity | 'off' | undefined): Verdict {
+function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severity | 'off' | undefined, isAlone: boolean): Verdict {
 	const unknowns = outcomes.filter(outcome => 'unknown' in outcome);
 	const problems = outcomes.filter(outcome => 'message' in outcome);
-	const findings = withKeys(problems.map(problem => findingOf(check, problem, override))).sort(
+	const findings = withKeys(problems.map(problem => findingOf(check, problem, override, isAlone))).sort(
 		(a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
 	);
 	const reason = [...new Set(unknowns.map(outcome => outcome.unknown))].join(' ');
@@ -162,7 +163,7 @@ function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severit
 	return notApplicable ? { kind: 'notApplicable', reason: notApplicable.notApplicable } : { kind: 'passed' };
 }
 
-function findingOf(check: Check, problem: Problem, override: Severity | 'off' | undefined): Finding {
+function findingOf(check: Check, problem: Problem, override: Severity | 'off' | undefined, isAlone: boolean): Finding {
 	const severity = override && override !== 'off' ? override : (problem.severity ?? check.severity);
 	return {
 		...problem,
@@ -170,6 +171,6 @@ function findingOf(check: Check, problem: Problem, override: Severity | 'off' | 
 		title: t(check.title),
 		...(check.isHygiene && { isHygiene: true }),
 		severity,
-		remedy: problem.remedy ?? t(check.remedy),
+		remedy: problem.remedy ?? describeRemedy(check, isAlone),
 	};
 }

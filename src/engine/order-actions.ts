@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
 import { restoredBy, type ActionStep, type StepMember, type Vote } from '../model/action.ts';
-import { quorumOf } from '../model/members.ts';
+import { quorumOf } from '../model/agreement.ts';
 
 interface WithSteps {
 	readonly steps: readonly ActionStep[];

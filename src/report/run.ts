@@ -13,5 +13,5 @@ export interface ReportedRun extends TextOptions {
 	/** Earlier runs of the same cluster on this machine, oldest first. */
 	readonly earlier?: readonly KeptRun[];
 	readonly controlPlane?: ControlPlane | undefined;
-	readonly checks: readonly Pick<Check, 'id' | 'title' | 'remedy' | 'severity' | 'needs' | 'helps'>[];
+	readonly checks: readonly Pick<Check, 'id' | 'title' | 'remedy' | 'needsRestart' | 'severity' | 'needs' | 'helps'>[];
 }

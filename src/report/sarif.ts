@@ -5,6 +5,7 @@ import { literal } from './markdown-text.ts';
 import { t } from '../base/localize.ts';
 import type { ReportedRun } from './run.ts';
 import { objectKey, subjectKey } from '../model/subject.ts';
+import { describeRemedy } from '../engine/remedy.ts';
 
 const levels: Readonly<Record<Severity, string>> = { error: 'error', warning: 'warning', info: 'note' };
 
@@ -47,7 +48,7 @@ function ruleOf(id: string, checks: ReportedRun['checks']): Record<string, unkno
 		id,
 		shortDescription: { text: t(check.title) },
 		// No link: it must be absolute, but the page of the checks is installed with the program.
-		help: { text: t(check.remedy), markdown: literal(t(check.remedy)) },
+		help: { text: describeRemedy(check), markdown: literal(describeRemedy(check)) },
 		defaultConfiguration: { level: levels[check.severity] },
 	};
 }

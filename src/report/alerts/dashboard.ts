@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { JsonObject } from '../../base/yaml-text.ts';
 import type { Param } from '../../engine/check.ts';
 import type { Watched } from './rules.ts';
+import { describeRemedy } from '../../engine/remedy.ts';
 
 /** Grafana's unit names; other values are plain numbers. */
 const units: Partial<Record<Param['unit'], string>> = { milliseconds: 's', percent: 'percent' };
@@ -30,7 +31,7 @@ function panelOf({ check, value, expression, limits }: Watched, index: number): 
 		id: index + 1,
 		type: 'timeseries',
 		title: t(check.title),
-		description: [t(check.remedy), ...sources].join('\n\n'),
+		description: [describeRemedy(check), ...sources].join('\n\n'),
 		datasource: { type: 'prometheus', uid: '${datasource}' },
 		gridPos: { x: (index * width) % 24, y: Math.floor((index * width) / 24) * height, w: width, h: height },
 		targets: [{ refId: 'A', expr: value, legendFormat: '{{instance}} {{To}}' }],

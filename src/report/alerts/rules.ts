@@ -4,6 +4,7 @@ import { paramsOf, type Check, type CheckSettings, type Param } from '../../engi
 import { checks } from '../../etcd/checks/index.ts';
 import type { Severity } from '../../model/finding.ts';
 import { alertExpressions, type AlertExpression } from './expressions.ts';
+import { describeRemedy } from '../../engine/remedy.ts';
 
 /** A check that Prometheus can evaluate. */
 export interface Watched {
@@ -85,7 +86,7 @@ function rulesOf({ check, expression, value, limits }: Watched): JsonObject[] {
 		labels: { severity: severityLabels[severity], check: check.id },
 		annotations: {
 			summary: t(check.title),
-			description: `{{ $labels.instance }}: {{ $value | printf "%.3g" }}. ${t(check.remedy)}`,
+			description: `{{ $labels.instance }}: {{ $value | printf "%.3g" }}. ${describeRemedy(check)}`,
 			...(limit && { threshold: t(limit.source), ...comparisonOf(limit, limits.indexOf(limit), expression) }),
 		},
 	});

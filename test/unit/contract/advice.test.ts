@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { allChecks } from '../../../src/app/checks-for.ts';
+import { describeRemedy } from '../../../src/engine/remedy.ts';
 import { commandsOf, type PrintedCommand } from '../../support/printed-commands.ts';
 import { readSourceTexts, textsIn, unquoted, type SourceTexts } from '../../support/source-texts.ts';
 
@@ -9,11 +11,14 @@ type Rule = (texts: SourceTexts) => string[];
 const asked = (verbs: string, object = '') =>
 	new RegExp(`(?:^|[.:,] |\\b(?:and|or|then|Or|Then) )(?:${verbs})\\b${object}`, 'i');
 
+const wholeRemedies = new Map(allChecks.map(check => [check.remedy, describeRemedy(check)]));
+
 /** A sentence that matches `advice` must also match `needs`. Titles have no full stop. */
 function sentences(advice: RegExp, needs = /(?!)/, where = /./): Rule {
 	return ({ texts }) =>
 		texts
 			.filter(({ isSentence, text, place }) => isSentence && /\.$/.test(text) && where.test(place))
+			.map(({ text, place }) => ({ text: wholeRemedies.get(text) ?? text, place }))
 			.filter(({ text }) => advice.test(text.replace(/\b(?:Do not|Never) [^.:]*/g, '')) && !needs.test(text))
 			.map(({ place, text }) => `${place}: ${text}`);
 }

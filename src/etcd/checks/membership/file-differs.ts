@@ -11,7 +11,8 @@ export default check({
 	id: 'etcd/file-differs',
 	title: 'Configuration file does not match the running etcd',
 	remedy:
-		'Correct the file, or apply it to the members. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Correct the file, or apply it to the members.',
+	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,
 	needs: ['statuses', 'manifests'],

@@ -20,7 +20,8 @@ export default check({
 	id: 'etcd/leader-changes',
 	title: 'Leader changes often',
 	remedy:
-		'Check for slow disks, CPU starvation, and a slow or lossy network. Raise --election-timeout only after that. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Check for slow disks, CPU starvation, and a slow or lossy network. Raise --election-timeout only after that.',
+	needsRestart: true,
 	// Source: alert etcdHighNumberOfLeaderChanges of etcd's mixin.
 	severity: 'warning',
 	symptomOf: ['outage', 'election', 'delay'],

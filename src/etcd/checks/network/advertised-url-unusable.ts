@@ -8,7 +8,8 @@ export default check({
 	id: 'etcd/advertised-url-unusable',
 	title: 'Advertised client URL is not usable',
 	remedy:
-		'Set --advertise-client-urls to an address that clients can reach. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --advertise-client-urls to an address that clients can reach.',
+	needsRestart: true,
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses', 'advertisedUrls', 'peerConnections'],

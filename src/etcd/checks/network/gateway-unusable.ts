@@ -9,7 +9,8 @@ export default check({
 	id: 'etcd/gateway-unusable',
 	title: 'JSON gateway does not serve clients',
 	remedy:
-		'If clients use HTTP, set enable-grpc-gateway to true. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'If clients use HTTP, set enable-grpc-gateway to true.',
+	needsRestart: true,
 	severity: 'info',
 	needs: ['jsonGateways'],
 	helps: ['metrics'],

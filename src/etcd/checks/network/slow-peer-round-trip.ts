@@ -20,7 +20,8 @@ export default check({
 	id: 'etcd/slow-peer-round-trip',
 	title: 'Network latency between members is high',
 	remedy:
-		'Check the network between the two hosts. If the distance is intended, raise --heartbeat-interval and --election-timeout on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Check the network between the two hosts. If the distance is intended, raise --heartbeat-interval and --election-timeout on every member.',
+	needsRestart: true,
 	// Source: alert etcdMemberCommunicationSlow of etcd's mixin, and etcd's tuning guide.
 	severity: 'warning',
 	symptomOf: ['delay'],

@@ -10,7 +10,8 @@ export default check({
 	id: 'etcd/file-descriptors-low',
 	title: 'Member is running out of file descriptors',
 	remedy:
-		'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
+	needsRestart: true,
 	severity: 'warning',
 	needs: ['metrics'],
 	params: {

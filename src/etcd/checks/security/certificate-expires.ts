@@ -25,7 +25,8 @@ export default check({
 	id: 'etcd/certificate-expires',
 	title: 'Certificate is expired or expires soon',
 	remedy:
-		'Renew the certificate. etcd loads a new server certificate at the next TLS handshake, but a new CA only after a restart. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Renew the certificate. etcd loads a new server certificate at the next TLS handshake, but a new CA only after a restart.',
+	needsRestart: true,
 	severity: 'warning',
 	needs: ['certificates', 'ownCertificates', 'now'],
 	params: {

@@ -12,7 +12,8 @@ export default check({
 	id: 'etcd/client-auth-off',
 	title: 'Any client can read the data',
 	remedy:
-		'Set --client-cert-auth and --trusted-ca-file, or enable authentication. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --client-cert-auth and --trusted-ca-file, or enable authentication.',
+	needsRestart: true,
 	// Source: etcd's operations guide on transport security.
 	severity: 'error',
 	isHygiene: true,

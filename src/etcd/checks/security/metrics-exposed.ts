@@ -9,7 +9,8 @@ export default check({
 	id: 'etcd/metrics-exposed',
 	title: 'Metrics are readable by any client on the network',
 	remedy:
-		'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port.',
+	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,
 	needs: ['metrics'],

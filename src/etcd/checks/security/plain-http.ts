@@ -11,7 +11,8 @@ export default check({
 	id: 'etcd/plain-http',
 	title: 'Client connections do not use TLS',
 	remedy:
-		'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs.',
+	needsRestart: true,
 	// Source: etcd's log "serving client traffic insecurely; this is strongly discouraged!".
 	severity: 'error',
 	isHygiene: true,

@@ -11,7 +11,8 @@ export default check({
 	id: 'etcd/weak-tls',
 	title: 'Member uses an outdated TLS version',
 	remedy:
-		'Set --tls-min-version=TLS1.2 or later, and update any proxy that terminates TLS in front of the member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --tls-min-version=TLS1.2 or later, and update any proxy that terminates TLS in front of the member.',
+	needsRestart: true,
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['certificates'],

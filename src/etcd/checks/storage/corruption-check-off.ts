@@ -15,7 +15,8 @@ export default check({
 	id: 'etcd/corruption-check-off',
 	title: 'Data corruption checks are disabled',
 	remedy:
-		'Set --feature-gates=InitialCorruptCheck=true,CompactHashCheck=true. Before 3.6, set --experimental-initial-corrupt-check and --experimental-compact-hash-check-enabled. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --feature-gates=InitialCorruptCheck=true,CompactHashCheck=true. Before 3.6, set --experimental-initial-corrupt-check and --experimental-compact-hash-check-enabled.',
+	needsRestart: true,
 	// Source: etcd's operations guide on data corruption.
 	severity: 'info',
 	isHygiene: true,

@@ -24,7 +24,8 @@ export default check({
 	id: 'etcd/database-growing',
 	title: 'Database will soon reach its space quota',
 	remedy:
-		'Find the client that writes the most, and check that old revisions are compacted. If the data is needed, raise --quota-backend-bytes. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Find the client that writes the most, and check that old revisions are compacted. If the data is needed, raise --quota-backend-bytes.',
+	needsRestart: true,
 	severity: 'info',
 	needs: ['metrics', 'now'],
 	helps: ['statuses', 'earlierSizes'],

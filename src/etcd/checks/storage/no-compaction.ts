@@ -14,7 +14,8 @@ export default check({
 	id: 'etcd/no-compaction',
 	title: 'Old revisions are not compacted',
 	remedy:
-		'With Kubernetes, check why the API server does not compact. Otherwise, set --auto-compaction-retention. Compaction permanently deletes older values of keys. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'With Kubernetes, check why the API server does not compact. Otherwise, set --auto-compaction-retention. Compaction permanently deletes older values of keys.',
+	needsRestart: true,
 	severity: 'info',
 	needs: ['now', 'statuses', 'metrics'],
 	helps: ['hashes', 'manifests'],

@@ -14,7 +14,8 @@ export default check({
 	id: 'etcd/quota-default-for-large-database',
 	title: 'Large database uses the default space quota',
 	remedy:
-		'Set --quota-backend-bytes explicitly, up to 8 GiB, and to the same value on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --quota-backend-bytes explicitly, up to 8 GiB, and to the same value on every member.',
+	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,
 	needs: ['statuses'],

@@ -10,7 +10,8 @@ export default check({
 	id: 'etcd/quota-disabled',
 	title: 'Space quota is disabled',
 	remedy:
-		'Set --quota-backend-bytes to a positive value, the same on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --quota-backend-bytes to a positive value, the same on every member.',
+	needsRestart: true,
 	// Source: etcd's log "disabled backend quota"; a negative quota disables it.
 	severity: 'warning',
 	isHygiene: true,

@@ -11,7 +11,8 @@ export default check({
 	id: 'etcd/quotas-differ',
 	title: 'Members have different space quotas',
 	remedy:
-		'Set --quota-backend-bytes to the same value on every member. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Set --quota-backend-bytes to the same value on every member.',
+	needsRestart: true,
 	severity: 'error',
 	needs: ['statuses'],
 	helps: ['metrics', 'memberLists'],

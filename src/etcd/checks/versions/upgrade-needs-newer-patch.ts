@@ -24,7 +24,8 @@ export default check({
 	id: 'etcd/upgrade-needs-newer-patch',
 	title: 'Newer patch release is required before the next upgrade',
 	remedy:
-		'Before you upgrade to the next minor version, update every member to the recommended patch release. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Before you upgrade to the next minor version, update every member to the recommended patch release.',
+	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,
 	needs: ['statuses'],

@@ -12,7 +12,8 @@ export default check({
 	id: 'etcd/version-skew',
 	title: 'Members run different versions',
 	remedy:
-		'Finish the upgrade, one minor version at a time, until all members run the same version. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Finish the upgrade, one minor version at a time, until all members run the same version.',
+	needsRestart: true,
 	// Source: etcd's upgrade guides; members more than one minor version apart reject each other.
 	severity: 'warning',
 	needs: ['now', 'statuses'],

@@ -14,7 +14,8 @@ export default check({
 	id: 'etcd/version-with-known-bug',
 	title: 'etcd version has known bugs',
 	remedy:
-		'Update the members to the latest patch release of their minor version. Restart one member at a time, and only while the cluster tolerates a failure.',
+		'Update the members to the latest patch release of their minor version.',
+	needsRestart: true,
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],
