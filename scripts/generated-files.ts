@@ -6,19 +6,24 @@ import { checks as liveChecks } from '../src/etcd/checks/index.ts';
 import { clusterChecks } from '../src/kubernetes/checks/index.ts';
 import { hostChecks } from '../src/host/checks/index.ts';
 import { logChecks } from '../src/logs/checks/index.ts';
+import type { Cause } from '../src/engine/cause.ts';
 import { type Check } from '../src/engine/check.ts';
 import { inputSchemaOf, type Tool } from '../src/mcp/tool.ts';
 import { tools } from '../src/mcp/tools/index.ts';
 import { severities } from '../src/model/finding.ts';
 import { idsOf } from '../src/model/former-check-ids.ts';
 import { etcdSchema, kubeadmSchema } from '../src/config/schema/json-schema.ts';
+import { causes as etcdCauses } from '../src/etcd/causes/index.ts';
+import { clusterCauses } from '../src/kubernetes/causes/index.ts';
+import { logCauses } from '../src/logs/causes.ts';
+import { causesPage, readCauseSources } from './causes-page.ts';
 import { checksPage, chinese, english } from './checks-page.ts';
 import { cliPage } from './cli-page.ts';
 import { catalogOf } from './words.ts';
 
 /**
  * Path and text of every file that is generated from the checks and the tables: the settings and the tools in package.json, the
- * descriptions of settings, the page of all checks, and the JSON schemas.
+ * descriptions of settings, the pages of all checks and causes, and the JSON schemas.
  */
 export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
 	const manifest = await manifestText();
@@ -29,6 +34,7 @@ export async function generatedFiles(): Promise<ReadonlyMap<string, string>> {
 		['package.nls.zh-cn.json', words[1]],
 		['docs/checks.md', await checksPage(checks, english)],
 		['l10n/checks.zh-cn.md', await checksPage(checks, chinese())],
+		['docs/causes.md', await pretty(causesPage(causes, readCauseSources()), 'docs/causes.md')],
 		['docs/cli.md', cliPage()],
 		['schemas/etcd.json', await schemaText('schemas/etcd.json', etcdSchema({ strict: false }))],
 		['schemas/kubeadm.json', await schemaText('schemas/kubeadm.json', kubeadmSchema({ strict: false }))],
@@ -54,6 +60,8 @@ export const checks: readonly Check[] = [
 	...diskChecks,
 	...logChecks,
 ];
+
+const causes: readonly Cause[] = [...etcdCauses, ...clusterCauses, ...logCauses];
 
 type Json = Record<string, unknown>;
 

@@ -5,7 +5,7 @@ import { manualCause } from '../../engine/cause.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
 
-/** An API server that starts without etcd exits, so etcd is the first suspect. It can also be only the network. */
+/** The API server does not respond. It exits if it starts without etcd, so check etcd first. It can also be only the network. */
 export default manualCause({
 	id: 'kubernetes/api-server-silent',
 	title: 'API server does not respond',

@@ -5,8 +5,8 @@ import { worksOnHost } from '../../host/analysis/node-condition.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 
 /**
- * With kubeadm, a kubelet uses the API server on its own node, which uses the etcd there. Without them the kubelet runs, but
- * cannot report, and refuses to return logs because it cannot check permissions.
+ * etcd or the API server of a node does not run. With kubeadm, the kubelet uses the API server on its own node. So it
+ * runs, but cannot report its state or return logs.
  */
 export default manualCause({
 	id: 'kubernetes/control-plane-down',

@@ -26,7 +26,10 @@ const ofPod: readonly CheckId[] = [
 ];
 const lost = 'kubernetes/leader-lost';
 
-/** The Lease shows it even where the component is no pod. Without a Lease, pods that nobody handles do. */
+/**
+ * The scheduler or the controller manager does not renew its Lease, or no scheduler handles the `schedulerName` of pods.
+ * This also works if the component is not a pod.
+ */
 export default cause({
 	id: 'kubernetes/controller-stopped',
 	title: 'Scheduler or controller manager does not work',

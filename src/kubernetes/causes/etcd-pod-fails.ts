@@ -15,7 +15,10 @@ import { reasonOfPod } from './etcd-pod-reason.ts';
 
 const podDown = 'kubernetes/etcd-pod-down';
 
-/** Pods of a StatefulSet that fail in the same way have one cause. Those that wait for them follow from it. */
+/**
+ * Pods of an etcd StatefulSet do not run. Pods that fail in the same way have one cause, which also explains the pods that
+ * wait for them.
+ */
 export default manualCause({
 	id: 'kubernetes/etcd-pod-fails',
 	title: 'etcd does not run in a pod of its StatefulSet',

@@ -14,7 +14,7 @@ import { findMissingSecrets, withoutOtherContainers } from '../analysis/workload
 import { eventsOf } from '../events/events.ts';
 import { pullSteps, type PullGroup } from '../steps/image-pull-steps.ts';
 
-/** One cause for each registry and reason, however many workloads use it. */
+/** Pods wait for an image that cannot be pulled. There is one cause for each registry and reason. */
 export default manualCause({
 	id: 'kubernetes/image-pull-fails',
 	title: 'Image cannot be pulled',

@@ -12,7 +12,7 @@ import { manual, onHost } from '../../model/action.ts';
 /** More nodes have a common reason, which these show. */
 const maxHosts = 3;
 
-/** The node controller sets a node to Unknown if its kubelet stops reporting; its pods may still run. */
+/** A Node is Unknown because its kubelet has stopped reporting. Its pods may still run. */
 export default manualCause({
 	id: 'kubernetes/kubelet-stopped',
 	title: 'Kubelet has stopped reporting',

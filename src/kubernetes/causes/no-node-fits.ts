@@ -34,7 +34,7 @@ interface Tainted {
 	readonly names: readonly string[];
 }
 
-/** In its first sentence, the scheduler counts the nodes by the first filter that they fail. */
+/** The scheduler finds no node for pods, because of cordoned nodes, a taint, a node selector or missing resources. */
 export default cause({
 	id: 'kubernetes/no-node-fits',
 	title: 'No node accepts the pods',

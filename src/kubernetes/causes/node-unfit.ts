@@ -21,7 +21,7 @@ const ofNode: readonly CheckId[] = [
 	'kubernetes/node-usage-high',
 ];
 
-/** The kubelet runs and reports what is wrong with its node. */
+/** The kubelet runs, and reports that its node is not ready or is under pressure. */
 export default cause({
 	id: 'kubernetes/node-unfit',
 	title: 'Node cannot run its pods',

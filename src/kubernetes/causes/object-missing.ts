@@ -38,7 +38,10 @@ interface Missing extends Named {
 	readonly key?: string | undefined;
 }
 
-/** Only if a pod fails for it now: running pods do not read the object again. */
+/**
+ * A pod fails because a Secret, a ConfigMap, one of their keys, a ServiceAccount, a claim, a PriorityClass or a
+ * RuntimeClass is missing. Running pods are not affected.
+ */
 export default cause({
 	id: 'kubernetes/object-missing',
 	title: 'An object that pods need does not exist',

@@ -16,7 +16,10 @@ const whileNotReady: readonly CheckId[] = [
 	'kubernetes/node-lease-stale',
 ];
 
-/** A running API server may still have the key, or the objects in its cache. After a restart, it has neither. */
+/**
+ * An encryption key is missing or was replaced, a KMS plugin fails, a value is damaged, or a stored version was removed
+ * from a CRD. A running API server may still have the key or the objects. After a restart, it has neither.
+ */
 export default manualCause({
 	id: 'kubernetes/objects-unreadable',
 	title: 'API server cannot read stored objects',

@@ -32,7 +32,10 @@ interface StorageFault extends Pick<Explanation, 'because' | 'evidence' | 'actio
 
 const noDefault = 'kubernetes/default-storage-class';
 
-/** Claims that get no volume, and volumes that are not attached or mounted. */
+/**
+ * Claims get no volume, or volumes are not attached or mounted. The reason is a missing StorageClass, the provisioner or
+ * the CSI driver.
+ */
 export default cause({
 	id: 'kubernetes/storage-fails',
 	title: 'Pods do not get their volumes',

@@ -25,7 +25,10 @@ const leaseChecks: readonly CheckId[] = [
 
 type WebhookFacts = Lists & Pick<Facts, 'now'> & Partial<Pick<Facts, 'bundleCertificates'>>;
 
-/** One cause for all webhooks of one server that fail for the same reason. */
+/**
+ * Calls to an admission webhook fail: its Service or port is missing, its pods do not run, its certificate is wrong, or it
+ * times out. Webhooks of one server share one cause.
+ */
 export default cause({
 	id: 'kubernetes/webhook-down',
 	title: 'Admission webhook does not work',

@@ -18,7 +18,10 @@ import advertisedUrlUnusable from '../../checks/network/advertised-url-unusable.
 
 const flag = 'advertise-client-urls';
 
-/** Clients such as Patroni and `etcdctl --cluster` replace their endpoints with the URLs in the member list. */
+/**
+ * A member advertises a client URL that clients cannot use. Clients such as Patroni replace their endpoints with the URLs
+ * in the member list.
+ */
 export default cause({
 	id: 'etcd/advertised-url-wrong',
 	title: 'Member advertises a client URL that does not work',

@@ -29,8 +29,8 @@ import { disarmByHand, respondingVoters, saveSnapshot, stop } from '../../steps/
 const sources: readonly CheckId[] = ['etcd/data-differs', 'etcd/alarm-corrupt', 'etcd/revision-diverges'];
 
 /**
- * A member with different data returns different results. When etcd detects it, it rejects all requests. Only the hashes
- * of a majority show which member is wrong. Observed: a corrupt leader raises the alarm for the sound members.
+ * Members have different data. When etcd detects this, it rejects all requests. Only the hashes of a majority show which
+ * member is wrong: a corrupt leader raises the alarm for the intact members.
  */
 export default cause({
 	id: 'etcd/data-corrupt',

@@ -25,8 +25,8 @@ const alwaysExplained: readonly CheckId[] = [
 ];
 
 /**
- * A restored snapshot can contain the old members. etcd 3.6 shows them in the member list. From 3.7 on they are voters, so
- * quorum is lost when the last member is upgraded. Observed: members that go back to 3.6 elect a leader again.
+ * The member list contains old members from a restored snapshot. etcd 3.6 only lists them. From 3.7 they are voters, so
+ * quorum is lost when the last member is upgraded. Members that go back to 3.6 elect a leader again.
  */
 export default cause({
 	id: 'etcd/members-left-from-restore',

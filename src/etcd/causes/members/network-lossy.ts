@@ -12,7 +12,7 @@ import { checkNetwork } from '../../steps/slowness-steps.ts';
 /** One delay can be chance. A congested path lets few requests through, so two are enough for a member with findings. */
 const fewestDelays = 2;
 
-/** If only some members are hard to reach from here, the fault is near their hosts, where their peers meet it too. */
+/** Packets to some members are lost, but not to all. So the fault is near their hosts, and also affects their peers. */
 export default manualCause({
 	id: 'etcd/network-lossy',
 	title: 'Network of a member loses packets',

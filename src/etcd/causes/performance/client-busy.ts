@@ -8,7 +8,7 @@ const heavy = 0.2;
 /** What has piled up does not make a member slow before it reaches its limit. */
 const working = ['reads', 'events', 'writes', 'requests', 'signIns', 'expiries'];
 
-/** A load that a larger machine would handle, on a member that has become slow. */
+/** A member has become slow under a load that a larger machine would handle. */
 export default manualCause({
 	id: 'etcd/client-busy',
 	title: 'A member is too slow for the load of its clients',

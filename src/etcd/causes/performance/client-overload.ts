@@ -74,7 +74,7 @@ export function explainLoad(
 	};
 }
 
-/** A load that is a fault by itself. */
+/** A client causes so much load that the load itself is the fault. */
 export default manualCause({
 	id: 'etcd/client-overload',
 	title: 'A client overloads etcd',

@@ -17,7 +17,10 @@ const sign = 'etcd/process-pauses';
 /** The default election timeout. */
 const electionMs = 1000;
 
-/** A process that is throttled, swapped out or on a stopped virtual machine also looks like a slow disk or network. */
+/**
+ * The process of a member stops at times, because it is throttled, swapped out or on a paused virtual machine. This can
+ * look like a slow disk or network.
+ */
 export default cause({
 	id: 'etcd/member-pauses',
 	title: 'Process of a member does not run at times',

@@ -18,7 +18,7 @@ const faults: readonly CheckId[] = [
 	'etcd/defragmentation-running',
 ];
 
-/** Requests fail in the member, and nothing else shows why. */
+/** Requests fail in a member, and no other cause shows why. */
 export default cause({
 	id: 'etcd/requests-fail',
 	title: 'Requests of clients fail',

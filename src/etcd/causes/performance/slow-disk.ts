@@ -43,7 +43,10 @@ interface Disk {
 
 type DiskFacts = Pick<Facts, 'metrics' | 'statuses'> & Partial<Pick<Facts, 'alarms' | 'serializableReads'>>;
 
-/** Every write waits for the WAL of a majority. A slow follower only delays its own clients, until another member fails. */
+/**
+ * The disk of a member is slow or hangs. Every write waits for the WAL of a majority, so a slow follower delays only its
+ * own clients until another member fails.
+ */
 export default cause({
 	id: 'etcd/slow-disk',
 	title: 'Disk is slow',

@@ -73,19 +73,26 @@ function explanationOf(
 }
 
 export default [
+	/** A Cluster refers to a template, ClusterClass, Secret, control plane or infrastructure that does not exist. */
 	causeOf({ kind: 'missing', id: 'cluster-api/object-missing', title: 'Object that a Cluster needs does not exist' }),
+	/** An object is paused while a change waits for it. */
 	causeOf({ kind: 'pause', id: 'cluster-api/pause-holds-back', title: 'Pause holds back changes of a Cluster' }),
+	/** Workers have a Kubernetes version that the control plane does not allow. */
 	causeOf({
 		kind: 'version',
 		id: 'cluster-api/worker-version',
 		title: 'Worker version does not fit the control plane',
 	}),
+	/** More Machines are unhealthy than their MachineHealthCheck allows, so it replaces none. */
 	causeOf({ kind: 'unhealthy', id: 'cluster-api/too-many-unhealthy', title: 'Too many Machines are unhealthy' }),
+	/** A MachineHealthCheck has replaced at least two new workers in a row. */
 	causeOf({
 		kind: 'replacement',
 		id: 'cluster-api/machines-replaced',
 		title: 'New Machines are replaced again and again',
 	}),
+	/** A deletion waits for a drain, a hook or a finalizer. */
 	causeOf({ kind: 'deletion', id: 'cluster-api/deletion-waits', title: 'Deletion of a Cluster or Machine waits' }),
+	/** A condition or a repeated event reports an error, or an object makes no progress. */
 	causeOf({ kind: 'not-ready', id: 'cluster-api/object-not-ready', title: 'Object of a Cluster is not ready' }),
 ];

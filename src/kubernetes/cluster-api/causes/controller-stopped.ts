@@ -18,7 +18,7 @@ import { fleetNeeds, fleetUses } from '../fleet.ts';
 import { controllersIn, isCoreController, isStopped, staleNote } from '../providers.ts';
 import { blockedCheck, findingsAbout, findReport } from './symptoms.ts';
 
-/** A stopped controller also stops its webhooks, and leaves every status as it was. */
+/** A controller of Cluster API has no ready pod. Its webhooks stop too, and every status stays as it was. */
 export default cause({
 	id: 'cluster-api/controller-stopped',
 	title: 'Cluster API controller has no ready pod',
