@@ -7,7 +7,7 @@ import { certificatePathsOf, specsOf, type ManifestSet } from '../config/parse/i
 import type { Report } from '../engine/diagnose.ts';
 import { withHostLocations } from '../host/host-files.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
-import type { Run, OwnFiles } from './diagnose.ts';
+import type { Run, OwnFiles } from './diagnosis.ts';
 import { ownFilesIn } from './own-files.ts';
 
 export interface ClusterFiles {

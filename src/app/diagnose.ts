@@ -6,25 +6,13 @@ import { provedPart } from '../engine/proved-part.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import { causes } from '../etcd/causes/index.ts';
 import { checks } from '../etcd/checks/index.ts';
-import {
-	type Secrets,
-	accessOf,
-	clientsOf,
-	endpointsOf,
-	givenMetricsUrls,
-	metricsUrls,
-} from '../etcd/client/connect.ts';
+import { type Secrets, accessOf, clientsOf, endpointsOf, givenMetricsUrls, metricsUrls } from '../connect/connect.ts';
 import { etcdProbes } from '../etcd/client/probes.ts';
 import type { ComponentSpec, FactName, LiveProbes, Probes } from '../model/facts.ts';
 import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { DiagnoseOptions, Host, Run } from './diagnosis.ts';
 import { judgeAsked, judgeLive } from './judge.ts';
 import { trackProgress } from './track-progress.ts';
-
-export type { DiagnoseOptions, Host, OwnFiles, Run } from './diagnosis.ts';
-export { judgeAsked, judgeLive } from './judge.ts';
-export { chooseChecks } from './checks-for.ts';
-export { judgeRun } from './judge-at-once.ts';
 
 /** Queries a cluster and judges the answers. Throws `ExpectedError` if it could not start. */
 export async function diagnoseCluster(

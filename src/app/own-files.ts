@@ -2,7 +2,7 @@ import { ownSpecsOf, sortFiles, type Said } from '../config/belonging/sort-files
 import { findOwnFileErrors } from '../config/lint/file-errors.ts';
 import type { ManifestSet } from '../config/parse/index.ts';
 import type { CertificateFile, Facts } from '../model/facts.ts';
-import type { OwnFiles } from './diagnose.ts';
+import type { OwnFiles } from './diagnosis.ts';
 
 /** `saidFor` returns what the user has said about the files, for the cluster of the facts. */
 export function ownFilesIn(

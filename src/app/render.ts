@@ -1,7 +1,7 @@
 import { controlPlaneOf } from '../kubernetes/analysis/control-plane.ts';
 import { formats, type Format } from '../report/index.ts';
 import type { TextOptions } from '../report/text.ts';
-import type { Run } from './diagnose.ts';
+import type { Run } from './diagnosis.ts';
 
 /** Formats a run; `quorum` is the version of this program. */
 export function render(

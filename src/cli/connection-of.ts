@@ -1,4 +1,4 @@
-import type { Secrets } from '../etcd/client/connect.ts';
+import type { Secrets } from '../connect/connect.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { caFromVariable } from './ca-from-variable.ts';

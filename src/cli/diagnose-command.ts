@@ -1,7 +1,7 @@
 import { access } from 'node:fs/promises';
 import { Command } from 'commander';
 import type { ClusterFiles } from '../app/cluster-files.ts';
-import type { Host, Run } from '../app/diagnose.ts';
+import type { Host, Run } from '../app/diagnosis.ts';
 import { render } from '../app/render.ts';
 import type { ReadRun } from '../app/runs/replay.ts';
 import { diagnose, type SourceRun } from '../app/sources/diagnose.ts';

@@ -1,5 +1,5 @@
 import type { Connection } from '../etcd/analysis/connection.ts';
-import type { Secrets } from '../etcd/client/connect.ts';
+import type { Secrets } from '../connect/connect.ts';
 import { connectionOf, type ThroughFlags } from './connection-of.ts';
 import type { ConnectionFlags, Flags } from './flags.ts';
 
@@ -15,7 +15,7 @@ async function withPods({ kubeconfig, context, ...flags }: Parameters<typeof ent
 	if (kubeconfig === undefined && context === undefined) {
 		return flags;
 	}
-	const { membersOfPods } = await import('../app/kubernetes/members-of-pods.ts');
+	const { membersOfPods } = await import('../connect/members-of-pods.ts');
 	const through = { ...(kubeconfig !== undefined && { file: kubeconfig }), ...(context !== undefined && { context }) };
 	return { ...flags, endpoints: (await membersOfPods(through)).urls.join(), through };
 }

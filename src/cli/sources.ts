@@ -1,5 +1,5 @@
 import type { CommandAccess } from '../app/command-writer.ts';
-import type { DiagnoseOptions } from '../app/diagnose.ts';
+import type { DiagnoseOptions } from '../app/diagnosis.ts';
 import type { DiagnosisSource } from '../app/sources/source.ts';
 import { defaultSettings } from '../engine/check.ts';
 import type { ChosenSource } from './choose-source.ts';

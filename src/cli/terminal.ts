@@ -1,4 +1,4 @@
-import type { Host } from '../app/diagnose.ts';
+import type { Host } from '../app/diagnosis.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { notifyOfBug, showStatus } from './print.ts';

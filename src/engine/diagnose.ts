@@ -146,7 +146,12 @@ function* judging(
 	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), hasOneVoter(facts)), limits);
 }
 
-function verdictOf(check: Check, outcomes: readonly Outcome[], override: Severity | 'off' | undefined, isAlone: boolean): Verdict {
+function verdictOf(
+	check: Check,
+	outcomes: readonly Outcome[],
+	override: Severity | 'off' | undefined,
+	isAlone: boolean,
+): Verdict {
 	const unknowns = outcomes.filter(outcome => 'unknown' in outcome);
 	const problems = outcomes.filter(outcome => 'message' in outcome);
 	const findings = withKeys(problems.map(problem => findingOf(check, problem, override, isAlone))).sort(

@@ -4,7 +4,7 @@ import { calls } from '../etcd/client/calls.ts';
 import type { Budget } from '../etcd/client/member-client.ts';
 import type { Access } from '../net/access.ts';
 import { ProbeError } from '../net/request-failure.ts';
-import { clientsOf, givenUrls } from '../etcd/client/connect.ts';
+import { clientsOf, givenUrls } from '../connect/connect.ts';
 
 /** The URLs to try in order: the given ones, and first a last known member of the same cluster if none of them responds. */
 export async function findKeyUrls(connection: Connection, access: Access, budget: Budget): Promise<string[]> {

@@ -14,7 +14,7 @@ import { targetOf } from '../etcd/client/target.ts';
 import { openSocket, silenceOfTls } from '../net/socket.ts';
 import { mapKeyOf } from '../storage/format/live-keys.ts';
 import type { KeyTreeRow } from '../storage/format/key-tree.ts';
-import { accessOf, type Secrets } from '../etcd/client/connect.ts';
+import { accessOf, type Secrets } from '../connect/connect.ts';
 import { findKeyUrls } from './key-urls.ts';
 import { KeyWatch, type WatchHost } from './key-watch.ts';
 

@@ -2,7 +2,7 @@ import type { Connection } from '../etcd/analysis/connection.ts';
 import { t } from '../base/localize.ts';
 import { groupAndNamespace } from '../storage/format/key-statistics.ts';
 import { bytesOf } from '../storage/format/live-keys.ts';
-import type { Secrets } from '../etcd/client/connect.ts';
+import type { Secrets } from '../connect/connect.ts';
 import { LiveKeys } from './live-keys.ts';
 import { printable } from '../storage/inspect/printable.ts';
 import type { Row } from '../storage/inspect/subcommand.ts';

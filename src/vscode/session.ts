@@ -1,4 +1,4 @@
-import type { Run } from '../app/diagnose.ts';
+import type { Run } from '../app/diagnosis.ts';
 import type { Report } from '../engine/diagnose.ts';
 import { Emitter } from './emitter.ts';
 

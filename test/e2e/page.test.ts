@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { root } from '../../scripts/setup/paths.mjs';
-import type { Run } from '../../src/app/diagnose.ts';
+import type { Run } from '../../src/app/diagnosis.ts';
 import { replay } from '../../src/app/runs/replay.ts';
 import { timelineOf } from '../../src/app/runs/timeline.ts';
 import { defaultSettings } from '../../src/engine/check.ts';

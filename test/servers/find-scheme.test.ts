@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { findScheme } from '../../src/app/find-scheme.ts';
-import { testConnection } from '../../src/app/test-connection.ts';
+import { findScheme } from '../../src/connect/find-scheme.ts';
+import { testConnection } from '../../src/connect/test-connection.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 
 describe('The scheme of a typed endpoint', function () {

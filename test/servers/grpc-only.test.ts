@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { findScheme } from '../../src/app/find-scheme.ts';
-import { testConnection } from '../../src/app/test-connection.ts';
+import { findScheme } from '../../src/connect/find-scheme.ts';
+import { testConnection } from '../../src/connect/test-connection.ts';
 import { probeLeader } from '../../src/host/node/collect.ts';
 import { localShell } from '../../src/host/node/shell.ts';
 import { answersOf } from '../../src/operations/recovery/assessment.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { createPrivateKey } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { testConnection } from '../../src/app/test-connection.ts';
+import { testConnection } from '../../src/connect/test-connection.ts';
 import type { Connection } from '../../src/etcd/analysis/connection.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';

@@ -23,7 +23,7 @@ import {
 import { pollCluster, pollMs, type PollOptions } from '../kubernetes/poll-cluster.ts';
 import { waitAtMost } from '../../base/node/wait.ts';
 import { silentHealth } from '../../kubernetes/client/own-facts.ts';
-import type { Host } from '../diagnose.ts';
+import type { Host } from '../diagnosis.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { factsOfOpen } from '../kubernetes/facts-of.ts';
 import { EventHistory } from '../kubernetes/keep-events.ts';

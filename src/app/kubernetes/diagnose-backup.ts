@@ -13,7 +13,10 @@ import { versionOfApiServer } from '../../kubernetes/client/own-facts.ts';
 import { listProbes, objectProbes } from '../../kubernetes/client/probes.ts';
 import type { ComponentSpec, Probes } from '../../model/facts.ts';
 import { allChecks } from '../checks-for.ts';
-import { askFor, chooseChecks, judgeAsked, type DiagnoseOptions, type Host } from '../diagnose.ts';
+import { askFor } from '../diagnose.ts';
+import { chooseChecks } from '../checks-for.ts';
+import { judgeAsked } from '../judge.ts';
+import { type DiagnoseOptions, type Host } from '../diagnosis.ts';
 import type { ReadRun } from '../runs/replay.ts';
 import {
 	assertUndamaged,

@@ -30,17 +30,11 @@ import type { ApiServerHealth, EtcdRoute, Listing, ThrottledRequests } from '../
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { t } from '../../base/localize.ts';
 import { allChecks } from '../checks-for.ts';
-import {
-	askFor,
-	chooseChecks,
-	hashLimitOf,
-	judgeAsked,
-	judgeLive,
-	type DiagnoseOptions,
-	type Host,
-	type Run,
-} from '../diagnose.ts';
-import { accessOf } from '../../etcd/client/connect.ts';
+import { askFor, hashLimitOf } from '../diagnose.ts';
+import { chooseChecks } from '../checks-for.ts';
+import { judgeAsked, judgeLive } from '../judge.ts';
+import { type DiagnoseOptions, type Host, type Run } from '../diagnosis.ts';
+import { accessOf } from '../../connect/connect.ts';
 import { snapshotsKnownHere } from '../../storage/inspect/snapshots/known-here.ts';
 import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';

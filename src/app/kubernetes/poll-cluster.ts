@@ -18,7 +18,7 @@ import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { identify, quorumOf } from '../../model/members.ts';
 import { answersOf, isOmitted } from '../../model/reply.ts';
 import { deadlineError } from '../../net/request-failure.ts';
-import { accessOf } from '../../etcd/client/connect.ts';
+import { accessOf } from '../../connect/connect.ts';
 import { orUnknown, type KubernetesOptions } from './diagnose.ts';
 
 export type PollOptions = Pick<KubernetesOptions, 'route' | 'etcd' | 'etcdUrls'>;

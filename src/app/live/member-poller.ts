@@ -9,7 +9,7 @@ import type { Endpoint, FactName, Facts } from '../../model/facts.ts';
 import { identify, soleClusterIdOf } from '../../model/members.ts';
 import { answersOf, failedReplies } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
-import { accessOf, endpointsOf, givenUrls, type Secrets } from '../../etcd/client/connect.ts';
+import { accessOf, endpointsOf, givenUrls, type Secrets } from '../../connect/connect.ts';
 
 /** Three small requests to each member; the status is repeated during an election. */
 const polledFacts: readonly FactName[] = ['endpoints', 'statuses', 'statusesLater', 'memberLists', 'linearizableReads'];

@@ -13,7 +13,7 @@ import type { EtcdAccess, KubernetesCertificates } from '../../model/kubernetes.
 import { PermissionError } from '../../model/permission.ts';
 import { asStranger, secureContextOf } from '../../net/access.ts';
 import { PageReader } from '../../net/http.ts';
-import type { DiagnoseOptions } from '../diagnose.ts';
+import type { DiagnoseOptions } from '../diagnosis.ts';
 import { limitsOf, orUnknown, signsOf, type KubernetesHost } from '../kubernetes/diagnose.ts';
 import { adminOfHost } from './cluster-of-host.ts';
 import type { NodeProbes } from './etcd-of-nodes.ts';

@@ -13,8 +13,9 @@ import type { Endpoint, Probes, Reply, TimedRead } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { asStranger, secureContextOf, type Access, type Dial } from '../../net/access.ts';
-import { accessOf, clientsOf } from '../../etcd/client/connect.ts';
-import { hashLimitOf, type DiagnoseOptions } from '../diagnose.ts';
+import { accessOf, clientsOf } from '../../connect/connect.ts';
+import { hashLimitOf } from '../diagnose.ts';
+import { type DiagnoseOptions } from '../diagnosis.ts';
 import { etcdOfHost, type EtcdOfHost } from './cluster-of-host.ts';
 import { readCertificates, type OpenNode } from './open-node.ts';
 

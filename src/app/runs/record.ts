@@ -2,7 +2,7 @@ import { maskHosts } from '../../host/mask/mask-state.ts';
 import { withoutFreeFormValues } from '../../kubernetes/analysis/recorded-values.ts';
 import { anonymize } from '../../report/anonymize.ts';
 import { printRecording, recordingOf } from '../../report/recording.ts';
-import type { Run } from '../diagnose.ts';
+import type { Run } from '../diagnosis.ts';
 
 export interface RecordOptions {
 	/** Version of this program. */

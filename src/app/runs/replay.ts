@@ -3,7 +3,8 @@ import type { ComponentSpec, Facts, Handshake } from '../../model/facts.ts';
 import { parseRecording } from '../../report/recording.ts';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
-import { judgeRun, type DiagnoseOptions, type Run } from '../diagnose.ts';
+import { judgeRun } from '../judge-at-once.ts';
+import { type DiagnoseOptions, type Run } from '../diagnosis.ts';
 import { isAnswered } from '../../model/reply.ts';
 
 /** A run from a recording or from reports of other tools. */

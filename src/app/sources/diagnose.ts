@@ -1,5 +1,5 @@
 import type { ComponentSpec } from '../../model/facts.ts';
-import type { DiagnoseOptions, OwnFiles } from '../diagnose.ts';
+import type { DiagnoseOptions, OwnFiles } from '../diagnosis.ts';
 import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
 import type { DiagnosisSource } from './source.ts';
 

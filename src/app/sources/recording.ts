@@ -1,5 +1,5 @@
 import type { ComponentSpec } from '../../model/facts.ts';
-import type { DiagnoseOptions } from '../diagnose.ts';
+import type { DiagnoseOptions } from '../diagnosis.ts';
 import { replay, replayFile, type ReadRun } from '../runs/replay.ts';
 import type { RecordingSource } from './source.ts';
 

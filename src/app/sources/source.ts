@@ -1,11 +1,11 @@
 import type { BackupOptions, OpenBackup } from '../../backup/node/open-backup.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
-import type { Secrets } from '../../etcd/client/connect.ts';
+import type { Secrets } from '../../connect/connect.ts';
 import type { EtcdSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import type { ClusterChoice, OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import type { LiveCluster } from '../browse/live-cluster.ts';
 import type { CommandAccess } from '../command-writer.ts';
-import type { DiagnoseOptions } from '../diagnose.ts';
+import type { DiagnoseOptions } from '../diagnosis.ts';
 import type { KubernetesOptions } from '../kubernetes/diagnose.ts';
 import type { NodeChoice, NodeOptions } from '../nodes/diagnose-nodes.ts';
 import type { SetOptions } from '../stateful-set/diagnose-stateful-set.ts';

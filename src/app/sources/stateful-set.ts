@@ -1,8 +1,8 @@
 import { t } from '../../base/localize.ts';
 import { findingsOf } from '../../engine/report.ts';
-import { accessOf } from '../../etcd/client/connect.ts';
+import { accessOf } from '../../connect/connect.ts';
 import type { EtcdSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
-import type { DiagnoseOptions } from '../diagnose.ts';
+import type { DiagnoseOptions } from '../diagnosis.ts';
 import { answering, openChosen, type KubernetesHost, type KubernetesRun } from '../kubernetes/diagnose.ts';
 import { accessNeedsOf, diagnoseStatefulSet } from '../stateful-set/diagnose-stateful-set.ts';
 import { findStatefulSet } from '../stateful-set/find-stateful-set.ts';

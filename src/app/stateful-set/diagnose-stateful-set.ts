@@ -27,16 +27,10 @@ import { identify } from '../../model/members.ts';
 import { failedReplies } from '../../model/reply.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { statefulSetChecks } from '../checks-for.ts';
-import {
-	askFor,
-	chooseChecks,
-	hashLimitOf,
-	judgeAsked,
-	judgeLive,
-	type DiagnoseOptions,
-	type Host,
-	type Run,
-} from '../diagnose.ts';
+import { askFor, hashLimitOf } from '../diagnose.ts';
+import { chooseChecks } from '../checks-for.ts';
+import { judgeAsked, judgeLive } from '../judge.ts';
+import { type DiagnoseOptions, type Host, type Run } from '../diagnosis.ts';
 import type { KubernetesRun } from '../kubernetes/diagnose.ts';
 
 export interface SetOptions extends DiagnoseOptions {

@@ -39,7 +39,7 @@ export async function openHosts(flags: HostsFlags): Promise<OpenedHosts> {
 
 export async function surveyHosts({ file, entered }: OpenedHosts): Promise<Survey> {
 	const { survey } = await import('../../operations/run/recover/recover.ts');
-	const { accessOf } = await import('../../etcd/client/connect.ts');
+	const { accessOf } = await import('../../connect/connect.ts');
 	const access = await accessOf(entered.connection, entered.secrets);
 	const abort = new AbortController();
 	const stop = () => abort.abort();

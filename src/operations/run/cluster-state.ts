@@ -10,7 +10,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { hasQuorum, isLive, voters, type ClusterState } from '../cluster-state.ts';
 import { sleep } from '../../base/node/wait.ts';
-import { accessOf, clientsOf, givenUrls, type Secrets } from '../../etcd/client/connect.ts';
+import { accessOf, clientsOf, givenUrls, type Secrets } from '../../connect/connect.ts';
 import { quorumOf, sameUrl } from '../../model/members.ts';
 
 const electionPauseMs = 500;

@@ -11,7 +11,7 @@ import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
 import { lockNames } from '../lock-names.ts';
 import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';
 import { runbook } from '../runbook.ts';
-import { accessOf, type Secrets } from '../../etcd/client/connect.ts';
+import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { executeStep, whyNotDone, type StepEnd } from './execute-step.ts';
 import type { PlanHost } from './plan-host.ts';
 

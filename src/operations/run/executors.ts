@@ -6,7 +6,7 @@ import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { isForApiServer, type Plan } from '../plan.ts';
-import { accessOf, type Secrets } from '../../etcd/client/connect.ts';
+import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 

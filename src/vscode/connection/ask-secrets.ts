@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import type { Secrets } from '../../etcd/client/connect.ts';
+import type { Secrets } from '../../connect/connect.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from './saved-connection.ts';

@@ -1,4 +1,4 @@
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { clusterOf, sourceOf } from '../clusters/cluster.ts';

@@ -1,5 +1,5 @@
 import { isSecure, kubeadmCertificates, normalizeEndpoint, type Connection } from '../../etcd/analysis/connection.ts';
-import type { Secrets } from '../../etcd/client/connect.ts';
+import type { Secrets } from '../../connect/connect.ts';
 import { t } from '../../base/localize.ts';
 
 export type Security = 'plain' | 'files' | 'kubeadm' | 'system' | 'unverified';

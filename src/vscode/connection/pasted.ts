@@ -1,4 +1,4 @@
-import type { Secrets } from '../../etcd/client/connect.ts';
+import type { Secrets } from '../../connect/connect.ts';
 import { splitWords } from '../../base/shell/shell-words.ts';
 import { endpointProblem, normalizeEndpoint } from '../../etcd/analysis/connection.ts';
 import { t } from '../../base/localize.ts';

@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import type { ConnectionTest, EndpointTest } from '../../app/test-connection.ts';
+import type { ConnectionTest, EndpointTest } from '../../connect/test-connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from './ask-secrets.ts';
@@ -26,7 +26,7 @@ export async function testAndTell(app: App, saved: SavedConnection): Promise<Con
 		return undefined;
 	}
 	const title = t('Testing {0}', saved.connection.name);
-	const { stageInWords, testConnection: test } = await import('../../app/test-connection.ts');
+	const { stageInWords, testConnection: test } = await import('../../connect/test-connection.ts');
 	const outcome = await withProgress(title, ({ signal }) =>
 		test(resolvePaths(saved), secrets, readRunSettings().timeoutMs, signal),
 	);
@@ -41,7 +41,7 @@ async function showResult(
 	app: App,
 	saved: SavedConnection,
 	outcome: ConnectionTest,
-	stageInWords: typeof import('../../app/test-connection.ts').stageInWords,
+	stageInWords: typeof import('../../connect/test-connection.ts').stageInWords,
 ): Promise<void> {
 	const details = t('Details');
 	const failed = outcome.endpoints.filter(({ stage }) => stage !== 'passed');

@@ -1,6 +1,6 @@
 import { window } from 'vscode';
-import { findScheme } from '../../app/find-scheme.ts';
-import { testConnection, type EndpointTest } from '../../app/test-connection.ts';
+import { findScheme } from '../../connect/find-scheme.ts';
+import { testConnection, type EndpointTest } from '../../connect/test-connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { isSecure } from '../../etcd/analysis/connection.ts';

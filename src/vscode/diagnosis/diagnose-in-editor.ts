@@ -1,4 +1,4 @@
-import type { Host } from '../../app/diagnose.ts';
+import type { Host } from '../../app/diagnosis.ts';
 import { diagnose, type SourceRun } from '../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
 import type { App } from '../app.ts';

@@ -1,4 +1,4 @@
-import type { Host, Run } from '../../app/diagnose.ts';
+import type { Host, Run } from '../../app/diagnosis.ts';
 import type { SourceRun } from '../../app/sources/diagnose.ts';
 import type { DiagnosisSource } from '../../app/sources/source.ts';
 import { t } from '../../base/localize.ts';

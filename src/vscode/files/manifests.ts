@@ -1,5 +1,5 @@
 import { Uri, type CancellationToken, type Memento } from 'vscode';
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import type { UserFiles } from '../../app/sources/diagnose.ts';
 import type { SortedFiles } from '../../config/belonging/sort-files.ts';
 import type { Facts } from '../../model/facts.ts';

@@ -3,7 +3,7 @@ import { placeFindings } from '../../config/lint/place.ts';
 import { specsOf, type ManifestSet } from '../../config/parse/index.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import type { SessionRun } from '../session.ts';
-import { withHostLocations } from '../nodes/host-files.ts';
+import { withHostLocations } from '../../host/host-files.ts';
 
 /** A file that configures a cluster, or describes an object that has a finding. */
 export interface Candidate extends SortedFile {

@@ -5,7 +5,7 @@ import { mainChangeOf } from '../../report/cause-change.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
-import { hostFilesOf } from '../nodes/host-files.ts';
+import { hostFilesOf } from '../../host/host-files.ts';
 
 export interface FindingAction {
 	readonly title: string;

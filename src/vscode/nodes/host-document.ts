@@ -3,7 +3,7 @@ import { Uri } from 'vscode';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import type { SessionRun } from '../session.ts';
-import { hostFilesOf } from './host-files.ts';
+import { hostFilesOf } from '../../host/host-files.ts';
 
 /** The file of a location: in the workspace, on this machine, or as it was read on a host. */
 export function fileUriOf(run: SessionRun, name: string): Uri | undefined {

@@ -1,12 +1,12 @@
 import { access, constants } from 'node:fs/promises';
-import type { Run } from '../../app/diagnose.ts';
+import type { Run } from '../../app/diagnosis.ts';
 import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { sourceOf, type Cluster } from '../clusters/cluster.ts';
 import { runDiagnosis } from '../diagnosis/run-diagnosis.ts';
 import type { SessionRun, Source } from '../session.ts';
-import { hostFilesOf } from './host-files.ts';
+import { hostFilesOf } from '../../host/host-files.ts';
 import { thisMachineKey } from './this-machine.ts';
 
 /** Diagnoses nodes with progress and a cancel button. Without a cluster, the report gets its own row. */

@@ -1,5 +1,5 @@
 import { commands } from 'vscode';
-import { membersOfPods } from '../../app/kubernetes/members-of-pods.ts';
+import { membersOfPods } from '../../connect/members-of-pods.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import type { Way } from '../../operations/recovery/decide.ts';
 import type { App } from '../app.ts';
-import { accessOf, type Secrets } from '../../etcd/client/connect.ts';
+import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { Access } from '../../net/access.ts';
 import { secretsFor } from '../connection/ask-secrets.ts';

@@ -1,5 +1,5 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
-import type { Secrets } from '../../etcd/client/connect.ts';
+import type { Secrets } from '../../connect/connect.ts';
 import type { Connection } from '../../etcd/analysis/connection.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { judgeRun } from '../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
 import { exitOfDiagnosis } from '../../../src/cli/exit-code.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { checks } from '../../../src/etcd/checks/index.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { openClusterFiles } from '../../../src/app/cluster-files.ts';
-import { judgeRun } from '../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { identify } from '../../../src/model/members.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Command } from 'commander';
 import { commandWriter } from '../../../src/app/command-writer.ts';
-import { judgeRun } from '../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
 import { withFlags } from '../../../src/cli/flags.ts';
 import { withoutGoForms } from '../../../src/cli/go-forms.ts';
 import { withOperationFlags } from '../../../src/cli/operations/flags.ts';

@@ -52,6 +52,20 @@ describe('The activation bundle', () => {
 	});
 });
 
+describe('The bundle of diagnose', () => {
+	it('starts with the checks of etcd, and without those of other sources or a YAML parser', async () => {
+		const { metafile } = await build({ ...bundleOptions('cli-diagnose'), write: false });
+		const inputs = startup(metafile, entries['cli-diagnose']).flatMap(path =>
+			Object.keys(metafile.outputs[path]?.inputs ?? {}),
+		);
+		assert.ok(inputs.includes('src/etcd/checks/membership/quorum-lost.ts'));
+		assert.deepEqual(
+			inputs.filter(input => /node_modules\/yaml|src\/(?!etcd)[^/]+\/(checks|causes|rules|client)\//.test(input)),
+			[],
+		);
+	});
+});
+
 /** Each is in one file, which is loaded on first use. */
 const libraries = {
 	'cli-mcp': 'node_modules/@modelcontextprotocol/server',
@@ -138,8 +152,8 @@ describe('A shipped library', () => {
 });
 
 /** The entry and all chunks that it imports statically. */
-function startup({ outputs }: Metafile): string[] {
-	const seen = new Set<string>(Object.keys(outputs).filter(path => outputs[path]?.entryPoint === 'src/extension.ts'));
+function startup({ outputs }: Metafile, entry: string = entries.extension): string[] {
+	const seen = new Set<string>(Object.keys(outputs).filter(path => outputs[path]?.entryPoint === entry));
 	for (const path of seen) {
 		for (const each of outputs[path]?.imports ?? []) {
 			if (each.kind === 'import-statement' && !each.external) {

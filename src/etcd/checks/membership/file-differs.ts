@@ -10,8 +10,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/file-differs',
 	title: 'Configuration file does not match the running etcd',
-	remedy:
-		'Correct the file, or apply it to the members.',
+	remedy: 'Correct the file, or apply it to the members.',
 	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,

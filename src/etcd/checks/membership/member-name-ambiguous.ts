@@ -10,8 +10,7 @@ const defaultName = 'default';
 export default check({
 	id: 'etcd/member-name-ambiguous',
 	title: 'Member name is duplicated or the default',
-	remedy:
-		'Set a unique --name for each member, and use the same name in --initial-cluster.',
+	remedy: 'Set a unique --name for each member, and use the same name in --initial-cluster.',
 	needsRestart: true,
 	// Source: etcd's log "it isn't recommended to use default name" and its panic "two member with same name found".
 	severity: 'warning',

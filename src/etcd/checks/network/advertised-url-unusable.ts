@@ -7,8 +7,7 @@ import { unusableUrlMessage, unusableUrls } from '../../analysis/unusable-urls.t
 export default check({
 	id: 'etcd/advertised-url-unusable',
 	title: 'Advertised client URL is not usable',
-	remedy:
-		'Set --advertise-client-urls to an address that clients can reach.',
+	remedy: 'Set --advertise-client-urls to an address that clients can reach.',
 	needsRestart: true,
 	severity: 'warning',
 	needs: ['memberLists'],

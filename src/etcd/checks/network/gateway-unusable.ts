@@ -8,8 +8,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/gateway-unusable',
 	title: 'JSON gateway does not serve clients',
-	remedy:
-		'If clients use HTTP, set enable-grpc-gateway to true.',
+	remedy: 'If clients use HTTP, set enable-grpc-gateway to true.',
 	needsRestart: true,
 	severity: 'info',
 	needs: ['jsonGateways'],

@@ -9,8 +9,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/file-descriptors-low',
 	title: 'Member is running out of file descriptors',
-	remedy:
-		'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
+	remedy: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
 	needsRestart: true,
 	severity: 'warning',
 	needs: ['metrics'],

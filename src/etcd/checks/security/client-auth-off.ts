@@ -11,8 +11,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/client-auth-off',
 	title: 'Any client can read the data',
-	remedy:
-		'Set --client-cert-auth and --trusted-ca-file, or enable authentication.',
+	remedy: 'Set --client-cert-auth and --trusted-ca-file, or enable authentication.',
 	needsRestart: true,
 	// Source: etcd's operations guide on transport security.
 	severity: 'error',

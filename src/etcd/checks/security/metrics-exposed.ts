@@ -8,8 +8,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/metrics-exposed',
 	title: 'Metrics are readable by any client on the network',
-	remedy:
-		'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port.',
+	remedy: 'Set --listen-metrics-urls to a loopback address, or allow only the monitoring system to reach the port.',
 	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,

@@ -10,8 +10,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/plain-http',
 	title: 'Client connections do not use TLS',
-	remedy:
-		'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs.',
+	remedy: 'Set --cert-file, --key-file and --trusted-ca-file, and use only https:// listen URLs.',
 	needsRestart: true,
 	// Source: etcd's log "serving client traffic insecurely; this is strongly discouraged!".
 	severity: 'error',

@@ -10,8 +10,7 @@ const weak = ['SSLv3', 'TLSv1', 'TLSv1.1'];
 export default check({
 	id: 'etcd/weak-tls',
 	title: 'Member uses an outdated TLS version',
-	remedy:
-		'Set --tls-min-version=TLS1.2 or later, and update any proxy that terminates TLS in front of the member.',
+	remedy: 'Set --tls-min-version=TLS1.2 or later, and update any proxy that terminates TLS in front of the member.',
 	needsRestart: true,
 	severity: 'warning',
 	isHygiene: true,

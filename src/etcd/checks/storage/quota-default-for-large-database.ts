@@ -13,8 +13,7 @@ const defaultQuotaBytes = 2 * GiB;
 export default check({
 	id: 'etcd/quota-default-for-large-database',
 	title: 'Large database uses the default space quota',
-	remedy:
-		'Set --quota-backend-bytes explicitly, up to 8 GiB, and to the same value on every member.',
+	remedy: 'Set --quota-backend-bytes explicitly, up to 8 GiB, and to the same value on every member.',
 	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,

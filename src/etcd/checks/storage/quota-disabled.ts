@@ -9,8 +9,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/quota-disabled',
 	title: 'Space quota is disabled',
-	remedy:
-		'Set --quota-backend-bytes to a positive value, the same on every member.',
+	remedy: 'Set --quota-backend-bytes to a positive value, the same on every member.',
 	needsRestart: true,
 	// Source: etcd's log "disabled backend quota"; a negative quota disables it.
 	severity: 'warning',

@@ -10,8 +10,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/quotas-differ',
 	title: 'Members have different space quotas',
-	remedy:
-		'Set --quota-backend-bytes to the same value on every member.',
+	remedy: 'Set --quota-backend-bytes to the same value on every member.',
 	needsRestart: true,
 	severity: 'error',
 	needs: ['statuses'],

@@ -23,8 +23,7 @@ const newestMinor = 7;
 export default check({
 	id: 'etcd/upgrade-needs-newer-patch',
 	title: 'Newer patch release is required before the next upgrade',
-	remedy:
-		'Before you upgrade to the next minor version, update every member to the recommended patch release.',
+	remedy: 'Before you upgrade to the next minor version, update every member to the recommended patch release.',
 	needsRestart: true,
 	severity: 'info',
 	isHygiene: true,

@@ -11,8 +11,7 @@ import { t } from '../../../base/localize.ts';
 export default check({
 	id: 'etcd/version-skew',
 	title: 'Members run different versions',
-	remedy:
-		'Finish the upgrade, one minor version at a time, until all members run the same version.',
+	remedy: 'Finish the upgrade, one minor version at a time, until all members run the same version.',
 	needsRestart: true,
 	// Source: etcd's upgrade guides; members more than one minor version apart reject each other.
 	severity: 'warning',

@@ -13,8 +13,7 @@ const shown = 3;
 export default check({
 	id: 'etcd/version-with-known-bug',
 	title: 'etcd version has known bugs',
-	remedy:
-		'Update the members to the latest patch release of their minor version.',
+	remedy: 'Update the members to the latest patch release of their minor version.',
 	needsRestart: true,
 	severity: 'warning',
 	isHygiene: true,

@@ -8,7 +8,7 @@ import { isSavedAt, ownSnapshots } from '../../../storage/analysis/own-snapshots
 import { identityOfState, liveMembers } from '../../cluster-state.ts';
 import { snapshotPlan } from '../../maintenance/snapshot.ts';
 import { readClusterState } from '../cluster-state.ts';
-import type { Secrets } from '../../../etcd/client/connect.ts';
+import type { Secrets } from '../../../connect/connect.ts';
 import { executePlan } from '../execute-plan.ts';
 import type { PlanHost } from '../plan-host.ts';
 import { snapshotFolder, newSnapshotPath } from '../maintenance.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { record } from '../../../../src/app/runs/record.ts';
 import { replay } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { importForeign } from '../../../../src/app/runs/import.ts';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { record } from '../../../../src/app/runs/record.ts';
 import { render } from '../../../../src/app/render.ts';
 import { replay } from '../../../../src/app/runs/replay.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { record } from '../../../../src/app/runs/record.ts';
 import { replay } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';

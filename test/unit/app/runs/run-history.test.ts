@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync, statSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
-import { judgeRun, type Run } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
+import { type Run } from '../../../../src/app/diagnosis.ts';
 import { addToHistory, readRunHistory } from '../../../../src/app/runs/run-history.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { findingsOf } from '../../../../src/engine/diagnose.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { timelineOf } from '../../../../src/app/runs/timeline.ts';
 import { timelinePage } from '../../../../src/report/page/timeline-page.ts';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { factsOf, now } from '../../../support/facts.ts';
 import { kubeEventOf, podOf } from '../../../support/kubernetes-objects.ts';

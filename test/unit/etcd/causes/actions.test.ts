@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import type { CommandAccess } from '../../../../src/app/command-writer.ts';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { commandOf } from '../../../../src/engine/commands.ts';
 import { explain } from '../../../../src/engine/explain.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { accessOf, clientsOf } from '../../../../src/etcd/client/connect.ts';
+import { accessOf, clientsOf } from '../../../../src/connect/connect.ts';
 import { LiveKeys } from '../../../../src/keys/live-keys.ts';
 import { calls } from '../../../../src/etcd/client/calls.ts';
 import { discoverByMemberList } from '../../../../src/etcd/client/discover.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { allChecks } from '../../../../src/app/checks-for.ts';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { GiB } from '../../../../src/base/bytes.ts';
 import { exitOfDiagnosis } from '../../../../src/cli/exit-code.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';

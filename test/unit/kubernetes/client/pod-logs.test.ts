@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { judgeRun } from '../../../../src/app/diagnose.ts';
+import { judgeRun } from '../../../../src/app/judge-at-once.ts';
 import { ExpectedError } from '../../../../src/base/errors.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { explain } from '../../../../src/engine/explain.ts';

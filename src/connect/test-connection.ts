@@ -7,7 +7,7 @@ import { ProbeError } from '../net/request-failure.ts';
 import type { Connection } from '../etcd/analysis/connection.ts';
 import type { Stage, Status } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
-import { accessOf, givenUrls, type Secrets } from '../etcd/client/connect.ts';
+import { accessOf, givenUrls, type Secrets } from './connect.ts';
 
 export interface EndpointTest {
 	readonly endpoint: string;

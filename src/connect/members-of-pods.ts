@@ -1,11 +1,11 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import type { Dial } from '../../net/access.ts';
-import { ProbeError } from '../../net/request-failure.ts';
-import { etcdPodsIn } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
-import { forwardTo } from '../../kubernetes/client/port-forward.ts';
-import { kubernetesResources } from '../../model/kubernetes-resources.ts';
-import { openCluster, signInMs, type ClusterChoice } from '../../kubernetes/client/open-cluster.ts';
+import { ExpectedError } from '../base/errors.ts';
+import { t } from '../base/localize.ts';
+import type { Dial } from '../net/access.ts';
+import { ProbeError } from '../net/request-failure.ts';
+import { etcdPodsIn } from '../kubernetes/analysis/etcd/etcd-pods.ts';
+import { forwardTo } from '../kubernetes/client/port-forward.ts';
+import { kubernetesResources } from '../model/kubernetes-resources.ts';
+import { openCluster, signInMs, type ClusterChoice } from '../kubernetes/client/open-cluster.ts';
 
 /** Time limit for one request: a slow API server needs it for a list. */
 const requestMs = 30_000;

@@ -1,12 +1,18 @@
-import { readPem } from '../../net/pem-file.ts';
-import type { Access } from '../../net/access.ts';
-import { discoverByDns, discoverByMemberList } from './discover.ts';
-import { MemberClient, type Budget } from './member-client.ts';
-import { endpointProblem, isSecure, normalizeEndpoint, socketOf, type Connection } from '../analysis/connection.ts';
-import { sameUrl } from '../../model/members.ts';
-import { ExpectedError } from '../../base/errors.ts';
-import type { ComponentSpec, Endpoint } from '../../model/facts.ts';
-import { t } from '../../base/localize.ts';
+import { readPem } from '../net/pem-file.ts';
+import type { Access } from '../net/access.ts';
+import { discoverByDns, discoverByMemberList } from '../etcd/client/discover.ts';
+import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
+import {
+	endpointProblem,
+	isSecure,
+	normalizeEndpoint,
+	socketOf,
+	type Connection,
+} from '../etcd/analysis/connection.ts';
+import { sameUrl } from '../model/members.ts';
+import { ExpectedError } from '../base/errors.ts';
+import type { ComponentSpec, Endpoint } from '../model/facts.ts';
+import { t } from '../base/localize.ts';
 
 export interface Secrets {
 	readonly password?: string;
@@ -16,7 +22,7 @@ export interface Secrets {
 
 export async function accessOf(connection: Connection, secrets: Secrets): Promise<Access> {
 	const { through } = connection;
-	const dial = through && (await (await import('../../app/kubernetes/members-of-pods.ts')).membersOfPods(through)).dial;
+	const dial = through && (await (await import('./members-of-pods.ts')).membersOfPods(through)).dial;
 	const [ca, extraCa, cert, key] = await Promise.all(
 		[connection.caFile, connection.extraCaFile, connection.certFile, connection.keyFile].map(path => readPem(path)),
 	);
