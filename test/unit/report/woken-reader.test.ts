@@ -47,6 +47,11 @@ describe('The words of a cause', () => {
 		assert.match(flatText({ jsonGateways }), /\(act now if you use Patroni, APISIX or another HTTP client\)/);
 	});
 
+	it('can wait if the JSON gateway is only turned off', () => {
+		const jsonGateways = except(factsOf().jsonGateways, 1, answering(1, { status: 404, reason: '404 page not found' }));
+		assert.match(flatText({ jsonGateways }), /JSON gateway \(can wait until morning\)/);
+	});
+
 	describe('for an expired CA', () => {
 		const refused = each(index => statusOf(index)).map((_, index) => silent(index, 'tls', 'It has expired.'));
 		const textWith = (...issuers: readonly object[]) =>

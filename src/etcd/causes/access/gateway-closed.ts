@@ -40,7 +40,8 @@ export default cause({
 							? [restart(members, { setFlags: ['--enable-grpc-gateway=true'] })]
 							: [manual(first.remedy, { members, replaceFiles: ['--cert-file', '--key-file'] }), restart(members)],
 					impact: 'load',
-					urgentIf: t('you use Patroni, APISIX or another HTTP client'),
+					// A gateway that is off was never used, but one that fails may have been.
+					...(fault === 'broken' && { urgentIf: t('you use Patroni, APISIX or another HTTP client') }),
 					...(first.anchor && { anchor: first.anchor }),
 					explains,
 				};
