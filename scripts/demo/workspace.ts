@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Connection } from '../../src/etcd/connection/connection.ts';
 import type { Cluster, Member } from '../../test/support/etcd-cluster.ts';
 import { backupBytes } from '../../test/support/kubernetes-backup.ts';
 import { demo } from './cluster.ts';

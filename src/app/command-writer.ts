@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { etcdPodsIn, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { Call, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';

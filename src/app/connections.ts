@@ -4,7 +4,7 @@ import {
 	replaceConnection,
 	userConnectionsFile,
 } from '../etcd/client/connections.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 

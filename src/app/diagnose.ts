@@ -3,7 +3,7 @@ import { isEnabled, paramsOf, type Check, type CheckSettings } from '../engine/c
 import { collect, type Collected } from '../engine/collect.ts';
 import { factsNeeded } from '../engine/diagnose.ts';
 import { provedPart } from '../engine/proved-part.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { causes } from '../etcd/causes/index.ts';
 import { checks } from '../etcd/checks/index.ts';
 import { type Secrets, accessOf, clientsOf, endpointsOf, givenMetricsUrls, metricsUrls } from '../connect/connect.ts';

@@ -4,7 +4,7 @@ import { isEnabled } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
 import { diagnosing } from '../engine/diagnose.ts';
 import { removingSecrets } from '../engine/redact.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
 import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
 import { stateOf } from '../etcd/analysis/state.ts';

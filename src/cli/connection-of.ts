@@ -3,7 +3,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { caFromVariable } from './ca-from-variable.ts';
 import { readText } from '../base/node/read-file.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { askPassword } from './ask-password.ts';
 import { variableOf } from './etcdctl-flags.ts';
 import type { ConnectionFlags } from './flags.ts';

@@ -1,4 +1,4 @@
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import type { Secrets } from '../connect/connect.ts';
 import { connectionOf, type ThroughFlags } from './connection-of.ts';
 import type { ConnectionFlags, Flags } from './flags.ts';

@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { defaultSettings } from '../engine/check.ts';
-import { endpointProblem, socketOf } from '../etcd/analysis/connection.ts';
+import { endpointProblem, socketOf } from '../etcd/connection/connection.ts';
 import type { ServerHost } from '../mcp/server.ts';
 import type { DiagnosisTarget } from '../mcp/tool.ts';
 import { checkSource } from './choose-source.ts';

@@ -8,7 +8,7 @@ import {
 	normalizeEndpoint,
 	socketOf,
 	type Connection,
-} from '../etcd/analysis/connection.ts';
+} from '../etcd/connection/connection.ts';
 import { sameUrl } from '../model/members.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { ComponentSpec, Endpoint } from '../model/facts.ts';

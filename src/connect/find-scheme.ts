@@ -1,4 +1,4 @@
-import { normalizeEndpoint } from '../etcd/analysis/connection.ts';
+import { normalizeEndpoint } from '../etcd/connection/connection.ts';
 import { assertEtcd } from '../etcd/client/front.ts';
 import { MemberClient } from '../etcd/client/member-client.ts';
 import { ProbeError } from '../net/request-failure.ts';

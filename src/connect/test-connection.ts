@@ -4,7 +4,7 @@ import { describeCertificate } from '../net/certificates.ts';
 import { assertEtcd, ownCertificatesOf } from '../etcd/client/front.ts';
 import { MemberClient, type Budget } from '../etcd/client/member-client.ts';
 import { ProbeError } from '../net/request-failure.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import type { Stage, Status } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
 import { accessOf, givenUrls, type Secrets } from './connect.ts';

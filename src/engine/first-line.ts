@@ -1,3 +1,4 @@
+import type { CheckId } from '../model/check-ids.ts';
 import { mainCauseOf, type Explained, type ExplainedCause, type ProblemGroup } from './explain.ts';
 import { canWait } from './urgency.ts';
 
@@ -71,11 +72,16 @@ function decideStatus({ state, kubernetes }: FirstLineInput, cause: ExplainedCau
 	return kubernetes ? 'api-server-works' : state ? 'unknown' : 'not-queried';
 }
 
-const refusals = ['etcd/authentication-required', 'etcd/permission-denied', 'etcd/tls-refused', 'etcd/not-etcd'];
+const refusals: readonly CheckId[] = [
+	'etcd/authentication-required',
+	'etcd/permission-denied',
+	'etcd/tls-refused',
+	'etcd/not-etcd',
+];
 
 /** The cause that keeps Quorum from the members. Metrics can show other causes without access. */
 function findBlocker(causes: readonly ExplainedCause[], { members = [] }: FirstLineInput): ExplainedCause | undefined {
-	const explaining = (checks: readonly string[]) =>
+	const explaining = (checks: readonly CheckId[]) =>
 		causes.find(({ findings }) => findings.some(({ check }) => checks.includes(check)));
 	return (
 		causes.find(({ cause }) => cause === 'etcd/access-refused') ??

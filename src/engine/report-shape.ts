@@ -1,11 +1,11 @@
 import * as v from 'valibot';
 import { moment, text, texts, type Infer } from '../base/schema.ts';
-import { voteShape } from '../model/action-shape.ts';
-import { causeShape } from '../model/cause-shape.ts';
-import { checkIdShape, findingShape } from '../model/finding-shape.ts';
-import { permissionShape } from '../model/permission-shape.ts';
-import { clusterStateShape, kubernetesStateShape, memberSummaryShape } from '../model/state-shape.ts';
-import { factNameShape, verdictShape } from '../model/verdict-shape.ts';
+import { voteShape } from '../model/shapes/action-shape.ts';
+import { causeShape } from '../model/shapes/cause-shape.ts';
+import { checkIdShape, findingShape } from '../model/shapes/finding-shape.ts';
+import { permissionShape } from '../model/shapes/permission-shape.ts';
+import { clusterStateShape, kubernetesStateShape, memberSummaryShape } from '../model/shapes/state-shape.ts';
+import { factNameShape, verdictShape } from '../model/shapes/verdict-shape.ts';
 
 export type CheckVerdict = Infer<typeof checkVerdict>;
 const checkVerdict = v.object({ check: checkIdShape, verdict: verdictShape });

@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { calls } from '../etcd/client/calls.ts';
 import type { Budget } from '../etcd/client/member-client.ts';
 import type { Access } from '../net/access.ts';

@@ -4,7 +4,7 @@ import { t } from '../base/localize.ts';
 import { orAborted } from '../base/or-aborted.ts';
 import { sleep } from '../base/node/wait.ts';
 import { secureContextOf, type Access } from '../net/access.ts';
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import type { Etcd3, Etcd3Host, IKeyValue, Watcher } from '../etcd/client/etcd3.ts';
 import { GrpcError } from '../net/grpc-codes.ts';
 import { MemberClient } from '../etcd/client/member-client.ts';

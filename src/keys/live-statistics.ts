@@ -1,4 +1,4 @@
-import type { Connection } from '../etcd/analysis/connection.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import { t } from '../base/localize.ts';
 import { groupAndNamespace } from '../storage/format/key-statistics.ts';
 import { bytesOf } from '../storage/format/live-keys.ts';

@@ -1,6 +1,6 @@
-import type { StepBase, StepMember } from './action-shape.ts';
+import type { StepBase, StepMember } from './shapes/action-shape.ts';
 
-export type * from './action-shape.ts';
+export type * from './shapes/action-shape.ts';
 export { repairs, type Repair } from './repair.ts';
 
 /** A variable is a value that only the user knows. The shell refuses the command while it is not set. */

@@ -1,9 +1,9 @@
 import type { Step } from './action.ts';
-import type { FoundCause } from './cause-shape.ts';
+import type { FoundCause } from './shapes/cause-shape.ts';
 
-export type { FoundCause } from './cause-shape.ts';
+export type { FoundCause } from './shapes/cause-shape.ts';
 export { impacts, type Impact } from './impact.ts';
-export type { ClusterState, KubernetesState } from './state-shape.ts';
+export type { ClusterState, KubernetesState } from './shapes/state-shape.ts';
 
 /** The fields that the engine adds or converts when it stores an explanation. */
 type SetByEngine = 'cause' | 'title' | 'action' | 'steps' | 'isFallback' | 'isUnconfirmed' | 'explains' | 'location';

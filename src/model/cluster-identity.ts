@@ -1,9 +1,9 @@
 import type { Facts } from './facts.ts';
 import { clusterIdOf, knownMembers, type MemberSummary } from './members.ts';
 import { answersOf } from './reply.ts';
-import type { ClusterIdentity } from './cluster-identity-shape.ts';
+import type { ClusterIdentity } from './shapes/cluster-identity-shape.ts';
 
-export type { ClusterIdentity } from './cluster-identity-shape.ts';
+export type { ClusterIdentity } from './shapes/cluster-identity-shape.ts';
 
 /** Whether a cluster that was seen earlier can be the one that is seen now. */
 export function isSameCluster(earlier: ClusterIdentity, now: ClusterIdentity): boolean {

@@ -1,5 +1,5 @@
 import type { CheckId } from './check-ids.ts';
-import type { Finding } from './finding-shape.ts';
+import type { Finding } from './shapes/finding-shape.ts';
 import type { DocumentId } from './values.ts';
 
 /** Computed from files each time that facts are judged, and never recorded. */

@@ -1,11 +1,11 @@
 import type { DerivedFacts } from './derived-facts.ts';
-import type { RecordedFacts } from './facts-shape.ts';
+import type { RecordedFacts } from './shapes/facts-shape.ts';
 import type { KubernetesFact } from './kubernetes.ts';
 
-export type * from './config-shape.ts';
-export type * from './etcd-shape.ts';
-export type * from './facts-shape.ts';
-export type * from './reply-shape.ts';
+export type * from './shapes/config-shape.ts';
+export type * from './shapes/etcd-shape.ts';
+export type * from './shapes/facts-shape.ts';
+export type * from './shapes/reply-shape.ts';
 export type * from './values.ts';
 
 /**

@@ -1,10 +1,10 @@
 import type { FactName } from './facts.ts';
-import type { Finding, Problem, ProblemData } from './finding-shape.ts';
+import type { Finding, Problem, ProblemData } from './shapes/finding-shape.ts';
 
-export type * from './finding-shape.ts';
-export type * from './place-shape.ts';
+export type * from './shapes/finding-shape.ts';
+export type * from './shapes/place-shape.ts';
 export { severities, type Severity } from './severity.ts';
-export type { Verdict } from './verdict-shape.ts';
+export type { Verdict } from './shapes/verdict-shape.ts';
 export type { YamlPath } from './yaml-path.ts';
 
 /** Yielded by a check that could not judge everything. */

@@ -1,7 +1,7 @@
-import type { HostName } from './host-shape.ts';
+import type { HostName } from './shapes/host-shape.ts';
 
-export type * from './host-component-shape.ts';
-export type * from './host-shape.ts';
+export type * from './shapes/host-component-shape.ts';
+export type * from './shapes/host-shape.ts';
 
 /** The name of a host's file in locations: `cp3:/etc/…`, or only the path on the machine of the diagnosis. */
 export function hostFileName({ name, destination }: HostName, path: string): string {

@@ -1,10 +1,10 @@
 import { resourceNames, type ResourceName } from './kubernetes-resources.ts';
-import type { Json, KubeObject, Listing, ObjectReference } from './kube-object-shape.ts';
-import type { KubernetesFacts } from './kubernetes-shape.ts';
+import type { Json, KubeObject, Listing, ObjectReference } from './shapes/kube-object-shape.ts';
+import type { KubernetesFacts } from './shapes/kubernetes-shape.ts';
 
-export type * from './etcd-access-shape.ts';
-export type * from './kube-object-shape.ts';
-export type * from './kubernetes-shape.ts';
+export type * from './shapes/etcd-access-shape.ts';
+export type * from './shapes/kube-object-shape.ts';
+export type * from './shapes/kubernetes-shape.ts';
 
 export type Listings = { readonly [K in ResourceName]: Listing };
 

@@ -6,9 +6,9 @@ import { areMembersUnseen } from './series.ts';
 
 // Code that loads with the extension imports these from their own file, which is small.
 export { quorumOf, soleClusterIdOf } from './agreement.ts';
-import type { MemberSummary } from './state-shape.ts';
+import type { MemberSummary } from './shapes/state-shape.ts';
 
-export type { MemberSummary } from './state-shape.ts';
+export type { MemberSummary } from './shapes/state-shape.ts';
 
 type Identifying = Pick<Facts, 'statuses' | 'memberLists'>;
 

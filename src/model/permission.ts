@@ -1,8 +1,8 @@
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import type { Permission } from './permission-shape.ts';
+import type { Permission } from './shapes/permission-shape.ts';
 
-export type { Permission } from './permission-shape.ts';
+export type { Permission } from './shapes/permission-shape.ts';
 
 /** The user does not have the required permission. */
 export class PermissionError extends ExpectedError {

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts';
-import { clusterIdentityShape } from '../model/cluster-identity-shape.ts';
+import { clusterIdentityShape } from '../model/shapes/cluster-identity-shape.ts';
 import { sshHostShape } from '../net/ssh/ssh-host-shape.ts';
 import { actionShape, conditionShape, sshActionShape } from './action-shape.ts';
 

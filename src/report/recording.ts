@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { Collected } from '../engine/collect.ts';
 import { ExpectedError } from '../base/errors.ts';
-import { factShapes, factsShape } from '../model/facts-shape.ts';
+import { factShapes, factsShape } from '../model/shapes/facts-shape.ts';
 import { withoutSecrets } from '../engine/redact.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
 import { flag, moment, text, textsByName, type Infer } from '../base/schema.ts';

@@ -1,6 +1,6 @@
 import { ConfigurationTarget, workspace } from 'vscode';
 import type { CheckSettings } from '../engine/check.ts';
-import type { EtcdFiles } from '../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../etcd/connection/connection.ts';
 import { parseDuration } from '../base/duration.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { MiB } from '../../src/base/bytes.ts';
-import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Connection } from '../../src/etcd/connection/connection.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { startKubeApiServer, type KubeApiServer } from '../support/kube-apiserver.ts';

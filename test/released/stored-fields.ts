@@ -1,4 +1,4 @@
-import { connectionFormat } from '../../src/etcd/analysis/connection-format.ts';
+import { connectionFormat } from '../../src/etcd/connection/connection-format.ts';
 import { eventFormat } from '../../src/kubernetes/events/history.ts';
 import { journalFormat } from '../../src/operations/journal-format.ts';
 import { lockFormat } from '../../src/operations/run/plan-lock.ts';

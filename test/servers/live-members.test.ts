@@ -7,7 +7,7 @@ import { MemberPoller } from '../../src/app/live/member-poller.ts';
 import { defaultSettings } from '../../src/engine/check.ts';
 import { findingsOf, type Report } from '../../src/engine/diagnose.ts';
 import { explain } from '../../src/engine/explain.ts';
-import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Connection } from '../../src/etcd/connection/connection.ts';
 import type { Finding } from '../../src/model/finding.ts';
 import { answersOf } from '../../src/model/reply.ts';
 import { healthOf } from '../../src/report/health.ts';

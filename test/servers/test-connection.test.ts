@@ -3,7 +3,7 @@ import { createPrivateKey } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { testConnection } from '../../src/connect/test-connection.ts';
-import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Connection } from '../../src/etcd/connection/connection.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makePki, type Pki } from '../support/pki.ts';

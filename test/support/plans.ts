@@ -1,5 +1,5 @@
 import type { Approval, ApprovalRequest, PlanHost } from '../../src/operations/run/plan-host.ts';
-import type { Connection } from '../../src/etcd/analysis/connection.ts';
+import type { Connection } from '../../src/etcd/connection/connection.ts';
 import type { Executors, Seen } from '../../src/operations/executor.ts';
 import type { Action, EtcdCondition, Plan, Step } from '../../src/operations/plan.ts';
 

@@ -21,7 +21,7 @@ import type { Collected } from '../../engine/collect.ts';
 import { componentSpecsOf } from '../../kubernetes/analysis/component-specs.ts';
 import { routeInWords } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import { ProbeError } from '../../net/request-failure.ts';
-import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import { factsNeeded, type Report } from '../../engine/diagnose.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import type { DistributionSigns } from '../../kubernetes/analysis/etcd/etcd-pods.ts';

@@ -1,6 +1,6 @@
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
 import { collect, type Collected } from '../../engine/collect.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import { endpointsIn, isAdvertised, withLastNames } from '../../etcd/client/discover.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes } from '../../etcd/client/probes.ts';

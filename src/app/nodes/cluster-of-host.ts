@@ -1,5 +1,5 @@
 import { isHttp, isLoopback } from '../../base/hosts.ts';
-import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 import { isValidAt } from '../../model/certificate-age.ts';

@@ -1,4 +1,4 @@
-import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
 import { certificatesOf, type EtcdPod } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { HostReply } from '../../model/host.ts';

@@ -1,5 +1,5 @@
 import type { BackupOptions, OpenBackup } from '../../backup/node/open-backup.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { Secrets } from '../../connect/connect.ts';
 import type { EtcdSet } from '../../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import type { ClusterChoice, OpenCluster } from '../../kubernetes/client/open-cluster.ts';

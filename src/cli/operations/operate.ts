@@ -1,5 +1,5 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';

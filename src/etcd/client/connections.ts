@@ -1,8 +1,8 @@
 import { access, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { parse, printParseErrorCode, type ParseError } from 'jsonc-parser';
-import { asGuest, type Connection } from '../analysis/connection.ts';
-import { connectionFormat, parseConnections } from '../analysis/connection-format.ts';
+import { asGuest, type Connection } from '../connection/connection.ts';
+import { connectionFormat, parseConnections } from '../connection/connection-format.ts';
 import { withVersion, type StoredFields } from '../../base/stored-format.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';

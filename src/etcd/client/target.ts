@@ -5,7 +5,7 @@ import { isHttp } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import type { Access } from '../../net/access.ts';
 import { ProbeError } from '../../net/request-failure.ts';
-import { socketOf } from '../analysis/connection.ts';
+import { socketOf } from '../connection/connection.ts';
 
 /** The URL for requests to an endpoint, and how to connect to it. */
 export interface Target {

@@ -1,5 +1,5 @@
 import type { Collected } from '../../engine/collect.ts';
-import { factShapes } from '../../model/facts-shape.ts';
+import { factShapes } from '../../model/shapes/facts-shape.ts';
 import type { Endpoint, FactName, Facts, From, Reply, RequestFailure } from '../../model/facts.ts';
 import { kubernetesFacts } from '../../model/kubernetes.ts';
 import { identify, knownMembers } from '../../model/members.ts';

@@ -1,3 +1,4 @@
+import type { CheckId } from '../../model/check-ids.ts';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 import { componentIn } from './machine.ts';
 import { hasExpired, validUntil } from '../../model/certificate-age.ts';
@@ -68,7 +69,7 @@ export function shortName({ path }: HostCertificate): string {
 }
 
 /** Checks that fail with a certificate of a node. */
-export const certificateSymptoms: readonly string[] = [
+export const certificateSymptoms: readonly CheckId[] = [
 	'etcd/certificate-expires',
 	'etcd/certificate-issuers-differ',
 	'etcd/tls-refused',

@@ -2,6 +2,7 @@ import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { check, type Check, type CheckWith } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Outcome, Severity } from '../../model/finding.ts';
 import type { HostComponent, HostPart } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
@@ -25,7 +26,7 @@ export interface Fault {
 	/** What fails although all components work, as the start of a sentence. */
 	readonly effect?: string | undefined;
 	/** Further checks whose findings about this node follow from it. */
-	readonly explains?: readonly string[] | undefined;
+	readonly explains?: readonly CheckId[] | undefined;
 	/** Of the cause; the default is the remedy of the check. */
 	readonly steps?: readonly Step[] | undefined;
 }

@@ -50,7 +50,9 @@ export function explainHost(
 ): HostExplanation[] {
 	const { state } = machine;
 	const all = faults.flatMap(each => explainFault(each, machine) ?? []);
-	const found = all.filter(({ id }) => all.every(other => other.id === id || !other.explains?.includes(id)));
+	const found = all.filter(({ id }) =>
+		all.every(other => other.id === id || !other.explains?.some(check => check === id)),
+	);
 	const broken = brokenOn(state);
 	const explained = new Set(found.flatMap(({ components }) => components));
 	const roots = broken.filter(one => !explained.has(one) && needsOf(one, state).every(need => !broken.includes(need)));

@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import type { Variant } from '../../engine/candidate.ts';
 import type { Step } from '../../model/action.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding, Location } from '../../model/finding.ts';
 import type { HostComponent } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
@@ -49,7 +50,7 @@ export interface HostExplanation {
 	/** Its own findings, other than those of `components`. */
 	readonly findings: readonly Finding[];
 	/** Further checks whose findings about this node follow from it. */
-	readonly explains?: readonly string[] | undefined;
+	readonly explains?: readonly CheckId[] | undefined;
 	/** The host shows only that something elsewhere fails, or nothing: a cause in the cluster is preferred. */
 	readonly isSymptom?: boolean | undefined;
 	/** The member of etcd on this host must be replaced. */

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { flag, moment, number, text, type Infer } from '../../base/schema.ts';
-import { reference } from '../../model/kube-object-shape.ts';
+import { reference } from '../../model/shapes/kube-object-shape.ts';
 
 const eventObject = v.object({ ...reference.entries, uid: v.exactOptional(text) });
 

@@ -5,7 +5,7 @@ import type { Access } from '../../net/access.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 import type { ClusterIdentity } from '../../storage/analysis/cluster-identity.ts';
 import { createdAtOf } from '../../storage/format/cluster-created.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { hasQuorum, isLive, voters, type ClusterState } from '../cluster-state.ts';

@@ -1,7 +1,7 @@
 import { continueJournal, createJournal, readJournal, type OpenJournal } from './journals.ts';
 import { lockCluster } from './plan-lock.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
-import { isUnlocked, type Connection } from '../../etcd/analysis/connection.ts';
+import { isUnlocked, type Connection } from '../../etcd/connection/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { Executors } from '../executor.ts';

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { etcdExecutor } from './etcd/executor.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { sshExecutor } from './ssh/ssh-executor.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { isForApiServer, type Plan } from '../plan.ts';

@@ -1,4 +1,4 @@
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter, type Ending } from '../emitter.ts';

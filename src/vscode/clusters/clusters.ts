@@ -1,4 +1,4 @@
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { Ending, Listen } from '../emitter.ts';
 import type { SessionRun } from '../session.ts';

@@ -1,6 +1,6 @@
 import type { SecretStorage } from 'vscode';
 import type { Secrets } from '../../connect/connect.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import { Emitter, type Ending } from '../emitter.ts';
 import { secretName, userConnection, type SavedConnection } from './saved-connection.ts';
 

@@ -1,4 +1,4 @@
-import { isSecure, kubeadmCertificates, normalizeEndpoint, type Connection } from '../../etcd/analysis/connection.ts';
+import { isSecure, kubeadmCertificates, normalizeEndpoint, type Connection } from '../../etcd/connection/connection.ts';
 import type { Secrets } from '../../connect/connect.ts';
 import { t } from '../../base/localize.ts';
 

@@ -1,6 +1,6 @@
 import { type Uri, window, workspace } from 'vscode';
 import { t } from '../../base/localize.ts';
-import { endpointProblem, normalizeEndpoint } from '../../etcd/analysis/connection.ts';
+import { endpointProblem, normalizeEndpoint } from '../../etcd/connection/connection.ts';
 import { browseFile } from './browse-file.ts';
 import { secured, splitEndpoints, withText, type Draft, type Security } from './draft.ts';
 import { findFileProblem, isEncryptedKey, type FileField } from './file-problems.ts';

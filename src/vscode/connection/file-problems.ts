@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readWithLimits } from '../../base/node/read-file.ts';
 import { pemOf } from '../../net/pem-file.ts';
-import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import {
 	caProblem,
 	clientCertificateProblem,

@@ -1,7 +1,7 @@
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
 import { Uri, workspace } from 'vscode';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { SavedConnection } from './saved-connection.ts';
 
 /** A typed path as the command line can use it, too: `~/` is the user's home, and a relative path is in the workspace. */

@@ -1,4 +1,4 @@
-import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { isUnlocked } from '../../etcd/connection/connection.ts';
 import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 

@@ -1,5 +1,5 @@
-import type { Connection } from '../../etcd/analysis/connection.ts';
-import { parseConnections } from '../../etcd/analysis/connection-format.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
+import { parseConnections } from '../../etcd/connection/connection-format.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 

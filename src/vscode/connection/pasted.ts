@@ -1,6 +1,6 @@
 import type { Secrets } from '../../connect/connect.ts';
 import { splitWords } from '../../base/shell/shell-words.ts';
-import { endpointProblem, normalizeEndpoint } from '../../etcd/analysis/connection.ts';
+import { endpointProblem, normalizeEndpoint } from '../../etcd/connection/connection.ts';
 import { t } from '../../base/localize.ts';
 import { emptyDraft, splitEndpoints, type Draft } from './draft.ts';
 import { goBoolean } from '../../base/formats/go-values.ts';

@@ -1,4 +1,4 @@
-import { asGuest, type Connection } from '../../etcd/analysis/connection.ts';
+import { asGuest, type Connection } from '../../etcd/connection/connection.ts';
 
 /** A connection and its location: with the user, or in the settings of the workspace. */
 export interface SavedConnection {

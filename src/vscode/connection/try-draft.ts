@@ -3,7 +3,7 @@ import { findScheme } from '../../connect/find-scheme.ts';
 import { testConnection, type EndpointTest } from '../../connect/test-connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { isSecure } from '../../etcd/analysis/connection.ts';
+import { isSecure } from '../../etcd/connection/connection.ts';
 import { readRunSettings } from '../settings.ts';
 import { withProgress } from '../ui/progress.ts';
 import { secretsOf, type Draft } from './draft.ts';

@@ -1,5 +1,5 @@
 import { window } from 'vscode';
-import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { isUnlocked } from '../../etcd/connection/connection.ts';
 import type { App } from '../app.ts';
 import { chooseConnection } from '../ui/choose.ts';
 import { unlock, unlockOffer } from '../operations/unlock.ts';

@@ -1,6 +1,6 @@
 import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { Emitter } from '../emitter.ts';
 

@@ -1,5 +1,5 @@
 import { commands, window } from 'vscode';
-import type { EtcdFiles } from '../../etcd/analysis/connection.ts';
+import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { browseFile } from '../connection/browse-file.ts';

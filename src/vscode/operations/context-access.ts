@@ -2,7 +2,7 @@ import { commands } from 'vscode';
 import { membersOfPods } from '../../connect/members-of-pods.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';

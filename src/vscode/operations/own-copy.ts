@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isSecure, normalizeEndpoint, type Connection } from '../../etcd/analysis/connection.ts';
+import { isSecure, normalizeEndpoint, type Connection } from '../../etcd/connection/connection.ts';
 import { sameUrl } from '../../model/members.ts';
 
 /**

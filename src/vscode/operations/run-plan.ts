@@ -1,6 +1,6 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Secrets } from '../../connect/connect.ts';
-import type { Connection } from '../../etcd/analysis/connection.ts';
+import type { Connection } from '../../etcd/connection/connection.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Plan } from '../../operations/plan.ts';
 import type { App } from '../app.ts';

@@ -3,7 +3,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { stepsAfterPlan } from '../../operations/recovery/steps-after-plan.ts';
 import { stepText } from '../../engine/action-text.ts';
 import { t } from '../../base/localize.ts';
-import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { standingOf } from '../../operations/journal.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { changesCluster, type Plan } from '../../operations/plan.ts';

@@ -1,6 +1,6 @@
 import type { TreeItem } from 'vscode';
 import type { LiveKeys } from '../../keys/live-keys.ts';
-import { isUnlocked } from '../../etcd/analysis/connection.ts';
+import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { seenCluster, type SeenCluster } from '../../model/cluster-identity.ts';
 import { ownSnapshots } from '../../storage/analysis/own-snapshots.ts';
 import { t } from '../../base/localize.ts';

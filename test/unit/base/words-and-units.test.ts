@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { formatBytes } from '../../../src/base/bytes.ts';
-import { endpointProblem, normalizeEndpoint } from '../../../src/etcd/analysis/connection.ts';
-import { parseConnections } from '../../../src/etcd/analysis/connection-format.ts';
+import { endpointProblem, normalizeEndpoint } from '../../../src/etcd/connection/connection.ts';
+import { parseConnections } from '../../../src/etcd/connection/connection-format.ts';
 import { formatDuration, parseDuration } from '../../../src/base/duration.ts';
 import { setTranslations, t } from '../../../src/base/localize.ts';
 

@@ -68,7 +68,7 @@ describe('The manifest', () => {
 	});
 
 	it('has its code in folders of at most 40 files', () => {
-		const folders = Map.groupBy(globSync('src/vscode/**/*.ts'), path => dirname(path));
+		const folders = Map.groupBy(globSync('src/**/*.ts'), path => dirname(path));
 		assert.ok(folders.size > 10);
 		assert.deepEqual(
 			[...folders].filter(([, files]) => files.length > 40).map(([folder]) => folder),

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import { ExpectedError } from '../../../base/errors.ts';
-import type { Connection } from '../../../etcd/analysis/connection.ts';
+import type { Connection } from '../../../etcd/connection/connection.ts';
 import { t } from '../../../base/localize.ts';
 import type { SeenCluster } from '../../../model/cluster-identity.ts';
 import { isSavedAt, ownSnapshots } from '../../../storage/analysis/own-snapshots.ts';

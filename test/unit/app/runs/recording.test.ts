@@ -13,7 +13,7 @@ import { replay, replayFile } from '../../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { ExpectedError } from '../../../../src/base/errors.ts';
 import { replaceFile } from '../../../../src/base/node/write-file.ts';
-import { factShapes } from '../../../../src/model/facts-shape.ts';
+import { factShapes } from '../../../../src/model/shapes/facts-shape.ts';
 import { parseRecording } from '../../../../src/report/recording.ts';
 import { factsOf, now, secureFactsOf, silent } from '../../../support/facts.ts';
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { kubeadmCertificates } from '../../../../src/etcd/analysis/connection.ts';
+import { kubeadmCertificates } from '../../../../src/etcd/connection/connection.ts';
 import {
 	draftOf,
 	emptyDraft,

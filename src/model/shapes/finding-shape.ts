@@ -1,10 +1,10 @@
 import * as v from 'valibot';
-import { flag, moment, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
-import { isObject } from '../base/shapes.ts';
-import type { CheckId } from './check-ids.ts';
-import { fixShape } from './fix.ts';
+import { flag, moment, number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
+import { isObject } from '../../base/shapes.ts';
+import type { CheckId } from '../check-ids.ts';
+import { fixShape } from '../fix.ts';
 import { anchorShape, locationShape, subjectShape } from './place-shape.ts';
-import { severities } from './severity.ts';
+import { severities } from '../severity.ts';
 
 /** The values behind a message, as JSON. They tell apart the problems of one subject, so they must not be measurements. */
 export type ProblemData = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { flag, number, text, texts, type Infer } from '../base/schema.ts';
+import { flag, number, text, texts, type Infer } from '../../base/schema.ts';
 import { stage } from './reply-shape.ts';
-import { certificate, handshake, member, samples } from './values.ts';
+import { certificate, handshake, member, samples } from '../values.ts';
 
 export type Endpoint = Infer<typeof endpoint>;
 export const endpoint = v.object({

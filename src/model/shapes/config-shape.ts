@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { flag, schemaOf, text, texts, textsByName, type Infer } from '../base/schema.ts';
-import { certificate } from './values.ts';
-import { path } from './yaml-path.ts';
+import { flag, schemaOf, text, texts, textsByName, type Infer } from '../../base/schema.ts';
+import { certificate } from '../values.ts';
+import { path } from '../yaml-path.ts';
 
 /**
  * Aliases and merge keys are resolved; values that are too large or recursive become opaque scalars. A placeholder can add

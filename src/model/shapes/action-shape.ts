@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { flag, text, texts, type Infer } from '../base/schema.ts';
-import { repairs } from './repair.ts';
+import { flag, text, texts, type Infer } from '../../base/schema.ts';
+import { repairs } from '../repair.ts';
 
 /**
  * `plan`: a plan of Quorum. `run`: commands. `start`, `stop`, `restart`: of etcd, in the way in which the host manages it.

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, moment, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
+import { flag, moment, number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
 
 export type LocalHealth = Infer<typeof health>;
 export const health = v.object({

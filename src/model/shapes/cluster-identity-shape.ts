@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { number, text, texts, type Infer } from '../base/schema.ts';
+import { number, text, texts, type Infer } from '../../base/schema.ts';
 
 /**
  * Distinguishes clusters with the same ID. etcd computes it from the peer URLs and the token of the initial members, so a

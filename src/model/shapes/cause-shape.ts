@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { flag, text, texts, type Infer } from '../base/schema.ts';
+import { flag, text, texts, type Infer } from '../../base/schema.ts';
 import { stepShape } from './action-shape.ts';
-import { impacts } from './impact.ts';
-import { layers } from './layer.ts';
+import { impacts } from '../impact.ts';
+import { layers } from '../layer.ts';
 import { anchorShape, locationShape } from './place-shape.ts';
 
 /** An explanation as stored in the report. */

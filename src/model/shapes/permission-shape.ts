@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { text, texts, type Infer } from '../base/schema.ts';
+import { text, texts, type Infer } from '../../base/schema.ts';
 
 /** A required permission at an API server, in terms of roles. */
 export type Permission = Infer<typeof permissionShape>;

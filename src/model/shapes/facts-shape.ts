@@ -1,13 +1,13 @@
 import * as v from 'valibot';
-import { moment, number, text, type Infer } from '../base/schema.ts';
+import { moment, number, text, type Infer } from '../../base/schema.ts';
 import { certificateFile, componentSpec, configDocument, targets } from './config-shape.ts';
-import { diskShape } from './disk-facts.ts';
+import { diskShape } from '../disk-facts.ts';
 import * as etcd from './etcd-shape.ts';
 import { hostReplyShape } from './host-shape.ts';
 import { kubernetesShapes } from './kubernetes-shape.ts';
-import { logShape, logTailShape } from './log-facts.ts';
+import { logShape, logTailShape } from '../log-facts.ts';
 import { replies } from './reply-shape.ts';
-import { handshake } from './values.ts';
+import { handshake } from '../values.ts';
 
 export type EarlierSize = Infer<typeof earlierSize>;
 const earlierSize = v.object({ takenAt: moment, memberId: text, dbSizeBytes: number });

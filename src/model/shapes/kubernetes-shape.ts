@@ -1,9 +1,9 @@
 import * as v from 'valibot';
-import { flag, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
+import { flag, number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
 import { etcdAccess } from './etcd-access-shape.ts';
 import { listing, reference } from './kube-object-shape.ts';
-import { resourceNames, type ResourceName } from './kubernetes-resources.ts';
-import { certificate, handshake, samples } from './values.ts';
+import { resourceNames, type ResourceName } from '../kubernetes-resources.ts';
+import { certificate, handshake, samples } from '../values.ts';
 
 export type VerboseHealth = Infer<typeof health>;
 const health = v.object({

@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import { flag, moment, number, text, texts, type Infer } from '../base/schema.ts';
-import { isObject } from '../base/shapes.ts';
+import { flag, moment, number, text, texts, type Infer } from '../../base/schema.ts';
+import { isObject } from '../../base/shapes.ts';
 import { component, health } from './host-component-shape.ts';
-import { certificate } from './values.ts';
+import { certificate } from '../values.ts';
 
 /** The parts of a host that can be unreadable. */
 const hostParts = [

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, number, text, texts, textsByName, type Infer } from '../base/schema.ts';
+import { flag, number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
 
 /** A value in an object. `null` is removed on reading: Kubernetes treats it like a missing field. */
 export type Json = boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined };

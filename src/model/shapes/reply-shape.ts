@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { text, type Infer } from '../base/schema.ts';
-import { isObject } from '../base/shapes.ts';
+import { text, type Infer } from '../../base/schema.ts';
+import { isObject } from '../../base/shapes.ts';
 
 /** The endpoint that was queried. */
 export type From = Infer<typeof from>;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, number, text, type Infer } from '../base/schema.ts';
+import { flag, number, text, type Infer } from '../../base/schema.ts';
 
 /** One member as shown in the report. */
 export type MemberSummary = Infer<typeof memberSummaryShape>;

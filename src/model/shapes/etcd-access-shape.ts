@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, number, text, texts, type Infer } from '../base/schema.ts';
+import { flag, number, text, texts, type Infer } from '../../base/schema.ts';
 
 /** By required permissions, fewest first. */
 export type EtcdRoute = Infer<typeof route>;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { number, text, texts, type Infer } from '../base/schema.ts';
-import { path } from './yaml-path.ts';
+import { number, text, texts, type Infer } from '../../base/schema.ts';
+import { path } from '../yaml-path.ts';
 
 const objectName = { kindName: text, namespace: v.exactOptional(text), name: text };
 

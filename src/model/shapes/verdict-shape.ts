@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import { text, type Infer } from '../base/schema.ts';
-import type { FactName } from './facts.ts';
+import { text, type Infer } from '../../base/schema.ts';
+import type { FactName } from '../facts.ts';
 import { findingShape } from './finding-shape.ts';
 
 /** Any name, because other versions have other facts. */
