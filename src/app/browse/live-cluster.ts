@@ -31,18 +31,10 @@ import type { ContextChoice } from '../../kubernetes/client/kubeconfig/contexts.
 import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
-import { NotConnectedError } from './not-connected.ts';
+import { NotConnectedError, type ClusterState } from './not-connected.ts';
 import type { Row } from './rows.ts';
 
 export type { Watched };
-
-export type ClusterState =
-	| { readonly kind: 'closed' }
-	| { readonly kind: 'connecting' }
-	| { readonly kind: 'needs-sign-in'; readonly reason: string }
-	| { readonly kind: 'denied'; readonly reason: string }
-	| { readonly kind: 'unreachable'; readonly reason: string }
-	| { readonly kind: 'connected'; readonly version: string };
 
 export interface LiveHost {
 	readonly env: NodeJS.ProcessEnv;

@@ -1,6 +1,13 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { ClusterState } from './live-cluster.ts';
+
+export type ClusterState =
+	| { readonly kind: 'closed' }
+	| { readonly kind: 'connecting' }
+	| { readonly kind: 'needs-sign-in'; readonly reason: string }
+	| { readonly kind: 'denied'; readonly reason: string }
+	| { readonly kind: 'unreachable'; readonly reason: string }
+	| { readonly kind: 'connected'; readonly version: string };
 
 /** A cluster of the sidebar could not be opened. The message is the reason. */
 export class NotConnectedError extends ExpectedError {

@@ -1,6 +1,6 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import { shortNameOf, type ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
-import type { ClusterState } from '../../app/browse/live-cluster.ts';
+import type { ClusterState } from '../../app/browse/not-connected.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { ActionNode } from '../tree/action-node.ts';

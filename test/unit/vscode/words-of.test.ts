@@ -4,7 +4,7 @@ import { each, silent, statusOf } from '../../support/facts.ts';
 import { runOf } from './run-of.ts';
 
 const refusals = [0, 1, 2].map(index => silent(index, 'etcd', 'The file does not tell it.', 'omitted'));
-const unseen = runOf({ key: 'unseen', facts: { statuses: refusals, memberLists: refusals } }).report;
+const unseen = runOf({ key: 'unseen', facts: { statuses: refusals, memberLists: refusals, health: refusals } }).report;
 const full = runOf({
 	key: 'full',
 	facts: { statuses: each(i => statusOf(i, { quotaBytes: 100, dbSizeBytes: 99 })) },
