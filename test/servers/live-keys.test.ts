@@ -184,7 +184,7 @@ describe('The keys of a running cluster', function () {
 
 	it('let the process end if they are closed during a watch', async () => {
 		cluster = await startCluster({ size: 1 });
-		const script = `const { LiveKeys } = await import('./src/app/keys/live-keys.ts');
+		const script = `const { LiveKeys } = await import('./src/keys/live-keys.ts');
 			const keys = await LiveKeys.open({ name: '', endpoints: [process.argv[1]] }, {}, 20_000);
 			await keys.watch('/a', false, { onState() {} }, new AbortController().signal);
 			keys.close();

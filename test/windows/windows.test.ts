@@ -119,7 +119,7 @@ console.log(JSON.stringify({ status: { token } }));`,
 	it('gives up a batch file whose program hangs', async () => {
 		write('hang.js', 'setTimeout(() => {}, 100_000);');
 		write('hang.cmd', '@"C:\\My Tools\\node.exe" C:\\hang.js\r\n');
-		const message = await evaluate(`import { runExecPlugin } from './kubernetes/client/exec-plugin.ts';
+		const message = await evaluate(`import { runExecPlugin } from './kubernetes/client/kubeconfig/exec-plugin.ts';
 			const plugin = { command: 'C:/hang.cmd', args: [], env: {}, apiVersion: '' };
 			runExecPlugin(plugin, { env: process.env, timeoutMs: 2000 }, new AbortController().signal)
 				.catch(error => console.log(JSON.stringify(error.message)));`);
