@@ -131,11 +131,12 @@ function withoutOutdatedParts(diagnosed: Partial<Facts>, polled: Partial<Facts>,
 
 /** Without a client certificate, the failed request for a health page is the newest that is known of a member. */
 function renewStatus<T>(status: Reply<T>, polled: Partial<Facts>, { members, areStatusesOld }: Changes): Reply<T> {
-	if (!areStatusesOld && !isAmong([...members.changed, ...members.unseen], status)) {
-		return status;
+	const isOld = areStatusesOld || isAmong([...members.changed, ...members.unseen], status);
+	const page = isOld || isOmitted(status) ? findHealthReply(polled, status) : undefined;
+	if (page && !isAnswered(page) && !isOmitted(page)) {
+		return { ...omit(status), silence: page.silence };
 	}
-	const page = findHealthReply(polled, status);
-	return page && !isAnswered(page) && !isOmitted(page) ? { ...omit(status), silence: page.silence } : omit(status);
+	return isOld ? omit(status) : status;
 }
 
 function omit({ endpoint, memberId, memberName }: Reply<unknown>): Reply<never> {

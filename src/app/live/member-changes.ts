@@ -51,7 +51,7 @@ export function findMemberChanges(
 	const hasLostLeader = histories.some(
 		each =>
 			each.since.some(state => differs(each.before, state, 'isLeaderless')) ||
-			(isAmong(leaders, each.before.member) && (changed.includes(each) || each.since.some(isDown))),
+			(isAmong(leaders, each.before.member) && (changed.includes(each) || wasDown(each))),
 	);
 	const differsNow = (field: keyof MemberState) => histories.some(({ before, now }) => differs(before, now, field));
 	return {
@@ -83,11 +83,14 @@ function readHistories(diagnosed: Sampled, polls: readonly Sampled[]): History[]
 		all.find(other => isSameMember(other.member, member));
 	return known
 		.filter(before => findIn(known, before) === before)
-		.map(before => ({
-			before,
-			since: polled.flatMap(all => findIn(all, before) ?? []),
-			now: findIn(polled.at(-1) ?? [], before),
-		}));
+		.map(before => {
+			const all = polled.map(each => findIn(each, before));
+			// That a page fails which has never worked says nothing about a member that gave its status.
+			const isPageUntried = before.process === 'runs' && statuses.includes(before) && !polls.at(-1)?.statuses;
+			const isTelling = !isPageUntried || all.some(state => state?.process === 'runs');
+			const since = isTelling ? all : [];
+			return { before, since: since.filter(state => state !== undefined), now: since.at(-1) };
+		});
 }
 
 /** A member in a crash loop has not changed while it fails as before. */
@@ -102,8 +105,9 @@ function hasChanged({ before, since, now }: History): boolean {
 	);
 }
 
-function isDown({ process }: MemberState): boolean {
-	return process === 'down';
+/** A page that already failed in the diagnosis shows no change. */
+function wasDown({ before, since }: History): boolean {
+	return before.process !== 'down' && since.some(({ process }) => process === 'down');
 }
 
 /** Only if both show the field. */

@@ -93,6 +93,30 @@ describe('The facts that hold after a poll', () => {
 		);
 	});
 
+	it('keep a member whose health page has never worked, until a page that worked fails', async () => {
+		const unseen = index => silent(index, 'etcd', 'No port-forward.', 'omitted');
+		const diagnosis = diagnosisOf({ health: [0, 1, 2].map(unseen) });
+		const failing = pagesOf([well, well, silent(2)]);
+		assert.deepEqual(checksIn(await stateAfter(diagnosis, failing)), []);
+		const working = pagesOf([well, well, well], later - 2000);
+		assert.ok(checksIn(await stateAfter(diagnosis, working, failing)).includes('etcd/member-unreachable'));
+	});
+
+	it('keep a leader that gave its status while its health page failed', async () => {
+		const diagnosis = diagnosisOf({ health: except(factsOf().health, 0, silent(0)) });
+		const { health } = await stateAfter(diagnosis, pagesOf([silent(0), well, well]));
+		assert.equal(health.short, '3/3 healthy');
+	});
+
+	it('show a member as down whose status was not read, if its health page fails', async () => {
+		const { statuses, health } = factsOf();
+		const diagnosis = diagnosisOf({
+			statuses: except(statuses, 2, silent(2, 'etcd', 'etcdctl failed.', 'omitted')),
+			health: except(health, 2, silent(2)),
+		});
+		assert.equal((await stateAfter(diagnosis, pagesOf([well, well, silent(2)]))).health.short, '2/3 healthy');
+	});
+
 	describe('of a context', () => {
 		const pods = (Ready = 'True', parts = {}) =>
 			listingOf(staticPodOf('kube-scheduler', 'cp-1', { states: { Ready }, ...parts }));
