@@ -1,3 +1,4 @@
+import { entries } from '../scripts/bundles.ts';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Metafile } from 'esbuild';
@@ -44,10 +45,10 @@ async function activationTimes(waitMs: number): Promise<number[]> {
 }
 
 /** Size of the code loaded at startup, and of all code of an entry. */
-function sizesOf(name: string): { readonly start: number; readonly all: number } {
+function sizesOf(name: keyof typeof entries): { readonly start: number; readonly all: number } {
 	// Written by the build.
 	const { outputs } = JSON.parse(readFileSync(join(root, 'dist', 'meta', `${name}.json`), 'utf8')) as Metafile;
-	const start = new Set(Object.keys(outputs).filter(path => outputs[path]?.entryPoint === `src/${name}.ts`));
+	const start = new Set(Object.keys(outputs).filter(path => outputs[path]?.entryPoint === entries[name]));
 	for (const path of start) {
 		const imports = outputs[path]?.imports ?? [];
 		imports.filter(each => each.kind === 'import-statement' && !each.external).forEach(each => start.add(each.path));
@@ -61,7 +62,7 @@ for (const [when, waitMs] of Object.entries({ 'while the window starts': 0, 'in 
 	const times = await activationTimes(waitMs);
 	console.log(`activation ${when}: median ${times[Math.floor(times.length / 2)]} ms of ${times.join(', ')}`);
 }
-for (const name of ['extension', 'cli', 'cli-diagnose', 'cli-main']) {
+for (const name of ['extension', 'cli', 'cli-diagnose', 'cli-main'] as const) {
 	const { start, all } = sizesOf(name);
 	console.log(
 		`${name}: ${(start / 1000).toFixed(1)} kB at the start, ${(all / 1000).toFixed(1)} kB with all its chunks`,
