@@ -156,7 +156,7 @@ describe('The package', () => {
 		await rowOf(window, 'three').waitFor();
 		await window.runCommand('Quorum: Diagnose etcd');
 		await webviewOf(window)
-			.locator('header', { hasText: /\d+ passed/ })
+			.locator('header', { hasText: /checks passed: \d+/ })
 			.waitFor();
 		await rowOf(window, 'Member is not reachable').waitFor();
 		assert.match(await rowOf(window, /^m0/).innerText(), /leader|follower/);
