@@ -1,4 +1,5 @@
 import type { Run } from '../../app/diagnosis.ts';
+import type { Sighting } from '../../app/live/sighting.ts';
 import type { Collected } from '../../engine/collect.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
@@ -114,6 +115,7 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, diagnosis, early, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
 			this.#markSeen('diagnosis', diagnosis);
+			this.#remember({ run: diagnosis, fresh: diagnosis.collected, at: diagnosis.report.takenAt });
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -221,6 +223,7 @@ export class ClusterModel {
 		}
 		const own = keepOwnFacts(judged);
 		this.#markSeen('poll', own);
+		this.#remember({ run: judged.run, fresh: polled, at: takenAt });
 		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
 		if (judged.judgedFacts !== before?.judgedFacts) {
 			this.#storeRun('poll', own);
@@ -260,6 +263,10 @@ export class ClusterModel {
 			void this.#withStore(store => store.writeMembers(known));
 		}
 		this.#knowledge = { ...this.#knowledge, isLive: true, known };
+	}
+
+	#remember(seen: Sighting): void {
+		this.#knowledge = { ...this.#knowledge, ...derivation?.remember(this.#knowledge, seen) };
 	}
 
 	#storeRun(kind: RunKind, run: SessionRun): void {
@@ -319,7 +326,8 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, ...change };
 		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
 		const appearance = derivation?.appearanceOf(state) ?? '';
-		if (isForced || !derivation || appearance !== this.#appearance) {
+		const hasMoved = state.course !== this.#state.course || state.trends !== this.#state.trends;
+		if (isForced || !derivation || hasMoved || appearance !== this.#appearance) {
 			this.#state = state;
 			this.#appearance = appearance;
 			this.#listener.onChange(this.#key);

@@ -1,3 +1,6 @@
+import { followCourse } from '../../app/live/course.ts';
+import type { Sighting } from '../../app/live/sighting.ts';
+import { appendTrends } from '../../app/live/trends.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
@@ -19,7 +22,7 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 			isLive: true,
 		});
 	}
-	const { known, isDiagnosing, isConnected, isConnecting, problem } = knowledge;
+	const { known, isDiagnosing, isConnected, isConnecting, problem, course, trends } = knowledge;
 	const poll = knowledge.poll?.diagnosedAt === knowledge.diagnosis?.report.takenAt ? knowledge.poll : undefined;
 	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll?.run) ? undefined : knowledge.diagnosis;
 	const current = poll?.run ?? diagnosis;
@@ -37,11 +40,18 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 		diagnosis,
 		run: diagnosis || findingsOf(report).length > 0 ? shown : undefined,
 		shown,
+		course,
+		trends,
 		isDiagnosing,
 		isConnected,
 		isConnecting,
 		problem,
 	};
+}
+
+/** Adds a poll or a diagnosis to what is remembered of earlier ones. */
+export function remember({ course, trends }: Knowledge, seen: Sighting): Pick<Knowledge, 'course' | 'trends'> {
+	return { course: followCourse(course, seen), trends: appendTrends(trends, seen) };
 }
 
 /** Equal for two states that look the same, so that views are not rebuilt at each poll. */

@@ -1,7 +1,9 @@
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
+import type { Course } from '../../model/course.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { MemberSummary } from '../../model/members.ts';
+import type { Trends } from '../../model/trends.ts';
 import type { Health } from '../../report/health.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { SessionRun, Source } from '../session.ts';
@@ -42,6 +44,9 @@ export interface ClusterState {
 	readonly run: SessionRun | undefined;
 	/** `run`, or else the live state. */
 	readonly shown: SessionRun | undefined;
+	/** Undefined until the cluster was seen in this window. */
+	readonly course?: Course | undefined;
+	readonly trends?: Trends | undefined;
 	readonly isDiagnosing: boolean;
 	/** Whether the user has asked to connect in this window. */
 	readonly isConnected: boolean;

@@ -9,7 +9,7 @@ import type { Poll } from './take-poll.ts';
 /** All that is known of a cluster. */
 export interface Knowledge extends Pick<
 	ClusterState,
-	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem'
+	'diagnosis' | 'isDiagnosing' | 'isConnected' | 'isConnecting' | 'problem' | 'course' | 'trends'
 > {
 	readonly poll: Poll | undefined;
 	/** The proved part of a diagnosis in progress. */
@@ -22,6 +22,8 @@ export const nothingKnown: Knowledge = {
 	diagnosis: undefined,
 	poll: undefined,
 	known: undefined,
+	course: undefined,
+	trends: undefined,
 	isLive: false,
 	isDiagnosing: false,
 	isConnected: false,

@@ -1,0 +1,12 @@
+import type { Collected } from '../../engine/collect.ts';
+import type { Run } from '../diagnosis.ts';
+
+/** A cluster after a poll or a diagnosis. */
+export interface Sighting {
+	/** All facts that hold now, and their report. */
+	readonly run: Run;
+	/** Only the facts that were read just now. */
+	readonly fresh: Collected;
+	/** When they were read, in milliseconds since 1970. */
+	readonly at: number;
+}
