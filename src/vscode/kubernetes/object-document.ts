@@ -6,7 +6,7 @@ import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../ui/time.ts';
-import type { RowNode } from './row-node.ts';
+import type { ObjectRow } from '../objects/object-row.ts';
 
 export interface Target {
 	readonly cluster: string;
@@ -21,8 +21,7 @@ export function objectTargetOf(cluster: unknown, object: unknown): Target | unde
 	return { cluster: key, object: reference };
 }
 
-/** Checks properties instead of the class, which is loaded later. */
-function isRow(value: unknown): value is RowNode {
+function isRow(value: unknown): value is ObjectRow {
 	return typeof value === 'object' && value !== null && 'target' in value;
 }
 

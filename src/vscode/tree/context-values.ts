@@ -33,6 +33,8 @@ export const contextValues = [
 	'kubeObject',
 	'kubeObject.backup',
 	'kubeObject.cluster',
+	'kubeObject.logs',
+	'kubeObject.logs.node',
 	'kubeRow',
 	'kubeSection',
 	'kubeSection.events',
