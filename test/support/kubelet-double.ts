@@ -5,6 +5,7 @@ import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:https';
 import { connect, type AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
+import { KubeletLogs } from './kubelet-logs.ts';
 import type { Pki } from './pki.ts';
 
 export interface PodDouble {
@@ -22,6 +23,8 @@ export interface KubeletDouble {
 	readonly port: number;
 	readonly pods: Map<string, PodDouble>;
 	readonly ran: string[][];
+	/** Logs that grow, and logs of earlier runs. */
+	readonly logs: KubeletLogs;
 	/** Rejects the API server's user, as without kubeadm's role binding. */
 	refusing: boolean;
 	close(): Promise<void>;
@@ -47,6 +50,7 @@ export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 		port: 0,
 		pods,
 		ran,
+		logs: new KubeletLogs(),
 		refusing: false,
 		close: () =>
 			new Promise(resolve => {
@@ -55,9 +59,7 @@ export async function startKubelet(pki: Pki): Promise<KubeletDouble> {
 			}),
 	};
 	server.on('request', (request, response) => {
-		const [, kind, , name = ''] = (request.url ?? '').split('/');
-		const log = kind === 'containerLogs' ? pods.get(name)?.log : undefined;
-		response.writeHead(log === undefined ? 404 : 200).end(log ?? 'not found');
+		double.logs.respond(new URL(request.url ?? '', 'https://kubelet'), response, name => pods.get(name)?.log);
 	});
 	server.on('upgrade', (request, socket) => {
 		socket.on('error', () => socket.destroy());

@@ -102,15 +102,32 @@ export const apiCalls = {
 		})}`,
 		accept: '*/*',
 	}),
-	/** Each line starts with its time. Without `sinceTime`, the last `tailLines` lines come first. */
+	/** Each line starts with its time. The lines since `sinceTime` come first, at most `tailLines`. */
 	followLog: (
 		namespace: string,
 		pod: string,
 		container: string,
-		from: { readonly sinceTime: string } | { readonly tailLines: string },
+		from: { readonly sinceTime?: string; readonly tailLines?: string },
 	): ApiCall => ({
 		verb: 'GET',
 		path: `${podPath(namespace, pod)}/log?${new URLSearchParams({ container, follow: 'true', timestamps: 'true', ...from })}`,
+		accept: '*/*',
+	}),
+	/** As `followLog`, but it ends with the last line. */
+	timedLog: (namespace: string, pod: string, container: string, tailLines: number, previous: boolean): ApiCall => ({
+		verb: 'GET',
+		path: `${podPath(namespace, pod)}/log?${new URLSearchParams({
+			container,
+			timestamps: 'true',
+			tailLines: String(tailLines),
+			...(previous && { previous: 'true' }),
+		})}`,
+		accept: '*/*',
+	}),
+	/** Needs `enableSystemLogQuery` in the configuration of the kubelet. */
+	kubeletLog: (node: string, tailLines: number, previousBoot: boolean): ApiCall => ({
+		verb: 'GET',
+		path: `/api/v1/nodes/${segment(node)}/proxy/logs/?query=kubelet&tailLines=${Math.trunc(tailLines)}${previousBoot ? '&boot=-1' : ''}`,
 		accept: '*/*',
 	}),
 	review: ({ group = '', ...asked }: Review): ApiCall => ({

@@ -19,6 +19,8 @@ const made: Readonly<Record<keyof typeof apiCalls, readonly ApiCall[]>> = {
 		apiCalls.followLog('kube-system', 'etcd-cp-1', 'etcd', { tailLines: '10' }),
 		apiCalls.followLog('kube-system', 'etcd-cp-1', 'etcd', { sinceTime: '2026-12-01T10:00:00Z' }),
 	],
+	timedLog: [apiCalls.timedLog('kube-system', 'etcd-cp-1', 'etcd', 100, true)],
+	kubeletLog: [apiCalls.kubeletLog('../cp-1', 100, true)],
 	review: [apiCalls.review({ verb: 'create', resource: 'pods', subresource: 'exec', namespace: 'kube-system' })],
 	whoAmI: [apiCalls.whoAmI()],
 	portForward: [apiCalls.portForward('kube-system', 'etcd-cp-1', 2381)],
@@ -41,9 +43,10 @@ describe('The allow-list of API server requests', () => {
 		assert.match(posts[1]?.body ?? '', /"kind":"SelfSubjectReview"/);
 	});
 
-	it('limits access to pods to port-forwards and read-only etcdctl commands', () => {
+	it('limits access to nodes and pods to logs, port-forwards and read-only etcdctl commands', () => {
 		const entering = all.filter(({ path }) => /\/(exec|attach|portforward|proxy|ephemeralcontainers)\b/.test(path));
-		assert.deepEqual(entering, [...made.portForward, ...made.etcdctl]);
+		assert.deepEqual(entering, [...made.kubeletLog, ...made.portForward, ...made.etcdctl]);
+		assert.equal(made.kubeletLog[0]?.path, '/api/v1/nodes/..%2Fcp-1/proxy/logs/?query=kubelet&tailLines=100&boot=-1');
 		const commands = made.etcdctl.map(({ path }) =>
 			new URLSearchParams(path.split('?')[1])
 				.getAll('command')
