@@ -7,6 +7,7 @@ import { nodeOf, specsOf, type ManifestSet, type ParsedFile } from '../parse/ind
 import { withTriedFixes } from './fix-files.ts';
 import { lintParsed } from './lint.ts';
 import { findRefusal } from './refusals.ts';
+import { findUnreadablePods } from './unreadable-pods.ts';
 
 /** The errors in the user's files of a cluster. */
 export function findOwnFileErrors(
@@ -25,7 +26,7 @@ export function findOwnFileErrors(
 	});
 	return {
 		errors: errorsIn(report).map(each => describeError(each, set.files)),
-		staticPods,
+		staticPods: [...staticPods, ...findUnreadablePods(errorsIn(report), set)],
 		crashes: crashesIn(report),
 	};
 }

@@ -106,7 +106,7 @@ function staticPodOf(anchor: ObjectAnchor, described: readonly Described[], set:
 }
 
 /** The etcd member whose static pod is in the same folder: kubeadm names it after the node, unlike other static pods. */
-function memberBeside(path: string, { files }: ManifestSet): string | undefined {
+export function memberBeside(path: string, { files }: ManifestSet): string | undefined {
 	const names = files
 		.filter(({ source }) => folderOf(source.path) === folderOf(path))
 		.flatMap(({ descriptions }) => descriptions)

@@ -41,6 +41,24 @@ describe('Manifests in a diagnosis', () => {
 		assert.deepEqual(unreachableIn(causes[0]), ['m2']);
 	});
 
+	it('explain a member that is down by a file that is not valid YAML', () => {
+		const broken = manifestsOf('kubelet-stopped', 'cp2/.*etcd', /^ +(?=image:)/m, '\t');
+		const { causes } = explainWith(broken, recordingOf('majority-stopped'));
+		const refused = causes.find(({ cause }) => cause === 'config/manifest-refused');
+		assert.match(refused.because, /^etcd on cp2 does not start: Invalid YAML/);
+		assert.deepEqual(unreachableIn(refused), ['cp2']);
+	});
+
+	it('do not explain anything by a file that is not valid YAML while its component runs', () => {
+		for (const name of ['etcd', 'kube-apiserver', 'kube-scheduler']) {
+			const broken = manifestsOf('etcd-flag', `cp1/.*${name}`, /^ +(?=image:)/m, '\t');
+			const { causes, risks } = explainWith(broken, recordingOf('etcd-flag'));
+			assert.equal(causes.length, 1);
+			assert.match(causes[0].because, /^etcd on cp2 does not start: etcd has no flag/);
+			assert.ok(risks.some(({ check }) => check === 'config/yaml-invalid'));
+		}
+	});
+
 	it('only report the error if the member is running, or was not queried', () => {
 		for (const statuses of [healthy, healthy.slice(0, 2)]) {
 			const { causes, risks } = explainWith(files, { facts: factsOf({ statuses }) });
