@@ -3,9 +3,9 @@ import type { CheckId } from '../model/check-ids.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { findingKey, type Finding } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import type { Check, CheckSettings } from './check.ts';
+import type { CheckSettings } from './check.ts';
 import type { Crashes } from './crashes.ts';
-import { restoredBy, type ManualStep, type Step } from '../model/action.ts';
+import { restoredBy, type ActionStep, type ManualStep, type Step } from '../model/action.ts';
 import { actionText } from './action-text.ts';
 import type { Candidate, Proposed, Refutation, Variant } from './candidate.ts';
 import { foldCauses } from './fold.ts';
@@ -27,6 +27,8 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 	readonly variants?: () => readonly Variant[];
 	/** Names only the part that failed, not the reason: used if no other cause explains the findings. */
 	readonly isFallback?: true;
+	/** For a cause that puts hosts off limits: what the user must check by hand if it throws. */
+	readonly cautionIfCrashed?: () => string;
 	/** Set by `manualCause`. Any other cause needs an incident that runs its action on a real cluster. */
 	readonly isManual?: true;
 	/**
@@ -68,7 +70,6 @@ export function inOrder(causes: readonly Cause[], ids: readonly string[]): Cause
 
 /** What causes need besides facts and findings. */
 export interface CauseContext {
-	readonly checks: readonly Check[];
 	readonly settings: CheckSettings;
 	readonly crashes: Crashes;
 	readonly refutations?: readonly Refutation[] | undefined;
@@ -82,14 +83,21 @@ export function* findCauses(
 	findings: readonly Finding[],
 	context: CauseContext,
 ): Generator<void, Candidate[]> {
-	const { checks, crashes, refutations = [] } = context;
+	const { crashes, refutations = [] } = context;
 	const found: Candidate[] = [];
 	for (const each of causes) {
 		const finding = findCandidates(each, facts, findings, restoredIn(found), context);
 		found.push(...(yield* crashes.contain(each.id, finding, () => [])));
 	}
-	const standing = found.filter(each => !refutations.some(refutes => refutes(each, facts, found)));
-	return foldCauses(standing, findings, checks);
+	const isRefuted = (each: Candidate) => refutations.some(refutes => refutes(each, facts, found));
+	const standing = found.filter(each => !crashes.attempt(each.id, () => isRefuted(each), false));
+	const cautions = listCautions(causes, crashes).map((text): ActionStep => ({ kind: 'manual', text }));
+	return foldCauses(standing, findings, crashes).map(each => ({ ...each, steps: [...cautions, ...each.steps] }));
+}
+
+/** What no longer keeps advice away from hosts that are off limits, because it threw. */
+export function listCautions(causes: readonly Cause[], crashes: Crashes): string[] {
+	return causes.flatMap(({ id, cautionIfCrashed }) => (crashes.notes.has(id) ? (cautionIfCrashed?.() ?? []) : []));
 }
 
 function restoredIn(found: readonly Candidate[]): Set<string> {

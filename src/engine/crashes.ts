@@ -33,6 +33,16 @@ export class Crashes {
 		}
 	}
 
+	/** `contain` for work of one step. */
+	attempt<T>(id: string, work: () => T, fallback: T): T {
+		try {
+			return work();
+		} catch (error) {
+			this.#record(id, error);
+			return fallback;
+		}
+	}
+
 	#record(id: string, error: unknown): string {
 		const text = error instanceof Error || typeof error === 'string' ? String(error) : typeof error;
 		// Parsers quote a part of their input, which is not recognizable as a secret.

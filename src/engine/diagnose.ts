@@ -1,7 +1,7 @@
 import { atOnce } from '../base/at-once.ts';
 import { factsOf, isEnabled, paramsOf, pause, severityIn, type Check, type CheckSettings } from './check.ts';
 import type { Refutation } from './candidate.ts';
-import { findCauses, toFoundCause, type Cause } from './cause.ts';
+import { findCauses, listCautions, toFoundCause, type Cause } from './cause.ts';
 import type { Collected } from './collect.ts';
 import type { FoundCause } from '../model/cause.ts';
 import type { FactName, Facts } from '../model/facts.ts';
@@ -77,7 +77,7 @@ export function* diagnosing(
 		yield;
 	}
 	const findings = findingsOf({ verdicts });
-	const found = yield* findCauses(causes, facts, findings, { checks, settings, crashes, refutations, writer });
+	const found = yield* findCauses(causes, facts, findings, { settings, crashes, refutations, writer });
 	const isSpecific = ({ check, severity }: Finding): boolean =>
 		severity === 'error' && !checks.some(({ id, isCatchAll }) => isCatchAll && id === check);
 	const isUnexplained = doubts.length > 0 && found.length === 0 && !findings.some(isSpecific);
@@ -88,7 +88,7 @@ export function* diagnosing(
 		members: summarizeMembers(facts),
 		verdicts: withSafeRemedies(verdicts, found),
 		causes: confirmSteps(found.filter(each => each.findings.length > 0).map(toFoundCause), facts, diagnosed),
-		notes: [...crashes.notes.values(), ...notes, ...(isUnexplained ? doubts : [])],
+		notes: [...crashes.notes.values(), ...listCautions(causes, crashes), ...notes, ...(isUnexplained ? doubts : [])],
 		...(isUnexplained && { isUnexplained }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};

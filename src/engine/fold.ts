@@ -1,16 +1,17 @@
 import type { Finding } from '../model/finding.ts';
 import { layers, type Layer } from '../model/layer.ts';
+import { nodeDownSymptoms, outageSymptoms } from '../model/symptom-checks.ts';
 import type { Candidate } from './candidate.ts';
-import type { Check } from './check.ts';
+import type { Crashes } from './crashes.ts';
 import { withoutOffLimits } from './off-limits.ts';
 
 /** Removes the candidates that follow from others. The rest keep their order. */
 export function foldCauses(
 	candidates: readonly Candidate[],
 	findings: readonly Finding[],
-	checks: readonly Check[],
+	crashes: Crashes,
 ): Candidate[] {
-	return withoutOffLimits(withoutEffects(withoutInferred(candidates, checks)), findings);
+	return withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings);
 }
 
 export function layerHeight(layer: Layer = 'etcd'): number {
@@ -18,7 +19,7 @@ export function layerHeight(layer: Layer = 'etcd'): number {
 }
 
 /** What was seen on a host replaces what the cluster infers about it. */
-function withoutInferred(candidates: readonly Candidate[], checks: readonly Check[]): readonly Candidate[] {
+function withoutInferred(candidates: readonly Candidate[]): readonly Candidate[] {
 	const observed = candidates.filter(({ proposed }) => proposed.isObserved);
 	if (observed.length === 0) {
 		return candidates;
@@ -26,11 +27,7 @@ function withoutInferred(candidates: readonly Candidate[], checks: readonly Chec
 	const seen = new Set(observed.flatMap(({ findings }) => findings));
 	const proved = new Set(observed.flatMap(({ isFallback, findings }) => (isFallback ? [] : findings)));
 	// A symptom of the whole cluster is no evidence for one cause rather than another.
-	const symptoms = new Set(
-		checks.flatMap(({ id, symptomOf = [] }) =>
-			symptomOf.includes('outage') || symptomOf.includes('nodeDown') ? id : [],
-		),
-	);
+	const symptoms = new Set([...outageSymptoms, ...nodeDownSymptoms]);
 	const isReplaced = ({ proposed, findings }: Candidate): boolean => {
 		const own = findings.filter(({ check, subject }) => subject.kind !== 'cluster' || !symptoms.has(check));
 		const follows = findings.some(each => proved.has(each)) && own.every(each => proved.has(each));
@@ -40,7 +37,7 @@ function withoutInferred(candidates: readonly Candidate[], checks: readonly Chec
 }
 
 /** From the lowest layer upward, each effect gives its findings to the first remaining candidate that it follows from. */
-function withoutEffects(candidates: readonly Candidate[]): Candidate[] {
+function withoutEffects(candidates: readonly Candidate[], crashes: Crashes): Candidate[] {
 	const remaining = new Map<Candidate, Finding[]>();
 	const sorted = candidates.toSorted(
 		(a, b) =>
@@ -51,7 +48,8 @@ function withoutEffects(candidates: readonly Candidate[]): Candidate[] {
 	// Those that follow from nothing come first, so that an effect finds them in any layer.
 	sorted.filter(({ proposed }) => !proposed.followsFrom).forEach(each => remaining.set(each, [...each.findings]));
 	for (const each of sorted.filter(candidate => !remaining.has(candidate))) {
-		const root = sorted.find(other => remaining.has(other) && each.proposed.followsFrom?.(other)) ?? each;
+		const findRoot = () => sorted.find(other => remaining.has(other) && each.proposed.followsFrom?.(other));
+		const root = crashes.attempt(each.id, findRoot, undefined) ?? each;
 		remaining.set(root, [...(remaining.get(root) ?? []), ...each.findings]);
 	}
 	return candidates.flatMap(each => {

@@ -32,7 +32,7 @@ export function provedPart(report: Report, checks: readonly Check[]): Report | u
 		return findings.length > 0 ? [{ check, verdict: { kind: 'failed', findings } }] : [];
 	});
 	const causes = (report.causes ?? []).filter(found =>
-		proved.some(({ cause, because }) => cause === found.cause && because === found.because),
+		proved.some(({ cause, explains }) => cause === found.cause && explains.join() === found.explains.join()),
 	);
 	const note = t('Sampling goes on. The complete report can have more causes.');
 	return { ...report, verdicts, causes, notes: [...report.notes, note] };

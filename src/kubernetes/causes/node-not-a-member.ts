@@ -18,6 +18,8 @@ export default cause({
 	uses: ['pods', 'nodes', 'hosts', 'manifests', 'now'],
 	explains: nodeSymptoms,
 	explainsAny: true,
+	cautionIfCrashed: () =>
+		t('Check the member list of etcd first. Do not start the kubelet or etcd of a node that is not in it.'),
 	*find(facts, findings) {
 		const { members, former } = membershipOf(facts);
 		const [first] = former;

@@ -80,6 +80,35 @@ describe('A check or cause that throws', () => {
 		assert.deepEqual(report.crashed, ['bad']);
 	});
 
+	const acting = (id: string, more = {}): Cause =>
+		cause({
+			id,
+			title: id,
+			needs: [],
+			explains: [failing.id],
+			find: () => [
+				{ because: id, evidence: [], action: [{ kind: 'manual', text: 'Start.' }], impact: 'outage', ...more },
+			],
+		});
+
+	it('puts a caution before all steps if it would have kept them away from a host', () => {
+		const guard = { ...acting('guard'), cautionIfCrashed: () => 'Look first.' };
+		const stepsOf = (report: Report) => report.causes?.map(({ steps }) => steps.map(({ text }) => text));
+		const report = reportOf([failing], [acting('start'), { ...guard, find: throwing(new Error('boom')) }]);
+		assert.deepEqual(stepsOf(report), [['Look first.', 'Start.']]);
+		assert.ok(report.notes.includes('Look first.'));
+		assert.deepEqual(stepsOf(reportOf([failing], [guard])), [['Start.']]);
+	});
+
+	it('leaves a cause standing if it throws while that is refuted or folded', () => {
+		const boom = throwing(new Error('boom'));
+		const causes = [acting('root'), acting('effect', { followsFrom: boom })];
+		const folded = reportOf([failing], causes);
+		const refuted = diagnose([failing], collected, defaultSettings, { ...about, causes, refutations: [boom] });
+		assert.deepEqual([folded.causes?.length, folded.crashed], [2, ['effect']]);
+		assert.deepEqual([refuted.causes?.length, refuted.crashed], [2, ['root', 'effect']]);
+	});
+
 	it('never reads as healthy', () => {
 		const [sound, report] = [reportOf([passing]), reportOf([passing, passing, broken])];
 		for (const render of [toText, toLintText, (each: Report) => toJson(each, ''), summaryInWords]) {
