@@ -33,7 +33,6 @@ const damage = v.object({
 	isCut: v.exactOptional(v.literal(true)),
 });
 
-export type KeySpace = Infer<typeof keySpace>;
 const keySpace = v.object({
 	/** Keys that exist now. */
 	keys: number,
@@ -127,7 +126,6 @@ const log = v.object({
 });
 
 /** The v2 store. It contains members and cluster version up to etcd 3.7; anything else is data of etcd 2. */
-export type V2Store = Infer<typeof v2Store>;
 const v2Store = v.object({
 	members: v.array(v.object({ id: text, isLearner: flag })),
 	removedMembers: texts,
@@ -145,7 +143,6 @@ const snap = v.object({
 	v2: v.exactOptional(v2Store),
 });
 
-export type DiskDamages = Infer<typeof diskDamages>;
 const diskDamages = v.object({
 	count: number,
 	/** The first ones. */

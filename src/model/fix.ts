@@ -56,7 +56,6 @@ const edit = v.variant('kind', [
 	v.object({ kind: v.literal('deleteDocument'), document: text }),
 ]);
 
-export type FixSafety = Infer<typeof fixSafety>;
 const fixSafety = v.object({
 	/**
 	 * `sameSettings`: the program gets the same settings before and after. `onlyResult`: the program refuses the text,

@@ -4,7 +4,7 @@ import { answersOf } from '../../model/reply.ts';
 import { electionSymptoms, waitingSymptoms } from '../../model/symptom-checks.ts';
 import { findingsAbout } from './names.ts';
 
-export { delaySymptoms, electionSymptoms as electionSigns, outageSymptoms } from '../../model/symptom-checks.ts';
+export { delaySymptoms, electionSymptoms, outageSymptoms } from '../../model/symptom-checks.ts';
 
 /** Also true of a former leader that has not noticed the election. */
 export function leads({ endpoint }: From, { statuses }: Pick<Facts, 'statuses'>): boolean {

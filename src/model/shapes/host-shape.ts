@@ -154,7 +154,6 @@ const state = v.object({
 	etcdData: v.exactOptional(etcdFolder),
 });
 
-export type HostFailure = Infer<typeof hostFailure>;
 const hostFailure = v.object({
 	message: text,
 	/** The host did not respond. After any other failure, it may be running. */

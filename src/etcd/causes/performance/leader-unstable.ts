@@ -1,6 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { newestOf, sampleValue } from '../../analysis/counters.ts';
-import { electionSigns, outageSymptoms } from '../../analysis/symptoms.ts';
+import { electionSymptoms, outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
@@ -17,7 +17,7 @@ export default manualCause({
 	explains: outageSymptoms,
 	isFallback: true,
 	*find({ statuses, metrics = [] }, findings) {
-		const seen = findings.filter(({ check }) => electionSigns.includes(check));
+		const seen = findings.filter(({ check }) => electionSymptoms.includes(check));
 		const isOver = seen.every(({ check }) => check === 'etcd/leader-changes') && hasKeptLeader(metrics);
 		if (seen.length > 0 && !isOver && !statuses.some(isDown)) {
 			yield {
