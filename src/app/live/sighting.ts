@@ -5,7 +5,7 @@ import type { Run } from '../diagnosis.ts';
 export interface Sighting {
 	/** All facts that hold now, and their report. */
 	readonly run: Run;
-	/** Only the facts that were read just now. */
+	/** Only the facts that were read just now: those of a poll, the metrics (about every 10 s), or both. */
 	readonly fresh: Collected;
 	/** When they were read, in milliseconds since 1970. */
 	readonly at: number;

@@ -2,9 +2,9 @@ import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Course } from '../../model/course.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { MemberSummary } from '../../model/members.ts';
 import type { Trends } from '../../model/trends.ts';
 import type { Health } from '../../report/health.ts';
+import type { LiveMember } from '../../report/live-member.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { SessionRun, Source } from '../session.ts';
 
@@ -36,7 +36,8 @@ export interface ClusterState {
 	readonly id: string;
 	/** Set from when a poll finds another cluster at the address until the next diagnosis. */
 	readonly formerId?: string | undefined;
-	readonly members: readonly MemberSummary[];
+	/** Those of the report, and those that were seen before and cannot be asked now. */
+	readonly members: readonly LiveMember[];
 	readonly facts: Partial<Facts>;
 	/** The last diagnosis as it was made. */
 	readonly diagnosis: SessionRun | undefined;

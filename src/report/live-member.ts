@@ -1,0 +1,44 @@
+import { formatDuration } from '../base/duration.ts';
+import { t } from '../base/localize.ts';
+import type { MemberSummary } from '../model/members.ts';
+import { roleWord, sizeOf } from './report-words.ts';
+
+/** A member of a cluster that is watched. Times are in milliseconds since 1970. */
+export interface LiveMember extends MemberSummary {
+	/** Set while it has no status: the last one that it gave. */
+	readonly last?: (MemberSummary & { readonly at: number }) | undefined;
+	/** The first request that it left unanswered. Also set before that request times out, while it is still `reachable`. */
+	readonly silentSince?: number | undefined;
+}
+
+export interface Lapse {
+	/** "no answer for 2 s", in place of the role. */
+	readonly silence: string | undefined;
+	/** "12 s ago: leader, 3.6.16, 2 MiB of 2 GiB", in place of version and size. */
+	readonly last: string | undefined;
+}
+
+/** What to say of a member that does not show its state now. `seen` is the health of its cluster. */
+export function describeLapse(
+	{ last, silentSince }: LiveMember,
+	seen: { readonly isLive: boolean; readonly at: number | undefined },
+	now: number = Date.now(),
+): Lapse {
+	// It can have responded since the cluster was last asked.
+	const silentMs = silentSince === undefined ? undefined : (seen.isLive ? now : (seen.at ?? now)) - silentSince;
+	return {
+		silence: silentMs === undefined ? undefined : t('no answer for {0}', formatRoughly(silentMs)),
+		last: last && t('{0} ago: {1}', formatRoughly(now - last.at), listValues(last).join(', ')),
+	};
+}
+
+function listValues(member: MemberSummary): string[] {
+	const { version, dbSizeBytes } = member;
+	return [roleWord(member), ...(version ? [version] : []), ...(dbSizeBytes === undefined ? [] : [sizeOf(member)])];
+}
+
+/** In whole units, so that a row changes at most once a second, and soon only once a minute. */
+function formatRoughly(ms: number): string {
+	const unit = [86_400_000, 3_600_000].find(each => ms >= 2 * each) ?? (ms >= 60_000 ? 60_000 : 1000);
+	return formatDuration(Math.max(1, Math.floor(ms / unit)) * unit);
+}
