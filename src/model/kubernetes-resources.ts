@@ -143,6 +143,20 @@ export type ResourceName = keyof typeof kubernetesResources;
 // `Object.keys` gives exactly the keys of this literal.
 export const resourceNames = Object.keys(kubernetesResources) as readonly ResourceName[];
 
+/**
+ * The lists that are watched while a context is polled, the most important first: those of the checks about nodes, the control
+ * plane and workloads. Also kinds that rarely change are watched: an idle watch costs less than repeated lists, and with an
+ * old list, a new object would seem to be missing.
+ */
+export const watchedNames: readonly ResourceName[] = [
+	...(['nodes', 'leases', 'pods', 'kubeEvents', 'namespaces'] as const),
+	...(['deployments', 'statefulSets', 'daemonSets', 'jobs', 'cronJobs', 'services', 'endpointSlices'] as const),
+	...(['persistentVolumeClaims', 'persistentVolumes', 'storageClasses', 'volumeAttachments'] as const),
+	...(['configMapNames', 'serviceAccounts', 'resourceClaimTemplates'] as const),
+	...(['podDisruptionBudgets', 'horizontalPodAutoscalers'] as const),
+	...(['apiServices', 'validatingWebhookConfigurations', 'mutatingWebhookConfigurations'] as const),
+];
+
 /** `pods`, `machines.cluster.x-k8s.io`: the format of `kubectl` and of roles. */
 export function resourceInWords({ plural, group }: KubernetesResource): string {
 	return group === '' ? plural : `${plural}.${group}`;

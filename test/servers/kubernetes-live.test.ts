@@ -80,7 +80,7 @@ describe('Clusters in the sidebar @release', function () {
 
 	const { signal } = new AbortController();
 	const etcdUrls = ['https://127.0.0.1:2379'];
-	const poll = (cluster: LiveCluster) => cluster.poll({ route: 'api', etcdUrls }, signal);
+	const poll = (cluster: LiveCluster) => cluster.pollHealth({ route: 'api', etcdUrls }, signal);
 	const pollUntil = async (cluster: LiveCluster, holds: (facts: Awaited<ReturnType<typeof poll>>) => unknown) => {
 		for (const end = Date.now() + 60_000; Date.now() < end; await setTimeout(100)) {
 			const facts = await poll(cluster);

@@ -3,12 +3,14 @@ import { ApiError, type ApiHost } from '../../kubernetes/client/api-client.ts';
 import { isAllowed } from '../../kubernetes/client/reviews.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { shellPath } from '../../kubernetes/client/kubeconfig/shell-path.ts';
-import { Watch, type Watched } from '../../kubernetes/client/watch.ts';
+import type { Collected } from '../../engine/collect.ts';
+import { addGaps, WatchedFacts } from '../kubernetes/watched-facts.ts';
+import { WatchedList } from '../kubernetes/watched-list.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
-import { kubernetesResources, type ResourceName } from '../../model/kubernetes-resources.ts';
+import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import type { ComponentSpec, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import {
@@ -21,7 +23,7 @@ import {
 	type KubernetesRun,
 } from '../kubernetes/diagnose.ts';
 import { pollCluster, pollMs, type PollOptions } from '../kubernetes/poll-cluster.ts';
-import { waitAtMost } from '../../base/node/wait.ts';
+import { sleep, waitAtMost } from '../../base/node/wait.ts';
 import { silentHealth } from '../../kubernetes/client/own-facts.ts';
 import type { Host } from '../diagnosis.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
@@ -34,7 +36,14 @@ import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import { NotConnectedError, type ClusterState } from './not-connected.ts';
 import type { Row } from './rows.ts';
 
-export type { Watched };
+/** The current state of a list that a section watches. */
+export interface Watched {
+	readonly objects: readonly KubeObject[];
+	readonly isCut: boolean;
+	readonly isComplete: boolean;
+	readonly served: boolean;
+	readonly problem?: string;
+}
 
 export interface LiveHost {
 	readonly env: NodeJS.ProcessEnv;
@@ -70,9 +79,6 @@ export interface ShownCluster {
 	opened(): ReadableCluster | undefined;
 }
 
-/** Limits the number of events, so that grouping them does not block the editor. */
-const maxHeld = 2000;
-
 /** Refresh interval: a dozen lists each time, which change slowly. */
 const betweenAsksMs = 30_000;
 
@@ -82,12 +88,14 @@ const historyMs = 10_000;
 /** Time for connecting before a poll, which then still ends within 4 s. */
 const spareMs = 500;
 
-/** One cluster in the sidebar. It does not connect before `connect`, and watches only visible objects. */
+/** One cluster in the sidebar. It does not connect before `connect`, and watches objects only while it is polled. */
 export class LiveCluster implements ShownCluster {
 	readonly key: string;
 	readonly #source: LiveSource;
 	readonly #host: LiveHost;
-	readonly #watches = new Map<string, Watch>();
+	readonly #watches = new Map<string, WatchedList>();
+	#announcing: NodeJS.Timeout | undefined;
+	#watched: WatchedFacts | undefined;
 	#state: ClusterState = { kind: 'closed' };
 	#cluster: OpenCluster | undefined;
 	#attempt: AbortController | undefined;
@@ -136,7 +144,9 @@ export class LiveCluster implements ShownCluster {
 	close(): void {
 		this.#attempt?.abort();
 		this.#attempt = undefined;
-		this.#watches.forEach(watch => watch.stop());
+		this.#watched?.close();
+		this.#watched = undefined;
+		this.#watches.forEach(({ watch }) => watch.stop());
 		this.#watches.clear();
 		this.#cluster?.close();
 		this.#cluster = undefined;
@@ -156,26 +166,33 @@ export class LiveCluster implements ShownCluster {
 		if (cluster === undefined || this.#state.kind !== 'connected') {
 			return undefined;
 		}
-		const { client, discovery, lists } = cluster;
-		const watch =
+		const announce = () => {
+			this.#announcing = undefined;
+			this.#host.onChange();
+		};
+		const list =
 			this.#watches.get(name) ??
-			new Watch({
-				client,
-				discovery,
-				lists,
-				resource: kubernetesResources[name],
-				...(keep && { keep }),
-				most: maxHeld,
-				onChange: () => this.#host.onChange(),
+			new WatchedList(name, {
+				cluster,
+				queue: read => read(),
+				onChange: () => (this.#announcing ??= setTimeout(announce, 250)),
 				onSignIn: error => void this.#signInAgain(error),
 			});
-		this.#watches.set(name, watch);
-		return watch.now();
+		this.#watches.set(name, list);
+		list.watch.start();
+		const { listing, gap } = list.read();
+		return {
+			objects: listing?.objects.filter(keep ?? Boolean) ?? [],
+			isCut: listing !== undefined && gap !== undefined,
+			isComplete: listing !== undefined,
+			served: listing?.served ?? true,
+			...(!listing && !list.isPending && gap !== undefined && { problem: gap }),
+		};
 	}
 
 	unwatch(names: readonly ResourceName[]): void {
 		for (const name of names) {
-			this.#watches.get(name)?.stop();
+			this.#watches.get(name)?.watch.stop();
 			this.#watches.delete(name);
 		}
 	}
@@ -252,10 +269,34 @@ export class LiveCluster implements ShownCluster {
 	}
 
 	/**
+	 * `pollHealth` with the lists of `watchedNames`, which are watched until `signal` is aborted. A list that is not current is a
+	 * gap, and a list beside its gap is only a part: the latest events, or the pods of the control plane.
+	 */
+	async poll(options: PollOptions, signal: AbortSignal): Promise<Collected> {
+		const facts = await this.pollHealth(options, signal);
+		const cluster = this.opened();
+		if (!cluster) {
+			return addGaps(facts);
+		}
+		this.#watched ??= new WatchedFacts({ cluster, onSignIn: error => void this.#signInAgain(error) });
+		return this.#watched.addTo(facts, signal);
+	}
+
+	/** The lists of `poll` as they are now, without a request. Undefined while they are not watched. */
+	readLists(): Collected | undefined {
+		return this.#watched?.read();
+	}
+
+	/** Resolves when a poll would have a changed list, or if `signal` is aborted. */
+	untilChange(signal: AbortSignal): Promise<void> {
+		return this.#watched?.untilChange(signal) ?? sleep(pollMs, signal);
+	}
+
+	/**
 	 * `pollCluster`, which also connects. Without `apiServerHealth` while it is still connecting. Throws `ExpectedError` if the
 	 * API server refuses. Only `connect` signs in again.
 	 */
-	async poll(options: PollOptions, signal: AbortSignal): Promise<Partial<Facts>> {
+	async pollHealth(options: PollOptions, signal: AbortSignal): Promise<Partial<Facts>> {
 		const started = performance.now();
 		if (this.#state.kind === 'closed' || this.#state === this.#passing) {
 			void this.connect();
@@ -318,9 +359,6 @@ export class LiveCluster implements ShownCluster {
 
 	/** The kubeconfig can contain new credentials, so it is read again once. If they also fail, the user must sign in. */
 	async #signInAgain({ message: reason }: SignInError): Promise<void> {
-		if (this.#watches.size === 0) {
-			return;
-		}
 		const isSoon = performance.now() - this.#signedInAgain < betweenSignInsMs;
 		this.#signedInAgain = performance.now();
 		if (isSoon) {
@@ -348,12 +386,13 @@ async function openSource(source: LiveSource, host: ApiHost, signal: AbortSignal
 }
 
 /** Every user can read version and health, even without permission to list anything. */
-async function canListAnything({ client }: OpenCluster, signal: AbortSignal): Promise<boolean> {
+async function canListAnything({ client, context }: OpenCluster, signal: AbortSignal): Promise<boolean> {
 	const list = { verb: 'list' } as const;
 	const asked = [
 		{ ...list, resource: 'nodes' },
 		{ ...list, resource: 'pods' },
 		{ ...list, resource: 'pods', namespace: 'kube-system' },
+		{ ...list, resource: 'pods', namespace: context.namespace || 'default' },
 	];
 	const answers = await Promise.all(asked.map(permission => isAllowed(client, permission, signal)));
 	return answers.includes(true);

@@ -9,15 +9,17 @@ export const staticComponents = ['etcd', 'kube-apiserver', 'kube-controller-mana
 
 /** Static pods of the control plane; the API server shows them as mirror pods. */
 export function controlPlanePods(pods: readonly KubeObject[], component?: string): KubeObject[] {
-	return pods.filter(
-		pod =>
-			pod.metadata.namespace === 'kube-system' &&
-			(component === undefined
-				? staticComponents.some(each => each === componentOf(pod))
-				: componentOf(pod) === component) &&
-			(labelsOf(pod)['tier'] === 'control-plane' || isMirror(pod)),
+	return findStaticPods(pods).filter(pod =>
+		component === undefined ? staticComponents.some(each => each === componentOf(pod)) : componentOf(pod) === component,
 	);
 }
+
+/** Cached: checks and views look for a dozen pods among tens of thousands, and do so at each poll. */
+const findStaticPods = memoize((pods: readonly KubeObject[]) =>
+	pods.filter(
+		pod => pod.metadata.namespace === 'kube-system' && (labelsOf(pod)['tier'] === 'control-plane' || isMirror(pod)),
+	),
+);
 
 export function componentOf(pod: KubeObject): string | undefined {
 	const component = labelsOf(pod)['component'];

@@ -1,9 +1,9 @@
 import type { KubernetesState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf, numberOf, textOf, type ApiServerHealth, type KubeObject } from '../../model/kubernetes.ts';
+import { conditionOf, numberOf, type ApiServerHealth, type KubeObject } from '../../model/kubernetes.ts';
 import { isDiagnosisOld } from '../../model/series.ts';
+import { isRenewedWithin } from './leases.ts';
 import { controlPlanePods, hasDroppedOut } from './pods.ts';
-import { isOlder } from './time.ts';
 
 /** Availability of the API servers, nodes and workloads; undefined if no API server was queried. */
 export function kubernetesStateOf(facts: Partial<Facts>): KubernetesState | undefined {
@@ -36,7 +36,7 @@ function hasNoReadyPod(workload: KubeObject): boolean {
 /** Whether nothing shows that all writes fail. Then a Lease that is not renewed says something about its holder. */
 export function acceptsWrites({ apiServerHealth: health, pods, leases, now = 0 }: Partial<Facts>): boolean {
 	const ofNodes = leases?.objects.filter(({ metadata }) => metadata.namespace === 'kube-node-lease') ?? [];
-	const isRenewed = leases?.objects.some(lease => !isOlder(now, textOf(lease, 'spec', 'renewTime'), 40_000));
+	const isRenewed = leases?.objects.some(lease => isRenewedWithin(leases, lease, now, 40_000));
 	return health?.readyz.ok !== false && pods?.cached !== true && (ofNodes.length === 0 || isRenewed === true);
 }
 

@@ -384,6 +384,8 @@ export class ApiClient extends ApiReader {
 				'content-type': call.contentType ?? 'application/json',
 				'content-length': String(Buffer.byteLength(call.body)),
 			}),
+			// The next watch can then reach another API server.
+			...(call.connection === 'watch' && { connection: 'close' }),
 			...(call.upgrade !== undefined && {
 				connection: 'Upgrade',
 				upgrade: 'websocket',

@@ -86,6 +86,12 @@ export class Lists {
 		}
 	}
 
+	/** The newest resource version, for the price of one object. */
+	async readResourceVersion(resource: KubernetesResource, version: string, signal: AbortSignal): Promise<string> {
+		const list = await this.#client.json(apiCalls.list(resource, version, { limit: 1 }), signal);
+		return String(isObject(list) && isObject(list['metadata']) ? list['metadata']['resourceVersion'] : '');
+	}
+
 	/** If etcd does not respond, falls back to the API server's cache and marks the result. */
 	async #listed(
 		resource: KubernetesResource,

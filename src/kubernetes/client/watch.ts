@@ -1,268 +1,246 @@
 import type { IncomingMessage } from 'node:http';
 import { BackOff } from '../../base/back-off.ts';
-import { ExpectedError, messageOf } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import { textOf, type KubeObject } from '../../model/kubernetes.ts';
-import type { KubernetesResource } from '../../model/kubernetes-resources.ts';
-import { jsonIn } from '../../base/stored-format.ts';
-import { isObject } from '../../base/shapes.ts';
 import { sleep } from '../../base/node/wait.ts';
-import { ApiError, errorOf, type ApiClient } from './api-client.ts';
+import { withDeadline } from '../../base/node/with-deadline.ts';
+import { finish, inTurn } from '../../base/node/yielding.ts';
+import type { KubeObject } from '../../model/kubernetes.ts';
+import type { KubernetesResource } from '../../model/kubernetes-resources.ts';
+import { PermissionError } from '../../model/permission.ts';
+import { ApiError } from './api-client.ts';
+import { apiCalls } from './calls.ts';
+import { TooManyObjectsError, type HeldObjects } from './held-objects.ts';
 import { SignInError } from './kubeconfig/exec-plugin.ts';
-import { apiCalls, type ListQuery } from './calls.ts';
-import type { Discovery } from './discovery.ts';
-import { denialOf, type Lists } from './lists.ts';
-import { readObject } from './read-object.ts';
+import { denialOf } from './lists.ts';
+import type { OpenCluster } from './open-cluster.ts';
+import { readRefusal, readWatchEvents } from './watch-stream.ts';
 
 export interface WatchSettings {
-	readonly client: ApiClient;
-	readonly discovery: Discovery;
-	readonly lists: Lists;
+	readonly cluster: Pick<OpenCluster, 'client' | 'discovery' | 'lists'>;
 	readonly resource: KubernetesResource;
-	readonly query?: ListQuery;
-	readonly keep?: (object: KubeObject) => boolean;
-	/** Maximum number of objects; keeps those with the newest `lastTimestamp`. */
-	readonly most?: number;
+	readonly held: HeldObjects;
+	/** Limits the number of lists that are read at a time. */
+	queue<T>(read: () => Promise<T>): Promise<T>;
+	/** An object has changed in a way that matters, or the list has become current or has failed. */
+	onChange(object?: KubeObject): void;
 	/** The user must sign in again. The watch stops. */
-	onSignIn?(error: SignInError): void;
-	/** Called after changes, a few times a second at most, and less often for large lists. */
-	onChange(): void;
+	onSignIn(error: SignInError): void;
 }
-
-/** The current state of a watched list. */
-export interface Watched {
-	readonly objects: readonly KubeObject[];
-	/** Whether objects were dropped because of the limit. */
-	readonly isCut: boolean;
-	/** Whether the whole list has been read. */
-	readonly isComplete: boolean;
-	readonly served: boolean;
-	/** Why the objects are not being updated. */
-	readonly problem?: string;
-}
-
-/** The server closes a watch after this time, and a new one is opened. */
-const watchSeconds = 300;
-/** Minimum time between calls of `onChange`, by number of objects. */
-const quietMs = { few: 250, many: 2000 };
-const many = 1000;
 
 /**
- * Keeps one list up to date. Resumes after a broken connection; if the resource version has expired (410 Gone), lists again.
- * Failed attempts are repeated with increasing delays.
+ * Each watch is short and has a new connection, which goes to an API server that is ready. Nothing else shows that a watch is
+ * stuck: an API server without etcd keeps it open, and so does a load balancer whose server has vanished.
  */
+const watchSeconds = { min: 31, spread: 10 };
+/** A list counts as current for this long between two watches. */
+const graceMs = 5000;
+/** A watch that resumes has caught up after its first pause. */
+const catchUpMs = { quiet: 200, max: 2000 };
+/** Without permission to watch, a list up to this size is read again at this interval. */
+const relisting = { maxObjects: 2000, intervalMs: 15_000 };
+/** Each denied request is a line in the audit log. */
+const afterDenialMs = 300_000;
+
+/** Keeps one list current between `start` and `stop`. It resumes where it can, and otherwise reads the list again. */
 export class Watch {
 	readonly #settings: WatchSettings;
-	readonly #stopped = new AbortController();
-	readonly #objects = new Map<string, KubeObject>();
-	#isComplete = false;
-	#isCut = false;
-	#isServed = true;
-	#problem: string | undefined;
-	#announcing: NodeJS.Timeout | undefined;
+	#running: AbortController | undefined;
+	#resourceVersion: string | undefined;
+	#currentUntil = 0;
+	#hasGivenUp = false;
+	isServed = true;
+	/** Why the last attempt failed, until the list is current again. */
+	error: unknown;
+	/** The last time at which no change can have been on its way: that of a list, or the end of a watch without changes. */
+	quietAt = 0;
 
 	constructor(settings: WatchSettings) {
 		this.#settings = settings;
-		void this.#run();
 	}
 
-	now(): Watched {
-		return {
-			objects: [...this.#objects.values()],
-			isCut: this.#isCut,
-			isComplete: this.#isComplete,
-			served: this.#isServed,
-			...(this.#problem !== undefined && { problem: this.#problem }),
-		};
+	/** By the clock, which also advances while the machine sleeps. */
+	get isCurrent(): boolean {
+		return Date.now() < this.#currentUntil;
 	}
 
+	start(): void {
+		if (!this.#running && !this.#hasGivenUp) {
+			this.#running = new AbortController();
+			this.error = undefined;
+			void this.#run(this.#running.signal);
+		}
+	}
+
+	/** Keeps the objects, so that `start` need not read them again. */
 	stop(): void {
-		this.#stopped.abort();
-		clearTimeout(this.#announcing);
+		this.#running?.abort();
+		this.#running = undefined;
+		this.#currentUntil = 0;
 	}
 
-	async #run(): Promise<void> {
-		const { signal } = this.#stopped;
+	async #run(signal: AbortSignal): Promise<void> {
 		const backOff = new BackOff();
-		let from: string | undefined;
-		while (!signal.aborted) {
+		for (let isResuming = true; !signal.aborted;) {
 			let followedSince = Infinity;
 			try {
-				if (from === undefined) {
-					from = await this.#list();
-					this.#problem = undefined;
-				}
-				if (!this.#isServed) {
+				const version = await this.#prepare(isResuming, signal);
+				if (version === undefined) {
 					return;
 				}
 				followedSince = performance.now();
-				from = await this.#follow(from);
+				isResuming = !(await this.#follow(version, signal));
 			} catch (error) {
 				if (signal.aborted) {
 					return;
 				}
-				if (error instanceof SignInError && this.#settings.onSignIn) {
-					this.#settings.onSignIn(error);
-					return;
-				}
-				from = isGone(error) ? undefined : from;
-				this.#problem = isGone(error) ? undefined : messageOf(error);
-				this.#announce();
+				isResuming = true;
+				this.#fail(error);
+				await sleep(error instanceof PermissionError ? afterDenialMs : 0, signal);
 			}
 			await sleep(backOff.pauseAfter(Math.max(0, performance.now() - followedSince)), signal);
 		}
 	}
 
-	/** Reads the whole list and drops deleted objects. */
-	async #list(): Promise<string> {
-		const { lists, discovery, resource, query = {} } = this.#settings;
-		const { signal } = this.#stopped;
-		const version = await discovery.versionOf(resource, signal);
-		if (version === undefined) {
-			return this.#absent();
-		}
-		const seen = new Set<string>();
-		let from = '';
+	/** Reads the list if no watch can resume. Returns the version of its API; undefined if it is not served. */
+	async #prepare(isResuming: boolean, signal: AbortSignal): Promise<string | undefined> {
+		const { cluster, resource, queue } = this.#settings;
+		const version = await cluster.discovery.versionOf(resource, signal);
 		try {
-			for await (const page of lists.pages(resource, version, query, signal)) {
-				page.objects.forEach(object => this.#hold(object, seen));
-				this.#cut();
-				// Version of the first page: after an expired continue token, later pages are newer, and changes in between would be
-				// lost.
-				from ||= page.resourceVersion;
-				this.#announce();
+			if (version !== undefined) {
+				if (this.#resourceVersion === undefined || (isResuming && (await this.#isSetBack(version, signal)))) {
+					await queue(() => this.#list(version, graceMs, signal));
+				}
+				return version;
 			}
 		} catch (error) {
-			if (error instanceof ApiError && error.status === 404) {
-				return this.#absent();
+			if (!(error instanceof ApiError && error.status === 404)) {
+				throw denialOf(error, 'list', resource, undefined);
 			}
-			throw denialOf(error, 'list', resource, query.namespace);
 		}
-		[...this.#objects.keys()].filter(uid => !seen.has(uid)).forEach(uid => this.#objects.delete(uid));
-		this.#isComplete = true;
-		this.#isServed = true;
-		this.#announce();
-		return from;
+		signal.throwIfAborted();
+		this.isServed = false;
+		this.#settings.held.clear();
+		this.#confirm(Infinity);
+		return undefined;
 	}
 
-	#absent(): string {
-		this.#isServed = false;
-		this.#isComplete = true;
-		this.#announce();
-		return '';
+	/** After a restore of etcd, a watch from the old revision would wait without an error. */
+	async #isSetBack(version: string, signal: AbortSignal): Promise<boolean> {
+		const { cluster, resource } = this.#settings;
+		return Number(await cluster.lists.readResourceVersion(resource, version, signal)) < Number(this.#resourceVersion);
 	}
 
-	/** Applies changes until the server closes the watch; returns the resource version to resume from. */
-	async #follow(from: string): Promise<string> {
-		const { client, discovery, resource, query = {} } = this.#settings;
-		const { signal } = this.#stopped;
-		const version = (await discovery.versionOf(resource, signal)) ?? 'v1';
-		const call = apiCalls.watch(resource, version, { ...query, resourceVersion: from }, watchSeconds);
-		// Detects a connection that was lost without being closed.
-		const inTime = AbortSignal.any([signal, AbortSignal.timeout((watchSeconds + 30) * 1000)]);
-		const response = await client.stream(call, inTime);
-		if (response.statusCode !== 200) {
-			throw denialOf(await refusalOf(response), 'watch', resource, query.namespace);
+	async #list(version: string, holdsMs: number, signal: AbortSignal): Promise<void> {
+		const { cluster, resource, held } = this.#settings;
+		const startedAt = Date.now();
+		function* putAll(objects: readonly KubeObject[]): Generator<void, void> {
+			for (const object of objects) {
+				signal.throwIfAborted();
+				held.put(object);
+				yield;
+			}
 		}
-		if (this.#problem !== undefined) {
-			this.#problem = undefined;
-			this.#announce();
+		signal.throwIfAborted();
+		this.#resourceVersion = undefined;
+		held.beginList();
+		let first = '';
+		for await (const page of cluster.lists.pages(resource, version, {}, signal)) {
+			await inTurn(() => finish(putAll(page.objects), signal, 8));
+			// After an expired continue token, later pages are newer, and changes in between would be lost.
+			first ||= page.resourceVersion;
 		}
-		let newest = from;
-		for await (const line of linesOf(response)) {
-			newest = this.#take(line) ?? newest;
-		}
-		return newest;
+		signal.throwIfAborted();
+		held.endList();
+		[this.#resourceVersion, this.quietAt, this.isServed] = [first, startedAt, true];
+		this.#confirm(Date.now() + holdsMs);
 	}
 
-	/** Applies one change; returns its resource version. */
-	#take(line: string): string | undefined {
-		const event = jsonIn(line);
-		if (event === undefined) {
-			throw new ExpectedError(t('The API server did not return JSON.'));
+	/** Applies changes until the server ends the watch. Returns false if it was denied, and lists were repeated instead. */
+	async #follow(version: string, signal: AbortSignal): Promise<boolean> {
+		const { cluster, resource } = this.#settings;
+		const seconds = watchSeconds.min + Math.floor(Math.random() * watchSeconds.spread);
+		const call = {
+			...apiCalls.watch(resource, version, { resourceVersion: this.#resourceVersion ?? '' }, seconds),
+			...(resource.metadataOnly && { accept: 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1' }),
+			connection: 'watch',
+		};
+		const limitMs = seconds * 1000 + graceMs;
+		const refusal = await withDeadline(limitMs, [signal], async inTime => {
+			const until = Date.now() + limitMs;
+			const response = await cluster.client.stream(call, inTime);
+			return response.statusCode === 200 ? this.#apply(response, until, signal) : readRefusal(response);
+		});
+		if (refusal) {
+			await this.#repeatList(version, refusal, signal);
 		}
-		const raw = isObject(event) && isObject(event['object']) ? event['object'] : {};
-		const type = isObject(event) ? event['type'] : undefined;
-		if (type === 'ERROR') {
-			throw new ApiError(Number(raw['code'] ?? 0), String(raw['message'] ?? ''), raw);
-		}
-		const metadata = isObject(raw['metadata']) ? raw['metadata'] : {};
-		const object = type === 'BOOKMARK' ? undefined : readObject(raw);
-		if (object && type === 'DELETED') {
-			this.#objects.delete(object.metadata.uid);
-		} else if (object) {
-			this.#hold(object);
-		}
-		if (object) {
-			this.#cut();
-			this.#announce();
-		}
-		return typeof metadata['resourceVersion'] === 'string' ? metadata['resourceVersion'] : undefined;
+		return !refusal;
 	}
 
-	#hold(object: KubeObject, seen?: Set<string>): void {
-		const { uid } = object.metadata;
-		if (this.#settings.keep?.(object) ?? true) {
-			seen?.add(uid);
-			this.#objects.set(uid, object);
-		} else {
-			this.#objects.delete(uid);
+	async #apply(response: IncomingMessage, until: number, signal: AbortSignal): Promise<undefined> {
+		const { held, onChange } = this.#settings;
+		const openedAt = Date.now();
+		const caughtUp = setTimeout(() => signal.aborted || this.#confirm(until), catchUpMs.quiet);
+		let isQuiet = true;
+		try {
+			await readWatchEvents(response, ({ object, isDeleted, resourceVersion }) => {
+				signal.throwIfAborted();
+				if (!this.isCurrent && Date.now() - openedAt < catchUpMs.max) {
+					caughtUp.refresh();
+				}
+				isQuiet &&= !object;
+				if (object && (isDeleted ? held.remove(object) : held.put(object)) && this.isCurrent) {
+					onChange(object);
+				}
+				this.#resourceVersion = resourceVersion ?? this.#resourceVersion;
+			});
+			this.quietAt = isQuiet && Date.now() - openedAt > graceMs ? Date.now() : this.quietAt;
+		} finally {
+			clearTimeout(caughtUp);
+			this.#currentUntil = Math.min(this.#currentUntil, signal.aborted ? Infinity : Date.now() + graceMs);
 		}
 	}
 
-	/** Drops the oldest objects in batches, because sorting after each change is slow. */
-	#cut(): void {
-		const { most = Infinity } = this.#settings;
-		if (this.#objects.size <= most * 1.2) {
+	/** Roles often allow `list` without `watch`. Throws if the refusal has another reason, or the list is too large to repeat. */
+	async #repeatList(version: string, refusal: ApiError, signal: AbortSignal): Promise<void> {
+		const { resource, held, queue } = this.#settings;
+		const { intervalMs, maxObjects } = relisting;
+		const holdsMs = intervalMs + graceMs;
+		if (refusal.status === 403 && held.size <= maxObjects && Date.now() - this.quietAt < graceMs) {
+			this.#confirm(this.quietAt + holdsMs);
+		}
+		for (const end = Date.now() + afterDenialMs; refusal.status === 403 && held.size <= maxObjects;) {
+			if (Date.now() > end) {
+				return;
+			}
+			// All lists at the same moment, so that they fit together.
+			await sleep(this.isCurrent ? intervalMs - (Date.now() % intervalMs) : 0, signal);
+			await queue(() => this.#list(version, holdsMs, signal));
+		}
+		throw denialOf(refusal, 'watch', resource, undefined);
+	}
+
+	#confirm(until: number): void {
+		const wasCurrent = this.isCurrent;
+		[this.#currentUntil, this.error] = [until, undefined];
+		if (!wasCurrent) {
+			this.#settings.onChange();
+		}
+	}
+
+	#fail(error: unknown): void {
+		const { held, onChange, onSignIn } = this.#settings;
+		if (error instanceof ApiError && error.status === 410) {
+			this.#resourceVersion = undefined;
 			return;
 		}
-		const newest = [...this.#objects.values()].sort((a, b) => (timeOf(a) < timeOf(b) ? 1 : -1));
-		newest.slice(most).forEach(({ metadata }) => this.#objects.delete(metadata.uid));
-		this.#isCut = true;
-	}
-
-	#announce(): void {
-		this.#announcing ??= setTimeout(
-			() => {
-				this.#announcing = undefined;
-				this.#settings.onChange();
-			},
-			this.#objects.size > many ? quietMs.many : quietMs.few,
-		);
-	}
-}
-
-/** RFC 3339 in UTC, which sorts as text. */
-function timeOf(object: KubeObject): string {
-	return (
-		textOf(object, 'series', 'lastObservedTime') ??
-		textOf(object, 'lastTimestamp') ??
-		textOf(object, 'eventTime') ??
-		object.metadata.creationTimestamp ??
-		''
-	);
-}
-
-/** Whether the resource version has expired and a new list is required. */
-function isGone(error: unknown): boolean {
-	return error instanceof ApiError && error.status === 410;
-}
-
-async function refusalOf(response: IncomingMessage): Promise<ApiError> {
-	let text = '';
-	for await (const chunk of response as AsyncIterable<Buffer>) {
-		text = (text + chunk.toString('utf8')).slice(0, 100_000);
-	}
-	return errorOf({ status: response.statusCode ?? 0, text });
-}
-
-/** Lines of an endless response. A line can be as large as an object. */
-async function* linesOf(response: IncomingMessage): AsyncGenerator<string> {
-	const decoder = new TextDecoder();
-	let rest = '';
-	for await (const chunk of response as AsyncIterable<Buffer>) {
-		const lines = (rest + decoder.decode(chunk, { stream: true })).split('\n');
-		rest = lines.pop() ?? '';
-		yield* lines.filter(line => line.trim() !== '');
+		this.error = error;
+		if (error instanceof TooManyObjectsError) {
+			this.#hasGivenUp = true;
+			held.clear();
+			this.stop();
+		} else if (error instanceof SignInError) {
+			this.stop();
+			onSignIn(error);
+		}
+		onChange();
 	}
 }

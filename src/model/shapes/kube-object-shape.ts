@@ -57,6 +57,8 @@ export const listing = v.object({
 	cached: v.exactOptional(v.literal(true)),
 	/** For `cached`: the error that the API server returned for the list from etcd. */
 	failure: v.exactOptional(text),
+	/** For watched Leases: the time at which their ages count, in milliseconds since 1970. Default: `now`. */
+	readAt: v.exactOptional(number),
 });
 
 export type ObjectReference = Infer<typeof reference>;

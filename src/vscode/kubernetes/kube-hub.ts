@@ -6,6 +6,7 @@ import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
 import { watchFile } from '../watch-file.ts';
+import type { Collected } from '../../engine/collect.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { EtcdMemory } from './etcd-memory.ts';
 
@@ -143,12 +144,34 @@ export class KubeHub {
 		return new EtcdMemory(this.#memento, entry);
 	}
 
-	/** The state of a context now, with the access to etcd that the user allowed; see `LiveCluster.poll`. */
+	/** The state of a context now, with the access to etcd that the user allowed; see `LiveCluster.pollHealth`. */
 	async poll(entry: ContextEntry, signal: AbortSignal): Promise<Partial<Facts>> {
 		const [cluster, etcd] = await Promise.all([this.cluster(entry), this.etcdOf(entry)]);
-		const facts = await cluster.poll(etcd.options(), signal);
+		const facts = await cluster.pollHealth(etcd.options(), signal);
 		await etcd.keepUrls(facts);
 		return facts;
+	}
+
+	/** `poll` with the lists that are watched until `signal` is aborted; see `LiveCluster.poll`. */
+	async pollContext(
+		entry: ContextEntry,
+		signal: AbortSignal,
+		onWaiting?: (endpoints: readonly string[]) => void,
+	): Promise<Collected> {
+		const [cluster, etcd] = await Promise.all([this.cluster(entry), this.etcdOf(entry)]);
+		const polled = await cluster.poll({ ...etcd.options(), ...(onWaiting && { onWaiting }) }, signal);
+		await etcd.keepUrls(polled.facts);
+		return polled;
+	}
+
+	/** The lists of `pollContext` as they are now, without a request. Undefined while they are not watched. */
+	readLists({ key }: ContextEntry): Collected | undefined {
+		return this.#clusters.get(key)?.readLists();
+	}
+
+	/** Resolves when `pollContext` would have a changed list, or if `signal` is aborted. */
+	async untilChange(entry: ContextEntry, signal: AbortSignal): Promise<void> {
+		await (await this.cluster(entry)).untilChange(signal);
 	}
 
 	/** The entry of a workload cluster if it was opened. */

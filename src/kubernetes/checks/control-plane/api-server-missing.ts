@@ -1,7 +1,6 @@
 import { check } from '../../../engine/check.ts';
 import { isControlPlane, labelsOf } from '../../analysis/nodes.ts';
-import { isOlder } from '../../analysis/time.ts';
-import { textOf } from '../../../model/kubernetes.ts';
+import { isRenewedWithin } from '../../analysis/leases.ts';
 import { t } from '../../../base/localize.ts';
 
 /** Clients do not notice while another API server is available, but the next failure is an outage. */
@@ -31,7 +30,7 @@ export default check({
 			yield { notApplicable: t('No API server leases or no control plane nodes found.') };
 			return;
 		}
-		const alive = identities.filter(lease => !isOlder(now, textOf(lease, 'spec', 'renewTime'), staleSeconds * 1000));
+		const alive = identities.filter(lease => isRenewedWithin(leases, lease, now, staleSeconds * 1000));
 		if (alive.length < controlPlane.length) {
 			yield {
 				message: t('Only {0} of {1} API servers renew their lease.', alive.length, controlPlane.length),

@@ -1,7 +1,7 @@
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { problemWith } from '../../analysis/problem.ts';
-import { ageOf } from '../../analysis/time.ts';
+import { findLeaseAge } from '../../analysis/leases.ts';
 import { numberOf, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -33,7 +33,7 @@ export default check({
 			yield { notApplicable: t('No lease of kube-scheduler or kube-controller-manager found.') };
 		}
 		for (const lease of held) {
-			const age = ageOf(now, textOf(lease, 'spec', 'renewTime'));
+			const age = findLeaseAge(leases, lease, now);
 			const duration = Math.min(numberOf(lease, 'spec', 'leaseDurationSeconds') ?? 15, longestSeconds) * 1000;
 			if (age === undefined || age > duration + graceSeconds * 1000) {
 				const holder = textOf(lease, 'spec', 'holderIdentity') ?? '';

@@ -2,8 +2,7 @@ import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { isReady } from '../../analysis/nodes.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
-import { ageOf } from '../../analysis/time.ts';
-import { textOf } from '../../../model/kubernetes.ts';
+import { findLeaseAge } from '../../analysis/leases.ts';
 import { t } from '../../../base/localize.ts';
 
 /** A stale lease is the earliest sign that a node will become NotReady. */
@@ -23,13 +22,13 @@ export default check({
 		},
 	},
 	*run({ leases, nodes, now }, { seconds }) {
-		const renewed = new Map(
+		const ages = new Map(
 			leases.objects
 				.filter(({ metadata }) => metadata.namespace === 'kube-node-lease')
-				.map(lease => [lease.metadata.name, textOf(lease, 'spec', 'renewTime')]),
+				.map(lease => [lease.metadata.name, findLeaseAge(leases, lease, now)]),
 		);
 		for (const node of nodes.objects.filter(isReady)) {
-			const age = ageOf(now, renewed.get(node.metadata.name));
+			const age = ages.get(node.metadata.name);
 			if (age === undefined) {
 				yield { unknown: t('No renewed lease found for {0}.', called(node)) };
 			} else if (age > seconds * 1000) {

@@ -4,14 +4,20 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import type { ServerResponse } from 'node:http';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import type { LiveCluster } from '../../../../src/app/browse/live-cluster.ts';
 import { apiCalls } from '../../../../src/kubernetes/client/calls.ts';
 import { kubeconfigPaths } from '../../../../src/kubernetes/client/kubeconfig/kubeconfig-files.ts';
-import { kubernetesResources, type ResourceName } from '../../../../src/model/kubernetes-resources.ts';
+import { kubernetesResources, watchedNames } from '../../../../src/model/kubernetes-resources.ts';
 import { OddApiServer, pause, until, type Answer } from '../../../support/odd-api-server.ts';
 
 const version = apiCalls.page('/version');
 const inTime = () => AbortSignal.timeout(10_000);
 const isWatch = (url: URL) => url.searchParams.has('watch');
+const { signal: visible } = new AbortController();
+const poll = (cluster: LiveCluster) => cluster.poll({ route: 'api' }, visible);
+const isOfAllPods = (url: URL) => url.pathname === '/api/v1/pods';
+/** The double serves the core group and Leases. */
+const served = watchedNames.filter(name => name === 'leases' || kubernetesResources[name].group === '').length;
 const pod = (name: string) => ({ metadata: { name, namespace: 'kube-system', uid: name, resourceVersion: '3' } });
 
 function podList(names: readonly string[], metadata: object = { resourceVersion: '5' }): string {
@@ -55,7 +61,7 @@ describe('With an API server that misbehaves', function () {
 			'versions are always gone': (_request, response, url) => isWatch(url) && refuse(response, 410),
 			'pages are always expired': (_request, response, url) => {
 				if (url.searchParams.has('continue')) return refuse(response, 410, { continue: 'again' });
-				return url.pathname.endsWith('/pods') && Boolean(response.end(podList(['a'], { continue: 'next' })));
+				return isOfAllPods(url) && Boolean(response.end(podList(['a'], { continue: 'next' })));
 			},
 		};
 
@@ -63,33 +69,19 @@ describe('With an API server that misbehaves', function () {
 			const watchOdd = async ([what, answer]: [string, Answer]) => {
 				const odd = await new OddApiServer().start();
 				odd.answer = answer;
-				(await odd.connect()).watched('pods');
-				await pause(2500);
+				await poll(await odd.connect());
+				await pause(2000);
 				await odd.close();
-				const { length } = odd.requests.filter(({ url }) => url?.includes('/pods'));
+				const { length } = odd.requests.filter(({ url }) => url?.startsWith('/api/v1/pods'));
 				assert.ok(length > 1 && length < 16, `${what}: ${length} requests`);
 			};
 			await Promise.all(Object.entries(oddities).map(watchOdd));
 		});
 
-		it('clears its error when it is connected again', async () => {
-			server.answer = (_request, response, url) => {
-				if (isWatch(url)) response.flushHeaders();
-				return isWatch(url);
-			};
-			const cluster = await server.connect();
-			cluster.watched('pods');
-			await until('the list', () => cluster.watched('pods')?.isComplete === true);
-			await server.stop();
-			await until('a problem', () => cluster.watched('pods')?.problem !== undefined);
-			await server.listen();
-			await until('no problem', () => cluster.watched('pods')?.problem === undefined);
-		});
-
 		it('starts at the resource version of the first page of its list', async () => {
 			let from: string | null = '';
 			server.answer = (_request, response, url) => {
-				if (!url.pathname.endsWith('/pods')) return false;
+				if (!isOfAllPods(url)) return false;
 				const page = url.searchParams.get('continue');
 				if (isWatch(url)) {
 					from = url.searchParams.get('resourceVersion');
@@ -102,7 +94,7 @@ describe('With an API server that misbehaves', function () {
 				}
 				return true;
 			};
-			(await server.connect()).watched('pods');
+			await poll(await server.connect());
 			await until('a watch', () => from !== '');
 			assert.equal(from, '5');
 		});
@@ -113,17 +105,8 @@ describe('With an API server that misbehaves', function () {
 				return isWatch(url);
 			};
 			const cluster = await server.connect();
-			const kinds: ResourceName[] = [
-				'nodes',
-				'leases',
-				'pods',
-				'kubeEvents',
-				'services',
-				'persistentVolumes',
-				'secrets',
-			];
-			kinds.forEach(kind => cluster.watched(kind));
-			await until('all watches', () => server.requests.filter(({ url }) => url?.includes('watch=')).length >= 7);
+			await poll(cluster);
+			await until('all watches', () => server.requests.filter(({ url }) => url?.includes('watch=')).length >= served);
 			assert.match((await cluster.opened()?.client.text(version, inTime()))?.text ?? '', /v1\.34/);
 		});
 	});
@@ -159,9 +142,8 @@ describe('With an API server that misbehaves', function () {
 				return isWatch(url) && Boolean(open.add(response));
 			};
 			const cluster = await server.connect(plugin.user);
-			const kinds: ResourceName[] = ['nodes', 'leases', 'pods', 'kubeEvents'];
-			kinds.forEach(kind => cluster.watched(kind));
-			await until('all watches', () => open.size === kinds.length);
+			await poll(cluster);
+			await until('all watches', () => open.size === served);
 			const before = plugin.runs();
 			isValid = false;
 			plugin.end();
@@ -180,7 +162,7 @@ describe('With an API server that misbehaves', function () {
 				return isWatch(url) && Boolean(open.add(response));
 			};
 			const cluster = await server.connect({ token });
-			cluster.watched('pods');
+			await poll(cluster);
 			await until('a watch', () => open.size > 0);
 			token = 'second';
 			server.kubeconfig({ token });
