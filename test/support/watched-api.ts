@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { ServerResponse } from 'node:http';
 import type { LiveCluster } from '../../src/app/browse/live-cluster.ts';
-import type { Collected } from '../../src/engine/collect.ts';
+import type { Polled } from '../../src/app/kubernetes/watched-facts.ts';
 import { pause, type Answer } from './odd-api-server.ts';
 
 export interface Sent {
@@ -50,11 +50,11 @@ export class VisibleCluster {
 		this.cluster = cluster;
 	}
 
-	poll(): Promise<Collected> {
+	poll(): Promise<Polled> {
 		return this.cluster.poll({ route: 'api' }, this.#visible.signal);
 	}
 
-	async pollUntil(holds: (polled: Collected) => unknown, ms = 20_000): Promise<Collected> {
+	async pollUntil(holds: (polled: Polled) => unknown, ms = 20_000): Promise<Polled> {
 		for (const deadline = Date.now() + ms; ; await pause(50)) {
 			const polled = await this.poll();
 			if (holds(polled)) return polled;

@@ -3,8 +3,7 @@ import { ApiError, type ApiHost } from '../../kubernetes/client/api-client.ts';
 import { isAllowed } from '../../kubernetes/client/reviews.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { shellPath } from '../../kubernetes/client/kubeconfig/shell-path.ts';
-import type { Collected } from '../../engine/collect.ts';
-import { addGaps, WatchedFacts } from '../kubernetes/watched-facts.ts';
+import { addGaps, WatchedFacts, type Polled } from '../kubernetes/watched-facts.ts';
 import { WatchedList } from '../kubernetes/watched-list.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
@@ -272,7 +271,7 @@ export class LiveCluster implements ShownCluster {
 	 * `pollHealth` with the lists of `watchedNames`, which are watched until `signal` is aborted. A list that is not current is a
 	 * gap, and a list beside its gap is only a part: the latest events, or the pods of the control plane.
 	 */
-	async poll(options: PollOptions, signal: AbortSignal): Promise<Collected> {
+	async poll(options: PollOptions, signal: AbortSignal): Promise<Polled> {
 		const facts = await this.pollHealth(options, signal);
 		const cluster = this.opened();
 		if (!cluster) {
@@ -283,7 +282,7 @@ export class LiveCluster implements ShownCluster {
 	}
 
 	/** The lists of `poll` as they are now, without a request. Undefined while they are not watched. */
-	readLists(): Collected | undefined {
+	readLists(): Polled | undefined {
 		return this.#watched?.read();
 	}
 

@@ -12,6 +12,11 @@ import type { KubeObject, Listing } from '../../model/kubernetes.ts';
 import { watchedNames, type ResourceName } from '../../model/kubernetes-resources.ts';
 import { explainLoading, WatchedList, type ListState } from './watched-list.ts';
 
+export interface Polled extends Collected {
+	/** A list is still being read, so a later poll can know more. */
+	readonly isLoading?: boolean;
+}
+
 type ListStates = ReadonlyMap<ResourceName, ListState>;
 
 /** A poll that starts the watches waits this long for them, which is enough for a small cluster. */
@@ -42,7 +47,7 @@ export class WatchedFacts {
 	}
 
 	/** Adds the lists to the facts of a poll. The watches run until `signal` is aborted, but not while the API server fails. */
-	async addTo(polled: Partial<Facts>, signal: AbortSignal): Promise<Collected> {
+	async addTo(polled: Partial<Facts>, signal: AbortSignal): Promise<Polled> {
 		const health = polled.apiServerHealth;
 		if (!health || signal.aborted) {
 			return addGaps(polled);
@@ -62,7 +67,7 @@ export class WatchedFacts {
 	}
 
 	/** The lists between two polls, without a request. Undefined while they are not watched. */
-	read(): Collected | undefined {
+	read(): Polled | undefined {
 		const states = this.#readStates();
 		const pods = this.#polledPods;
 		return states && this.#reusePods(addLists(pods ? { pods } : {}, states));
@@ -139,7 +144,7 @@ export class WatchedFacts {
 	}
 
 	/** The pods of the control plane, which each poll reads again, follow the rules of a watched list. */
-	#reusePods(collected: Collected): Collected {
+	#reusePods(collected: Polled): Polled {
 		const { facts, gaps } = collected;
 		if (!facts.pods || gaps.pods === undefined) {
 			return collected;
@@ -152,18 +157,16 @@ export class WatchedFacts {
 }
 
 /** The facts of a poll that has no watched lists, with the reason for each. */
-export function addGaps(facts: Partial<Facts>): Collected {
+export function addGaps(facts: Partial<Facts>): Polled {
 	const health = facts.apiServerHealth;
-	const gap = health?.silence
-		? t('The API server does not respond.')
-		: health && hasLostEtcd(health)
-			? t('The API server cannot reach etcd.')
-			: explainLoading();
-	return { facts, gaps: Object.fromEntries(watchedNames.map(name => [name, gap])) };
+	const lostEtcd = health && hasLostEtcd(health) ? t('The API server cannot reach etcd.') : undefined;
+	const outage = health?.silence ? t('The API server does not respond.') : lostEtcd;
+	const gaps = Object.fromEntries(watchedNames.map(name => [name, outage ?? explainLoading()]));
+	return { facts, gaps, ...(outage === undefined && { isLoading: true }) };
 }
 
 /** Without the list of all pods, those of the control plane stay, beside the gap. */
-function addLists(polled: Partial<Facts>, states: ListStates): Collected {
+function addLists(polled: Partial<Facts>, states: ListStates): Polled {
 	const pods = states.get('pods');
 	const shown = [...states].map(([name, state]): [ResourceName, ListState] =>
 		pods?.listing || !state.listing || usefulWithoutPods.includes(name) ? [name, state] : [name, { gap: pods?.gap }],
@@ -174,11 +177,13 @@ function addLists(polled: Partial<Facts>, states: ListStates): Collected {
 	return {
 		facts: { ...polled, ...pick('listing') },
 		gaps: pick('gap'),
+		...([...states.values()].some(({ isLoading }) => isLoading) && { isLoading: true }),
 		...(Object.keys(refused).length > 0 && { refused }),
 	};
 }
 
 const markCached = memoize((state: ListState): ListState => ({
 	...state,
+	isLoading: false,
 	listing: state.listing && { ...state.listing, cached: true },
 }));

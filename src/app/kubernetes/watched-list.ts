@@ -20,6 +20,7 @@ export interface ListState {
 	readonly listing?: Listing | undefined;
 	readonly gap?: string | undefined;
 	readonly refused?: Permission | undefined;
+	readonly isLoading?: boolean;
 }
 
 /** A pod takes about 10 kB of memory. */
@@ -61,7 +62,7 @@ export class WatchedList {
 		const { isCurrent, isServed: served, error } = this.watch;
 		if (!isCurrent) {
 			const refused = error instanceof PermissionError ? error.permission : undefined;
-			return { gap: error === undefined ? explainLoading() : messageOf(error), refused };
+			return error === undefined ? { gap: explainLoading(), isLoading: true } : { gap: messageOf(error), refused };
 		}
 		const time = this.#name === 'leases' && { readAt: this.#noticeLateLeases() };
 		const { objects, isCut } = this.#held;

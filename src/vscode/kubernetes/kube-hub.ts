@@ -6,7 +6,7 @@ import { Emitter } from '../emitter.ts';
 import type { Log } from '../log.ts';
 import { readKubernetesSettings } from '../settings.ts';
 import { watchFile } from '../watch-file.ts';
-import type { Collected } from '../../engine/collect.ts';
+import type { Polled } from '../../app/kubernetes/watched-facts.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { EtcdMemory } from './etcd-memory.ts';
 
@@ -157,7 +157,7 @@ export class KubeHub {
 		entry: ContextEntry,
 		signal: AbortSignal,
 		onWaiting?: (endpoints: readonly string[]) => void,
-	): Promise<Collected> {
+	): Promise<Polled> {
 		const [cluster, etcd] = await Promise.all([this.cluster(entry), this.etcdOf(entry)]);
 		const polled = await cluster.poll({ ...etcd.options(), ...(onWaiting && { onWaiting }) }, signal);
 		await etcd.keepUrls(polled.facts);
@@ -165,7 +165,7 @@ export class KubeHub {
 	}
 
 	/** The lists of `pollContext` as they are now, without a request. Undefined while they are not watched. */
-	readLists({ key }: ContextEntry): Collected | undefined {
+	readLists({ key }: ContextEntry): Polled | undefined {
 		return this.#clusters.get(key)?.readLists();
 	}
 

@@ -131,7 +131,9 @@ describe('The watched lists of a context', function () {
 		const { facts, gaps } = await visible.pollUntil(polled => polled.facts.nodes);
 		assert.deepEqual([names(facts.pods), gaps.pods], [['etcd-cp-1'], 'The list is still being read.']);
 		assert.deepEqual([facts.services, gaps.services], [undefined, gaps.pods]);
-		assert.equal((await visible.poll()).facts.pods, facts.pods);
+		const next = await visible.poll();
+		assert.equal(next.facts.pods, facts.pods);
+		assert.equal(next.isLoading, true);
 	});
 
 	it('name the missing permission, and do not repeat a denied request', async () => {
