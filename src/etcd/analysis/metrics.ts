@@ -23,6 +23,7 @@ export const metricFamilies = [
 	'etcd_http_received_total',
 	'etcd_mvcc_db_open_read_transactions',
 	'etcd_mvcc_db_total_size_in_bytes',
+	'etcd_mvcc_db_total_size_in_use_in_bytes',
 	'etcd_mvcc_put_total',
 	'etcd_network_active_peers',
 	'etcd_network_client_grpc_received_bytes_total',
