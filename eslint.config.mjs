@@ -28,6 +28,7 @@ const layers = [
 	{ name: 'mcp', packages: ['@modelcontextprotocol/server(/stdio)?'], node: ['mcp'] },
 	{ name: 'cli', packages: ['commander', 'core-js/(es|stable)/.+'], node: ['cli'] },
 	{ name: 'vscode', packages: ['vscode'], node: ['vscode'], not: ['cli'] },
+	{ name: 'webview', packages: ['uplot'], node: [], not: ['vscode', 'cli'] },
 ];
 
 /** Matches imports that are neither relative nor allowed in the layer. */

@@ -22,6 +22,7 @@ export const entries = {
 	'library-ws': 'src/kubernetes/client/ws.ts',
 	extension: 'src/extension.ts',
 	webview: 'src/webview/main.ts',
+	'webview-cluster': 'src/webview/cluster-screen.ts',
 	web: 'src/web.ts',
 } as const;
 
@@ -144,13 +145,14 @@ const forBrowser: Omit<BuildOptions, 'metafile'> = {
 
 function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 	const isSplit = name === 'extension' || name === 'cli-diagnose';
+	const isWebview = name.startsWith('webview');
 	return {
 		entryPoints: { [name]: entries[name] },
 		chunkNames: `chunks/${name}-[hash]`,
 		outdir: 'dist',
 		bundle: true,
 		// Runs in a webview without Node.js modules.
-		...(name === 'webview'
+		...(isWebview
 			? { platform: 'browser', format: 'iife', target: 'es2024' }
 			: { platform: 'node', format: 'esm', target: 'node20.19' }),
 		splitting: isSplit,
@@ -161,8 +163,7 @@ function common(name: keyof typeof entries): BuildOptions & { metafile: true } {
 		mainFields: ['module', 'main'],
 		logLevel: 'warning',
 		define: constants,
-		plugins:
-			name === 'webview' ? [] : [nodeBuiltins, libraries, apart, ...(isSplit ? [oneStartupChunk(entries[name])] : [])],
+		plugins: isWebview ? [] : [nodeBuiltins, libraries, apart, ...(isSplit ? [oneStartupChunk(entries[name])] : [])],
 		// Provided by VS Code.
 		external: ['vscode'],
 	};

@@ -1,16 +1,12 @@
 import { setTranslations } from '../base/localize.ts';
 import type { DatabaseAsks } from '../storage/analysis/database-screen.ts';
-import { clusterScreen, type PageHost } from './cluster-screen.ts';
 import { databaseScreen } from './database-screen.ts';
 import { Host } from './host.ts';
 import type { WalAsks } from '../storage/analysis/wal-screen.ts';
 import { WalScreen } from './wal-screen.ts';
 
-declare function acquireVsCodeApi(): PageHost;
-
 /** `data-screen` in the page selects the screen, which is created after the translations arrive. */
 const screens = {
-	cluster: () => clusterScreen(acquireVsCodeApi()),
 	database: () => {
 		const host = new Host<DatabaseAsks>();
 		host.ready(words => {

@@ -5,7 +5,7 @@ import { stepList } from '../../src/report/page/advice-part.ts';
 import { documentOf } from '../../src/report/page/page.ts';
 import { startBrowser } from '../support/browser-window.ts';
 
-const script = join(import.meta.dirname, '..', '..', 'dist', 'webview.js');
+const script = join(import.meta.dirname, '..', '..', 'dist', 'webview-cluster.js');
 
 /** The page and its script in a browser. The API of VS Code is a double that ignores its messages. */
 describe('The copy button of a command', () => {

@@ -98,7 +98,7 @@ describe('A window with the files of two clusters @release', function () {
 	async function diagnose(name: string): Promise<void> {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: name }).first().click();
-		await tab(`${name} (etcd)`).waitFor();
+		await tab(name).waitFor();
 		await page().getByText('Files of this cluster').waitFor();
 	}
 
@@ -170,7 +170,7 @@ describe('A window with the files of two clusters @release', function () {
 		await status.filter({ hasText: `${warnings - 1} warnings` }).waitFor();
 		await row.waitFor({ state: 'detached' });
 		await window.runCommand('File: Save');
-		await tab('production (etcd)').click();
+		await tab('production').click();
 		await quota.locator('a.place', { hasText: 'prod-cp-2.yaml' }).waitFor({ state: 'attached' });
 		assert.equal(await quota.locator('a.place', { hasText: 'prod-cp-1.yaml' }).count(), 0);
 	});
@@ -197,13 +197,13 @@ describe('A window with the files of two clusters @release', function () {
 	it('keeps the Node and the answers after a reload in an outage', async () => {
 		await staging?.stop();
 		await window.reload();
-		await tab('shop (etcd)').click();
+		await tab('shop').click();
 		await page().locator('a.place', { hasText: 'Node/worker-1' }).first().click();
 		await cursorIsAt('Node.worker-1.yaml', /status:\s"False"/);
 		await window.page.locator('.view-line', { hasText: /Last\sknown\sstate/ }).waitFor();
 		await window.page.locator('.editor-instance .squiggly-error').waitFor();
 		await window.screenshot('files-last-known-node');
-		await tab('production (etcd)').click();
+		await tab('production').click();
 		await page().getByText('Files of this cluster: 3 of 5.').waitFor();
 		assert.equal(await page().getByText('belong to this cluster?').count(), 0);
 	});

@@ -39,7 +39,7 @@ export function etcdOfferOf(facts: Partial<Facts>, { route, etcd, etcdUrls = [] 
 	}
 	if (route === 'api') {
 		const text = t(
-			'Quorum has not asked etcd itself. With access, it reads metrics through port-forwards (pods/portforward) and runs read-only etcdctl commands in the etcd pods (pods/exec), as far as your permissions allow. It asks before it runs a command.',
+			'Members, sizes and charts need access to etcd: port-forwards to its pods, and read-only etcdctl commands in them.',
 		);
 		return { text, action: 'allow', urls };
 	}

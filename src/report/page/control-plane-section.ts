@@ -3,64 +3,75 @@ import type { ComponentState, ControlPlane, ControlPlaneNode, PartState } from '
 import { html, type Html } from './html.ts';
 
 export const controlPlaneStyle = `
-.plane { margin-bottom: 20px; } .plane ul { list-style: none; margin: 0; padding: 0; } .plane .hosts { display: grid; grid-template-columns: repeat(auto-fit, minmax(170px, 1fr)); gap: 10px; margin-top: 12px; }
-.plane .path { display: flex; align-items: center; } .plane .path .part { flex: 1; } .plane .arrow { flex: none; padding: 0 8px; color: var(--dim); }
-.plane .host { border: 1px solid var(--line); border-radius: 6px; background: var(--panel); padding: 6px 8px 8px; } .plane .host > .part { border: 0; background: none; padding: 0; } .plane .host li { margin-top: 6px; }
-.plane .part { display: grid; grid-template-columns: 1.3em minmax(0, 1fr); border: 1px solid var(--line); border-radius: 4px; background: var(--bg); padding: 4px 8px; line-height: 1.3; overflow-wrap: anywhere; } .plane .part small { grid-column: 2; color: var(--dim); font-size: .9em; }
-.plane .part.healthy > span { color: var(--good); } .plane .part.error { border-color: var(--error); } .plane .part.error > span { color: var(--error); } .plane .part.error small { color: var(--fg); } .old .plane .part.healthy > span { color: var(--dim); } .plane .part.unknown { border-style: dashed; }
+.plane:not(:first-child) { margin-top: 18px; } .plane h2 { padding: 0; } .plane .path { margin: 0; font-size: .92em; } .plane table { margin-top: 2px; }
+.plane th, .plane td { padding: 2px 4px; white-space: normal; line-height: 1.3; } .plane tbody tr { border-top: 1px solid var(--line); } .plane tbody th { min-width: 4.5em; padding-inline-start: 0; overflow-wrap: anywhere; } .plane thead th { font-size: .92em; } .plane td, .plane thead th + th { text-align: center; } .plane thead th:first-child { padding-inline-start: 0; }
+.plane .sign { color: var(--dim); } .plane .healthy > .sign { color: var(--good); } .plane .error > .sign { color: var(--error); } .plane .path .error { font-weight: 600; } .plane td:is(.error, .unknown) { width: 7em; overflow-wrap: anywhere; } .plane td.unknown { color: var(--dim); }
+@container (max-width: 400px) { .plane th, .plane td { padding-inline: 2px; font-size: .9em; overflow-wrap: anywhere; } .plane tbody th { min-width: 3em; } }
 `;
 
 /** Symbols for the states, so that color is not required. */
 const signs = { healthy: '✓', error: '✕', unknown: '?' } as const;
 
-/** The API server with its etcd, and below them each node of the control plane with its components. */
+/** The API server with its etcd, and below them a grid of the control plane nodes and their components. */
 export function controlPlaneSection({ apiServer, storage, storageNote, storageUrls, nodes }: ControlPlane): Html {
-	const components = new Set(nodes.flatMap(node => node.components.map(({ component }) => component)));
-	return html`<section class="plane">
+	return html`<section class="plane" id="control-plane">
 		<h2>${t('Control plane')}</h2>
-		<div class="path">
-			${part(t('API server'), apiServer)}<span class="arrow" aria-hidden="true">→</span>${part('etcd', storage)}
-		</div>
+		<p class="path">${link(t('API server'), apiServer)} <span aria-hidden="true">→</span> ${link('etcd', storage)}</p>
 		${storageNote === undefined ? undefined : html`<p class="dim">${storageNote} ${storageUrls.map(url => html`<code>${url}</code> `)}</p>`}
-		${
-			nodes.length === 0
-				? undefined
-				: html`<ul class="hosts">
-						${nodes.map(node => host(node, components))}
-					</ul>`
-		}
+		${nodes.length === 0 ? undefined : grid(nodes)}
 	</section>`;
 }
 
-/** Each node has a row for every component of any node, so that a missing pod stands out. */
-function host({ name, state, components }: ControlPlaneNode, all: ReadonlySet<ComponentState['component']>): Html {
+function link(label: string, state: PartState): Html {
+	return html`<span class="${state.level}">${sign(state)} ${label} <span class="dim">${state.text}</span></span>`;
+}
+
+/** Each node has a cell for every component of any node, so that a missing pod stands out. */
+function grid(nodes: readonly ControlPlaneNode[]): Html {
 	const labels = [
 		['etcd', 'etcd'],
 		['kube-apiserver', t('API server')],
 		['kube-controller-manager', t('Controller manager')],
 		['kube-scheduler', t('Scheduler')],
 	] as const;
-	const rows = labels
-		.filter(([component]) => all.has(component))
-		.flatMap(([component, label]) => {
-			const own: readonly PartState[] = components.filter(each => each.component === component);
-			const shown = own.length > 0 ? own : [{ level: 'unknown', text: t('no pod') } as const];
-			return shown.map(each => html`<li>${part(label, each)}</li>`);
-		});
-	return html`<li class="host">
-		${part(name, state ?? { level: 'unknown', text: t('state unknown') })}
-		${
-			rows.length === 0
-				? undefined
-				: html`<ul>
-						${rows}
-					</ul>`
-		}
-	</li>`;
+	const found = new Set(nodes.flatMap(node => node.components.map(({ component }) => component)));
+	const columns = labels.filter(([component]) => found.has(component));
+	const rows = nodes.map(
+		({ name, state, components }) =>
+			html`<tr>
+				<th scope="row">${name}</th>
+				${cell('node', state ?? { level: 'unknown', text: t('state unknown') })}
+				${columns.map(([component]) => cell(component, findWorst(components, component)))}
+			</tr>`,
+	);
+	return html`<table aria-label="${t('Control plane')}">
+		<thead>
+			<tr>
+				<th scope="col" colspan="2">${t('Node')}</th>
+				${columns.map(([, label]) => html`<th scope="col">${label}</th>`)}
+			</tr>
+		</thead>
+		<tbody>
+			${rows}
+		</tbody>
+	</table>`;
 }
 
-function part(label: string, { level, text }: PartState): Html {
-	return html`<div class="part ${level}">
-		<span aria-hidden="true">${signs[level]}</span><b>${label}</b> <small>${text}</small>
-	</div>`;
+/** A node can have several pods of a component. */
+function findWorst(all: readonly ComponentState[], wanted: ComponentState['component']): PartState {
+	const own = all.filter(({ component }) => component === wanted);
+	const [worst] = ['error', 'unknown', 'healthy'].flatMap(level => own.filter(each => each.level === level));
+	return worst ?? { level: 'unknown', text: t('no pod') };
+}
+
+/** Only what is not healthy shows its words. */
+function cell(component: string, state: PartState): Html {
+	const { level, text } = state;
+	return html`<td class="${level}" data-component="${component}" title="${text}">
+		${sign(state)} <span class="${level === 'healthy' ? 'visually-hidden' : ''}">${text}</span>
+	</td>`;
+}
+
+function sign({ level }: PartState): Html {
+	return html`<span class="sign" aria-hidden="true">${signs[level]}</span>`;
 }

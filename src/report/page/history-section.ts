@@ -11,9 +11,9 @@ import type { PageLinks } from './links.ts';
 const maxRuns = 30;
 const [width, height] = [120, 20];
 
-/** What changed over the earlier runs on this machine; selecting a run compares it with the current one. */
+/** What changed over the earlier runs on this machine. */
 export function historySection(current: KeptRun, earlier: readonly KeptRun[] = [], links: PageLinks): Html | undefined {
-	const runs = [...earlier.filter(({ report }) => report.takenAt < current.report.takenAt).slice(-maxRuns), current];
+	const runs = [...listBefore(current.report, earlier), current];
 	const [first] = runs;
 	if (runs.length < 2 || !first) {
 		return undefined;
@@ -42,16 +42,28 @@ export function historySection(current: KeptRun, earlier: readonly KeptRun[] = [
 	const age = formatDuration(current.report.takenAt - first.report.takenAt);
 	const caption = t('Last {0} runs in {1}, highest value of all members', runs.length, age);
 	return html`${chartTable(
-			caption,
-			[t('Value'), t('Before'), t('Now')],
-			rows.flatMap(each => each ?? []),
-		)}
-		<p class="dim">
-			${links.compareWith ? t('Earlier runs. Select one to compare it with this one.') : t('Earlier runs')}
-		</p>
-		<ol class="runs" aria-label="${t('Earlier runs')}">
-			${runs.slice(0, -1).map(({ report }) => runLink(report, current.report, links))}
-		</ol>`;
+		caption,
+		[t('Value'), t('Before'), t('Now')],
+		rows.flatMap(each => each ?? []),
+	)}
+	${earlierRuns(current.report, earlier, links)}`;
+}
+
+/** The result of each earlier run; selecting one compares it with the current one. */
+export function earlierRuns(current: Report, earlier: readonly KeptRun[] = [], links: PageLinks): Html | undefined {
+	const runs = listBefore(current, earlier);
+	return runs.length === 0
+		? undefined
+		: html`<p class="dim earlier">
+					${links.compareWith ? t('Earlier runs. Select one to compare it with this one.') : t('Earlier runs')}
+				</p>
+				<ol class="runs" aria-label="${t('Earlier runs')}">
+					${runs.map(({ report }) => runLink(report, current, links))}
+				</ol>`;
+}
+
+function listBefore(current: Report, earlier: readonly KeptRun[]): KeptRun[] {
+	return earlier.filter(({ report }) => report.takenAt < current.takenAt).slice(-maxRuns);
 }
 
 function row(name: string, values: readonly number[], format: (value: number) => string): Html | undefined {

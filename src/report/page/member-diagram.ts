@@ -12,6 +12,8 @@ export interface DiagramMember {
 	readonly shortLabel: string;
 	/** The most important fact, such as `92 % of quota`. */
 	readonly fact?: string;
+	/** Such as `no answer for 2 s`. Also set for a member that hangs, but is not yet called down. */
+	readonly silence: string | undefined;
 	/** Of its worst finding. */
 	readonly severity?: Severity;
 	/** Median round-trip time between the leader and this member, in milliseconds. */
@@ -23,7 +25,7 @@ const nodeRadius = 22;
 /** Space for name, role and fact: on the outside of the circle, so that no line crosses it. */
 const captionHeight = 50;
 
-/** Symbols for the roles, so that color is not required. */
+/** Symbols for the roles, so that color is not required. A member with a problem has ! instead, or ✕ if it is down. */
 const signs = { leader: '★', follower: '●', learner: '○', unknown: '?' } as const;
 
 interface Placed {
@@ -50,7 +52,7 @@ export function memberDiagram(members: readonly DiagramMember[]): Html {
 			? t('{0} of {1} voters have a leader, {2} are required.', alive, voters.length, quorumOf(voters.length))
 			: quorumWords(responding.length, voters.length);
 	return html`<fieldset class="diagram">
-		<legend>${t('Members')}</legend>
+		<legend>${t('etcd members')}</legend>
 		<svg viewBox="0 0 ${width} ${height}" aria-hidden="true">
 			${leader && first ? others.map(other => connection(first, other)) : []}
 		</svg>
@@ -73,7 +75,7 @@ function isInUpperHalf(index: number, count: number): boolean {
 
 function pointOf(index: number, count: number): Pick<Placed, 'x' | 'y'> {
 	const angle = (index / count) * 2 * Math.PI;
-	const [radiusX, radiusY] = count === 1 ? [0, 0] : count < 6 ? [170, 90] : [185, 130];
+	const [radiusX, radiusY] = count === 1 ? [0, 0] : count < 5 ? [170, 45] : count < 6 ? [170, 90] : [185, 130];
 	const round = (value: number) => Math.round(value * 10) / 10;
 	return {
 		x: round(width / 2 + radiusX * Math.sin(angle)),
@@ -82,13 +84,13 @@ function pointOf(index: number, count: number): Pick<Placed, 'x' | 'y'> {
 }
 
 function connection(from: Placed, to: Placed): Html {
-	const { summary, roundTripMs } = to.member;
-	const state = summary.reachable ? summary.role : 'down';
+	const { summary, roundTripMs, silence } = to.member;
+	const state = summary.reachable && silence === undefined ? summary.role : 'down';
 	// Close to the other member, where the lines are further apart.
 	const share = 1 - (nodeRadius + 28) / Math.hypot(to.x - from.x, to.y - from.y);
 	const at = (start: number, end: number) => Math.round(start + (end - start) * share);
 	return html`<line class="link ${state}" x1="${from.x}" y1="${from.y}" x2="${to.x}" y2="${to.y}" />${
-			roundTripMs === undefined || !summary.reachable
+			roundTripMs === undefined || state === 'down'
 				? undefined
 				: html`<text x="${at(from.x, to.x)}" y="${at(from.y, to.y)}"
 						>${formatDuration(Number(roundTripMs.toPrecision(2)))}</text
@@ -101,15 +103,16 @@ function node(
 	isTop: boolean,
 	quorum: { readonly alive: number; readonly voters: number } | undefined,
 ): Html {
-	const { summary, label, shortLabel, fact, severity = '' } = member;
-	const { reachable, asked, role } = summary;
-	const state = reachable ? role : asked ? 'down' : 'unknown';
-	const sign = reachable ? signs[role] : asked ? '✕' : '?';
+	const { summary, label, shortLabel, fact, silence } = member;
+	const { reachable, role } = summary;
+	const level = decideLevel(member);
+	const state = reachable ? role : level === 'error' ? 'down' : 'unknown';
+	const sign = state === 'down' ? '✕' : level ? '!' : signs[state];
 	// Relative to the width of the diagram, so that nodes stay on the ends of the lines.
 	const at = `left:${percentOfWidth(x)}cqw;top:${percentOfWidth(y)}cqw`;
-	const look = html`<span class="node ${state} ${severity}${isTop ? ' upper' : ''}" style="${at}"
+	const look = html`<span class="node ${state} ${level}${isTop ? ' upper' : ''}" style="${at}"
 		><span class="disc" aria-hidden="true">${sign}</span><b title="${label}">${shortened(shortLabel)}</b
-		><small>${roleWord(summary)}</small
+		><small>${silence ?? roleWord(summary)}</small
 		>${fact === undefined ? undefined : html`<small class="fact">${fact}</small>`}</span
 	>`;
 	if (quorum === undefined || role === 'learner') {
@@ -120,6 +123,18 @@ function node(
 		? t('Without {0}: {1}', label, toleranceOf(summary.isLeaderless ? alive : alive - 1, voters))
 		: t('{0} does not respond. {1}', label, toleranceOf(alive, voters));
 	return html`<label><input type="radio" name="without" value="${label}" />${look}<output>${text}</output></label>`;
+}
+
+/** On the scale of the headline and the cards; undefined for a member without a known problem. */
+function decideLevel({ summary, severity, silence }: DiagramMember): 'error' | 'warning' | undefined {
+	const { reachable, asked, isLeaderless } = summary;
+	if (!reachable) {
+		return asked || silence !== undefined ? 'error' : undefined;
+	}
+	if (severity === 'error') {
+		return 'error';
+	}
+	return severity === 'warning' || isLeaderless || silence !== undefined ? 'warning' : undefined;
 }
 
 function percentOfWidth(value: number): number {

@@ -8,6 +8,7 @@ import type { Facts } from '../../model/facts.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
+import type { Lapse } from '../live-member.ts';
 import { memberLabel, shortMemberLabel } from '../member-label.ts';
 import { quotaPercent } from '../report-words.ts';
 import { bar } from './bar.ts';
@@ -15,18 +16,30 @@ import { chartTable } from './chart-table.ts';
 import { html, type Html } from './html.ts';
 import { memberDiagram, shortened, type DiagramMember } from './member-diagram.ts';
 
+/** On a live page, a member that does not show its state now has a `lapse`. */
+export type ShownMember = MemberSummary & { readonly lapse?: Lapse };
+
 /** Members with their connections, and the size and lag of each database. */
-export function membersSection(report: Report, facts: Partial<Facts>): Html {
+export function membersSection(
+	report: Report,
+	facts: Partial<Facts>,
+	members: readonly ShownMember[] = report.members,
+): Html | undefined {
+	if (members.length === 0) {
+		return undefined;
+	}
 	const { causes, risks } = explain(report);
 	// Possible improvements do not make a member unhealthy.
 	const urgent = [...causes, ...risks].flatMap(({ findings }) => findings);
-	return html`${memberDiagram(report.members.map(summary => diagramMember(summary, report, urgent, facts)))}
-	${databaseSection(report.members, facts)}`;
+	return html`<div id="members">
+		${memberDiagram(members.map(summary => diagramMember(summary, members, urgent, facts)))}
+		${databaseSection(members, facts)}
+	</div>`;
 }
 
 function diagramMember(
-	summary: MemberSummary,
-	{ members }: Report,
+	summary: ShownMember,
+	members: readonly MemberSummary[],
 	findings: readonly Finding[],
 	{ metrics = [] }: Partial<Facts>,
 ): DiagramMember {
@@ -46,14 +59,15 @@ function diagramMember(
 		summary,
 		label: memberLabel(summary),
 		shortLabel: shortMemberLabel(summary, members),
+		silence: summary.lapse?.silence,
 		...(severity && { severity }),
 		...(isFull && percent !== undefined && { fact: t('{0} % of quota', percent) }),
 		...(median !== undefined && Number.isFinite(median) && { roundTripMs: median * 1000 }),
 	};
 }
 
-function databaseSection(members: readonly MemberSummary[], { statuses = [] }: Partial<Facts>): Html | undefined {
-	const known = members.filter(({ dbSizeBytes }) => dbSizeBytes !== undefined);
+function databaseSection(members: readonly ShownMember[], { statuses = [] }: Partial<Facts>): Html | undefined {
+	const known = members.filter(({ dbSizeBytes, lapse }) => dbSizeBytes !== undefined || lapse?.last !== undefined);
 	if (known.length === 0) {
 		return undefined;
 	}
@@ -73,24 +87,28 @@ function behind(ofLeader: number | undefined, own: number | undefined): string {
 	return ofLeader === undefined || own === undefined ? '–' : String(Math.max(0, ofLeader - own));
 }
 
-function databaseRow(
-	member: MemberSummary,
-	members: readonly MemberSummary[],
-	max: number,
-	entriesBehind: string,
-): Html {
+function databaseRow(member: ShownMember, members: readonly MemberSummary[], max: number, entriesBehind: string): Html {
 	const { dbSizeBytes = 0, dbSizeInUseBytes = dbSizeBytes, quotaBytes } = member;
 	const free = dbSizeBytes - dbSizeInUseBytes;
 	const percent = quotaPercent(member);
+	const name = html`<th scope="row" title="${memberLabel(member)}">
+		${shortened(shortMemberLabel(member, members))}
+	</th>`;
+	if (member.dbSizeBytes === undefined) {
+		return html`<tr>
+			${name}
+			<td class="dim last" colspan="4">${member.lapse?.last}</td>
+		</tr>`;
+	}
 	return html`<tr>
-		<th scope="row" title="${memberLabel(member)}">${shortened(shortMemberLabel(member, members))}</th>
+		${name}
 		<td class="chart">
 			${bar(
 				[
 					['used', dbSizeInUseBytes],
 					['free', free],
 				],
-				max,
+				quotaBytes ? Math.max(dbSizeBytes, quotaBytes) : max,
 				quotaBytes,
 			)}
 		</td>

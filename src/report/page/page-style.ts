@@ -5,6 +5,7 @@ export const pageStyle = `
  --panel: var(--vscode-editorWidget-background, light-dark(#f6f8fa, #252526)); --link: var(--vscode-textLink-foreground, light-dark(#0969da, #4daafc)); --code: var(--vscode-textCodeBlock-background, light-dark(#eaeef2, #181818));
  --good: var(--vscode-charts-green, light-dark(#1a7f37, #73c991)); --warning: var(--vscode-editorWarning-foreground, light-dark(#9a6700, #cca700));
  --error: var(--vscode-editorError-foreground, light-dark(#cf222e, #f14c4c)); --info: var(--vscode-editorInfo-foreground, light-dark(#0969da, #3794ff)); }
+:root { --grid: color-mix(in srgb, var(--fg) 16%, transparent); }
 .vscode-light, .vscode-high-contrast-light { color-scheme: light; } .vscode-dark, .vscode-high-contrast:not(.vscode-high-contrast-light) { color-scheme: dark; }
 * { box-sizing: border-box; }
 body { margin: 0 auto; max-width: 1320px; padding: 16px 20px; background: var(--bg); color: var(--fg); font: var(--vscode-font-size, 14px)/1.5 var(--vscode-font-family, system-ui, sans-serif); }
@@ -14,7 +15,7 @@ h3 { display: inline; font-size: 1.02em; margin: 0; overflow-wrap: anywhere; } .
 a { color: var(--link); } p.dim a { text-decoration: underline; } code, .check, pre { font-family: var(--vscode-editor-font-family, ui-monospace, monospace); font-size: .9em; } code { color: inherit; background: none; white-space: nowrap; } .action code { background: var(--code); } code.long, .place, .check { white-space: normal; overflow-wrap: anywhere; }
 a:focus-visible, button:focus-visible, summary:focus-visible { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 1px; }
 summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; padding-inline-start: 20px; } dt { overflow-wrap: anywhere; } dd { color: var(--dim); margin: 0 0 6px 20px; overflow-wrap: anywhere; }
-.note { border-inline-start: 3px solid var(--warning); padding-inline-start: 8px; } footer { margin-top: 24px; color: var(--dim); }
+.note { border-inline-start: 3px solid var(--warning); padding-inline-start: 8px; } .access, .earlier { margin-top: 18px; } .access .actions { margin-top: 4px; } footer { margin-top: 24px; color: var(--dim); }
 .visually-hidden { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 
 .top { display: grid; grid-template-columns: auto 1fr; gap: 0 12px; border-bottom: 1px solid var(--line); padding-bottom: 12px; margin-bottom: 16px; } .top .actions { grid-column: 2; }
@@ -37,7 +38,7 @@ pre { margin: 6px 0; padding: 4px 8px; background: var(--code); overflow-wrap: a
 del { background: var(--vscode-diffEditor-removedLineBackground, light-dark(#ffebe9, #4b1818)); } ins { background: var(--vscode-diffEditor-insertedLineBackground, light-dark(#dafbe1, #373d29)); }
 
 table { border-collapse: collapse; width: 100%; margin-top: 18px; font-size: .92em; } th, td { text-align: start; font-weight: 400; padding: 3px 10px 3px 0; vertical-align: middle; white-space: nowrap; } tr > :last-child { padding-inline-end: 0; } thead th { color: var(--dim); }
-tbody th { max-width: 140px; overflow: hidden; text-overflow: ellipsis; } .chart { width: 30%; min-width: 50px; }
+tbody th { max-width: 140px; overflow: hidden; text-overflow: ellipsis; } td.last { white-space: normal; } .chart { width: 30%; min-width: 50px; }
 @container (max-width: 400px) { th, td { padding-inline-end: 6px; } tbody th { max-width: 90px; white-space: normal; overflow-wrap: anywhere; } } @container (max-width: 360px) { .chart { display: none; } th, td { white-space: normal; } }
 svg.bar { display: block; width: 100%; height: 12px; } .track { fill: none; stroke: var(--line); } .used { fill: var(--info); } .free { fill: var(--info); opacity: .35; } .good { fill: var(--good); } .high { fill: var(--error); } .limit { stroke: var(--fg); stroke-width: 2; }
 .trend { display: block; width: 100%; height: 20px; } .trend polyline { fill: none; stroke: var(--info); stroke-width: 2; vector-effect: non-scaling-stroke; }
@@ -48,7 +49,7 @@ svg.bar { display: block; width: 100%; height: 12px; } .track { fill: none; stro
 .node { position: absolute; transform: translate(-50%, -22px); display: flex; flex-direction: column; align-items: center; width: max-content; max-width: 32cqw; text-align: center; line-height: 1.25; font-size: 13px; text-shadow: 0 0 3px var(--bg), 0 0 3px var(--bg), 0 0 3px var(--bg); } .node b { max-width: 100%; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; } .node small { color: var(--dim); font-size: 12px; white-space: nowrap; }
 .node.upper { transform: translate(-50%, calc(-100% + 22px)); } .upper .disc { order: 1; margin: 2px 0 0; }
 .disc { flex: none; width: 44px; height: 44px; margin-bottom: 2px; border: 2px solid var(--good); border-radius: 50%; background: var(--bg); font-size: 17px; line-height: 40px; text-align: center; } .leader .disc { border-width: 4px; line-height: 36px; } .learner .disc { border: 2px dashed var(--info); }
-.node.warning .disc { border-color: var(--warning); } .node.error .disc, .node.down .disc { border-color: var(--error); } .node .fact { color: var(--fg); font-weight: 600; } .down small { color: var(--error); } .down .disc { border-style: dotted; color: var(--error); } .node.unknown .disc { border: 2px dotted var(--dim); }
+.node.warning .disc { border-color: var(--warning); color: var(--warning); font-weight: 700; } .node.error .disc { border-color: var(--error); color: var(--error); font-weight: 700; } .node .fact { color: var(--fg); font-weight: 600; } .down small { color: var(--error); } .down .disc { border-style: dotted; } .node.unknown .disc { border: 2px dotted var(--dim); }
 .diagram input { position: absolute; opacity: 0; } label .node { cursor: pointer; } label:hover .disc { background: var(--panel); } label:has(:checked) .disc { background: var(--vscode-list-activeSelectionBackground, light-dark(#cfe3fb, #04395e)); } label:has(:focus-visible) .disc { outline: 2px solid var(--vscode-focusBorder, var(--link)); outline-offset: 2px; }
 .diagram output { display: none; } label:has(:checked) output { display: block; } .diagram:has(:checked) .hint { display: none; } .hint, .diagram output { margin: var(--below) 0 0; color: var(--dim); } label ~ .hint, .diagram output { min-height: 3em; } .diagram output { color: var(--fg); }
 .link { stroke: var(--good); stroke-width: 2; } .link.learner { stroke: var(--info); stroke-dasharray: 4 4; } .link.down, .link.unknown { stroke: var(--dim); stroke-dasharray: 2 5; }

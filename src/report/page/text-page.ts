@@ -29,11 +29,10 @@ export function briefVerdictOfText(report: Report): string {
 export function textPageOf(report: Report, name: string, links: PageLinks): string {
 	const title = t('Explanation of {0}', name);
 	const findings = findingsOf(report).length > 0 ? findingsSection(report, explain(report), links) : undefined;
-	const members = report.members.length > 0 ? membersSection(report, {}) : undefined;
 	const header = headerOf(verdictOfText(report), [title], report.notes, links);
 	return documentOf(
 		title,
 		html`${header}
-			<main class="text">${findings}${members}</main>`,
+			<main class="text">${findings}${membersSection(report, {})}</main>`,
 	);
 }

@@ -1,10 +1,11 @@
 import type { Memento } from 'vscode';
 import { etcdOfferOf } from '../../app/kubernetes/etcd-offer.ts';
 import { t } from '../../base/localize.ts';
+import { notesOn } from '../../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { Facts } from '../../model/facts.ts';
 import { actions } from '../../report/page/findings-section.ts';
-import { html, type Html } from '../../report/page/html.ts';
+import { html, prose, type Html } from '../../report/page/html.ts';
 import type { PageAction } from '../../report/page/links.ts';
 import { EtcdMemory } from './etcd-memory.ts';
 
@@ -39,11 +40,18 @@ export function etcdAccessPart(
 	if (memory.allowed) {
 		links.push(link(t('Revoke Access'), etcdAccessCommands.revoke));
 	}
-	return (
-		offer &&
-		html`<section class="card info" aria-label="${t('Access to etcd')}">
-			<p>${offer.text} ${urls.map(url => html`<code>${url}</code> `)}</p>
-			${actions(links)}
-		</section>`
-	);
+	// The offer already names the access that was used.
+	const { used: _used, ...access } = facts.etcdAccess ?? {};
+	const notes = offer && 'steps' in access ? notesOn(access) : listAccessNotes(facts);
+	return offer || notes.length > 0
+		? html`<section class="access" aria-label="${t('Access to etcd')}">
+				<p class="dim">${offer?.text} ${urls.map(url => html`<code>${url}</code> `)} ${prose(notes.join(' '))}</p>
+				${actions(links)}
+			</section>`
+		: undefined;
+}
+
+/** The notes of a report that `etcdAccessPart` replaces. */
+export function listAccessNotes({ etcdAccess, apiServerMetrics }: Partial<Facts>): string[] {
+	return etcdAccess ? notesOn(etcdAccess, apiServerMetrics) : [];
 }

@@ -2,49 +2,49 @@ import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
 import type { Location } from '../../model/finding.ts';
+import { describeLapse } from '../../report/live-member.ts';
 import type { Html } from '../../report/page/html.ts';
 import type { PageAction, PageLinks } from '../../report/page/links.ts';
-import { liveBodyOf } from '../../report/page/page.ts';
+import { liveBodyOf } from '../../report/page/live-page.ts';
 import type { App } from '../app.ts';
 import { commandLink, pageCommands as commands } from './command-link.ts';
 import type { Cluster, ClusterState } from '../clusters/cluster.ts';
 import { actionsOf } from '../findings/finding-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
-import { etcdAccessPart } from '../kubernetes/etcd-access-part.ts';
+import { etcdAccessPart, listAccessNotes } from '../kubernetes/etcd-access-part.ts';
 import type { SessionRun } from '../session.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { fileUriOf } from '../nodes/host-document.ts';
 import { offersNodes } from '../nodes/unresponsive.ts';
 
 export { documentOf } from '../../report/page/page.ts';
+export { findUpdate } from '../../report/page/page-update.ts';
 
 /** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
 export function bodyOf(app: App, key: string, cluster: Cluster | undefined, parts: readonly Html[]): Html {
 	const state = app.clusters.stateOf(key);
-	const { shown, health, diagnosis } = state;
+	const { shown, health, diagnosis, facts } = state;
 	const links = { ...(shown && linksOf(shown)), actions: cluster ? clusterActions(app, cluster, state) : [] };
 	const entry = cluster?.access.kind === 'context' ? cluster.access.entry : undefined;
-	const accessPart = entry && shown && etcdAccessPart(app.globalState, entry, state.facts, commandLink);
 	const isOld = !health.isLive;
-	// A poll reads no nodes.
-	const areNodesOld = hasChanged(state);
 	const sentence =
 		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
-	return liveBodyOf(
-		shown && { ...shown, facts: state.facts, controlPlane: controlPlaneOf(state.facts, areNodesOld), checks: [] },
-		links,
-		{
-			key,
-			name: cluster?.name ?? shown?.source.name ?? '',
-			health: { ...health, sentence },
-			isOld,
-			isDiagnosed: diagnosis !== undefined,
-			hasChanged: hasChanged(state),
-			status: statusOf(state),
-			notes: notesOf(state, cluster),
-			parts: accessPart ? [...parts, accessPart] : parts,
-		},
-	);
+	// A poll reads no nodes.
+	const controlPlane = controlPlaneOf(facts, hasChanged(state));
+	return liveBodyOf(shown && { report: shown.report, facts, controlPlane, checks: [] }, links, {
+		key,
+		name: cluster?.name ?? shown?.source.name ?? '',
+		health: { ...health, sentence },
+		isOld,
+		diagnosis,
+		members: state.members.map(member => ({ ...member, lapse: describeLapse(member, health) })),
+		trends: state.trends,
+		formatTime: dayAndTime,
+		status: statusOf(state),
+		notes: notesOf(state, cluster),
+		parts,
+		access: entry && shown && etcdAccessPart(app.globalState, entry, facts, commandLink),
+	});
 }
 
 function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterState): string {
@@ -71,10 +71,8 @@ function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {
 			t('Another cluster now responds at this address. Its ID is {0}; before, it was {1}.', state.id, state.formerId),
 		);
 	}
-	if (hasChanged(state)) {
-		notes.push(t('The cluster has changed since the diagnosis.'));
-	}
-	return notes;
+	const shownBelow = cluster?.access.kind === 'context' ? listAccessNotes(state.facts) : [];
+	return [...notes, ...(shown?.report.notes ?? []).filter(note => !shownBelow.includes(note))];
 }
 
 function clusterActions(app: App, { key, access }: Cluster, state: ClusterState): PageAction[] {
@@ -97,7 +95,10 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 	if (['connection', 'context'].includes(access.kind) && (!state.isConnected || state.problem !== undefined)) {
 		actions.push(action(t('Connect'), commands.connect));
 	}
-	if (access.kind === 'connection') {
+	if (
+		access.kind === 'connection' ||
+		(access.kind === 'context' && state.facts.etcdAccess?.distribution !== 'managed')
+	) {
 		actions.push(action(t('Run Maintenance…'), commands.maintain));
 	}
 	if (state.diagnosis?.report.refused) {

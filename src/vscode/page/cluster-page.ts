@@ -1,6 +1,6 @@
 import { Disposable, Uri, ViewColumn, window, type WebviewOptions, type WebviewPanel } from 'vscode';
-import { t } from '../../base/localize.ts';
 import type { Html } from '../../report/page/html.ts';
+import type { PageContent } from '../../report/page/page-update.ts';
 import type { App } from '../app.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { pageCommands } from './command-link.ts';
@@ -50,7 +50,7 @@ export async function showClusterPage(app: App, of: string | SessionRun, preserv
 	}
 	const name = app.clusters.stateOf(key).shown?.source.name ?? 'etcd';
 	const where = { viewColumn: ViewColumn.Active, preserveFocus };
-	const page = new ClusterPage(app, key, window.createWebviewPanel(viewType, titleOf(name), where, optionsOf(app)));
+	const page = new ClusterPage(app, key, window.createWebviewPanel(viewType, name, where, optionsOf(app)));
 	await page.load();
 	return page.panel;
 }
@@ -71,10 +71,6 @@ export function setPagePart(key: string, name: string, part: Html | undefined): 
 	pages.get(key)?.update();
 }
 
-function titleOf(name: string): string {
-	return t('{0} (etcd)', name);
-}
-
 function optionsOf({ extensionUri }: App): WebviewOptions {
 	return {
 		enableScripts: true,
@@ -90,6 +86,8 @@ class ClusterPage {
 	#cluster: Cluster | undefined;
 	#content: typeof import('./cluster-page-content.ts') | undefined;
 	#watching: Ending | undefined;
+	/** What the page has got since it was loaded. */
+	#sent: PageContent | undefined;
 	#isDisposed = false;
 
 	constructor(app: App, key: string, panel: WebviewPanel) {
@@ -102,7 +100,10 @@ class ClusterPage {
 				changed === undefined ? this.#reload() : changed === this.#key && this.update(),
 			),
 			panel.onDidChangeViewState(() => this.#watch()),
-			panel.webview.onDidReceiveMessage(() => this.update()),
+			panel.webview.onDidReceiveMessage(() => {
+				this.#sent = undefined;
+				this.update();
+			}),
 		);
 		panel.onDidDispose(() => {
 			this.#isDisposed = true;
@@ -124,11 +125,11 @@ class ClusterPage {
 		this.#content = content;
 		this.#cluster = cluster;
 		if (cluster) {
-			this.panel.title = titleOf(cluster.name);
+			this.panel.title = cluster.name;
 		}
 		if (isFirst) {
 			const { webview } = this.panel;
-			const src = webview.asWebviewUri(Uri.joinPath(this.#app.extensionUri, 'dist', 'webview.js')).toString();
+			const src = webview.asWebviewUri(Uri.joinPath(this.#app.extensionUri, 'dist', 'webview-cluster.js')).toString();
 			// Empty, because VS Code loads this text again each time the page is shown: old state must not flash up.
 			webview.html = content.documentOf(this.panel.title, { html: '' }, { src, nonce: crypto.randomUUID() });
 		}
@@ -147,9 +148,13 @@ class ClusterPage {
 	update(): void {
 		if (this.#content && this.panel.visible) {
 			const own = [...(parts.get(this.#key)?.values() ?? [])];
-			void this.panel.webview.postMessage({
-				body: this.#content.bodyOf(this.#app, this.#key, this.#cluster, own).html,
-			});
+			const body = this.#content.bodyOf(this.#app, this.#key, this.#cluster, own).html;
+			const now = { body, trends: this.#app.clusters.stateOf(this.#key).trends };
+			const update = this.#content.findUpdate(this.#sent, now);
+			this.#sent = now;
+			if (update) {
+				void this.panel.webview.postMessage(update);
+			}
 		}
 	}
 

@@ -73,6 +73,7 @@ const libraries = {
 	'library-etcd3': 'node_modules/etcd3',
 	'library-polyfills': 'node_modules/core-js',
 	'library-ws': 'node_modules/ws',
+	'webview-cluster': 'node_modules/uplot',
 } as const;
 
 describe('A shipped library', () => {

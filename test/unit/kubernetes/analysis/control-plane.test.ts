@@ -41,8 +41,8 @@ function drawn(facts: Partial<Facts>, areNodesOld = false): string {
 describe('The drawing of a control plane', () => {
 	it('has each node with its four components, and a gap for a missing pod', () => {
 		const text = drawn({ ...stacked, pods: listingOf(...pods.filter(({ metadata }) => metadata.name !== 'etcd-m1')) });
-		assert.match(text, /✓ m0 ready ✓ etcd pod ready ✓ API server pod ready ✓ Controller manager pod ready ✓ Scheduler/);
-		assert.match(text, /✓ m1 ready \? etcd no pod ✓ API server/);
+		assert.match(text, /Node etcd API server Controller manager Scheduler m0 ✓ ready( ✓ pod ready){4} m1/);
+		assert.match(text, /m1 ✓ ready \? no pod( ✓ pod ready){3}/);
 	});
 
 	it('shows nothing as healthy without etcd, although the pods are listed as ready', () => {
@@ -58,20 +58,20 @@ describe('The drawing of a control plane', () => {
 			{ endpoint: first, silence: { stage: 'tcp', message: '' } },
 			{ endpoint: second, silence: { stage: 'etcd', message: '', cause: 'omitted' } },
 		] as const;
-		assert.match(drawn({ ...stacked, health }), /m0 ready ✕ etcd no response.* m1 ready ✓ etcd pod ready/);
+		assert.match(drawn({ ...stacked, health }), /m0 ✓ ready ✕ no response.* m1 ✓ ready ✓ pod ready/);
 	});
 
 	it('keeps an old node green only while one of its pods is ready', () => {
 		const lost = listingOf(...pods.map(pod => (pod.metadata.name.endsWith('m1') ? { ...pod, status: {} } : pod)));
-		assert.match(drawn({ ...stacked, pods: lost }, true), /✓ m0 ready .* \? m1 state unknown/);
-		assert.match(drawn({ ...stacked, pods: lost }), /✓ m1 ready/);
+		assert.match(drawn({ ...stacked, pods: lost }, true), /m0 ✓ ready .* m1 \? state unknown/);
+		assert.match(drawn({ ...stacked, pods: lost }), /m1 ✓ ready/);
 	});
 
 	it('shows a crashing pod, although its member responded earlier', () => {
 		const health = urls.map(endpoint => ({ endpoint, answer: { health: { ok: true, reason: '' } } }));
 		const crashed = pods.map(pod => (pod.metadata.name === 'etcd-m1' ? { ...pod, status: {} } : pod));
 		const text = drawn({ ...stacked, health, pods: listingOf(...crashed) });
-		assert.match(text, /m0 ready ✓ etcd responds.* m1 ready ✕ etcd pod not ready/);
+		assert.match(text, /m0 ✓ ready ✓ responds.* m1 ✓ ready ✕ pod not ready/);
 	});
 
 	it('says where an etcd without pods is', () => {
