@@ -1,5 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { increaseOf, watchOf } from '../../analysis/counters.ts';
+import { increaseOf, newestOf, watchOf } from '../../analysis/counters.ts';
+import { countBeyond, countOf, differenceOf, histogramsOf } from '../../analysis/histogram.ts';
 import { backendCommit, timeSpentOn, walFsync } from '../../analysis/latency.ts';
 import { findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
@@ -10,7 +11,7 @@ import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import type { Impact } from '../../../model/cause.ts';
-import type { Facts, From, Reply } from '../../../model/facts.ts';
+import type { Facts, From, Reply, Sample } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import { answersOf, isAnswered } from '../../../model/reply.ts';
 import { checkNetwork, giveCpu } from '../../steps/slowness-steps.ts';
@@ -169,8 +170,9 @@ function waitsForPeers(member: From, facts: LatencyFacts, findings: readonly Fin
 	const isFar = findings.some(
 		({ check, peerId }) => check === 'etcd/slow-peer-round-trip' && peerId === member.memberId,
 	);
+	const isStillFar = isFar && areRoundTripsSlow(member, facts);
 	const localMs = readMs(facts.serializableReads, member) ?? Infinity;
-	const limitMs = Math.min(slowMs, localMs + (isFar ? roundTripMs : slowMs / 2));
+	const limitMs = Math.min(slowMs, localMs + (isStillFar ? roundTripMs : slowMs / 2));
 	const isSlow = read && (isAnswered(read) ? read.answer.tookMs > limitMs : read.silence.stage === 'deadline');
 	return (
 		isSlow === true &&
@@ -185,6 +187,21 @@ function waitsForPeers(member: From, facts: LatencyFacts, findings: readonly Fin
 		// A read also waits if its message is lost because a peer cannot connect.
 		!findings.some(({ check, peerId }) => check === 'etcd/peer-inactive' && peerId === member.memberId)
 	);
+}
+
+/**
+ * Whether half of the round trips to a member are slow: those in the window, or else those since the start. etcd smooths them,
+ * so one stall long ago keeps their percentile high.
+ */
+function areRoundTripsSlow({ memberId }: From, { metrics }: LatencyFacts): boolean {
+	const readHistogram = (samples: readonly Sample[]) =>
+		histogramsOf(samples, 'etcd_network_peer_round_trip_time_seconds').find(({ labels }) => labels['To'] === memberId);
+	return answersOf(metrics).some(reply => {
+		const [all, watch] = [readHistogram(newestOf(reply)), watchOf(reply)];
+		const recent = all && watch && differenceOf(readHistogram(watch.first), all);
+		const judged = recent && countOf(recent) > 0 ? recent : all;
+		return judged !== undefined && countBeyond(judged, roundTripMs / 1000) >= Math.max(1, countOf(judged) / 2);
+	});
 }
 
 /** A member that applies entries waits for nothing but the answer of its leader. */

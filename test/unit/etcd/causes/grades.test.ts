@@ -90,6 +90,26 @@ describe('The grade of a fault', () => {
 		});
 	}
 
+	it('is no slow network if one read is late, and only some round trips since the start were slow', () => {
+		const judge = (fastRoundTrips: number) => {
+			const recording = structuredClone(recordings['follower-network-250ms']);
+			const { metrics, linearizableReads } = recording.facts;
+			linearizableReads.forEach(({ answer }) => (answer.tookMs = Math.min(answer.tookMs, 350)));
+			for (const { answer } of metrics) {
+				answer.first = answer.second.map(sample =>
+					sample.name.endsWith('peer_round_trip_time_seconds_bucket')
+						? { ...sample, value: sample.value + fastRoundTrips }
+						: sample,
+				);
+				delete answer.second;
+			}
+			const { report } = replay(JSON.stringify(recording), { settings: defaultSettings, only: [] });
+			assert.ok(findingsOf(report).some(({ check }) => check === 'etcd/slow-peer-round-trip'));
+			return explain(report).causes.map(({ cause }) => cause);
+		};
+		assert.deepEqual([judge(0), judge(100)], [['etcd/slow-network'], []]);
+	});
+
 	it('decides the first step for a slow disk', () => {
 		const firstStep = (name: string) =>
 			explain(reportOf(name)).causes.find(({ cause }) => cause === 'etcd/slow-disk')?.steps[0]?.text ?? '';
