@@ -23,6 +23,8 @@ export type { LiveChange, WatchHost } from './key-watch.ts';
 /** Keys and folders below a prefix. Names are those of `mapKeyOf`. */
 export interface LiveKeyPage {
 	readonly rows: readonly KeyTreeRow[];
+	/** For each key among the rows, the revision of its last change. */
+	readonly revisions: ReadonlyMap<string, number>;
 	/** Start of the next page; undefined after the last one. */
 	readonly next: string | undefined;
 }
@@ -114,12 +116,13 @@ export class LiveKeys {
 	/** Counts each folder, but reads only its first key. */
 	async page(prefix: string, from = prefix, limit = 100): Promise<LiveKeyPage> {
 		const rows: KeyTreeRow[] = [];
+		const revisions = new Map<string, number>();
 		const end = prefixRangeEnd(prefix);
 		let at: string | undefined = from;
 		while (at !== undefined && rows.length < limit) {
-			const { keys, more } = await this.#range(at, end, { keys_only: true, limit: batch });
+			const { keys, changedAt, more } = await this.#range(at, end, { keys_only: true, limit: batch });
 			at = more ? `${keys.at(-1) ?? ''}\0` : undefined;
-			for (const key of keys) {
+			for (const [index, key] of keys.entries()) {
 				const slash = key.indexOf('/', prefix.length + 1);
 				if (slash !== -1) {
 					const folder = key.slice(0, slash + 1);
@@ -128,9 +131,16 @@ export class LiveKeys {
 					break;
 				}
 				rows.push({ kind: 'key', name: key });
+				revisions.set(key, changedAt[index] ?? 0);
 			}
 		}
-		return { rows, next: at };
+		return { rows, revisions, next: at };
+	}
+
+	/** The first keys with a prefix, and the number of all of them. */
+	async search(prefix: string, limit: number): Promise<{ readonly names: readonly string[]; readonly count: number }> {
+		const { keys, count } = await this.#range(prefix, prefixRangeEnd(prefix), { keys_only: true, limit });
+		return { names: keys, count };
 	}
 
 	/** All keys with their number of writes, page by page. Pauses for as long as each request took. */
@@ -227,7 +237,8 @@ export class LiveKeys {
 		const { header, kvs, more, count } = await this.#ask(() => this.#client.kv.range(request));
 		const keys = kvs.map(({ key }) => mapKeyOf(key));
 		const versions = kvs.map(({ version }) => Number(version));
-		return { keys, versions, more, count: Number(count), revision: Number(header.revision) };
+		const changedAt = kvs.map(pair => Number(pair.mod_revision));
+		return { keys, versions, changedAt, more, count: Number(count), revision: Number(header.revision) };
 	}
 
 	/** Converts the errors of the library. The reason for a missing connection is more precise than its own. */

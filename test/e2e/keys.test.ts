@@ -143,20 +143,23 @@ describe('A connection and the keys of its cluster @release', function () {
 		await window.runCommand('Quorum: Browse Keys');
 		await rowOf(window, /\/registry\/.*2 keys/).click();
 		await rowOf(window, /^secrets\//).click();
-		await rowOf(window, /^a$/).click();
+		await rowOf(window, /^a\d+ B$/).click();
 		await editor('hidden secret value').waitFor();
 		await rowOf(window, /^secrets\//).click();
 		await rowOf(window, /^pods\//).click();
-		await rowOf(window, /^a$/).hover();
-		await rowOf(window, /^a$/).locator('.action-label[aria-label^="Watch Key"]').click();
+		await rowOf(window, /^a\d+ B$/).hover();
+		await rowOf(window, /^a\d+ B$/)
+			.locator('.action-label[aria-label^="Watch Key"]')
+			.click();
 		await editor('Close this tab to stop watching').waitFor();
 		watchedSince = Date.now();
 		await cluster.etcdctl(['put', '/registry/pods/a', pod('web:2')]);
 		await editor('spec.image: web:1 → web:2').waitFor();
+		await editor(/\d\d:\d\d:\d\d\s+revision\s\d+/).waitFor();
 	});
 
 	it('changes a value of several lines in the editor: not by Auto Save, and not over another change', async () => {
-		await inMenu(/^config$/, 'Change Value');
+		await inMenu(/^config7 B$/, 'Change Value');
 		await editor(/one.*two/s).click();
 		await press('Control+End');
 		await window.page.keyboard.type('!');
@@ -181,6 +184,29 @@ describe('A connection and the keys of its cluster @release', function () {
 		await pressInPlan(window, 'Run Plan');
 		await webviewOf(window).getByText('config: completed').waitFor();
 		assert.equal(await storedValue(), 'one\ntwo!\n');
+	});
+
+	it('creates a key with a plan, but none that exists or looks like a secret, and finds it by its beginning', async () => {
+		await window.runCommand('Quorum: New Key…');
+		await asks('The whole key');
+		await type('config', 'config already exists');
+		await type('/app/password', 'can contain a secret');
+		await input().fill('/app/größe');
+		await asks('The whole key');
+		await type('/app/größe', 'Value of /app/größe');
+		await type('large');
+		await pressInPlan(window, 'Run Plan');
+		await webviewOf(window).getByText('/app/größe: completed').waitFor();
+		assert.equal(await cluster.etcdctl(['get', '/app/größe', '--print-value-only']), 'large\n');
+		await window.runCommand('Quorum: Go to Key…');
+		await asks('/registry/pods/a');
+		await input().fill('/nothing');
+		await asks('No key starts with this text');
+		await input().fill('/app/grö');
+		await asks('/app/größe');
+		await window.screenshot('go-to-key');
+		await press('Enter');
+		await editor('large').waitFor();
 	});
 
 	it('is renamed with its passphrase, lock, report, page and snapshot schedule', async () => {

@@ -4,6 +4,7 @@ import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { etcdVersions } from '../../scripts/setup/etcd.mjs';
 import { run } from '../../scripts/setup/exec.mjs';
+import { readSizes } from '../../src/keys/key-sizes.ts';
 import { LiveKeys, type LiveChange } from '../../src/keys/live-keys.ts';
 import { quorum } from '../support/command-line.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -51,8 +52,11 @@ describe('The keys of a running cluster', function () {
 					{ kind: 'key', name: '/app/config' },
 					{ kind: 'folder', name: '/app/deep/', keys: 2 },
 				],
+				revisions: new Map([['/app/config', 2]]),
 				next: undefined,
 			});
+			assert.deepEqual(await readSizes(keys, await keys.page('/app/')), new Map([['/app/config', 2]]));
+			assert.deepEqual(await keys.search('/app/de', 1), { names: ['/app/deep/a'], count: 2 });
 			const changes: LiveChange[] = [];
 			const host = { onChange: (each: LiveChange) => changes.push(each), onState: () => undefined, onEnd: assert.fail };
 			await keys.watch('/app/', true, host, new AbortController().signal);

@@ -25,7 +25,11 @@ export async function changeKey(
 			const plan = await planEdit(state, keys, edit(key));
 			// The plan guards against changes from now on; this covers the time in which the user typed.
 			if (seenRevision !== undefined && ((await keys.value(bytesOf(name)))?.revision ?? 0) !== seenRevision) {
-				throw new ExpectedError(t('{0} was changed after you opened it. Nothing was written.', key));
+				throw new ExpectedError(
+					seenRevision === 0
+						? t('{0} already exists. Nothing was written.', key)
+						: t('{0} was changed after you opened it. Nothing was written.', key),
+				);
 			}
 			return plan;
 		},

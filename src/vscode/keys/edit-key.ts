@@ -15,12 +15,7 @@ import { openValue } from './value-editor.ts';
 /** Asks for the new value: one line in an input box, several in an editor. */
 export async function editKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | undefined> {
 	const name = bytesOf(target.name);
-	// The plan would be refused, so the secret is not shown.
-	if (isSecretKey(name)) {
-		throw new ExpectedError(
-			t('{0} can contain a secret, and plans are saved on disk. Use etcdctl put instead.', printable(name)),
-		);
-	}
+	refuseSecretKey(name);
 	const stored = await target.keys.value(name);
 	const [text, revision] = stored ? [storedText(stored.value), stored.revision] : ['', 0];
 	if (text !== undefined && /[\r\n]/.test(text)) {
@@ -31,6 +26,15 @@ export async function editKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | 
 	const value =
 		text === undefined ? await askFile(title) : await window.showInputBox({ title, value: text, ignoreFocusOut: true });
 	return value === undefined ? undefined : changeKey(app, target, key => ({ key, value }), revision);
+}
+
+/** The plan would be refused, so the secret is neither shown nor asked for. */
+export function refuseSecretKey(name: Uint8Array): void {
+	if (isSecretKey(name)) {
+		throw new ExpectedError(
+			t('{0} can contain a secret, and plans are saved on disk. Use etcdctl put instead.', printable(name)),
+		);
+	}
 }
 
 export function deleteKeyOf(app: App, target: KeyTarget): Promise<PlanEnd | undefined> {

@@ -7,6 +7,7 @@ import { bytesOf } from '../../storage/format/live-keys.ts';
 import { printable } from '../../storage/inspect/printable.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
+import { clockTime } from '../ui/time.ts';
 import type { KeyTarget } from './keys-of.ts';
 
 /** The newest changes of a watched key. */
@@ -39,7 +40,10 @@ export async function showKeyOf(app: App, { saved, name }: KeyTarget): Promise<U
 export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyTarget): Promise<Uri> {
 	const id = JSON.stringify({ cluster: saved.key, name, at: Date.now() });
 	const uri = documentUri('watch', t('Changes of {0}', titleOf(name)), id);
-	const head = t('# Changes of {0}, the newest first. Close this tab to stop watching.', printable(bytesOf(name)));
+	const head = t(
+		'# Changes of {0} with their time of arrival, the newest first. Close this tab to stop watching.',
+		printable(bytesOf(name)),
+	);
 	const lines: string[] = [];
 	const add = (...more: readonly string[]) => {
 		lines.unshift(...more);
@@ -55,10 +59,15 @@ export async function watchKeyOf(app: App, { saved, keys, name, isPrefix }: KeyT
 			watched.delete(id);
 		}
 	});
+	// etcd stores no times.
+	const now = () => clockTime(Date.now());
 	const host: WatchHost = {
-		onChange: change => add(...changeInWords(change)),
-		onState: problem => add(`# ${problem ?? t('Connected again. The watch continues where it stopped.')}`),
-		onEnd: reason => add(`# ${t('The watch has ended: {0}', reason)}`),
+		onChange(change) {
+			const [what, ...fields] = changeInWords(change);
+			add(`${now()}  ${what}`, ...fields);
+		},
+		onState: problem => add(`# ${now()}  ${problem ?? t('Connected again. The watch continues where it stopped.')}`),
+		onEnd: reason => add(`# ${now()}  ${t('The watch has ended: {0}', reason)}`),
 	};
 	add();
 	try {

@@ -1,3 +1,5 @@
+import { formatBytes } from '../../base/bytes.ts';
+import { readSizes } from '../../keys/key-sizes.ts';
 import { leasesInWords } from '../../keys/live-keys-in-words.ts';
 import type { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
@@ -12,7 +14,7 @@ class KeyNode extends OutlineNode {
 	readonly name: string;
 	readonly isPrefix: boolean;
 
-	constructor(cluster: string, keys: LiveKeys, row: KeyTreeRow, above: string) {
+	constructor(cluster: string, keys: LiveKeys, row: KeyTreeRow, above: string, bytes: number | undefined) {
 		const isFolder = row.kind === 'folder';
 		const common = {
 			id: `${cluster}/keys/${row.name}`,
@@ -24,7 +26,13 @@ class KeyNode extends OutlineNode {
 			cluster,
 			isFolder
 				? { ...common, description: t('{0} keys', row.keys), icon: 'folder', contextValue: 'keyFolder' }
-				: { ...common, icon: 'key', contextValue: 'key', command },
+				: {
+						...common,
+						description: bytes === undefined ? '' : formatBytes(bytes),
+						icon: 'key',
+						contextValue: 'key',
+						command,
+					},
 			isFolder ? () => rowsBelow(cluster, keys, row.name, row.name) : undefined,
 		);
 		this.name = row.name;
@@ -47,8 +55,9 @@ export function keysNode(cluster: string, keys: LiveKeys): TreeNode {
 }
 
 async function rowsBelow(cluster: string, keys: LiveKeys, prefix: string, from: string): Promise<TreeNode[]> {
-	const { rows, next } = await keys.page(prefix, from);
-	const nodes = rows.map(row => new KeyNode(cluster, keys, row, prefix));
+	const { rows, revisions, next } = await keys.page(prefix, from);
+	const sizes = await readSizes(keys, { revisions });
+	const nodes = rows.map(row => new KeyNode(cluster, keys, row, prefix, sizes.get(row.name)));
 	if (next === undefined) {
 		return nodes;
 	}

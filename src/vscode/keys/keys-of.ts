@@ -1,9 +1,12 @@
 import { window } from 'vscode';
 import { LiveKeys } from '../../keys/live-keys.ts';
 import { t } from '../../base/localize.ts';
+import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';
+import { decodeText } from '../../storage/format/value-kind.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../connection/ask-secrets.ts';
-import { chooseConnection } from '../ui/choose.ts';
+import { chooseConnection, clusterKeyOf } from '../ui/choose.ts';
+import { ErrorWithAction } from '../ui/error-with-action.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { readRunSettings } from '../settings.ts';
 
@@ -16,7 +19,7 @@ export interface KeyTarget {
 }
 
 /** The open keys of a connection; connects if there are none. `undefined` if the user cancels. */
-export async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys | undefined> {
+async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys | undefined> {
 	const opened = app.openKeys.of(saved);
 	const secrets = opened ? {} : await secretsFor(app, saved);
 	if (opened || !secrets) {
@@ -33,12 +36,36 @@ export async function keysOf(app: App, saved: SavedConnection): Promise<LiveKeys
 	return keys;
 }
 
-/** The key of a tree node; otherwise asks for the connection and the key. */
-export async function keyTargetOf(app: App, node: unknown): Promise<KeyTarget | undefined> {
+/** The keys of the connection of a tree node or of the user's choice, and the folder of the node as text. */
+export async function openKeysAt(
+	app: App,
+	node: unknown,
+): Promise<(Pick<KeyTarget, 'saved' | 'keys'> & { readonly prefix: string }) | undefined> {
+	const key = clusterKeyOf(node);
+	if (key !== undefined && !(await app.connections.find(key)) && (await app.kubernetes.find(key))) {
+		const action = { title: t('Add Connection…'), command: 'quorum.addConnection', args: [] };
+		throw new ErrorWithAction(t('Keys need a direct connection to etcd.'), action);
+	}
 	const saved = await chooseConnection(app, node);
 	const keys = saved && (await keysOf(app, saved));
-	const { name, isPrefix = false } = Object(node) as { readonly name?: unknown; readonly isPrefix?: boolean };
+	const { name, isPrefix } = Object(node) as Partial<KeyTarget>;
+	const prefix = (isPrefix && name !== undefined && decodeText(bytesOf(name))) || '';
+	return saved && keys && { saved, keys, prefix };
+}
+
+/** The key of a tree node; otherwise asks for the connection and the key. */
+export async function keyTargetOf(app: App, node: unknown): Promise<KeyTarget | undefined> {
+	const place = await openKeysAt(app, node);
+	const { name: given, isPrefix = false } = Object(node) as { readonly name?: unknown; readonly isPrefix?: boolean };
 	const prompt = t('Key, or a prefix that ends with /');
-	const typed = typeof name === 'string' ? name : keys && (await window.showInputBox({ prompt, ignoreFocusOut: true }));
-	return saved && keys && typed ? { saved, keys, name: typed, isPrefix: isPrefix || typed.endsWith('/') } : undefined;
+	const name =
+		typeof given === 'string'
+			? given
+			: place && encodeName((await window.showInputBox({ prompt, ignoreFocusOut: true })) ?? '');
+	return place && name ? { ...place, name, isPrefix: isPrefix || name.endsWith('/') } : undefined;
+}
+
+/** A typed key in the form of `mapKeyOf`. */
+export function encodeName(typed: string): string {
+	return mapKeyOf(new TextEncoder().encode(typed));
 }
