@@ -1,6 +1,7 @@
 import type { Facts } from '../../model/facts.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { knownMembers } from '../../model/members.ts';
+import { answersOf } from '../../model/reply.ts';
 import { addressesIn, isAmong, isLoopback, type Address } from './address.ts';
 
 /** What distinguishes a cluster from others. Unknown parts are empty. */
@@ -59,6 +60,21 @@ export function identityOf(facts: Partial<Facts>): ClusterIdentity {
 		controlPlaneEndpoint: addressesIn(fields['controlPlaneEndpoint']),
 		clusterName: fields['clusterName'],
 	};
+}
+
+/** Whether two sets of facts can be of one cluster, such as those of its connection and of its context. */
+export function mayBeSameCluster(one: Partial<Facts>, other: Partial<Facts>): boolean {
+	const findId = ({ statuses = [] }: Partial<Facts>) => answersOf(statuses)[0]?.answer.clusterId;
+	if (findId(one) !== undefined && findId(other) !== undefined) {
+		return findId(one) === findId(other);
+	}
+	const [first, second] = [identityOf(one), identityOf(other)];
+	const listAddresses = ({ members, endpoints, server }: ClusterIdentity) => [
+		...members.flatMap(({ addresses }) => addresses),
+		...endpoints,
+		...server,
+	];
+	return listAddresses(first).some(address => isAmong(address, listAddresses(second)));
 }
 
 function flagOf(pod: KubeObject, flag: string): string | undefined {

@@ -6,6 +6,7 @@ import { clusterKeyOf } from '../ui/choose.ts';
 import { saveFileAnswers, type FileAnswers } from './file-answers.ts';
 import { replaceRuns } from './follow-files.ts';
 import { knownFactsOf, openManifests } from './manifests.ts';
+import { applyOtherOwners } from './other-owners.ts';
 import type { PlacedRun } from './own-files.ts';
 
 /** Remembers whether a file belongs to a cluster, and moves the findings. Without a file, shows all files to choose from. */
@@ -29,10 +30,12 @@ async function askForFiles(app: App, key: string): Promise<FileAnswers | undefin
 	const withFindings = new Set(run?.candidates?.map(({ path }) => path));
 	const uris = new Map(manifests.files.map(({ path, uri }) => [path, uri]));
 	const order = ['unknown', 'yes', 'no'];
-	const items = manifests
+	const files = manifests
 		.sort(await knownFactsOf(app, key))
 		.files.filter(({ path, hasSettings }) => hasSettings || withFindings.has(path))
-		.sort((a, b) => order.indexOf(a.answer) - order.indexOf(b.answer))
+		.map(file => ({ ...file, uri: uris.get(file.path) ?? '' }));
+	const items = (await applyOtherOwners(app, key, files))
+		.toSorted((a, b) => order.indexOf(a.answer) - order.indexOf(b.answer))
 		.map(({ path, answer, reason }) => ({ label: path, description: reason, picked: answer === 'yes', answer }));
 	if (items.length === 0) {
 		throw new ExpectedError(t('No file in the workspace configures etcd or a control plane.'));

@@ -11,7 +11,8 @@ const settleMs = 150;
 /** Keeps the findings of all clusters on their lines while files change, and asks on the page about files without evidence. */
 export function followFiles(app: App): Disposable {
 	const edited = new Set<string>();
-	const asked = new Map<string, PlacedRun['candidates']>();
+	const asked = new Map<string, string>();
+	let asking = Promise.resolve();
 	let timer: NodeJS.Timeout | undefined;
 	let placing = Promise.resolve();
 	let watcher: Disposable | undefined;
@@ -30,30 +31,32 @@ export function followFiles(app: App): Disposable {
 			timer = setTimeout(() => (placing = placing.then(placeEdited).catch(error => app.log.bug(error))), settleMs);
 		}
 	};
-	const onCluster = async (key: string) => {
-		const run: PlacedRun | undefined = app.clusters.stateOf(key).run;
+	const onCluster = (key: string) => {
+		const { id, run }: { id: string; run: PlacedRun | undefined } = app.clusters.stateOf(key);
 		if (run && run.files.size > 0) {
 			watcher ??= watchFiles(onFile);
 		}
-		if (asked.get(key) !== run?.candidates) {
-			asked.set(key, run?.candidates);
-			const [{ setPagePart }, { filesPart }] = await Promise.all([
-				import('../page/cluster-page.ts'),
-				import('../page/files-part.ts'),
-			]);
-			const now = app.clusters.stateOf(key).run;
-			setPagePart(key, 'files', now && filesPart(now));
+		// The questions take a search of the workspace, so a poll that changes no answer does not draw them again.
+		const answers = JSON.stringify([id, run?.candidates, run?.isOfOtherFiles]);
+		if (asked.get(key) !== answers) {
+			asked.set(key, answers);
+			asking = asking
+				.then(async () => (await import('./file-questions.ts')).drawFileQuestions(app, key))
+				.catch(error => app.log.bug(error));
 		}
 	};
 	const move = (from: string, to?: string) =>
 		void moveFileAnswers(app.workspaceState, from, to).catch(error => app.log.bug(error));
 	return Disposable.from(
 		app.clusters.onDidRename(({ from, to }) => move(from.key, to.key)),
-		app.clusters.onDidForget(key => move(key)),
+		app.clusters.onDidForget(key => {
+			asked.delete(key);
+			move(key);
+		}),
 		workspace.onDidChangeTextDocument(({ document }) => onFile(document.uri)),
 		// Unsaved changes end with their editor.
 		workspace.onDidCloseTextDocument(({ uri }) => onFile(uri)),
-		app.clusters.onDidChange(key => key !== undefined && void onCluster(key).catch(error => app.log.bug(error))),
+		app.clusters.onDidChange(key => key !== undefined && onCluster(key)),
 		{ dispose: () => clearTimeout(timer) },
 		{ dispose: () => watcher?.dispose() },
 	);

@@ -1,7 +1,10 @@
+import { t } from '../../base/localize.ts';
+import { mayBeSameCluster } from '../../config/belonging/cluster-identity.ts';
 import { sortFiles, type SortedFile, type Said } from '../../config/belonging/sort-files.ts';
 import { placeFindings } from '../../config/lint/place.ts';
 import { specsOf, type ManifestSet } from '../../config/parse/index.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
+import type { Facts } from '../../model/facts.ts';
 import type { SessionRun } from '../session.ts';
 import { withHostLocations } from '../../host/host-files.ts';
 
@@ -48,6 +51,26 @@ export function placedIn(run: SessionRun, set: ManifestSet, files: readonly Know
 		isOfOtherFiles:
 			facts.manifests !== undefined && specsOf(set).some(({ document }) => own.has(document) !== used.has(document)),
 	};
+}
+
+/** Another cluster of this window, and the files that belong to it. */
+export interface FileOwner {
+	readonly name: string;
+	readonly facts: Partial<Facts>;
+	readonly uris: readonly string[];
+}
+
+/** A file has one owner: without evidence for the cluster of `facts`, a file of another cluster is not its own. */
+export function withOtherOwners<File extends Omit<Candidate, 'isOwn'>>(
+	files: readonly File[],
+	facts: Partial<Facts>,
+	owners: readonly FileOwner[],
+): File[] {
+	const others = owners.filter(owner => !mayBeSameCluster(facts, owner.facts));
+	return files.map(file => {
+		const owner = file.answer === 'unknown' ? others.find(({ uris }) => uris.includes(file.uri)) : undefined;
+		return owner ? { ...file, answer: 'no', reason: t('It belongs to {0}.', owner.name) } : file;
+	});
 }
 
 /** The documents of the cluster in the current text of `run.files`. A file stays with its cluster while it is edited. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { parseFiles } from '../../../src/config/parse/index.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { filesPart } from '../../../src/vscode/page/files-part.ts';
-import { placedAgain, placedIn, type PlacedRun } from '../../../src/vscode/files/own-files.ts';
+import { placedAgain, placedIn, withOtherOwners, type PlacedRun } from '../../../src/vscode/files/own-files.ts';
 import { each, memberOf, statusOf } from '../../support/facts.ts';
 import { etcdPod } from '../config/parse/sample.ts';
 import { runOf } from './run-of.ts';
@@ -32,6 +32,20 @@ describe('The findings of a run in a workspace', () => {
 		for (const answered of [chosen, place(kubeadm, false)]) {
 			assert.doesNotMatch(filesPart(answered)?.html ?? '', /belong to this cluster/);
 		}
+	});
+
+	it('are not asked about for a file of another cluster, unless that is the same cluster by another way', () => {
+		const asked = place(kubeadm);
+		const askWith = (facts, uris = ['file:///a.yaml']) => {
+			const candidates = withOtherOwners(asked.candidates, run.collected.facts, [{ name: 'staging', facts, uris }]);
+			return [candidates[0].reason, /belong to this cluster/.test(filesPart({ ...asked, candidates }).html)];
+		};
+		const given = url => ({ endpoints: [{ url, source: 'given' }] });
+		assert.deepEqual(askWith(given('https://10.9.9.9:2379')), ['It belongs to staging.', false]);
+		assert.equal(askWith({ ...run.collected.facts, statuses: each(at => statusOf(at, { clusterId: 'f' })) })[1], false);
+		assert.equal(askWith(given('https://10.9.9.9:2379'), ['file:///b.yaml'])[1], true);
+		assert.equal(askWith(given(clientUrls[0]))[1], true);
+		assert.equal(askWith(run.collected.facts)[1], true);
 	});
 
 	it('stay on a file while its address is edited', () => {
