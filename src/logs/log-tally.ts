@@ -4,6 +4,7 @@ import { withoutPrefix } from './line-prefix.ts';
 import type { LogLine } from './log-line.ts';
 import { ProgramRuns, stateOfUnit, type RunState } from './program-runs.ts';
 import { programInName, programInPath, programOfLines } from './programs.ts';
+import { notePrefix } from './quorum-note.ts';
 import { LineReader, type ReadLine, type Recognize } from './tally/line-reader.ts';
 import { detached, greater, lesser } from './tally/line-values.ts';
 import { LogGroups } from './tally/log-groups.ts';
@@ -75,7 +76,7 @@ export class LogTally {
 	}
 
 	#read(text: string, isLast: boolean, constant: string | undefined): void {
-		if (text === '') {
+		if (text === '' || text.startsWith(notePrefix)) {
 			return;
 		}
 		const read = this.#reader.read(text, this.#lines, this.#program !== undefined);

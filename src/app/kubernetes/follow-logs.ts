@@ -1,4 +1,3 @@
-import { createInterface } from 'node:readline';
 import { BackOff } from '../../base/back-off.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { ExpectedError } from '../../base/errors.ts';
@@ -6,6 +5,7 @@ import { lineCleaner } from '../../base/secrets.ts';
 import { t } from '../../base/localize.ts';
 import { sleep } from '../../base/node/wait.ts';
 import { apiCalls } from '../../kubernetes/client/calls.ts';
+import { LogStream, quietMs } from '../../kubernetes/client/log-stream.ts';
 import { itemsOf, textOf, type Json } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { openCluster, signInMs, type ClusterChoice, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
@@ -27,8 +27,6 @@ export interface LogHost extends KubernetesHost {
 
 /** Lines are held back this long, so that those of another node can be put before them. */
 const orderMs = 500;
-/** A container that has written nothing for this long is asked again. */
-const quietMs = 60_000;
 
 /** Follows the logs of the control-plane pods until the signal of the host aborts, also after a container has restarted. */
 export async function followLogs(
@@ -90,39 +88,24 @@ async function followPod(
 ): Promise<void> {
 	const backOff = new BackOff();
 	const clean = lineCleaner();
-	let last = '';
+	const stream = new LogStream({ namespace, pod: name, container }, tail);
+	const onLine = (text: string, time: string): void =>
+		time === ''
+			? host.onProblem(name, wholeMessage(clean(text)))
+			: add({ time, pod: name, text: wholeMessage(clean(text), 10_000) });
 	while (!host.signal.aborted) {
 		const since = performance.now();
 		try {
-			const from = last === '' ? { tailLines: String(tail) } : { sinceTime: last };
-			const call = apiCalls.followLog(namespace, name, container, from);
-			const response = await client.stream(call, host.signal);
-			if (response.statusCode !== 200) {
-				response.resume();
-				throw new ExpectedError(t('The API server responded with HTTP {0}.', response.statusCode ?? 0));
-			}
-			for await (const line of createInterface({ input: response, crlfDelay: Infinity })) {
-				const [time = '', text = ''] = line.split(/ (.*)/s);
-				// `sinceTime` is precise to the second, so some lines come again.
-				if (time > last) {
-					last = time;
-					add({ time, pod: name, text: wholeMessage(clean(text), 10_000) });
-				}
-			}
+			await stream.read(client, 'follow', { onLine }, host.signal);
 		} catch (error) {
 			if (!host.signal.aborted && error instanceof ExpectedError) {
 				host.onProblem(name, error.message);
-			} else if (!host.signal.aborted && !isCut(error)) {
+			} else if (!host.signal.aborted) {
 				throw error;
 			}
 		}
 		await sleep(backOff.pauseAfter(performance.now() - since), host.signal);
 	}
-}
-
-/** The server or the network ended the stream. */
-function isCut(error: unknown): boolean {
-	return error instanceof Error && 'code' in error && ['ECONNRESET', 'EPIPE', 'ABORT_ERR'].includes(String(error.code));
 }
 
 class Merger {

@@ -5,6 +5,9 @@ import type { SessionRun } from '../session.ts';
 export function registerDocuments(app: App): void {
 	const { documents, session, version } = app;
 	documents.register('object', async key => (await import('../kubernetes/object-document.ts')).renderObject(app, key));
+	for (const kind of ['log', 'events']) {
+		documents.register(kind, async (_, uri) => (await import('../objects/open-documents.ts')).renderContent(uri));
+	}
 	documents.register('deleted', async key => (await import('../backups/backup-node.ts')).renderDeleted(app, key));
 	documents.register('history', async key => (await import('../backups/object-history.ts')).renderHistory(app, key));
 	documents.register('host', async key => (await import('../nodes/host-document.ts')).renderHostFile(app, key));

@@ -5,7 +5,7 @@ import type { Session } from '../session.ts';
 const scheme = 'quorum';
 
 /** Renders a document when it is opened and after each change of the session. */
-export type Render = (key: string) => Promise<string | undefined>;
+export type Render = (key: string, uri: Uri) => Promise<string | undefined>;
 
 /** Read-only documents with the scheme `quorum`. The query contains the cluster, the first path segment the kind. */
 export class VirtualDocuments implements TextDocumentContentProvider {
@@ -33,7 +33,7 @@ export class VirtualDocuments implements TextDocumentContentProvider {
 
 	async provideTextDocumentContent(uri: Uri): Promise<string> {
 		const [, kind = ''] = uri.path.split('/');
-		const text = await this.#renders.get(kind)?.(uri.query);
+		const text = await this.#renders.get(kind)?.(uri.query, uri);
 		return text ?? t('This document is no longer available. It belongs to a report from an earlier session.');
 	}
 

@@ -16,8 +16,8 @@ const maxLines = 20_000;
 /** Whether a document may be a supported file. Its content decides; its language can be wrong. */
 export function isOurs(document: TextDocument): boolean {
 	const { languageId, lineCount, uri } = document;
-	// A diagnosis has checked the file of a host, with the other files of that host. A preview is no configuration.
-	if (uri.scheme === 'quorum' && /^\/(?:host|control-plane)\//.test(uri.path)) {
+	// A diagnosis has checked the file of a host, with the other files of that host. A preview or a log is no configuration.
+	if (uri.scheme === 'quorum' && /^\/(?:host|control-plane|log|events)\//.test(uri.path)) {
 		return false;
 	}
 	if (languageId !== 'yaml' && (lineCount > maxLines || uri.scheme === 'output')) {

@@ -27,6 +27,13 @@ export function logCommands(): HostCommand[] {
 	];
 }
 
+export function kubeletLogCommand(): HostCommand {
+	return {
+		label: t('Copy Command for systemd'),
+		command: shellCommand(['journalctl', '--unit=kubelet', '--lines=1000', '--no-pager']),
+	};
+}
+
 /** Commands that print the configuration of etcd on its host. */
 export function manifestCommands(): HostCommand[] {
 	return [

@@ -33,7 +33,7 @@ export async function memberLenses(app: App, query: string): Promise<CodeLens[]>
 	const kind = (await findMember(app, target))?.cluster.access.kind;
 	const commands = [
 		{ command: 'quorum.openMemberManifest', title: t('Open Manifest') },
-		{ command: 'quorum.showMemberLogs', title: t('Show Logs') },
+		{ command: 'quorum.showLogs', title: t('Show Logs') },
 		{ command: 'quorum.copyEndpoint', title: t('Copy Endpoint') },
 		...(kind === 'report' ? [] : [{ command: 'quorum.operateMember', title: t('Run Maintenance…') }]),
 	];

@@ -3,11 +3,10 @@ import type { App } from '../app.ts';
 
 const details = { scheme: 'quorum', pattern: '/member/*' };
 
-/** The details of members, which follow the live state, and their logs. */
+/** The details of members, which follow the live state. */
 export function registerMemberDocuments(app: App): Disposable {
 	const { documents, clusters } = app;
 	documents.register('member', async query => (await import('./member-document.ts')).renderMember(app, query));
-	documents.register('log', async query => (await import('./member-logs.ts')).renderLog(query));
 	return Disposable.from(
 		languages.registerCodeLensProvider(details, {
 			provideCodeLenses: async ({ uri }) => (await import('./member-document.ts')).memberLenses(app, uri.query),
