@@ -20,6 +20,8 @@ export const pageCommands = {
 	copy: 'quorum.copyFinding',
 	show: 'quorum.showFinding',
 	check: 'quorum.showCheck',
+	logs: 'quorum.showLogs',
+	previousLogs: 'quorum.showPreviousLogs',
 } as const;
 
 export function commandLink(command: string, ...args: readonly unknown[]): string {
