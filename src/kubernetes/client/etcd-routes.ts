@@ -243,9 +243,9 @@ export function ofPod<T>(reply: Reply<T>, pod: EtcdPod | undefined): Reply<T> {
 	return pod ? { ...reply, endpoint: pod.clientUrl, memberName: pod.memberName } : reply;
 }
 
-function execStep(settings: Budgeted, pods: readonly EtcdPod[], signal: AbortSignal): Promise<Step> {
+function execStep(settings: RouteSettings, pods: readonly EtcdPod[], signal: AbortSignal): Promise<Step> {
 	return step('exec', settings, pods, signal, () =>
-		etcdctlProbes({ client: settings.client, pods, budget: settings.budget }),
+		etcdctlProbes({ client: settings.client, pods, timeoutMs: settings.budgetMs, signal: settings.runSignal }),
 	);
 }
 

@@ -6,22 +6,26 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import { isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { once } from '../../base/memoize.ts';
-import type { Budget } from '../../etcd/client/member-client.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 import { readEtcdctl } from '../../etcd/import/etcdctl.ts';
 import type { Found } from '../../etcd/import/found.ts';
 import { Json } from '../../etcd/import/json.ts';
 import type { ApiClient } from './api-client.ts';
 import { apiCalls, type EtcdctlCommand, type EtcdctlFlags } from './calls.ts';
-import { runInPod } from './exec.ts';
+import { runInPod, type CommandOutput } from './exec.ts';
 
 export interface InPods {
 	readonly client: ApiClient;
 	readonly pods: readonly EtcdPod[];
-	readonly budget: Budget;
+	/** Time limit of each command. */
+	readonly timeoutMs: number;
+	readonly signal: AbortSignal;
 	/** For a command that reads the data at one revision. */
 	readonly revision?: number;
 }
+
+/** Time for etcdctl to start and to report its own timeout, which is the only sign of a member that is down. */
+export const etcdctlSlackMs = 4000;
 
 type FromEtcdctl = 'statuses' | 'statusesLater' | 'memberLists' | 'alarms' | 'hashes' | 'linearizableReads';
 
@@ -41,11 +45,14 @@ export function etcdctlProbes(where: InPods): Pick<LiveProbes, FromEtcdctl> {
 /** Without a revision, each member would hash up to its latest write, and the hashes of a cluster in use could not be compared. */
 async function hashAtOneRevision(where: InPods, statuses: Facts['statuses']): Promise<Facts['hashes']> {
 	const revisions = answersOf(statuses).flatMap(({ answer }) => (answer.isLearner ? [] : [answer.revision]));
+	const silent = statuses.flatMap(reply => (isAnswered(reply) ? [] : [reply]));
 	if (revisions.length === 0) {
-		return statuses.flatMap(reply => (isAnswered(reply) ? [] : [reply]));
+		return silent;
 	}
 	const revision = Math.min(...revisions);
-	const replies = await ask({ ...where, revision }, 'hash', 'hashes');
+	// A member without a status would use the whole time limit again.
+	const pods = where.pods.filter(({ memberName }) => !silent.some(reply => reply.memberName === memberName));
+	const replies = [...(await ask({ ...where, pods, revision }, 'hash', 'hashes')), ...silent];
 	// Older versions of etcd do not repeat the revision in their response.
 	return replies.map(reply =>
 		isAnswered(reply) ? { ...reply, answer: { ...reply.answer, hashRevision: revision } } : reply,
@@ -91,23 +98,27 @@ function firstReply(found: Found, fact: FromEtcdctl): Reply<unknown> {
 }
 
 /** etcdctl fails for an unhealthy member, but its output still contains the status. */
-async function runEtcdctl({ client, budget, revision }: InPods, pod: EtcdPod, command: EtcdctlCommand): Promise<Found> {
+async function runEtcdctl(where: InPods, pod: EtcdPod, command: EtcdctlCommand): Promise<Found> {
+	const { client, timeoutMs, signal, revision } = where;
+	const timeoutSeconds = Math.max(1, Math.ceil(timeoutMs / 1000) - 1);
 	const call = apiCalls.etcdctl(
 		{ namespace: pod.namespace, pod: pod.name, container: pod.container },
-		{ ...etcdctlFlagsOf(pod), timeoutSeconds: Math.max(1, Math.ceil(budget.timeoutMs / 1000) - 1) },
+		{ ...etcdctlFlagsOf(pod), timeoutSeconds },
 		command,
 		revision,
 	);
-	const { stdout, stderr, exitCode } = await runInPod(client, call, `${pod.namespace}/${pod.name}`, budget.signal);
-	const found = stdout.trim() === '' ? undefined : readEtcdctl(Json.parse(stdout), pod.clientUrl);
+	const limits = { openMs: timeoutMs, runMs: timeoutSeconds * 1000 + etcdctlSlackMs, signal };
+	const output = await runInPod(client, call, `${pod.namespace}/${pod.name}`, limits);
+	const found = output.stdout.trim() === '' ? undefined : readEtcdctl(Json.parse(output.stdout), pod.clientUrl);
 	if (found === undefined) {
-		throw errorOf(command, stderr, wholeMessage(lastLine(stderr) || t('etcdctl exited with code {0}.', exitCode)));
+		throw etcdctlError(output, command === 'status');
 	}
 	return found;
 }
 
 /** Only an error of the member or the lack of a response says something about the member. */
-function errorOf(command: EtcdctlCommand, stderr: string, message: string): ProbeError {
+export function etcdctlError({ stderr, exitCode }: CommandOutput, isStatus = false): ProbeError {
+	const message = wholeMessage(lastLine(stderr) || t('etcdctl exited with code {0}.', exitCode));
 	const denial = /user name is empty|invalid auth token|permission denied/.exec(stderr)?.[0];
 	if (denial !== undefined && stderr.includes('etcdserver: ')) {
 		return new ProbeError(denial === 'permission denied' ? 'permission' : 'authentication', `etcdserver: ${denial}`);
@@ -119,7 +130,7 @@ function errorOf(command: EtcdctlCommand, stderr: string, message: string): Prob
 	}
 	if (stderr.includes('context deadline exceeded')) {
 		// A member that runs returns its status even without quorum.
-		return new ProbeError(command === 'status' ? 'deadline' : 'etcd', message);
+		return new ProbeError(isStatus ? 'deadline' : 'etcd', message);
 	}
 	return /etcdserver: |rpc error: /.test(stderr) ? new ProbeError('etcd', message) : toolFailure(message);
 }

@@ -17,25 +17,60 @@ export interface CommandOutput {
 	readonly exitCode: number;
 }
 
+export interface CommandLimits {
+	/** For the way through the API server and the kubelet. */
+	readonly openMs: number;
+	/** Starts when the stream is open, so that a slow way to the pod does not cut off the answer. */
+	readonly runMs: number;
+	readonly signal: AbortSignal;
+}
+
+/** Load balancers close a stream that is idle, often after 20 s. kubectl has the same interval. */
+const pingMs = 5000;
+
 /** Runs a command in a pod without a shell and returns its output. Throws `ProbeError` if it did not complete. */
 export async function runInPod(
 	client: ApiClient,
 	call: ApiCall,
 	pod: string,
+	{ openMs, runMs, signal }: CommandLimits,
+): Promise<CommandOutput> {
+	const late = new AbortController();
+	let limit = setTimeout(() => late.abort(), openMs);
+	let pings: NodeJS.Timeout | undefined;
+	const onOpen = (socket: WebSocketClient) => {
+		if (!late.signal.aborted) {
+			clearTimeout(limit);
+			limit = setTimeout(() => late.abort(), runMs);
+			pings = setInterval(() => socket.ping(), pingMs);
+		}
+	};
+	try {
+		return await readOutput(client, call, pod, AbortSignal.any([signal, late.signal]), onOpen);
+	} finally {
+		clearTimeout(limit);
+		clearInterval(pings);
+		late.abort();
+	}
+}
+
+function readOutput(
+	client: ApiClient,
+	call: ApiCall,
+	pod: string,
 	signal: AbortSignal,
+	onOpen: (socket: WebSocketClient) => void,
 ): Promise<CommandOutput> {
 	const texts: Record<number, string> = {};
 	let length = 0;
 	return new Promise((resolve, reject) => {
 		const fail = (error: unknown) => reject(forwardSilence(error, pod, 'exec'));
-		let socket: WebSocketClient | undefined;
 		const message = (bytes: Buffer) => {
 			const channel = bytes[0] ?? -1;
 			texts[channel] = (texts[channel] ?? '') + bytes.toString('utf8', 1);
 			length += bytes.length;
 			if (length > largestOutput) {
 				fail(new ProbeError('protocol', t('The output of the command in pod {0} is too large.', pod)));
-				socket?.close();
 			}
 		};
 		const end = (problem?: string) => {
@@ -59,7 +94,7 @@ export async function runInPod(
 		signal.addEventListener('abort', () => fail(new ProbeError('deadline', t('The request timed out.'))), {
 			once: true,
 		});
-		WebSocketClient.open(client, call, { message, end }, signal).then(opened => (socket = opened), fail);
+		WebSocketClient.open(client, call, { message, end }, signal).then(onOpen, fail);
 	});
 }
 

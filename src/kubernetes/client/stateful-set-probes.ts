@@ -68,7 +68,7 @@ export async function probeStatefulSet(all: readonly SetPod[], settings: SetSett
 			credentials.cert === undefined && (credentials.user ?? credentials.token) === undefined ? direct : signedIn;
 		steps.push({ route: 'direct', outcome: 'used', reason: '' });
 	} else if (!exec) {
-		probes = etcdctlProbes({ client, pods, budget });
+		probes = etcdctlProbes({ client, pods, timeoutMs: budget.timeoutMs, signal: runSignal });
 		steps.push({ route: 'exec', outcome: 'used', reason: '' });
 	}
 	// With a port for metrics, newer versions of etcd may not serve them on the client port.

@@ -71,6 +71,10 @@ export class WebSocketClient {
 		return !this.#socket.writableNeedDrain;
 	}
 
+	ping(): void {
+		this.#sender.ping(Buffer.alloc(0), true);
+	}
+
 	onDrain(listener: () => void): void {
 		this.#socket.on('drain', listener);
 	}

@@ -12,6 +12,7 @@ declare module 'ws' {
 			message: Buffer,
 			options: { readonly binary: true; readonly fin: true; readonly mask: true; readonly compress: false },
 		): void;
+		ping(data: Buffer, mask: true): void;
 		pong(data: Buffer, mask: true): void;
 		close(code: number, reason: string, mask: true): void;
 	}
