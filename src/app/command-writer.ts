@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
-import { etcdPodsIn, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
+import { etcdPodsIn, findDataDir, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { Call, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
@@ -95,9 +95,10 @@ function connectionWriter(facts: Partial<Facts>, access: CommandAccess): Command
 					? t('Export ETCDCTL_AUTH_JWT_TOKEN with your token.')
 					: undefined,
 		quorum({ args, endpoints = [] }) {
-			// A plan reaches etcd pods by a port-forward, with certificates on this machine.
+			// A plan reaches etcd pods by a port-forward, with certificates on this machine, or else by etcdctl in them.
 			const through = firstPod && access.kubernetes;
-			if (endpoints.length === 0 || (firstPod && !(through && access.etcd))) {
+			const usesExec = through !== undefined && !access.etcd && canPlanInPods(args, facts);
+			if (endpoints.length === 0 || (firstPod && !(through && access.etcd) && !usesExec)) {
 				return undefined;
 			}
 			const flags = {
@@ -105,10 +106,11 @@ function connectionWriter(facts: Partial<Facts>, access: CommandAccess): Command
 				connection: access.connection,
 				kubeconfig: through?.file,
 				context: through?.context,
+				route: usesExec ? 'exec' : undefined,
 				...tls,
 				'server-name': serverName,
 				'passphrase-file': access.passphraseFile,
-				user: isInVariable(user, access) ? undefined : user,
+				user: usesExec || isInVariable(user, access) ? undefined : user,
 				'password-file': user === ownUser ? access.passwordFile : undefined,
 				// The same address can lead to another cluster, for example where a recording is replayed.
 				cluster: clusterIdOf({ statuses: facts.statuses ?? [] }) || undefined,
@@ -133,6 +135,16 @@ function connectionWriter(facts: Partial<Facts>, access: CommandAccess): Command
 			return { command: commandOf(etcdctlWords(call, flags, access.variables ?? [], '')) };
 		},
 	};
+}
+
+/** Without a command, the options are for any plan. The operator of OpenShift maintains its etcd itself. */
+function canPlanInPods([command = 'defrag']: Call['args'], facts: Partial<Facts>): boolean {
+	return (
+		['alarm', 'compact', 'defrag', 'move-leader', 'snapshot'].some(each => each === command) &&
+		facts.etcdAccess?.distribution !== 'openshift' &&
+		// The way to the pods is an API server, which needs etcd.
+		answersOf(facts.linearizableReads ?? []).length > 0
+	);
 }
 
 /** Maintenance needs the role root. etcd also demands it for hashes, so a user who got one has it. */
@@ -199,7 +211,7 @@ function inPod(
 	// OpenShift has a container for etcdctl, whose variables contain the endpoints and certificates.
 	const isPrepared = container === 'etcdctl';
 	// A file in the data directory is also on the node.
-	const folder = `${flags['data-dir'] ?? (namespace === 'kube-system' && flags['config-file'] ? rke2Data : '/var/lib/etcd')}/`;
+	const folder = `${findDataDir({ namespace, flags })}/`;
 	const endpoints = call.endpoints?.[0] ?? clientUrl;
 	const inner = commandOf(
 		isPrepared
@@ -214,5 +226,3 @@ function inPod(
 	const exec = ['kubectl', ...choice, `--namespace=${namespace}`, 'exec', name, `--container=${container}`, '--'];
 	return { command: `${commandOf(exec)} ${inner}` };
 }
-
-const rke2Data = '/var/lib/rancher/rke2/server/db/etcd';

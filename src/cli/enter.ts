@@ -1,23 +1,28 @@
 import type { Connection } from '../etcd/connection/connection.ts';
 import type { Secrets } from '../connect/connect.ts';
-import { connectionOf, type ThroughFlags } from './connection-of.ts';
+import { connectionOf } from './connection-of.ts';
 import type { ConnectionFlags, Flags } from './flags.ts';
 
-/** The connection for these options, and its secrets. */
-export async function enterOf(
-	flags: ConnectionFlags & Pick<Flags, 'kubeconfig' | 'context'>,
-): Promise<{ connection: Connection; secrets: Secrets }> {
-	return connectionOf(await withPods(flags));
-}
+type EnterFlags = ConnectionFlags & Pick<Flags, 'kubeconfig' | 'context'> & Partial<Pick<Flags, 'route'>>;
 
-/** Adds the members in etcd pods, if a kubeconfig is given. */
-async function withPods({ kubeconfig, context, ...flags }: Parameters<typeof enterOf>[0]): Promise<ThroughFlags> {
+/** The connection for these options, and its secrets. With a kubeconfig, it leads to the members in the etcd pods. */
+export async function enterOf({
+	kubeconfig,
+	context,
+	route,
+	...flags
+}: EnterFlags): Promise<{ connection: Connection; secrets: Secrets }> {
 	if (kubeconfig === undefined && context === undefined) {
-		return flags;
+		return connectionOf(flags);
 	}
-	const { membersOfPods } = await import('../connect/members-of-pods.ts');
+	const { openEtcdPods, requireCertificate } = await import('../connect/members-of-pods.ts');
 	const through = { ...(kubeconfig !== undefined && { file: kubeconfig }), ...(context !== undefined && { context }) };
-	return { ...flags, endpoints: (await membersOfPods(through)).urls.join(), through };
+	const { cluster, pods } = await openEtcdPods(through);
+	cluster.close();
+	const endpoints = pods.map(({ clientUrl }) => clientUrl).join();
+	const { connection, secrets } = await connectionOf({ ...flags, endpoints, through });
+	const usesExec = route ? route === 'exec' : connection.certFile === undefined && requireCertificate(pods);
+	return { connection: usesExec ? { ...connection, usesExec } : connection, secrets };
 }
 
 /** `enterOf` if the endpoints come from elsewhere: returns only the credentials. */

@@ -22,7 +22,7 @@ export interface Secrets {
 
 export async function accessOf(connection: Connection, secrets: Secrets): Promise<Access> {
 	const { through } = connection;
-	const dial = through && (await (await import('./members-of-pods.ts')).membersOfPods(through)).dial;
+	const dial = through && (await (await import('./members-of-pods.ts')).dialThroughPods(through));
 	const [ca, extraCa, cert, key] = await Promise.all(
 		[connection.caFile, connection.extraCaFile, connection.certFile, connection.keyFile].map(path => readPem(path)),
 	);

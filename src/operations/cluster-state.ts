@@ -22,6 +22,21 @@ export interface ClusterState {
 	readonly alarms: readonly Alarm[];
 	/** The etcdctl flags for this cluster, without endpoints and secrets. */
 	readonly etcdctlFlags: readonly string[];
+	/** Set if the members are reached with etcdctl in their pods. */
+	readonly exec?: { readonly context: string; readonly pods: readonly MemberPod[] };
+}
+
+export interface MemberPod {
+	readonly endpoint: string;
+	readonly node: string;
+	/** The words of kubectl, with the options that select the cluster. */
+	readonly kubectl: readonly string[];
+	/** The words that follow them to start a program in the pod. */
+	readonly exec: readonly string[];
+	/** The words of etcdctl, with the options that connect it to the member of this pod. */
+	readonly etcdctl: readonly string[];
+	/** Undefined unless the data directory is a writable folder of the node. */
+	readonly dataDir?: { readonly path: string; readonly hostPath: string } | undefined;
 }
 
 export interface MemberState extends Member {
@@ -124,7 +139,7 @@ function refuseOnlyLocal(state: ClusterState): void {
 	if (local.length > 0 && liveVoters(state).length > 0) {
 		throw new ExpectedError(
 			t(
-				'Quorum cannot check {0} before this operation: each is reachable only on its own host. Forward the client port of each host to this machine, for example with `ssh -L`, and give all these URLs with --endpoints.',
+				'Quorum cannot check {0} before this operation: each is reachable only on its own host. Forward the client port of each host to this machine, for example with `ssh -L`, and use all these URLs as endpoints.',
 				local.map(nameOrId).join(', '),
 			),
 		);

@@ -7,6 +7,15 @@ const alarm = v.picklist(['NOSPACE', 'CORRUPT']);
 export type MemberRef = Infer<typeof member>;
 const member = v.union([v.object({ id: text }), v.object({ peerUrl: text })]);
 
+const nodeFile = {
+	/** In the container. */
+	path: text,
+	node: text,
+	hostPath: text,
+	/** The program in the pod that can read the file. */
+	reader: v.picklist(['etcdctl', 'etcdutl']),
+};
+
 /** Every call that changes a member or a cluster, or saves its data. The executor has one entry for each. */
 export type EtcdCall = Infer<typeof etcdCallShape>;
 export const etcdCallShape = v.variant('name', [
@@ -15,6 +24,12 @@ export const etcdCallShape = v.variant('name', [
 		/** Destination file on this machine. */
 		path: text,
 	}),
+	v.object({
+		/** Saves a snapshot that stays on the node of the member's pod. */
+		name: v.literal('snapshot-on-node'),
+		...nodeFile,
+	}),
+	v.object({ name: v.literal('verify-on-node'), ...nodeFile }),
 	v.object({
 		/** Resends the writes in a WAL after a given entry. */
 		name: v.literal('reapply'),

@@ -1,16 +1,20 @@
 import { shellCommand } from '../base/shell/shell-command.ts';
 import type { ClusterState } from './cluster-state.ts';
+import { commandInPod, findPod } from './in-pods.ts';
 
 /** For calls that take longer the larger the database is. By default, etcdctl gives up after 5 s. */
 export const longTimeout = '--command-timeout=10m';
 
 /** An equivalent etcdctl command for the user; etcdctl prompts for the password. */
 export function etcdctl(
-	{ etcdctlFlags }: Pick<ClusterState, 'etcdctlFlags'>,
+	state: Pick<ClusterState, 'etcdctlFlags' | 'exec'>,
 	endpoint: string,
 	...args: readonly string[]
 ): string {
-	return shellCommand(['etcdctl', `--endpoints=${endpoint}`, ...etcdctlFlags, ...args]);
+	const pod = findPod(state, endpoint);
+	return pod
+		? commandInPod(pod, [...pod.etcdctl, ...args])
+		: shellCommand(['etcdctl', `--endpoints=${endpoint}`, ...state.etcdctlFlags, ...args]);
 }
 
 /** Arguments that etcdctl must not read as flags, such as the value `-1`. They go last. */
@@ -19,7 +23,11 @@ export function operands(...words: readonly string[]): string[] {
 }
 
 /** A member gets its ID only when it is added, so the command looks it up. */
-export function promoteByUrl(state: Pick<ClusterState, 'etcdctlFlags'>, endpoint: string, peerUrl: string): string {
+export function promoteByUrl(
+	state: Pick<ClusterState, 'etcdctlFlags' | 'exec'>,
+	endpoint: string,
+	peerUrl: string,
+): string {
 	const lookUp = [etcdctl(state, endpoint, 'member', 'list')];
 	if (state.etcdctlFlags.some(flag => flag.startsWith('--user='))) {
 		// etcdctl asks for the password on standard output.

@@ -78,6 +78,8 @@ export const planShape = v.object({
 	restoredId: v.exactOptional(text),
 	hosts: v.exactOptional(v.array(sshHostShape)),
 	access: v.exactOptional(planAccess),
+	/** The kubeconfig context in whose etcd pods the plan runs etcdctl. No other plan starts a program in a pod. */
+	execContext: v.exactOptional(text),
 	/** Milliseconds since 1970. */
 	createdAt: moment,
 	/** Shown before approval: benefits, effect on the quorum, consequences. */

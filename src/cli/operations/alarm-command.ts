@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import { nameOrId } from '../../operations/cluster-state.ts';
 import { knownAlarms } from '../../operations/known-alarms.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
+import { refuseLocalFile } from './next-step.ts';
 import { operate, queryState } from './operate.ts';
 import { printLines } from '../print.ts';
 
@@ -38,13 +39,14 @@ async function resolveNospace({ quota, manifests, output, ...flags }: ResolveFla
 	const { nospacePlan } = await import('../../operations/maintenance/alarms.ts');
 	const { newSnapshotPath, quotaPlacesIn } = await import('../../operations/run/maintenance.ts');
 	const placeOf = await quotaPlacesIn(manifests, AbortSignal.timeout(flags.timeout));
-	return operate(flags, state =>
-		nospacePlan(state, {
+	return operate(flags, state => {
+		refuseLocalFile(state, output);
+		return nospacePlan(state, {
 			snapshotPath: output ?? newSnapshotPath(state),
 			placeOf,
 			...(quota !== undefined && { quotaBytes: quota }),
-		}),
-	);
+		});
+	});
 }
 
 async function printAlarms(flags: OperationFlags): Promise<number> {

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { t } from '../../base/localize.ts';
 import { variableOf } from '../etcdctl-flags.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
@@ -12,6 +12,7 @@ export interface OperationFlags extends ConnectionFlags {
 	readonly byHandDone?: boolean;
 	readonly kubeconfig?: string;
 	readonly context?: string;
+	readonly route?: 'exec' | 'direct';
 }
 
 /** Options of every command that can change a cluster. */
@@ -20,6 +21,14 @@ export function withOperationFlags(command: Command): Command {
 		withConnectionFlags(command)
 			.option('--kubeconfig <file>', t('connect to the etcd pods of this cluster through its API server'))
 			.option('--context <name>', t('kubeconfig context (default: the current context)'))
+			.addOption(
+				new Option(
+					'--route <route>',
+					t(
+						'with a kubeconfig: exec runs etcdctl in the etcd pods, direct uses port-forwards (default: exec if etcd requires a client certificate and none is given)',
+					),
+				).choices(['exec', 'direct']),
+			)
 			.option('--by-hand-done', t('treat the first manual step as completed')),
 	).hook('preAction', () => announceVariables(command.opts<OperationFlags>()));
 }

@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import type { LiveKeys, WatchHost } from '../../keys/live-keys.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { CertificateRequired } from '../../operations/in-pods.ts';
 import type { KeyEdit } from '../../operations/run/edit-keys.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
 import { notify, print, printLines } from '../print.ts';
@@ -94,6 +95,9 @@ async function follow(keys: LiveKeys, key: string, isPrefix: boolean): Promise<v
 
 function edit(flags: OperationFlags, change: KeyEdit): Promise<number> {
 	return operate(flags, async state => {
+		if (state.exec) {
+			throw new CertificateRequired(t('Quorum does not change keys with etcdctl in the pods. No changes were made.'));
+		}
 		const { planEdit } = await import('../../operations/run/edit-keys.ts');
 		return withKeys(flags, keys => planEdit(state, keys, change));
 	});

@@ -1,5 +1,6 @@
 import type { PlanRunner, PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
+import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
@@ -11,6 +12,7 @@ import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints } from '../enter.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
+import { withNextStep } from './next-step.ts';
 import { demandCluster, terminalPlanHost, type TerminalPlanHost } from './terminal-host.ts';
 import { notify, print, printLines } from '../print.ts';
 
@@ -21,8 +23,12 @@ export async function operate(
 	flags: OperationFlags,
 	planOf: (state: ClusterState) => Plan | Promise<Plan>,
 ): Promise<number> {
-	const entered = await enterOf(flags);
-	return runPlan(await planOf(await lookAt(entered, flags)), runnerOf(entered, flags), flags);
+	try {
+		const entered = await enterOf(flags);
+		return await runPlan(await planOf(await lookAt(entered, flags)), runnerOf(entered, flags), flags);
+	} catch (error) {
+		return withNextStep(error);
+	}
 }
 
 /** `operate` for a plan that runs on hosts, where the cluster may not respond. */
@@ -41,8 +47,8 @@ export function operateOnApiServer(flags: OperationFlags, plan: Plan): Promise<n
 }
 
 /** The options that select a context; none is needed for the current one. */
-function contextOf({ kubeconfig, context }: OperationFlags, { cluster: { name } }: Plan): Entered {
-	const through = { ...(kubeconfig !== undefined && { file: kubeconfig }), context: context ?? name };
+function contextOf({ kubeconfig, context }: OperationFlags, { cluster: { name }, execContext = name }: Plan): Entered {
+	const through = { ...(kubeconfig !== undefined && { file: kubeconfig }), context: context ?? execContext };
 	return { connection: { name, endpoints: [], through }, secrets: {} };
 }
 
@@ -70,8 +76,9 @@ export async function resume(flags: OperationFlags & { readonly hosts?: string }
 	const { journalOf } = await import('../../operations/run/plans.ts');
 	const { resumePlan } = await import('../../operations/run/execute-plan.ts');
 	const { plan } = await journalOf(id);
-	if (isForApiServer(plan)) {
-		return withTerminalHost(flags, plan, host => resumePlan(id, runnerOf(contextOf(flags, plan), flags), host));
+	if (isForApiServer(plan) || (plan.execContext !== undefined && flags.connection === undefined)) {
+		const runner = runnerOf(contextOf(flags, plan), flags);
+		return withTerminalHost(flags, plan, host => resumePlan(id, runner, host)).catch(withNextStep);
 	}
 	const named = flags.connection ?? (plan.cluster.name === '' ? undefined : plan.cluster.name);
 	const enter = plan.hosts ? enterWithoutEndpoints : enterOf;
@@ -174,10 +181,18 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 
 /** The current state of the cluster, from read-only calls. */
 export async function queryState(flags: OperationFlags): Promise<ClusterState> {
-	return lookAt(await enterOf(flags), flags);
+	return enterOf(flags)
+		.then(entered => lookAt(entered, flags))
+		.catch(withNextStep);
 }
 
-async function lookAt({ connection, secrets }: Entered, { timeout }: OperationFlags): Promise<ClusterState> {
+async function lookAt({ connection, secrets }: Entered, { timeout, route }: OperationFlags): Promise<ClusterState> {
+	if (route === 'exec' && !connection.usesExec) {
+		throw new ExpectedError(t('--route exec requires --kubeconfig or --context.'));
+	}
+	if (connection.usesExec && route === undefined) {
+		notify(t('No client certificate of etcd is given, so Quorum runs etcdctl in the etcd pods.'));
+	}
 	const { readClusterState } = await import('../../operations/run/cluster-state.ts');
 	const host = terminalHost();
 	try {

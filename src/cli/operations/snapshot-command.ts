@@ -10,6 +10,7 @@ import { utcTime } from '../../base/utc-time.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations/maintenance/backup-documents.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
+import { refuseLocalFile } from './next-step.ts';
 import { operate, operateOnHosts, resumeWith } from './operate.ts';
 import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { notify, print, printLines } from '../print.ts';
@@ -124,16 +125,17 @@ async function save(argument: string | undefined, { output, member, keep, ...fla
 	}
 	const { snapshotPlan } = await import('../../operations/maintenance/snapshot.ts');
 	const { newSnapshotPath, snapshotFolder } = await import('../../operations/run/maintenance.ts');
-	return operate(flags, state =>
-		snapshotPlan(state, {
+	return operate(flags, state => {
+		refuseLocalFile(state, file, keep);
+		return snapshotPlan(state, {
 			// The plan can be resumed in another working directory.
 			path: resolve(file ?? newSnapshotPath(state)),
 			...(member !== undefined && { member }),
 			...(keep !== undefined && {
 				retention: { folder: file === undefined ? snapshotFolder(state) : dirname(resolve(file)), keep },
 			}),
-		}),
-	);
+		});
+	});
 }
 
 async function rehearseSnapshot(file: string, flags: { readonly programs?: string }): Promise<number> {

@@ -5,6 +5,8 @@ import type { StoredConnection } from './connection-shape.ts';
 export interface Connection extends StoredConnection, CommandLineFields {
 	/** Connects by port-forwards through this API server. Never read from a file: a kubeconfig can start programs. */
 	readonly through?: { readonly file?: string | undefined; readonly context?: string };
+	/** With `through`: a plan runs etcdctl in the etcd pods instead, and needs no certificate. Never read from a file. */
+	readonly usesExec?: boolean;
 	/** With `discover`, these client URLs are asked if no endpoint responds. Never read from a file of connections. */
 	readonly lastKnown?: {
 		readonly clusterId: string;

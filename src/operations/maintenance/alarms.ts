@@ -5,19 +5,19 @@ import type { Alarm } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import {
 	assertQuorum,
-	leaderOf,
 	liveVoters,
 	memberNamed,
 	nameOrId,
 	type ClusterState,
 	type LiveMember,
 } from '../cluster-state.ts';
-import { etcdctl } from '../etcdctl.ts';
 import { knownAlarms } from '../known-alarms.ts';
 import type { Plan, Step } from '../plan.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
-import { beforeInterruption, callMs, clusterCondition, needsEveryVoter, ofMember, planFor, settleMs } from './parts.ts';
+import { disarmSteps, othersNote } from './disarm-steps.ts';
+import { nodeSnapshotNotes } from './node-snapshot.ts';
+import { beforeInterruption, needsEveryVoter, ofMember, planFor, settleMs } from './parts.ts';
 import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 /** Disarms active alarms of one kind, optionally of one member only. */
@@ -32,54 +32,20 @@ export function disarmPlan(state: ClusterState, alarm: Alarm['alarm'], wanted?: 
 		title: t('Disarm the {0} alarm', alarm),
 		notes: [
 			...(alarm === 'NOSPACE'
-				? [
-						t(
-							'A member that is still over its quota raises the alarm again at the next write. Free space first (quorum alarm resolve).',
-						),
-					]
+				? [t('A member that is still over its quota raises the alarm again at the next write. Free space first.')]
 				: []),
 			...othersNote(state, raised),
 		],
-		steps: raised.map(each => disarmStep(state, each)),
+		steps: disarmSteps(state, raised),
 		losses:
 			alarm === 'CORRUPT'
 				? [
 						t(
-							'This alarm means that the data of a member differs. If you disarm it, clients can read wrong data. First run `quorum member replace NAME` for that member.',
+							'This alarm means that the data of a member differs. If you disarm it, clients can read wrong data. Replace that member first.',
 						),
 					]
 				: [],
 	});
-}
-
-/** The etcdctl command disarms more alarms than the plan. */
-function othersNote({ alarms }: ClusterState, disarmed: readonly Alarm[]): string[] {
-	const others = alarms.filter(alarm => !disarmed.includes(alarm));
-	return others.length === 0
-		? []
-		: [
-				t(
-					'Other alarms stay active: {0}. Do not run the etcdctl command yourself, because it disarms them too.',
-					others.map(({ alarm, memberId }) => `${alarm} ${memberId}`).join(', '),
-				),
-			];
-}
-
-function disarmStep(state: ClusterState, { memberId, alarm }: Alarm): Step {
-	const endpoint = (leaderOf(state) ?? liveVoters(state)[0])?.endpoint ?? '';
-	const isGone = clusterCondition(state, { name: 'no-alarm', alarm, memberId });
-	const member = state.members.find(({ id }) => id === memberId);
-	return {
-		id: `disarm-${memberId}-${alarm}`,
-		title: t('Disarm the {0} alarm of {1}', alarm, member ? nameOrId(member) : memberId),
-		action: { kind: 'etcd', endpoint, call: { name: 'disarm', memberId, alarm } },
-		command: etcdctl(state, endpoint, 'alarm', 'disarm'),
-		doneWhen: isGone,
-		postcheck: isGone,
-		undo: t('The member raises the alarm again if the cause still exists.'),
-		canRepeat: true,
-		timeoutMs: callMs,
-	};
 }
 
 export interface NospaceOptions {
@@ -120,9 +86,11 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 	if (fragmented.length === 0 && raised.length === 0 && quotaBytes === undefined) {
 		throw new ExpectedError(t('No member has enough free pages to gain space. {0}', members.map(usage).join(' ')));
 	}
+	const source = memberToAsk(state, undefined);
 	return planFor(state, 'nospace', {
 		title: raised.length === 0 ? t('Free space') : t('Free space and disarm the NOSPACE alarm'),
 		notes: [
+			...nodeSnapshotNotes(state, source),
 			...members.map(usage),
 			...(skipped.length === 0
 				? []
@@ -138,11 +106,11 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 				: []),
 		],
 		steps: [
-			...snapshotSteps(state, memberToAsk(state, undefined), options.snapshotPath),
+			...snapshotSteps(state, source, options.snapshotPath),
 			...(revision === undefined ? [] : [compactStep(state, revision)]),
 			...defragmentSteps(state, fragmented),
 			...(quotaBytes === undefined ? [] : members.map(member => quotaStep(state, member, quotaBytes, options))),
-			...raised.map(alarm => disarmStep(state, alarm)),
+			...disarmSteps(state, raised),
 		],
 		losses: revision === undefined ? [] : [compactionLoss(revision)],
 	});

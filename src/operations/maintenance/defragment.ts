@@ -116,6 +116,9 @@ function gains(members: readonly LiveMember[]): string[] {
 export function defragmentationNotes(state: ClusterState, members: readonly LiveMember[]): string[] {
 	return [
 		interruptionNote(state),
+		...(state.exec && voters(state).length === 1
+			? [t('The API server needs this member, so it does not respond either. The plan waits until it is back.')]
+			: []),
 		t('Each member needs as much free disk space as its database has in use.'),
 		...bugNote(members),
 	];

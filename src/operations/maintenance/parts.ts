@@ -7,6 +7,7 @@ import {
 	liveVoters,
 } from '../cluster-state.ts';
 import type { EtcdQuestion } from '../etcd-call.ts';
+import { planInPods } from '../in-pods.ts';
 import type { EtcdCondition, Plan, Step } from '../plan.ts';
 
 /** Time limit of a call that does not transfer data. */
@@ -28,7 +29,8 @@ export function planFor(
 	const { name, id, isProduction, takenAt } = state;
 	const urls = state.members.flatMap(member => [...member.peerUrls, ...member.clientUrls]);
 	const cluster = { name, id, isProduction, identity: identityOfState(state), urls };
-	return { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts };
+	const plan = { id: planId(takenAt, kind), cluster, createdAt: takenAt, ...parts };
+	return state.exec ? planInPods(plan, state.exec.context) : plan;
 }
 
 /** A query that any voter can answer; uses the endpoints of those that vote. */

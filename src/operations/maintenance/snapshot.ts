@@ -14,12 +14,13 @@ import {
 } from '../cluster-state.ts';
 import { etcdctl, operands } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
+import { nodeSnapshotNotes, nodeSnapshotSteps } from './node-snapshot.ts';
 import { planFor } from './parts.ts';
 
 export interface SnapshotOptions {
 	/** Name, ID, or endpoint; default: a follower, to avoid load on the leader. */
 	readonly member?: string;
-	/** Destination; the file must not exist. */
+	/** Destination; the file must not exist. Not used if the snapshot stays on a node. */
 	readonly path: string;
 	/** Folder of the catalog and the number of snapshots to keep; if undefined, none are deleted. */
 	readonly retention?: { readonly folder: string; readonly keep: number };
@@ -36,8 +37,7 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 				? []
 				: [t('{0} does not take part in the quorum, so its data can be outdated.', nameOrId(member))]),
 			...corruptionNotes(state, member),
-			t('The file contains all data of the cluster, including secrets. Only the current user can read it (0600).'),
-			t('The snapshot is added to the catalog only if its SHA-256, structure, members and revision are correct.'),
+			...(state.exec ? nodeSnapshotNotes(state, member) : localNotes()),
 		],
 		steps: [
 			...snapshotSteps(state, member, options.path),
@@ -47,11 +47,21 @@ export function snapshotPlan(state: ClusterState, options: SnapshotOptions): Pla
 	});
 }
 
+function localNotes(): string[] {
+	return [
+		t('The file contains all data of the cluster, including secrets. Only the current user can read it (0600).'),
+		t('The snapshot is added to the catalog only if its SHA-256, structure, members and revision are correct.'),
+	];
+}
+
 /** Saves and verifies the snapshot in separate steps, so that their errors are distinguishable. */
 export function snapshotSteps(state: ClusterState, member: LiveMember, path: string): Step[] {
 	const { endpoint, status } = member;
 	// A slow disk writes a few MB per second.
 	const timeoutMs = 300_000 + status.dbSizeBytes / 2000;
+	if (state.exec) {
+		return nodeSnapshotSteps(state, member, timeoutMs);
+	}
 	return [
 		{
 			id: 'snapshot',

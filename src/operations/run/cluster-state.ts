@@ -1,5 +1,6 @@
 import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster } from './etcd/cluster-state.ts';
+import type { MemberReader, MemberWork } from './etcd/member-reader.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import type { Access } from '../../net/access.ts';
 import { ProbeError } from '../../net/request-failure.ts';
@@ -40,10 +41,10 @@ async function readStateNow(
 	signal: AbortSignal,
 ): Promise<ClusterState> {
 	const takenAt = Date.now();
-	return withClients(connection, secrets, timeoutMs, signal, async (clients, open) => {
+	return withClients(connection, secrets, timeoutMs, signal, async (clients, open, exec) => {
 		const seen = await seeCluster(clients, open);
 		const { name, isProduction = false } = connection;
-		return { ...seen, name, isProduction, takenAt, etcdctlFlags: etcdctlFlagsOf(connection) };
+		return { ...seen, name, isProduction, takenAt, etcdctlFlags: etcdctlFlagsOf(connection), ...(exec && { exec }) };
 	});
 }
 
@@ -88,8 +89,12 @@ async function withClients<T>(
 	secrets: Secrets,
 	timeoutMs: number,
 	signal: AbortSignal,
-	work: (clients: readonly MemberClient[], open: (url: string) => MemberClient) => Promise<T>,
+	work: MemberWork<T>,
 ): Promise<T> {
+	if (connection.usesExec) {
+		const { withPodClients } = await import('./pods/with-pod-clients.ts');
+		return withPodClients(connection.through ?? {}, { timeoutMs, signal }, work);
+	}
 	const access = await accessOf(connection, secrets);
 	const newBudget = () => ({ timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) });
 	const former = await formerMembers(connection, access, newBudget());
@@ -137,7 +142,7 @@ async function formerMembers(connection: Connection, access: Access, budget: Bud
 }
 
 /** Asks all members at once. Returns the answer of the first in the list that has one. */
-async function fromFirst<T>(clients: readonly MemberClient[], ask: (client: MemberClient) => Promise<T>): Promise<T> {
+async function fromFirst<T>(clients: readonly MemberReader[], ask: (client: MemberReader) => Promise<T>): Promise<T> {
 	const reasons: string[] = [];
 	for (const [index, answer] of (await Promise.allSettled(clients.map(ask))).entries()) {
 		if (answer.status === 'fulfilled') {

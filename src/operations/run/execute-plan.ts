@@ -8,6 +8,7 @@ import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
+import { assertRunnable } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
 import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';
 import { runbook } from '../runbook.ts';
@@ -63,7 +64,7 @@ const identityMs = 10_000;
 
 /** Throws if the cluster is not the one of the plan. Plans with hosts check files that they left there instead. */
 async function demandSameCluster(
-	{ cluster, hosts, steps }: Plan,
+	{ cluster, hosts, steps, execContext }: Plan,
 	runner: PlanRunner,
 	signal: AbortSignal,
 ): Promise<void> {
@@ -72,7 +73,8 @@ async function demandSameCluster(
 		return;
 	}
 	const { readIdentity } = await import('./cluster-state.ts');
-	const now = await readIdentity(runner.connection, runner.secrets, identityMs, signal);
+	const connection = { ...runner.connection, usesExec: execContext !== undefined };
+	const now = await readIdentity(connection, runner.secrets, identityMs, signal);
 	const removedIds = steps.flatMap(({ action }) =>
 		action.kind === 'etcd' && action.call.name === 'member-remove' ? [action.call.memberId] : [],
 	);
@@ -96,6 +98,7 @@ async function isApproved(
 ): Promise<boolean> {
 	const { connection, secrets } = runner;
 	await host.show(text, plan);
+	assertRunnable(plan);
 	const changes = changesCluster(plan);
 	if (changes) {
 		refuseLocked(connection);

@@ -8,6 +8,8 @@ import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { isForApiServer, type Plan } from '../plan.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';
+import { podExecutor } from './pods/executor.ts';
+import { openEtcdPods } from '../../connect/members-of-pods.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
 /** Everything that can change a cluster, by kind of action. A test ensures that only the plan runner imports this file. */
@@ -21,6 +23,9 @@ export async function openExecutors(
 	const { cluster, restoredId = cluster.id, hosts = [] } = plan;
 	if (isForApiServer(plan)) {
 		return { kubernetes: kubernetesExecutor(connection.through ?? {}, cluster.id) };
+	}
+	if (plan.execContext !== undefined) {
+		return { etcd: podExecutor(await openEtcdPods(connection.through ?? { context: plan.execContext }), cluster.id) };
 	}
 	return {
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id),

@@ -1,5 +1,4 @@
-import { commands } from 'vscode';
-import { ExpectedError } from '../../base/errors.ts';
+import { commands, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
@@ -13,9 +12,11 @@ export async function grantRole(app: App, target: unknown): Promise<PlanEnd | un
 	const missing = await missingRole(app, target);
 	const entry = missing && (await chooseContext(app, undefined));
 	if (entry?.workload) {
-		throw new ExpectedError(
-			t('Save the report as JSON, and run `quorum grant FILE` with the kubeconfig of this workload cluster.'),
-		);
+		const message = t('Add the kubeconfig of this workload cluster, and run the plan on its context.');
+		void window
+			.showWarningMessage(message, t('Copy Missing RBAC Role'))
+			.then(chosen => chosen && commands.executeCommand('quorum.copyRole', target));
+		return undefined;
 	}
 	if (!missing || !entry) {
 		return undefined;

@@ -5,6 +5,7 @@ import { planSection, type PlanView, type StepView } from '../../operations/plan
 import type { App } from '../app.ts';
 import { isPageVisible, setPagePart, showClusterPage } from '../page/cluster-page.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
+import { accessButtons } from './access-buttons.ts';
 import { PlanButtons, type Button } from './plan-buttons.ts';
 
 /** By cluster key: a page shows one plan. */
@@ -106,8 +107,9 @@ export class PlanPart {
 	}
 
 	/** Shows why the work stopped. `retry` starts it again from the present state of the cluster. */
-	fail(error: unknown, retry?: Button): void {
-		const buttons = retry ? [retry] : [];
+	fail(error: unknown, retry?: Button, others: readonly Button[] = []): void {
+		const next = accessButtons(error, this.key, (...parts) => this.button(...parts), retry);
+		const buttons = [...next, ...(retry ? [next.length > 0 ? { ...retry, isMain: false } : retry] : []), ...others];
 		if (error === this.closed.reason) {
 			return;
 		}

@@ -27,12 +27,15 @@ export async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 		const entry = await chooseContext(app, chosen.plan.cluster.name);
 		return entry && runAtApiServer(app, entry, chosen.plan, { isResumed: true });
 	}
-	const saved = chosen && (await app.connections.find(chosen.plan.cluster.name));
+	const execContext = chosen?.plan.execContext;
+	const saved = chosen && execContext === undefined ? await app.connections.find(chosen.plan.cluster.name) : undefined;
 	if (chosen && !saved) {
 		const { entries } = await app.kubernetes.contexts();
-		const entry = entries.find(({ context }) => context.name === chosen.plan.cluster.name);
+		const entry = entries.find(({ context }) => context.name === (execContext ?? chosen.plan.cluster.name));
 		if (!entry) {
-			throw new ExpectedError(t('Connection "{0}" no longer exists.', clusterLabel(chosen.plan.cluster)));
+			throw new ExpectedError(
+				t('Connection "{0}" no longer exists.', execContext ?? clusterLabel(chosen.plan.cluster)),
+			);
 		}
 		return (await import('./context-access.ts')).resumeThrough(app, entry, chosen.plan);
 	}

@@ -4,6 +4,7 @@ import { stepsAfterPlan } from '../../operations/recovery/steps-after-plan.ts';
 import { stepText } from '../../engine/action-text.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
+import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { changesCluster, type Plan } from '../../operations/plan.ts';
@@ -39,13 +40,14 @@ export async function walkPlan(app: App, part: PlanPart, given: Walk): Promise<P
 			await showDoneSteps(part, given.plan);
 		}
 		assertSameCluster(app, part.key, given);
+		assertRunnable(given.plan);
 		const isLocked = changesCluster(given.plan) && !isUnlocked(given.runner.connection);
 		const walk = isLocked ? await askToUnlock(app, part, given) : given;
 		const end = walk ? await execute(app, part, walk, !isLocked) : ({ outcome: 'refused' } as const);
 		showEnd(app, part, walk ?? given, end);
 		return end;
 	} catch (error) {
-		part.fail(error, given.retry);
+		part.fail(error, given.retry, error instanceof CertificateRequired ? [runbookButton(app, given.plan)] : []);
 		return undefined;
 	}
 }
@@ -77,7 +79,14 @@ async function askToUnlock(app: App, part: PlanPart, walk: Walk): Promise<Walk |
 		? unlockOffer(saved)
 		: {
 				label: t('Unlock for This Plan'),
-				sentences: [t('Quorum only reads from {0}. Allow this plan to change its etcd?', runner.connection.name)],
+				sentences: [
+					plan.execContext === undefined
+						? t('Quorum only reads from {0}. Allow this plan to change its etcd?', runner.connection.name)
+						: t(
+								'Quorum only reads from {0}. Allow this plan to make changes with etcdctl in its etcd pods?',
+								runner.connection.name,
+							),
+				],
 			};
 	const choices = [
 		{ label, value: true, isMain: true },

@@ -23,6 +23,7 @@ export interface EtcdPod {
 }
 
 const rke2Folder = '/var/lib/rancher/rke2/server/tls/etcd';
+const rke2Data = '/var/lib/rancher/rke2/server/db/etcd';
 
 /** Namespaces and labels of etcd pods: kubeadm and RKE2, then OpenShift. */
 export const etcdPlaces = [
@@ -67,6 +68,11 @@ function describe(pod: KubeObject, programs: readonly string[], toolsIn: string)
 			flags,
 		},
 	];
+}
+
+/** The data directory in the container. RKE2 sets it in a file. */
+export function findDataDir({ namespace, flags }: Pick<EtcdPod, 'namespace' | 'flags'>): string {
+	return flags['data-dir'] ?? (namespace === 'kube-system' && flags['config-file'] ? rke2Data : '/var/lib/etcd');
 }
 
 function clientUrlOf({ metadata }: KubeObject, flags: Readonly<Record<string, string>>): string | undefined {

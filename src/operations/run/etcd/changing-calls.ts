@@ -6,7 +6,7 @@ import { ProbeError } from '../../../net/request-failure.ts';
 import type { LoggedWrite } from '../../../storage/format/uncommitted-writes.ts';
 
 /** Calls with a single request and response, unlike a snapshot stream or several resent writes. */
-export type UnaryCall = Exclude<EtcdCall, { name: 'snapshot' | 'reapply' }>;
+export type UnaryCall = Exclude<EtcdCall, { name: 'snapshot' | 'reapply' | 'snapshot-on-node' | 'verify-on-node' }>;
 type KeyCall = Extract<EtcdCall, { name: 'put' | 'delete' }>;
 
 const alarms = { NOSPACE: 1, CORRUPT: 2 } as const;

@@ -7,7 +7,7 @@ import { t } from '../../../base/localize.ts';
 import type { MemberState } from '../../cluster-state.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { parseVersionPage } from '../../../etcd/client/front.ts';
-import type { MemberClient } from '../../../etcd/client/member-client.ts';
+import type { MemberReader } from './member-reader.ts';
 import { createdAtOf } from '../../../storage/format/cluster-created.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
 import { compareVersions, minorOf, parseVersion } from '../../../base/version.ts';
@@ -37,8 +37,8 @@ type Outcome = Answered | { readonly endpoint: string; readonly silence: string;
 
 /** Reads the state of every listed member, not only of the given endpoints, because all count for quorum. */
 export async function seeCluster(
-	given: readonly MemberClient[],
-	open: (url: string) => MemberClient,
+	given: readonly MemberReader[],
+	open: (url: string) => MemberReader,
 ): Promise<SeenCluster> {
 	// In parallel, because a member that does not respond uses the whole time limit.
 	const [outcomes, lists] = await Promise.all([
@@ -67,7 +67,7 @@ export async function seeCluster(
 }
 
 /** From the first member that answers; the user may lack the permission. */
-async function creationOf(clients: readonly MemberClient[]): Promise<string | undefined> {
+async function creationOf(clients: readonly MemberReader[]): Promise<string | undefined> {
 	try {
 		const { value } = await Promise.any(clients.map(client => client.call(calls.firstNamespace)));
 		return value && createdAtOf(value);
@@ -80,7 +80,7 @@ async function creationOf(clients: readonly MemberClient[]): Promise<string | un
 }
 
 /** A member that answers Status is alive. Its HTTP pages only add details, and can be on another port. */
-async function look(client: MemberClient): Promise<Outcome> {
+async function look(client: MemberReader): Promise<Outcome> {
 	const { endpoint } = client;
 	try {
 		const status = await client.call(calls.status);
@@ -142,7 +142,7 @@ async function lookAt(
 	member: Member,
 	{ members }: MemberList,
 	asked: readonly Outcome[],
-	open: (url: string) => MemberClient,
+	open: (url: string) => MemberReader,
 ): Promise<(Outcome & { readonly id: string }) | undefined> {
 	if (isOnlyLocal(member, members)) {
 		// A given endpoint that does not respond can be a tunnel to this member.

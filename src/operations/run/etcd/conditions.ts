@@ -12,16 +12,16 @@ import type { Seen } from '../../executor.ts';
 import { tallyInWords } from '../../tally-in-words.ts';
 import { countVotes } from './count-votes.ts';
 import { calls } from '../../../etcd/client/calls.ts';
-import type { MemberClient } from '../../../etcd/client/member-client.ts';
+import type { MemberReader } from './member-reader.ts';
 import { readQuota, reportsPeer } from './optional-pages.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
 
 interface Around {
 	/** A client for a URL of the member list; the caller must close it. */
-	open(url: string): MemberClient;
+	open(url: string): MemberReader;
 }
 
-type Ask<Q> = (question: Q, clients: readonly MemberClient[], around: Around) => Promise<Seen>;
+type Ask<Q> = (question: Q, clients: readonly MemberReader[], around: Around) => Promise<Seen>;
 
 /** Implements each question with read-only calls. */
 const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion, { name: N }>> } = {
@@ -84,7 +84,7 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 		firstUnmet(await Promise.all(clients.map(askWhetherSilent))) ?? seen(true, t('etcd does not respond.')),
 };
 
-export function seenOf(question: EtcdQuestion, clients: readonly MemberClient[], around: Around): Promise<Seen> {
+export function seenOf(question: EtcdQuestion, clients: readonly MemberReader[], around: Around): Promise<Seen> {
 	// Each entry accepts the question of its name, which a mapped type cannot express for a union.
 	const ask = queries[question.name] as Ask<EtcdQuestion>;
 	return ask(question, clients, around);
@@ -104,16 +104,16 @@ function firstUnmet(all: readonly Seen[]): Seen | undefined {
 	return all.find(({ holds }) => !holds);
 }
 
-function statusOf(client: MemberClient): Promise<Status> {
+function statusOf(client: MemberReader): Promise<Status> {
 	return client.call(calls.status);
 }
 
-function listOf(clients: readonly MemberClient[]): Promise<MemberList> {
+function listOf(clients: readonly MemberReader[]): Promise<MemberList> {
 	return fromAny(clients, client => client.call(calls.memberListNow));
 }
 
 /** The result of the first member that responds. */
-async function fromAny<T>(clients: readonly MemberClient[], ask: (client: MemberClient) => Promise<T>): Promise<T> {
+async function fromAny<T>(clients: readonly MemberReader[], ask: (client: MemberReader) => Promise<T>): Promise<T> {
 	try {
 		return await Promise.any(clients.map(ask));
 	} catch (error) {
@@ -124,7 +124,7 @@ async function fromAny<T>(clients: readonly MemberClient[], ask: (client: Member
 }
 
 /** A learner does not support linearizable reads, so only its status is checked. */
-async function healthOf(client: MemberClient, despite: readonly string[]): Promise<Seen> {
+async function healthOf(client: MemberReader, despite: readonly string[]): Promise<Seen> {
 	const where = client.endpoint;
 	try {
 		const status = await statusOf(client);
@@ -145,7 +145,7 @@ async function healthOf(client: MemberClient, despite: readonly string[]): Promi
 }
 
 /** A refusal is a response, too, and so is one from another cluster. */
-async function askWhetherSilent(client: MemberClient): Promise<Seen> {
+async function askWhetherSilent(client: MemberReader): Promise<Seen> {
 	const responds = seen(false, t('etcd still responds at {0}. Stop it.', client.endpoint));
 	try {
 		await statusOf(client);
@@ -172,7 +172,7 @@ function leadOf({ leaderId, memberId }: Status): Seen {
 }
 
 /** Reads below a compacted revision fail with a specific error. */
-async function compaction(revision: number, clients: readonly MemberClient[]): Promise<Seen> {
+async function compaction(revision: number, clients: readonly MemberReader[]): Promise<Seen> {
 	const isOpen = seen(false, t('Revisions below {0} are not compacted.', revision));
 	if (revision <= 1) {
 		return isOpen;
@@ -192,7 +192,7 @@ function roleInWords(name: string, { isLearner, id }: Member): string {
 	return isLearner ? t('{0} ({1}) is a learner.', name, id) : t('{0} ({1}) is a voter.', name, id);
 }
 
-async function sameData(clients: readonly MemberClient[]): Promise<Seen> {
+async function sameData(clients: readonly MemberReader[]): Promise<Seen> {
 	const revision = Math.min(...(await Promise.all(clients.map(statusOf))).map(status => status.revision));
 	const hashes = await Promise.all(clients.map(client => client.call(calls.hashKv(revision))));
 	const isSame = new Set(hashes.map(({ hash }) => hash)).size === 1;
@@ -202,7 +202,7 @@ async function sameData(clients: readonly MemberClient[]): Promise<Seen> {
 }
 
 /** The learner's progress relative to the leader, as the leader computes it for a promotion. */
-async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberClient[], around: Around): Promise<Seen> {
+async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberReader[], around: Around): Promise<Seen> {
 	const member = findMember(await listOf(clients), ref);
 	const url = member?.clientUrls[0];
 	if (!member || url === undefined) {
@@ -240,7 +240,7 @@ async function matchOf(ref: MemberRef, ratio: number, clients: readonly MemberCl
  * A learner that is cut off keeps its leader, and etcd promotes it if it had caught up before. The request for the alarms adds
  * an entry to the log, also in an idle cluster, and changes no data.
  */
-async function receivesEntries(learner: MemberClient, clients: readonly MemberClient[]): Promise<boolean> {
+async function receivesEntries(learner: MemberReader, clients: readonly MemberReader[]): Promise<boolean> {
 	const { raftIndex } = await fromAny(clients, client => client.call(calls.alarms).then(() => statusOf(client)));
 	for (const pauseMs of [0, 20, 100, 400, 1500]) {
 		await setTimeout(pauseMs);
@@ -251,7 +251,7 @@ async function receivesEntries(learner: MemberClient, clients: readonly MemberCl
 	return false;
 }
 
-async function quotaAt(client: MemberClient, bytes: number): Promise<Seen> {
+async function quotaAt(client: MemberReader, bytes: number): Promise<Seen> {
 	const quota = await readQuota(client, await statusOf(client));
 	if (quota === undefined) {
 		throw new ExpectedError(t('{0} does not report its space quota.', client.endpoint));

@@ -1,7 +1,7 @@
 import { ExpectedError } from '../../../base/errors.ts';
 import { tallyVotes, type Tally } from '../../../etcd/analysis/quorum.ts';
 import { calls } from '../../../etcd/client/calls.ts';
-import type { MemberClient } from '../../../etcd/client/member-client.ts';
+import type { MemberReader } from './member-reader.ts';
 import type { MemberList, Status } from '../../../model/facts.ts';
 import type { Answered } from '../../../model/reply.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
@@ -13,8 +13,8 @@ import { ProbeError } from '../../../net/request-failure.ts';
 export async function countVotes(
 	list: MemberList,
 	affectedId: string,
-	clients: readonly MemberClient[],
-	open: (url: string) => MemberClient,
+	clients: readonly MemberReader[],
+	open: (url: string) => MemberReader,
 ): Promise<Tally> {
 	const given = (await Promise.all(clients.map(confirmedStatus))).flat();
 	const others = list.members
@@ -30,7 +30,7 @@ export async function countVotes(
 }
 
 /** Empty if the member does not respond, is of another cluster, or does not reach its leader. */
-async function confirmedStatus(client: MemberClient): Promise<Answered<Status>[]> {
+async function confirmedStatus(client: MemberReader): Promise<Answered<Status>[]> {
 	try {
 		const answer = await client.call(calls.status);
 		const isStale = await hasStaleLeader(client, answer);
@@ -47,7 +47,7 @@ async function confirmedStatus(client: MemberClient): Promise<Answered<Status>[]
  * Whether a voter names a leader that a linearizable read does not reach. A member keeps its leader for some seconds after it was
  * cut off, and for as long as its disk hangs.
  */
-export async function hasStaleLeader(client: MemberClient, { leaderId, isLearner }: Status): Promise<boolean> {
+export async function hasStaleLeader(client: MemberReader, { leaderId, isLearner }: Status): Promise<boolean> {
 	if (leaderId === '0' || isLearner) {
 		return false;
 	}

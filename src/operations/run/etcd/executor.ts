@@ -1,6 +1,7 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import { ExpectedError } from '../../../base/errors.ts';
 import { t } from '../../../base/localize.ts';
+import type { Status } from '../../../model/facts.ts';
 import type { MemberRef } from '../../etcd-call.ts';
 import type { Executor, StepRun } from '../../executor.ts';
 import { memberInWords } from '../../condition-in-words.ts';
@@ -12,6 +13,7 @@ import { MemberClient, type Budget } from '../../../etcd/client/member-client.ts
 import { ProbeError } from '../../../net/request-failure.ts';
 import { changingCall } from './changing-calls.ts';
 import { findMember, seenOf } from './conditions.ts';
+import type { MemberReader } from './member-reader.ts';
 import { reapply } from './reapply.ts';
 import { saveSnapshot } from './snapshot.ts';
 
@@ -43,7 +45,8 @@ export function etcdExecutor(
 	};
 }
 
-async function act({ call, memberId }: EtcdAction, client: MemberClient, run: StepRun): Promise<string | undefined> {
+/** The status of the member for which the action is. Throws if another one responds at its endpoint. */
+export async function readOwnStatus({ memberId }: EtcdAction, client: MemberReader): Promise<Status> {
 	const found = await client.call(calls.status);
 	if (memberId !== undefined && found.memberId !== memberId) {
 		throw new ExpectedError(
@@ -55,6 +58,15 @@ async function act({ call, memberId }: EtcdAction, client: MemberClient, run: St
 			),
 		);
 	}
+	return found;
+}
+
+async function act(action: EtcdAction, client: MemberClient, run: StepRun): Promise<string | undefined> {
+	const { call } = action;
+	if (call.name === 'snapshot-on-node' || call.name === 'verify-on-node') {
+		throw new ExpectedError(t('Steps of type {0} cannot run here. Do this step manually.', call.name));
+	}
+	const found = await readOwnStatus(action, client);
 	if (call.name === 'snapshot') {
 		return saveSnapshot(client, call.path, run);
 	}
@@ -67,7 +79,7 @@ async function act({ call, memberId }: EtcdAction, client: MemberClient, run: St
 }
 
 /** The defragmentation has succeeded, also if the member does not report its new size. */
-async function measureFreed(client: MemberClient, beforeBytes: number, run: StepRun): Promise<string> {
+export async function measureFreed(client: MemberReader, beforeBytes: number, run: StepRun): Promise<string> {
 	try {
 		const { dbSizeBytes } = await client.call(calls.status);
 		run.freed?.(Math.max(0, beforeBytes - dbSizeBytes));
@@ -112,7 +124,7 @@ async function idOf(ref: MemberRef, client: MemberClient): Promise<string> {
 }
 
 /** Converts a missing response to a message for the user, and closes the clients. */
-async function inWords<T>(work: () => Promise<T>, clients: readonly MemberClient[]): Promise<T> {
+export async function inWords<T>(work: () => Promise<T>, clients: readonly MemberReader[]): Promise<T> {
 	try {
 		return await work();
 	} catch (error) {

@@ -1,5 +1,5 @@
 import { hasPeer } from '../../../etcd/analysis/counters.ts';
-import type { MemberClient } from '../../../etcd/client/member-client.ts';
+import type { MemberReader } from './member-reader.ts';
 import { parseMetrics } from '../../../etcd/client/metrics-text.ts';
 import type { Sample, Status } from '../../../model/facts.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
@@ -17,16 +17,16 @@ export async function ifServed<T>(page: Promise<T>): Promise<T | undefined> {
 }
 
 /** Before etcd 3.6.6, the quota is only in the metrics; undefined if these are not available. */
-export async function readQuota(client: MemberClient, { quotaBytes }: Status): Promise<number | undefined> {
+export async function readQuota(client: MemberReader, { quotaBytes }: Status): Promise<number | undefined> {
 	return quotaBytes ?? (await readMetric(client, 'etcd_server_quota_backend_bytes'))[0]?.value;
 }
 
 /** False also if the metrics are not available. */
-export async function reportsPeer(client: MemberClient, peerId: string): Promise<boolean> {
+export async function reportsPeer(client: MemberReader, peerId: string): Promise<boolean> {
 	return hasPeer(await readMetric(client, 'etcd_network_active_peers'), peerId);
 }
 
-async function readMetric(client: MemberClient, name: string): Promise<Sample[]> {
+async function readMetric(client: MemberReader, name: string): Promise<Sample[]> {
 	const page = await ifServed(client.page('/metrics'));
 	return page?.status === 200 ? parseMetrics(page.body, each => each === name) : [];
 }

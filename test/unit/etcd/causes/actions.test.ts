@@ -92,8 +92,13 @@ describe('Commands of actions', () => {
 		const facts = { ...alarmLeft, pods: { served: true, objects } };
 		const stepOf = (access: CommandAccess) =>
 			causesOf(facts, access).find(({ cause }) => cause === 'etcd/alarm-left')?.steps[0];
+		const withoutCertificate = stepOf({ kubernetes: { context: 'prod' } });
 		assert.match(
-			stepOf({ kubernetes: { context: 'prod' } })?.commands?.join() ?? '',
+			withoutCertificate?.commands?.join() ?? '',
+			/^quorum alarm disarm --context=prod --route=exec --cluster=\w+ --unlock$/,
+		);
+		assert.match(
+			withoutCertificate?.byHand?.[0]?.commands?.join() ?? '',
 			/^kubectl --context=prod --namespace=kube-system exec etcd-cp-1 --container=etcd -- etcdctl --endpoints=\S+ --cacert=\S+ --cert=\S+ --key=\S+ alarm disarm$/,
 		);
 		assert.match(
