@@ -138,7 +138,12 @@ function demandLarger(members: readonly LiveMember[], quotaBytes: number): void 
 }
 
 /** A manual step, because the file is on the member's host. The postcheck detects when the quota is active, if etcd reports it. */
-function quotaStep(state: ClusterState, member: LiveMember, quotaBytes: number, { placeOf }: NospaceOptions): Step {
+export function quotaStep(
+	state: ClusterState,
+	member: LiveMember,
+	quotaBytes: number,
+	{ placeOf }: Pick<NospaceOptions, 'placeOf'>,
+): Step {
 	const place = placeOf(member);
 	const inForce =
 		member.quotaBytes === undefined ? undefined : ofMember(member, { name: 'quota-at-least', bytes: quotaBytes });

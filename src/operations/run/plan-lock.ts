@@ -43,6 +43,13 @@ export async function lockCluster(
 	return release;
 }
 
+/** Whether a plan still renews its lock under this name. That of a killed process counts until it expires. */
+export async function isLockHeld(folder: string, name: string, planId: string): Promise<boolean> {
+	const path = join(folder, lockFileName(name));
+	const [text, lock] = await Promise.all([readTextIfExists(path), stat(path).catch(ignoreMissing)]);
+	return text !== undefined && parseLock(text).planId === planId && Date.now() - (lock?.mtimeMs ?? 0) < expiresMs;
+}
+
 /** File systems allow 255 bytes, and temporary files add 46 to the name. */
 const maxNameLength = 200;
 

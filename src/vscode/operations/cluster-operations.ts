@@ -91,7 +91,7 @@ async function pick<T extends string>(texts: readonly T[]): Promise<T | undefine
 	return (await window.showQuickPick(items, { ignoreFocusOut: true }))?.label;
 }
 
-async function addMember(state: ClusterState): Promise<Plan | undefined> {
+export async function addMember(state: ClusterState): Promise<Plan | undefined> {
 	const { addMemberPlan } = await import('../../operations/maintenance/members.ts');
 	const title = t('Add a member');
 	const name = await askText({

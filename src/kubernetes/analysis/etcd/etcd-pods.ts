@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import { itemsOf, textOf, type Distribution, type KubeObject } from '../../../model/kubernetes.ts';
 import { etcdFlagsOf, variableNames } from './etcd-container.ts';
 import { componentOf, containerFlags } from '../pods.ts';
@@ -33,14 +34,19 @@ export const etcdPlaces = [
 
 /** Finds etcd pods: by label for kubeadm and RKE2, by namespace for OpenShift. */
 export function etcdPodsIn(pods: readonly KubeObject[]): EtcdPod[] {
-	return pods.flatMap(pod => {
+	return [...findEtcdPods(pods)];
+}
+
+/** Cached: each poll looks for them among tens of thousands of pods. */
+const findEtcdPods = memoize((pods: readonly KubeObject[]): readonly EtcdPod[] =>
+	pods.flatMap(pod => {
 		const { namespace = '', labels = {} } = pod.metadata;
 		if (namespace === 'kube-system' && componentOf(pod) === 'etcd') {
 			return describe(pod, ['etcd'], 'etcd');
 		}
 		return namespace === 'openshift-etcd' && labels['app'] === 'etcd' ? describe(pod, ['etcd'], 'etcdctl') : [];
-	});
-}
+	}),
+);
 
 function describe(pod: KubeObject, programs: readonly string[], toolsIn: string): EtcdPod[] {
 	const containers = itemsOf(pod, 'spec', 'containers');
