@@ -11,3 +11,8 @@ export function shortAge(ms: number): string {
 					: [seconds / 86_400, 'd'];
 	return `${Math.floor(value)}${unit}`;
 }
+
+/** As `shortAge`, but without seconds, for a row that should not change all the time. */
+export function ageInMinutes(ms: number): string {
+	return ms < 60_000 ? '<1m' : ms < 120_000 ? '1m' : shortAge(ms);
+}

@@ -53,8 +53,8 @@ describe('A window with a backup in which objects were deleted @release', () => 
 		await rowOf(window, /shop\.db.*backup of .*17.*:43:59, read-only/s).waitFor({ timeout: 40_000 });
 		await widenSideBar(window, 600);
 		await window.page.locator('.pane-header', { hasText: 'Findings' }).click();
-		await open(/^Nodes/);
-		await rowOf(window, /cp3.*ready, control-plane/s).waitFor();
+		await open(/^Nodes3\/3/);
+		await rowOf(window, /^cp3ready · control-plane/).waitFor();
 	});
 
 	it('has the deleted ConfigMap as YAML to apply', async () => {
@@ -90,7 +90,8 @@ describe('A window with a backup in which objects were deleted @release', () => 
 	});
 
 	it('diagnoses it at the moment that the user chooses', async () => {
-		await rowOf(window, 'Diagnose Cluster').click();
+		await pointInMenu(window, rowOf(window, /^shop\.db/), 'Diagnose Cluster');
+		await window.page.keyboard.press('Enter');
 		await rowOf(window, /^shop\.db.*1 (error|warning)/s).waitFor({ timeout: 60_000 });
 		await window.screenshot('backup-diagnosed');
 		await pointInMenu(window, rowOf(window, /^shop\.db/), 'Choose Moment of Backup');

@@ -8,7 +8,7 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { KubeStage, type Staged } from '../support/kube-stage.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
+import { openView, pointInMenu, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
 
 const fault = clusterApiFaults.find(({ name }) => name === 'no-template') ?? assert.fail();
 
@@ -68,7 +68,8 @@ describe('A window on a cluster with a misspelled template and an etcd without p
 	it('names the template in the tree, and marks its line in the manifest', async () => {
 		await open(/^Cluster API/);
 		await rowOf(window, /^Cluster\/no-template.*"no-tempalte", which does not exist/s).waitFor({ timeout: 60_000 });
-		await rowOf(window, 'Diagnose Cluster').click();
+		await pointInMenu(window, rowOf(window, /^management/), 'Diagnose Cluster');
+		await window.page.keyboard.press('Enter');
 		await webviewOf(window).locator('h1', { hasText: 'no-tempalte' }).waitFor({ timeout: 90_000 });
 		await window.screenshot('cluster-api-cause');
 		const line = fault.manifest.split('\n').findIndex(text => text.trim() === fault.line) + 1;
@@ -83,10 +84,8 @@ describe('A window on a cluster with a misspelled template and an etcd without p
 
 	it('finds the StatefulSet, and diagnoses its etcd', async () => {
 		await open(/^etcd in StatefulSets/);
-		await open(/^default\/store.*0 of 3 pods ready/s);
-		await rowOf(window, /^Diagnose etcd/)
-			.last()
-			.click();
+		await pointInMenu(window, rowOf(window, /^default\/store0\/3/), 'Diagnose etcd');
+		await window.page.keyboard.press('Enter');
 		await webviewOf(window)
 			.locator('h1', { hasText: 'the pod of store-0 does not exist' })
 			.waitFor({ timeout: 90_000 });

@@ -88,7 +88,8 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await rowOf(window, /^prod.*3\/3 healthy/).waitFor();
 		await icon(/^prod/, 'pass').waitFor();
 		await icon(/^cp-\dleader/, 'star-full').waitFor();
-		await rowOf(window, /^Diagnose etcd/).waitFor();
+		await rowOf(window, /^prod/).hover();
+		await rowOf(window, /^prod/).getByRole('button', { name: 'Diagnose etcd' }).waitFor();
 	});
 
 	it('shows the details of a member, and the ways to its endpoint, log and manifest', async () => {
@@ -114,7 +115,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 	});
 
 	it('has one row for checks, and the findings below their cluster', async () => {
-		await rowOf(window, /^Diagnose etcd/).click();
+		await choose(/^prod/, 'Diagnose etcd');
 		await rowOf(window, /^Checks\d+ passed/).waitFor({ timeout: 60_000 });
 		await choose(/^staging/, 'Diagnose etcd');
 		const findings = window.page.locator('.pane', {
@@ -155,12 +156,14 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		await window.screenshot('clusters-restored');
 		assert.equal(await window.page.locator('.sidebar .codicon-pass, .sidebar .codicon-star-full').count(), 0);
 		const before = await statusCalls(prod);
-		const connect = window.page.locator('.sidebar .monaco-list-row', { hasText: /^Connect$/ });
-		await connect.nth(1).click();
+		const closed = window.page.locator('.sidebar .monaco-list-row', { hasText: /^Not connected$/ });
+		await closed.nth(1).hover();
+		await closed.nth(1).getByRole('button', { name: 'Connect' }).click();
 		await rowOf(window, /^test-1leader/).waitFor();
 		await awaitPollOfStaging();
 		assert.equal(await statusCalls(prod), before);
-		await connect.click();
+		await pointInMenu(window, closed, 'Connect');
+		await window.page.keyboard.press('Enter');
 		await icon(/^prod/, 'pass').waitFor();
 	});
 
@@ -168,7 +171,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		const leader = Number(/cp-(\d)/.exec(await rowOf(window, /^cp-\dleader/).innerText())?.[1]) - 1;
 		await Promise.all([leader, (leader + 1) % 3].map(index => prod.member(index).kill()));
 		await icon(/^prod.*no quorum/, 'error').waitFor();
-		await icon(new RegExp(`^cp-${leader + 1}no response`), 'error').waitFor();
+		await icon(new RegExp(`^cp-${leader + 1}no (answer for|response)`), 'error').waitFor();
 		await rowOf(window, /^prod\d+ errors/).waitFor();
 		await window.screenshot('clusters-no-quorum');
 		assert.equal(await rowOf(window, /^cp-\dleader/).count(), 0);

@@ -65,7 +65,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 	});
 
 	const link = (name: string) => webviewOf(window).getByRole('link', { name, exact: true });
-	const drawn = (text: RegExp) => webviewOf(window).locator('.plane .host li', { hasText: text });
+	const drawn = (text: RegExp) => webviewOf(window).locator('.plane td[data-component="etcd"]', { hasText: text });
 	const dialog = () => window.page.locator('.monaco-dialog-box', { hasText: 'etcdctl commands in etcd-cp-1' });
 
 	it('opens the page of the current context with one Enter, without a notification', async () => {
@@ -73,7 +73,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await window.page.locator('.quick-input-list .monaco-list-row.focused', { hasText: /prod.*current/s }).waitFor();
 		await window.screenshot('kubeconfig-pick');
 		await window.page.keyboard.press('Enter');
-		await drawn(/etcd\s*pod ready/).waitFor({ timeout: 60_000 });
+		await drawn(/pod ready/).waitFor({ timeout: 60_000 });
 		await link('Diagnose Again').waitFor();
 		await window.screenshot('kubeconfig-page');
 		assert.equal(await window.page.locator('.notification-list-item', { hasText: 'Show Report' }).count(), 0);
@@ -87,7 +87,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await window.page.locator('.tab.active', { hasText: 'etcd-cp-1' }).waitFor();
 		await window.page.locator('.statusbar', { hasText: `(${'--unsafe-no-fsync=true'.length} selected)` }).waitFor();
 		await window.screenshot('kubeconfig-line');
-		await window.page.locator('.tab', { hasText: 'prod (etcd)' }).click();
+		await window.page.locator('.tab', { hasText: /^prod$/ }).click();
 	});
 
 	it('asks before it runs etcdctl, remembers the answer, and takes it back', async () => {
@@ -99,7 +99,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await window.screenshot('kubeconfig-access');
 		await dialog().getByRole('button', { name: 'Allow', exact: true }).click();
 		await webviewOf(window).getByText('Access to etcd: read-only etcdctl', { exact: false }).first().waitFor();
-		await drawn(/etcd\s*(leader|responds)/).waitFor({ timeout: 60_000 });
+		await drawn(/leader|responds/).waitFor({ timeout: 60_000 });
 		await webviewOf(window)
 			.getByText(/diagnosed at/)
 			.waitFor({ timeout: 60_000 });
@@ -110,7 +110,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await link('Revoke Access').click({ timeout: 60_000 });
 		const ran = kubelet.ran.length;
 		await link('Allow Access to etcd…').waitFor();
-		await drawn(/etcd\s*pod ready/).waitFor({ timeout: 60_000 });
+		await drawn(/pod ready/).waitFor({ timeout: 60_000 });
 		await webviewOf(window)
 			.getByText(/diagnosed at/)
 			.waitFor({ timeout: 60_000 });
@@ -120,7 +120,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 	const diagnose = async (name: string) => {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: new RegExp(`^\\s*${name}`) }).click();
-		await window.page.locator('.tab.active', { hasText: `${name} (etcd)` }).waitFor({ timeout: 60_000 });
+		await window.page.locator('.tab.active', { hasText: new RegExp(`^${name}$`) }).waitFor({ timeout: 60_000 });
 	};
 
 	it('has a page with the reason for a wrong token', async () => {
@@ -136,7 +136,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 			writeFileSync(expiredFile, readFileSync(expiredFile, 'utf8').replace(from, to));
 		rewrite('wrong', 'admin-token');
 		await diagnose('expired');
-		await drawn(/etcd\s*pod ready/).waitFor({ timeout: 60_000 });
+		await drawn(/pod ready/).waitFor({ timeout: 60_000 });
 		rewrite(server.url, `https://127.0.0.1:${await freePort()}`);
 		await webviewOf(window).getByText('Not diagnosed yet').waitFor();
 		await diagnose('expired');
@@ -158,13 +158,13 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		writeFileSync(devFile, readFileSync(devFile, 'utf8').replace(/\bdev\b/g, 'renamed'));
 		await rowOf(window, /^renamed/).waitFor();
 		await shown.waitFor({ state: 'detached' });
-		await window.page.locator('.tab', { hasText: 'prod (etcd)' }).click();
+		await window.page.locator('.tab', { hasText: /^prod$/ }).click();
 	});
 
 	it('names the outage of the API server, and offers the address of etcd', async () => {
 		await link('Allow Access to etcd…').click();
 		await dialog().getByRole('button', { name: 'Allow', exact: true }).click();
-		await drawn(/etcd\s*leader/).waitFor({ timeout: 60_000 });
+		await drawn(/leader/).waitFor({ timeout: 60_000 });
 		await server.stop();
 		const headline = webviewOf(window).locator('.top.error h1', { hasText: 'The API server does not respond.' });
 		await headline.waitFor();

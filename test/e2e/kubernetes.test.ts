@@ -110,8 +110,10 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await rowOf(window, /does not have permission to list nodes or pods/).waitFor({ timeout: 60_000 });
 		await open(/^healthy/);
 		await rowOf(window, /healthy.*v1\.36/s).waitFor({ timeout: 60_000 });
-		await open(/^Control plane/);
-		await rowOf(window, /cp-1.*ready, control-plane/s).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^Nodes2\/2/).waitFor({ timeout: 60_000 });
+		await fold(/^Control plane2\/2/, 'open');
+		await rowOf(window, /^apiserver.*cp-1/).waitFor();
+		await fold(/^etcd\d/, 'open');
 		await window.screenshot('kubernetes');
 	});
 
@@ -120,15 +122,22 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await rowOf(window, /^cp-2responds/).waitFor({ timeout: 60_000 });
 		await cluster?.createAll(controlPlaneOf('cp-3', { kubeletPort: kubelet?.port ?? 0 }));
 		await rowOf(window, /^cp-3responds/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^etcd3\/3/).waitFor();
+		await rowOf(window, /^Control plane3\/3/).waitFor();
+		await fold(/^Control plane/, 'closed');
 	});
 
 	it('opens the log and the manifest of an etcd pod, or says how to get the log', async function () {
 		this.timeout(120_000);
 		const line = (text: RegExp) => window.page.locator('.editor-instance .view-line', { hasText: text }).first();
+		// An editor that takes the focus late would close the next menu.
+		const focused = window.page.locator('.editor-instance .monaco-editor.focused');
 		await choose(rowOf(window, /^cp-1responds/), 'Show Logs');
 		await line(/elected\sleader\sat\sterm\s7/).waitFor();
+		await focused.waitFor();
 		await choose(rowOf(window, /^cp-1responds/), 'Open Manifest');
 		await window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ }).waitFor();
+		await focused.waitFor();
 		await choose(rowOf(window, /^cp-2responds/), 'Show Logs');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' }).waitFor();
 		await window.screenshot('member-without-log');
@@ -137,25 +146,24 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('ends the watches of a collapsed cluster and of a hidden view, and starts them again', async function () {
 		this.timeout(120_000);
+		// The API server does not watch this kind itself.
 		const watches = async () => {
 			const { body = '' } = (await cluster?.request('GET', '/metrics')) ?? {};
-			return Number(/^apiserver_longrunning_requests\{.*resource="nodes".*verb="WATCH".* (\d+)$/m.exec(body)?.[1]);
+			const lines = body.matchAll(/^apiserver_longrunning_requests\{.*resource="cronjobs".*verb="WATCH".* (\d+)$/gm);
+			return [...lines].reduce((sum, [, count]) => sum + Number(count), 0);
 		};
 		const awaitWatches = async (count: number) => {
 			while ((await watches()) !== count) await window.page.waitForTimeout(200);
 		};
-		const withOurs = await watches();
+		await awaitWatches(1);
 		await window.runCommand('View: Show Explorer');
-		await awaitWatches(withOurs - 1);
+		await awaitWatches(0);
 		await openView(window);
-		await awaitWatches(withOurs);
+		await awaitWatches(1);
 		await fold(/^healthy/, 'closed');
-		await awaitWatches(withOurs - 1);
+		await awaitWatches(0);
 		await fold(/^healthy/, 'open');
-		await fold(/^Control plane/, 'open');
-		await awaitWatches(withOurs);
-		await fold(/^Control plane/, 'closed');
-		await awaitWatches(withOurs - 1);
+		await awaitWatches(1);
 	});
 
 	it('saves the client certificate for etcd', async function () {
@@ -174,9 +182,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 	it('groups and filters events', async function () {
 		this.timeout(120_000);
 		await cluster?.createAll([eventOf('web-1', 'BackOff'), eventOf('web-2', 'Unhealthy')]);
-		await open(/^Events/);
-		await rowOf(window, /BackOff.*×4.*web-1/s).waitFor({ timeout: 60_000 });
-		const section = rowOf(window, /^Events/);
+		await fold(/^Warning events2/, 'open');
+		await rowOf(window, /^BackOffweb-1 · ×4/).waitFor({ timeout: 60_000 });
+		const section = rowOf(window, /^Warning events/);
 		await section.hover();
 		await section.locator('.action-label[aria-label^="Filter Events"]').click();
 		const input = window.page.locator('.quick-input-widget input').first();
@@ -194,7 +202,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		// VS Code drops a click on a row that it is redrawing, as after the filter of events has changed.
 		const started = rowOf(window, /^healthy.*diagnosing|^Checks/);
 		while (!(await started.isVisible())) {
-			await rowOf(window, 'Diagnose Cluster').click();
+			await choose(rowOf(window, /^healthy/), 'Diagnose Cluster');
 			await started.waitFor({ timeout: 10_000 }).catch(error => assert.ok(error instanceof errors.TimeoutError));
 		}
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
@@ -203,8 +211,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('kubernetes-diagnosed');
 	});
 
-	it('offers to check the nodes beside the one section of nodes', async () => {
-		await rowOf(window, 'Check the Nodes…').waitFor();
+	it('has one section of nodes, and no row that is a button', async () => {
+		assert.equal(await rowOf(window, /^(Check the Nodes|Diagnose|Connect|Try Again)/).count(), 0);
 		assert.equal(await window.page.locator('.sidebar .monaco-list-row', { hasText: /^Nodes/ }).count(), 1);
 	});
 
@@ -213,7 +221,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await fold(/^healthy/, 'closed');
 		await open(/^viewer/);
 		await rowOf(window, /viewer.*v1\.36/s).waitFor({ timeout: 60_000 });
-		await rowOf(window, 'Diagnose Cluster').click();
+		await choose(rowOf(window, /^viewer/), 'Diagnose Cluster');
 		// The tree is redrawn when a run ends. A menu that is open at that moment has no effect.
 		for (let attempt = 1; ; attempt++) {
 			await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
@@ -256,6 +264,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.screenshot('client-certificate');
 		await dialog.getByRole('button', { name: 'Create Certificate and Diagnose' }).click();
 		await rowOf(window, /^Checks/).waitFor({ timeout: 90_000 });
+		await fold(/^etcd\d/, 'open');
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
 	});
 
@@ -297,12 +306,14 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await fold(/^fleet\/prod/, 'closed');
 		await fold(/^healthy/, 'open');
 		await fold(/^Nodes/, 'open');
-		await rowOf(window, /^cp-1ready/).waitFor();
+		await rowOf(window, /^cp-1.*control-plane/).waitFor();
 		await cluster?.stop();
 		await rowOf(window, /^healthy.*API server does not respond/)
 			.locator('.codicon-error, .codicon-debug-disconnect')
 			.waitFor();
 		await window.page.locator('.sidebar .codicon-pass').first().waitFor({ state: 'detached' });
+		await rowOf(window, /^Control planeAPI server: no response/).hover();
+		await window.page.locator('.sidebar').getByRole('button', { name: 'Check the Nodes…' }).waitFor();
 		await window.screenshot('api-server-stopped');
 	});
 

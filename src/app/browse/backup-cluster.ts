@@ -1,13 +1,13 @@
 import { basename } from 'node:path';
-import { collect } from '../../engine/collect.ts';
-import type { KubeObject } from '../../model/kubernetes.ts';
-import { kubernetesResources, type ResourceName } from '../../model/kubernetes-resources.ts';
+import { collect, type Collected } from '../../engine/collect.ts';
 import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { backupProbes, clusterAt, type StoredReadable } from '../kubernetes/diagnose-backup.ts';
-import type { ShownCluster, Watched } from './live-cluster.ts';
+import type { ShownCluster } from './shown-cluster.ts';
 import { resolveRevision, type OpenBackup } from '../../backup/node/open-backup.ts';
 import type { Row } from './rows.ts';
 import { findDeletions, type Deletions } from '../../backup/node/undelete.ts';
+
+const shownLists = ['nodes', 'pods', 'leases', 'kubeEvents', 'deployments', 'jobs'] as const;
 
 /** A cluster in the sidebar as its etcd had it at one moment. Secrets are hidden, and nothing changes. */
 export class BackupCluster implements ShownCluster {
@@ -19,6 +19,7 @@ export class BackupCluster implements ShownCluster {
 	readonly writtenAt: number | undefined;
 	readonly #cluster: StoredReadable;
 	#deletions: Promise<Deletions> | undefined;
+	#listed: Promise<Collected> | undefined;
 
 	/** `at` is a revision or time; default: the newest revision. Throws `ExpectedError` if the backup does not have it. */
 	constructor(key: string, backup: OpenBackup, at?: string) {
@@ -38,13 +39,11 @@ export class BackupCluster implements ShownCluster {
 		return this.#cluster;
 	}
 
-	async watched(name: ResourceName, keep: (object: KubeObject) => boolean = () => true): Promise<Watched> {
-		const { served, objects } = await this.#cluster.lists.all(kubernetesResources[name], new AbortController().signal);
-		return { served, objects: objects.filter(keep), isCut: false, isComplete: true };
-	}
-
-	unwatch(): void {
-		// Nothing changes in a backup.
+	/** The lists that the rows of the sidebar show. A list that cannot be read is a gap. */
+	listed(bug: (error: unknown) => void): Promise<Collected> {
+		const probes = backupProbes(this.#cluster, this.now());
+		this.#listed ??= collect(probes, shownLists, new AbortController().signal, (_, error) => bug(error));
+		return this.#listed;
 	}
 
 	async keptEvents(): Promise<readonly []> {

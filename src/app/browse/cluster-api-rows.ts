@@ -30,7 +30,7 @@ export async function clusterApiRows(
 	const collected = await read(treeFacts);
 	const facts = treeFactsIn(collected);
 	if (!facts.clusters.served) {
-		return [{ id: 'none', label: t('Cluster API is not installed.'), description: '', children: [] }];
+		return [{ id: 'none', label: t('Cluster API is not installed.'), description: '' }];
 	}
 	const now = needed(collected, 'now');
 	const clusters = facts.clusters.objects.map(async (each, index) => {
@@ -59,9 +59,8 @@ function rowOf(row: ClusterApiRow, id: string): Row {
 		id,
 		label: row.label,
 		description: words.join(' · '),
-		...(tooltip !== undefined && { tooltip }),
-		...(severity && { severity }),
-		...(row.tone === 'unknown' && { isUnknown: true }),
+		details: tooltip === undefined ? [] : [tooltip],
+		mark: row.tone === 'unknown' ? 'unknown' : (severity ?? (row.object && 'healthy')),
 		...(row.object && { object: row.object }),
 		children: [...reasons, ...row.children.map((child, index) => rowOf(child, `${id}/${index}`))],
 	};

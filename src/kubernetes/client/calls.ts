@@ -73,12 +73,18 @@ export const apiCalls = {
 	health: (path: ApiPage): ApiCall => ({ verb: 'GET', path, accept: '*/*', connection: 'health' }),
 	resources: (group: string, version: string): ApiCall => ({
 		verb: 'GET',
-		path: `/apis/${segment(group)}/${segment(version)}`,
+		path: group === '' ? `/api/${segment(version)}` : `/apis/${segment(group)}/${segment(version)}`,
 	}),
 	list: (resource: KubernetesResource, version: string, query: ListQuery): ApiCall => ({
 		verb: 'GET',
 		path: `${collectionOf(resource, version, query.namespace)}${queryOf(query)}`,
 		...(resource.metadataOnly && { accept: metadataList }),
+	}),
+	/** The columns of `kubectl get`, without the objects. */
+	table: (resource: KubernetesResource, version: string, query: ListQuery): ApiCall => ({
+		verb: 'GET',
+		path: `${collectionOf(resource, version, query.namespace)}${queryOf(query, { includeObject: 'None' })}`,
+		accept: 'application/json;as=Table;g=meta.k8s.io;v=v1,application/json',
 	}),
 	get: (resource: KubernetesResource, version: string, namespace: string | undefined, name: string): ApiCall => ({
 		verb: 'GET',

@@ -66,7 +66,7 @@ export async function kindResource(
 	[group, kind]: GroupAndKind,
 	signal: AbortSignal,
 ): Promise<KubernetesResource | undefined> {
-	const version = (await discovery.groups(signal)).get(group)?.[0];
+	const version = group === '' ? 'v1' : (await discovery.groups(signal)).get(group)?.[0];
 	if (version === undefined) {
 		return undefined;
 	}

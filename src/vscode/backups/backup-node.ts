@@ -1,5 +1,7 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
+import { makeEtcdPodSection } from '../../app/browse/etcd-rows.ts';
+import { readSeen } from '../../app/browse/seen.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -9,19 +11,22 @@ import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { treeItem } from '../tree/item.ts';
 import { noteNode } from '../tree/note-node.ts';
-import { checksRow, summaryOf } from '../tree/state-rows.ts';
+import { checksRows } from '../tree/state-rows.ts';
 import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
 import { foundInWords } from '../ui/words-of.ts';
-import { SectionNode, sections } from '../kubernetes/section-node.ts';
+import type { Sections } from '../kubernetes/sections.ts';
 
 /** A backup between the live clusters, with the same sections below it. */
 export class BackupNode implements ClusterRow {
 	readonly key: string;
+	readonly isCluster = true;
+	readonly sections: Sections;
 	readonly #app: App;
 	readonly #cluster: BackupCluster;
 
-	constructor(app: App, cluster: BackupCluster) {
+	constructor(app: App, cluster: BackupCluster, sections: Sections) {
 		this.key = cluster.key;
+		this.sections = sections;
 		this.#app = app;
 		this.#cluster = cluster;
 	}
@@ -42,20 +47,21 @@ export class BackupNode implements ClusterRow {
 		});
 	}
 
-	children(): TreeNode[] {
-		const { key, name, backup } = this.#cluster;
+	async children(): Promise<TreeNode[]> {
+		const { clusters, log } = this.#app;
+		const { key, backup } = this.#cluster;
+		const listed = await this.#cluster.listed(error => log.bug(error));
+		const state = clusters.stateOf(key);
+		const seen = readSeen(listed, state.run?.report);
+		const place = { cluster: key, isCurrent: false, run: state.run, log };
 		return [
 			...backup.damages.map(({ file, message }, index) =>
 				noteNode(`${key}/damage/${index}`, t('Objects may be missing: {0} is damaged. {1}', file, message), 'error'),
 			),
 			new DeletionsNode(this.#app, this.#cluster),
-			...sections.map(section => new SectionNode(this.#app, this.#cluster, name, section)),
-			checksRow(key, this.#app.clusters.stateOf(key), t('Diagnose Cluster'), 'quorum.diagnoseCluster'),
+			...this.sections.list({ seen, place, cluster: this.#cluster, etcd: makeEtcdPodSection(seen), row: this }),
+			...checksRows(state),
 		];
-	}
-
-	summary(): string {
-		return summaryOf(this.key, this.item(), this.#app.clusters.stateOf(this.key));
 	}
 
 	reasonToOpen(): object {
@@ -75,6 +81,7 @@ export interface DeletionRow extends TreeNode {
 
 /** What was deleted in the time that the backup covers. A click shows the object as YAML that can be applied. */
 class DeletionsNode implements TreeNode {
+	readonly isRequested = true;
 	readonly #app: App;
 	readonly #cluster: BackupCluster;
 	readonly #id: string;

@@ -1,37 +1,33 @@
 import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
 import { shortNameOf, type ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { ClusterState } from '../../app/browse/not-connected.ts';
+import { readSeen } from '../../app/browse/seen.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { ActionNode } from '../tree/action-node.ts';
-import { healthInWords } from '../tree/cluster-words.ts';
+import { listMemberRows, makeEtcdSection } from '../members/member-look.ts';
+import { areObjectsCurrent, healthInWords } from '../tree/cluster-words.ts';
 import { treeItem } from '../tree/item.ts';
+import { memberNodes } from '../tree/member-node.ts';
 import { noteNode } from '../tree/note-node.ts';
-import {
-	checksRow,
-	connectRows,
-	healthIcon,
-	healthLines,
-	memberRows,
-	nodeRows,
-	retryRows,
-	summaryOf,
-} from '../tree/state-rows.ts';
+import { checksRows, connectRows, healthIcon, healthLines } from '../tree/state-rows.ts';
 import type { ClusterRow, TreeNode } from '../tree/tree-node.ts';
-import { SectionNode, sections } from './section-node.ts';
+import type { Sections } from './sections.ts';
 
-/** One context, with its etcd members and the categories of its objects. Holds no client. */
+/** One context, with the sections of its state. Holds no client. */
 export class ContextNode implements ClusterRow {
 	readonly key: string;
+	readonly isCluster = true;
 	readonly entry: ContextEntry;
+	readonly sections: Sections;
 	readonly #app: App;
 	/** Whether several contexts have this short name. */
 	readonly #isAmbiguous: boolean;
 
-	constructor(app: App, entry: ContextEntry, isAmbiguous: boolean) {
+	constructor(app: App, entry: ContextEntry, sections: Sections, isAmbiguous: boolean) {
 		this.key = entry.key;
 		this.#app = app;
 		this.entry = entry;
+		this.sections = sections;
 		this.#isAmbiguous = isAmbiguous;
 	}
 
@@ -62,38 +58,31 @@ export class ContextNode implements ClusterRow {
 	}
 
 	children(): TreeNode[] {
-		const { key } = this;
-		const state = this.#app.clusters.stateOf(key);
-		const link = this.#link();
-		const cluster = link.kind === 'connected' ? this.#app.kubernetes.known(key) : undefined;
-		const members = memberRows(key, state);
-		// The section of etcd pods says why there are no members.
-		const shown = [...sections, 'etcdSets' as const].filter(
-			section => section !== 'etcd' || (members.length === 0 && !state.isConnecting),
-		);
-		return [
-			...this.#linkRows(link),
-			...nodeRows(this.#app, key),
-			...members,
-			...(cluster ? shown.map(section => new SectionNode(this.#app, cluster, this.entry.context.name, section)) : []),
-			checksRow(key, state, t('Diagnose Cluster'), 'quorum.diagnoseCluster'),
-		];
+		const { key, entry } = this;
+		const { clusters, kubernetes, log } = this.#app;
+		const state = clusters.stateOf(key);
+		const members = listMemberRows(state);
+		const sections = this.sections.list({
+			seen: readSeen(state.shown?.collected ?? { facts: {}, gaps: {} }, state.shown?.report),
+			place: { cluster: key, isCurrent: areObjectsCurrent(state), run: state.shown, log },
+			cluster: kubernetes.known(key),
+			etcd: makeEtcdSection(state, members),
+			members: memberNodes(key, state, members),
+			ownNamespace: entry.context.namespace,
+			row: this,
+		});
+		return [...this.#linkRows().map(note => ({ ...note, key, entry })), ...sections, ...checksRows(state)];
 	}
 
-	summary(): string {
-		return summaryOf(this.key, this.item(), this.#app.clusters.stateOf(this.key));
-	}
-
-	#linkRows(link: ClusterState): TreeNode[] {
-		const { key } = this;
+	#linkRows(): TreeNode[] {
+		const [id, link] = [`${this.key}/link`, this.#link()];
 		if (link.kind === 'connecting') {
-			// Signing in can wait for the user.
-			return [
-				noteNode(`${key}/connecting`, t('connecting…'), 'loading'),
-				new ActionNode(`${key}/cancel`, t('Cancel'), 'close', 'quorum.disconnectCluster', [key]),
-			];
+			// Signing in can wait for the user, who can cancel it.
+			return [noteNode(id, t('connecting…'), 'loading', 'kubeNote.connecting')];
 		}
-		return 'reason' in link ? retryRows(key, link.reason) : connectRows(key, this.#app.clusters.stateOf(key));
+		return 'reason' in link
+			? [noteNode(id, link.reason, 'error', link.kind === 'unreachable' ? 'kubeNote.unreachable' : 'kubeNote.closed')]
+			: connectRows(this.key, this.#app.clusters.stateOf(this.key));
 	}
 
 	/** The state of the connection to the API server. */

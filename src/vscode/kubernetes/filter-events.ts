@@ -1,12 +1,12 @@
 import { window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
+import { clusterKeyOf } from '../ui/choose.ts';
 import { chooseContext } from './choose-context.ts';
-import type { SectionNode } from './section-node.ts';
 
 /** Filters the events of a cluster; prompts for the text if it is missing. */
 export async function filterEvents(app: App, section: unknown, text: unknown): Promise<void> {
-	const key = isSection(section) ? section.cluster.key : (await chooseContext(app, section))?.key;
+	const key = (typeof section === 'object' && clusterKeyOf(section)) || (await chooseContext(app, section))?.key;
 	if (key === undefined) {
 		return;
 	}
@@ -16,7 +16,7 @@ export async function filterEvents(app: App, section: unknown, text: unknown): P
 			: await window.showInputBox({
 					title: t('Filter events'),
 					prompt: t(
-						'Text or filters (severity:warning, namespace:, reason:, category:, node:, object:). Leave empty to show all events.',
+						'Text or filters (severity:warning, namespace:, reason:, category:, node:, object:). Leave empty to show the warnings.',
 					),
 					value: app.kubernetes.eventFilter(key),
 					ignoreFocusOut: true,
@@ -24,9 +24,4 @@ export async function filterEvents(app: App, section: unknown, text: unknown): P
 	if (chosen !== undefined) {
 		app.kubernetes.filterEvents(key, chosen);
 	}
-}
-
-/** Checks properties instead of the class, which is loaded later. */
-function isSection(section: unknown): section is SectionNode {
-	return typeof section === 'object' && section !== null && 'section' in section;
 }

@@ -68,7 +68,7 @@ async function membersOf(app: App, context: string, kubeconfig: string | undefin
 	const rows = await etcdRows(opened, members, signal);
 	return [
 		new ActionNode(`${id}/diagnose`, t('Diagnose Cluster'), 'play', 'quorum.diagnoseCluster', [entry.key]),
-		...rows.map(row => new RowNode(entry.key, 'etcd', row, false)),
+		...rows.map(row => new RowNode({ cluster: entry.key, isCurrent: false, log: app.log }, id, row)),
 		...(rows.length === 0 ? [noteNode(id, t('No etcd pods found.'), 'nothing')] : []),
 	];
 }

@@ -1,77 +1,97 @@
-import { ThemeColor, ThemeIcon, type TreeItem } from 'vscode';
-import type { Row } from '../../app/browse/rows.ts';
-import { isClusterApiCluster } from '../../kubernetes/cluster-api/objects.ts';
-import { isBackupKey } from '../backups/backups.ts';
-import { keyOfSet } from './stateful-set-key.ts';
-import { ActionNode } from '../tree/action-node.ts';
-import { severityIcon, treeItem } from '../tree/item.ts';
+import { ThemeIcon, type TreeItem } from 'vscode';
+import { listChildren, type Row } from '../../app/browse/rows.ts';
+import { messageOf } from '../../base/errors.ts';
+import type { Log } from '../log.ts';
+import { objectActions, type ObjectRow } from '../objects/object-row.ts';
+import type { SessionRun } from '../session.ts';
 import type { ContextValue } from '../tree/context-values.ts';
+import { findingNodes } from '../tree/finding-node.ts';
+import { markIcon, treeItem } from '../tree/item.ts';
+import { noteNode } from '../tree/note-node.ts';
 import type { TreeNode } from '../tree/tree-node.ts';
+import { keyOfSet } from './stateful-set-key.ts';
 
-/** One row below a cluster: an object, a flag, or a group of events. A click shows the object. */
-export class RowNode implements TreeNode {
-	readonly #cluster: string;
-	readonly #section: string;
-	readonly #row: Row;
+/** What all rows of a cluster share. */
+export interface RowPlace {
+	/** The key of the cluster. */
+	readonly cluster: string;
 	/** Only a state that is known to be current is green. */
-	readonly #isCurrent: boolean;
+	readonly isCurrent: boolean;
+	/** The run that has the findings of the rows. */
+	readonly run?: SessionRun | undefined;
+	readonly log: Log;
+}
 
-	constructor(cluster: string, section: string, row: Row, isCurrent: boolean) {
-		this.#cluster = cluster;
-		this.#section = section;
-		this.#row = row;
-		this.#isCurrent = isCurrent;
+/** A row directly below a cluster. */
+export interface Section {
+	readonly menu?: ContextValue;
+	/** Nodes before its findings and children. */
+	readonly first?: readonly TreeNode[];
+}
+
+/** One row below a cluster: a section, a group, an object or a flag. */
+export class RowNode implements TreeNode, ObjectRow {
+	readonly place: RowPlace;
+	readonly row: Row;
+	readonly section: Section | undefined;
+	readonly #id: string;
+
+	constructor(place: RowPlace, parentId: string, row: Row, section?: Section) {
+		this.place = place;
+		this.row = row;
+		this.section = section;
+		this.#id = `${parentId}/${encodeURIComponent(row.id.toWellFormed())}`;
+	}
+
+	get target(): ObjectRow['target'] {
+		return [this.place.cluster, this.row.object];
+	}
+
+	/** The cluster that the commands of a section or of a StatefulSet work on. */
+	get key(): string | undefined {
+		const { cluster: context } = this.place;
+		return this.row.diagnoses ? keyOfSet({ ...this.row.diagnoses, context }) : this.section && context;
+	}
+
+	get isRequested(): boolean {
+		return this.row.load !== undefined;
 	}
 
 	item(): TreeItem {
-		const { id, label, description, tooltip, object, children } = this.#row;
+		const { label, description, details = [], mark, icon, object, ownsPods, diagnoses, isOpen } = this.row;
+		const { cluster, isCurrent } = this.place;
+		const menu = this.section ? (this.section.menu ?? 'kubeSection') : diagnoses ? 'kubeRow.etcdSet' : 'kubeRow';
 		return treeItem({
-			id: `${this.#cluster}/${this.#section}/${id}`,
+			id: this.#id,
 			label,
 			description,
-			icon: this.#icon(),
-			...(tooltip !== undefined && { tooltip: `${label}: ${description}\n${tooltip}` }),
-			contextValue: this.#contextValue(),
-			...(object && {
-				command: { command: 'quorum.showObject', title: label, arguments: [this.#cluster, object] },
-			}),
-			children: children.length > 0 ? 'closed' : 'none',
+			icon: mark ? markIcon(mark === 'healthy' && !isCurrent ? 'old' : mark) : new ThemeIcon(icon ?? 'dash'),
+			tooltip: [description ? `${label} – ${description}` : label, ...details.slice(0, maxDetails)].join('\n'),
+			...(object ? objectActions(cluster, object, ownsPods) : { contextValue: menu }),
+			children: !this.#hasChildren() ? 'none' : isOpen ? 'open' : 'closed',
 		});
 	}
 
-	children(): TreeNode[] {
-		return this.#row.children.map(child => {
-			const key = child.diagnoses && keyOfSet({ ...child.diagnoses, context: this.#cluster });
-			return key === undefined
-				? new RowNode(this.#cluster, this.#section, child, this.#isCurrent)
-				: new ActionNode(`${this.#cluster}/${child.id}`, child.label, 'play', 'quorum.diagnoseEtcd', [key]);
-		});
-	}
-
-	/** Arguments for the commands of its menu. */
-	get target(): readonly [cluster: string, object: Row['object']] {
-		return [this.#cluster, this.#row.object];
-	}
-
-	#contextValue(): ContextValue {
-		const { object } = this.#row;
-		return object === undefined
-			? 'kubeRow'
-			: isBackupKey(this.#cluster)
-				? 'kubeObject.backup'
-				: isClusterApiCluster(object)
-					? 'kubeObject.cluster'
-					: 'kubeObject';
-	}
-
-	#icon(): ThemeIcon {
-		const { severity, isUnknown, object } = this.#row;
-		if (isUnknown) {
-			return new ThemeIcon('question', new ThemeColor('list.warningForeground'));
+	async children(): Promise<TreeNode[]> {
+		const { place, row } = this;
+		try {
+			const rows = row.load ? await row.load() : listChildren(row);
+			return [
+				...(this.section?.first ?? []),
+				...findingNodes(place.run, row.findings ?? [], this.#id),
+				...rows.map(child => new RowNode(place, this.#id, child)),
+			];
+		} catch (error) {
+			place.log.failure(error);
+			return [noteNode(this.#id, messageOf(error), 'error')];
 		}
-		if (severity !== undefined || (object && this.#isCurrent)) {
-			return severityIcon(severity);
-		}
-		return new ThemeIcon(object ? 'circle-large-outline' : 'symbol-property');
+	}
+
+	#hasChildren(): boolean {
+		const { children, findings, load } = this.row;
+		const lists = [children, findings, this.section?.first];
+		return load !== undefined || lists.some(list => typeof list === 'function' || (list?.length ?? 0) > 0);
 	}
 }
+
+const maxDetails = 12;

@@ -1,37 +1,120 @@
-import type { Finding, Severity } from '../../model/finding.ts';
-import type { MemberSummary } from '../../model/members.ts';
-import { roleWord } from '../../report/report-words.ts';
+import { findMissingComponent } from '../../app/browse/control-plane-rows.ts';
+import { decideMark, findWorstMark, joinWords, type Mark, type Row } from '../../app/browse/rows.ts';
+import { keepSystemPods, readSeen } from '../../app/browse/seen.ts';
 import { t } from '../../base/localize.ts';
-import type { ClusterState } from '../clusters/cluster.ts';
-import { memberProperties } from './member-properties.ts';
-import { podStateOf } from './member-pods.ts';
+import { findingsOf } from '../../engine/report.ts';
+import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import { describeLapse, type LiveMember } from '../../report/live-member.ts';
+import { shortMemberLabel } from '../../report/member-label.ts';
+import { roleWord } from '../../report/report-words.ts';
+import type { ClusterHealth, ClusterState } from '../clusters/cluster.ts';
+import { membersOf, podOf, podStateOf } from './member-pods.ts';
+import { isAboutMember, memberProperties } from './member-properties.ts';
 
-export interface MemberLook {
+type Shown = Pick<ClusterState, 'health' | 'facts' | 'members' | 'shown'>;
+
+/** The row of a member, of a connection or of a context. */
+export interface MemberRow {
+	readonly member: LiveMember;
+	readonly label: string;
+	/** Why it fails comes first. */
 	readonly words: readonly string[];
-	readonly icon: string;
-	/** The color of the icon. */
-	readonly severity: Severity | undefined;
+	/** `old`: it was healthy when it was last seen. */
+	readonly mark: Mark | 'old';
+	/** Whether it responds, or else its pod is ready; undefined if that is not known. */
+	readonly isUp: boolean | undefined;
+	readonly isLeader: boolean;
+	/** Its own and those of its pod, the worst first. */
+	readonly findings: readonly Finding[];
 }
 
-/** The row of a member. Only a member that responds now has the star of the leader. `findings`: its own, the worst first. */
-export function memberLook(
-	member: MemberSummary,
-	{ health, facts }: Pick<ClusterState, 'health' | 'facts'>,
-	findings: readonly Finding[],
-): MemberLook {
+export function listMemberRows({ health, shown, ...state }: Shown): MemberRow[] {
+	const facts = keepSystemPods(state.facts);
+	const members = membersOf({ members: state.members, facts });
+	const all = shown ? findingsOf(shown.report) : [];
+	return members.map(member => {
+		const pod = podOf(member, facts);
+		const isOfPod = ({ subject: about }: Finding) =>
+			about.kind === 'object' &&
+			about.kindName === 'Pod' &&
+			about.name === pod?.name &&
+			about.namespace === pod.namespace;
+		const findings = all.filter(finding => isAboutMember(finding, member) || isOfPod(finding));
+		const own = describeMember(member, facts, health);
+		const problems = findings.filter(({ isHygiene }) => !isHygiene);
+		const mark = findWorstMark([own.mark, decideMark(problems)]);
+		const [first = ''] = own.words;
+		const hasOnlyRole = own.mark === 'healthy' && (!member.asked || first === roleWord(member));
+		return {
+			member,
+			label: shortMemberLabel(member, members),
+			words: mark === 'error' && hasOnlyRole && problems[0] ? [problems[0].title, ...own.words] : own.words,
+			mark: mark === 'healthy' && !health.isLive ? 'old' : mark,
+			isUp: own.isUp,
+			isLeader: member.reachable && member.role === 'leader',
+			findings,
+		};
+	});
+}
+
+function describeMember(
+	member: LiveMember,
+	facts: Partial<Facts>,
+	health: ClusterHealth,
+): Pick<MemberRow, 'words' | 'isUp'> & { readonly mark: Mark } {
 	const { reachable, asked, role, isLeaderless } = member;
-	const worst = findings.find(each => each.severity !== 'info')?.severity;
-	const pod = podStateOf(member, facts);
-	if (pod && !asked) {
-		const severity = pod.level === 'error' ? 'error' : worst;
-		const icon = !health.isLive ? 'history' : pod.level === 'healthy' ? 'vm-active' : 'question';
-		return { words: [pod.text], icon: severity ?? icon, severity };
+	const { silence, last } = describeLapse(member, health);
+	const before = last === undefined ? [] : [last];
+	if (silence !== undefined) {
+		// One that is still reachable hangs, and its request has not timed out yet.
+		const words = [...memberProperties(member, facts, silence), ...before];
+		return { words, mark: reachable ? 'warning' : 'error', isUp: false };
 	}
-	const isLeader = reachable && role === 'leader';
-	const words = memberProperties(member, facts, isLeader && !health.isLive ? t('was leader') : roleWord(member));
-	const severity = asked && !reachable ? 'error' : (worst ?? (isLeaderless ? 'warning' : undefined));
-	if (isLeader && health.isLive) {
-		return { words, icon: 'star-full', severity };
+	const pod = asked ? undefined : podStateOf(member, facts);
+	if (pod) {
+		const isUp = pod.level === 'unknown' ? undefined : pod.level === 'healthy';
+		return { words: [pod.text, ...before], mark: pod.level, isUp };
 	}
-	return { words, icon: severity ?? (!health.isLive ? 'history' : reachable ? 'vm-active' : 'vm-outline'), severity };
+	const word = reachable && role === 'leader' && !health.isLive ? t('was leader') : roleWord(member);
+	return {
+		words: [...memberProperties(member, facts, word), ...before],
+		mark: !asked ? 'unknown' : !reachable ? 'error' : isLeaderless ? 'warning' : 'healthy',
+		isUp: asked ? reachable : undefined,
+	};
+}
+
+/** The row above the members of a context: `1/3 · cp-1 no leader`. Without members, etcd as the API server sees it. */
+export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRow[]): Row | undefined {
+	const plane = controlPlaneOf(keepSystemPods(facts));
+	if (!shown || (!plane && rows.length === 0)) {
+		return undefined;
+	}
+	const ofMembers = new Set(rows.flatMap(({ findings }) => findings));
+	const findings = readSeen(shown.collected, shown.report).problems.filter(
+		each =>
+			!ofMembers.has(each) &&
+			(/^(?:kubernetes\/etcd-|etcd\/)/.test(each.check) || findMissingComponent(each) === 'etcd'),
+	);
+	const isCounted = rows.length > 0 && rows.every(({ isUp }) => isUp !== undefined);
+	const storage = plane && (!isCounted || plane.storage.level === 'error') ? plane.storage : undefined;
+	const failing = rows.filter(({ mark, isUp, member }) => mark === 'error' || isUp === false || member.isLeaderless);
+	return {
+		id: 'etcd',
+		label: 'etcd',
+		description: joinWords(
+			isCounted && `${rows.filter(({ isUp }) => isUp).length}/${rows.length}`,
+			...failing.map(({ label, words }) => `${label} ${words[0]?.replace(/: .*/s, '')}`),
+			storage?.text,
+			failing.length === 0 && findings[0]?.title,
+		),
+		mark: findWorstMark([
+			decideMark(findings),
+			storage?.level ?? 'healthy',
+			...rows.map(({ mark }) => (mark === 'old' ? 'healthy' : mark)),
+		]),
+		details: plane?.storageNote === undefined ? [] : [plane.storageNote, ...plane.storageUrls],
+		findings,
+	};
 }

@@ -10,6 +10,7 @@ import type { SessionRun } from '../session.ts';
 const symptoms: ReadonlySet<CheckId> = new Set([
 	'etcd/member-unreachable',
 	'etcd/quorum-lost',
+	'kubernetes/api-server-loses-etcd',
 	'kubernetes/api-server-missing',
 	'kubernetes/api-server-not-ready',
 	'kubernetes/control-plane-pod-crashing',

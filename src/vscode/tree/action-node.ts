@@ -2,7 +2,7 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import { treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 
-/** Shown in place of missing data, with an action that provides it. */
+/** A row that runs a command: a cluster that is not in the list yet, or an action in a view without our menus. */
 export class ActionNode implements TreeNode {
 	readonly #id: string;
 	readonly #label: string;
@@ -20,7 +20,6 @@ export class ActionNode implements TreeNode {
 
 	item(): TreeItem {
 		return treeItem({
-			// An action can have the name of a section beside it, and VS Code shows only one row for each ID.
 			id: `${this.#id}/action`,
 			label: this.#label,
 			icon: new ThemeIcon(this.#icon),

@@ -13,13 +13,15 @@ import { foundInWords } from '../ui/words-of.ts';
 import { healthInWords } from './cluster-words.ts';
 import type { ContextValue } from './context-values.ts';
 import { treeItem } from './item.ts';
+import { memberNodes } from './member-node.ts';
 import { SnapshotsNode } from './snapshots-node.ts';
-import { checksRow, connectRows, healthIcon, healthLines, memberRows, nodeRows, summaryOf } from './state-rows.ts';
+import { checksRows, connectRows, healthIcon, healthLines } from './state-rows.ts';
 import type { ClusterRow, TreeNode } from './tree-node.ts';
 
 /** A saved connection or an opened report, with its members. */
 export class ClusterNode implements ClusterRow {
 	readonly key: string;
+	readonly isCluster = true;
 	readonly #app: App;
 	readonly #cluster: Cluster;
 	readonly #saved: SavedConnection | undefined;
@@ -43,20 +45,15 @@ export class ClusterNode implements ClusterRow {
 		});
 	}
 
-	async children(): Promise<TreeNode[]> {
-		const files = [...(await this.#openedKeys()), ...(await this.#snapshots())];
+	children(): TreeNode[] {
+		const { key } = this;
 		const state = this.#state;
-		return [
-			...(this.#saved ? connectRows(this.key, state) : []),
-			...nodeRows(this.#app, this.key),
-			...memberRows(this.key, state),
-			...files,
-			checksRow(this.key, state, t('Diagnose etcd'), 'quorum.diagnoseEtcd'),
-		];
+		const link = this.#saved ? connectRows(key, state) : [];
+		return [...link.map(note => ({ ...note, key })), ...memberNodes(key, state), ...checksRows(state)];
 	}
 
-	summary(): string {
-		return summaryOf(this.key, this.item(), this.#state);
+	async otherRows(): Promise<TreeNode[]> {
+		return [...(await this.#openedKeys()), ...(await this.#snapshots())];
 	}
 
 	reasonToOpen(): object | undefined {

@@ -6,6 +6,7 @@ import type { Cluster } from '../clusters/cluster.ts';
 import { setContext } from '../ui/context-keys.ts';
 import { BackupNode } from '../backups/backup-node.ts';
 import { ContextNode } from '../kubernetes/context-node.ts';
+import { Sections } from '../kubernetes/sections.ts';
 import { ActionNode } from './action-node.ts';
 import { ClusterNode } from './cluster-node.ts';
 import type { ClusterRow, TreeNode } from './tree-node.ts';
@@ -15,7 +16,12 @@ import { isThisMachineNode, thisMachineKey } from '../nodes/this-machine.ts';
 export type Scope = 'all' | 'kubernetes';
 
 /** The top rows of a view and the message above them. Contexts come last, because there can be thousands. */
-export async function listRows(app: App, scope: Scope): Promise<{ nodes: TreeNode[]; message: string }> {
+export async function listRows(
+	app: App,
+	scope: Scope,
+	before: ReadonlyMap<string, ClusterRow>,
+	onChange: (key: string) => void,
+): Promise<{ nodes: TreeNode[]; message: string }> {
 	const byKind = Map.groupBy(await app.clusters.all(), ({ access }) => access.kind);
 	const [connections = [], reports = [], backups = [], contexts = []] = (
 		['connection', 'report', 'backup', 'context'] as const
@@ -24,12 +30,20 @@ export async function listRows(app: App, scope: Scope): Promise<{ nodes: TreeNod
 	setContext('quorum.contextCount', contexts.length + backups.length);
 	const filter = app.kubernetes.contextFilter;
 	const namesakes = Map.groupBy(contexts, ({ name }) => shortNameOf(name));
+	const keepSections = (key: string): Sections => {
+		const row = before.get(key);
+		return row instanceof ContextNode || row instanceof BackupNode
+			? row.sections
+			: new Sections(app, () => onChange(key));
+	};
 	const rowOf = (cluster: Cluster): ClusterRow => {
-		const { access, name } = cluster;
+		const { access, name, key } = cluster;
 		if (access.kind === 'context') {
-			return new ContextNode(app, access.entry, namesakes.get(shortNameOf(name))?.length !== 1);
+			return new ContextNode(app, access.entry, keepSections(key), namesakes.get(shortNameOf(name))?.length !== 1);
 		}
-		return access.kind === 'backup' ? new BackupNode(app, access.backup) : new ClusterNode(app, cluster);
+		return access.kind === 'backup'
+			? new BackupNode(app, access.backup, keepSections(key))
+			: new ClusterNode(app, cluster);
 	};
 	const isAll = scope === 'all';
 	const nodes = [

@@ -3,7 +3,6 @@ import { messageOf } from '../../base/errors.ts';
 import type { App } from '../app.ts';
 import type { Scope } from './cluster-rows.ts';
 import { OpenRows } from './open-rows.ts';
-import { isSameSection, type SectionWatches, type WatchingSection } from './section-watches.ts';
 import { Tree, type ClusterRow, type TreeNode } from './tree-node.ts';
 
 /** Ages are shown in minutes. */
@@ -13,23 +12,21 @@ const ageTickMs = 20_000;
 export class ClusterTree extends Tree {
 	readonly #app: App;
 	readonly #scope: Scope;
-	readonly #watches: SectionWatches;
 	readonly #open: OpenRows;
 	#view: TreeView<TreeNode> | undefined;
 	#rows = new Map<string, ClusterRow>();
-	/** What each row showed when it was last drawn. A redraw reads the keys again and can lose a click. */
-	readonly #drawn = new Map<string, string>();
+	/** The children that were requested from a cluster, by the ID of their row. A redraw does not request them again. */
+	readonly #requested = new Map<string, Promise<TreeNode[]>>();
 	/** Part of the ID of a row: VS Code expands a row by itself only if the ID is new. */
 	readonly #openings = new Map<string, number>();
 	/** The reasons for which rows were expanded; each one expands a row once. */
 	readonly #reasons = new WeakSet<object>();
 	readonly #diagnosing = new Set<string>();
 
-	constructor(app: App, scope: Scope, watches: SectionWatches) {
+	constructor(app: App, scope: Scope) {
 		super(() => this.#roots(), []);
 		this.#app = app;
 		this.#scope = scope;
-		this.#watches = watches;
 		this.#open = new OpenRows(app.clusters, app.workspaceState.get(`expanded.${scope}`));
 	}
 
@@ -37,18 +34,17 @@ export class ClusterTree extends Tree {
 		const { clusters, kubernetes, openKeys } = this.#app;
 		this.#view = view;
 		this.#open.setVisible(view.visible);
-		const timer = setInterval(() => this.#rows.forEach(row => this.#redrawChanged(row)), ageTickMs);
+		const timer = setInterval(() => this.#rows.forEach(({ key }) => this.#update(key)), ageTickMs);
 		return Disposable.from(
 			view,
 			clusters.onDidChange(key => this.#changed(key)),
 			clusters.onDidRename(({ from, to }) => this.#open.has(from.key) && this.#expand(to.key)),
-			kubernetes.onDidChange(key => key !== undefined && this.#redraw(key)),
+			kubernetes.onDidChange(key => key !== undefined && this.#linkChanged(key)),
 			openKeys.onDidChange(() => this.#redraw()),
 			view.onDidExpandElement(({ element }) => this.#expanded(element)),
 			view.onDidCollapseElement(({ element }) => this.#collapsed(element)),
 			view.onDidChangeVisibility(({ visible }) => {
 				this.#open.setVisible(visible);
-				this.#watches.release(this, () => !visible);
 				this.#redraw();
 			}),
 			new Disposable(() => {
@@ -59,37 +55,34 @@ export class ClusterTree extends Tree {
 	}
 
 	override getTreeItem(node: TreeNode): TreeItem {
-		const item = node.item();
+		const item = super.getTreeItem(node);
 		if (isCluster(node)) {
 			const { Expanded, Collapsed } = TreeItemCollapsibleState;
 			item.id = `${node.key}/${this.#openings.get(node.key) ?? 0}`;
 			item.collapsibleState = this.#open.has(node.key) ? Expanded : Collapsed;
-			this.#drawn.set(node.key, node.summary());
 		}
 		return item;
 	}
 
 	override async getChildren(node?: TreeNode): Promise<TreeNode[]> {
-		if (!node || !isSection(node)) {
-			return super.getChildren(node);
-		}
-		if (this.#view?.visible && this.#open.has(node.cluster.key)) {
-			this.#watches.hold(this, node);
+		if (node?.isRequested) {
+			const { id = '' } = node.item();
+			const children = this.#requested.get(id) ?? super.getChildren(node);
+			this.#requested.set(id, children);
+			return children;
 		}
 		const children = await super.getChildren(node);
-		// It may have been collapsed in the meantime.
-		this.#watches.endUnused(node);
-		return children;
+		return node && isCluster(node) && node.otherRows ? [...children, ...(await node.otherRows())] : children;
 	}
 
 	async #roots(): Promise<TreeNode[]> {
 		try {
 			const { listRows } = await import('./cluster-rows.ts');
-			const { nodes, message } = await listRows(this.#app, this.#scope);
+			const { nodes, message } = await listRows(this.#app, this.#scope, this.#rows, key => this.#update(key));
+			this.#requested.clear();
 			this.#say(message);
 			this.#rows = new Map(nodes.filter(isCluster).map(row => [row.key, row]));
 			this.#open.setListed(this.#rows.keys());
-			this.#watches.release(this, ({ cluster }) => !this.#rows.has(cluster.key));
 			this.#rows.forEach(row => this.#expandForReason(row));
 			return nodes;
 		} catch (error) {
@@ -110,14 +103,13 @@ export class ClusterTree extends Tree {
 		if (key === undefined) {
 			return this.#redraw();
 		}
-		const row = this.#rows.get(key);
 		const { isDiagnosing } = this.#app.clusters.stateOf(key);
 		const hasStarted = isDiagnosing && !this.#diagnosing.has(key);
 		this.#diagnosing[isDiagnosing ? 'add' : 'delete'](key);
 		if (hasStarted && this.#expand(key)) {
 			this.#redraw();
-		} else if (row) {
-			this.#redrawChanged(row);
+		} else {
+			this.#update(key);
 		}
 	}
 
@@ -145,20 +137,38 @@ export class ClusterTree extends Tree {
 			this.#open.expand(node.key);
 			this.#remember();
 		}
-		// VS Code keeps the rows of a collapsed node, but their watches have ended.
-		if (isCluster(node) || isSection(node)) {
+		// VS Code keeps the rows below a closed one, and shows them again as they were.
+		if (!this.drawn.setClosed(node, false)) {
+			return;
+		}
+		if (node.isRequested || isCluster(node)) {
 			this.refresh(node);
+		} else {
+			this.update(node).catch(error => this.#app.log.bug(error));
 		}
 	}
 
 	#collapsed(node: TreeNode): void {
+		this.drawn.setClosed(node, true);
+		this.#forgetRequested(node.item().id ?? '');
 		if (isCluster(node)) {
 			this.#open.collapse(node.key);
-			this.#watches.release(this, ({ cluster }) => cluster.key === node.key);
 			this.#remember();
-		} else if (isSection(node)) {
-			this.#watches.release(this, shown => isSameSection(shown, node));
 		}
+	}
+
+	/** What was read through a connection is read again through the next one. */
+	#linkChanged(key: string): void {
+		if (!this.#app.kubernetes.known(key)?.opened()) {
+			this.#forgetRequested(key);
+		}
+		this.#update(key);
+	}
+
+	#forgetRequested(id: string): void {
+		[...this.#requested.keys()]
+			.filter(each => `${each}/`.startsWith(`${id}/`))
+			.forEach(each => this.#requested.delete(each));
 	}
 
 	#remember(): void {
@@ -167,25 +177,21 @@ export class ClusterTree extends Tree {
 			.then(undefined, (error: unknown) => this.#app.log.failure(error));
 	}
 
-	#redrawChanged(row: ClusterRow): void {
-		if (this.#view?.visible && this.#drawn.get(row.key) !== row.summary()) {
-			this.refresh(row);
+	#update(key: string): void {
+		const row = this.#rows.get(key);
+		if (row && this.#view?.visible) {
+			this.update(row).catch(error => this.#app.log.bug(error));
 		}
 	}
 
-	#redraw(key?: string): void {
-		const row = key === undefined ? undefined : this.#rows.get(key);
-		if (this.#view?.visible && (key === undefined || row)) {
-			this.refresh(row);
+	#redraw(): void {
+		if (this.#view?.visible) {
+			this.refresh();
 		}
 	}
 }
 
-/** Checks properties instead of classes, which are loaded later. */
+/** Checks a property instead of classes, which are loaded later. */
 function isCluster(node: TreeNode): node is ClusterRow {
-	return 'summary' in node;
-}
-
-function isSection(node: TreeNode): node is TreeNode & WatchingSection {
-	return 'section' in node;
+	return 'isCluster' in node;
 }

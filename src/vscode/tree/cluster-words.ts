@@ -1,11 +1,9 @@
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
-import { shortAge } from '../../base/short-age.ts';
+import { ageInMinutes } from '../../base/short-age.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { stateInWords } from '../clusters/state-words.ts';
-
-const minuteMs = 60_000;
 
 /** `3/3 healthy, 1 warning`. The age of an old state comes first, so that it is never cut off. */
 export function healthInWords(state: ClusterState, now: number): string[] {
@@ -24,10 +22,6 @@ export function healthInWords(state: ClusterState, now: number): string[] {
 	return [...new Set(words)].filter(word => word !== '');
 }
 
-function ageInMinutes(ms: number): string {
-	return ms < minuteMs ? '<1m' : ms < 2 * minuteMs ? '1m' : shortAge(ms);
-}
-
 /** What the icon of a cluster shows. `none`: nothing is known. */
 export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 'none' {
 	const { level, isLive, at } = state.health;
@@ -38,6 +32,12 @@ export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 
 		return level;
 	}
 	return state.problem !== undefined ? 'unknown' : at === undefined ? 'none' : 'old';
+}
+
+/** An API server that cannot write to etcd keeps showing nodes and pods as they were. */
+export function areObjectsCurrent({ health, facts, shown }: ClusterState): boolean {
+	const isReady = facts.apiServerHealth?.readyz.ok === true && !facts.pods?.cached && !facts.nodes?.cached;
+	return health.isLive && isReady && shown?.report.state?.writes !== 'fail';
 }
 
 /** `71 passed, 5 unknown, 2 with findings`; omits zero counts. */

@@ -1,9 +1,12 @@
+import type { ViewBadge } from 'vscode';
 import { findingsOf } from '../../engine/report.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { groupTitle } from '../../report/report-words.ts';
 import { isBackupKey } from '../backups/backups.ts';
+import type { ClusterState } from '../clusters/cluster.ts';
+import { byUrgency } from '../clusters/state-words.ts';
 import type { SessionRun } from '../session.ts';
 import { countsInWords } from '../ui/words-of.ts';
 
@@ -30,7 +33,7 @@ export function foundIn(runs: readonly SessionRun[]): Found[] {
 	return runs.flatMap(run => findingsOf(run.report).map(finding => ({ run, finding })));
 }
 
-/** Sorts groups by severity, causes first. A filter matches findings that contain all its words. */
+/** Sorts groups by severity, causes first; clusters keep their order. A filter matches findings that contain all its words. */
 export function groupFindings(runs: readonly SessionRun[], grouping: Grouping, filter: string): FindingGroup[] {
 	const words = filter.toLowerCase().split(/\s+/);
 	const isKept = (each: Found) => words.every(word => textOf(each).includes(word));
@@ -42,11 +45,15 @@ export function groupFindings(runs: readonly SessionRun[], grouping: Grouping, f
 	const found = foundIn(runs)
 		.filter(isKept)
 		.sort((a, b) => severities.indexOf(a.finding.severity) - severities.indexOf(b.finding.severity));
-	const groups = Map.groupBy(found, each => groupOf(each, grouping));
-	return [...groups].map(([id, members]) => ({ id, label: labelOf(id, members, grouping), found: members }));
+	const groups = [...Map.groupBy(found, each => groupOf(each, grouping))];
+	if (grouping === 'cluster') {
+		const keys = runs.map(({ source }) => source.key);
+		groups.sort(([a], [b]) => keys.indexOf(a) - keys.indexOf(b));
+	}
+	return groups.map(([id, members]) => ({ id, label: labelOf(id, members, grouping), found: members }));
 }
 
-/** The top rows of the view: with several clusters, one for each that has findings, the most urgent first. */
+/** The top rows of the view: with several clusters, one for each that has findings. */
 export function topGroups(runs: readonly SessionRun[], grouping: Grouping, filter: string): FindingGroup[] {
 	if (runs.length < 2 || grouping === 'cluster') {
 		return groupFindings(runs, grouping, filter);
@@ -67,6 +74,20 @@ export function urgentFindings(runs: readonly SessionRun[]): Finding[] {
 		)
 		.flatMap(({ report }) => findingsOf(report))
 		.filter(({ severity }) => severity !== 'info');
+}
+
+/** Its tooltip names the clusters in their order. */
+export function makeBadge(runs: readonly SessionRun[]): ViewBadge | undefined {
+	const urgent = runs.map(run => [run.source.name, urgentFindings([run])] as const).filter(([, own]) => own.length > 0);
+	const tooltip = urgent.map(([name, own]) => t('{0}: {1}', name, countsInWords(own))).join('; ');
+	return urgent.length > 0 ? { value: urgent.reduce((sum, [, own]) => sum + own.length, 0), tooltip } : undefined;
+}
+
+/** As in the status bar, except that a running cluster with an outage comes first also if it is no longer polled. */
+export function worstFirst(one: ClusterState, other: ClusterState): number {
+	const isDown = ({ health, run }: ClusterState) =>
+		health.level === 'error' && urgentFindings(run ? [run] : []).length > 0;
+	return Number(isDown(other)) - Number(isDown(one)) || byUrgency(one, other);
 }
 
 function byCause(runs: readonly SessionRun[]): FindingGroup[] {

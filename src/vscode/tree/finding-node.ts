@@ -1,15 +1,28 @@
 import type { TreeItem } from 'vscode';
-import type { Finding } from '../../model/finding.ts';
+import { findingKey, type Finding } from '../../model/finding.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
 import { isAboutMember } from '../members/member-properties.ts';
 import { repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
-import { asOf } from '../ui/time.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 import { adviceFor } from '../../engine/cause-of-finding.ts';
+
+/** Their IDs do not depend on their order, so that a selected row stays the same finding. */
+export function findingNodes(
+	run: SessionRun | undefined,
+	findings: readonly Finding[],
+	parentId: string,
+	look?: { readonly isBelowTitle: boolean },
+): TreeNode[] {
+	// In a run of an earlier release, two findings can have the same key.
+	const distinct = new Map(findings.map(finding => [findingKey(finding), finding]));
+	return run
+		? [...distinct].map(([key, finding]) => new FindingNode(run, finding, `${parentId}/finding/${key}`, look))
+		: [];
+}
 
 /** A finding; a click opens its line in a file, or else the status document. */
 export class FindingNode implements TreeNode {
@@ -46,7 +59,7 @@ export class FindingNode implements TreeNode {
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
 				`→ ${adviceFor(this.run.report, this.finding)}`,
-				`${check}, ${source.name}, ${asOf(report.takenAt)}`,
+				`${check}, ${source.name}`,
 			].join('\n\n'),
 			icon: severityIcon(severity),
 			contextValue: this.repair ? 'finding.fixable' : this.finding.change ? 'finding.changeable' : 'finding',

@@ -1,4 +1,5 @@
 import { MarkdownString, ThemeColor, ThemeIcon, TreeItem, TreeItemCollapsibleState, type Command } from 'vscode';
+import type { Mark } from '../../app/browse/rows.ts';
 import type { Severity } from '../../model/finding.ts';
 import type { ContextValue } from './context-values.ts';
 import { literal } from '../../report/markdown-text.ts';
@@ -49,4 +50,12 @@ export function severityIcon(severity: Severity | undefined): ThemeIcon {
 		case undefined:
 			return new ThemeIcon('pass', new ThemeColor('testing.iconPassed'));
 	}
+}
+
+/** Only errors and warnings have their color. `old`: it was healthy when it was last seen. */
+export function markIcon(mark: Mark | 'old'): ThemeIcon {
+	if (mark === 'error' || mark === 'warning' || mark === 'healthy') {
+		return severityIcon(mark === 'healthy' ? undefined : mark);
+	}
+	return new ThemeIcon({ unready: 'circle-slash', unknown: 'question', old: 'history' }[mark]);
 }

@@ -1,16 +1,22 @@
-import { ThemeColor, ThemeIcon } from 'vscode';
-import { treeItem } from './item.ts';
+import { ThemeIcon } from 'vscode';
+import type { ContextValue } from './context-values.ts';
+import { markIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 
 const noteIcons = {
-	error: new ThemeIcon('error', new ThemeColor('list.errorForeground')),
+	error: markIcon('error'),
 	loading: new ThemeIcon('loading~spin'),
+	closed: new ThemeIcon('debug-disconnect'),
 	nothing: new ThemeIcon('dash'),
 } as const;
 
-export function noteNode(id: string, text: string, kind: keyof typeof noteIcons): TreeNode {
+export function noteNode(
+	id: string,
+	text: string,
+	kind: keyof typeof noteIcons,
+	contextValue: ContextValue = 'kubeNote',
+): TreeNode {
 	return {
-		item: () =>
-			treeItem({ id: `${id}/note`, label: text, icon: noteIcons[kind], contextValue: 'kubeNote', children: 'none' }),
+		item: () => treeItem({ id: `${id}/note`, label: text, icon: noteIcons[kind], contextValue, children: 'none' }),
 	};
 }

@@ -1,29 +1,38 @@
 import { type TreeItem, EventEmitter, type Event, type TreeDataProvider } from 'vscode';
 import type { Ending } from '../emitter.ts';
+import { DrawnRows, type Parent } from './drawn-rows.ts';
 
-/** Created on each refresh; holds data but no client. */
+/**
+ * Holds data but no client. To update a row, the fields of a newer node with the same ID are assigned to it, so what can
+ * change must not be private.
+ */
 export interface TreeNode {
 	item(): TreeItem;
 	children?(): TreeNode[] | Promise<TreeNode[]>;
+	/** Its children cost requests, so they are read only when it is opened or refreshed. */
+	readonly isRequested?: boolean;
 }
 
 /** The row of a cluster. It reads the state each time, so that it can be redrawn alone. */
 export interface ClusterRow extends TreeNode {
 	readonly key: string;
-	/** Changes whenever a redraw would show something else. */
-	summary(): string;
+	readonly isCluster: true;
+	/** Rows after the children that do not follow the state of the cluster. */
+	otherRows?(): Promise<TreeNode[]>;
 	/** What the user has opened to see it below this row. */
 	reasonToOpen?(): object | undefined;
 }
 
 /** A tree below `roots`. Each of `changes` reloads all nodes; stable IDs keep them expanded. */
 export class Tree implements TreeDataProvider<TreeNode> {
-	readonly #roots: () => TreeNode[] | Promise<TreeNode[]>;
+	readonly #root: Parent;
 	readonly #changed = new EventEmitter<TreeNode | undefined>();
 	readonly onDidChangeTreeData: Event<TreeNode | undefined> = this.#changed.event;
+	// Every parent except the root is a node.
+	protected readonly drawn = new DrawnRows(node => this.refresh(node === this.#root ? undefined : (node as TreeNode)));
 
 	constructor(roots: () => TreeNode[] | Promise<TreeNode[]>, changes: readonly ((listener: () => void) => Ending)[]) {
-		this.#roots = roots;
+		this.#root = { children: roots };
 		changes.forEach(listen => listen(() => this.refresh()));
 	}
 
@@ -32,11 +41,16 @@ export class Tree implements TreeDataProvider<TreeNode> {
 		this.#changed.fire(node);
 	}
 
-	getTreeItem(node: TreeNode): TreeItem {
-		return node.item();
+	/** Redraws the rows that have changed. Default: of all nodes. */
+	update(node?: TreeNode): Promise<void> {
+		return this.drawn.update(node ?? this.#root);
 	}
 
-	getChildren(node?: TreeNode): TreeNode[] | Promise<TreeNode[]> {
-		return node ? (node.children?.() ?? []) : this.#roots();
+	getTreeItem(node: TreeNode): TreeItem {
+		return this.drawn.drawItem(node);
+	}
+
+	getChildren(node?: TreeNode): Promise<TreeNode[]> {
+		return this.drawn.drawChildren(node ?? this.#root);
 	}
 }

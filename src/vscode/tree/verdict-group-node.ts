@@ -2,7 +2,7 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import type { CheckVerdict } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
 import type { SessionRun } from '../session.ts';
-import { asOf } from '../ui/time.ts';
+import { dayAndTime } from '../ui/time.ts';
 import { checksInWords } from './cluster-words.ts';
 import { treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
@@ -18,20 +18,20 @@ const icons: Readonly<Record<Kind, string>> = {
 };
 
 class VerdictGroupNode implements TreeNode {
-	readonly #run: SessionRun;
+	readonly run: SessionRun;
 	readonly #kind: Kind;
-	readonly #verdicts: readonly CheckVerdict[];
+	readonly verdicts: readonly CheckVerdict[];
 
 	constructor(run: SessionRun, kind: Kind, verdicts: readonly CheckVerdict[]) {
-		this.#run = run;
+		this.run = run;
 		this.#kind = kind;
-		this.#verdicts = verdicts;
+		this.verdicts = verdicts;
 	}
 
 	item(): TreeItem {
-		const count = this.#verdicts.length;
+		const count = this.verdicts.length;
 		return treeItem({
-			id: `${this.#run.source.key}/${this.#kind}`,
+			id: `${this.run.source.key}/${this.#kind}`,
 			label: wordOf(this.#kind),
 			description: count === 1 ? t('1 check') : t('{0} checks', count),
 			icon: new ThemeIcon(icons[this.#kind]),
@@ -42,31 +42,33 @@ class VerdictGroupNode implements TreeNode {
 
 	/** For the command that copies the role with all missing permissions. */
 	get refusedRun(): SessionRun | undefined {
-		return this.#kind === 'unknown' && this.#run.report.refused ? this.#run : undefined;
+		return this.#kind === 'unknown' && this.run.report.refused ? this.run : undefined;
 	}
 
 	async children(): Promise<TreeNode[]> {
 		const { findTitle } = await import('./check-titles.ts');
-		return this.#verdicts.map(verdict => new VerdictNode(this.#run, verdict, findTitle(verdict)));
+		return this.verdicts.map(verdict => new VerdictNode(this.run, verdict, findTitle(verdict)));
 	}
 }
 
 /** One row for all checks of a run. */
 export class ChecksNode implements TreeNode {
-	readonly #run: SessionRun;
+	readonly diagnosedAt: number;
+	readonly run: SessionRun;
 
-	constructor(run: SessionRun) {
-		this.#run = run;
+	constructor(run: SessionRun, diagnosedAt: number) {
+		this.diagnosedAt = diagnosedAt;
+		this.run = run;
 	}
 
 	item(): TreeItem {
-		const { source, report } = this.#run;
+		const { source, report } = this.run;
 		const description = checksInWords(report);
 		return treeItem({
 			id: `${source.key}/checks`,
 			label: t('Checks'),
 			description,
-			tooltip: [description, asOf(report.takenAt)].join('\n'),
+			tooltip: [description, t('diagnosed at {0}', dayAndTime(this.diagnosedAt))].join('\n'),
 			icon: new ThemeIcon('checklist'),
 			contextValue: this.refusedRun ? 'verdicts.refused' : 'verdicts',
 			children: 'closed',
@@ -75,11 +77,11 @@ export class ChecksNode implements TreeNode {
 
 	/** For the command that copies the role with all missing permissions. */
 	get refusedRun(): SessionRun | undefined {
-		return this.#run.report.refused ? this.#run : undefined;
+		return this.run.report.refused ? this.run : undefined;
 	}
 
 	children(): TreeNode[] {
-		return verdictGroups(this.#run);
+		return verdictGroups(this.run);
 	}
 }
 

@@ -7,8 +7,7 @@ import { registerMemberDocuments } from '../members/member-documents.ts';
 import { asOf } from '../ui/time.ts';
 import { countsInWords } from '../ui/words-of.ts';
 import { ClusterTree } from './cluster-tree.ts';
-import { foundIn, topGroups, urgentFindings } from './finding-groups.ts';
-import { SectionWatches } from './section-watches.ts';
+import { foundIn, makeBadge, topGroups, worstFirst } from './finding-groups.ts';
 import { Tree } from './tree-node.ts';
 
 /** Registers the views of the activity bar. Showing them does not connect to clusters. */
@@ -22,9 +21,8 @@ export function registerViews(app: App): Disposable {
 }
 
 function registerClusters(app: App): Disposable {
-	const watches = new SectionWatches();
-	const all = new ClusterTree(app, 'all', watches);
-	const kubernetes = new ClusterTree(app, 'kubernetes', watches);
+	const all = new ClusterTree(app, 'all');
+	const kubernetes = new ClusterTree(app, 'kubernetes');
 	return Disposable.from(
 		all.showIn(window.createTreeView('quorum.clusters', { treeDataProvider: all, showCollapseAll: true })),
 		kubernetes.showIn(
@@ -47,7 +45,9 @@ function registerDataDirectories({ dataDirectories }: App): Disposable {
 
 function registerFindings(app: App): Disposable {
 	const { clusters, findingsView } = app;
-	const roots = () => topGroups(clusters.runs(), findingsView.grouping, findingsView.filter);
+	const listRuns = () =>
+		clusters.runs().sort((a, b) => worstFirst(clusters.stateOf(a.source.key), clusters.stateOf(b.source.key)));
+	const roots = () => topGroups(listRuns(), findingsView.grouping, findingsView.filter);
 	const ageOf = (key: string) => {
 		const { isLive, at } = clusters.stateOf(key).health;
 		return isLive || at === undefined ? '' : asOf(at);
@@ -55,16 +55,29 @@ function registerFindings(app: App): Disposable {
 	const tree = new Tree(async () => {
 		const { FindingGroupNode } = await import('./finding-group-node.ts');
 		return roots().map(group => new FindingGroupNode(group, findingsView.grouping, ageOf(group.id)));
-	}, [clusters.onDidChange, findingsView.onDidChange]);
+	}, [findingsView.onDidChange]);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
+	let inputs: unknown[] = [];
+	/** Most polls change no finding. */
+	const hasChanged = () => {
+		const before = inputs;
+		inputs = listRuns().flatMap(({ report, source }) => [
+			report.verdicts,
+			report.causes,
+			source.name,
+			ageOf(source.key),
+		]);
+		return inputs.length !== before.length || inputs.some((input, at) => input !== before[at]);
+	};
 	const update = () => {
+		if (hasChanged()) {
+			tree.update().catch(error => app.log.bug(error));
+		}
 		const found = foundIn(clusters.runs()).map(({ finding }) => finding);
 		const [only, ...others] = clusters.runs();
 		const age = only && others.length === 0 ? ageOf(only.source.key) : '';
 		const counts = [countsInWords(found), age].filter(part => part !== '').join(', ');
-		const urgent = urgentFindings(clusters.runs());
-		view.badge =
-			urgent.length > 0 ? { value: urgent.length, tooltip: t('etcd: {0}', countsInWords(urgent)) } : undefined;
+		view.badge = makeBadge(listRuns());
 		view.description = findingsView.filter === '' ? counts : t('filter: {0}', findingsView.filter);
 		setContext('quorum.runState', found.length > 0 ? 'found' : stateOf(app));
 		setContext('quorum.isFiltered', findingsView.filter !== '');

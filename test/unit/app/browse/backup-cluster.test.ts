@@ -4,6 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupCluster } from '../../../../src/app/browse/backup-cluster.ts';
 import { compareClusters } from '../../../../src/app/kubernetes/compare-clusters.ts';
+import { listNamespaceRows } from '../../../../src/app/browse/namespace-rows.ts';
+import { makeNodeSection } from '../../../../src/app/browse/node-rows.ts';
+import { readSeen } from '../../../../src/app/browse/seen.ts';
 import { objectText } from '../../../../src/app/browse/object-text.ts';
 import { openBackup, type OpenBackup } from '../../../../src/backup/node/open-backup.ts';
 import { ApiError } from '../../../../src/kubernetes/client/api-client.ts';
@@ -29,11 +32,33 @@ describe('a backup in the sidebar', () => {
 	it('has the objects of the chosen moment, and its time', async () => {
 		const [before, newest] = [new BackupCluster('a', backup, String(beforeDeletion)), new BackupCluster('b', backup)];
 		const names = async (cluster: BackupCluster) =>
-			(await cluster.watched('namespaces')).objects.map(({ metadata }) => metadata.name);
+			(await listNamespaceRows(cluster.opened(), 'default')).map(({ label }) => label);
 		assert.ok((await names(before)).includes('shop-system'));
 		assert.ok(!(await names(newest)).includes('shop-system'));
 		assert.equal(new Date(newest.now()).toISOString().slice(0, 19), '2026-12-17T17:43:59');
 		assert.ok(before.now() < newest.now());
+	});
+
+	it('counts its nodes without a diagnosis', async () => {
+		const listed = await new BackupCluster('a', backup).listed(assert.ifError);
+		assert.deepEqual(listed.gaps, {});
+		assert.match(makeNodeSection(readSeen(listed))?.description ?? '', /^(\d)\/\1$/);
+	});
+
+	it('leads from a namespace to the kinds that have objects, and to those objects', async () => {
+		const open = async (rows, label) => rows.find(row => row.label === label).load();
+		const cluster = new BackupCluster('a', backup, String(beforeDeletion)).opened();
+		const namespaces = await listNamespaceRows(cluster, 'default');
+		const kinds = await open(namespaces, 'shop-system');
+		assert.deepEqual(
+			kinds.map(({ label }) => label),
+			['Pods', 'Deployments', 'ConfigMaps', 'Secrets', 'ReplicaSets', 'ServiceAccounts'],
+		);
+		const [billing] = await open(kinds, 'Deployments');
+		assert.equal(objectLabel(billing.object), 'Deployment/shop-system/billing');
+		assert.match(await objectText(cluster, billing.object, signal), /replicas: 2/);
+		const nodes = await open(await open(namespaces, 'Cluster-wide'), 'Nodes');
+		assert.match(nodes.find(({ label }) => label === 'cp3').description, /^Ready/);
 	});
 
 	it('compares two moments by who wrote the objects', async () => {

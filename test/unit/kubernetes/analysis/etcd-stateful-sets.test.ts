@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import { rowsOf } from '../../../../src/app/browse/rows.ts';
+import { makeEtcdSetSection } from '../../../../src/app/browse/etcd-rows.ts';
+import { listChildren } from '../../../../src/app/browse/rows.ts';
+import { readSeen } from '../../../../src/app/browse/seen.ts';
 import { componentSpecsOf } from '../../../../src/kubernetes/analysis/component-specs.ts';
 import { etcdPodsIn } from '../../../../src/kubernetes/analysis/etcd/etcd-pods.ts';
 import { etcdSetsIn, podsOfSet } from '../../../../src/kubernetes/analysis/etcd/etcd-stateful-sets.ts';
@@ -95,26 +97,28 @@ describe('etcd in a StatefulSet', () => {
 		assert.deepEqual([etcdPodsIn(pods), componentSpecsOf(pods)], [[], []]);
 	});
 
-	it('has its own rows, and takes no pod of another StatefulSet with the same labels', async () => {
+	it('has its own rows, and takes no pod of another StatefulSet with the same labels', () => {
 		const [one, other] = [etcdSetOf('one'), etcdSetOf('other', { replicas: 1 })];
 		const { labels = {} } = one.pod(0).metadata;
 		const pods = [one.pod(0), one.pod(1, { running: crashing() }), other.pod(0, { meta: { labels } })];
-		const around = { now: 0, cluster: '', members: [] };
-		const rows = await rowsOf('etcdSets', { statefulSets: [one.set, other.set], pods }, around);
+		const facts = {
+			statefulSets: { served: true, objects: [one.set, other.set] },
+			pods: { served: true, objects: pods },
+		};
+		const rows = listChildren(makeEtcdSetSection(readSeen({ facts, gaps: {} })));
 		assert.deepEqual(
-			rows.map(({ label, description, severity }) => [label, description, severity]),
+			rows.map(({ label, description, mark, diagnoses }) => [label, description, mark, diagnoses?.name]),
 			[
-				['shop/one', '1 of 3 pods ready', 'error'],
-				['shop/other', '1 of 1 pods ready', undefined],
+				['shop/one', '1/3', 'unready', 'one'],
+				['shop/other', '1/1', 'healthy', 'other'],
 			],
 		);
 		assert.deepEqual(
-			rows[0]?.children.map(({ label, description, diagnoses }) => [label, diagnoses?.name ?? description]),
+			listChildren(rows[0]).map(({ label, description }) => [label, description]),
 			[
-				['one-0', 'pod ready, on w-1'],
-				['one-1', 'CrashLoopBackOff, on w-1'],
-				['one-2', 'no pod'],
-				['Diagnose etcd', 'one'],
+				['one-0', 'w-1'],
+				['CrashLoopBackOff', 'one-1 · w-1 · 7 restarts'],
+				['no pod', 'one-2'],
 			],
 		);
 	});

@@ -12,6 +12,7 @@ const made: Readonly<Record<keyof typeof apiCalls, readonly ApiCall[]>> = {
 	health: [apiCalls.health('/readyz')],
 	resources: [apiCalls.resources('cluster.x-k8s.io', 'v1beta2')],
 	list: [apiCalls.list(pods, 'v1', query), apiCalls.list(kubernetesResources.secrets, 'v1', {})],
+	table: [apiCalls.table(kubernetesResources.secrets, 'v1', query)],
 	get: [apiCalls.get(pods, 'v1', 'kube-system', 'etcd-cp-1')],
 	watch: [apiCalls.watch(pods, 'v1', query, 300)],
 	log: [apiCalls.log('kube-system', 'etcd-cp-1', 'etcd', 100, true)],

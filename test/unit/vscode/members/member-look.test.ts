@@ -5,24 +5,26 @@ import { clusterStateOf } from '../../../../src/vscode/clusters/cluster-state.ts
 import { nothingKnown } from '../../../../src/vscode/clusters/knowledge.ts';
 import { hostOfMember } from '../../../../src/vscode/members/host-commands.ts';
 import { memberDetails } from '../../../../src/vscode/members/member-details.ts';
-import { memberLook } from '../../../../src/vscode/members/member-look.ts';
+import { listMemberRows, makeEtcdSection } from '../../../../src/vscode/members/member-look.ts';
 import { membersOf } from '../../../../src/vscode/members/member-pods.ts';
-import { checksInWords, healthInWords, healthMark } from '../../../../src/vscode/tree/cluster-words.ts';
+import {
+	areObjectsCurrent,
+	checksInWords,
+	healthInWords,
+	healthMark,
+} from '../../../../src/vscode/tree/cluster-words.ts';
 import { answering, each, except, memberListOf, memberOf, now, silent, statusOf } from '../../../support/facts.ts';
 import { staticPodOf } from '../../../support/kubernetes-objects.ts';
 import { runOf } from '../run-of.ts';
 
 const stateOf = (facts: Partial<Facts>, isLive: boolean) =>
 	clusterStateOf({ ...nothingKnown, diagnosis: runOf({ key: 'prod', facts }), isLive });
-const looksOf = (state: Parameters<typeof membersOf>[0] & Parameters<typeof memberLook>[1]) =>
-	membersOf(state)
-		.map(member => memberLook(member, state, []))
-		.map(({ icon, words }) => `${icon} ${words[0]}`);
+const looksOf = state => listMemberRows(state).map(({ mark, words }) => `${mark} ${words[0]}`);
 const deadLeader = { statuses: except(each(statusOf), 0, silent(0)) };
 
 describe('The row of a member', () => {
-	it('starts with the role, and has a star for the leader', () => {
-		assert.deepEqual(looksOf(stateOf({}, true)), ['star-full leader', 'vm-active follower', 'vm-active follower']);
+	it('starts with the role', () => {
+		assert.deepEqual(looksOf(stateOf({}, true)), ['healthy leader', 'healthy follower', 'healthy follower']);
 	});
 
 	it('does not show a dead member as leader, although the others still name it', () => {
@@ -30,7 +32,22 @@ describe('The row of a member', () => {
 	});
 
 	it('has no leader and nothing active if the state is old', () => {
-		assert.deepEqual(looksOf(stateOf({}, false)), ['history was leader', 'history follower', 'history follower']);
+		assert.deepEqual(looksOf(stateOf({}, false)), ['old was leader', 'old follower', 'old follower']);
+	});
+
+	it('says how long it has not answered, and keeps its last values', () => {
+		const state = stateOf({}, true);
+		const [first, second, third] = state.members;
+		const silentSince = Date.now() - 2100;
+		const { version: _, dbSizeBytes: __, ...bare } = second;
+		const members = [
+			{ ...first, silentSince },
+			{ ...bare, reachable: false, silentSince, last: { ...second, at: silentSince } },
+			third,
+		];
+		const [hanging, dead] = listMemberRows({ ...state, members });
+		assert.match(`${hanging.mark} ${hanging.words[0]}`, /^warning no answer for \d s$/);
+		assert.match(`${dead.mark} ${dead.words.join()}`, /^error no answer for \d s,\d s ago: follower, 3\.6/);
 	});
 
 	const pods = (...objects: ReturnType<typeof staticPodOf>[]) => ({ pods: { served: true, objects } });
@@ -43,14 +60,39 @@ describe('The row of a member', () => {
 		);
 		const page = { ok: true, checks: [] };
 		const facts = { pods: listed, apiServerHealth: { readyz: page, livez: page } };
-		assert.deepEqual(looksOf({ health, facts, members: [] }), ['error pod not ready', 'vm-active pod ready']);
+		assert.deepEqual(looksOf({ health, facts, members: [] }), ['error pod not ready', 'healthy pod ready']);
 		const outage = { ...facts, pods: { ...listed, cached: true } } as const;
-		assert.equal(looksOf({ health, facts: outage, members: [] })[1], 'question state unknown');
+		assert.equal(looksOf({ health, facts: outage, members: [] })[1], 'unknown state unknown');
 	});
 
 	it('is listed once if it is also a pod', () => {
 		const { members } = stateOf({}, true);
 		assert.equal(membersOf({ members, facts: pods(staticPodOf('etcd', members[0]?.name ?? '')) }).length, 3);
+	});
+});
+
+describe('The row of etcd below a context', () => {
+	const sectionOf = state => {
+		const { description, mark } = makeEtcdSection(state, listMemberRows(state));
+		return `${mark} ${description}`;
+	};
+	const page = (ok: boolean) => ({ ok, checks: [{ name: 'etcd', ok }] });
+
+	it('counts the members, and names those that fail', () => {
+		assert.equal(sectionOf(stateOf({}, true)), 'healthy 3/3');
+		assert.match(sectionOf(stateOf(deadLeader, true)), /^error 2\/3 · \S+ no response$/);
+	});
+
+	it('counts no pod while the API server has lost etcd', () => {
+		const pods = { served: true, objects: [staticPodOf('etcd', 'cp-1')], cached: true };
+		const facts = { pods, apiServerHealth: { readyz: page(false), livez: page(false) } };
+		assert.equal(sectionOf({ ...stateOf({}, true), facts, members: [] }), 'error not reachable from the API server');
+	});
+
+	it('has objects that are current only while the API server is ready and was just seen', () => {
+		const isCurrent = (ok: boolean, isLive: boolean) =>
+			areObjectsCurrent(stateOf({ apiServerHealth: { readyz: page(ok), livez: page(ok) } }, isLive));
+		assert.deepEqual([isCurrent(true, true), isCurrent(false, true), isCurrent(true, false)], [true, false, false]);
 	});
 });
 

@@ -3,11 +3,16 @@ import {
 	extentOf,
 	groupFindings,
 	groupings,
+	makeBadge,
 	topGroups,
 	urgentFindings,
+	worstFirst,
 } from '../../../../src/vscode/tree/finding-groups.ts';
+import { clusterStateOf } from '../../../../src/vscode/clusters/cluster-state.ts';
+import { nothingKnown } from '../../../../src/vscode/clusters/knowledge.ts';
 import { runOf } from '../run-of.ts';
-import { each, statusOf } from '../../../support/facts.ts';
+import { each, except, ids as memberIds, silent, statusOf } from '../../../support/facts.ts';
+import { diagnosisOf } from '../../../support/polled-facts.ts';
 
 const MiB = 1024 * 1024;
 const quotaBytes = 100 * MiB;
@@ -21,10 +26,33 @@ const runs = [runOf({ key: 'half', facts: half }), runOf({ key: 'full', facts: f
 
 const ids = (groups: ReturnType<typeof groupFindings>) => groups.map(({ id }) => id);
 
+const sortWorstFirst = (all: typeof runs, live = all) =>
+	all
+		.map(diagnosis => clusterStateOf({ ...nothingKnown, diagnosis, isLive: live.includes(diagnosis) }))
+		.sort(worstFirst)
+		.flatMap(({ run }) => run ?? []);
+
+describe('The order of clusters', () => {
+	const named = (key: string, facts) => {
+		const run = diagnosisOf(facts);
+		return { ...run, source: { ...run.source, key, name: key } };
+	};
+	const degraded = named('degraded', { statuses: except(half.statuses, 2, silent(2)) });
+	const down = named('down', { alarms: each(() => [{ memberId: memberIds[0], alarm: 'NOSPACE' }]) });
+
+	it('starts with the one whose writes fail, also if only another one is live', () => {
+		for (const live of [[degraded, down], [degraded]]) {
+			const sorted = sortWorstFirst([degraded, down], live);
+			assert.deepEqual(ids(topGroups(sorted, 'cause', '')), ['down', 'degraded']);
+			assert.match(makeBadge(sorted)?.tooltip ?? '', /^down: \d+ error.*; degraded: \d+ error/);
+		}
+	});
+});
+
 describe('Groups of findings', () => {
-	it('are sorted by severity', () => {
+	it('are sorted by severity, and clusters keep their order', () => {
 		assert.deepEqual(ids(groupFindings(runs, 'severity', 'quota-near-limit')), ['error', 'warning']);
-		assert.deepEqual(ids(groupFindings(runs, 'cluster', 'quota-near-limit')), ['full', 'half']);
+		assert.deepEqual(ids(groupFindings(runs, 'cluster', 'quota-near-limit')), ['half', 'full']);
 		assert.deepEqual(ids(groupFindings(runs, 'check', 'quota-near-limit')), ['etcd/quota-near-limit']);
 	});
 
@@ -46,7 +74,7 @@ describe('Groups of findings', () => {
 	});
 
 	it('are below their cluster if there are several, with IDs that differ', () => {
-		const top = topGroups(runs, 'severity', 'quota-near-limit');
+		const top = topGroups(sortWorstFirst(runs), 'severity', 'quota-near-limit');
 		assert.deepEqual(
 			top.map(group => [group.label, extentOf(group), ids([...(group.groups ?? [])])]),
 			[

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { OpenRows } from '../../../../src/vscode/tree/open-rows.ts';
-import { SectionWatches } from '../../../../src/vscode/tree/section-watches.ts';
 
 describe('The expanded rows of a view', () => {
 	const rowsOf = (restored?: unknown) => {
@@ -52,21 +51,5 @@ describe('The expanded rows of a view', () => {
 	it('ignore stored data of another shape', () => {
 		assert.deepEqual(rowsOf('a').rows.keys, []);
 		assert.deepEqual(rowsOf([1, null, 'b']).rows.keys, ['b']);
-	});
-});
-
-describe('The watches of sections', () => {
-	it('end with the last section of any view that uses them', () => {
-		const ended: string[] = [];
-		const cluster = { key: 'a', unwatch: (names: readonly string[]) => void ended.push(...names) };
-		const [one, other, watches] = [{}, {}, new SectionWatches()];
-		watches.hold(one, { cluster, section: 'controlPlane', lists: ['nodes', 'pods'] });
-		watches.hold(one, { cluster, section: 'events', lists: ['kubeEvents'] });
-		watches.hold(other, { cluster, section: 'nodes', lists: ['nodes'] });
-		watches.release(one, ({ section }) => section === 'controlPlane');
-		assert.deepEqual(ended, ['pods']);
-		watches.release(one);
-		watches.release(other);
-		assert.deepEqual(ended, ['pods', 'kubeEvents', 'nodes']);
 	});
 });

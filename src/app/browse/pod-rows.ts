@@ -1,0 +1,60 @@
+import { podRowOf } from '../../backup/pod-row.ts';
+import { t } from '../../base/localize.ts';
+import { lookUp } from '../../kubernetes/analysis/lookup.ts';
+import { containerStatusesOf, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
+import { crashDetail } from '../../kubernetes/analysis/workloads/waiting.ts';
+import { conditionOf, fieldOf, itemsOf, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
+import { decideMark, joinWords, type Mark, type Row } from './rows.ts';
+import { findProblems, type Seen } from './seen.ts';
+
+export function isPodReady(pod: KubeObject): boolean {
+	// The condition can follow a moment after the state of a container.
+	const isWaiting = itemsOf(pod, 'status', 'containerStatuses').some(each => fieldOf(each, 'state', 'waiting'));
+	return conditionOf(pod, 'Ready')?.status === 'True' && !isWaiting;
+}
+
+export function markPod(pod: KubeObject, seen: Seen): Mark {
+	return decideMark(findProblems(seen, pod), isPodReady(pod));
+}
+
+/** Why a pod is not ready: the status of `kubectl get pods`, unless that hides the reason. */
+export function describeUnreadyPod(pod: KubeObject, { facts }: Pick<Seen, 'facts'>): string {
+	const node = lookUp(facts, { kind: 'Node', name: nodeNameOf(pod) ?? '' });
+	// The last status from such a node can be anything.
+	if (node && conditionOf(node, 'Ready')?.status === 'Unknown') {
+		return 'NodeNotReady';
+	}
+	const { status } = podRowOf(pod);
+	const scheduled = conditionOf(pod, 'PodScheduled');
+	if (status === 'Pending' && scheduled?.status === 'False') {
+		return scheduled.reason || status;
+	}
+	// The status of a crashing container alternates with "Error".
+	const crashing = containerStatusesOf(pod).find(
+		each => each.waiting?.reason === 'CrashLoopBackOff' || crashDetail(pod, each) !== undefined,
+	);
+	if (crashing && status !== 'Terminating') {
+		return crashing.ended?.reason === 'OOMKilled' ? 'OOMKilled' : 'CrashLoopBackOff';
+	}
+	return status === 'Running' ? 'NotReady' : status;
+}
+
+/** A pod that is not ready has the reason as its label, because its name would leave no room for it. */
+export function makePodRow(pod: KubeObject, seen: Seen, name = pod.metadata.name, ...more: readonly string[]): Row {
+	const problems = findProblems(seen, pod);
+	const restarts = containerStatusesOf(pod).reduce((sum, each) => sum + each.restarts, 0);
+	const words = [
+		nodeNameOf(pod),
+		...more,
+		restarts === 1 ? t('1 restart') : restarts > 1 && t('{0} restarts', restarts),
+	];
+	return {
+		id: pod.metadata.name,
+		...(isPodReady(pod)
+			? { label: name, description: joinWords(problems[0]?.title, ...words) }
+			: { label: describeUnreadyPod(pod, seen), description: joinWords(name, ...words) }),
+		mark: markPod(pod, seen),
+		details: problems.map(({ message }) => message),
+		object: referenceOf(pod),
+	};
+}

@@ -1,0 +1,59 @@
+import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { Collected } from '../../engine/collect.ts';
+import { findingsOf, type Report } from '../../engine/report.ts';
+import { etcdPlaces } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
+import { keyOf, type Named } from '../../kubernetes/analysis/lookup.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { KubeObject, Listing } from '../../model/kubernetes.ts';
+import type { Row } from './rows.ts';
+
+/** What the rows of a cluster show: its facts, and what the checks made of them. */
+export interface Seen extends Collected {
+	/** Errors and warnings that are no mere improvements, the worst first. The same list while the verdicts are the same. */
+	readonly problems: readonly Finding[];
+}
+
+export function readSeen({ facts, gaps }: Collected, report?: Pick<Report, 'verdicts'>): Seen {
+	return { facts, gaps, problems: listProblems(report?.verdicts ?? noVerdicts) };
+}
+
+const noVerdicts: Report['verdicts'] = [];
+
+const listProblems = memoize((verdicts: Report['verdicts']) =>
+	findingsOf({ verdicts }).filter(({ severity, isHygiene }) => severity !== 'info' && !isHygiene),
+);
+
+export function findProblems({ problems }: Seen, object: KubeObject | Named): readonly Finding[] {
+	return indexProblems(problems).get(keyOf(object)) ?? [];
+}
+
+/** A finding about a workload also belongs to the pods that it names. */
+const indexProblems = memoize((problems: readonly Finding[]) => {
+	const entries = problems.flatMap(finding => {
+		const { subject, pods = [] } = finding;
+		if (subject.kind !== 'object') {
+			return [];
+		}
+		const named = [{ ...subject, kind: subject.kindName }, ...pods.map(name => ({ ...subject, kind: 'Pod', name }))];
+		return [...new Set(named.map(keyOf))].map(key => ({ key, finding }));
+	});
+	const groups = Map.groupBy(entries, ({ key }) => key);
+	return new Map([...groups].map(([key, own]) => [key, own.map(({ finding }) => finding)]));
+});
+
+/** Without the pods of applications, of which there can be tens of thousands. */
+export function keepSystemPods(facts: Partial<Facts>): Partial<Facts> {
+	return facts.pods ? { ...facts, pods: filterSystemPods(facts.pods) } : facts;
+}
+
+const filterSystemPods = memoize((pods: Listing): Listing => {
+	const namespaces = new Set<string | undefined>(etcdPlaces.map(({ namespace }) => namespace));
+	return { ...pods, objects: pods.objects.filter(({ metadata }) => namespaces.has(metadata.namespace)) };
+});
+
+/** In place of a section whose list could not be read. */
+export function makeGapRow(section: Pick<Row, 'id' | 'label'>, gap: string | undefined): Row | undefined {
+	return gap === undefined ? undefined : { ...section, description: t('not known'), mark: 'unknown', details: [gap] };
+}

@@ -1,0 +1,93 @@
+import { makeControlPlaneSection } from '../../app/browse/control-plane-rows.ts';
+import { makeEtcdSetSection } from '../../app/browse/etcd-rows.ts';
+import { groupShownEvents, makeEventSection, type ShownEvents } from '../../app/browse/event-rows.ts';
+import { makeNodeSection } from '../../app/browse/node-rows.ts';
+import type { Row } from '../../app/browse/rows.ts';
+import type { Seen } from '../../app/browse/seen.ts';
+import type { ShownCluster } from '../../app/browse/shown-cluster.ts';
+import { makeWorkloadSection } from '../../app/browse/workload-rows.ts';
+import { messageOf } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { App } from '../app.ts';
+import { isBackupKey } from '../backups/backups.ts';
+import { offersNodes } from '../nodes/unresponsive.ts';
+import { LastResult } from '../tree/last-result.ts';
+import type { TreeNode } from '../tree/tree-node.ts';
+import { clusterApiNode, hasClusterApi } from './cluster-api-node.ts';
+import { RowNode, type RowPlace, type Section } from './row-node.ts';
+
+export interface SectionSource {
+	readonly seen: Seen;
+	readonly place: RowPlace;
+	/** Undefined before the first connection. */
+	readonly cluster: ShownCluster | undefined;
+	readonly etcd: Row | undefined;
+	readonly members?: readonly TreeNode[];
+	/** For a user who cannot list namespaces. */
+	readonly ownNamespace?: string | undefined;
+	/** Another object after each Refresh. */
+	readonly row: object;
+}
+
+/** The rows below a context or a backup. It outlives a Refresh, so that no section is missing while it is read again. */
+export class Sections {
+	readonly #app: App;
+	readonly #events: LastResult<ShownEvents & { readonly notes: readonly string[] }>;
+	readonly #hasClusterApi: LastResult<boolean>;
+
+	constructor(app: App, onChange: () => void) {
+		const onDone = (error: unknown) => (error === undefined ? onChange() : app.log.failure(error));
+		this.#app = app;
+		this.#events = new LastResult(onDone);
+		this.#hasClusterApi = new LastResult(onDone);
+	}
+
+	/** Only those that have something to show. */
+	list(source: SectionSource): TreeNode[] {
+		const { seen, place, cluster, etcd, members = [], ownNamespace = 'default' } = source;
+		const opened = cluster?.opened();
+		const show = (row: Row | undefined, section: Section = {}) =>
+			row ? [new RowNode(place, `${place.cluster}/section`, row, section)] : [];
+		const isOffered = offersNodes(this.#app, place.cluster);
+		const showOfNodes = (row: Row | undefined, first: readonly TreeNode[] = []) =>
+			show(row, { first, ...(isOffered && row?.mark !== 'healthy' && { menu: 'kubeSection.unresponsive' }) });
+		const namespaces: Row | undefined = opened && {
+			id: 'namespaces',
+			label: t('Namespaces'),
+			description: '',
+			icon: 'symbol-namespace',
+			load: async () => (await import('../../app/browse/namespace-rows.ts')).listNamespaceRows(opened, ownNamespace),
+		};
+		const isManager = opened && this.#hasClusterApi.get([opened, source.row], () => hasClusterApi(opened));
+		return [
+			...showOfNodes(etcd, members),
+			...showOfNodes(makeControlPlaneSection(seen)),
+			...showOfNodes(makeNodeSection(seen)),
+			...show(makeWorkloadSection(seen)),
+			...show(namespaces, { menu: 'kubeSection.loaded' }),
+			...show(this.#makeEvents(source), { menu: 'kubeSection.events' }),
+			...(isBackupKey(place.cluster) ? [] : show(makeEtcdSetSection(seen))),
+			...(cluster && isManager ? [clusterApiNode(this.#app, cluster, place, seen)] : []),
+		];
+	}
+
+	#makeEvents({ seen, place, cluster }: SectionSource): Row | undefined {
+		const { kubeEvents } = seen.facts;
+		if (!kubeEvents) {
+			return undefined;
+		}
+		const now = cluster?.now() ?? Date.now();
+		const filter = this.#app.kubernetes.eventFilter(place.cluster);
+		const events = this.#events.get([kubeEvents, seen.problems, filter, cluster?.opened()], async () => {
+			const notes = seen.gaps.kubeEvents === undefined ? [] : [seen.gaps.kubeEvents];
+			// Errors in the history do not affect the current events.
+			const kept = await cluster?.keptEvents(kubeEvents.objects, now).catch((error: unknown) => {
+				this.#app.log.failure(error);
+				notes.push(messageOf(error));
+				return [];
+			});
+			return { ...(await groupShownEvents(seen, filter, kept ?? [], now)), notes };
+		});
+		return events && makeEventSection(events, events.notes, now);
+	}
+}

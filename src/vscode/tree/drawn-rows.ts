@@ -1,0 +1,71 @@
+import type { TreeItem } from 'vscode';
+import type { TreeNode } from './tree-node.ts';
+
+/** The parent of the top rows has no item. */
+export type Parent = Partial<TreeNode>;
+
+/**
+ * Remembers what a view shows, to redraw only the rows that look different. VS Code rebuilds all rows below one that is
+ * redrawn, and loses a click on any of them.
+ */
+export class DrawnRows {
+	readonly #redraw: (node: Parent) => void;
+	readonly #looks = new WeakMap<Parent, { readonly id: string | undefined; readonly look: string }>();
+	readonly #children = new WeakMap<Parent, Promise<TreeNode[]>>();
+	/** By ID, because a redraw replaces the nodes. */
+	readonly #closed = new Set<string | undefined>();
+
+	constructor(redraw: (node: Parent) => void) {
+		this.#redraw = redraw;
+	}
+
+	drawItem(node: TreeNode): TreeItem {
+		const item = node.item();
+		this.#looks.set(node, { id: item.id, look: describeLook(item) });
+		return item;
+	}
+
+	drawChildren(node: Parent): Promise<TreeNode[]> {
+		const children = (async () => (await node.children?.()) ?? [])();
+		this.#children.set(node, children);
+		// VS Code asks only for those of an open row.
+		this.#closed.delete(this.#looks.get(node)?.id);
+		return children;
+	}
+
+	/** The children of a closed row are not compared. Returns whether that has changed. */
+	setClosed(node: TreeNode, isClosed: boolean): boolean {
+		const id = this.#looks.get(node)?.id;
+		const wasClosed = this.#closed.has(id);
+		this.#closed[isClosed ? 'add' : 'delete'](id);
+		return wasClosed !== isClosed;
+	}
+
+	/** Compares a row and all open rows below it with what they would show now. */
+	async update(node: Parent): Promise<void> {
+		const drawn = this.#looks.get(node);
+		if (drawn && node.item && drawn.look !== describeLook(node.item())) {
+			return this.#redraw(node);
+		}
+		const pending = this.#children.get(node);
+		if (!pending || node.isRequested || (drawn && this.#closed.has(drawn.id))) {
+			return;
+		}
+		const [before, now = []] = [await pending, await node.children?.()];
+		if (pending !== this.#children.get(node)) {
+			return;
+		}
+		const isSameRow = (child: TreeNode, at: number) =>
+			child.constructor === now[at]?.constructor && (this.#looks.get(child) ?? child.item()).id === now[at].item().id;
+		if (before.length !== now.length || !before.every(isSameRow)) {
+			return this.#redraw(node);
+		}
+		// VS Code knows a row by its node, and passes that node to commands.
+		await Promise.all(before.map((child, at) => this.update(Object.assign(child, now[at]))));
+	}
+}
+
+function describeLook({ label, description, iconPath, tooltip, contextValue, collapsibleState }: TreeItem): string {
+	const text = typeof tooltip === 'object' ? tooltip.value : tooltip;
+	return JSON.stringify([label, description, iconPath, text, contextValue, collapsibleState]);
+}
