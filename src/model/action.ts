@@ -48,3 +48,9 @@ export function restoredBy(steps: readonly StepBase[]): StepMember[] {
 		.flatMap(({ effect, members = [] }) => (effect === 'interrupts' || effect === 'restores' ? members : []))
 		.filter(({ id }) => awaited.every(member => member.id !== id));
 }
+
+/** The space quota in bytes that a step sets. */
+export function findQuotaToSet({ setFlags = [] }: StepBase): number | undefined {
+	const [, bytes] = setFlags.map(flag => /^--quota-backend-bytes=(\d+)$/.exec(flag)).find(match => match) ?? [];
+	return bytes === undefined ? undefined : Number(bytes);
+}

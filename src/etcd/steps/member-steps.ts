@@ -95,6 +95,7 @@ export function removeByHand(member: StepMember, asked: StepMember | undefined):
 	return {
 		kind: 'run',
 		text: t('Remove {0} from the member list.', member.name),
+		results: [{ kind: 'removed', of: member.id }],
 		calls: [etcdctl(asked, 'member', 'remove', member.id)],
 	};
 }
@@ -116,6 +117,7 @@ export function joinByHand(
 				member.name,
 			),
 			members: [member],
+			...(typeof peerUrls === 'string' && { results: [{ kind: 'listed', of: peerUrls }] }),
 			calls: [etcdctl(asked, 'member', 'add', name, peerFlag)],
 		},
 		setFlags
@@ -165,6 +167,7 @@ export function replacePlan(member: StepMember, others: readonly StepMember[], b
 		effect: 'interrupts',
 		needsAllVoters: true,
 		repair: 'replace',
+		results: [{ kind: 'removed', of: member.id }],
 		calls: [quorum(others, 'member', 'replace', member.id)],
 		byHand,
 	};

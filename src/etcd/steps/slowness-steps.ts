@@ -19,9 +19,17 @@ export function moveLeaderFrom(slow: readonly From[], facts: StatusFacts): Step[
 		return [];
 	}
 	const text = t('Make {0} the leader.', target.name);
-	const byHand: Step = { kind: 'run', text, calls: [etcdctl(voters.at(-1), 'move-leader', target.id)] };
+	const results = [{ kind: 'leader', of: target.id }] as const;
+	const byHand: Step = { kind: 'run', text, results, calls: [etcdctl(voters.at(-1), 'move-leader', target.id)] };
 	return [
-		{ kind: 'plan', text, needsAllVoters: true, calls: [quorum(voters, 'move-leader', target.id)], byHand: [byHand] },
+		{
+			kind: 'plan',
+			text,
+			results,
+			needsAllVoters: true,
+			calls: [quorum(voters, 'move-leader', target.id)],
+			byHand: [byHand],
+		},
 	];
 }
 

@@ -51,6 +51,7 @@ function compactByHand(facts: SpaceFacts): Step[] {
 		kind: 'run',
 		text: t('Compact the history.'),
 		warning: compactionLoss(),
+		results: [{ kind: 'compacted', of: revision }],
 		calls: [etcdctl(voters.at(-1), longTimeout, 'compaction', '--physical', revision)],
 	};
 	return voters[0] ? [saveSnapshot(voters[0], facts.now), compact] : [];
@@ -62,6 +63,7 @@ function defragmentByHand(voters: readonly StepMember[]): Step {
 		text: t('Defragment one member at a time, the leader last.'),
 		members: voters,
 		effect: 'interrupts',
+		results: [{ kind: 'defragmented' }],
 		calls: voters.map(member => etcdctl(member, longTimeout, 'defrag')),
 	};
 }
@@ -80,6 +82,7 @@ export function disarmPlan(facts: SpaceFacts): Step {
 		kind: 'plan',
 		text: t('Disarm the alarm.'),
 		repair: 'disarm',
+		results: [{ kind: 'disarmed' }],
 		calls: [quorum(respondingVoters(facts), 'alarm', 'disarm')],
 		byHand: [disarmNospaceByHand(facts)],
 	};
@@ -99,6 +102,7 @@ function defragmentLearners(facts: SpaceFacts, mustCompact: boolean): Step[] {
 				text: t('Defragment the learner {0} while it is stopped, as the user that runs etcd.', learner.name) + hint,
 				members: [learner],
 				host: hostOf(learner),
+				results: [{ kind: 'defragmented' }],
 				calls: [onHost(isOld ? 'etcdctl' : 'etcdutl', 'defrag', '--data-dir', path(''))],
 			},
 			start([learner], t('Start {0} again with the existing data.', learner.name)),
@@ -139,6 +143,7 @@ function resolvePlan(facts: SpaceFacts, mustCompact: boolean): Step {
 		effect: 'interrupts',
 		needsAllVoters: true,
 		repair: 'free-space',
+		results: [{ kind: 'defragmented' }, { kind: 'disarmed' }],
 		calls: [quorum(voters, 'alarm', 'resolve')],
 		byHand: [
 			...(mustCompact ? compactByHand(facts) : []),
@@ -157,6 +162,7 @@ function freeSpacePlan(facts: SpaceFacts, mustCompact: boolean): Step {
 		effect: 'interrupts',
 		needsAllVoters: true,
 		repair: 'free-space',
+		results: [{ kind: 'defragmented' }],
 		calls: [quorum(voters, 'defrag')],
 		byHand: [defragmentByHand(allVoters(facts))],
 	};

@@ -123,7 +123,12 @@ export function saveSnapshot(member: StepMember, now: number): Step {
 }
 
 export function disarmByHand(voters: readonly StepMember[]): Step {
-	return { kind: 'run', text: t('Disarm the alarm.'), calls: [etcdctl(voters.at(-1), 'alarm', 'disarm')] };
+	return {
+		kind: 'run',
+		text: t('Disarm the alarm.'),
+		results: [{ kind: 'disarmed' }],
+		calls: [etcdctl(voters.at(-1), 'alarm', 'disarm')],
+	};
 }
 
 /** Goes before steps that need all voters, other than the one that they replace. */

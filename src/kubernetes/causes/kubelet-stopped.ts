@@ -66,6 +66,7 @@ export default manualCause({
 					...names.slice(0, maxHosts).map(host =>
 						manual(t('If the kubelet does not run after that is fixed, start it.'), {
 							host,
+							results: [{ kind: 'ready', of: `Node/${host}` }],
 							calls: [onHost('systemctl', 'start', 'kubelet')],
 						}),
 					),

@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import { kubectl, manual, type Call, type Step, type Word } from '../../model/action.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import type { PodFailure } from '../analysis/backends.ts';
-import { lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
+import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
 
 /** `kubectl VERB KIND/NAME …` in the namespace of the object. */
 export function onObject(verb: string | readonly string[], object: KubeObject | Named, ...args: readonly Word[]): Call {
@@ -20,6 +20,7 @@ export function scaleUp(workload: KubeObject): Step {
 	return {
 		kind: 'run',
 		text: t('Start {0} {1} again.', workload.kind, shortName(workload)),
+		results: [{ kind: 'ready', of: keyOf(workload) }],
 		calls: [onObject('scale', workload, '--replicas=1')],
 	};
 }

@@ -27,6 +27,16 @@ export const voteShape = v.object({
 	isForcing: v.exactOptional(v.literal(true)),
 });
 
+/**
+ * What a cluster shows after a step, besides what its kind, its effect and its flags say. `of` is the ID of a member for `leader` and
+ * `removed`, peer URLs for `listed`, a revision for `compacted`, and `kind/name` or `kind/namespace/name` for `ready`.
+ */
+export type StepResult = Infer<typeof result>;
+const result = v.object({
+	kind: v.picklist(['disarmed', 'defragmented', 'compacted', 'leader', 'removed', 'listed', 'ready']),
+	of: v.exactOptional(text),
+});
+
 /** What is the same in a step before and after its commands are written for a connection. */
 export type StepBase = Infer<typeof stepBase>;
 const stepBase = v.object({
@@ -48,6 +58,7 @@ const stepBase = v.object({
 	/** The step is refused while another voter is down. */
 	needsAllVoters: v.optional(flag),
 	repair: v.optional(v.picklist(repairs)),
+	results: v.optional(v.array(result)),
 });
 
 const step = v.object({

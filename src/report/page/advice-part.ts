@@ -2,43 +2,73 @@ import { t } from '../../base/localize.ts';
 import { byHandTitle, stepText } from '../../engine/action-text.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
+import type { ShownStep } from './cards.ts';
+import { formatClock } from './course-words.ts';
 import { html, prose, type Html } from './html.ts';
 import type { PageAction, PageLinks } from './links.ts';
 
-/** The steps of a cause. The commands of a plan are folded if a button starts it. */
-export function stepList(steps: readonly ActionStep[], links: PageLinks, buttons: readonly PageAction[] = []): Html {
-	const copy = copyButton(links);
-	const planned = hasMain(buttons) ? steps.find(({ repair }) => repair !== undefined) : undefined;
-	const items = steps.map(step => {
-		const commands = (step.commands ?? []).map(
-			command =>
-				html`<div class="copyable">
-					<pre class="command">${command}</pre>
-					${copy}
-				</div>`,
-		);
-		const hasButton = step === planned && commands.length > 0;
-		const byHand = step.byHand && folded(byHandTitle(), stepList(step.byHand, links));
-		const shown = hasButton ? folded(t('Command line'), html`${commands}${byHand}`) : html`${commands}${byHand}`;
-		return html`${prose(stepText(step), copy)}${shown}`;
+export interface CardAction extends PageAction {
+	/** The step of a cause that it does, or all of the remedy of a finding. */
+	readonly does?: ActionStep | 'remedy' | undefined;
+}
+
+/** The steps of a cause. The commands of a step are folded if a button does it. */
+export function stepList(steps: readonly ActionStep[], links: PageLinks, buttons: readonly CardAction[] = []): Html {
+	return progressList(
+		steps.map(step => ({ step })),
+		links,
+		buttons,
+	);
+}
+
+/** The same with the steps that are done. `now` is the time of the last poll. */
+export function progressList(
+	steps: readonly ShownStep[],
+	links: PageLinks,
+	buttons: readonly CardAction[] = [],
+	now = 0,
+): Html {
+	const items = steps.map(({ step, doneAt, note, isNext }) => {
+		if (doneAt !== undefined) {
+			const done = [t('Seen as done at {0}.', formatClock(doneAt, now)), note ?? ''].join(' ');
+			return html`<li class="step-done">
+				<span class="step">${prose(step.text)}</span> <span class="done-at">${done}</span>
+			</li>`;
+		}
+		const content = openStep(step, links, buttons);
+		return isNext
+			? html`<li aria-current="step"><span class="next">${t('Next:')}</span> ${content}</li>`
+			: html`<li>${content}</li>`;
 	});
-	return items.length === 1
-		? html`${items}`
+	const [only, ...others] = steps;
+	return only && others.length === 0 && only.doneAt === undefined
+		? openStep(only.step, links, buttons)
 		: html`<ol>
-				${items.map(item => html`<li>${item}</li>`)}
+				${items}
 			</ol>`;
 }
 
-/** The remedy of a finding. It is folded if it runs a plan that a button starts. */
-export function remedyPart({ remedy }: Finding, links: PageLinks, buttons: readonly PageAction[] = []): Html {
-	const text = prose(remedy, copyButton(links));
-	return hasMain(buttons) && remedy.includes('`quorum ')
-		? folded(t('Command line'), html`<p class="action">${text}</p>`)
-		: html`<p class="action"><strong>${t('What to do:')}</strong> ${text}</p>`;
+function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardAction[]): Html {
+	const copy = copyButton(links);
+	const commands = (step.commands ?? []).map(
+		command =>
+			html`<div class="copyable">
+				<pre class="command">${command}</pre>
+				${copy}
+			</div>`,
+	);
+	const byHand = step.byHand && folded(byHandTitle(), stepList(step.byHand, links));
+	const hasButton = commands.length > 0 && buttons.some(({ does }) => does === step);
+	const shown = hasButton ? folded(t('Command line'), html`${commands}${byHand}`) : html`${commands}${byHand}`;
+	return html`${prose(stepText(step), copy)}${shown}`;
 }
 
-function hasMain(buttons: readonly PageAction[]): boolean {
-	return buttons.some(({ isMain }) => isMain);
+/** The remedy of a finding. It is folded if a button does the same. */
+export function remedyPart({ remedy }: Finding, links: PageLinks, buttons: readonly CardAction[] = []): Html {
+	const text = prose(remedy, copyButton(links));
+	return buttons.some(({ does }) => does === 'remedy')
+		? folded(t('Command line'), html`<p class="action">${text}</p>`)
+		: html`<p class="action"><strong>${t('What to do:')}</strong> ${text}</p>`;
 }
 
 function folded(title: string, content: Html): Html {

@@ -1,51 +1,66 @@
 import { t } from '../../base/localize.ts';
 import type { Report } from '../../engine/diagnose.ts';
 import type { Explained, ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
-import { canWait } from '../../engine/urgency.ts';
+import type { Course } from '../../model/course.ts';
 import type { Finding, ShownChange } from '../../model/finding.ts';
 import { mainChangeOf } from '../cause-change.ts';
 import { sentencesOf, urgencyOf } from '../headline.ts';
 import { nothingFound } from '../nothing-found.ts';
-import { severityWord } from '../report-words.ts';
 import { html, type Html } from './html.ts';
 import { shortLocation, type PageAction, type PageLinks } from './links.ts';
-import { remedyPart, stepList } from './advice-part.ts';
+import { progressList, remedyPart } from './advice-part.ts';
+import { keepOpenSteps, listCards, listSteps, type Card } from './cards.ts';
+import { resolvedCards } from './course-section.ts';
+import { describeStart } from './course-words.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
 const maxShown = 3;
 
-/** Causes and risks in the order in which to fix them, then possible improvements and what could not be checked. */
-export function findingsSection(report: Report, explained: Explained, links: PageLinks): Html {
-	const { causes, risks, hygiene } = explained;
-	const first = causes.length + risks.length;
-	return html`${first === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
-	${causes.map((each, index) => causeCard(each, index + 1, explained, links))}
-	${risks.map((group, index) => groupCard(group, `${causes.length + index + 1}. `, links))}
-	${hygiene.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
-	${hygiene.map(group => groupCard(group, '', links, causes.length > 0))}
-	${first + hygiene.length === 0 ? html`<p>${nothingFound(report)}</p>` : undefined} ${unknownList(report)}`;
+/** What to fix, in that order, then what was just resolved, possible improvements, and what could not be checked. */
+export function findingsSection(report: Report, explained: Explained, links: PageLinks, course?: Course): Html {
+	const cards = listCards(explained, course);
+	const urgent = cards.filter(({ grade }) => grade !== 'info');
+	const improvements = cards.filter(({ grade }) => grade === 'info');
+	const page = { explained, links, now: course?.seenAt ?? report.takenAt };
+	const render = (card: Card, number: string) =>
+		'cause' in card.about ? causeCard(card, card.about, number, page) : groupCard(card, card.about, number, page);
+	return html`${urgent.length === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
+	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${resolvedCards(course)}
+	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
+	${improvements.map(card => render(card, ''))} ${cards.length === 0 ? html`<p>${nothingFound(report)}</p>` : undefined}
+	${unknownList(report)}`;
 }
 
-function causeCard(each: ExplainedCause, number: number, explained: Explained, links: PageLinks): Html {
+interface CardPage {
+	readonly explained: Explained;
+	readonly links: PageLinks;
+	readonly now: number;
+}
+
+function causeCard({ id, grade, trouble }: Card, each: ExplainedCause, number: string, page: CardPage): Html {
+	const { explained, links, now } = page;
 	const { title, steps, findings, alternatives, verify } = each;
 	const changed = mainChangeOf(each);
-	const buttons = links.actionsOf?.(each) ?? [];
-	return html`<article class="card ${canWait(each, explained) ? 'warning' : 'error'}">
-		${heading(`${number}. ${title}`, urgencyOf(each, explained), place(each, links))}
+	const buttons = links.actionsOf?.(keepOpenSteps(each, trouble)) ?? [];
+	const since = trouble && describeStart(trouble.start, now);
+	return html`<article id="${id}" class="card ${grade}" tabindex="-1">
+		${heading(`${number}${title}`, urgencyOf(each, explained), since, place(each, links))}
 		${sentencesOf(each, explained).map(sentence => html`<p>${sentence}</p>`)}
-		<div class="action"><strong>${t('What to do:')}</strong> ${stepList(steps, links, buttons)}</div>
+		<div class="action">
+			<strong>${t('What to do:')}</strong> ${progressList(listSteps(steps, trouble), links, buttons, now)}
+		</div>
 		${alternatives.length > 0 && verify ? html`<p>${t('To be sure: {0}', verify)}</p>` : undefined}
 		${alternatives.map(other => html`<p>${t('Or {0}. To be sure: {1}', other.because, other.verify ?? '')}</p>`)}
 		${changed && html`<p>${t('Proposed change for "{0}":', changed.title)}</p>`} ${diff(changed?.change)}
 		${actions(buttons)}
-		<details>
+		<details id="${id}-symptoms">
 			<summary>${t('Symptoms ({0})', findings.length)}</summary>
 			<ul>
 				${findings.map(
 					finding =>
 						html`<li>
-							${severityWord(finding.severity)}: ${finding.message} ${place(finding, links)}
-							${checkName(finding.check, links)} ${finding.check === changed?.check ? undefined : diff(finding.change)}
+							${finding.message} ${place(finding, links)} ${checkName(finding.check, links)}
+							${finding.check === changed?.check ? undefined : diff(finding.change)}
 						</li>`,
 				)}
 			</ul>
@@ -54,8 +69,9 @@ function causeCard(each: ExplainedCause, number: number, explained: Explained, l
 }
 
 /** Equal findings of several members share the title, the actions that are the same and, if it is the same, the remedy. */
-function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClosed = false): Html {
-	const { severity, title, findings, check } = group;
+function groupCard({ id, grade, trouble }: Card, group: ProblemGroup, number: string, page: CardPage): Html {
+	const { explained, links, now } = page;
+	const { title, findings, check } = group;
 	const [first] = findings;
 	const isOne = findings.length === 1;
 	const hasOneRemedy = new Set(findings.map(({ remedy }) => remedy)).size === 1;
@@ -78,23 +94,22 @@ function groupCard(group: ProblemGroup, number: string, links: PageLinks, isClos
 	}
 	${hasOneRemedy ? remedyPart(first, links, links.actionsOf?.(first)) : undefined}
 	${shared.length === 0 ? checkName(check, links) : actions(shared)}`;
-	return isClosed
-		? html`<details class="card ${severity}">
-				<summary>
-					<h3>${title}</h3>
-					<span class="urgency">${severityWord(severity)}</span>
-				</summary>
-				${isOne ? place(first, links) : undefined} ${content}
+	const where = isOne ? place(first, links) : undefined;
+	const urgency = { error: t('act now'), warning: t('can wait until morning'), info: undefined }[grade];
+	return grade === 'info' && explained.causes.length > 0
+		? html`<details id="${id}" class="card ${grade}" tabindex="-1">
+				<summary><h3>${title}</h3></summary>
+				${where} ${content}
 			</details> `
-		: html`<article class="card ${severity}">
-				${heading(`${number}${title}`, severityWord(severity), isOne ? place(first, links) : undefined)} ${content}
+		: html`<article id="${id}" class="card ${grade}" tabindex="-1">
+				${heading(`${number}${title}`, urgency, trouble && describeStart(trouble.start, now), where)} ${content}
 			</article> `;
 }
 
-function heading(title: string, urgency: string, where: Html | undefined): Html {
+function heading(title: string, urgency: string | undefined, since: string | undefined, where: Html | undefined): Html {
 	return html`<header>
 		<h3>${title}</h3>
-		<span class="urgency">${urgency}</span>
+		${urgency && html`<span class="urgency">${urgency}</span>`} ${since && html`<span class="since">${since}</span>`}
 		${where && html`<p>${where}</p>`}
 	</header>`;
 }
@@ -143,7 +158,7 @@ function unknownList({ verdicts }: Report): Html | undefined {
 	);
 	return unknown.length === 0
 		? undefined
-		: html`<details class="card unknown">
+		: html`<details id="unknown-checks" class="card unknown">
 				<summary>${t('Checks that could not run: {0}', unknown.length)}</summary>
 				<dl>
 					${[...Map.groupBy(unknown, ({ reason }) => reason)].map(

@@ -2,8 +2,10 @@ import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
+import type { CardAction } from '../../report/page/advice-part.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
+import { logActions } from '../objects/log-actions.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
 import { hostFilesOf } from '../../host/host-files.ts';
 
@@ -13,6 +15,7 @@ export interface FindingAction {
 	readonly args: readonly unknown[];
 	/** Fixes the problem. */
 	readonly isMain?: true;
+	readonly does?: CardAction['does'];
 }
 
 /** Causes for which a recovery can help. It does not if members run, but are busy or cannot connect to each other. */
@@ -32,6 +35,7 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 	const [first] = findings;
 	return [
 		...fixActions(run, about),
+		...logActions(run, findings),
 		...(needsNodes(run, findings) ? [{ title: t('Check the Nodes…'), command: 'quorum.checkNodes', args: [key] }] : []),
 		...(isCause ? recoverActions(run, about) : ignoreActions(run, about)),
 		...(first ? textActions(key, [first]) : []),
@@ -41,9 +45,11 @@ export function actionsOf(run: SessionRun, about: Finding | ExplainedCause | Pro
 /** A plan for the cluster comes before a change of files. */
 function fixActions(run: SessionRun, about: Finding | ExplainedCause): FindingAction[] {
 	const isCause = 'cause' in about;
-	const { repair, args = [] } = (isCause ? repairOfCause(run.source, about) : repairOfFinding(run, about)) ?? {};
+	const plan = isCause ? repairOfCause(run.source, about) : repairOfFinding(run, about);
 	const changed = isCause ? mainChangeOf(about) : about;
-	const actions: FindingAction[] = repair ? [{ title: repairLabel(repair), command: 'quorum.fixFinding', args }] : [];
+	const actions: FindingAction[] = plan
+		? [{ title: repairLabel(plan.repair), command: 'quorum.fixFinding', args: plan.args, does: plan.does }]
+		: [];
 	if (changed?.change) {
 		const count = changed.change.files.length;
 		const title = count === 1 ? t('Change File') : t('Change {0} Files', count);

@@ -5,7 +5,19 @@ import { isBackupKey } from '../backups/backups.ts';
 import type { Operation } from './cluster-operations.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
-import { repairs as allRepairs, type Repair } from '../../model/action.ts';
+import { repairs as storedRepairs } from '../../model/action.ts';
+import type { CardAction } from '../../report/page/advice-part.ts';
+
+/** `raise-quota` follows from the flags of a step. It is not stored, because earlier releases could not read it. */
+const allRepairs = [...storedRepairs] as const;
+type Repair = (typeof allRepairs)[number];
+
+export interface OfferedRepair {
+	readonly repair: Repair;
+	/** Of the command that opens the plan: the cluster, the plan or its check, a member, and a quota in bytes. */
+	readonly args: readonly [string, string, string | undefined, number?];
+	readonly does: CardAction['does'];
+}
 
 /** Plans by the ID of the check or cause that they fix. */
 const repairs: Readonly<Record<string, Repair>> = {
@@ -22,6 +34,14 @@ const repairs: Readonly<Record<string, Repair>> = {
 	'etcd/space-used-up': 'free-space',
 };
 
+/** The checks whose remedy is only to run their plan. Other remedies also say what to do before it, or instead. */
+const doneByPlan = new Set([
+	'etcd/alarm-nospace',
+	'etcd/database-fragmented',
+	'etcd/learner-not-promoted',
+	'etcd/no-recent-snapshot',
+]);
+
 /** The plan for a check, or the one with this name; undefined if there is none, or if the report is not of a live cluster. */
 export function repairOf(
 	id: string,
@@ -35,22 +55,26 @@ export function repairOf(
 }
 
 /** The plan in the action of a cause, with the arguments of the command that opens it. None if other steps must come first. */
-export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 'steps'>) {
+export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 'steps'>): OfferedRepair | undefined {
 	const step = steps.find(({ repair, kind }) => repair !== undefined || kind !== 'manual');
 	const memberId = step?.repair === 'replace' || step?.repair === 'renew' ? step.members?.[0]?.id : undefined;
 	const repair = step?.repair && repairOf(step.repair, source, memberId);
-	return repair && { repair, args: [source.key, repair, memberId] as const };
+	return repair && { repair, args: [source.key, repair, memberId], does: step };
 }
 
 /** If a cause explains the finding, its action decides: the plan of the check alone can do harm. */
-export function repairOfFinding({ source, report }: Pick<SessionRun, 'source' | 'report'>, finding: Finding) {
+export function repairOfFinding(
+	{ source, report }: Pick<SessionRun, 'source' | 'report'>,
+	finding: Finding,
+): OfferedRepair | undefined {
 	const cause = causeOfFinding(report, finding);
 	if (cause) {
 		return repairOfCause(source, cause);
 	}
 	const memberId = memberIdOf(finding.subject);
 	const repair = repairOf(finding.check, source, memberId);
-	return repair && { repair, args: [source.key, finding.check, memberId] as const };
+	const does = doneByPlan.has(finding.check) ? 'remedy' : undefined;
+	return repair && { repair, args: [source.key, finding.check, memberId], does };
 }
 
 export function repairLabel(repair: Repair): string {

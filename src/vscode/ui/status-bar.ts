@@ -13,7 +13,7 @@ const icons: Readonly<Record<HealthLevel, string>> = {
 	unknown: 'question',
 };
 
-/** Shows the cluster that needs attention first; the tooltip has all. A click opens a menu. */
+/** Shows the cluster that needs attention first; the tooltip has all. A click opens a menu. Also reports outages. */
 export function registerStatusBar(app: App): Disposable {
 	const item = window.createStatusBarItem('quorum.status', StatusBarAlignment.Left);
 	item.name = 'etcd';
@@ -31,9 +31,14 @@ export function registerStatusBar(app: App): Disposable {
 		item.tooltip = first ? states.map(lineOf).join('\n') : t('etcd clusters');
 		item.accessibilityInformation = { label: first || isDiagnosing ? text : t('etcd clusters') };
 	};
+	const notify = (key = '') =>
+		app.clusters.stateOf(key).course?.notice &&
+		import('../findings/notify-outage.ts')
+			.then(({ notifyOutage }) => notifyOutage(app, key))
+			.catch(error => app.log.bug(error));
 	update();
 	item.show();
-	return Disposable.from(item, app.clusters.onDidChange(update));
+	return Disposable.from(item, app.clusters.onDidChange(update), app.clusters.onDidChange(notify));
 }
 
 function lineOf(state: ClusterState): string {

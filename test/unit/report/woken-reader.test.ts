@@ -108,15 +108,16 @@ describe('Advice on the page', () => {
 	] as const;
 	const about = { check: 'a', title: 'A', message: 'A.', severity: 'info', subject: { kind: 'cluster' } } as const;
 	const finding = { ...about, remedy: 'Run `quorum member promote NAME`, or set `--a`.' };
-	const buttons = [{ label: 'Promote', href: '#', isMain: true }];
+	const button = { label: 'Promote', href: '#', isMain: true };
 
 	it('folds a command only if a button runs it', () => {
 		for (const part of [
-			(shown = buttons) => stepList(steps, {}, shown),
-			(shown = buttons) => remedyPart(finding, {}, shown),
+			(shown = [{ ...button, does: steps[0] }]) => stepList(steps, {}, shown),
+			(shown = [{ ...button, does: 'remedy' }]) => remedyPart(finding, {}, shown),
 		]) {
 			assert.match(part().html, /<details>.*quorum member promote.*<\/details>/);
 			assert.doesNotMatch(part([]).html, /<details>/);
+			assert.doesNotMatch(part([{ ...button, label: 'Change File' }]).html, /<details>/);
 		}
 	});
 

@@ -94,6 +94,7 @@ function actionOf(left: readonly Member[], areVoters: boolean, facts: Pick<Facts
 			kind: 'run',
 			text: t('Remove the members from before the restore. Upgrade to etcd 3.7 only after that.'),
 			warning: t('Without both restarts of every member, this crashes etcd 3.6.'),
+			results: left.map(({ id }) => ({ kind: 'removed', of: id })),
 			calls: left.map(({ id }) => etcdctl(voters.at(-1), 'member', 'remove', id)),
 		},
 	];
