@@ -20,6 +20,14 @@ const [defaultBytes, maximumBytes] = [2 * GiB, 8 * GiB];
 /** No check warns below this share of the quota. */
 const fullShare = 0.75;
 
+/** Lint warns below this quota, and proposes the default. */
+export const smallestQuotaBytes = GiB / 2;
+
+/** The quota to propose instead of `bytes` for a cluster whose largest quota is `largestBytes`. */
+export function atLeastAdvised(bytes: number, largestBytes: number): number {
+	return largestBytes < smallestQuotaBytes ? Math.max(bytes, defaultBytes) : bytes;
+}
+
 /**
  * One quota for all members that is above `ownBytes` and has room for the largest database: the largest one in use, or a
  * multiple of it up to the recommended maximum. No member gets a lower one.
@@ -27,7 +35,7 @@ const fullShare = 0.75;
 export function raisedQuota(members: readonly MemberQuota[], ownBytes: number, sizeBytes: number): Proposed {
 	const largest = Math.max(0, ...members.map(({ quotaBytes = 0 }) => quotaBytes)) || defaultBytes;
 	const needed = Math.max(ownBytes + 1, Math.floor(sizeBytes / fullShare) + 1);
-	let bytes = largest;
+	let bytes = atLeastAdvised(largest, largest);
 	while (bytes < needed && bytes < maximumBytes) {
 		bytes = Math.min(2 * bytes, maximumBytes);
 	}

@@ -71,7 +71,7 @@ export const spaceStories: readonly Story[] = [
 				happens: cluster => fillUp(cluster, { bytes: 64 * MiB, prefix: 'current' }),
 				cause: 'etcd/space-used-up',
 				says: /^Writes fail because the database has reached its space quota of 16 MiB \(NOSPACE\)/,
-				advises: [/--quota-backend-bytes=33554432/],
+				advises: [/--quota-backend-bytes=2147483648/],
 				folds: ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
 			},
 		],

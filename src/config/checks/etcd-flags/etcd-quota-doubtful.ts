@@ -2,6 +2,7 @@ import { formatBytes, GiB } from '../../../base/bytes.ts';
 import { configCheck } from '../../analysis/config-check.ts';
 import { problemAt } from '../../analysis/config-tree.ts';
 import { t } from '../../../base/localize.ts';
+import { smallestQuotaBytes } from '../../../etcd/analysis/quota-proposal.ts';
 import { etcdKinds, etcdProcessesOf, settingOf } from '../../schema/components.ts';
 import { setEdits } from '../../schema/fixes/set-edits.ts';
 import { goNumber } from '../../../base/formats/go-values.ts';
@@ -25,7 +26,7 @@ export default configCheck({
 				yield problemAt(setting.site, t('A negative value disables the quota, so the database can fill the disk.'));
 			} else if (bytes > 8 * GiB) {
 				yield problemAt(setting.site, t('{0} is more than the recommended maximum of 8 GiB.', formatBytes(bytes)));
-			} else if (bytes < GiB / 2) {
+			} else if (bytes < smallestQuotaBytes) {
 				const edits = setEdits(process, setting, String(2 * GiB));
 				yield problemAt(
 					setting.site,

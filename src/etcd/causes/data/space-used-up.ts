@@ -2,6 +2,7 @@ import { newestOf, sampleValue } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { objectsByResource } from '../../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { atLeastAdvised } from '../../analysis/quota-proposal.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { fitsAfterDefragmentation, sizesOf, type Space } from '../../analysis/space.ts';
 import { formatBytes, GiB } from '../../../base/bytes.ts';
@@ -88,12 +89,10 @@ const largestQuotaBytes = 8 * GiB;
 function actionOf(full: readonly Space[], sizes: readonly Space[], isReached: boolean, facts: QuotaFacts): Step[] {
 	const largest = Math.max(...sizes.map(({ quotaBytes }) => quotaBytes));
 	const disarm = isReached ? [disarmPlan(facts)] : [];
-	const raise = (members: readonly StepMember[], bytes: number): Step => ({
-		...restart(members, { setFlags: [`--quota-backend-bytes=${bytes}`] }),
-		repair: 'free-space',
-	});
+	const raise = (members: readonly StepMember[], bytes: number): Step =>
+		restart(members, { setFlags: [`--quota-backend-bytes=${atLeastAdvised(bytes, largest)}`] });
 	if (full.every(({ quotaBytes }) => quotaBytes < largest)) {
-		const smaller = sizes.filter(({ quotaBytes }) => quotaBytes < largest);
+		const smaller = sizes.filter(({ quotaBytes }) => quotaBytes < atLeastAdvised(largest, largest));
 		return [
 			raise(
 				smaller.map(({ from }) => stepMember(from)),

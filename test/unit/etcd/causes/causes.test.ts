@@ -301,9 +301,16 @@ describe('causes', () => {
 			/compaction frees little/,
 		);
 		assert.match(
-			actionOf({ statuses: each(index => full(index, 15, index === 1 ? 16 : 64)) }),
-			/^1\) On m1, set `--quota-backend-bytes=67108864`\. Restart etcd on m1\./,
+			actionOf({ statuses: each(index => full(index, 15, index === 1 ? 16 : 1024)) }),
+			/^1\) On m1, set `--quota-backend-bytes=1073741824`\. Restart etcd on m1\./,
 		);
+		// Lint warns of each quota below 512 MiB.
+		for (const quota of [16, 64]) {
+			assert.match(
+				actionOf({ statuses: each(index => full(index, 15, index === 1 ? 16 : quota)), metrics: samples(100) }),
+				/^1\) .* m\d, m\d and m\d\. On that member, set `--quota-backend-bytes=2147483648`/,
+			);
+		}
 		const down = except(
 			each(index => full(index, 4)),
 			1,
