@@ -106,7 +106,14 @@ export const suites = {
 	cluster: {
 		size: 'lab',
 		args: mocha('test/cluster/**/*.test.ts'),
-		needs: { etcd: [defaultEtcdVersion, '3.7'], cluster: true, strace: true },
+		needs: {
+			etcd: [defaultEtcdVersion, '3.7'],
+			cluster: true,
+			strace: true,
+			kubernetes: true,
+			vscode: true,
+			chromium: true,
+		},
 		alone: true,
 	},
 	'cluster-api': {
