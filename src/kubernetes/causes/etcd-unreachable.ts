@@ -1,7 +1,9 @@
 import { manualCause } from '../../engine/cause.ts';
 import { t } from '../../base/localize.ts';
+import { shellCommand } from '../../base/shell/shell-command.ts';
 import { diagnoseHosts, recoverIfGone } from '../../etcd/steps/host-steps.ts';
 import { manual } from '../../model/action.ts';
+import { findEtcdHosts, findEtcdUrls } from '../analysis/etcd/known-hosts.ts';
 
 const lost = 'kubernetes/api-server-loses-etcd';
 
@@ -10,9 +12,10 @@ export default manualCause({
 	id: 'kubernetes/etcd-unreachable',
 	title: 'API server cannot reach etcd',
 	needs: ['apiServerHealth'],
+	uses: ['pods', 'nodes'],
 	explains: [lost, 'kubernetes/api-server-not-ready', 'kubernetes/leader-lost', 'kubernetes/node-lease-stale'],
 	isFallback: true,
-	*find(_, findings) {
+	*find(facts, findings) {
 		const evidence = findings
 			.filter(({ check, severity }) => check === lost && severity === 'error')
 			.map(({ message }) => message);
@@ -22,9 +25,12 @@ export default manualCause({
 				because: t('it cannot reach etcd'),
 				evidence,
 				action: [
-					diagnoseHosts(t('Find out why etcd does not respond.')),
+					diagnoseHosts(t('Find out why etcd does not respond.'), findEtcdHosts(facts)),
 					manual(
-						t('Diagnose etcd by its client URLs: `quorum diagnose --endpoints URLS`. Do not restore a snapshot yet.'),
+						t(
+							'Diagnose etcd by its client URLs: `{0}`. Do not restore a snapshot yet.',
+							shellCommand(['quorum', 'diagnose', '--endpoints', findEtcdUrls(facts).join(',') || 'URLS']),
+						),
 					),
 					recoverIfGone(),
 				],

@@ -35,7 +35,7 @@ export async function healthOfApiServer(
 		return silentHealth(reasonOf(client, first), etcdUrls);
 	}
 	const [livez, readyz] = await Promise.all(pages);
-	return { livez, readyz };
+	return readyz.ok || etcdUrls.length === 0 ? { livez, readyz } : { livez, readyz, etcdUrls };
 }
 
 export function silentHealth(reason: string, etcdUrls: readonly string[]): ApiServerHealth {

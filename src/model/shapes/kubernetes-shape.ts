@@ -41,6 +41,8 @@ const apiServerHealth = v.object({
 	readyz: health,
 	/** Set if the API server did not respond. Both pages are then not ok, and list no checks. */
 	silence: v.exactOptional(apiServerSilence),
+	/** Last known client URLs of etcd, if the API server responds but is not ready: it may then list no pods. */
+	etcdUrls: v.exactOptional(v.array(text)),
 });
 
 export type ApiServerVersion = Infer<typeof apiServerVersion>;
