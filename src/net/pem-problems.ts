@@ -67,7 +67,7 @@ export function keyProblem(pem: Buffer, certificate: Buffer, passphrase?: string
 		: undefined;
 }
 
-function certificatesIn(pem: Buffer): X509Certificate[] | PemProblem {
+export function certificatesIn(pem: Buffer): X509Certificate[] | PemProblem {
 	if (!hasBlock(pem, 'CERTIFICATE')) {
 		return {
 			message: hasBlock(pem, 'PRIVATE KEY')

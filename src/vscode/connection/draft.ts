@@ -9,6 +9,8 @@ export interface Draft {
 	/** The endpoints as they were typed, while it is open whether they use TLS. */
 	readonly typedEndpoints?: readonly string[] | undefined;
 	readonly security?: Security;
+	/** The files were found in a folder, so no step asks for them. */
+	readonly hasFoundFiles?: boolean;
 	readonly isKeyEncrypted: boolean;
 	readonly hasUser: boolean;
 	readonly secrets: Secrets;
@@ -53,8 +55,9 @@ export function secured(draft: Draft, security: Security): Draft {
 	const scheme = isTls ? 'https' : 'http';
 	const endpoints = rest.endpoints.map(each => normalizeEndpoint(each, isTls).replace(/^https?/i, scheme));
 	const files = { ...(caFile && { caFile }), ...(certFile && { certFile }), ...(keyFile && { keyFile }) };
+	const { hasFoundFiles: _found, ...others } = draft;
 	return {
-		...draft,
+		...others,
 		security,
 		typedEndpoints: undefined,
 		isKeyEncrypted: security === 'files' || security === 'unverified' ? draft.isKeyEncrypted : false,

@@ -1,12 +1,13 @@
 import { type Uri, window, workspace } from 'vscode';
 import { t } from '../../base/localize.ts';
 import { endpointProblem, normalizeEndpoint } from '../../etcd/connection/connection.ts';
+import { askFolder } from './ask-folder.ts';
 import { browseFile } from './browse-file.ts';
 import { secured, splitEndpoints, withText, type Draft, type Security } from './draft.ts';
 import { findFileProblem, isEncryptedKey, type FileField } from './file-problems.ts';
 import { absolutePath } from './local-paths.ts';
 import { askChoice, askText, isLeft, type Choice, type Text } from './steps.ts';
-import type { Step } from './take-steps.ts';
+import { back, type Step } from './take-steps.ts';
 
 export type TextField =
 	FileField | 'endpoints' | 'discoverySrv' | 'passphrase' | 'serverName' | 'user' | 'password' | 'paths';
@@ -24,6 +25,7 @@ interface Field {
 export function stepsOf(names: readonly TextField[], typed: Typed): Step<Draft>[] {
 	return names.map(name => ({
 		applies: draft => fields[name].applies?.(draft) ?? true,
+		isUncounted: name === 'passphrase',
 		async ask(draft, place) {
 			const text = fields[name].text(draft);
 			const value = typed.get(name) ?? text.value;
@@ -37,15 +39,23 @@ export function stepsOf(names: readonly TextField[], typed: Typed): Step<Draft>[
 export function securityStep(without: readonly Security[] = []): Step<Draft> {
 	return {
 		applies: () => true,
+		isUncounted: true,
 		async ask(draft, place) {
-			const choices = securityChoices().filter(({ value }) => !without.includes(value));
-			const chosen = await askChoice(
-				place,
-				t('Select how to secure the connection'),
-				choices,
-				draft.security ?? 'files',
-			);
-			return isLeft(chosen) ? chosen : secured(draft, chosen.value);
+			const choices: Choice<Security | 'folder'>[] = [
+				{ label: t('TLS with a folder of certificates…'), description: t('Quorum finds the files'), value: 'folder' },
+				...securityChoices().filter(({ value }) => !without.includes(value)),
+			];
+			const current = draft.hasFoundFiles ? 'folder' : (draft.security ?? 'folder');
+			for (;;) {
+				const chosen = await askChoice(place, t('Select how to secure the connection'), choices, current);
+				if (isLeft(chosen)) {
+					return chosen;
+				}
+				const answer = chosen.value === 'folder' ? await askFolder(draft, place.title) : secured(draft, chosen.value);
+				if (answer !== back) {
+					return answer;
+				}
+			}
 		},
 	};
 }
@@ -146,7 +156,8 @@ const fields: Readonly<Record<TextField, Field>> = {
 
 function fileField(field: FileField, prompt: () => string): Field {
 	return {
-		applies: draft => hasFiles(draft) && (field !== 'keyFile' || draft.connection.certFile !== undefined),
+		applies: draft =>
+			hasFiles(draft) && !draft.hasFoundFiles && (field !== 'keyFile' || draft.connection.certFile !== undefined),
 		text: ({ connection }) => ({
 			prompt: prompt(),
 			value: connection[field] ?? '',

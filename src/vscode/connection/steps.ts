@@ -33,7 +33,12 @@ export async function askText(
 	{ prompt, value, placeholder, isSecret, problem, browse, keep }: Text,
 ): Promise<string | Left> {
 	const box = window.createInputBox();
-	Object.assign(box, { prompt, value, placeholder, password: isSecret ?? false });
+	Object.assign(box, {
+		prompt: place.reason ? `${place.reason} ${prompt}` : prompt,
+		value,
+		placeholder,
+		password: isSecret ?? false,
+	});
 	box.buttons = [...backButton(place), ...(browse ? [browseButton()] : [])];
 	// A file dialog hides the input box temporarily.
 	let isBrowsing = false;
@@ -87,7 +92,7 @@ export function askChoice<T>(
 	current?: T,
 ): Promise<Choice<T> | Left> {
 	const pick = window.createQuickPick<Choice<T>>();
-	Object.assign(pick, { placeholder, items: choices });
+	Object.assign(pick, { placeholder: place.reason ?? placeholder, items: choices });
 	pick.buttons = backButton(place);
 	pick.activeItems = choices.filter(({ value }) => value === current);
 	return answerOf(pick, place, (settle: (answer: Choice<T> | Left) => void) => [
@@ -101,8 +106,8 @@ export function isLeft(answer: unknown): answer is Left {
 	return answer === back || answer === away;
 }
 
-function backButton({ step, canLeave }: Place): QuickInputButton[] {
-	return step > 1 || canLeave ? [QuickInputButtons.Back] : [];
+function backButton({ canGoBack }: Place): QuickInputButton[] {
+	return canGoBack ? [QuickInputButtons.Back] : [];
 }
 
 function browseButton(): QuickInputButton {

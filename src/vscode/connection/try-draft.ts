@@ -3,6 +3,8 @@ import { findScheme } from '../../connect/find-scheme.ts';
 import { testConnection, type EndpointTest } from '../../connect/test-connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { assertEtcd } from '../../etcd/client/front.ts';
+import { MemberClient } from '../../etcd/client/member-client.ts';
 import { isSecure } from '../../etcd/connection/connection.ts';
 import { readRunSettings } from '../settings.ts';
 import { withProgress } from '../ui/progress.ts';
@@ -38,6 +40,18 @@ export function tryDraft(draft: Draft): Promise<Failure | undefined> {
 			const endpoint = connection.discoverySrv ?? connection.endpoints.join(', ');
 			return { endpoint, stage: connection.discoverySrv ? 'dns' : 'tls', message: error.message };
 		}
+	});
+}
+
+/** The CAs that the endpoints name in their certificates, which are not verified. Undefined if the user cancels. */
+export function findServerIssuers({ connection: { endpoints, serverName } }: Draft): Promise<string[] | undefined> {
+	return whileConnecting(async (timeoutMs, signal) => {
+		const budget = { timeoutMs, signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]) };
+		const clients = endpoints.map(url => new MemberClient(url, serverName === undefined ? {} : { serverName }, budget));
+		// A handshake that fails also shows the certificate.
+		await Promise.allSettled(clients.map(client => assertEtcd(client)));
+		clients.forEach(client => client.close());
+		return clients.flatMap(({ handshake }) => handshake?.chain.map(({ issuer }) => issuer) ?? []);
 	});
 }
 

@@ -105,7 +105,7 @@ class Wizard {
 		if (badFile) {
 			const steps = stepsOf(fileSteps.slice(fileSteps.indexOf(badFile)), this.#typed);
 			const security = given.connection.skipVerify ? 'unverified' : 'files';
-			const answer = await takeFurtherSteps<Draft>(this.#title, steps, { ...given, security });
+			const answer = await takeFurtherSteps<Draft>(this.#title, steps, { ...given, security, hasFoundFiles: false });
 			this.#areFilesAccepted = !isLeft(answer);
 			return answer;
 		}
@@ -126,12 +126,12 @@ class Wizard {
 
 	async #askAbout(failure: Failure, draft: Draft): Promise<Draft | NewConnection | Left> {
 		const { stage, message, certificate, isNameMismatch } = failure;
-		const title = `${this.#title}: ${message}`;
+		const reason = message.replace(/[.。]?$/, '.');
 		if (stage === 'passed' || stage === 'etcd' || stage === 'permission') {
 			return { draft, isReachable: true };
 		}
 		if (stage === 'authentication') {
-			return takeFurtherSteps(title, stepsOf(['user', 'password'], this.#typed), draft);
+			return takeFurtherSteps(this.#title, stepsOf(['user', 'password'], this.#typed), draft, reason);
 		}
 		if (stage !== 'tls') {
 			return this.#offerToSave(failure, draft, t('Change Address'), () => Promise.resolve(back));
@@ -140,9 +140,9 @@ class Wizard {
 			const steps = isNameMismatch
 				? stepsOf(['serverName'], this.#typed)
 				: [securityStep(certificate === undefined ? [] : ['plain']), ...stepsOf(fileSteps, this.#typed)];
-			const answer = await takeFurtherSteps(title, steps, draft);
+			const answer = await takeFurtherSteps(this.#title, steps, draft, reason);
 			if (!isLeft(answer) && !isNameMismatch) {
-				this.#areFilesAccepted = answer.security !== 'kubeadm';
+				this.#areFilesAccepted = answer.security !== 'kubeadm' && !answer.hasFoundFiles;
 				if (!this.#areFilesAccepted) {
 					fileFields.forEach(field => this.#typed.delete(field));
 				}

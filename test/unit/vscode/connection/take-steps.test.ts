@@ -35,7 +35,18 @@ describe('Wizard steps', () => {
 			stepOf('c', ['z'], prompts),
 		];
 		assert.deepEqual(await takeSteps('', steps, {}), { a: 'x', c: 'z' });
-		assert.deepEqual(prompts, ['a 1/2', 'c 2/2']);
+		assert.deepEqual(prompts, ['a 1/3', 'c 3/3']);
+	});
+
+	it('have a total that does not grow when an answer adds a step', async () => {
+		const prompts: string[] = [];
+		const steps = [
+			stepOf('a', ['x'], prompts),
+			stepOf('b', ['y'], prompts, draft => 'a' in draft),
+			{ ...stepOf('c', ['z'], prompts, draft => 'b' in draft), isUncounted: true },
+		];
+		await takeSteps('', steps, {});
+		assert.deepEqual(prompts, ['a 1/2', 'b 2/2', 'c 1/1']);
 	});
 
 	it('go back to the previous step and keep its answer', async () => {
