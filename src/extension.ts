@@ -1,4 +1,5 @@
 import { l10n, workspace, type Disposable, type ExtensionContext } from 'vscode';
+import { setFrontEnd } from './base/front-end.ts';
 import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
 import type { App } from './vscode/app.ts';
@@ -20,6 +21,7 @@ import { registerLanguage } from './vscode/language/index.ts';
 import { registerLanguageModelTools } from './vscode/assistant/language-model-tools.ts';
 import { registerLiveDiagnostics } from './vscode/findings/live-diagnostics.ts';
 import { Log } from './vscode/log.ts';
+import { watchInterruptedPlans } from './vscode/operations/interrupted-plans.ts';
 import { registerSnapshotSchedule } from './vscode/operations/snapshot-schedule.ts';
 import { registerCommands } from './vscode/register-commands.ts';
 import { Session } from './vscode/session.ts';
@@ -46,6 +48,7 @@ export async function deactivate(): Promise<void> {
 /** Registers all parts. Reads no files, opens no connections, and starts no programs; large modules are imported on first use. */
 export function activate(context: ExtensionContext): Api {
 	setTranslations(l10n.bundle ?? {});
+	setFrontEnd('editor');
 	setTrust(() => workspace.isTrusted);
 	const session = new Session();
 	const log = new Log();
@@ -101,6 +104,7 @@ export function activate(context: ExtensionContext): Api {
 		registerStatusBar(app),
 		registerClusterPages(app),
 		registerSnapshotSchedule(app),
+		watchInterruptedPlans(app),
 		registerUriHandler(app),
 	);
 	return { session, clusters: app.clusters };

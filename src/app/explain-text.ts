@@ -1,5 +1,6 @@
 import { formatBytes, MiB } from '../base/bytes.ts';
 import { ExpectedError } from '../base/errors.ts';
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import type { Report } from '../engine/report.ts';
@@ -17,7 +18,10 @@ const longestText = 16 * MiB;
 export function explainText(text: string, name: string, options: ExplainOptions): Report {
 	if (text.length > longestText) {
 		throw new ExpectedError(
-			t('The text has more than {0}. Save it and run `quorum inspect FILE`.', formatBytes(longestText)),
+			forFrontEnd({
+				commandLine: t('The text has more than {0}. Save it and run `quorum inspect FILE`.', formatBytes(longestText)),
+				editor: t('The text has more than {0}. Select a smaller part.', formatBytes(longestText)),
+			}),
 		);
 	}
 	const texts = new CopiedTexts(options);

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { programOf } from '../base/shell/shell-words.ts';
 import { isMember, setupOf, variablesIn, type EtcdSetup } from './etcd-setup.ts';
@@ -59,7 +60,15 @@ export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): Fo
 	const [setup, ...others] = candidatesOf(facts, folder, live, processes, hints);
 	if (setup && others.length > 0) {
 		const names = [setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path));
-		return notFound(t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')));
+		return notFound(
+			forFrontEnd({
+				commandLine: t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')),
+				editor: t(
+					'Several etcd are set up: {0}. Select one with "unit" or "data_dir" in a hosts file.',
+					names.join(', '),
+				),
+			}),
+		);
 	}
 	if (!setup) {
 		return hints.unit === undefined
@@ -223,7 +232,14 @@ function withoutSupervisor(facts: HostFacts, processes: readonly EtcdProcess[], 
 		return { supervisor: 'none', process, setup };
 	}
 	return notFound(
-		t('It is not known where etcd keeps its data. Set "backedup_manifest", "unit" or "data_dir" in the hosts file.'),
+		forFrontEnd({
+			commandLine: t(
+				'It is not known where etcd keeps its data. Set "backedup_manifest", "unit" or "data_dir" in the hosts file.',
+			),
+			editor: t(
+				'It is not known where etcd keeps its data. Name it with "backedup_manifest", "unit" or "data_dir" in a hosts file.',
+			),
+		}),
 	);
 }
 

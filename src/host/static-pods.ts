@@ -1,4 +1,5 @@
 import * as v from 'valibot';
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { programOf } from '../base/shell/shell-words.ts';
 import { containerStart, flagValues } from '../config/parse/command-line.ts';
@@ -112,10 +113,16 @@ export function movedPodsOf(facts: HostFacts, folder: string): EtcdPod[] {
 		const isBackup = isInside(path, keptManifests) || path.includes('/kubeadm-backup-');
 		const isDoubtful =
 			(isBackup && changeOf(last) < folderChange) || all.some(({ dataDir }) => dataDir !== last.dataDir);
-		const unclear = t(
-			'{0} may not be the manifest with which etcd ran last. Set "backedup_manifest" in the hosts file to the right one.',
-			path,
-		);
+		const unclear = forFrontEnd({
+			commandLine: t(
+				'{0} may not be the manifest with which etcd ran last. Set "backedup_manifest" in the hosts file to the right one.',
+				path,
+			),
+			editor: t(
+				'{0} may not be the manifest with which etcd ran last. Name the right one with "backedup_manifest" in a hosts file.',
+				path,
+			),
+		});
 		return isDoubtful ? { ...last, unclear } : last;
 	});
 }

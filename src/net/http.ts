@@ -2,6 +2,7 @@ import { ClientRequest, type Agent, type IncomingMessage } from 'node:http';
 import type { SecureContext } from 'node:tls';
 import { messageOf } from '../base/errors.ts';
 import type { Handshake } from '../model/facts.ts';
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { detailsOf } from '../base/node/errors.ts';
 import { orAborted } from '../base/or-aborted.ts';
@@ -114,9 +115,14 @@ export class PageReader {
 		if (code === 'HPE_INVALID_CONSTANT') {
 			return new ProbeError(
 				'protocol',
-				t(
-					'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: give them with --metrics-endpoints, or as metricsEndpoints of the connection.',
-				),
+				forFrontEnd({
+					commandLine: t(
+						'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: give them with --metrics-endpoints, or as metricsEndpoints of the connection.',
+					),
+					editor: t(
+						'This port does not serve HTTP/1.1. If --listen-client-http-urls is set, etcd serves HTTP/1.1 only on those URLs: set them as metricsEndpoints of the connection.',
+					),
+				}),
 			);
 		}
 		if (code === 'ABORT_ERR' || signal.aborted) {

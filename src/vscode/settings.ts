@@ -152,7 +152,9 @@ function durationOf(name: string, fallback: string): number {
 	const text = String(valueOf(name) ?? fallback);
 	const ms = parseDuration(text);
 	if (ms === undefined) {
-		throw new ExpectedError(t('Setting {0} must be a duration such as 5s or 500ms, not "{1}".', name, text));
+		throw new ExpectedError(t('Setting {0} must be a duration such as 5s or 500ms, not "{1}".', name, text), {
+			next: 'open-settings',
+		});
 	}
 	return ms;
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
+import { openView, pointInMenu, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 const slow =
 	'{"level":"warn","ts":"2026-01-02T03:04:05.000Z","caller":"wal/wal.go:805","logger":"etcd","msg":"slow fdatasync","took":"2.1s"}';
@@ -68,10 +68,16 @@ describe('A window during an outage @release', () => {
 	const lens = (text: RegExp) => window.page.locator('.codelens-decoration a', { hasText: text });
 	const input = () => window.page.locator('.quick-input-box input');
 
+	async function checkNodes(): Promise<void> {
+		await pointInMenu(window, rowOf(window, /^prod/), 'Check the Nodes');
+		await window.page.keyboard.press('Enter');
+	}
+
 	it('offers to check the nodes of a cluster that does not respond, and rejects an invalid host', async () => {
 		await openView(window);
 		await rowOf(window, /^prod/).locator('.monaco-tl-twistie').click();
-		await rowOf(window, 'Check the Nodes…').click();
+		await rowOf(window, /not respond|no response|refused/i).waitFor();
+		await checkNodes();
 		await input().fill('cp-1;date');
 		await window.page.locator('.quick-input-message', { hasText: 'is not a valid host' }).waitFor();
 		await window.screenshot('nodes-hosts');
@@ -96,7 +102,7 @@ describe('A window during an outage @release', () => {
 	});
 
 	it('remembers the hosts', async () => {
-		await rowOf(window, 'Check the Nodes…').click();
+		await checkNodes();
 		await window.page.locator('.quick-input-title', { hasText: 'Check the Nodes of prod' }).waitFor();
 		assert.equal(await input().inputValue(), 'nodes.json');
 		await input().press('Escape');

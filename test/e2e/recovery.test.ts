@@ -6,7 +6,7 @@ import { quorum } from '../support/command-line.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf, pressInPlan } from './plan.ts';
-import { startWindow } from './workbench.ts';
+import { startWindow, webviewOf } from './workbench.ts';
 
 /** Runs the wizard by keyboard for three hosts, of which two have lost etcd and its data. */
 describe('A window with a cluster that has lost quorum @release', function () {
@@ -33,6 +33,7 @@ describe('A window with a cluster that has lost quorum @release', function () {
 			backedup_manifest: '/etc/kubernetes/etcd.yaml',
 		}));
 		writeFileSync(join(workspace, 'hosts.json'), JSON.stringify(hosts, undefined, 2));
+		writeFileSync(join(workspace, 'guests.json'), JSON.stringify(hosts.map(host => ({ ...host, username: 'guest' }))));
 		const config = join(dir, 'config');
 		mkdirSync(join(config, 'quorum'), { recursive: true });
 		const connection = { name: 'prod-1', endpoints: [cluster.member('cp-1').clientUrl], access: 'operations' };
@@ -48,6 +49,38 @@ describe('A window with a cluster that has lost quorum @release', function () {
 		await window?.close();
 		await cluster?.close();
 		removeTempDir(dir);
+	});
+
+	it('offers manual steps and another login if it cannot read the hosts, and declares none lost', async () => {
+		const { page } = window;
+		const input = page.locator('.quick-input-widget input[type=text]').first();
+		const type = async (prompt: string, text: string) => {
+			await page.locator('.quick-input-widget:visible', { hasText: prompt }).waitFor();
+			await input.fill(text);
+			await input.press('Enter');
+		};
+		const recoverAsGuest = async () => {
+			await window.runCommand('Quorum: Recover from Quorum Loss…');
+			await choose('Other hosts…');
+			await type('path of a hosts file', 'guests.json');
+			await page.locator('.quick-input-title', { hasText: 'Could not read the data of cp-1' }).waitFor();
+		};
+		await window.runCommand('Quorum: Diagnose etcd');
+		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor();
+		await recoverAsGuest();
+		await webviewOf(window).getByText('cp-1: permission denied').waitFor();
+		await window.screenshot('recovery-unread');
+		assert.doesNotMatch(await page.locator('.quick-input-list').innerText(), /Lost|Continue/);
+		await choose('For cp-1, without SSH');
+		await webviewOf(window).getByText('Still responding, without a leader: cp-1.').waitFor();
+		await window.screenshot('recovery-manual');
+		await recoverAsGuest();
+		await choose('Enter SSH User and Port…');
+		await type('SSH user', 'ops');
+		await type('SSH port', '70000');
+		await type('Enter a port from 1 to 65535', '');
+		await page.locator('.quick-input-list', { hasText: 'force-new-cluster' }).waitFor({ timeout: 60_000 });
+		await input.press('Escape');
 	});
 
 	it('checks the hosts, and offers the best recovery method first', async () => {
@@ -104,7 +137,9 @@ describe('A window with a cluster that has lost quorum @release', function () {
 		await window.runCommand('Quorum: Recover from Quorum Loss…');
 		await choose('hosts.json');
 		const rows = window.page.locator('.quick-input-list .monaco-list-row');
-		await rows.filter({ hasText: 'cp-3 is not reachable' }).getByRole('checkbox').click({ timeout: 60_000 });
+		await choose('Declare Hosts Lost…');
+		await rows.filter({ hasText: 'cp-3' }).getByRole('checkbox').click();
+		assert.equal(await rows.count(), 1);
 		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
 		await rows.filter({ hasText: 'restore-snapshot' }).waitFor({ timeout: 60_000 });
 		await window.page.keyboard.press('Escape');

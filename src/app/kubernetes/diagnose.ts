@@ -28,6 +28,7 @@ import type { DistributionSigns } from '../../kubernetes/analysis/etcd/etcd-pods
 import type { ComponentSpec, Facts, KubernetesProbes, LiveProbes } from '../../model/facts.ts';
 import type { ApiServerHealth, EtcdRoute, Listing, ThrottledRequests } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, hashLimitOf } from '../diagnose.ts';
@@ -78,7 +79,16 @@ export class NoResponseError extends ExpectedError {
 	readonly reason: string;
 
 	constructor(reason: string) {
-		super(t('The API server does not respond. Check its nodes with `quorum diagnose --ssh HOST…`. {0}', reason));
+		super(
+			forFrontEnd({
+				commandLine: t(
+					'The API server does not respond. Check its nodes with `quorum diagnose --ssh HOST…`. {0}',
+					reason,
+				),
+				editor: `${t('The API server does not respond.')} ${reason}`,
+			}),
+			{ next: 'check-nodes' },
+		);
 		this.reason = reason;
 	}
 }

@@ -1,5 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import { ExpectedError } from '../../base/errors.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { finish } from '../../base/node/yielding.ts';
@@ -78,12 +79,16 @@ async function readBackup(
 export function assertUndamaged({ path, damages: [damage] }: Pick<OpenBackup, 'path' | 'damages'>): void {
 	if (damage) {
 		throw new ExpectedError(
-			t(
-				'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
-				damage.file,
-				damage.message,
-				shellCommand([path]),
-			),
+			forFrontEnd({
+				commandLine: t(
+					'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
+					damage.file,
+					damage.message,
+					shellCommand([path]),
+				),
+				editor: t('{0} is damaged, so objects may be missing: {1}', damage.file, damage.message),
+			}),
+			{ next: 'open-database' },
 		);
 	}
 }

@@ -7,7 +7,9 @@ import { isTrusted } from '../trust.ts';
 /** Like `spawn` of Node.js. Throws `ExpectedError` in an untrusted workspace. */
 export const startProgram = ((command: string, args: readonly string[], options: SpawnOptions) => {
 	if (!isTrusted()) {
-		throw new ExpectedError(t('Quorum does not start "{0}" in an untrusted workspace.', command));
+		throw new ExpectedError(t('Quorum does not start "{0}" in an untrusted workspace.', command), {
+			next: 'trust-workspace',
+		});
 	}
 	// Windows would look for the program in the current directory first, which can be a cloned repository.
 	process.env['NoDefaultCurrentDirectoryInExePath'] = '1';

@@ -1,6 +1,7 @@
 import type { DataHash, Reply, Status } from '../../model/facts.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import { answersOf } from '../../model/reply.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { askAll } from './ask.ts';
 import { oneAtATime, sleep } from '../../base/node/wait.ts';
@@ -64,10 +65,16 @@ async function hashOf(client: MemberClient, revision: number, signal: AbortSigna
 function tooLarge(bytes: number): ProbeError {
 	return new ProbeError(
 		'etcd',
-		t(
-			'Not hashed: {0} in use, and hashing reads the whole database. Use --deep to hash it, one member at a time.',
-			formatBytes(bytes),
-		),
+		forFrontEnd({
+			commandLine: t(
+				'Not hashed: {0} in use, and hashing reads the whole database. Use --deep to hash it, one member at a time.',
+				formatBytes(bytes),
+			),
+			editor: t(
+				'Not hashed: {0} in use, and hashing reads the whole database. "Diagnose etcd with Data Comparison…" hashes it, one member at a time.',
+				formatBytes(bytes),
+			),
+		}),
 		'too-large',
 	);
 }

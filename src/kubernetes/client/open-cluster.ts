@@ -7,6 +7,7 @@ import { KubeconfigFiles, kubeconfigPaths, pathsWithTilde } from './kubeconfig/k
 import { Lists } from './lists.ts';
 import { notesOnContext, resolveContext } from './kubeconfig/resolve-context.ts';
 import { ExpectedError } from '../../base/errors.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 
 /** Time for signing in with a browser. */
@@ -118,7 +119,13 @@ function chosenName(all: readonly Kubeconfig[], { context }: ClusterChoice): str
 function chooseContext(all: readonly Kubeconfig[], choice: ClusterChoice): KubeContext {
 	const name = chosenName(all, choice);
 	if (name === undefined) {
-		throw new ExpectedError(t('The kubeconfig has no current context. Select one with --context.'));
+		throw new ExpectedError(
+			forFrontEnd({
+				commandLine: t('The kubeconfig has no current context. Select one with --context.'),
+				editor: t('The kubeconfig has no current context.'),
+			}),
+			{ next: 'add-kubeconfig' },
+		);
 	}
 	const context = all.flatMap(({ contexts }) => contexts).find(each => each.name === name);
 	if (context) {

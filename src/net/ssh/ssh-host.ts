@@ -19,6 +19,10 @@ export function destinationOf({ destination, user, port }: SshHost): string {
 	return `ssh://${login}${destination.includes(':') ? `[${destination}]` : destination}:${port}`;
 }
 
+export function isUserName(text: string): boolean {
+	return /^\w[\w.@+\\-]*$/.test(text);
+}
+
 /** Parses `[ssh://][USER@]HOST[:PORT]`. An IPv6 address with a port is in brackets. Throws `ExpectedError`. */
 export function parseDestination(text: string, configFile?: string): SshHost {
 	const bare = text.replace(/^ssh:\/\//, '');
@@ -29,7 +33,7 @@ export function parseDestination(text: string, configFile?: string): SshHost {
 	// ssh configurations can pass both to a shell.
 	const isValid =
 		/^(?:\w[\w.+-]*|[\da-f]*:[\da-f]*:[\da-f:.]*(?:%\w+)?)$/i.test(destination) &&
-		/^\w[\w.@+\\-]*$/.test(user ?? 'root') &&
+		isUserName(user ?? 'root') &&
 		(port === undefined || (Number(port) > 0 && Number(port) < 65_536));
 	if (!isValid) {
 		throw new ExpectedError(t('"{0}" is not a valid host. Use HOST, USER@HOST or HOST:PORT.', text));

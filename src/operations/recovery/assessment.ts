@@ -2,6 +2,7 @@ import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
 import type { Certificate, Member } from '../../model/facts.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { HostData } from '../../host/data-directory.ts';
 import type { EtcdHints } from '../../host/find-etcd.ts';
@@ -22,6 +23,8 @@ export type Assessment = { readonly host: RecoveryHost } & (
 			readonly unreachable: string;
 			/** The host is there, but the login or a command failed. */
 			readonly responds?: boolean;
+			/** What its member answered this machine. */
+			readonly answers?: readonly MemberAnswer[];
 	  }
 	| {
 			readonly look?: HostLook;
@@ -69,7 +72,7 @@ export function isAssessed(assessment: Assessment): assessment is Assessed {
 }
 
 export function answersOf(assessments: readonly Assessment[]): MemberAnswer[] {
-	return assessments.filter(isAssessed).flatMap(({ answers = [] }) => answers);
+	return assessments.flatMap(({ answers = [] }) => answers);
 }
 
 export type DataState =
@@ -94,10 +97,16 @@ export function dataStateOf(assessment: Assessment): DataState {
 	}
 	const dataDir = dataDirOf(look);
 	if (look.isDataDirAssumed) {
-		const reason = t(
-			'{0} has no etcd data, but etcd may use another directory. Set "data_dir" in the hosts file.',
-			dataDir,
-		);
+		const reason = forFrontEnd({
+			commandLine: t(
+				'{0} has no etcd data, but etcd may use another directory. Set "data_dir" in the hosts file.',
+				dataDir,
+			),
+			editor: t(
+				'{0} has no etcd data, but etcd may use another directory. Name it with "data_dir" in a hosts file.',
+				dataDir,
+			),
+		});
 		return { kind: 'unknown', reason };
 	}
 	return { kind: 'none', dataDir };

@@ -5,6 +5,7 @@ import {
 	type RankedDisk,
 } from '../../storage/analysis/disk-comparison.ts';
 import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { Member } from '../../model/facts.ts';
 import {
@@ -84,7 +85,7 @@ export function decide(assessments: readonly Assessment[]): Decision {
 		comparison,
 		ranking,
 		ways: offered.length > 0 ? offered : [{ kind: 'read-hosts', reasons, losses: [] }],
-		unknown: unknownOf(unknown, comparison),
+		unknown: describeUnknown(unknown, comparison),
 		unlisted: unlistedOf(assessments, members),
 		unread,
 		withheld,
@@ -236,7 +237,12 @@ function ledElsewhere({ name, url, from }: MemberAnswer, seen: readonly Assessed
 	if (alone.length > 0) {
 		reasons.push(t('etcd on {0} has no leader: check its connections to the other members.', alone.join(', ')));
 	}
-	reasons.push(t('To compare the data of all members, list each one in the hosts file.'));
+	reasons.push(
+		forFrontEnd({
+			commandLine: t('To compare the data of all members, list each one in the hosts file.'),
+			editor: t('To compare the data of all members, Quorum needs SSH access to each host.'),
+		}),
+	);
 	return { kind: 'none-needed', reasons, losses };
 }
 
@@ -252,7 +258,12 @@ function stopOf(writing: readonly Assessed[], ranking: readonly HostRank[]): Way
 					revisionOf(host.name),
 				),
 			),
-			t('If you rebuilt the cluster on purpose, remove the hosts with the old data from the hosts file instead.'),
+			forFrontEnd({
+				commandLine: t(
+					'If you rebuilt the cluster on purpose, remove the hosts with the old data from the hosts file instead.',
+				),
+				editor: t('If you rebuilt the cluster on purpose, leave out the hosts with the old data instead.'),
+			}),
 		],
 		losses: [],
 	};
@@ -289,7 +300,7 @@ function discardedBy(kept: number, disks: readonly WithDisk[]): UncommittedEntry
 	return [...unique.values()].toSorted((a, b) => a.index - b.index || a.term - b.term);
 }
 
-function unknownOf(unknown: readonly Unread[], { hasMajority, members }: DiskComparison): string[] {
+export function describeUnknown(unknown: readonly Unread[], { hasMajority, members }: DiskComparison): string[] {
 	return [
 		...unknown.map(({ name, reason }) => t('{0}: {1}', name, reason)),
 		...(members.length > 0 && !hasMajority

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { Condition, SshCondition, Step } from '../plan.ts';
@@ -152,7 +153,10 @@ export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
 }
 
 export function unlistedReason(name: string): string {
-	return t('{0} is a voter of this cluster, but the hosts file has no SSH connection to it.', name);
+	return forFrontEnd({
+		commandLine: t('{0} is a voter of this cluster, but the hosts file has no SSH connection to it.', name),
+		editor: t('{0} is a voter of this cluster, but Quorum has no SSH connection to it.', name),
+	});
 }
 
 /** Starts the member as a single-member cluster. The flag is removed even if the connection is lost. */

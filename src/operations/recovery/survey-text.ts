@@ -1,4 +1,5 @@
 import { formatBytes } from '../../base/bytes.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { SnapshotRecord } from '../../storage/analysis/snapshot-record.ts';
 import { dataStateOf, isAssessed, type Assessed, type Assessment } from './assessment.ts';
@@ -27,7 +28,7 @@ export function surveyText(
 	].join('\n');
 }
 
-function rankLine({ host, rank }: Decision['ranking'][number]): string {
+export function rankLine({ host, rank }: Decision['ranking'][number]): string {
 	const { committed, lastTerm, lastIndex, behind, obstacles } = rank;
 	const held = t(
 		'{0}: commit index {1}, last log index {2}, term {3}',
@@ -40,7 +41,7 @@ function rankLine({ host, rank }: Decision['ranking'][number]): string {
 	return [held, ...less, ...obstacles.map(({ message }) => message)].join('; ');
 }
 
-function snapshotLine({ path, takenAt, revision, sizeBytes }: SnapshotRecord): string {
+export function snapshotLine({ path, takenAt, revision, sizeBytes }: SnapshotRecord): string {
 	return t('{0}: {1}, revision {2}, {3}', path, new Date(takenAt).toISOString(), revision, formatBytes(sizeBytes));
 }
 
@@ -49,26 +50,41 @@ export function wayInWords(kind: Way['kind']): string {
 		'none-needed': t('The cluster has quorum, there is nothing to recover.'),
 		'stop-new-cluster': t('stop the new cluster that a member started without its data'),
 		start: t('start the stopped members (start)'),
-		replace: t(
-			'The cluster has quorum, there is nothing to recover. Replace lost members with "quorum member replace NAME".',
-		),
-		connect: t('Enough members are running, so a recovery does not help. Run "quorum diagnose" to find the cause.'),
+		replace: forFrontEnd({
+			commandLine: t(
+				'The cluster has quorum, there is nothing to recover. Replace lost members with "quorum member replace NAME".',
+			),
+			editor: t('The cluster has quorum, there is nothing to recover. Replace lost members.'),
+		}),
+		connect: forFrontEnd({
+			commandLine: t(
+				'Enough members are running, so a recovery does not help. Run "quorum diagnose" to find the cause.',
+			),
+			editor: t('Enough members are running, so a recovery does not help. Diagnose the cluster to find the cause.'),
+		}),
 		'read-hosts': t('No recovery is recommended while the data of a member is not known.'),
-		'wrong-hosts': t('No recovery is possible with this hosts file.'),
+		'wrong-hosts': forFrontEnd({
+			commandLine: t('No recovery is possible with this hosts file.'),
+			editor: t('No recovery is possible with these hosts.'),
+		}),
 		'force-new-cluster': t('start a new cluster from the best files and rejoin the other members (force-new-cluster)'),
 		'restore-snapshot': t('restore a snapshot (restore-snapshot)'),
 	}[kind];
 }
 
-function wayLines({ reasons, losses }: Way): string[] {
-	return [...reasons, ...losses.map(loss => t('Possible data loss: {0}', loss))].map(line => `  ${line}`);
+export function listWayFacts({ reasons, losses }: Way): string[] {
+	return [...reasons, ...losses.map(loss => t('Possible data loss: {0}', loss))];
+}
+
+function wayLines(way: Way): string[] {
+	return listWayFacts(way).map(line => `  ${line}`);
 }
 
 function section(title: string, lines: readonly string[]): string[] {
 	return lines.length === 0 ? [] : [title, ...lines.map(line => `  ${line}`), ''];
 }
 
-function factsOf(assessment: Assessment, decision: Decision): string[] {
+export function factsOf(assessment: Assessment, decision: Decision): string[] {
 	if (!isAssessed(assessment)) {
 		return [t('Could not check: {0}', assessment.unreachable)];
 	}

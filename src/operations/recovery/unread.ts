@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Member } from '../../model/facts.ts';
@@ -51,7 +52,13 @@ export function unreadOf(assessments: readonly Assessment[], members: readonly M
 		...hosts,
 		...voters.map(member => ({
 			name: member.name,
-			reason: t('No host of the hosts file is known to be this voter ({0}). Add its host.', member.peerUrls.join(', ')),
+			reason: forFrontEnd({
+				commandLine: t(
+					'No host of the hosts file is known to be this voter ({0}). Add its host.',
+					member.peerUrls.join(', '),
+				),
+				editor: t('None of the hosts is known to be this voter ({0}). Add its host.', member.peerUrls.join(', ')),
+			}),
 			responds: hasAnswered(member),
 			isLost: nameless.length >= voters.length,
 		})),
@@ -61,9 +68,12 @@ export function unreadOf(assessments: readonly Assessment[], members: readonly M
 /** Why methods are not offered, and how to get them. */
 export function withheldText(unread: readonly Unread[]): string {
 	const names = unread.map(({ name }) => name);
-	return t(
-		'The data of {0} is not known, and a recovery could discard it. Make it readable: correct the hosts file, or add a copy of the data directory as "folder". Only if it is gone for good, add: {1}',
-		names.join(', '),
-		shellCommand(names.flatMap(name => ['--lost', name])),
-	);
+	return forFrontEnd({
+		commandLine: t(
+			'The data of {0} is not known, and a recovery could discard it. Make it readable: correct the hosts file, or add a copy of the data directory as "folder". Only if it is gone for good, add: {1}',
+			names.join(', '),
+			shellCommand(names.flatMap(name => ['--lost', name])),
+		),
+		editor: t('The data of {0} is not known, and a recovery could discard it.', names.join(', ')),
+	});
 }

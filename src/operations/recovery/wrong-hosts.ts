@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import { storedMembersOf } from './stored-members.ts';
@@ -30,7 +31,10 @@ function ofSeveralClusters(hosts: readonly Assessed[]): string[] {
 		return [];
 	}
 	return [
-		t('The hosts belong to different clusters. Keep only the hosts of one cluster in the hosts file.'),
+		forFrontEnd({
+			commandLine: t('The hosts belong to different clusters. Keep only the hosts of one cluster in the hosts file.'),
+			editor: t('The hosts belong to different clusters. Select only the hosts of one cluster.'),
+		}),
 		...clusters.map(({ id, own }) => t('Cluster {0}: {1}.', id, namesOf(own))),
 	];
 }

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { decodeValue } from '../format/decoded-value.ts';
 import { valueKindOf } from '../format/value-kind.ts';
@@ -30,7 +31,18 @@ export function wholeValue(key: Uint8Array, value: Uint8Array, reveal = false): 
 		valueKind: { ...valueKindOf(value) },
 		...(!isHidden && bytesField('value', value)),
 		...(object && { object }),
-		shownWhat: [what, ...notes, ...(isHidden ? [t('Secrets are hidden. Use --reveal to show them.')] : [])],
+		shownWhat: [
+			what,
+			...notes,
+			...(isHidden
+				? [
+						forFrontEnd({
+							commandLine: t('Secrets are hidden. Use --reveal to show them.'),
+							editor: t('Secrets are hidden.'),
+						}),
+					]
+				: []),
+		],
 		shownText: text,
 	};
 }

@@ -73,9 +73,9 @@ async function askField(
 	const steps = [row === 'security' ? [securityStep()] : stepsOf([row], typed), stepsOf(following[row] ?? [], typed)];
 	const usesFiles = row !== 'security' && draft.security !== 'plain' && draft.security !== 'unverified';
 	let answer = await takeFurtherSteps<Draft>(title, steps.flat(), usesFiles ? { ...draft, security: 'files' } : draft);
-	if (!isLeft(answer) && answer.security === 'kubeadm' && (await findBadFile(answer))) {
+	if (!isLeft(answer) && (answer.security === 'kubeadm' || answer.hasFoundFiles) && (await findBadFile(answer))) {
 		const files = stepsOf(following.security ?? [], new Map());
-		answer = await takeFurtherSteps<Draft>(title, files, { ...answer, security: 'files' });
+		answer = await takeFurtherSteps<Draft>(title, files, { ...answer, security: 'files', hasFoundFiles: false });
 	}
 	if (isLeft(answer)) {
 		return answer;
@@ -96,7 +96,9 @@ async function save(app: App, shown: SavedConnection, draft: Draft): Promise<Sav
 	await waitForDiagnosis(app, shown.key);
 	if (JSON.stringify(await app.connections.find(shown.key)) !== JSON.stringify(shown)) {
 		// Saving would undo that change, for example a lock.
-		throw new ExpectedError(t('{0} was changed elsewhere in the meantime. Edit it again.', shown.connection.name));
+		throw new ExpectedError(t('{0} was changed elsewhere in the meantime. Edit it again.', shown.connection.name), {
+			next: 'edit-connection',
+		});
 	}
 	if (!pointsElsewhere(shown.connection, draft.connection)) {
 		return app.connections.save(draft.connection, secretsOf(draft), shown);

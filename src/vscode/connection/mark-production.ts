@@ -14,6 +14,7 @@ export async function markProduction(app: App, cluster?: unknown): Promise<void>
 	if (saved.origin === 'workspace') {
 		throw new ExpectedError(
 			t('{0} is defined in the workspace settings. Mark it as production there.', connection.name),
+			{ next: 'open-workspace-settings' },
 		);
 	}
 	await app.connections.save(

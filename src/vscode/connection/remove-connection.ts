@@ -12,7 +12,9 @@ export async function removeConnection(app: App, cluster?: unknown): Promise<voi
 		return;
 	}
 	if (saved.origin === 'workspace') {
-		throw new ExpectedError(t('{0} is defined in the workspace settings. Remove it there.', saved.connection.name));
+		throw new ExpectedError(t('{0} is defined in the workspace settings. Remove it there.', saved.connection.name), {
+			next: 'open-workspace-settings',
+		});
 	}
 	const remove = t('Remove');
 	const question = t('Remove connection {0} and its password?', saved.connection.name);

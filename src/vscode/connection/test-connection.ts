@@ -1,4 +1,4 @@
-import { window } from 'vscode';
+import { commands, window } from 'vscode';
 import type { ConnectionTest, EndpointTest } from '../../connect/test-connection.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -58,7 +58,11 @@ async function showResult(
 			)
 		: t('{0}: all endpoints respond ({1}).', saved.connection.name, outcome.endpoints.length);
 	const show = first ? window.showErrorMessage : window.showInformationMessage;
-	if ((await show(message, details)) === details) {
+	const edit = t('Edit Connection…');
+	const chosen = await show(message, details, ...(first ? [edit] : []));
+	if (chosen === edit) {
+		await commands.executeCommand('quorum.editConnection', saved.key);
+	} else if (chosen === details) {
 		app.documents.register('test', async () => connectionTestText(saved, outcome, stageInWords));
 		await showPreview(app, documentUri('test', t('Test of {0}', saved.connection.name).concat('.md'), saved.key));
 	}

@@ -14,12 +14,12 @@ export async function chooseContext(app: App, named: unknown): Promise<ContextEn
 	if (typeof named === 'string') {
 		const found = entries.find(({ key }) => key === named) ?? entries.find(({ context }) => context.name === named);
 		if (!found) {
-			throw new ExpectedError(t('Context "{0}" not found.', named));
+			throw new ExpectedError(t('Context "{0}" not found.', named), { next: 'add-kubeconfig' });
 		}
 		return found;
 	}
 	if (entries.length === 0) {
-		throw new ExpectedError(problems[0] ?? t('No kubeconfig contains a context.'));
+		throw new ExpectedError(problems[0] ?? t('No kubeconfig contains a context.'), { next: 'add-kubeconfig' });
 	}
 	const items = entries.map(entry => ({
 		label: entry.context.name,

@@ -14,7 +14,7 @@ const workspaceLint = memoize((app: App) => app.editing.own(new WorkspaceLint(ap
 /** Fills the Problems view for all files of the workspace. Returns the summary, or undefined if the user cancels. */
 export async function lintWorkspace(app: App): Promise<string | undefined> {
 	if (listLocalFolders().length === 0) {
-		throw new ExpectedError(t('Open a folder on a disk to lint its files.'));
+		throw new ExpectedError(t('Open a folder on a disk to lint its files.'), { next: 'open-folder' });
 	}
 	const linted = await withProgress(t('Lint Workspace'), ({ signal, report }) => {
 		report(t('Reading files…'));

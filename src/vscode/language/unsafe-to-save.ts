@@ -33,12 +33,12 @@ async function findLoss({ uri, encoding }: TextDocument): Promise<string | undef
 	const text = await workspace.decode(bytes, { encoding });
 	if (!isSameBytes(await workspace.encode(text, { encoding }), bytes)) {
 		return t(
-			'{0} is not valid {1}, so saving it would destroy characters. Reopen it with its encoding, or use `quorum lint --fix FILE`.',
+			'{0} is not valid {1}, so saving it would destroy characters. Reopen it with its encoding.',
 			name,
 			encoding,
 		);
 	}
 	return new Set(text.match(/\r\n|\r|\n/g)).size > 1
-		? t('{0} has mixed line ends, which saving would change. Save it first, or use `quorum lint --fix FILE`.', name)
+		? t('{0} has mixed line ends, which saving would change. Save it first.', name)
 		: undefined;
 }

@@ -9,21 +9,29 @@ import { rememberedHosts, rememberedNodes, rememberHosts } from './remembered-ho
 
 /** Asks for the hosts of a cluster, or of none, and remembers them. `undefined` if the user cancels. */
 export async function askHosts(app: App, cluster: Cluster | undefined): Promise<NodeChoice | undefined> {
+	const text = await askHostsText(
+		app,
+		cluster,
+		cluster ? t('Check the Nodes of {0}', cluster.name) : t('Check the Nodes'),
+	);
+	return text === undefined ? undefined : readNodeChoice(text, workspace.workspaceFolders?.[0]?.uri.fsPath);
+}
+
+/** Like `askHosts`, but returns the valid text. */
+export async function askHostsText(app: App, cluster: Cluster | undefined, title: string): Promise<string | undefined> {
 	const folder = workspace.workspaceFolders?.[0]?.uri.fsPath;
 	const text = await window.showInputBox({
-		title: cluster ? t('Check the Nodes of {0}', cluster.name) : t('Check the Nodes'),
+		title,
 		prompt: t('Hosts, or the path of a hosts file. Quorum connects with ssh, only reads, and installs nothing.'),
 		placeHolder: t('For example: {0}', ['cp1', 'ubuntu@10.0.0.2', 'cp3:2222'].join(' ')),
 		value: rememberedHosts(app.globalState, cluster) ?? (cluster ? await addressesOf(app, cluster) : []).join(' '),
 		ignoreFocusOut: true,
 		validateInput: value => problemOf(value, folder),
 	});
-	if (text === undefined) {
-		return undefined;
+	if (text !== undefined) {
+		await rememberHosts(app.globalState, cluster, text.trim());
 	}
-	const choice = await readNodeChoice(text, folder);
-	await rememberHosts(app.globalState, cluster, text.trim());
-	return choice;
+	return text;
 }
 
 async function addressesOf({ clusters, globalState }: App, cluster: Cluster): Promise<string[]> {

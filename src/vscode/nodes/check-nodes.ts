@@ -16,7 +16,9 @@ const otherHostsKey = 'nodes:ssh';
 /** Diagnoses this machine, or the nodes of a cluster over ssh after the user has confirmed the hosts. */
 export async function checkNodes(app: App, arg?: unknown): Promise<Report | undefined> {
 	if (!workspace.isTrusted) {
-		throw new ExpectedError(t('Checking the nodes starts programs. Trust this workspace, or open an empty window.'));
+		throw new ExpectedError(t('Checking the nodes starts programs. Trust this workspace, or open an empty window.'), {
+			next: 'trust-workspace',
+		});
 	}
 	const key = clusterKeyOf(arg) ?? (await chooseNodes(app));
 	if (key === undefined) {

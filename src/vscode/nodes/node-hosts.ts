@@ -4,7 +4,7 @@ import type { NodeChoice } from '../../app/nodes/diagnose-nodes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
-import { parseDestination } from '../../net/ssh/ssh-host.ts';
+import { parseDestination, type SshHost } from '../../net/ssh/ssh-host.ts';
 import { parseHostsFile } from '../../operations/recovery/hosts-file.ts';
 
 /** Each host gets its own ssh processes. Quorum default. */
@@ -24,14 +24,9 @@ function hostOfUrl(url: string): string[] {
 }
 
 /** Parses hosts, or reads the hosts file that `text` names relative to `folder`. Connects to nothing. Throws `ExpectedError`. */
-export async function readNodeChoice(text: string, folder: string = homedir()): Promise<NodeChoice> {
-	const given = text.trim();
-	if (given.endsWith('.json')) {
-		const path = isAbsolute(given)
-			? given
-			: /^~[/\\]/.test(given)
-				? join(homedir(), given.slice(2))
-				: join(folder, given);
+export async function readNodeChoice(text: string, folder?: string): Promise<NodeChoice> {
+	const path = resolveHostsPath(text, folder);
+	if (path !== undefined) {
 		const { hosts, secrets } = parseHostsFile(await readDocument(path), path);
 		const logins = hosts.flatMap(host =>
 			'ssh' in host && !host.isLost ? [{ ssh: host.ssh, secrets: secrets[host.name] }] : [],
@@ -41,9 +36,23 @@ export async function readNodeChoice(text: string, folder: string = homedir()): 
 		}
 		return { kind: 'ssh', hosts: logins };
 	}
-	const destinations = [...new Set(given.split(/[\s,]+/).filter(word => word !== ''))];
+	return { kind: 'ssh', hosts: parseDestinations(text).map(ssh => ({ ssh })) };
+}
+
+/** Undefined if the text does not name a hosts file. */
+export function resolveHostsPath(text: string, folder: string = homedir()): string | undefined {
+	const given = text.trim();
+	if (!given.endsWith('.json')) {
+		return undefined;
+	}
+	return isAbsolute(given) ? given : /^~[/\\]/.test(given) ? join(homedir(), given.slice(2)) : join(folder, given);
+}
+
+/** Throws `ExpectedError`. */
+export function parseDestinations(text: string): SshHost[] {
+	const destinations = [...new Set(text.split(/[\s,]+/).filter(word => word !== ''))];
 	if (destinations.length === 0 || destinations.length > maxHosts) {
 		throw new ExpectedError(t('Enter 1 to {0} hosts.', maxHosts));
 	}
-	return { kind: 'ssh', hosts: destinations.map(destination => ({ ssh: parseDestination(destination) })) };
+	return destinations.map(destination => parseDestination(destination));
 }

@@ -3,12 +3,13 @@ import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { memberLabel } from '../../report/member-label.ts';
 import { t } from '../../base/localize.ts';
 import { isObject } from '../../base/shapes.ts';
-import { memberNamed, nameWithId, type ClusterState } from '../../operations/cluster-state.ts';
+import { memberNamed } from '../../operations/cluster-state.ts';
 import type { App } from '../app.ts';
 import { findMember } from '../members/member-of.ts';
 import type { Operation } from './cluster-operations.ts';
 import { memberOperations } from './member-operations.ts';
 import { perform } from './operate-cluster.ts';
+import { pickMember } from './pick-member.ts';
 
 /** Prompts for an operation on the given or selected member and runs it through the plan runner. */
 export async function operateMember(app: App, node?: unknown): Promise<PlanEnd | undefined> {
@@ -27,15 +28,10 @@ export async function operateMember(app: App, node?: unknown): Promise<PlanEnd |
 		label: chosen.label,
 		// The ID of the member in a pod is known only after etcd has responded.
 		plan: async (state, ...rest) => {
-			const id = wanted ? memberNamed(state, wanted).id : await pickMember(state);
+			const id = wanted ? memberNamed(state, wanted).id : await pickMember(state, chosen.label);
 			const own = id === undefined ? undefined : memberOperations(id).find(({ label }) => label === chosen.label);
 			return own?.plan(state, ...rest);
 		},
 	};
 	return perform(app, node, operation);
-}
-
-async function pickMember({ members }: ClusterState): Promise<string | undefined> {
-	const items = members.map(member => ({ label: nameWithId(member), detail: member.endpoint ?? '', id: member.id }));
-	return (await window.showQuickPick(items, { placeHolder: t('Select a member'), ignoreFocusOut: true }))?.id;
 }

@@ -1,23 +1,26 @@
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
+import { demandRecovery, planOf } from '../../operations/run/recover/recover.ts';
 import type { App } from '../app.ts';
-import type { ClusterHosts } from './recovery.ts';
+import { inspectHosts, showManualSteps } from './inspect-hosts.ts';
+import { chooseClusterHosts, type ClusterHosts } from './recovery-hosts.ts';
+import { chooseSnapshot, chooseWay } from './recovery.ts';
 
 /** Asks for the cluster, its hosts and a method of recovery, then runs the plan. Changes nothing if canceled. */
 export async function recoverCluster(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
-	const { chooseClusterHosts } = await import('./recovery.ts');
-	const cluster = await chooseClusterHosts(app, arg);
+	const cluster = await chooseClusterHosts(app, arg, [
+		{ title: t('Show Manual Steps'), run: ({ context }) => showManualSteps(app, context.name, []) },
+	]);
 	return cluster && recover(app, cluster);
 }
 
-async function recover(app: App, cluster: ClusterHosts): Promise<PlanEnd | undefined> {
-	const { chooseSnapshot, chooseWay, inspectHosts } = await import('./recovery.ts');
-	const { demandRecovery, planOf } = await import('../../operations/run/recover/recover.ts');
-	const { saved, secrets, hosts } = cluster;
-	const seen = await inspectHosts(app, cluster);
-	if (!seen) {
+async function recover(app: App, given: ClusterHosts): Promise<PlanEnd | undefined> {
+	const inspected = await inspectHosts(app, given, 'recover');
+	if (!inspected) {
 		return undefined;
 	}
+	const { cluster, seen } = inspected;
+	const { saved, secrets, hosts } = cluster;
 	demandRecovery(seen, 'start');
 	const [first] = seen.decision.ways;
 	const isStop = first?.kind === 'stop-new-cluster';

@@ -2,12 +2,14 @@ import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { withProgress } from '../ui/progress.ts';
+import { inspectHosts } from './inspect-hosts.ts';
+import { chooseClusterHosts } from './recovery-hosts.ts';
+import { chooseSnapshot } from './recovery.ts';
 
 /** Asks for the cluster, its hosts and a snapshot, then runs the plan that restores it. Changes nothing if canceled. */
 export async function restoreSnapshot(app: App, arg?: unknown): Promise<PlanEnd | undefined> {
-	const { chooseClusterHosts, chooseSnapshot, inspectHosts } = await import('./recovery.ts');
-	const cluster = await chooseClusterHosts(app, arg);
-	const seen = cluster && (await inspectHosts(app, cluster));
+	const given = await chooseClusterHosts(app, arg);
+	const { cluster, seen } = (given && (await inspectHosts(app, given, 'restore'))) ?? {};
 	const snapshot = seen && (await chooseSnapshot(seen, seen.foreignSnapshots));
 	if (!cluster || !seen || snapshot === undefined) {
 		return undefined;

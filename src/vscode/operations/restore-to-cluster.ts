@@ -34,7 +34,9 @@ export async function restoreToCluster(app: App, what: unknown, context: unknown
 		return undefined;
 	}
 	if (entry.workload) {
-		throw new ExpectedError(t('Run `quorum undelete FILE --apply` with the kubeconfig of this workload cluster.'));
+		throw new ExpectedError(t('Add the kubeconfig of this workload cluster, and run the plan on its context.'), {
+			next: 'add-kubeconfig',
+		});
 	}
 	const through = entry.choice;
 	for (;;) {

@@ -1,4 +1,4 @@
-import { Disposable, ProgressLocation, window, workspace } from 'vscode';
+import { commands, Disposable, ProgressLocation, window, workspace } from 'vscode';
 import type { SnapshotSchedule } from '../../operations/run/snapshots/schedule.ts';
 import type { ScheduledSave } from '../../operations/run/snapshots/save-scheduled.ts';
 import type { SeenCluster } from '../../model/cluster-identity.ts';
@@ -93,5 +93,7 @@ async function save(app: App, name: string, signal: AbortSignal): Promise<void> 
 function showError(app: App, name: string, error: unknown): void {
 	app.log.failure(error);
 	const message = t('Could not save the scheduled snapshot of {0}: {1}', name, messageOf(error));
-	void window.showErrorMessage(message);
+	void window
+		.showErrorMessage(message, t('Open Settings'))
+		.then(chosen => chosen && commands.executeCommand('workbench.action.openSettings', 'quorum.snapshot'));
 }

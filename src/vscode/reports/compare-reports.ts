@@ -12,7 +12,9 @@ export async function compareReports(app: App, cluster?: unknown, takenAt?: unkn
 	}
 	const isKept = run.earlier?.some(({ report }) => report.takenAt === takenAt);
 	if (!isKept && !app.session.previous(run.source.key)) {
-		throw new ExpectedError(t('{0} has only one report. Diagnose it again to compare.', run.source.name));
+		throw new ExpectedError(t('{0} has only one report. Diagnose it again to compare.', run.source.name), {
+			next: 'diagnose',
+		});
 	}
 	return showPreview(app, comparisonUri(run, isKept ? Number(takenAt) : undefined));
 }

@@ -1,4 +1,4 @@
-import { Uri, window, workspace } from 'vscode';
+import { commands, Uri, window, workspace } from 'vscode';
 import type { Format } from '../../report/index.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
@@ -14,13 +14,19 @@ const choices: readonly { readonly format: Format; readonly label: string; reado
 	{ format: 'etcd-diagnosis', label: 'etcd-diagnosis JSON', extension: 'json' },
 ];
 
-/** Prompts for format and target if they are missing. Returns the written file. */
+/** Diagnoses a cluster if there is no report, and prompts for format and target if they are missing. Returns the written file. */
 export async function exportReport(
 	app: App,
 	cluster?: unknown,
 	format?: unknown,
 	target?: unknown,
 ): Promise<Uri | undefined> {
+	if (cluster === undefined && app.session.all().length === 0) {
+		await commands.executeCommand('quorum.diagnoseEtcd');
+		if (app.session.all().length === 0) {
+			return undefined;
+		}
+	}
 	const run = await chooseRun(app, cluster);
 	const choice =
 		choices.find(each => each.format === format) ??

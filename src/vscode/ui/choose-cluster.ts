@@ -1,4 +1,5 @@
 import { QuickPickItemKind, ThemeIcon, window, type QuickPickItem } from 'vscode';
+import type { BackupCluster } from '../../app/browse/backup-cluster.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
@@ -6,8 +7,7 @@ import type { App } from '../app.ts';
 import { addConnectionItem, addItems, clusterKeyOf, connectionItem, type CommandItem } from './choose.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 
-/** A connection, or the key of a context or a backup. */
-type Chosen = SavedConnection | { readonly key: string };
+type Chosen = SavedConnection | ContextEntry | BackupCluster;
 
 interface Item extends QuickPickItem, Partial<Pick<CommandItem, 'run'>> {
 	readonly chosen?: Chosen;
@@ -19,12 +19,36 @@ export async function chooseCluster(app: App, arg: unknown): Promise<Chosen | un
 	if (key !== undefined) {
 		return findCluster(app, key);
 	}
+	return pickCluster(app, app.backups.all());
+}
+
+/** The connection or context for a task that needs a running etcd. A context that the user has connected needs no question. */
+export async function chooseRunningCluster(
+	app: App,
+	arg: unknown,
+): Promise<SavedConnection | ContextEntry | undefined> {
+	const key = clusterKeyOf(arg) ?? (await findOnlyContext(app));
+	const chosen = key === undefined ? await pickCluster(app, []) : await findCluster(app, key);
+	if (chosen && 'backup' in chosen) {
+		const message = t('{0} is a backup. This needs a running cluster.', chosen.name);
+		throw new ExpectedError(message, { next: 'add-connection' });
+	}
+	return chosen;
+}
+
+async function findOnlyContext({ connections, kubernetes, clusters }: App): Promise<string | undefined> {
+	const [only, ...others] = (await kubernetes.contexts()).entries;
+	const isOnly = only && others.length === 0 && (await connections.all()).length === 0;
+	return isOnly && clusters.stateOf(only.key).isConnected ? only.key : undefined;
+}
+
+async function pickCluster(app: App, backups: readonly BackupCluster[]): Promise<Chosen | undefined> {
 	const [connections, { entries, problems }] = await Promise.all([app.connections.all(), app.kubernetes.contexts()]);
 	const clusters: Item[] = [
 		...entries.filter(({ isCurrent }) => isCurrent).map(contextItem),
 		...connections.map(saved => ({ ...connectionItem(saved), iconPath: new ThemeIcon('database'), chosen: saved })),
 		...entries.filter(({ isCurrent }) => !isCurrent).map(contextItem),
-		...app.backups.all().map(backup => ({ label: backup.name, iconPath: new ThemeIcon('archive'), chosen: backup })),
+		...backups.map(backup => ({ label: backup.name, iconPath: new ThemeIcon('archive'), chosen: backup })),
 	];
 	// A context is always shown first: the user has not chosen it for Quorum, and it can start a credential plugin.
 	if (clusters.length === 1 && connections.length === 1) {
@@ -53,6 +77,7 @@ async function findCluster(app: App, key: string): Promise<Chosen> {
 		report?.kind === 'recording' || report?.kind === 'import'
 			? t('{0} was opened from a file. To diagnose its cluster, add a connection.', report.name)
 			: t('Connection "{0}" no longer exists.', key),
+		{ next: 'add-connection' },
 	);
 }
 

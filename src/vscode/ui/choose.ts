@@ -28,7 +28,7 @@ export async function chooseConnection(
 	if (key !== undefined) {
 		const found = await app.connections.find(key);
 		if (!found) {
-			throw new ExpectedError(t('Connection "{0}" no longer exists.', key));
+			throw new ExpectedError(t('Connection "{0}" no longer exists.', key), { next: 'add-connection' });
 		}
 		return found;
 	}
@@ -97,7 +97,7 @@ export async function chooseRun(app: App, arg: unknown): Promise<SessionRun | un
 	const key = clusterKeyOf(arg);
 	const runs = app.session.all().filter(run => key === undefined || run.source.key === key || run.source.name === key);
 	if (runs.length === 0) {
-		throw new ExpectedError(t('No report available. Run "Diagnose etcd" first.'));
+		throw new ExpectedError(t('No report available. Run "Diagnose etcd" first.'), { next: 'diagnose' });
 	}
 	if (runs.length === 1) {
 		return runs[0];

@@ -1,6 +1,11 @@
 import { commands } from 'vscode';
 
-export type ContextKey = 'quorum.connectionCount' | 'quorum.contextCount' | 'quorum.runState' | 'quorum.isFiltered';
+export type ContextKey =
+	| 'quorum.connectionCount'
+	| 'quorum.contextCount'
+	| 'quorum.hasInterruptedPlan'
+	| 'quorum.runState'
+	| 'quorum.isFiltered';
 
 export function setContext(key: ContextKey, value: string | number | boolean): void {
 	void commands.executeCommand('setContext', key, value);

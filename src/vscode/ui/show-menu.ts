@@ -6,7 +6,6 @@ import { asOf } from './time.ts';
 
 /** The menu of the status bar: the clusters of this window, then what can be done next. */
 export async function showMenu(app: App): Promise<unknown> {
-	const hasConnection = (await app.connections.all()).length > 0;
 	const item = (icon: string, label: string, command: string, ...args: readonly unknown[]) => ({
 		label: `$(${icon}) ${label}`,
 		description: '',
@@ -22,12 +21,8 @@ export async function showMenu(app: App): Promise<unknown> {
 		}),
 		item('play', t('Diagnose etcd'), 'quorum.diagnoseEtcd'),
 		...(app.clusters.runs().length > 0 ? [item('list-tree', t('Show Findings'), 'quorum.findings.focus')] : []),
-		...(hasConnection
-			? [
-					item('archive', t('Save Snapshot…'), 'quorum.saveSnapshot'),
-					item('tools', t('Run Maintenance…'), 'quorum.operateCluster'),
-				]
-			: []),
+		item('archive', t('Save Snapshot…'), 'quorum.saveSnapshot'),
+		item('tools', t('Run Maintenance…'), 'quorum.operateCluster'),
 		item('add', t('Add Connection…'), 'quorum.addConnection'),
 	];
 	const chosen = await window.showQuickPick(items, { placeHolder: t('etcd clusters'), ignoreFocusOut: true });

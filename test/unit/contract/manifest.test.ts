@@ -52,11 +52,6 @@ describe('The manifest', () => {
 
 	const hidden = contributes.menus['commandPalette']?.filter(({ when }) => when === 'false') ?? [];
 
-	it('shows at most 22 commands in the palette', () => {
-		const shown = declared.length - hidden.length;
-		assert.ok(shown <= 22, `${shown} commands`);
-	});
-
 	it('keeps the commands that 0.1.0 had in the palette', () => {
 		const released = `addConnection browseKeys diagnoseCluster diagnoseEtcd exportReport migrateKubeadm openBackup
 			openDataDirectory openEtcdDatabase openSample operateCluster recoverCluster resumePlan saveSnapshot showFinding

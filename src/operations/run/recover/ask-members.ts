@@ -53,6 +53,44 @@ export async function askMembers(
 	});
 }
 
+export interface KnownMember {
+	/** Empty if only the URL is known. */
+	readonly name: string;
+	readonly endpoint: string;
+}
+
+/** Asks the members on the hosts that ssh could not read. One that rejects this machine also responds. */
+export async function askUnreadHosts(
+	assessments: readonly Assessment[],
+	members: readonly KnownMember[],
+	access: Access | undefined,
+	signal: AbortSignal,
+): Promise<Assessment[]> {
+	const ask = async (each: Assessment): Promise<Assessment> => {
+		const { name, endpoint: url = '' } =
+			members.find(({ name, endpoint }) =>
+				isHostOf(each, { id: '', name, peerUrls: [endpoint], clientUrls: [], isLearner: false }),
+			) ?? {};
+		if (isAssessed(each) || !isHttp(url)) {
+			return each;
+		}
+		try {
+			const states = await askFromHere(url, access, signal);
+			const from = t('this machine');
+			const answers = states.map(({ hasLeader }) => ({ name: name || each.host.name, url, from, hasLeader }));
+			return { ...each, responds: true, answers };
+		} catch (error) {
+			signal.throwIfAborted();
+			if (!(error instanceof ExpectedError)) {
+				throw error;
+			}
+			const isRejected = error instanceof ProbeError && !['dns', 'tcp', 'deadline'].includes(error.silence.stage);
+			return isRejected ? { ...each, responds: true } : each;
+		}
+	};
+	return Promise.all(assessments.map(ask));
+}
+
 /** Without a CA, the server is not verified: nothing secret is sent, and an answer can only prevent a recovery. */
 async function askFromHere(url: string, given: Access | undefined, signal: AbortSignal): Promise<MemberState[]> {
 	const { user: _user, password: _password, token: _token, ...access } = given ?? {};

@@ -15,12 +15,14 @@ import { UnreachableError } from '../../../net/ssh/ssh.ts';
 import { isLogIncomplete } from '../../../storage/analysis/disk-comparison.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
-import { askMembers } from './ask-members.ts';
+import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
 
 export interface AssessHost {
 	readonly signal: AbortSignal;
 	/** For requests from this machine to the members. */
 	readonly access?: Access | undefined;
+	/** The members that the caller knows. Without them, only the files of another host show which one runs on a host. */
+	readonly members?: readonly KnownMember[];
 	progress(host: string, message: string): void;
 }
 
@@ -65,7 +67,8 @@ export async function assess(
 			throw error;
 		}
 	};
-	return askMembers(await Promise.all(hosts.map(assessOne)), shells, face.access, signal);
+	const assessments = await askMembers(await Promise.all(hosts.map(assessOne)), shells, face.access, signal);
+	return askUnreadHosts(assessments, face.members ?? [], face.access, signal);
 }
 
 /** Reads the files of the member on one host through a copy in `folder`, and asks it for its leader. */

@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../../base/errors.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { finish } from '../../../base/node/yielding.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
@@ -65,11 +66,17 @@ function differs(saved: LiveKey | undefined, now: LiveKey): boolean {
 }
 
 function undeleteNote(snapshot: string, copy: string): string {
-	return t(
-		'To get back only deleted objects, you need no restore and lose nothing. "{0}" lists recent deletions; "{1}" lets kubectl read older objects from the snapshot.',
-		shellCommand(['quorum', 'undelete', copy]),
-		shellCommand(['quorum', 'serve', snapshot, '--output', 'backup.kubeconfig']),
-	);
+	return forFrontEnd({
+		commandLine: t(
+			'To get back only deleted objects, you need no restore and lose nothing. "{0}" lists recent deletions; "{1}" lets kubectl read older objects from the snapshot.',
+			shellCommand(['quorum', 'undelete', copy]),
+			shellCommand(['quorum', 'serve', snapshot, '--output', 'backup.kubeconfig']),
+		),
+		editor: t(
+			'To get back only deleted objects, you need no restore and lose nothing. Use "Open Backup as Cluster…" with {0} for recent deletions, or with the snapshot for older objects.',
+			copy,
+		),
+	});
 }
 
 async function readKeys(path: string, signal: AbortSignal): Promise<Map<string, LiveKey>> {

@@ -1,8 +1,9 @@
 import { join } from 'node:path';
 import { readCatalogue } from '../../../storage/node/snapshot-catalogue.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
-import { ExpectedError } from '../../../base/errors.ts';
+import { ExpectedError, type NextStep } from '../../../base/errors.ts';
 import { readDocument } from '../../../base/node/read-file.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
 import type { Plan } from '../../plan.ts';
@@ -84,10 +85,19 @@ export function demandRecovery(seen: Survey, kind?: Way['kind'], resume?: Resume
 	const [first] = seen.decision.ways;
 	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
 		const advice = adviceWithQuorum(seen, resume);
-		const verdict = seen.unfinished && advice.length > 0 ? [] : [wayInWords(first.kind)];
-		throw new ExpectedError([...verdict, ...first.reasons, ...advice].join(' '));
+		const isUnfinished = seen.unfinished && advice.length > 0;
+		const verdict = isUnfinished ? [] : [wayInWords(first.kind)];
+		const next = isUnfinished ? 'resume-plan' : (nextSteps[first.kind] ?? 'start-again');
+		throw new ExpectedError([...verdict, ...first.reasons, ...advice].join(' '), { next });
 	}
 }
+
+/** A member that is down is rarely lost, so even `replace` leads to a diagnosis first. */
+const nextSteps: Partial<Record<Way['kind'], NextStep>> = {
+	'none-needed': 'diagnose',
+	replace: 'diagnose',
+	connect: 'diagnose',
+};
 
 /** For a user who looks for lost data or members in a cluster that has quorum. */
 export function adviceWithQuorum(
@@ -102,14 +112,19 @@ export function adviceWithQuorum(
 		const { plan, next } = unfinished;
 		return [
 			t('The plan {0} is not completed: it stopped at step "{1}".', plan.id, next.title),
-			t('To continue, run: {0}', resume(plan)),
+			...forFrontEnd({ commandLine: [t('To continue, run: {0}', resume(plan))], editor: [] }),
 		];
 	}
 	return [
 		...signsOfEmptyStart(assessments, foreignSnapshots),
-		t(
-			'To go back to a snapshot on purpose, run "quorum snapshot restore FILE --hosts hosts.json". To get back deleted objects, run "quorum undelete PATH".',
-		),
+		forFrontEnd({
+			commandLine: t(
+				'To go back to a snapshot on purpose, run "quorum snapshot restore FILE --hosts hosts.json". To get back deleted objects, run "quorum undelete PATH".',
+			),
+			editor: t(
+				'To go back to a snapshot on purpose, use "Restore Snapshot…". To get back deleted objects, use "Open Backup as Cluster…".',
+			),
+		}),
 	];
 }
 
@@ -171,7 +186,7 @@ function planOfWay(
 		cluster: { name, id: clusterId, isProduction: false, urls, ...(identity && { identity }) },
 	});
 	if (typeof plan === 'string') {
-		throw new ExpectedError(plan);
+		throw new ExpectedError(plan, { next: 'start-again' });
 	}
 	return plan;
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { ExpectedError } from '../../../base/errors.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
 import type { Plan, Step } from '../../plan.ts';
@@ -25,7 +26,7 @@ export async function deliberateRestoreOf(
 ): Promise<Plan> {
 	const { assessments, decision } = seen;
 	if (decision.withheld !== undefined) {
-		throw new ExpectedError(decision.withheld);
+		throw new ExpectedError(decision.withheld, { next: 'start-again' });
 	}
 	demandOneCluster(seen, resume);
 	const path = join(snapshotFolder({ name, id: decision.comparison.clusterId ?? '' }, folder), `before-${seen.id}.db`);
@@ -35,9 +36,14 @@ export async function deliberateRestoreOf(
 		...signsOfEmptyStart(assessments, seen.foreignSnapshots),
 		...(keepsMore
 			? [
-					t(
-						'The hosts still have usable data. "quorum recover run --hosts hosts.json" gets quorum back without a snapshot.',
-					),
+					forFrontEnd({
+						commandLine: t(
+							'The hosts still have usable data. "quorum recover run --hosts hosts.json" gets quorum back without a snapshot.',
+						),
+						editor: t(
+							'The hosts still have usable data. "Recover from Quorum Loss…" gets quorum back without a snapshot.',
+						),
+					}),
 				]
 			: []),
 		...(save.length > 0 ? [t('The present state is saved first. To undo the restore, restore {0}.', path)] : []),
@@ -51,7 +57,7 @@ function demandOneCluster(seen: Survey, resume: ResumeCommand | undefined): void
 	const { assessments, decision, unfinished } = seen;
 	const wrong = wrongHostsOf(assessments);
 	if (wrong.length > 0) {
-		throw new ExpectedError([...wrong, t('No changes were made.')].join(' '));
+		throw new ExpectedError([...wrong, t('No changes were made.')].join(' '), { next: 'start-again' });
 	}
 	const { clusterId } = decision.comparison;
 	for (const { host, hasLeader, disk } of assessments.filter(isAssessed)) {
@@ -61,12 +67,21 @@ function demandOneCluster(seen: Survey, resume: ResumeCommand | undefined): void
 				demandRecovery(seen, undefined, resume);
 			}
 			throw new ExpectedError(
-				t(
-					'{0} is a working member of cluster {1}, not of {2}. Remove it from the hosts file, or stop etcd on it. No changes were made.',
-					host.name,
-					disk.clusterId,
-					clusterId ?? '?',
-				),
+				forFrontEnd({
+					commandLine: t(
+						'{0} is a working member of cluster {1}, not of {2}. Remove it from the hosts file, or stop etcd on it. No changes were made.',
+						host.name,
+						disk.clusterId,
+						clusterId ?? '?',
+					),
+					editor: t(
+						'{0} is a working member of cluster {1}, not of {2}. Leave this host out, or stop etcd on it. No changes were made.',
+						host.name,
+						disk.clusterId,
+						clusterId ?? '?',
+					),
+				}),
+				{ next: 'start-again' },
 			);
 		}
 	}

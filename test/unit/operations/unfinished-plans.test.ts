@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { createJournal } from '../../../src/operations/run/journals.ts';
+import { hasUnfinishedPlan } from '../../../src/operations/run/unfinished-plans.ts';
+import { planOf, stepOf } from '../../support/plans.ts';
+import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
+
+describe('An interrupted plan', () => {
+	let folder: string;
+	beforeEach(() => void (folder = makeTempDir('unfinished')));
+	afterEach(() => removeTempDir(folder));
+
+	it('is found from its first line until its last step is done', async () => {
+		const finished = new Set<string>();
+		assert.equal(await hasUnfinishedPlan(finished, folder), false);
+		const step = stepOf(1);
+		const journal = await createJournal(folder, planOf([step]), 1);
+		assert.equal(await hasUnfinishedPlan(finished, folder), true);
+		await journal.write({ kind: 'after', at: 2, step: step.id, outcome: 'done' });
+		await journal.close();
+		assert.equal(await hasUnfinishedPlan(finished, folder), false);
+		writeFileSync(join(folder, 'plans', 'damaged.jsonl'), 'not a journal\n\n');
+		assert.equal(await hasUnfinishedPlan(finished, folder), true);
+	});
+});
