@@ -7,22 +7,26 @@ import { keyOf, type Named } from '../../kubernetes/analysis/lookup.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { KubeObject, Listing } from '../../model/kubernetes.ts';
+import { gradeFinding } from '../../report/grade.ts';
 import type { Row } from './rows.ts';
 
 /** What the rows of a cluster show: its facts, and what the checks made of them. */
 export interface Seen extends Collected {
-	/** Errors and warnings that are no mere improvements, the worst first. The same list while the verdicts are the same. */
+	/** Errors and warnings that are no mere improvements, with their grade as their severity. */
 	readonly problems: readonly Finding[];
 }
 
-export function readSeen({ facts, gaps }: Collected, report?: Pick<Report, 'verdicts'>): Seen {
-	return { facts, gaps, problems: listProblems(report?.verdicts ?? noVerdicts) };
+export function readSeen({ facts, gaps }: Collected, report?: Report): Seen {
+	return { facts, gaps, problems: report ? listProblems(report.verdicts, report) : noProblems };
 }
 
-const noVerdicts: Report['verdicts'] = [];
+const noProblems: readonly Finding[] = [];
 
-const listProblems = memoize((verdicts: Report['verdicts']) =>
-	findingsOf({ verdicts }).filter(({ severity, isHygiene }) => severity !== 'info' && !isHygiene),
+// Until a cluster is judged again, its reports have the same verdicts.
+const listProblems = memoize((_: Report['verdicts'], report: Report) =>
+	findingsOf(report)
+		.filter(({ severity, isHygiene }) => severity !== 'info' && !isHygiene)
+		.map(finding => ({ ...finding, severity: gradeFinding(report, finding) })),
 );
 
 export function findProblems({ problems }: Seen, object: KubeObject | Named): readonly Finding[] {

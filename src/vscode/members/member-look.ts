@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { Finding } from '../../model/finding.ts';
+import { findingKey, type Finding } from '../../model/finding.ts';
 import { describeLapse, type LiveMember } from '../../report/live-member.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { roleWord } from '../../report/report-words.ts';
@@ -34,6 +34,7 @@ export function listMemberRows({ health, shown, ...state }: Shown): MemberRow[] 
 	const facts = keepSystemPods(state.facts);
 	const members = membersOf({ members: state.members, facts });
 	const all = shown ? findingsOf(shown.report) : [];
+	const graded = shown ? readSeen(shown.collected, shown.report).problems : [];
 	return members.map(member => {
 		const pod = podOf(member, facts);
 		const isOfPod = ({ subject: about }: Finding) =>
@@ -41,10 +42,13 @@ export function listMemberRows({ health, shown, ...state }: Shown): MemberRow[] 
 			about.kindName === 'Pod' &&
 			about.name === pod?.name &&
 			about.namespace === pod.namespace;
-		const findings = all.filter(finding => isAboutMember(finding, member) || isOfPod(finding));
+		const isOwn = (finding: Finding) => isAboutMember(finding, member) || isOfPod(finding);
+		const [findings, problems] = [all.filter(isOwn), graded.filter(isOwn)];
 		const own = describeMember(member, facts, health);
-		const problems = findings.filter(({ isHygiene }) => !isHygiene);
-		const mark = findWorstMark([own.mark, decideMark(problems)]);
+		// Once a check reports its failure, the grade decides: one of five members can wait.
+		const isReported =
+			own.mark === 'error' && findings.some(({ severity, isHygiene }) => severity === 'error' && !isHygiene);
+		const mark = findWorstMark([isReported ? 'warning' : own.mark, decideMark(problems)]);
 		const [first = ''] = own.words;
 		const hasOnlyRole = own.mark === 'healthy' && (!member.asked || first === roleWord(member));
 		return {
@@ -91,10 +95,10 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 	if (!shown || (!plane && rows.length === 0)) {
 		return undefined;
 	}
-	const ofMembers = new Set(rows.flatMap(({ findings }) => findings));
+	const ofMembers = new Set(rows.flatMap(({ findings }) => findings.map(findingKey)));
 	const findings = readSeen(shown.collected, shown.report).problems.filter(
 		each =>
-			!ofMembers.has(each) &&
+			!ofMembers.has(findingKey(each)) &&
 			(/^(?:kubernetes\/etcd-|etcd\/)/.test(each.check) || findMissingComponent(each) === 'etcd'),
 	);
 	const isCounted = rows.length > 0 && rows.every(({ isUp }) => isUp !== undefined);

@@ -1,14 +1,17 @@
 import type { Report } from '../../engine/diagnose.ts';
 import { t } from '../../base/localize.ts';
+import { memoize } from '../../base/memoize.ts';
 import { ageInMinutes } from '../../base/short-age.ts';
+import { decideAlertLevel } from '../../report/alert-level.ts';
 import type { HealthLevel } from '../../report/health.ts';
+import { describeRecovery, describeStart } from '../../report/page/course-words.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { stateInWords } from '../clusters/state-words.ts';
 
 /** `3/3 healthy, 1 warning`. The age of an old state comes first, so that it is never cut off. */
 export function healthInWords(state: ClusterState, now: number): string[] {
 	const { health, isDiagnosing, isConnecting, problem } = state;
-	const seen = stateInWords(state, () => '');
+	const seen = [...describeState(state), ...describeCourse(state, now)].filter(part => part !== '').join(', ');
 	const words = [
 		isDiagnosing
 			? t('diagnosing…')
@@ -22,11 +25,37 @@ export function healthInWords(state: ClusterState, now: number): string[] {
 	return [...new Set(words)].filter(word => word !== '');
 }
 
+/** While a context works, its sections say so, and the room goes to the number of its problems. */
+function describeState(state: ClusterState): string[] {
+	const { health, shown } = state;
+	const isCountFirst = health.level === 'warning' && shown?.source.kind === 'kubernetes';
+	return isCountFirst
+		? [stateInWords({ ...state, health: { ...health, short: '' } }, () => ''), health.short]
+		: [stateInWords(state, () => '')];
+}
+
+function describeCourse({ course, health }: ClusterState, now: number): string[] {
+	if (!course || !health.isLive) {
+		return [];
+	}
+	return course.outage
+		? [describeStart(course.outage.start, now)]
+		: course.recovery
+			? [describeRecovery(course.recovery, now)]
+			: [];
+}
+
+// Until a cluster is judged again, its reports have the same verdicts.
+const gradeWarning = memoize((_: Report['verdicts'], report: Report) => decideAlertLevel(report, 'warning'));
+
 /** What the icon of a cluster shows. `none`: nothing is known. */
 export function healthMark(state: ClusterState): HealthLevel | 'busy' | 'old' | 'none' {
 	const { level, isLive, at } = state.health;
 	if (state.isDiagnosing || state.isConnecting) {
 		return 'busy';
+	}
+	if (level === 'warning' && state.shown) {
+		return gradeWarning(state.shown.report.verdicts, state.shown.report);
 	}
 	if (isLive || level === 'error' || level === 'warning') {
 		return level;

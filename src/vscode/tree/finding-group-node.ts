@@ -1,10 +1,21 @@
 import { ThemeIcon, type TreeItem } from 'vscode';
 import { findingNodes } from './finding-node.ts';
-import { extentOf, type FindingGroup, type Grouping } from './finding-groups.ts';
+import { extentOf, gradeGroup, topGroups, type FindingGroup, type Grouping } from './finding-groups.ts';
 import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 import { repairOfCause } from '../operations/finding-plans.ts';
+import type { FindingsView } from '../findings/findings-view.ts';
+import type { SessionRun } from '../session.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
+
+/** The top rows of the view. `ageOf` describes the age of a cluster's state. */
+export function findingGroupNodes(
+	runs: readonly SessionRun[],
+	{ grouping, filter }: FindingsView,
+	ageOf: (key: string) => string,
+): TreeNode[] {
+	return topGroups(runs, grouping, filter).map(group => new FindingGroupNode(group, grouping, ageOf(group.id)));
+}
 
 export class FindingGroupNode implements TreeNode {
 	readonly group: FindingGroup;
@@ -31,7 +42,8 @@ export class FindingGroupNode implements TreeNode {
 
 	item(): TreeItem {
 		const { cause, found, groups, isOfOneCheck } = this.group;
-		const icon = severityIcon(found[0]?.finding.severity);
+		const grade = this.#grouping === 'severity' && !groups ? found[0]?.finding.severity : gradeGroup(this.group);
+		const icon = severityIcon(grade);
 		const isCluster = groups !== undefined || (this.#grouping === 'cluster' && !isOfOneCheck);
 		const isUnresponsive = cause && found.some(({ run, finding }) => needsNodes(run, [finding]));
 		return treeItem({
@@ -41,7 +53,7 @@ export class FindingGroupNode implements TreeNode {
 			...(cause && { tooltip: [cause.because, ...cause.evidence, `→ ${cause.action}`].join('\n\n') }),
 			icon: isCluster ? new ThemeIcon('server', icon.color) : icon,
 			contextValue: this.repair ? 'findings.fixable' : isUnresponsive ? 'findings.unresponsive' : 'findings',
-			children: isOfOneCheck && (found.length > 3 || found[0]?.finding.severity === 'info') ? 'closed' : 'open',
+			children: isOfOneCheck && (found.length > 3 || grade === 'info') ? 'closed' : 'open',
 		});
 	}
 
@@ -51,7 +63,7 @@ export class FindingGroupNode implements TreeNode {
 		if (groups) {
 			return groups.map(group => new FindingGroupNode(group, this.#grouping));
 		}
-		const look = { isBelowTitle: isOfOneCheck };
+		const look = { isBelowTitle: isOfOneCheck, isGraded: this.#grouping !== 'severity' };
 		return [...Map.groupBy(found, ({ finding }) => finding.check)].flatMap(([check, alike]): TreeNode[] => {
 			if (alike.length === 1 || isOfOneCheck || this.#grouping === 'check') {
 				return [...Map.groupBy(alike, ({ run }) => run)].flatMap(([run, own]) =>

@@ -1,12 +1,9 @@
-import type { ViewBadge } from 'vscode';
 import { findingsOf } from '../../engine/report.ts';
 import { explain, type ExplainedCause } from '../../engine/explain.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
+import { gradeCause, gradeFinding, sortByGrade, type Grade } from '../../report/grade.ts';
 import { groupTitle } from '../../report/report-words.ts';
-import { isBackupKey } from '../backups/backups.ts';
-import type { ClusterState } from '../clusters/cluster.ts';
-import { byUrgency } from '../clusters/state-words.ts';
 import type { SessionRun } from '../session.ts';
 import { countsInWords } from '../ui/words-of.ts';
 
@@ -29,7 +26,7 @@ export interface FindingGroup {
 	readonly groups?: readonly FindingGroup[];
 }
 
-export function foundIn(runs: readonly SessionRun[]): Found[] {
+function foundIn(runs: readonly SessionRun[]): Found[] {
 	return runs.flatMap(run => findingsOf(run.report).map(finding => ({ run, finding })));
 }
 
@@ -65,49 +62,34 @@ export function topGroups(runs: readonly SessionRun[], grouping: Grouping, filte
 	});
 }
 
-/** What the badge counts: errors and warnings of running clusters, not those of opened files. */
-export function urgentFindings(runs: readonly SessionRun[]): Finding[] {
-	return runs
-		.filter(
-			({ source }) =>
-				['connection', 'kubernetes', 'nodes', 'statefulset'].includes(source.kind) && !isBackupKey(source.key),
-		)
-		.flatMap(({ report }) => findingsOf(report))
-		.filter(({ severity }) => severity !== 'info');
-}
-
-/** Its tooltip names the clusters in their order. */
-export function makeBadge(runs: readonly SessionRun[]): ViewBadge | undefined {
-	const urgent = runs.map(run => [run.source.name, urgentFindings([run])] as const).filter(([, own]) => own.length > 0);
-	const tooltip = urgent.map(([name, own]) => t('{0}: {1}', name, countsInWords(own))).join('; ');
-	return urgent.length > 0 ? { value: urgent.reduce((sum, [, own]) => sum + own.length, 0), tooltip } : undefined;
-}
-
-/** As in the status bar, except that a running cluster with an outage comes first also if it is no longer polled. */
-export function worstFirst(one: ClusterState, other: ClusterState): number {
-	const isDown = ({ health, run }: ClusterState) =>
-		health.level === 'error' && urgentFindings(run ? [run] : []).length > 0;
-	return Number(isDown(other)) - Number(isDown(one)) || byUrgency(one, other);
-}
-
 function byCause(runs: readonly SessionRun[]): FindingGroup[] {
 	const explained = runs.map(run => ({ run, ...explain(run.report) }));
-	const rest = (of: 'risks' | 'hygiene') =>
-		explained.flatMap(({ run, [of]: groups }) =>
+	const causes = explained.flatMap(({ run, ...cluster }) =>
+		cluster.causes.map((cause, index) => ({
+			id: `${run.source.key}/${cause.cause}/${cluster.causes.slice(0, index).filter(each => each.cause === cause.cause).length}`,
+			label: cause.title,
+			found: cause.findings.map(finding => ({ run, finding })),
+			cause,
+		})),
+	);
+	const graded = explained.flatMap(each => sortByGrade(each).map(part => ({ ...part, run: each.run })));
+	const others = [...Map.groupBy(graded, ({ grade }) => grade)].map(([id, parts]) => ({
+		id,
+		label: parts[0]?.title ?? id,
+		found: parts.flatMap(({ run, groups }) =>
 			groups.flatMap(({ findings }) => findings.map(finding => ({ run, finding }))),
-		);
-	return [
-		...explained.flatMap(({ run, causes }) =>
-			causes.map((cause, index) => ({
-				id: `${run.source.key}/${cause.cause}/${index}`,
-				label: cause.title,
-				found: cause.findings.map(finding => ({ run, finding })),
-				cause,
-			})),
 		),
-		{ id: 'risks', label: t('Risks'), found: rest('risks') },
-		{ id: 'hygiene', label: t('Improvements'), found: rest('hygiene') },
-	];
+	}));
+	return [...causes, ...others];
+}
+
+/** The color of a group, on the scale of the cards. */
+export function gradeGroup({ cause, found, groups = [] }: FindingGroup): Grade | undefined {
+	const grades = found.map(({ run, finding }) =>
+		cause ? gradeCause(cause, run.report) : gradeFinding(run.report, finding),
+	);
+	const all = [...grades, ...groups.map(gradeGroup)];
+	return severities.find(grade => all.includes(grade));
 }
 
 /** The number of findings. */

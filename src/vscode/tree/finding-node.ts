@@ -1,5 +1,6 @@
 import type { TreeItem } from 'vscode';
 import { findingKey, type Finding } from '../../model/finding.ts';
+import { gradeFinding } from '../../report/grade.ts';
 import { shortMemberLabel } from '../../report/member-label.ts';
 import { severityWord } from '../../report/report-words.ts';
 import { t } from '../../base/localize.ts';
@@ -10,12 +11,18 @@ import { severityIcon, treeItem } from './item.ts';
 import type { TreeNode } from './tree-node.ts';
 import { adviceFor } from '../../engine/cause-of-finding.ts';
 
+interface FindingLook {
+	readonly isBelowTitle: boolean;
+	/** Whether its icon shows how urgent it is, instead of its severity. */
+	readonly isGraded: boolean;
+}
+
 /** Their IDs do not depend on their order, so that a selected row stays the same finding. */
 export function findingNodes(
 	run: SessionRun | undefined,
 	findings: readonly Finding[],
 	parentId: string,
-	look?: { readonly isBelowTitle: boolean },
+	look?: FindingLook,
 ): TreeNode[] {
 	// In a run of an earlier release, two findings can have the same key.
 	const distinct = new Map(findings.map(finding => [findingKey(finding), finding]));
@@ -24,15 +31,15 @@ export function findingNodes(
 		: [];
 }
 
-/** A finding; a click opens its line in a file, or else the status document. */
+/** A finding; a click opens its line in a file, or else its card on the page. */
 export class FindingNode implements TreeNode {
 	readonly run: SessionRun;
 	readonly finding: Finding;
 	readonly #id: string;
-	readonly #isBelowTitle: boolean;
+	readonly #look: FindingLook;
 
-	constructor(run: SessionRun, finding: Finding, id: string, { isBelowTitle = false } = {}) {
-		this.#isBelowTitle = isBelowTitle;
+	constructor(run: SessionRun, finding: Finding, id: string, look = { isBelowTitle: false, isGraded: true }) {
+		this.#look = look;
 		this.run = run;
 		this.finding = finding;
 		this.#id = id;
@@ -51,17 +58,17 @@ export class FindingNode implements TreeNode {
 		const subject = member ? shortMemberLabel(member, report.members) : brief;
 		const name = member?.name || member?.endpoint || brief;
 		const rest =
-			this.#isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
+			this.#look.isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
 		return treeItem({
 			id: this.#id,
-			label: this.#isBelowTitle ? subject : this.finding.title,
+			label: this.#look.isBelowTitle ? subject : this.finding.title,
 			description: rest,
 			tooltip: [
 				`${severityWord(severity)}: ${message}`,
 				`→ ${adviceFor(this.run.report, this.finding)}`,
 				`${check}, ${source.name}`,
 			].join('\n\n'),
-			icon: severityIcon(severity),
+			icon: severityIcon(this.#look.isGraded ? gradeFinding(report, this.finding) : severity),
 			contextValue: this.repair ? 'finding.fixable' : this.finding.change ? 'finding.changeable' : 'finding',
 			command: { command: 'quorum.showFinding', title: t('Show'), arguments: [this] },
 			children: 'none',

@@ -2,6 +2,7 @@ import { ThemeIcon, type TreeItem } from 'vscode';
 import type { CheckVerdict } from '../../engine/diagnose.ts';
 import type { FactName } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
+import { gradeFinding } from '../../report/grade.ts';
 import type { SessionRun } from '../session.ts';
 import { findingNodes } from './finding-node.ts';
 import { severityIcon, treeItem } from './item.ts';
@@ -59,7 +60,7 @@ export class VerdictNode implements TreeNode {
 	#icon(first: Finding | undefined): ThemeIcon {
 		switch (this.verdict.kind) {
 			case 'failed':
-				return severityIcon(first?.severity);
+				return severityIcon(first && gradeFinding(this.run.report, first));
 			case 'passed':
 				return severityIcon(undefined);
 			case 'unknown':

@@ -1,5 +1,5 @@
 import { commands, Disposable, window, workspace } from 'vscode';
-import { isAnyReachable } from '../../engine/report.ts';
+import { findingsOf, isAnyReachable } from '../../engine/report.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
 import { setContext } from '../ui/context-keys.ts';
@@ -7,8 +7,8 @@ import { registerMemberDocuments } from '../members/member-documents.ts';
 import { asOf } from '../ui/time.ts';
 import { countsInWords } from '../ui/words-of.ts';
 import { ClusterTree } from './cluster-tree.ts';
-import { foundIn, makeBadge, topGroups, worstFirst } from './finding-groups.ts';
 import { Tree } from './tree-node.ts';
+import { makeBadge, worstFirst } from './urgent-clusters.ts';
 
 /** Registers the views of the activity bar. Showing them does not connect to clusters. */
 export function registerViews(app: App): Disposable {
@@ -47,14 +47,13 @@ function registerFindings(app: App): Disposable {
 	const { clusters, findingsView } = app;
 	const listRuns = () =>
 		clusters.runs().sort((a, b) => worstFirst(clusters.stateOf(a.source.key), clusters.stateOf(b.source.key)));
-	const roots = () => topGroups(listRuns(), findingsView.grouping, findingsView.filter);
 	const ageOf = (key: string) => {
 		const { isLive, at } = clusters.stateOf(key).health;
 		return isLive || at === undefined ? '' : asOf(at);
 	};
 	const tree = new Tree(async () => {
-		const { FindingGroupNode } = await import('./finding-group-node.ts');
-		return roots().map(group => new FindingGroupNode(group, findingsView.grouping, ageOf(group.id)));
+		const { findingGroupNodes } = await import('./finding-group-node.ts');
+		return findingGroupNodes(listRuns(), findingsView, ageOf);
 	}, [findingsView.onDidChange]);
 	const view = window.createTreeView('quorum.findings', { treeDataProvider: tree, showCollapseAll: true });
 	let inputs: unknown[] = [];
@@ -73,7 +72,7 @@ function registerFindings(app: App): Disposable {
 		if (hasChanged()) {
 			tree.update().catch(error => app.log.bug(error));
 		}
-		const found = foundIn(clusters.runs()).map(({ finding }) => finding);
+		const found = clusters.runs().flatMap(({ report }) => findingsOf(report));
 		const [only, ...others] = clusters.runs();
 		const age = only && others.length === 0 ? ageOf(only.source.key) : '';
 		const counts = [countsInWords(found), age].filter(part => part !== '').join(', ');

@@ -15,6 +15,7 @@ import {
 } from '../../../../src/vscode/tree/cluster-words.ts';
 import { answering, each, except, memberListOf, memberOf, now, silent, statusOf } from '../../../support/facts.ts';
 import { staticPodOf } from '../../../support/kubernetes-objects.ts';
+import { diagnosisOf } from '../../../support/polled-facts.ts';
 import { runOf } from '../run-of.ts';
 
 const stateOf = (facts: Partial<Facts>, isLive: boolean) =>
@@ -104,6 +105,14 @@ describe('The row of a cluster', () => {
 		assert.equal(healthMark(old), 'old');
 		assert.match(healthInWords(old, now + 300_000).join(), /^5m ago: 3\/3/);
 		assert.equal(healthMark(clusterStateOf(nothingKnown)), 'none');
+	});
+
+	it('is red if a row below it is', () => {
+		const state = clusterStateOf({ ...nothingKnown, diagnosis: diagnosisOf(deadLeader), isLive: true });
+		assert.deepEqual(
+			[state.health.level, listMemberRows(state)[0].mark, healthMark(state)],
+			['warning', 'error', 'error'],
+		);
 	});
 
 	it('counts errors and warnings', () => {

@@ -3,11 +3,10 @@ import {
 	extentOf,
 	groupFindings,
 	groupings,
-	makeBadge,
+	gradeGroup,
 	topGroups,
-	urgentFindings,
-	worstFirst,
 } from '../../../../src/vscode/tree/finding-groups.ts';
+import { makeBadge, urgentFindings, worstFirst } from '../../../../src/vscode/tree/urgent-clusters.ts';
 import { clusterStateOf } from '../../../../src/vscode/clusters/cluster-state.ts';
 import { nothingKnown } from '../../../../src/vscode/clusters/knowledge.ts';
 import { runOf } from '../run-of.ts';
@@ -54,6 +53,25 @@ describe('Groups of findings', () => {
 		assert.deepEqual(ids(groupFindings(runs, 'severity', 'quota-near-limit')), ['error', 'warning']);
 		assert.deepEqual(ids(groupFindings(runs, 'cluster', 'quota-near-limit')), ['half', 'full']);
 		assert.deepEqual(ids(groupFindings(runs, 'check', 'quota-near-limit')), ['etcd/quota-near-limit']);
+	});
+
+	it('have the scale of the cards: a dead member is red, and no improvement is', () => {
+		const dead = runOf({
+			key: 'dead',
+			facts: {
+				statuses: except(
+					each(index => statusOf(index, { version: '3.6.5' })),
+					2,
+					silent(2),
+				),
+			},
+		});
+		const groups = groupFindings([dead], 'cause', '');
+		const withDead = groups.find(({ found }) =>
+			found.some(({ finding }) => finding.check === 'etcd/member-unreachable'),
+		);
+		assert.deepEqual([withDead.label, gradeGroup(withDead)], ['Act now', 'error']);
+		assert.equal(gradeGroup(groups.find(({ label }) => label === 'Improvements')), 'info');
 	});
 
 	it('contain all findings without a filter', () => {
