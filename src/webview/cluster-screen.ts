@@ -22,6 +22,9 @@ window.addEventListener('message', ({ data }: MessageEvent<PageUpdate>) => {
 		settle();
 	}
 	charts.show(data.charts);
+	if (data.reveal !== undefined) {
+		reveal(document.getElementById(data.reveal));
+	}
 });
 document.addEventListener('click', ({ target }) => {
 	if (target instanceof HTMLElement && target.matches('button.copy') && target.previousElementSibling) {
@@ -38,6 +41,14 @@ function settle(): void {
 	if (document.hasFocus()) {
 		focused?.focus({ preventScroll: true });
 	}
+}
+
+function reveal(element: HTMLElement | null): void {
+	if (element instanceof HTMLDetailsElement) {
+		element.open = true;
+	}
+	element?.scrollIntoView({ block: 'start' });
+	element?.focus({ preventScroll: true });
 }
 
 /** If the browser denies access to the clipboard, the command is selected for the user to copy. */

@@ -137,6 +137,15 @@ describe('The live page in a browser @release', function () {
 		assert.equal(await page.evaluate('document.activeElement.tagName'), 'BODY');
 	});
 
+	it('opens and focuses the card that the extension names', async () => {
+		await show(replayRun('test/recordings/one-member-down-3.6.json'), 60);
+		await page.setViewportSize({ width: 400, height: 300 });
+		const card = page.locator('details.card[id]').first();
+		await post({ reveal: await card.getAttribute('id') });
+		assert.equal(await card.evaluate(each => each.open && each === document.activeElement), true);
+		assert.ok((await card.boundingBox()).y < 50);
+	});
+
 	for (const name of ['healthy-3.6.json', 'lab/quota-used-up.json.gz', 'lab/node-off.json.gz']) {
 		it(`is accessible and fits into 300 pixels: ${name}`, async () => {
 			await show(replayRun(`test/recordings/${name}`), 100);

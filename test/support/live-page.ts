@@ -28,6 +28,7 @@ export function renderLive(run: ReportedRun, view: Partial<LiveView> = {}): stri
 		isOld: false,
 		diagnosis: run,
 		members: run.report.members,
+		course: undefined,
 		trends: undefined,
 		formatTime: ms => new Date(ms).toISOString().slice(11, 19),
 		status: 'live',

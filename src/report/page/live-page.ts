@@ -1,6 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { explain } from '../../engine/explain.ts';
 import { findingsOf } from '../../engine/report.ts';
+import type { Course } from '../../model/course.ts';
 import type { Trends } from '../../model/trends.ts';
 import { decideAlertLevel } from '../alert-level.ts';
 import type { Health } from '../health.ts';
@@ -9,6 +10,7 @@ import type { ReportedRun } from '../run.ts';
 import type { FormatTime } from './chart-text.ts';
 import { chartsSection } from './charts-section.ts';
 import { controlPlaneSection } from './control-plane-section.ts';
+import { recoveredLine, resolvedCards, timelineSection } from './course-section.ts';
 import { findingsSection } from './findings-section.ts';
 import { earlierRuns, historySection } from './history-section.ts';
 import { html, type Html } from './html.ts';
@@ -27,6 +29,7 @@ export interface LiveView {
 	/** The last diagnosis. Without one, the run has only the findings of the live state. */
 	readonly diagnosis: Pick<ReportedRun, 'report' | 'earlier'> | undefined;
 	readonly members: readonly ShownMember[];
+	readonly course: Course | undefined;
 	readonly trends: Trends | undefined;
 	readonly formatTime: FormatTime;
 	/** How current the page is. */
@@ -45,12 +48,14 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 	const about = [live.name, live.status, run && live.diagnosis ? countChecks(run.report) : ''];
 	const findings =
 		run && (live.diagnosis || findingsOf(run.report).length > 0)
-			? findingsSection(run.report, explain(run.report), { ...links, canCopy: true })
-			: html`<p>${t('Not diagnosed yet.')}</p>`;
+			? findingsSection(run.report, explain(run.report), { ...links, canCopy: true }, live.course)
+			: html`<p>${t('Not diagnosed yet.')}</p>
+					${resolvedCards(live.course)}`;
+	const story = html`${findings}${timelineSection(live.course)}`;
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">
-		${headerOf(health, about, live.notes, links)}
+		${headerOf(health, about, live.notes, links, recoveredLine(live.course))}
 		<section aria-label="${t('Plans and files')}">${live.parts.map(part => html`<div>${part}</div>`)}</section>
-		${run ? mainOf(run.report, findings, statePart(run, links, live)) : html`<main>${findings}</main>`}
+		${run ? mainOf(run.report, story, statePart(run, links, live)) : html`<main>${findings}</main>`}
 	</div>`;
 }
 

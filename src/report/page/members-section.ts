@@ -8,6 +8,7 @@ import type { Facts } from '../../model/facts.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import type { MemberSummary } from '../../model/members.ts';
 import { answersOf } from '../../model/reply.ts';
+import { gradeFinding } from '../grade.ts';
 import type { Lapse } from '../live-member.ts';
 import { memberLabel, shortMemberLabel } from '../member-label.ts';
 import { quotaPercent } from '../report-words.ts';
@@ -30,7 +31,10 @@ export function membersSection(
 	}
 	const { causes, risks } = explain(report);
 	// Possible improvements do not make a member unhealthy.
-	const urgent = [...causes, ...risks].flatMap(({ findings }) => findings);
+	const urgent = [...causes, ...risks]
+		.flatMap(({ findings }) => findings)
+		.filter(({ subject }) => subject.kind === 'member')
+		.map(finding => ({ ...finding, severity: gradeFinding(report, finding) }));
 	return html`<div id="members">
 		${memberDiagram(members.map(summary => diagramMember(summary, members, urgent, facts)))}
 		${databaseSection(members, facts)}

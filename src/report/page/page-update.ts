@@ -5,6 +5,8 @@ import { toChartData, type ChartData } from './chart-data.ts';
 export interface PageUpdate {
 	readonly body?: string;
 	readonly charts?: ChartData;
+	/** The ID of an element to show and focus. */
+	readonly reveal?: string;
 }
 
 export interface PageContent {

@@ -5,6 +5,7 @@ import { healthOf, type Health, type HealthLevel } from '../health.ts';
 import type { ReportedRun } from '../run.ts';
 import { chartsStyle } from './charts-section.ts';
 import { controlPlaneSection, controlPlaneStyle } from './control-plane-section.ts';
+import { courseStyle } from './course-section.ts';
 import { actions, findingsSection } from './findings-section.ts';
 import { keptRunOf } from '../kept-run.ts';
 import { historySection } from './history-section.ts';
@@ -37,7 +38,7 @@ export function documentOf(
 			<meta name="viewport" content="width=device-width, initial-scale=1" />
 			<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'${scripts}" />
 			<title>${title}</title>
-			${{ html: `<style>${pageStyle}${controlPlaneStyle}${script ? chartsStyle : ''}</style>` }}
+			${{ html: `<style>${pageStyle}${controlPlaneStyle}${courseStyle}${script ? chartsStyle : ''}</style>` }}
 		</head>
 		<body>
 			<div id="page">${body}</div>
@@ -72,11 +73,15 @@ export function headerOf(
 	about: readonly string[],
 	notes: readonly string[],
 	links: PageLinks,
+	news?: Html,
 ): Html {
 	return html`<header class="top ${level}">
 		<span class="state" aria-hidden="true">${signs[level]}</span>
 		<div>
-			<div aria-live="polite"><h1>${sentence}</h1></div>
+			<div aria-live="polite">
+				<h1>${sentence}</h1>
+				${news}
+			</div>
 			<p class="dim">${about.filter(part => part !== '').join(' · ')}</p>
 			${notes.map(note => html`<p class="note">${note}</p>`)}
 		</div>

@@ -1,5 +1,4 @@
 import { t } from '../../base/localize.ts';
-import { explain } from '../../engine/explain.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
 import type { Location } from '../../model/finding.ts';
 import { describeLapse } from '../../report/live-member.ts';
@@ -9,7 +8,7 @@ import { liveBodyOf } from '../../report/page/live-page.ts';
 import type { App } from '../app.ts';
 import { commandLink, pageCommands as commands } from './command-link.ts';
 import type { Cluster, ClusterState } from '../clusters/cluster.ts';
-import { actionsOf } from '../findings/finding-actions.ts';
+import { findNextRepair, listCardActions } from '../findings/card-actions.ts';
 import { placeLinkOf } from '../findings/finding-place.ts';
 import { etcdAccessPart, listAccessNotes } from '../kubernetes/etcd-access-part.ts';
 import type { SessionRun } from '../session.ts';
@@ -38,6 +37,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 		isOld,
 		diagnosis,
 		members: state.members.map(member => ({ ...member, lapse: describeLapse(member, health) })),
+		course: state.course,
 		trends: state.trends,
 		formatTime: dayAndTime,
 		status: statusOf(state),
@@ -81,7 +81,7 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 		href: commandLink(command, key),
 		isMain,
 	});
-	const repair = firstRepair(state);
+	const repair = findNextRepair(state);
 	const actions: PageAction[] = repair ? [repair] : [];
 	if (offersNodes(app, key)) {
 		actions.push(action(t('Check the Nodes…'), commands.checkNodes, !repair));
@@ -113,28 +113,12 @@ function clusterActions(app: App, { key, access }: Cluster, state: ClusterState)
 	return actions;
 }
 
-/** The plan for what has to be fixed first, while the diagnosis still describes the cluster. */
-function firstRepair({ run, diagnosis, health }: ClusterState): PageAction | undefined {
-	if (!run || !health.isLive || run.report.takenAt !== diagnosis?.report.takenAt) {
-		return undefined;
-	}
-	const { causes, risks } = explain(run.report);
-	const first = causes[0] ?? risks[0]?.findings[0];
-	const repair = first && actionsOf(run, first).find(({ command }) => command === commands.fix);
-	return repair && { label: repair.title, href: commandLink(repair.command, ...repair.args), isMain: true };
-}
-
 function linksOf(run: SessionRun): PageLinks {
 	return {
 		check: id => commandLink(commands.check, id),
 		fileAt: location => fileLink(run, location),
 		placeOf: about => placeLinkOf(run, about),
-		actionsOf: about =>
-			actionsOf(run, about).map(({ title, command, args, isMain = false }) => ({
-				label: title,
-				href: commandLink(command, ...args),
-				isMain,
-			})),
+		actionsOf: about => listCardActions(run, about),
 		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
 	};
 }

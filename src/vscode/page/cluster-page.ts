@@ -55,6 +55,12 @@ export async function showClusterPage(app: App, of: string | SessionRun, preserv
 	return page.panel;
 }
 
+/** Shows the page of a cluster at one of its elements, such as a card. */
+export async function revealOnPage(app: App, key: string, elementId: string): Promise<void> {
+	await showClusterPage(app, key);
+	pages.get(key)?.reveal(elementId);
+}
+
 export function isPageVisible(key: string): boolean {
 	return pages.get(key)?.panel.visible ?? false;
 }
@@ -88,6 +94,9 @@ class ClusterPage {
 	#watching: Ending | undefined;
 	/** What the page has got since it was loaded. */
 	#sent: PageContent | undefined;
+	/** Whether the script of the page runs. VS Code ends it while the page is hidden. */
+	#isReady = false;
+	#toReveal: string | undefined;
 	#isDisposed = false;
 
 	constructor(app: App, key: string, panel: WebviewPanel) {
@@ -102,6 +111,7 @@ class ClusterPage {
 			panel.onDidChangeViewState(() => this.#watch()),
 			panel.webview.onDidReceiveMessage(() => {
 				this.#sent = undefined;
+				this.#isReady = true;
 				this.update();
 			}),
 		);
@@ -145,6 +155,11 @@ class ClusterPage {
 		this.#key = key;
 	}
 
+	reveal(elementId: string): void {
+		this.#toReveal = elementId;
+		this.update();
+	}
+
 	update(): void {
 		if (this.#content && this.panel.visible) {
 			const own = [...(parts.get(this.#key)?.values() ?? [])];
@@ -154,6 +169,10 @@ class ClusterPage {
 			this.#sent = now;
 			if (update) {
 				void this.panel.webview.postMessage(update);
+			}
+			if (this.#isReady && this.#toReveal !== undefined) {
+				void this.panel.webview.postMessage({ reveal: this.#toReveal });
+				this.#toReveal = undefined;
 			}
 		}
 	}
@@ -166,6 +185,7 @@ class ClusterPage {
 		if (this.panel.visible) {
 			this.#watching ??= this.#app.clusters.watch(this.#key);
 		} else {
+			this.#isReady = false;
 			this.#watching?.dispose();
 			this.#watching = undefined;
 		}
