@@ -28,8 +28,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 	const isOld = !health.isLive;
 	const sentence =
 		isOld && health.at !== undefined ? t('As of {0}: {1}', dayAndTime(health.at), health.sentence) : health.sentence;
-	// A poll reads no nodes.
-	const controlPlane = controlPlaneOf(facts, hasChanged(state));
+	const controlPlane = controlPlaneOf(facts);
 	return liveBodyOf(shown && { report: shown.report, facts, controlPlane, checks: [] }, links, {
 		key,
 		name: cluster?.name ?? shown?.source.name ?? '',
@@ -51,10 +50,6 @@ function statusOf({ health, diagnosis, isDiagnosing, isConnecting }: ClusterStat
 	const live = isConnecting ? t('connecting…') : health.isLive ? t('live') : '';
 	const diagnosed = diagnosis ? t('diagnosed at {0}', dayAndTime(diagnosis.report.takenAt)) : '';
 	return [live, isDiagnosing ? t('diagnosing…') : diagnosed].filter(part => part !== '').join(' · ');
-}
-
-function hasChanged({ shown, diagnosis }: ClusterState): boolean {
-	return diagnosis !== undefined && shown?.report.takenAt !== diagnosis.report.takenAt;
 }
 
 function notesOf(state: ClusterState, cluster: Cluster | undefined): string[] {

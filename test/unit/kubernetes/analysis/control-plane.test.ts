@@ -30,8 +30,8 @@ const external = {
 	pods: listingOf(staticPodOf('kube-apiserver', 'm0', { flags: { 'etcd-servers': 'https://u:secret@10.0.0.9:2379' } })),
 };
 
-function drawn(facts: Partial<Facts>, areNodesOld = false): string {
-	const plane = controlPlaneOf(facts, areNodesOld);
+function drawn(facts: Partial<Facts>): string {
+	const plane = controlPlaneOf(facts);
 	assert.ok(plane);
 	return controlPlaneSection(plane)
 		.html.replace(/<[^>]*>/g, ' ')
@@ -59,12 +59,6 @@ describe('The drawing of a control plane', () => {
 			{ endpoint: second, silence: { stage: 'etcd', message: '', cause: 'omitted' } },
 		] as const;
 		assert.match(drawn({ ...stacked, health }), /m0 ✓ ready ✕ no response.* m1 ✓ ready ✓ pod ready/);
-	});
-
-	it('keeps an old node green only while one of its pods is ready', () => {
-		const lost = listingOf(...pods.map(pod => (pod.metadata.name.endsWith('m1') ? { ...pod, status: {} } : pod)));
-		assert.match(drawn({ ...stacked, pods: lost }, true), /m0 ✓ ready .* m1 \? state unknown/);
-		assert.match(drawn({ ...stacked, pods: lost }), /m1 ✓ ready/);
 	});
 
 	it('shows a crashing pod, although its member responded earlier', () => {
