@@ -27,7 +27,7 @@ const mostUsed = [
 const leftOut = /^componentstatuses$|\.(?:events|metrics)\.k8s\.io$/;
 
 /** Requests at a time, so that browsing adds little load. */
-export const maxRequests = 4;
+export const maxRequests = 6;
 
 /** Asks again each time, because kinds can be installed. A kind with several versions has the preferred one. */
 export async function readKinds({ client }: ReadableCluster, signal: AbortSignal): Promise<Kinds> {

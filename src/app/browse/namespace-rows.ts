@@ -1,5 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { turnsOf } from '../../base/turns.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { kubernetesResources, resourceInWords } from '../../model/kubernetes-resources.ts';
@@ -81,7 +82,7 @@ async function listKindRows(cluster: ReadableCluster, known: Kinds, namespace: s
 		...filled,
 		...(unknown.length > 0 ? [others] : []),
 		...(denied > 0 ? [makeNoteRow('denied', t('Kinds that this user cannot list: {0}', denied))] : []),
-		...(known.failed.length > 0 ? [makeNoteRow('failed', t('No response from {0}', known.failed.join(', ')))] : []),
+		...(known.failed.length > 0 ? [makeNoteRow('failed', t('No response from {0}', namesOf(known.failed)))] : []),
 	];
 	return rows.length > 0 ? rows : [makeEmptyRow()];
 }

@@ -11,13 +11,13 @@ const maxOpenOwners = 8;
 const podsPerOwner = 5;
 
 /** The pods of applications by their owner, the failing ones first. */
-export function makeWorkloadSection(seen: Seen): Row | undefined {
+export async function makeWorkloadSection(seen: Seen): Promise<Row | undefined> {
 	const section = { id: 'workloads', label: t('Workloads') };
 	// With a gap, the list has only the control plane.
 	if (!seen.facts.pods || seen.gaps.pods !== undefined) {
 		return makeGapRow(section, seen.gaps.pods);
 	}
-	const all = listWorkloads(seen.facts.pods, seen);
+	const all = await listWorkloads(seen.facts.pods, seen);
 	const troubled = all.filter(({ mark }) => mark !== 'healthy').sort((a, b) => compareMarks(a.mark, b.mark));
 	const healthy = all.filter(({ mark }) => mark === 'healthy');
 	const isOpen = troubled.length <= maxOpenOwners;

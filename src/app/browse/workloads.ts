@@ -1,4 +1,5 @@
 import { memoize } from '../../base/memoize.ts';
+import { finish, yieldToEventLoop } from '../../base/node/yielding.ts';
 import { keyOf, lookUp, topWorkload } from '../../kubernetes/analysis/lookup.ts';
 import { controlPlanePods, phaseOf } from '../../kubernetes/analysis/pods.ts';
 import { workloadOf } from '../../kubernetes/analysis/workloads/workloads.ts';
@@ -24,8 +25,10 @@ export interface JudgedWorkload extends Workload {
 
 const ownerKinds = new Set(['Deployment', 'ReplicaSet', 'StatefulSet', 'DaemonSet', 'Job', 'CronJob']);
 
-/** Also those that have a finding and no pod. */
-export function listWorkloads(pods: Listing, seen: Seen): JudgedWorkload[] {
+/** Also those that have a finding and no pod. Yields, because there can be tens of thousands of pods. */
+export async function listWorkloads(pods: Listing, seen: Seen): Promise<JudgedWorkload[]> {
+	const owned = await finish(groupByOwner(pods));
+	await yieldToEventLoop();
 	const named = seen.problems.flatMap((problem): Workload[] => {
 		const owner = findOwnerOfProblem(problem, seen);
 		return owner ? [{ key: keyOf(owner), owner, pods: [], unready: [], problems: [problem] }] : [];
@@ -34,7 +37,7 @@ export function listWorkloads(pods: Listing, seen: Seen): JudgedWorkload[] {
 		const { kind, name } = owner.kind === 'Job' || owner.kind === 'ReplicaSet' ? topWorkload(seen.facts, owner) : owner;
 		return kind === owner.kind ? owner : { ...owner, kind, name };
 	};
-	const byTop = Map.groupBy([...groupByOwner(pods), ...named], ({ key, owner }) => {
+	const byTop = Map.groupBy([...owned, ...named], ({ key, owner }) => {
 		const top = findTop(owner);
 		return top === owner ? key : keyOf(top);
 	});
@@ -63,21 +66,30 @@ function findOwnerOfProblem({ subject, pods }: Finding, { facts }: Seen): Object
 
 const findOwner = memoize((pod: KubeObject) => {
 	const owner = workloadOf(pod);
-	return { pod, owner, key: keyOf(owner), isUnready: !isPodReady(pod) && !hasFailed(pod) };
+	const isListed = phaseOf(pod) !== 'Succeeded' && controlPlanePods([pod]).length === 0;
+	return { owner, key: keyOf(owner), isListed, isUnready: !isPodReady(pod) && !hasFailed(pod) };
 });
 
 /** Sorted by namespace and name. */
-const groupByOwner = memoize((pods: Listing): Workload[] => {
-	const left = new Set(controlPlanePods(pods.objects));
-	const placed = pods.objects.filter(pod => !left.has(pod) && phaseOf(pod) !== 'Succeeded').map(pod => findOwner(pod));
+function* groupByOwner({ objects }: Listing): Generator<void, Workload[]> {
+	const groups = new Map<string, Workload & { readonly pods: KubeObject[]; readonly unready: KubeObject[] }>();
+	for (const pod of objects) {
+		const { key, owner, isListed, isUnready } = findOwner(pod);
+		if (isListed) {
+			const group = groups.get(key) ?? { key, owner, pods: [], unready: [], problems: [] };
+			groups.set(key, group);
+			group.pods.push(pod);
+			if (isUnready) {
+				group.unready.push(pod);
+			}
+		}
+		yield;
+	}
 	const compare = (a = '', b = '') => Number(a > b) - Number(a < b);
-	return [...Map.groupBy(placed, ({ key }) => key)]
-		.flatMap(([key, own]) => {
-			const unready = own.filter(({ isUnready }) => isUnready).map(({ pod }) => pod);
-			return own[0] ? [{ key, owner: own[0].owner, pods: own.map(({ pod }) => pod), unready, problems: [] }] : [];
-		})
-		.sort(({ owner: a }, { owner: b }) => compare(a.namespace, b.namespace) || compare(a.name, b.name));
-});
+	return [...groups.values()].sort(
+		({ owner: a }, { owner: b }) => compare(a.namespace, b.namespace) || compare(a.name, b.name),
+	);
+}
 
 export function hasFailed(pod: KubeObject): boolean {
 	return phaseOf(pod) === 'Failed';

@@ -33,12 +33,14 @@ export interface SectionSource {
 export class Sections {
 	readonly #app: App;
 	readonly #events: LastResult<ShownEvents & { readonly notes: readonly string[] }>;
+	readonly #workloads: LastResult<Row | undefined>;
 	readonly #hasClusterApi: LastResult<boolean>;
 
 	constructor(app: App, onChange: () => void) {
 		const onDone = (error: unknown) => (error === undefined ? onChange() : app.log.failure(error));
 		this.#app = app;
 		this.#events = new LastResult(onDone);
+		this.#workloads = new LastResult(onDone);
 		this.#hasClusterApi = new LastResult(onDone);
 	}
 
@@ -58,12 +60,14 @@ export class Sections {
 			icon: 'symbol-namespace',
 			load: async () => (await import('../../app/browse/namespace-rows.ts')).listNamespaceRows(opened, ownNamespace),
 		};
+		const { pods, nodes, jobs, deployments } = seen.facts;
+		const ofWorkloads = [pods, nodes, jobs, deployments, seen.gaps.pods, seen.problems];
 		const isManager = opened && this.#hasClusterApi.get([opened, source.row], () => hasClusterApi(opened));
 		return [
 			...showOfNodes(etcd, members),
 			...showOfNodes(makeControlPlaneSection(seen)),
 			...showOfNodes(makeNodeSection(seen)),
-			...show(makeWorkloadSection(seen)),
+			...show(this.#workloads.get(ofWorkloads, () => makeWorkloadSection(seen))),
 			...show(namespaces, { menu: 'kubeSection.loaded' }),
 			...show(this.#makeEvents(source), { menu: 'kubeSection.events' }),
 			...(isBackupKey(place.cluster) ? [] : show(makeEtcdSetSection(seen))),

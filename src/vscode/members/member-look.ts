@@ -109,7 +109,7 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 		label: 'etcd',
 		description: joinWords(
 			isCounted && `${rows.filter(({ isUp }) => isUp).length}/${rows.length}`,
-			...failing.map(({ label, words }) => `${label} ${words[0]?.replace(/: .*/s, '')}`),
+			...failing.map(describeBriefly),
 			storage?.text,
 			failing.length === 0 && findings[0]?.title,
 		),
@@ -121,4 +121,10 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 		details: plane?.storageNote === undefined ? [] : [plane.storageNote, ...plane.storageUrls],
 		findings,
 	};
+}
+
+/** Without the seconds of a silence, for which the row and all members would be redrawn each second. */
+function describeBriefly({ label, member, words: [first = ''] }: MemberRow): string {
+	const isSilent = member.silentSince !== undefined || (member.asked && !member.reachable);
+	return `${label} ${isSilent ? t('no response') : first}`;
 }

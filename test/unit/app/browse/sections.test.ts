@@ -96,7 +96,7 @@ describe('The section of nodes', () => {
 describe('The section of workloads', () => {
 	const healthy = [replicaOf('cart', 'a'), replicaOf('cart', 'b')];
 
-	it('groups failing pods by owner, with the reason as the label', () => {
+	it('groups failing pods by owner, with the reason as the label', async () => {
 		const pods = [
 			...healthy,
 			...controlPlaneOf('cp-1'),
@@ -104,7 +104,7 @@ describe('The section of workloads', () => {
 			replicaOf('checkout', 'b', crashes()),
 			replicaOf('search', 'a', waits('ImagePullBackOff')),
 		];
-		const section = makeWorkloadSection(see({ pods }));
+		const section = await makeWorkloadSection(see({ pods }));
 		assert.equal(line(section), 'error Workloads | 2 failing');
 		const [checkout, search] = listChildren(section);
 		assert.deepEqual([checkout, search].map(line), [
@@ -119,7 +119,7 @@ describe('The section of workloads', () => {
 		assert.deepEqual(linesBelow(listChildren(section).at(-1)), ['healthy cart | shop · 2/2 · Deployment']);
 	});
 
-	it('names the reason that the status of kubectl hides', () => {
+	it('names the reason that the status of kubectl hides', async () => {
 		const unschedulable = { node: '', phase: 'Pending', status: { containerStatuses: [] } };
 		const pods = [
 			replicaOf('a', 'a', crashes({ reason: 'OOMKilled', exitCode: 137 })),
@@ -127,7 +127,7 @@ describe('The section of workloads', () => {
 			replicaOf('c', 'a', { ...unschedulable, states: { ...unready, PodScheduled: ['False', 'Unschedulable'] } }),
 			replicaOf('d', 'a', { states: unready }),
 		];
-		const section = makeWorkloadSection(see({ pods, nodes: [nodeOf('lost', { states: { Ready: 'Unknown' } })] }));
+		const section = await makeWorkloadSection(see({ pods, nodes: [nodeOf('lost', { states: { Ready: 'Unknown' } })] }));
 		assert.deepEqual(
 			listChildren(section)
 				.toSorted((a, b) => a.id.localeCompare(b.id))
@@ -136,33 +136,33 @@ describe('The section of workloads', () => {
 		);
 	});
 
-	it('has a Deployment that cannot create any pod', () => {
+	it('has a Deployment that cannot create any pod', async () => {
 		const status = { conditions: conditionsAs({ ReplicaFailure: ['True', 'FailedCreate', 'exceeded quota'] }) };
 		const web = kubeObjectOf('apps/v1', 'Deployment', { name: 'web', namespace: 'shop' }, { status });
-		const section = makeWorkloadSection(see({ pods: [], deployments: [web], statefulSets: [], daemonSets: [] }));
+		const section = await makeWorkloadSection(see({ pods: [], deployments: [web], statefulSets: [], daemonSets: [] }));
 		assert.deepEqual(linesBelow(section), ['error FailedCreate | web · shop · Deployment']);
 	});
 
-	it('does not call a pod failing before a check does, and leaves out those that have ended', () => {
+	it('does not call a pod failing before a check does, and leaves out those that have ended', async () => {
 		const pods = [
 			replicaOf('new', 'a', waits('ContainerCreating')),
 			podOf('done', { phase: 'Succeeded', states: unready }),
 		];
-		const section = makeWorkloadSection(readSeen({ facts: { pods: listingOf(...pods) }, gaps: {} }));
+		const section = await makeWorkloadSection(readSeen({ facts: { pods: listingOf(...pods) }, gaps: {} }));
 		assert.equal(line(section), 'unready Workloads | 1 not ready');
 	});
 
-	it('says that all are ready only if it has all pods', () => {
-		assert.equal(line(makeWorkloadSection(see({ pods: healthy }))), 'healthy Workloads | 1 ready');
+	it('says that all are ready only if it has all pods', async () => {
+		assert.equal(line(await makeWorkloadSection(see({ pods: healthy }))), 'healthy Workloads | 1 ready');
 		assert.equal(
-			line(makeWorkloadSection(see({ pods: healthy }, { pods: 'denied' }))),
+			line(await makeWorkloadSection(see({ pods: healthy }, { pods: 'denied' }))),
 			'unknown Workloads | not known',
 		);
 	});
 
-	it('shows few of the pods of one owner', () => {
+	it('shows few of the pods of one owner', async () => {
 		const pods = Array.from({ length: 300 }, (_, at) => replicaOf('web', at, at === 200 ? crashes() : {}));
-		const rows = listChildren(listChildren(makeWorkloadSection(see({ pods })))[0]);
+		const rows = listChildren(listChildren(await makeWorkloadSection(see({ pods })))[0]);
 		assert.deepEqual([rows.length, rows[0].label, rows.at(-1).label], [6, 'CrashLoopBackOff', '295 more']);
 	});
 });
@@ -223,7 +223,7 @@ describe('The section of events', () => {
 
 	it('is missing if it is empty, as the other sections are', async () => {
 		const seen = see({ nodes: [], pods: controlPlaneOf('cp-1'), statefulSets: [] });
-		const sections = [makeNodeSection, makeWorkloadSection, makeEtcdSetSection].map(make => make(seen));
+		const sections = [makeNodeSection(seen), await makeWorkloadSection(seen), makeEtcdSetSection(seen)];
 		assert.deepEqual([...sections, await sectionOf({ kubeEvents: kubeEvents.slice(2) })].filter(Boolean), []);
 	});
 });
