@@ -142,6 +142,7 @@ function refuseOnlyLocal(state: ClusterState): void {
 				'Quorum cannot check {0} before this operation: each is reachable only on its own host. Forward the client port of each host to this machine, for example with `ssh -L`, and use all these URLs as endpoints.',
 				local.map(nameOrId).join(', '),
 			),
+			{ next: 'edit-connection' },
 		);
 	}
 }

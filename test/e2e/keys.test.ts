@@ -109,11 +109,12 @@ describe('A connection and the keys of its cluster @release', function () {
 
 		await window.runCommand('Quorum: Add Connection…');
 		await asks('Client URLs');
-		await type(addressOf(cluster), /server certificate is not trusted.*TLS with certificate files/s);
+		await type(addressOf(cluster), /Add an etcd connection[^:]*TLS with a folder/s);
+		assert.match((await input().getAttribute('placeholder')) ?? '', /server certificate is not trusted/);
 		assert.doesNotMatch(await window.page.locator('.quick-input-list').innerText(), /No TLS/);
 		await window.screenshot('wizard-tls');
-		await press('Enter');
-		await asks('CA certificate file');
+		await pick('TLS with certificate files');
+		await asks(/\(1\/3\).*CA certificate file/s);
 		await type(`${pki.ca.cert}x`, 'Cannot read file');
 		await goBack('TLS with certificate files');
 		await goBack('Client URLs');
@@ -129,7 +130,7 @@ describe('A connection and the keys of its cluster @release', function () {
 		await type(key, 'contains a private key, not a certificate');
 		await type(expired.cert, 'expired on 2020-02-03. Press Enter again');
 		await window.screenshot('wizard-expired');
-		await type(pki.client.cert, 'Private key file');
+		await type(pki.client.cert, /\(3\/3\).*Private key file/s);
 		await type(pki.server.key, 'does not match');
 		await type(key, 'Passphrase of');
 		await type('wrong', 'The passphrase is wrong');
@@ -137,6 +138,24 @@ describe('A connection and the keys of its cluster @release', function () {
 		await webviewOf(window).locator('.diagram').waitFor({ timeout: 60_000 });
 		const { endpoints, caFile, keyFile } = saved()[0] ?? {};
 		assert.deepEqual([endpoints, caFile, keyFile], [cluster.endpoints, pki.ca.cert, key]);
+	});
+
+	it('gets its files from a folder, and asks only between equal certificates', async () => {
+		const { pki } = cluster;
+		assert.ok(pki);
+		const other = await pki.issue('other', { usages: ['clientAuth'] });
+		await inMenu(/^127\.0\.0\.1/, 'Edit Connection');
+		await pick(/^TLS/);
+		await pick('TLS with a folder');
+		await asks('Select the folder');
+		await input().fill(`${pki.dir}/`);
+		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
+		await asks('CN=other');
+		await window.screenshot('wizard-folder');
+		await pick('CN=other');
+		await asks('Done');
+		const { caFile, certFile, keyFile } = saved()[0] ?? {};
+		assert.deepEqual([caFile, certFile, keyFile], [pki.ca.cert, other.cert, other.key]);
 	});
 
 	it('shows keys without the values of Secrets, and watches one', async () => {

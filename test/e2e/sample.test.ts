@@ -92,7 +92,7 @@ describe('A window of a new user @release', () => {
 		await frame.getByRole('checkbox', { name: /Restart/ }).uncheck();
 		await restarts.first().waitFor({ state: 'hidden' });
 		await frame.getByRole('link', { name: 'Show Report' }).click();
-		await page.getByRole('tab', { name: /prod\.recording\.json \(etcd\)/ }).waitFor();
+		await page.getByRole('tab', { name: /prod\.recording\.json/ }).waitFor();
 		// It takes the focus when it is loaded, which closes the command palette.
 		await webviewOf(window).locator('.diagram').waitFor();
 		await window.runCommand('View: Close All Editors');

@@ -1,10 +1,12 @@
-import { window, type Disposable } from 'vscode';
+import { commands, window, type Disposable } from 'vscode';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { planSection, type PlanView, type StepView } from '../../operations/plan-section.ts';
 import type { App } from '../app.ts';
+import type { Cluster } from '../clusters/cluster.ts';
 import { isPageVisible, setPagePart, showClusterPage } from '../page/cluster-page.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
+import { findNextAction } from '../ui/next-step.ts';
 import { accessButtons } from './access-buttons.ts';
 import { PlanButtons, type Button } from './plan-buttons.ts';
 
@@ -28,6 +30,7 @@ export class PlanPart {
 	/** Aborted when the section is removed from the page. */
 	readonly closed = this.#abort.signal;
 	readonly #app: App;
+	#cluster: Cluster | undefined;
 	readonly #steps = new Map<string, StepView>();
 	#view: Omit<PlanView, 'steps' | 'buttons'>;
 	#closing: Disposable | undefined;
@@ -50,6 +53,7 @@ export class PlanPart {
 		const part = new PlanPart(app, key, title);
 		parts.set(key, part);
 		await part.reveal();
+		part.#cluster = await app.clusters.find(key);
 		return part;
 	}
 
@@ -120,7 +124,15 @@ export class PlanPart {
 		}
 		if (error instanceof ExpectedError) {
 			this.#app.log.warn(`${this.#view.title}: ${error.message}`);
-			this.end({ stage: 'stopped', sentences: [error.message] }, buttons);
+			const action = next.length > 0 ? undefined : findNextAction(error, this.#cluster);
+			const step = action
+				? [
+						this.button(action.title, () => commands.executeCommand(action.command, ...action.args), {
+							isRepeatable: true,
+						}),
+					]
+				: [];
+			this.end({ stage: 'stopped', sentences: [error.message] }, [...buttons, ...step]);
 			return;
 		}
 		this.#app.log.bug(error);

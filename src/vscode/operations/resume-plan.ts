@@ -35,6 +35,7 @@ export async function resumePlan(app: App): Promise<PlanEnd | undefined> {
 		if (!entry) {
 			throw new ExpectedError(
 				t('Connection "{0}" no longer exists.', execContext ?? clusterLabel(chosen.plan.cluster)),
+				{ next: 'add-connection' },
 			);
 		}
 		return (await import('./context-access.ts')).resumeThrough(app, entry, chosen.plan);

@@ -3,7 +3,7 @@ import { t } from '../../base/localize.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import type { PlanEnd } from '../../operations/run/execute-plan.ts';
 import type { App } from '../app.ts';
-import { disarm, moveLeader, planCompaction, resolveNospace } from './cluster-operations.ts';
+import { addMember, disarm, moveLeader, planCompaction, resolveNospace } from './cluster-operations.ts';
 import { promote, replace } from './member-operations.ts';
 import { perform } from './operate-cluster.ts';
 import { pickMember } from './pick-member.ts';
@@ -27,6 +27,10 @@ export function disarmAlarm(app: App, cluster?: unknown): End {
 
 export function transferLeadership(app: App, cluster?: unknown): End {
 	return perform(app, cluster, { label: t('Transfer leadership'), plan: state => moveLeader(state) });
+}
+
+export function addEtcdMember(app: App, cluster?: unknown): End {
+	return perform(app, cluster, { label: t('Add a member'), plan: addMember });
 }
 
 export function removeMember(app: App, cluster?: unknown): End {

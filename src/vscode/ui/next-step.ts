@@ -8,7 +8,7 @@ import { ErrorWithAction } from './error-with-action.ts';
 /** The command that failed. */
 export type FailedCommand = Pick<FindingAction, 'command' | 'args'>;
 
-/** The button for an error. Without `cluster`, its command asks for one. */
+/** The button for an error. Without `cluster`, its command asks for one. Without `failed`, the error is that of a plan. */
 export function findNextAction(error: unknown, cluster?: Cluster, failed?: FailedCommand): FindingAction | undefined {
 	if (error instanceof ErrorWithAction) {
 		return error.action;
@@ -16,13 +16,19 @@ export function findNextAction(error: unknown, cluster?: Cluster, failed?: Faile
 	if (!(error instanceof ExpectedError)) {
 		return undefined;
 	}
-	// A command without arguments has asked the user, who can answer differently.
-	const usual = error instanceof ProbeError ? 'diagnose' : failed?.args.length === 0 ? 'start-again' : undefined;
-	const step = error.next ?? usual;
+	const step = error.next ?? guessNextStep(error, failed);
 	if (step === 'start-again') {
 		return failed && { title: t('Try Again'), ...failed };
 	}
 	return step && listActions(cluster)[step];
+}
+
+function guessNextStep(error: ExpectedError, failed: FailedCommand | undefined): NextStep | undefined {
+	if (!failed || error instanceof ProbeError) {
+		return 'diagnose';
+	}
+	// A command without arguments has asked the user, who can answer differently.
+	return failed.args.length === 0 ? 'start-again' : undefined;
 }
 
 function listActions(cluster: Cluster | undefined): Record<Exclude<NextStep, 'start-again'>, FindingAction> {

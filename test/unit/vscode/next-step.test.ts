@@ -28,8 +28,10 @@ describe('An error that the user can act on', () => {
 		assert.equal(findNextAction(error, clusterOfKind('context'))?.command, 'quorum.chooseEtcdCertificates');
 	});
 
-	it('offers a diagnosis if a member does not respond', () => {
-		assert.equal(findNextAction(new ProbeError('tcp', 'refused'))?.command, 'quorum.diagnoseEtcd');
+	it('offers a diagnosis if a member does not respond, or a plan is refused', () => {
+		const failed = { command: 'quorum.browseKeys', args: [] };
+		assert.equal(findNextAction(new ProbeError('tcp', 'refused'), undefined, failed)?.command, 'quorum.diagnoseEtcd');
+		assert.equal(findNextAction(new ExpectedError('No quorum.'))?.command, 'quorum.diagnoseEtcd');
 	});
 
 	it('offers to start again only if the user can answer differently, and never after a bug', () => {

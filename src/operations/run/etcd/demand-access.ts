@@ -1,4 +1,5 @@
 import { ExpectedError } from '../../../base/errors.ts';
+import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { isIdentified, type Access } from '../../../net/access.ts';
 import { calls } from '../../../etcd/client/calls.ts';
@@ -85,16 +86,34 @@ function assertCredentials(
 	const lacksUser = needs?.requires === 'identity' && !isIdentified(access);
 	if (lacksUser || refusal?.stage === 'authentication') {
 		throw new ExpectedError(
-			t(
-				'This plan requires an etcd user with the role root. No changes were made. Specify --user, and without TLS also --endpoints {0}. {1}',
-				urls.join(','),
-				missing ?? '',
-			).trim(),
+			forFrontEnd({
+				commandLine: t(
+					'This plan requires an etcd user with the role root. No changes were made. Specify --user, and without TLS also --endpoints {0}. {1}',
+					urls.join(','),
+					missing ?? '',
+				),
+				editor: t(
+					'This plan requires an etcd user with the role root, and without TLS the endpoints {0}. No changes were made. {1}',
+					urls.join(', '),
+					missing ?? '',
+				),
+			}).trim(),
+			{ next: 'edit-connection' },
 		);
 	}
 	if (missing !== undefined) {
 		throw new ExpectedError(
-			t('This plan requires access to etcd. No changes were made. Specify --cacert, --cert and --key. {0}', missing),
+			forFrontEnd({
+				commandLine: t(
+					'This plan requires access to etcd. No changes were made. Specify --cacert, --cert and --key. {0}',
+					missing,
+				),
+				editor: t(
+					'This plan requires access to etcd: a CA, a client certificate and its key. No changes were made. {0}',
+					missing,
+				),
+			}),
+			{ next: 'edit-connection' },
 		);
 	}
 }
