@@ -9,13 +9,21 @@ const MiB = 1024 * 1024;
  */
 export const demo = {
 	version: '3.6',
-	names: ['cp-1', 'cp-2', 'cp-3'],
-	learner: 'cp-4',
+	names: ['cp-1', 'cp-2'],
+	/** Its promotion gives three voters, so that the repaired cluster has no warning. */
+	learner: 'cp-3',
 	/** This member was never defragmented. */
-	fragmented: 'cp-3',
+	fragmented: 'cp-2',
 	quotaBytes: 320 * MiB,
 	fileBytes: 272 * MiB,
 	liveBytes: 112 * MiB,
+	/** Sorted. */
+	warnings: [
+		'etcd/database-fragmented',
+		'etcd/even-member-count',
+		'etcd/learner-not-promoted',
+		'etcd/quota-near-limit',
+	],
 } as const;
 
 const valueBytes = 64 * 1024;
@@ -48,10 +56,10 @@ async function waitUntilCompacted(cluster: Cluster): Promise<void> {
 	}
 }
 
-/** Three members, one of them fragmented and near its quota, and a learner that was not promoted. */
+/** Two voters, one of them fragmented and near its quota, and a learner that was not promoted. */
 export async function startDemoCluster(): Promise<Cluster> {
 	const { version, names, quotaBytes, fileBytes, liveBytes } = demo;
-	const cluster = await startCluster({ version, names, quotaBytes, metricsUrls: true });
+	const cluster = await startCluster({ version, size: names.length, names, quotaBytes, metricsUrls: true });
 	try {
 		const learner = await cluster.addLearner({ name: demo.learner });
 		const fill = { valueBytes, keys: liveBytes / valueBytes, prefix: 'registry' };

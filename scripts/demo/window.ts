@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '../../test/support/etcd-cluster.ts';
+import { withoutTimedChecks } from '../../test/support/timed-checks.ts';
 import { quietSettings, startVsCodeServer } from '../../test/support/vscode-server.ts';
 import { run, runVisibly } from '../setup/exec.mjs';
 import { installVsix, packFolder } from '../vsix.ts';
@@ -15,7 +16,8 @@ export interface DemoWindow {
 	readonly opener: string;
 }
 
-const settings = { 'quorum.metricsWindow': '2s' };
+/** The members share one machine with the window, so their latency says nothing about a cluster. */
+const settings = { 'quorum.metricsWindow': '2s', ...withoutTimedChecks };
 
 /** Plans only run on a connection of the user. The demo saves one in folders of its own, and hides the real kubeconfig. */
 export async function prepareWindow(dir: string, workspace: string, cluster: Cluster): Promise<DemoWindow> {

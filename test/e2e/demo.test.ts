@@ -67,6 +67,17 @@ describe('The demo of `npm start` @release', function () {
 		return Number(Object(await status.json()).dbSize);
 	}
 
+	async function screenshotInBothThemes(name: string): Promise<void> {
+		await window.screenshot(name);
+		for (const suffix of ['-other-theme', undefined]) {
+			const body = webviewOf(window).locator('body');
+			const before = await body.getAttribute('data-vscode-theme-kind');
+			await window.runCommand('Preferences: Toggle between Light/Dark Themes');
+			await webviewOf(window).locator(`body:not([data-vscode-theme-kind="${before}"])`).waitFor();
+			if (suffix) await window.screenshot(`${name}${suffix}`);
+		}
+	}
+
 	async function runInTerminal(command: string, expected: string | RegExp): Promise<void> {
 		await window.page.locator('.terminal .xterm-screen').click();
 		await window.page.keyboard.type(`${command}\n`);
@@ -76,35 +87,35 @@ describe('The demo of `npm start` @release', function () {
 	it('opens on the page of the diagnosed cluster, beside Clusters', async () => {
 		await mainButton().filter({ hasText: 'Free Space…' }).waitFor({ timeout: 90_000 });
 		await window.page.locator('.pane-header', { hasText: 'Clusters' }).waitFor();
-		await rowOf(window, /^cp-3/).waitFor();
-		await window.screenshot('demo-diagnosed');
+		await rowOf(window, /^cp-2/).waitFor();
+		await screenshotInBothThemes('demo-diagnosed');
 	});
 
 	it('leads from the cause to its line', async () => {
 		const { page } = window;
 		await webviewOf(window)
-			.getByRole('link', { name: /etcd-cp-3\.yaml:\d+/ })
+			.getByRole('link', { name: /etcd-cp-2\.yaml:\d+/ })
 			.first()
 			.click();
 		await page.locator('.monaco-editor .squiggly-warning').first().waitFor();
 		await page.locator('.view-line').getByText('--quota-backend-bytes').hover();
-		await page.locator('.monaco-hover', { hasText: /cp-3 .* of its space quota/ }).waitFor();
+		await page.locator('.monaco-hover', { hasText: /cp-2 .* of its space quota/ }).waitFor();
 		await window.screenshot('demo-marker');
-		await page.getByRole('tab', { name: /etcd-cp-3\.yaml/ }).click({ button: 'middle' });
+		await page.getByRole('tab', { name: /etcd-cp-2\.yaml/ }).click({ button: 'middle' });
 	});
 
 	it('is repaired by its main button', async () => {
 		const page = webviewOf(window);
-		assert.ok((await fetchDatabaseSize('cp-3')) > 256 * MiB);
+		assert.ok((await fetchDatabaseSize('cp-2')) > 256 * MiB);
 		await mainButton().click();
 		const run = await buttonOfPlan(window, 'Run Plan');
-		await window.screenshot('demo-plan');
+		await screenshotInBothThemes('demo-plan');
 		await run.click();
 		await planOf(window, /Freed [\d.]+ MiB/).waitFor({ timeout: 90_000 });
 		await page.locator('h1').filter({ hasNotText: 'quota' }).waitFor();
 		await rowOf(window, 'Database size is close to its quota').waitFor({ state: 'detached' });
-		await window.screenshot('demo-repaired');
-		assert.ok((await fetchDatabaseSize('cp-3')) < 128 * MiB);
+		await screenshotInBothThemes('demo-repaired');
+		assert.ok((await fetchDatabaseSize('cp-2')) < 128 * MiB);
 	});
 
 	it('stores nothing in the home of the user', () => {
@@ -122,6 +133,38 @@ describe('The demo of `npm start` @release', function () {
 		await window.runCommand('Terminal: Kill All Terminals');
 	});
 
+	it('ends all green after the next main button', async () => {
+		const page = webviewOf(window);
+		await mainButton().filter({ hasText: 'Promote to Voter…' }).click();
+		const run = await buttonOfPlan(window, 'Run Plan');
+		await screenshotInBothThemes('demo-promote');
+		await run.click();
+		await planOf(window, 'completed').waitFor({ timeout: 90_000 });
+		await page.locator('header.healthy').waitFor({ timeout: 60_000 });
+		await window.page.locator('.statusbar-item .codicon-pass').waitFor();
+		await screenshotInBothThemes('demo-green');
+	});
+
+	it('finds a task in the palette by its word, and has a keybinding that no other command has', async () => {
+		const { page } = window;
+		const rows = page.locator('.quick-input-list .monaco-list-row');
+		await page.keyboard.press('F1');
+		await page.keyboard.type('Quorum: Re');
+		await rows.filter({ hasText: 'Restore Snapshot…' }).waitFor();
+		assert.equal(await rows.filter({ hasText: 'Resume' }).count(), 0);
+		await page.locator('.quick-input-widget input[type=text]').first().fill('>member');
+		await window.screenshot('demo-palette');
+		await rows.filter({ hasText: 'Quorum: Remove Member…' }).click();
+		await page.getByPlaceholder('Select a member of demo').waitFor();
+		await window.screenshot('demo-member');
+		await page.keyboard.press('Escape');
+		await window.runCommand('Preferences: Open Keyboard Shortcuts');
+		await page.locator('.keybindings-header input').fill('"ctrl+k q"');
+		const bindings = page.locator('.keybindings-table-container .monaco-list-row');
+		await bindings.nth(1).waitFor({ state: 'detached' });
+		assert.match(await bindings.innerText(), /Quorum: Diagnose etcd/);
+	});
+
 	it('has a details page with the three journeys, and nothing that VS Code has removed', async () => {
 		await window.runCommand('View: Close All Editors');
 		await window.page.locator('iframe.webview').waitFor({ state: 'hidden' });
@@ -131,7 +174,7 @@ describe('The demo of `npm start` @release', function () {
 		for (const name of ['Browse the state of a cluster', 'Diagnose etcd', 'Go to the line']) {
 			await page.getByRole('heading', { name }).waitFor();
 		}
-		assert.equal(await page.locator('pre').count(), 3);
+		await page.getByText('Get started with Quorum').waitFor();
 		const removed = 'a:not([href]), img:not([src])';
 		assert.equal(await page.locator(removed).count(), 0);
 		await window.screenshot('details');

@@ -69,8 +69,8 @@ describe('A window with a faulty cluster', () => {
 		await window.runCommand('Quorum: Diagnose etcd');
 		await webviewOf(window).locator('header', { hasText: 'diagnosed at' }).waitFor();
 		await window.screenshot('diagnosed');
-		assert.match(await rowOf(window, /^cp-3/).innerText(), /follower|leader/);
-		assert.match(await rowOf(window, /^cp-4/).innerText(), /learner/);
+		assert.match(await rowOf(window, /^cp-2/).innerText(), /follower|leader/);
+		assert.match(await rowOf(window, /^cp-3/).innerText(), /learner/);
 		for (const finding of ['Learner has not been promoted', 'Database size is close to its quota']) {
 			await rowOf(window, finding).waitFor();
 		}
@@ -80,9 +80,9 @@ describe('A window with a faulty cluster', () => {
 		await window.runCommand('Notifications: Clear All Notifications');
 		await window.runCommand('Problems: Focus on Problems View');
 		const problems = window.page.locator('.markers-panel');
-		await problems.getByText('etcd-cp-3.yaml').first().waitFor();
+		await problems.getByText('etcd-cp-2.yaml').first().waitFor();
 		const finding = problems.locator('.monaco-list-row', { hasText: 'etcd/quota-near-limit' }).first();
-		assert.match(await finding.innerText(), /cp-3/);
+		assert.match(await finding.innerText(), /cp-2/);
 		await finding.dblclick();
 		const line = window.page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first();
 		await line.waitFor();
@@ -113,11 +113,11 @@ describe('A window with a faulty cluster', () => {
 	it('shows the report with a diagram and links to the manifests', async () => {
 		await window.runCommand('Quorum: Show Report');
 		const page = webviewOf(window);
-		await page.locator('.diagram').getByText('cp-4', { exact: true }).waitFor({ timeout: 20_000 });
+		await page.locator('.diagram').getByText('cp-3', { exact: true }).waitFor({ timeout: 20_000 });
 		await window.runCommand('View: Toggle Panel Visibility');
 		await assertAccessible(window);
 		await window.screenshot('page');
-		await page.locator('a.place', { hasText: 'etcd-cp-3.yaml' }).first().click();
+		await page.locator('a.place', { hasText: 'etcd-cp-2.yaml' }).first().click();
 		await window.page.locator('.view-line', { hasText: '--quota-backend-bytes' }).first().waitFor();
 	});
 
@@ -131,16 +131,16 @@ describe('A window with a faulty cluster', () => {
 		await card.evaluate(element => element.setAttribute('open', ''));
 		await card.getByRole('link', { name: /Change \d Files/ }).click();
 		const preview = window.page.locator('.bulk-edit-panel');
-		const row = preview.locator('.monaco-list-row', { hasText: 'etcd-cp-2.yaml' });
+		const row = preview.locator('.monaco-list-row', { hasText: 'etcd-cp-1.yaml' });
 		await row.waitFor();
 		await window.screenshot('change-files');
 		assert.deepEqual(changed(), []);
 		await row.locator('.edit-checkbox').click();
 		await preview.getByRole('button', { name: 'Apply' }).click();
-		await notification(window, /Changed: manifests.etcd-cp-2\.yaml\. /);
+		await notification(window, /Changed: manifests.etcd-cp-1\.yaml\. /);
 		for (const deadline = Date.now() + 30_000; changed().length === 0 && Date.now() < deadline;) {
 			await window.page.waitForTimeout(100);
 		}
-		assert.deepEqual(changed(), ['etcd-cp-2.yaml']);
+		assert.deepEqual(changed(), ['etcd-cp-1.yaml']);
 	});
 });
