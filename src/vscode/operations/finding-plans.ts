@@ -5,11 +5,11 @@ import { isBackupKey } from '../backups/backups.ts';
 import type { Operation } from './cluster-operations.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
-import { repairs as storedRepairs } from '../../model/action.ts';
+import { findQuotaToSet, repairs as storedRepairs } from '../../model/action.ts';
 import type { CardAction } from '../../report/page/advice-part.ts';
 
 /** `raise-quota` follows from the flags of a step. It is not stored, because earlier releases could not read it. */
-const allRepairs = [...storedRepairs] as const;
+const allRepairs = [...storedRepairs, 'raise-quota'] as const;
 type Repair = (typeof allRepairs)[number];
 
 export interface OfferedRepair {
@@ -57,6 +57,11 @@ export function repairOf(
 /** The plan in the action of a cause, with the arguments of the command that opens it. None if other steps must come first. */
 export function repairOfCause(source: Source, { steps }: Pick<ExplainedCause, 'steps'>): OfferedRepair | undefined {
 	const step = steps.find(({ repair, kind }) => repair !== undefined || kind !== 'manual');
+	const quotaBytes = step?.kind === 'restart' ? findQuotaToSet(step) : undefined;
+	if (quotaBytes !== undefined) {
+		const repair = repairOf('raise-quota', source, undefined);
+		return repair && { repair, args: [source.key, repair, undefined, quotaBytes], does: step };
+	}
 	const memberId = step?.repair === 'replace' || step?.repair === 'renew' ? step.members?.[0]?.id : undefined;
 	const repair = step?.repair && repairOf(step.repair, source, memberId);
 	return repair && { repair, args: [source.key, repair, memberId], does: step };
@@ -85,6 +90,7 @@ export function repairLabel(repair: Repair): string {
 		disarm: t('Disarm Alarm…'),
 		'free-space': t('Free Space…'),
 		promote: t('Promote to Voter…'),
+		'raise-quota': t('Raise Quota…'),
 		replace: t('Replace Member…'),
 		'save-snapshot': t('Save Snapshot…'),
 	}[repair];
@@ -95,7 +101,7 @@ function memberIdOf(subject: Subject | undefined): string | undefined {
 }
 
 /** Creates the plan for a repair. `memberId` is the member of the finding. */
-export function repairOperation(repair: Repair, memberId: string | undefined): Operation {
+export function repairOperation(repair: Repair, memberId: string | undefined, quotaBytes?: number): Operation {
 	return {
 		label: repairLabel(repair).replace('…', ''),
 		plan: async (state, findFiles) => {
@@ -117,6 +123,11 @@ export function repairOperation(repair: Repair, memberId: string | undefined): O
 					return cluster.resolveNospace(state, findFiles);
 				case 'promote':
 					return member?.promote(state, memberId ?? '');
+				case 'raise-quota': {
+					const { raiseQuotaPlan } = await import('../../operations/maintenance/raise-quota.ts');
+					const { quotaPlaces } = await import('../../operations/run/maintenance.ts');
+					return raiseQuotaPlan(state, quotaBytes ?? 0, quotaPlaces(await findFiles()));
+				}
 				case 'replace':
 					return member?.replace(state, memberId ?? '');
 				case 'save-snapshot':

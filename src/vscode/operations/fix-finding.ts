@@ -6,20 +6,26 @@ import { FindingNode } from '../tree/finding-node.ts';
 import { perform } from './operate-cluster.ts';
 import { FindingGroupNode } from '../tree/finding-group-node.ts';
 
-/** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, and a member. */
+/** Opens the plan that fixes a finding, given as a tree item or as a cluster, a check or cause, a member and a quota. */
 export async function fixFinding(
 	app: App,
 	from?: unknown,
 	id?: unknown,
 	member?: unknown,
+	quota?: unknown,
 ): Promise<PlanEnd | undefined> {
-	const [key, check = '', memberId] =
+	const [key, check = '', memberId, quotaBytes] =
 		from instanceof FindingNode || from instanceof FindingGroupNode
 			? (from.repair?.args ?? [])
-			: [clusterKeyOf(from), String(id), typeof member === 'string' ? member : undefined];
+			: [
+					clusterKeyOf(from),
+					String(id),
+					typeof member === 'string' ? member : undefined,
+					Number.isSafeInteger(quota) ? Number(quota) : undefined,
+				];
 	const repair = key === undefined ? undefined : repairOf(check, { kind: 'connection', key }, memberId);
 	if (key === undefined || repair === undefined) {
 		return undefined;
 	}
-	return perform(app, key, repairOperation(repair, memberId));
+	return perform(app, key, repairOperation(repair, memberId, quotaBytes));
 }

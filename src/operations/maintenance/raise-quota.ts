@@ -1,0 +1,28 @@
+import { formatBytes } from '../../base/bytes.ts';
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import { assertQuorum, isLive, leaderOf, type ClusterState } from '../cluster-state.ts';
+import type { Plan } from '../plan.ts';
+import { quotaStep, type NospaceOptions } from './alarms.ts';
+import { needsEveryVoter, planFor } from './parts.ts';
+
+/** Guides through a restart of each member whose quota is smaller, the leader last. It changes no data. */
+export function raiseQuotaPlan(state: ClusterState, quotaBytes: number, placeOf: NospaceOptions['placeOf']): Plan {
+	assertQuorum(state);
+	const leaderId = leaderOf(state)?.id;
+	const members = state.members
+		.filter(isLive)
+		.filter(member => (member.quotaBytes ?? 0) < quotaBytes)
+		.sort((a, b) => Number(a.id === leaderId) - Number(b.id === leaderId));
+	if (members.length === 0) {
+		throw new ExpectedError(t('No member that responds has a space quota below {0}.', formatBytes(quotaBytes)));
+	}
+	return planFor(state, 'raise-quota', {
+		title: t('Raise the space quota to {0}', formatBytes(quotaBytes)),
+		notes: needsEveryVoter(state)
+			? [t('The cluster tolerates no failure, so it is not available while a member restarts with the new quota.')]
+			: [],
+		steps: members.map(member => quotaStep(state, member, quotaBytes, { placeOf })),
+		losses: [],
+	});
+}
