@@ -1,4 +1,3 @@
-import { t } from '../../base/localize.ts';
 import type { ExplainedCause } from '../../engine/explain.ts';
 import { objectOfProblem } from '../../kubernetes/analysis/object-of-finding.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
@@ -21,17 +20,18 @@ export function findingFor({ anchor, location, findings }: ExplainedCause): Find
 	return location ? { ...finding, anchor, location } : { ...finding, anchor };
 }
 
-/** A link to the line of a finding or cause: in a file, in an object of the cluster, or in the status document. */
+/** A link to the line of a finding or cause: in a file, or in an object of the cluster. */
 export function placeLinkOf(run: SessionRun, about: Finding | ExplainedCause): PageAction | undefined {
 	const [finding, key] = 'cause' in about ? [findingFor(about), causeKey(about)] : [about, findingKey(about)];
-	return finding && { label: placeLabel(run, finding), href: commandLink('quorum.showFinding', run.source.key, key) };
+	const label = finding && placeLabel(run, finding);
+	return label === undefined ? undefined : { label, href: commandLink('quorum.showFinding', run.source.key, key) };
 }
 
-function placeLabel({ collected }: SessionRun, finding: Finding): string {
+function placeLabel({ collected }: SessionRun, finding: Finding): string | undefined {
 	const { location } = finding;
 	if (location) {
 		return shortLocation(location);
 	}
 	const object = objectOfProblem(finding, collected.facts);
-	return object ? `${object.kind}/${object.metadata.name}` : t('Show Status');
+	return object && `${object.kind}/${object.metadata.name}`;
 }

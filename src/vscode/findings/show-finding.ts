@@ -4,7 +4,9 @@ import { t } from '../../base/localize.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { explain } from '../../engine/explain.ts';
 import { findingKey } from '../../model/finding.ts';
+import { listCards } from '../../report/page/cards.ts';
 import type { App } from '../app.ts';
+import { revealOnPage } from '../page/cluster-page.ts';
 import { finderOf } from './finding-location.ts';
 import { causeKey, findingFor } from './finding-place.ts';
 import { groupFindings, type Found } from '../tree/finding-groups.ts';
@@ -12,7 +14,8 @@ import { FindingNode } from '../tree/finding-node.ts';
 
 /**
  * Shows the line of a finding, given as a tree item, or as the keys of its cluster and itself. Default: the most urgent
- * one. A link can also give a file and a zero-based position.
+ * one. A link can also give a file and a zero-based position. Without a file, it shows the card of the finding, whose link
+ * leads to its object.
  */
 export async function showFinding(app: App, from?: unknown, ...more: readonly unknown[]): Promise<Uri | undefined> {
 	if (typeof from === 'string' && typeof more[0] !== 'string') {
@@ -24,6 +27,10 @@ export async function showFinding(app: App, from?: unknown, ...more: readonly un
 		return undefined;
 	}
 	const { run, finding } = found;
+	if (!finding.location && typeof from !== 'string') {
+		await showCard(app, found);
+		return undefined;
+	}
 	// The line of an object is known only when its current text is there.
 	const document = finderOf(run)(finding).uri;
 	if (!finding.location) {
@@ -32,6 +39,12 @@ export async function showFinding(app: App, from?: unknown, ...more: readonly un
 	await workspace.openTextDocument(document);
 	const { uri, range } = finderOf(run)(finding);
 	return show(uri, range);
+}
+
+async function showCard(app: App, { run: { source, report }, finding }: Found): Promise<void> {
+	const cards = listCards(explain(report), app.clusters.stateOf(source.key).course);
+	const card = cards.find(({ about }) => about.findings.some(each => findingKey(each) === findingKey(finding)));
+	await revealOnPage(app, source.key, card?.id ?? '');
 }
 
 function foundOf(app: App, from: unknown, key: unknown): Found | undefined {

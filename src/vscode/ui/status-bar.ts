@@ -1,5 +1,6 @@
 import { Disposable, StatusBarAlignment, ThemeColor, window } from 'vscode';
 import { t } from '../../base/localize.ts';
+import { decideAlertLevel } from '../../report/alert-level.ts';
 import type { HealthLevel } from '../../report/health.ts';
 import type { App } from '../app.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
@@ -49,5 +50,6 @@ function iconOf(state: ClusterState | undefined): string {
 	if (!state) {
 		return 'pulse';
 	}
-	return state.health.isLive ? icons[state.health.level] : 'history';
+	const { health, shown } = state;
+	return health.isLive && shown ? icons[decideAlertLevel(shown.report, health.level)] : 'history';
 }
