@@ -63,7 +63,11 @@ export interface ShownStep extends Pick<WatchedStep, 'step' | 'doneAt' | 'note'>
 export function listSteps(steps: readonly ActionStep[], trouble?: Pick<Trouble, 'steps'>): ShownStep[] {
 	const done = trouble?.steps.filter(({ doneAt }) => doneAt !== undefined) ?? [];
 	const earlier = done.filter(
-		each => !each.isListed && !done.some(other => other !== each && includesStep(other.step, each.step)),
+		({ step, isListed }, index) =>
+			!isListed &&
+			step.kind !== 'wait' &&
+			// While one member after the other is changed, the judgment asks the same of fewer and fewer.
+			!done.slice(0, index).some(other => includesStep(other.step, step)),
 	);
 	const newest = steps.map((step, index): ShownStep => {
 		const ticked = done.find(each => each.tickedIndex === index && isSameStep(each.step, step));
