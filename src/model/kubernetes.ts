@@ -109,8 +109,13 @@ function conditionAt(item: Json): Condition | undefined {
 }
 
 export function conditionOf(object: KubeObject, type: string): Condition | undefined {
-	const named = itemsOf(object, 'status', 'conditions').filter(item => textOf(item, 'type') === type);
-	return named.map(conditionAt).find(condition => condition !== undefined);
+	for (const item of itemsOf(object, 'status', 'conditions')) {
+		const condition = fieldOf(item, 'type') === type ? conditionAt(item) : undefined;
+		if (condition) {
+			return condition;
+		}
+	}
+	return undefined;
 }
 
 export function referenceOf({ apiVersion, kind, metadata }: KubeObject): ObjectReference {
@@ -120,5 +125,5 @@ export function referenceOf({ apiVersion, kind, metadata }: KubeObject): ObjectR
 
 /** `kind/name`, or `kind/namespace/name` in a namespace. */
 export function objectLabel({ kind, namespace, name }: ObjectReference): string {
-	return [kind, namespace, name].filter(part => part !== undefined).join('/');
+	return namespace === undefined ? `${kind}/${name}` : `${kind}/${namespace}/${name}`;
 }

@@ -44,8 +44,12 @@ function storageNoteOf(
 
 function nodesOf(facts: Partial<Facts>, areNodesOld: boolean): ControlPlaneNode[] {
 	const [nodes, pods] = [facts.nodes?.objects ?? [], facts.pods?.objects ?? []];
+	const etcdPods = new Set(etcdPodsIn(pods).map(({ name }) => name));
 	const placed = staticComponents.flatMap(component => {
-		const own = component === 'etcd' ? pods.filter(isEtcd) : controlPlanePods(pods, component);
+		const own =
+			component === 'etcd'
+				? pods.filter(pod => etcdPods.has(pod.metadata.name) && isEtcd(pod))
+				: controlPlanePods(pods, component);
 		return own.map(pod => ({ component, pod, node: nodeNameOf(pod) ?? '' }));
 	});
 	const names = new Set([

@@ -1,7 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import { keyOf, namedOf, topWorkload, type Lists, type Named } from './lookup.ts';
 import { isReady } from './nodes.ts';
-import { nodeNameOf, phaseOf } from './pods.ts';
+import { findPodsOnNode, nodeNameOf, phaseOf } from './pods.ts';
 import { isFinished, isPodReady } from './recovery.ts';
 import { failedWebhookIn, refusalsOf } from './workloads/refusals.ts';
 import {
@@ -16,6 +16,7 @@ import {
 } from './dependency-links.ts';
 
 export { podLabelsOf, servedServicesOf } from './dependency-links.ts';
+import { findUnsettledPods } from './workloads/unsettled-pods.ts';
 
 /**
  * What fails because of what, between objects that fail now. A key is that of an object (`keyOf`), or of one of its
@@ -38,8 +39,10 @@ export const dependencyGraphOf = memoize((lists: Lists): DependencyGraph => {
 		edges.set(from, known);
 	};
 	const lost = new Set(lists.nodes?.objects.filter(node => !isReady(node)).map(({ metadata }) => metadata.name));
-	const unwell = (lists.pods?.objects ?? []).filter(
-		pod => phaseOf(pod) !== 'Succeeded' && (!isPodReady(pod) || lost.has(nodeNameOf(pod) ?? '')),
+	const all = lists.pods?.objects ?? [];
+	const suspects = new Set([...findUnsettledPods(all), ...[...lost].flatMap(node => findPodsOnNode(all, node))]);
+	const unwell = all.filter(
+		pod => suspects.has(pod) && phaseOf(pod) !== 'Succeeded' && (!isPodReady(pod) || lost.has(nodeNameOf(pod) ?? '')),
 	);
 	const pods = new Map<string, { workload: string; counts: boolean }>();
 	const [failing, workloads] = [new Map<string, number>(), new Map<string, Named>()];

@@ -1,10 +1,9 @@
 import { fieldOf, itemsOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
-import { labelsOf } from './nodes.ts';
+import { inNamespace, withLabel } from './selectors.ts';
 
 export function endpointsOfService(slices: readonly KubeObject[], namespace: string | undefined, name: string): Json[] {
-	return slices
-		.filter(slice => slice.metadata.namespace === namespace && labelsOf(slice)['kubernetes.io/service-name'] === name)
-		.flatMap(slice => itemsOf(slice, 'endpoints'));
+	const own = withLabel(inNamespace(slices, namespace), 'kubernetes.io/service-name', name);
+	return own.flatMap(slice => itemsOf(slice, 'endpoints'));
 }
 
 /** A missing `ready` condition means ready. */

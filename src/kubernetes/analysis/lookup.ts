@@ -3,6 +3,7 @@ import { objectLabel, type KubeObject, type Listing, type ObjectReference } from
 import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import { controllerOf } from './owners.ts';
 import { workloadOf } from './workloads/workloads.ts';
+import { inNamespace } from './selectors.ts';
 
 export type Lists = { readonly [Name in ResourceName]?: Listing | undefined };
 export type Named = Pick<ObjectReference, 'kind' | 'name'> & { readonly namespace?: string | undefined };
@@ -21,10 +22,7 @@ const listNames: ReadonlyMap<string, ResourceName> = new Map([
 	['StorageClass', 'storageClasses'],
 ]);
 
-const byName = memoize(
-	({ objects }: Listing) =>
-		new Map(objects.map(each => [`${each.metadata.namespace ?? ''}/${each.metadata.name}`, each])),
-);
+const byName = memoize((objects: readonly KubeObject[]) => new Map(objects.map(each => [each.metadata.name, each])));
 
 /** Undefined if objects of this kind were not read. */
 export function listOfKind(lists: Lists, kind: string): Listing | undefined {
@@ -32,10 +30,10 @@ export function listOfKind(lists: Lists, kind: string): Listing | undefined {
 	return name && lists[name];
 }
 
-/** Each list is indexed once, when it is first used. */
-export function lookUp(lists: Lists, { kind, namespace = '', name }: Named): KubeObject | undefined {
+/** Each namespace of a list is indexed once, when it is first used. */
+export function lookUp(lists: Lists, { kind, namespace, name }: Named): KubeObject | undefined {
 	const list = listOfKind(lists, kind);
-	return list && byName(list).get(`${namespace}/${name}`);
+	return list && byName(inNamespace(list.objects, namespace || undefined)).get(name);
 }
 
 /** `Pod/shop/web-1`, for an object or a reference. */

@@ -40,6 +40,13 @@ export function nodeNameOf(pod: KubeObject): string | undefined {
 	return textOf(pod, 'spec', 'nodeName');
 }
 
+const groupByNode = memoize((pods: readonly KubeObject[]) => Map.groupBy(pods, nodeNameOf));
+
+/** Each list is indexed once. */
+export function findPodsOnNode(pods: readonly KubeObject[], node: string): readonly KubeObject[] {
+	return groupByNode(pods).get(node) ?? [];
+}
+
 export function phaseOf(pod: KubeObject): string {
 	return textOf(pod, 'status', 'phase') ?? '';
 }

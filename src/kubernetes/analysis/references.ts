@@ -1,3 +1,4 @@
+import { pause } from '../../engine/check.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Problem } from '../../model/finding.ts';
 import { containersOf } from './pods.ts';
@@ -36,9 +37,10 @@ export type ReferencedFact = keyof typeof referenced;
 export function* missingReferences<F extends ReferencedFact>(
 	facts: TemplateFacts & Pick<Facts, F>,
 	kinds: readonly F[],
-): Generator<Problem<{ readonly kind: string; readonly name: string }>> {
+): Generator<Problem<{ readonly kind: string; readonly name: string }> | typeof pause> {
 	const there = kinds.map(fact => [fact, namesOf(facts[fact])] as const);
 	for (const { workload, spec } of podTemplatesOf(facts)) {
+		yield pause;
 		for (const [fact, names] of there) {
 			const { kind, namesIn } = referenced[fact];
 			const namespace = kubernetesResources[fact].namespaced ? workload.metadata.namespace : undefined;

@@ -37,6 +37,16 @@ export function inNamespace(objects: readonly KubeObject[], namespace: string | 
 	return byNamespace(objects).get(namespace) ?? [];
 }
 
+const indexesByLabel = memoize((_objects: readonly KubeObject[]) => new Map<string, Map<unknown, KubeObject[]>>());
+
+/** Each list is indexed once for each label. */
+export function withLabel(objects: readonly KubeObject[], key: string, value: Json): readonly KubeObject[] {
+	const indexes = indexesByLabel(objects);
+	const index = indexes.get(key) ?? Map.groupBy(objects, (object): unknown => labelsOf(object)[key]);
+	indexes.set(key, index);
+	return index.get(value) ?? [];
+}
+
 export function podsSelected(
 	pods: readonly KubeObject[],
 	namespace: string | undefined,
@@ -45,7 +55,8 @@ export function podsSelected(
 	// Parsed once, because there can be thousands of pods and hundreds of selectors.
 	const equal = jsonEntriesOf(selector, 'matchLabels');
 	const expressions = itemsOf(selector, 'matchExpressions');
-	return inNamespace(pods, namespace).filter(pod => {
+	const [own, first] = [inNamespace(pods, namespace), equal[0]];
+	return (first ? withLabel(own, ...first) : own).filter(pod => {
 		const labels = labelsOf(pod);
 		return (
 			equal.every(([key, value]) => labels[key] === value) &&

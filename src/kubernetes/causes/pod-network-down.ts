@@ -16,6 +16,7 @@ import { hasSandbox, isPodReady } from '../analysis/recovery.ts';
 import { stallsOf } from '../analysis/workloads/stalls.ts';
 import { isOlder } from '../analysis/time.ts';
 import { podsFaultOf } from '../analysis/backend-fault.ts';
+import { findUnsettledPods } from '../analysis/workloads/unsettled-pods.ts';
 
 interface NetworkFault extends Pick<Explanation, 'because' | 'evidence' | 'action'> {
 	/** The effect if no workload waits. */
@@ -51,7 +52,7 @@ export default cause({
 });
 
 function* agentFaults(facts: ObjectFacts): Generator<NetworkFault> {
-	const failing = (facts.pods?.objects ?? []).filter(pod => {
+	const failing = findUnsettledPods(facts.pods?.objects ?? []).filter(pod => {
 		const owner = controllerOf(pod);
 		if (
 			owner?.kind !== 'DaemonSet' ||

@@ -13,6 +13,7 @@ import { isOfSeveralWorkloads, sharedErrorsOf, type SharedError } from '../analy
 import { crashDetail } from '../analysis/workloads/waiting.ts';
 import { workloadPods } from '../analysis/workloads/workloads.ts';
 import { onObject } from '../steps/object-steps.ts';
+import { findUnsettledPods } from '../analysis/workloads/unsettled-pods.ts';
 
 interface Common {
 	readonly because: string;
@@ -97,7 +98,7 @@ function tinyLimitOf(pod: KubeObject): string | undefined {
 
 /** Containers that are in the pods of several workloads but in none of their templates, and crash. */
 function injectedCrashes(facts: Lists): Common[] {
-	const crashes = workloadPods(facts.pods?.objects ?? []).flatMap(pod =>
+	const crashes = workloadPods(findUnsettledPods(facts.pods?.objects ?? [])).flatMap(pod =>
 		containerStatusesOf(pod)
 			.filter(status => status.waiting?.reason === 'CrashLoopBackOff' || crashDetail(pod, status) !== undefined)
 			.filter(({ name }) => isInjected(facts, pod, name))

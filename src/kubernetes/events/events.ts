@@ -13,11 +13,15 @@ const lists = new WeakMap<readonly KubeObject[], readonly KubeEvent[]>();
 const known = new WeakMap<KubeObject, KubeEvent>();
 
 export function eventsOf(objects: readonly KubeObject[]): readonly KubeEvent[] {
-	return lists.get(objects) ?? atOnce(readingEvents(objects));
+	return atOnce(readingEvents(objects));
 }
 
 /** The same as a generator, so that the caller can yield to the event loop. */
 export function* readingEvents(objects: readonly KubeObject[]): Generator<void, readonly KubeEvent[]> {
+	const read = lists.get(objects);
+	if (read) {
+		return read;
+	}
 	const events: KubeEvent[] = [];
 	for (const object of objects) {
 		const event = known.get(object) ?? eventOf(object);

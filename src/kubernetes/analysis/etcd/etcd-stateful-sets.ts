@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import { isHttp, isLoopback, isUnspecified } from '../../../base/hosts.ts';
 import { t } from '../../../base/localize.ts';
 import { shellCommand } from '../../../base/shell/shell-command.ts';
@@ -54,7 +55,7 @@ export function etcdSetsIn(statefulSets: readonly KubeObject[], pods: readonly K
 		const { namespace = '', name, uid } = object.metadata;
 		sets.set(`${namespace}/${name}`, { namespace, name, uid, object, pods: [] });
 	}
-	for (const pod of pods.filter(isOfEtcdSet)) {
+	for (const pod of findPodsOfSets(pods)) {
 		const { namespace = '', ownerReferences = [] } = pod.metadata;
 		const { name = '', uid = '' } = ownerReferences.find(({ kind }) => kind === 'StatefulSet') ?? {};
 		const set = sets.get(`${namespace}/${name}`) ?? { namespace, name, uid, pods: [] };
@@ -242,3 +243,6 @@ export function notesOnSets(facts: Partial<Facts>): string[] {
 		),
 	];
 }
+
+/** Cached: tens of thousands of pods are judged again after each change. */
+const findPodsOfSets = memoize((pods: readonly KubeObject[]) => pods.filter(isOfEtcdSet));

@@ -8,6 +8,7 @@ import { eventsOf, type KubeEvent } from '../../events/events.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists } from '../lookup.ts';
 import { containersOf, containerStatusesOf, isMirror, phaseOf, type ContainerStatus } from '../pods.ts';
 import { hasSandbox, isFinished } from '../recovery.ts';
+import { findUnsettledPods } from './unsettled-pods.ts';
 
 /** An image that a pod waits for. */
 export interface FailedPull {
@@ -46,7 +47,7 @@ export function failedPullsOf(pods: readonly KubeObject[], events: readonly Kube
 			.sort((a, b) => b.last - a.last);
 	};
 	const pulls: FailedPull[] = [];
-	for (const pod of pods.filter(each => each.metadata.deletionTimestamp === undefined)) {
+	for (const pod of findUnsettledPods(pods).filter(each => each.metadata.deletionTimestamp === undefined)) {
 		for (const container of containerStatusesOf(pod)) {
 			const pull = isFinished(pod) ? undefined : failedPullOf(pod, container, eventsOfPod);
 			if (pull) {

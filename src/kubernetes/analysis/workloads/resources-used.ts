@@ -1,9 +1,16 @@
 import { containersOf } from '../pods.ts';
 import { parseQuantity } from '../../../base/formats/kubernetes-quantity.ts';
 import { jsonEntriesOf, itemsOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
+import { memoize } from '../../../base/memoize.ts';
+
+/** `requestsOf` and `devicesOf`, cached: a watched pod stays the same object until it changes. */
+export const readResources = memoize((pod: KubeObject) => ({
+	requests: requestsOf(pod['spec']),
+	devices: devicesOf(pod['spec']),
+}));
 
 /** Effective requests of a pod: the sum of its containers, or the largest init container. */
-export function requestsOf(spec: Json | undefined): ReadonlyMap<string, number> {
+function requestsOf(spec: Json | undefined): ReadonlyMap<string, number> {
 	const total = new Map<string, number>();
 	for (const container of itemsOf(spec, 'containers')) {
 		for (const [name, amount] of amountsOf(container)) {
@@ -28,7 +35,7 @@ function amountsOf(container: Json): (readonly [string, number])[] {
 }
 
 /** Names of the extended resources that a pod requests. */
-export function devicesOf(spec: Json | undefined): string[] {
+function devicesOf(spec: Json | undefined): string[] {
 	return containersOf(spec)
 		.flatMap(container => [
 			...jsonEntriesOf(container, 'resources', 'limits'),

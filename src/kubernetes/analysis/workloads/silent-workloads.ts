@@ -7,6 +7,7 @@ import { isFinished, isPodReady } from '../recovery.ts';
 import { refusalsOf } from './refusals.ts';
 import { isOlder } from '../time.ts';
 import { workloadOf } from './workloads.ts';
+import { inNamespace } from '../selectors.ts';
 
 /** Quorum default: far longer than a controller takes to act, or a probe to succeed again after one slow response. */
 export const silenceMs = 30_000;
@@ -24,12 +25,26 @@ export function isLastToDropOut(pod: KubeObject, pods: readonly KubeObject[], no
 		wasReady &&
 		/^(?:Deployment|StatefulSet|DaemonSet)$/.test(workload.kind) &&
 		isOlder(now, since, silenceMs) &&
-		!servedWorkloadsOf(pods).has(keyOf(workload))
+		!servedWorkloadsOf(inNamespace(pods, pod.metadata.namespace)).has(keyOf(workload))
 	);
 }
 
 const servedWorkloadsOf = memoize(
 	(pods: readonly KubeObject[]) => new Set(pods.filter(isPodReady).map(pod => keyOf(workloadOf(pod)))),
+);
+
+/** Cached for each pod, because a watched list changes by a few of them at a time. */
+const findRunningWorkload = memoize((pod: KubeObject) => (isFinished(pod) ? undefined : workloadOf(pod)));
+
+/** The pods of a workload are usually next to each other in a list, so few are repeated. */
+const findRunningWorkloads = memoize((pods: readonly KubeObject[]) =>
+	pods
+		.map(pod => findRunningWorkload(pod))
+		.filter(each => each !== undefined)
+		.filter(({ kind, namespace, name }, index, all) => {
+			const before = all[index - 1];
+			return name !== before?.name || namespace !== before.namespace || kind !== before.kind;
+		}),
 );
 
 /** Deployments without any pod, although no pod was rejected and nothing has happened to them for a while. */
@@ -46,15 +61,16 @@ export function deploymentsWithoutPods(lists: Lists, now: number): KubeObject[] 
 			active.add(keyOf({ kind: 'Deployment', namespace, name: parts.slice(0, parts.length - cut).join('-') }));
 		}
 	};
-	for (const pod of pods.objects.filter(each => !isFinished(each))) {
-		active.add(keyOf(topWorkload(lists, workloadOf(pod))));
+	for (const workload of findRunningWorkloads(pods.objects)) {
+		active.add(keyOf(topWorkload(lists, workload)));
 	}
-	for (const { object, last } of eventsOf(kubeEvents.objects)) {
+	const idle = deployments.objects.filter(each => !active.has(keyOf(each)));
+	for (const { object, last } of idle.length > 0 ? eventsOf(kubeEvents.objects) : []) {
 		if (now - last < silenceMs) {
 			addOwners(object.namespace, object.name);
 		}
 	}
-	return deployments.objects.filter(
+	return idle.filter(
 		each =>
 			(numberOf(each, 'spec', 'replicas') ?? 1) > 0 &&
 			each.metadata.deletionTimestamp === undefined &&

@@ -6,6 +6,7 @@ import { keyOf, lookUp, type Lists } from '../lookup.ts';
 import { waitsForSandbox } from '../pod-network.ts';
 import { containerStatusesOf, nodeNameOf, phaseOf } from '../pods.ts';
 import { hasRecovered } from '../recovery.ts';
+import { findUnsettledPods } from './unsettled-pods.ts';
 
 /** Why a pod that is meant to run does not start, in the words of the scheduler or the kubelet. */
 export interface Stall {
@@ -22,7 +23,7 @@ const stages: ReadonlyMap<string, Stall['stage']> = new Map([
 
 export const stallsOf = memoize((lists: Lists): readonly Stall[] => {
 	const stalls: Stall[] = [];
-	for (const pod of lists.pods?.objects ?? []) {
+	for (const pod of findUnsettledPods(lists.pods?.objects ?? [])) {
 		if (pod.metadata.deletionTimestamp !== undefined) {
 			continue;
 		}
@@ -52,7 +53,7 @@ export const stallsOf = memoize((lists: Lists): readonly Stall[] => {
 
 /** Pods that no scheduler has placed or rejected. */
 export function unseenPods(pods: readonly KubeObject[]): KubeObject[] {
-	return pods.filter(
+	return findUnsettledPods(pods).filter(
 		pod =>
 			phaseOf(pod) === 'Pending' &&
 			nodeNameOf(pod) === undefined &&

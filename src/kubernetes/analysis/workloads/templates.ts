@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { controllerOf } from '../owners.ts';
 import { jsonEntriesOf, fieldOf, type Json, type KubeObject } from '../../../model/kubernetes.ts';
@@ -26,14 +27,15 @@ export function podTemplatesOf({
 		...jobs.objects.filter(job => controllerOf(job) === undefined),
 	];
 	return [
-		...direct.map(workload => templateAt(workload, 'spec', 'template')),
-		...cronJobs.objects.map(workload => templateAt(workload, 'spec', 'jobTemplate', 'spec', 'template')),
+		...direct.map(workload => templateAt(workload, ['spec', 'template'])),
+		...cronJobs.objects.map(workload => templateAt(workload, ['spec', 'jobTemplate', 'spec', 'template'])),
 	];
 }
 
-function templateAt(workload: KubeObject, ...path: readonly string[]): PodTemplate {
+/** Cached: a watched workload stays the same object until it changes. */
+const templateAt = memoize((workload: KubeObject, path: readonly string[]): PodTemplate => {
 	const labels = jsonEntriesOf(workload, ...path, 'metadata', 'labels').flatMap(([key, value]) =>
 		typeof value === 'string' ? [[key, value] as const] : [],
 	);
 	return { workload, spec: fieldOf(workload, ...path, 'spec'), labels: Object.fromEntries(labels) };
-}
+});

@@ -3,6 +3,7 @@ import { containerStatusesOf } from '../../analysis/pods.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { itemsOf, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** A container keeps an unhealthy device until its pod is deleted. */
 export default check({
@@ -13,7 +14,7 @@ export default check({
 	needs: ['pods'],
 	// Source: KEP-4680, resource health status
 	*run({ pods }) {
-		for (const pod of pods.objects) {
+		for (const pod of findUnsettledPods(pods.objects)) {
 			for (const { name, json } of containerStatusesOf(pod)) {
 				const inHealth = (health: string) =>
 					itemsOf(json, 'allocatedResourcesStatus').flatMap(status =>

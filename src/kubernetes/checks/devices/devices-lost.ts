@@ -1,9 +1,8 @@
 import { check, pause } from '../../../engine/check.ts';
 import { labelsOf } from '../../analysis/nodes.ts';
-import { nodeNameOf, phaseOf } from '../../analysis/pods.ts';
+import { findPodsOnNode, phaseOf } from '../../analysis/pods.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
-import { devicesOf, isExtended, quantitiesAt } from '../../analysis/workloads/resources-used.ts';
-import { fieldOf } from '../../../model/kubernetes.ts';
+import { isExtended, quantitiesAt, readResources } from '../../analysis/workloads/resources-used.ts';
 import { t } from '../../../base/localize.ts';
 
 /** A node offers fewer devices if its device plugin reports them as unhealthy or is down. */
@@ -14,16 +13,12 @@ export default check({
 	severity: 'warning',
 	needs: ['nodes', 'pods'],
 	*run({ nodes, pods }) {
-		const byNode = Map.groupBy(
-			pods.objects.filter(pod => phaseOf(pod) === 'Running'),
-			nodeNameOf,
-		);
 		for (const node of nodes.objects) {
 			yield pause;
 			const capacity = new Map(quantitiesAt(node, 'status', 'capacity'));
 			const allocatable = new Map(quantitiesAt(node, 'status', 'allocatable'));
-			const own = byNode.get(node.metadata.name) ?? [];
-			const used = new Set(own.flatMap(pod => devicesOf(fieldOf(pod, 'spec'))));
+			const own = findPodsOnNode(pods.objects, node.metadata.name).filter(pod => readResources(pod).devices.length > 0);
+			const used = new Set(own.flatMap(pod => (phaseOf(pod) === 'Running' ? readResources(pod).devices : [])));
 			const promised = labelsOf(node)['nvidia.com/gpu.present'] === 'true' ? ['nvidia.com/gpu'] : [];
 			const names = new Set([...capacity.keys(), ...used, ...promised].filter(isExtended));
 			for (const name of names) {

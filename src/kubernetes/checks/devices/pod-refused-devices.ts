@@ -4,6 +4,7 @@ import { perWorkload, type Sight } from '../../analysis/workloads/workloads.ts';
 import { textOf } from '../../../model/kubernetes.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** The pod stays failed until it is recreated. */
 export default check({
@@ -13,7 +14,7 @@ export default check({
 	severity: 'error',
 	needs: ['pods'],
 	*run({ pods }) {
-		const sights = pods.objects
+		const sights = findUnsettledPods(pods.objects)
 			.filter(pod => phaseOf(pod) === 'Failed' && textOf(pod, 'status', 'reason') === 'UnexpectedAdmissionError')
 			.map((pod): Sight => ({ pod, key: '', detail: wholeMessage(textOf(pod, 'status', 'message') ?? '') }));
 		for (const { about, label, detail } of perWorkload(sights)) {

@@ -1,7 +1,8 @@
 import { check } from '../../../engine/check.ts';
 import { containersOf } from '../../analysis/pods.ts';
-import { fieldOf, itemsOf, type Json, textOf } from '../../../model/kubernetes.ts';
+import { fieldOf, itemsOf, type Json, type KubeObject, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { memoize } from '../../../base/memoize.ts';
 
 /** A snapshot is needed to recover if a majority of the members is lost. */
 export default check({
@@ -14,7 +15,7 @@ export default check({
 		const hasJob = cronJobs.objects.some(job =>
 			containersOf(fieldOf(job, 'spec', 'jobTemplate', 'spec', 'template', 'spec')).some(savesSnapshots),
 		);
-		const hasPod = pods.objects.some(pod => containersOf(fieldOf(pod, 'spec')).some(savesSnapshots));
+		const hasPod = pods.objects.some(pod => isBackupPod(pod));
 		if (etcdAccess.distribution === 'managed') {
 			yield { notApplicable: t('This control plane is managed: the provider operates etcd.') };
 		} else if (!hasJob && !hasPod && etcdSnapshotFiles.objects.length === 0 && druidEtcds.objects.length === 0) {
@@ -27,6 +28,8 @@ export default check({
 		}
 	},
 });
+
+const isBackupPod = memoize((pod: KubeObject) => containersOf(fieldOf(pod, 'spec')).some(savesSnapshots));
 
 function savesSnapshots(container: Json): boolean {
 	const words = [...itemsOf(container, 'command'), ...itemsOf(container, 'args')].join(' ');

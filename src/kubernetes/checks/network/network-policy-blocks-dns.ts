@@ -1,4 +1,4 @@
-import { check } from '../../../engine/check.ts';
+import { check, pause } from '../../../engine/check.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { podsSelected } from '../../analysis/selectors.ts';
 import { fieldOf, itemsOf, type KubeObject, numberOf, textOf } from '../../../model/kubernetes.ts';
@@ -13,7 +13,10 @@ export default check({
 	needs: ['networkPolicies', 'pods'],
 	*run({ networkPolicies, pods }) {
 		for (const policy of networkPolicies.objects) {
-			const isEgress = itemsOf(policy, 'spec', 'policyTypes').includes('Egress');
+			if (!itemsOf(policy, 'spec', 'policyTypes').includes('Egress') || allowsDns(policy)) {
+				continue;
+			}
+			yield pause;
 			// An empty selector matches every pod of the namespace.
 			const held = podsSelected(pods.objects, policy.metadata.namespace, fieldOf(policy, 'spec', 'podSelector'));
 			const free = networkPolicies.objects.filter(
@@ -22,13 +25,13 @@ export default check({
 					itemsOf(each, 'spec', 'policyTypes').includes('Egress') &&
 					allowsDns(each),
 			);
-			const blocked = held.filter(
-				pod =>
-					!free.some(
-						each => podsSelected([pod], pod.metadata.namespace, fieldOf(each, 'spec', 'podSelector')).length > 0,
-					),
+			const allowed = new Set(
+				free.flatMap(each =>
+					podsSelected(pods.objects, policy.metadata.namespace, fieldOf(each, 'spec', 'podSelector')),
+				),
 			);
-			if (isEgress && !allowsDns(policy) && blocked.length > 0) {
+			const blocked = held.filter(pod => !allowed.has(pod));
+			if (blocked.length > 0) {
 				yield problemWith(policy, t('{0} blocks DNS queries from {1} pods.', called(policy), blocked.length));
 			}
 		}

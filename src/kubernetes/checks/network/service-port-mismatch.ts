@@ -1,4 +1,4 @@
-import { check } from '../../../engine/check.ts';
+import { check, pause } from '../../../engine/check.ts';
 import { containersOf } from '../../analysis/pods.ts';
 import { called, fieldAnchor, problemWith } from '../../analysis/problem.ts';
 import { podsSelected } from '../../analysis/selectors.ts';
@@ -14,6 +14,10 @@ export default check({
 	needs: ['services', 'pods'],
 	*run({ services, pods }) {
 		for (const service of services.objects) {
+			if (itemsOf(service, 'spec', 'ports').every(port => textOf(port, 'targetPort') === undefined)) {
+				continue;
+			}
+			yield pause;
 			const selector = jsonEntriesOf(service, 'spec', 'selector');
 			const [pod] =
 				selector.length === 0

@@ -1,4 +1,4 @@
-import { check } from '../../../engine/check.ts';
+import { check, pause } from '../../../engine/check.ts';
 import { endpointsOfService, isEndpointReady } from '../../analysis/endpoints.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { podsSelected } from '../../analysis/selectors.ts';
@@ -15,6 +15,7 @@ export default check({
 	needs: ['services', 'endpointSlices', 'pods'],
 	*run({ services, endpointSlices, pods }) {
 		for (const service of services.objects) {
+			yield pause;
 			const selector = jsonEntriesOf(service, 'spec', 'selector');
 			const { namespace, name } = service.metadata;
 			if (

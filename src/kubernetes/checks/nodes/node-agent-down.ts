@@ -6,6 +6,7 @@ import { nodeNameOf } from '../../analysis/pods.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { conditionOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** Services or pod networking do not work on the node, although it is Ready. */
 export default check({
@@ -21,7 +22,7 @@ export default check({
 		);
 		const ready = new Set(nodes.objects.filter(isReady).map(({ metadata }) => metadata.name));
 		for (const agent of agents) {
-			const own = pods.objects.filter(pod => controllerOf(pod)?.uid === agent.metadata.uid);
+			const own = findUnsettledPods(pods.objects).filter(pod => controllerOf(pod)?.uid === agent.metadata.uid);
 			for (const pod of own.filter(
 				each => ready.has(nodeNameOf(each) ?? '') && conditionOf(each, 'Ready')?.status === 'False',
 			)) {

@@ -1,8 +1,8 @@
 import { check, pause } from '../../../engine/check.ts';
-import { nodeNameOf, phaseOf } from '../../analysis/pods.ts';
+import { findPodsOnNode } from '../../analysis/pods.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
-import { isExtended, quantitiesAt, requestsOf } from '../../analysis/workloads/resources-used.ts';
-import { fieldOf } from '../../../model/kubernetes.ts';
+import { isExtended, quantitiesAt, readResources } from '../../analysis/workloads/resources-used.ts';
+import { isFinished } from '../../analysis/recovery.ts';
 import { t } from '../../../base/localize.ts';
 
 /** Pods with larger requests stay pending, and evicted pods may not find another node. */
@@ -21,11 +21,10 @@ export default check({
 		},
 	},
 	*run({ nodes, pods }, { percent }) {
-		const running = pods.objects.filter(pod => !['Succeeded', 'Failed'].includes(phaseOf(pod)));
-		const byNode = Map.groupBy(running, nodeNameOf);
 		for (const node of nodes.objects) {
 			yield pause;
-			const own = (byNode.get(node.metadata.name) ?? []).map(pod => requestsOf(fieldOf(pod, 'spec')));
+			const running = findPodsOnNode(pods.objects, node.metadata.name).filter(pod => !isFinished(pod));
+			const own = running.map(pod => readResources(pod).requests);
 			for (const [name, total] of quantitiesAt(node, 'status', 'allocatable')) {
 				const asked = name === 'pods' ? own.length : own.reduce((sum, requests) => sum + (requests.get(name) ?? 0), 0);
 				// It is normal that all devices are in use.

@@ -6,6 +6,7 @@ import { subjectOfObject } from '../../analysis/problem.ts';
 import { perWorkload } from '../../analysis/workloads/workloads.ts';
 import { objectLabel } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** Clusters in containers share the inotify limits of the host's kernel. If they are exhausted, components fail. */
 export default check({
@@ -15,7 +16,7 @@ export default check({
 	severity: 'warning',
 	needs: ['pods', 'kubeEvents'],
 	*run({ pods, kubeEvents }) {
-		const sights = pods.objects.flatMap(pod =>
+		const sights = findUnsettledPods(pods.objects).flatMap(pod =>
 			containerStatusesOf(pod)
 				.filter(({ ended, waiting }) =>
 					/too many open files/i.test(`${ended?.message ?? ''} ${waiting?.message ?? ''}`),

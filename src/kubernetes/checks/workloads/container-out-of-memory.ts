@@ -3,6 +3,7 @@ import { containerStatusesOf } from '../../analysis/pods.ts';
 import { isOlder } from '../../analysis/time.ts';
 import { perWorkload, workloadPods } from '../../analysis/workloads/workloads.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** The kernel kills a container that exceeds its memory limit. */
 export default check({
@@ -21,7 +22,7 @@ export default check({
 		},
 	},
 	*run({ pods, now }, { hours }) {
-		const sights = workloadPods(pods.objects).flatMap(pod =>
+		const sights = workloadPods(findUnsettledPods(pods.objects)).flatMap(pod =>
 			containerStatusesOf(pod)
 				.filter(
 					({ ended, waiting }) =>

@@ -4,6 +4,7 @@ import { containerStatusesOf } from '../../analysis/pods.ts';
 import { isOlder } from '../../analysis/time.ts';
 import { perWorkload, workloadPods } from '../../analysis/workloads/workloads.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** Each restart interrupts the requests in progress. */
 export default check({
@@ -28,7 +29,7 @@ export default check({
 		},
 	},
 	*run({ pods, now }, { restarts, hours }) {
-		const sights = workloadPods(pods.objects).flatMap(pod =>
+		const sights = workloadPods(findUnsettledPods(pods.objects)).flatMap(pod =>
 			containerStatusesOf(pod)
 				.filter(
 					each =>

@@ -7,6 +7,7 @@ import { t } from '../../../base/localize.ts';
 import { fieldAnchorIn } from '../../../model/anchor.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { itemsOf, objectLabel, textOf } from '../../../model/kubernetes.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** For a failed pull, `reason` is the ID of the rule that knows its error; else it is the reason of the kubelet. */
 type Waiting = { readonly container: string; readonly image: string | undefined; readonly reason: string | undefined };
@@ -24,7 +25,7 @@ export default check({
 		const sights: Sight<Waiting>[] = [];
 		/** Webhooks add containers, so only the sole container of a pod has a known place in the template. */
 		const soleImages = new Set<string>();
-		for (const pod of workloadPods(pods.objects)) {
+		for (const pod of workloadPods(findUnsettledPods(pods.objects))) {
 			for (const container of containerStatusesOf(pod)) {
 				const detail = waitingDetail(container) ?? crashDetail(pod, container);
 				if (detail === undefined) {

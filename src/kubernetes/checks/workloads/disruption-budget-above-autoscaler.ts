@@ -1,4 +1,4 @@
-import { check } from '../../../engine/check.ts';
+import { check, pause } from '../../../engine/check.ts';
 import { called, fieldAnchor, problemWith } from '../../analysis/problem.ts';
 import { selects } from '../../analysis/selectors.ts';
 import { podTemplatesOf } from '../../analysis/workloads/templates.ts';
@@ -21,15 +21,21 @@ export default check({
 		'cronJobs',
 	],
 	*run(facts) {
-		const templates = podTemplatesOf(facts);
-		for (const autoscaler of facts.horizontalPodAutoscalers.objects) {
+		const autoscalers = facts.horizontalPodAutoscalers.objects;
+		const templates = Map.groupBy(
+			autoscalers.length > 0 ? podTemplatesOf(facts) : [],
+			({ workload }) => workload.metadata.name,
+		);
+		for (const autoscaler of autoscalers) {
+			yield pause;
 			const least = numberOf(autoscaler, 'spec', 'minReplicas') ?? 1;
-			const target = templates.find(
-				({ workload }) =>
-					workload.metadata.namespace === autoscaler.metadata.namespace &&
-					workload.kind === textOf(autoscaler, 'spec', 'scaleTargetRef', 'kind') &&
-					workload.metadata.name === textOf(autoscaler, 'spec', 'scaleTargetRef', 'name'),
-			);
+			const target = templates
+				.get(textOf(autoscaler, 'spec', 'scaleTargetRef', 'name') ?? '')
+				?.find(
+					({ workload }) =>
+						workload.metadata.namespace === autoscaler.metadata.namespace &&
+						workload.kind === textOf(autoscaler, 'spec', 'scaleTargetRef', 'kind'),
+				);
 			const budget = facts.podDisruptionBudgets.objects.find(
 				each =>
 					target &&

@@ -4,6 +4,7 @@ import { perWorkload, type Sight } from '../../analysis/workloads/workloads.ts';
 import { textOf } from '../../../model/kubernetes.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** Failed pods use no resources, but show that a node evicted them. */
 export default check({
@@ -14,7 +15,7 @@ export default check({
 	symptomOf: ['dependent'],
 	needs: ['pods'],
 	*run({ pods }) {
-		const sights = pods.objects.flatMap((pod): Sight[] => {
+		const sights = findUnsettledPods(pods.objects).flatMap((pod): Sight[] => {
 			const reason = textOf(pod, 'status', 'reason') ?? '';
 			const isRefused =
 				/^(?:Evicted|NodeAffinity|OutOf\w+|TopologyAffinityError|HostPortConflict|Preempting|NodeShutdown|Terminated|Shutdown|NodeLost)$/.test(

@@ -7,6 +7,7 @@ import { perWorkload, type Sight, workloadPods } from '../../analysis/workloads/
 import { conditionOf } from '../../../model/kubernetes.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 const down = 'down';
 
@@ -31,7 +32,7 @@ export default check({
 			({ reason }) => reason === 'Unhealthy' || reason === 'ProbeWarning',
 		);
 		const lastProbes = new Map(probes.toSorted((a, b) => a.last - b.last).map(event => [event.object.uid, event]));
-		const sights = workloadPods(pods.objects).flatMap((pod): Sight[] => {
+		const sights = workloadPods(findUnsettledPods(pods.objects)).flatMap((pod): Sight[] => {
 			const ready = conditionOf(pod, 'Ready');
 			const isWaiting = containerStatusesOf(pod).some(({ waiting }) => waiting !== undefined);
 			const isDown = ready?.status === 'False' && isLastToDropOut(pod, pods.objects, now);

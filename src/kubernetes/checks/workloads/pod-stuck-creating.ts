@@ -7,6 +7,7 @@ import { perWorkload, type Sight } from '../../analysis/workloads/workloads.ts';
 import { fieldOf, textOf } from '../../../model/kubernetes.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 const causes = [
 	'FailedCreatePodSandBox',
@@ -37,7 +38,7 @@ export default check({
 		const { pods, kubeEvents, now } = facts;
 		const alike = new Set(sharedErrorsOf(facts).flatMap(each => each.pods));
 		const byPod = Map.groupBy(eventsOf(kubeEvents.objects), ({ object }) => object.uid ?? '');
-		const stuck = pods.objects.filter(
+		const stuck = findUnsettledPods(pods.objects).filter(
 			pod =>
 				phaseOf(pod) === 'Pending' &&
 				nodeNameOf(pod) !== undefined &&

@@ -5,6 +5,7 @@ import { called, problemWith } from '../../analysis/problem.ts';
 import { isOlder } from '../../analysis/time.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** The pod's name, volumes, and devices stay in use, and a StatefulSet does not replace the pod. */
 export default check({
@@ -26,7 +27,7 @@ export default check({
 	*run({ pods, nodes, now }, { minutes }) {
 		const known = new Map(nodes.objects.map(node => [node.metadata.name, node]));
 		// `deletionTimestamp` includes the grace period.
-		const stuck = pods.objects.filter(
+		const stuck = findUnsettledPods(pods.objects).filter(
 			({ metadata }) =>
 				metadata.deletionTimestamp !== undefined && isOlder(now, metadata.deletionTimestamp, minutes * 60_000),
 		);

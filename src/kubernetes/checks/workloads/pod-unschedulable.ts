@@ -6,6 +6,7 @@ import { perWorkload, workloadOf, type Sight } from '../../analysis/workloads/wo
 import { conditionOf, objectLabel } from '../../../model/kubernetes.ts';
 import { wholeMessage } from '../../../base/whole-message.ts';
 import { t } from '../../../base/localize.ts';
+import { findUnsettledPods } from '../../analysis/workloads/unsettled-pods.ts';
 
 /** The pod stays pending until a node meets its requirements. */
 export default check({
@@ -30,7 +31,7 @@ export default check({
 		},
 	},
 	*run({ pods, kubeEvents, now }, { minutes, workloads }) {
-		const pending = pods.objects.filter(pod => conditionOf(pod, 'PodScheduled')?.status === 'False');
+		const pending = findUnsettledPods(pods.objects).filter(pod => conditionOf(pod, 'PodScheduled')?.status === 'False');
 		const rejected = pending.filter(pod => conditionOf(pod, 'PodScheduled')?.reason === 'Unschedulable');
 		const waiting = new Set(rejected.map(pod => objectLabel(workloadOf(pod))));
 		// Of Cluster Autoscaler and Karpenter.

@@ -22,8 +22,11 @@ export default check({
 		},
 	},
 	*run({ kubeEvents, pods, now }, { minutes }) {
-		const nodes = new Map(pods.objects.map(pod => [pod.metadata.uid, nodeNameOf(pod)]));
 		const failed = ongoingEvents({ kubeEvents, pods, now }, ['FailedCreatePodSandBox'], minutes * 60_000);
+		if (failed.length === 0) {
+			return;
+		}
+		const nodes = new Map(pods.objects.map(pod => [pod.metadata.uid, nodeNameOf(pod)]));
 		for (const [node, events] of Map.groupBy(
 			failed,
 			({ object, node }) => nodes.get(object.uid ?? '') ?? node ?? '?',
