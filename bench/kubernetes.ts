@@ -62,7 +62,6 @@ async function benchLists(): Promise<void> {
 		// The API server reads the objects that were written directly to etcd when it starts.
 		await server.restart();
 		const file = server.kubeconfig();
-		await run([join(import.meta.dirname, 'watch-large.ts'), file]);
 		const here = import.meta.dirname;
 		const other = otherCheckout === undefined ? undefined : join(otherCheckout, 'bench');
 		for (const folder of other === undefined ? [here] : [other, here, here, other]) {

@@ -4,12 +4,10 @@ import { isAllowed } from '../../kubernetes/client/reviews.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { shellPath } from '../../kubernetes/client/kubeconfig/shell-path.ts';
 import { addGaps, WatchedFacts, type Polled } from '../kubernetes/watched-facts.ts';
-import { WatchedList } from '../kubernetes/watched-list.ts';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import type { KeptEvent } from '../../kubernetes/events/history.ts';
 import { eventsOf } from '../../kubernetes/events/events.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
-import type { ResourceName } from '../../model/kubernetes-resources.ts';
 import type { ComponentSpec, Facts } from '../../model/facts.ts';
 import { t } from '../../base/localize.ts';
 import {
@@ -29,20 +27,12 @@ import { clusterApiRows, type ClusterApiHost } from './cluster-api-rows.ts';
 import { factsOfOpen } from '../kubernetes/facts-of.ts';
 import { EventHistory } from '../kubernetes/keep-events.ts';
 import type { ContextChoice } from '../../kubernetes/client/kubeconfig/contexts.ts';
-import { openCluster, type OpenCluster, type ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
+import { openCluster, type OpenCluster } from '../../kubernetes/client/open-cluster.ts';
 import { openWorkload } from '../../kubernetes/client/open-workload.ts';
 import type { WorkloadName } from '../../kubernetes/client/workload-name.ts';
 import { NotConnectedError, type ClusterState } from './not-connected.ts';
 import type { Row } from './rows.ts';
-
-/** The current state of a list that a section watches. */
-export interface Watched {
-	readonly objects: readonly KubeObject[];
-	readonly isCut: boolean;
-	readonly isComplete: boolean;
-	readonly served: boolean;
-	readonly problem?: string;
-}
+import type { ShownCluster } from './shown-cluster.ts';
 
 export interface LiveHost {
 	readonly env: NodeJS.ProcessEnv;
@@ -51,32 +41,12 @@ export interface LiveHost {
 	keepsEvents(): boolean;
 	/** Output of a credential plugin. */
 	onMessage(text: string): void;
-	/** The state or a watched object has changed. */
+	/** The state of the connection has changed, or the rows of Cluster API are due. */
 	onChange(): void;
 }
 
 /** A context of a kubeconfig, or a workload cluster. */
 export type LiveSource = ContextChoice | { readonly manager: LiveCluster; readonly workload: WorkloadName };
-
-/** What the sidebar reads of a cluster: of a running one, or of one in a backup. */
-export interface ShownCluster {
-	readonly key: string;
-	/** Reference time for ages, in milliseconds since 1970. */
-	now(): number;
-	/** The objects of a resource; `undefined` without a connection. */
-	watched(
-		name: ResourceName,
-		keep?: (object: KubeObject) => boolean,
-	): Watched | undefined | Promise<Watched | undefined>;
-	/** Stops watching resources that are no longer visible. */
-	unwatch(names: readonly ResourceName[]): void;
-	/** Current events with those that the API server has deleted, if the user stores them; otherwise empty. */
-	keptEvents(reported: readonly KubeObject[], now: number): Promise<readonly KeptEvent[]>;
-	/** The Clusters of Cluster API. */
-	clusterApi(host: ClusterApiHost): Promise<{ readonly rows: readonly Row[]; readonly at: number }>;
-	/** For requests that are sent once. */
-	opened(): ReadableCluster | undefined;
-}
 
 /** Refresh interval: a dozen lists each time, which change slowly. */
 const betweenAsksMs = 30_000;
@@ -92,8 +62,6 @@ export class LiveCluster implements ShownCluster {
 	readonly key: string;
 	readonly #source: LiveSource;
 	readonly #host: LiveHost;
-	readonly #watches = new Map<string, WatchedList>();
-	#announcing: NodeJS.Timeout | undefined;
 	#watched: WatchedFacts | undefined;
 	#state: ClusterState = { kind: 'closed' };
 	#cluster: OpenCluster | undefined;
@@ -145,8 +113,6 @@ export class LiveCluster implements ShownCluster {
 		this.#attempt = undefined;
 		this.#watched?.close();
 		this.#watched = undefined;
-		this.#watches.forEach(({ watch }) => watch.stop());
-		this.#watches.clear();
 		this.#cluster?.close();
 		this.#cluster = undefined;
 		this.#silence = undefined;
@@ -158,42 +124,6 @@ export class LiveCluster implements ShownCluster {
 
 	now(): number {
 		return Date.now();
-	}
-
-	watched(name: ResourceName, keep?: (object: KubeObject) => boolean): Watched | undefined {
-		const cluster = this.#cluster;
-		if (cluster === undefined || this.#state.kind !== 'connected') {
-			return undefined;
-		}
-		const announce = () => {
-			this.#announcing = undefined;
-			this.#host.onChange();
-		};
-		const list =
-			this.#watches.get(name) ??
-			new WatchedList(name, {
-				cluster,
-				queue: read => read(),
-				onChange: () => (this.#announcing ??= setTimeout(announce, 250)),
-				onSignIn: error => void this.#signInAgain(error),
-			});
-		this.#watches.set(name, list);
-		list.watch.start();
-		const { listing, gap } = list.read();
-		return {
-			objects: listing?.objects.filter(keep ?? Boolean) ?? [],
-			isCut: listing !== undefined && gap !== undefined,
-			isComplete: listing !== undefined,
-			served: listing?.served ?? true,
-			...(!listing && !list.isPending && gap !== undefined && { problem: gap }),
-		};
-	}
-
-	unwatch(names: readonly ResourceName[]): void {
-		for (const name of names) {
-			this.#watches.get(name)?.watch.stop();
-			this.#watches.delete(name);
-		}
 	}
 
 	async keptEvents(reported: readonly KubeObject[], now: number): Promise<readonly KeptEvent[]> {

@@ -57,6 +57,7 @@ export const etcdctlCommands = {
 } as const;
 export type EtcdctlCommand = keyof typeof etcdctlCommands;
 
+const metadataObject = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1';
 const metadataList = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1';
 
 /**
@@ -97,6 +98,8 @@ export const apiCalls = {
 			allowWatchBookmarks: 'true',
 			timeoutSeconds: String(timeoutSeconds),
 		})}`,
+		...(resource.metadataOnly && { accept: metadataObject }),
+		connection: 'watch',
 	}),
 	log: (namespace: string, pod: string, container: string, tailLines: number, previous: boolean): ApiCall => ({
 		verb: 'GET',

@@ -158,11 +158,7 @@ export class Watch {
 	async #follow(version: string, signal: AbortSignal): Promise<boolean> {
 		const { cluster, resource } = this.#settings;
 		const seconds = watchSeconds.min + Math.floor(Math.random() * watchSeconds.spread);
-		const call = {
-			...apiCalls.watch(resource, version, { resourceVersion: this.#resourceVersion ?? '' }, seconds),
-			...(resource.metadataOnly && { accept: 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1' }),
-			connection: 'watch',
-		};
+		const call = apiCalls.watch(resource, version, { resourceVersion: this.#resourceVersion ?? '' }, seconds);
 		const limitMs = seconds * 1000 + graceMs;
 		const refusal = await withDeadline(limitMs, [signal], async inTime => {
 			const until = Date.now() + limitMs;
