@@ -227,25 +227,35 @@ describe('A window with locked and unlocked connections', function () {
 		assert.equal(own().find(({ name }) => name === 'team')?.access, 'operations');
 	});
 
-	it('asks for the certificate that the plan of a context needs, and continues through the API server', async () => {
+	it('runs the plan of a context with etcdctl in its pod, or through a port-forward once it has a certificate', async () => {
 		const etcd = server?.etcd ?? assert.fail();
 		await fragment(etcd);
 		await choose('Quorum: Diagnose etcd', 'staging');
 		await window.page.locator('.tab.active', { hasText: 'staging' }).waitFor({ timeout: 60_000 });
 		const defragment = await defragmentButton(0);
 		await defragment.click();
-		await buttonOfPlan(window, 'Add Connection…');
+		const defragmentations = () => kubelet?.ran.filter(argv => argv.includes('defrag')).length;
+		await planOf(window, 'make changes with etcdctl in its etcd pods').waitFor({ timeout: 60_000 });
 		await window.screenshot('plan-context');
-		await pressInPlan(window, 'Choose etcd Certificates…');
+		await pressInPlan(window, 'Unlock for This Plan');
+		await buttonOfPlan(window, 'Run Plan');
+		assert.equal(defragmentations(), 0);
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, /Defragment cp-1: completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
+		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
+		assert.equal(defragmentations(), 1);
+
+		// This pod has no volume, so a snapshot needs the certificate.
+		await choose('Quorum: Save Snapshot', 'staging');
+		await pressInPlan(window, 'Set etcd Client Certificates…');
 		const { cert = '', key = '', ca = '' } = etcd.tls ?? {};
 		for (const [index, path] of [cert, key, ca].entries()) {
 			await window.page.locator('.quick-input-title', { hasText: `(${index + 1}/3)` }).waitFor();
 			await window.page.locator('.quick-input-widget input:visible').fill(path);
 			await window.page.locator('.quick-input-widget input:visible').press('Enter');
 		}
-		await pressInPlan(window, 'Unlock for This Plan');
 		await pressInPlan(window, 'Run Plan');
-		await planOf(window, /Defragment cp-1: completed\s*Freed 1\d(\.\d)? MiB/).waitFor({ timeout: 60_000 });
-		await defragment.waitFor({ state: 'detached', timeout: 60_000 });
+		await planOf(window, 'Save a snapshot of cp-1: completed').waitFor({ timeout: 60_000 });
+		assert.ok(catalogued().includes('staging'));
 	});
 });

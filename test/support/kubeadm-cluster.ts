@@ -49,11 +49,23 @@ export const cluster = {
 		return BigInt(/"cluster_id":(\d+)/.exec(list)?.[1] ?? 0).toString(16);
 	},
 
+	/** Raises the alarm as a full member does, without a restart for a smaller quota. */
+	async raiseNospace(): Promise<void> {
+		const memberID = /"member_id":(\d+)/.exec(await cluster.etcdctl('member', 'list', '--write-out=json'))?.[1];
+		const request = ['--data', JSON.stringify({ action: 'ACTIVATE', alarm: 'NOSPACE', memberID })];
+		const url = 'https://10.77.0.11:2379/v3/maintenance/alarm';
+		await run(script, ['net', 'curl', '--fail', '--noproxy', '*', ...cluster.certificates, ...request, url]);
+	},
+
+	/** The launcher for the machine that reaches only the API servers. */
+	laptop: [script, 'laptop'],
+	onLaptop: (command: string, env: NodeJS.ProcessEnv) => run(script, ['laptop', 'sh', '-ec', command], { env }),
+
 	/** Runs an operation on etcd from a machine that reaches only the API servers, through their load balancer. */
 	async operate(env: NodeJS.ProcessEnv, ...args: readonly string[]): Promise<Ran> {
 		const through = ['--kubeconfig', cluster.kubeconfig, ...cluster.certificates];
 		const approval = ['--unlock', '--yes', '--cluster', await cluster.id()];
-		return quorum([...args, ...through, ...approval], env, [script, 'laptop']);
+		return quorum([...args, ...through, ...approval], env, cluster.laptop);
 	},
 
 	/** Runs the built command line in the network of the cluster. */

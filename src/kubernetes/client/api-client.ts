@@ -77,6 +77,11 @@ const maxConnections = 32;
 /** A page of 500 large objects has about 20 MB. */
 const largestAnswer = 256 * 1024 * 1024;
 
+export interface StreamCall extends ApiCall {
+	/** It starts a command that must not run twice, so it is not sent again if the connection is cut. */
+	readonly isOnce?: boolean;
+}
+
 interface Upgraded {
 	readonly socket: Duplex;
 	readonly head: Buffer;
@@ -203,14 +208,14 @@ export class ApiClient extends ApiReader {
 	}
 
 	/** Repeats a request if a server closes the connection during its shutdown. This is safe because no call has another effect the second time. */
-	#again<T>(signal: AbortSignal, send: (inTime: AbortSignal) => Promise<T>): Promise<T> {
+	#again<T>(signal: AbortSignal, send: (inTime: AbortSignal) => Promise<T>, attempts = maxAttempts): Promise<T> {
 		return withDeadline(this.#host.requestMs, [signal, this.#closed.signal], async inTime => {
 			for (let attempt = 1; ; attempt++) {
 				try {
 					return await send(inTime);
 				} catch (error) {
 					const isCut = error instanceof ProbeError && error.silence.stage === 'protocol';
-					if (!isCut || attempt === maxAttempts || inTime.aborted) {
+					if (!isCut || attempt === attempts || inTime.aborted) {
 						throw error;
 					}
 				}
@@ -252,9 +257,10 @@ export class ApiClient extends ApiReader {
 	}
 
 	/** Opens a WebSocket connection; returns the stream and the data received after the handshake. */
-	async upgrade(call: ApiCall, signal: AbortSignal): Promise<Upgraded> {
+	async upgrade(call: StreamCall, signal: AbortSignal): Promise<Upgraded> {
 		const open = async (): Promise<Upgraded> => {
-			const send = () => this.#again(signal, inTime => this.#upgrade(call, signal, inTime));
+			const send = () =>
+				this.#again(signal, inTime => this.#upgrade(call, signal, inTime), call.isOnce ? 1 : maxAttempts);
 			const result = await this.#patiently(send, signal, {
 				headOf: each => ('socket' in each ? { status: 101 } : each),
 			});

@@ -2,8 +2,7 @@ import { isObject } from '../../base/shapes.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { t } from '../../base/localize.ts';
 import { ProbeError } from '../../net/request-failure.ts';
-import type { ApiClient } from './api-client.ts';
-import type { ApiCall } from './calls.ts';
+import type { ApiClient, StreamCall } from './api-client.ts';
 import { forwardSilence } from './stream-refusal.ts';
 import { WebSocketClient } from './websocket.ts';
 
@@ -31,7 +30,7 @@ const pingMs = 5000;
 /** Runs a command in a pod without a shell and returns its output. Throws `ProbeError` if it did not complete. */
 export async function runInPod(
 	client: ApiClient,
-	call: ApiCall,
+	call: StreamCall,
 	pod: string,
 	{ openMs, runMs, signal }: CommandLimits,
 ): Promise<CommandOutput> {
@@ -56,7 +55,7 @@ export async function runInPod(
 
 function readOutput(
 	client: ApiClient,
-	call: ApiCall,
+	call: StreamCall,
 	pod: string,
 	signal: AbortSignal,
 	onOpen: (socket: WebSocketClient) => void,

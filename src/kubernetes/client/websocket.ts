@@ -1,8 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { t } from '../../base/localize.ts';
 import { ProbeError } from '../../net/request-failure.ts';
-import type { ApiClient } from './api-client.ts';
-import type { ApiCall } from './calls.ts';
+import type { ApiClient, StreamCall } from './api-client.ts';
 import type { Receiver, Sender } from './ws.ts';
 
 /** `end` is called once, last. */
@@ -46,7 +45,7 @@ export class WebSocketClient {
 
 	static async open(
 		client: ApiClient,
-		call: ApiCall,
+		call: StreamCall,
 		listener: WebSocketListener,
 		signal: AbortSignal,
 	): Promise<WebSocketClient> {

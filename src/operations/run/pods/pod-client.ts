@@ -7,7 +7,8 @@ import type { Budget } from '../../../etcd/client/member-client.ts';
 import { Json } from '../../../etcd/import/json.ts';
 import { memberListOf, parseAlarms, statusOf } from '../../../etcd/import/messages.ts';
 import type { EtcdPod } from '../../../kubernetes/analysis/etcd/etcd-pods.ts';
-import { etcdctlWords, type ApiCall } from '../../../kubernetes/client/calls.ts';
+import type { StreamCall } from '../../../kubernetes/client/api-client.ts';
+import { etcdctlWords } from '../../../kubernetes/client/calls.ts';
 import { metricsClientOf } from '../../../kubernetes/client/etcd-routes.ts';
 import { etcdctlError, etcdctlFlagsOf, etcdctlSlackMs } from '../../../kubernetes/client/etcdctl-probes.ts';
 import { runInPod, type CommandOutput } from '../../../kubernetes/client/exec.ts';
@@ -105,11 +106,11 @@ export class PodClient implements MemberReader {
 /** Includes the search for an API server that is ready. Quorum default. */
 const openMs = 10_000;
 
-function execCall({ namespace, name, container }: EtcdPod, argv: readonly string[]): ApiCall {
+function execCall({ namespace, name, container }: EtcdPod, argv: readonly string[]): StreamCall {
 	const query = new URLSearchParams({ container, stdout: 'true', stderr: 'true' });
 	argv.forEach(word => query.append('command', word));
 	const path = `/api/v1/namespaces/${encodeURIComponent(namespace)}/pods/${encodeURIComponent(name)}/exec?${query}`;
-	return { verb: 'GET', path, upgrade: 'v4.channel.k8s.io' };
+	return { verb: 'GET', path, upgrade: 'v4.channel.k8s.io', isOnce: true };
 }
 
 function findQuery(call: Call<unknown>): Query {
