@@ -160,7 +160,8 @@ describe('Plans with only a kubeconfig @release', function () {
 			const [{ code, stderr }] = await Promise.all([operate('defrag', ...names), breakStreamOf('defrag')]);
 			assert.deepEqual([code, /The result is unknown/.test(stderr), changes()], [1, true, ['defrag']], stderr);
 		});
-		assert.equal((await resume()).code, 0);
+		const { code, stderr } = await resume();
+		assert.equal(code, 0, stderr);
 		assert.deepEqual(changes(), ['defrag', 'defrag', 'defrag']);
 	});
 
@@ -168,7 +169,7 @@ describe('Plans with only a kubeconfig @release', function () {
 		const member = await follower();
 		const pod = kubelet.pods.get(`etcd-${member.name}`) ?? assert.fail();
 		const assertRefused = async () => {
-			const { code, stderr } = await operate('defrag', '--timeout', '2s');
+			const { code, stderr } = await operate('defrag');
 			assert.match(stderr, new RegExp(`Cannot defragment.*${member.name}`));
 			assert.deepEqual([code, changes()], [2, []]);
 		};
@@ -179,7 +180,8 @@ describe('Plans with only a kubeconfig @release', function () {
 			await assertRefused();
 			proxy.delayMs = 350;
 			const { report } = await diagnose(['--kubeconfig', server.kubeconfig(), '--route', 'exec', '--window', '0']);
-			assert.equal(verdictOf(report, 'etcd/member-unreachable').verdict, 'failed');
+			const { verdict, reason } = verdictOf(report, 'etcd/member-unreachable');
+			assert.equal(verdict, 'failed', reason);
 		} finally {
 			proxy.delayMs = 0;
 			await member.restart();
