@@ -15,6 +15,7 @@ import { t } from '../base/localize.ts';
 import { stateOf } from '../etcd/analysis/state.ts';
 import { notesOnHosts, summarizeHosts } from '../host/analysis/summary.ts';
 import { findAccessLimits } from '../kubernetes/analysis/etcd/access-limits.ts';
+import { findAlreadyDown } from '../kubernetes/analysis/etcd/already-down.ts';
 import { notesOn } from '../kubernetes/analysis/etcd/etcd-route-facts.ts';
 import { labelOfSet, notesOnSets } from '../kubernetes/analysis/etcd/etcd-stateful-sets.ts';
 import { kubernetesStateOf } from '../kubernetes/analysis/state.ts';
@@ -70,7 +71,8 @@ export function* chooseRules(
 	yield* readingEvents(facts.kubeEvents?.objects ?? []);
 	const set = etcdAccess?.statefulSet;
 	const checks = chooseChecks(only, checksFor(collected));
-	const kubernetes = kubernetesStateOf(facts);
+	const [ofApiServer, alreadyDown] = [kubernetesStateOf(facts), findAlreadyDown(facts)];
+	const kubernetes = ofApiServer && { ...ofApiServer, ...(alreadyDown.length > 0 && { alreadyDown }) };
 	const hostSummary = hosts && summarizeHosts(hosts, stateOf(facts), kubernetes, gaps.apiServerHealth);
 	return {
 		checks: set ? checks.map(check => checkInSet(check, facts, writer)) : checks,

@@ -1,7 +1,6 @@
 import type { Check, CheckSettings } from '../engine/check.ts';
 import type { Collected } from '../engine/collect.ts';
 import type { Report } from '../engine/report.ts';
-import type { FoundCause } from '../model/cause.ts';
 import type { ComponentSpec, Facts } from '../model/facts.ts';
 import type { KeptRun } from '../report/kept-run.ts';
 import type { CommandAccess } from './command-writer.ts';
@@ -23,8 +22,6 @@ export interface DiagnoseOptions {
 	/** For the commands in actions. */
 	readonly access?: CommandAccess;
 	readonly ownFiles?: OwnFiles | undefined;
-	/** For facts that a poll has renewed: the causes of the diagnosis, whose steps can still hold. */
-	readonly diagnosed?: readonly FoundCause[] | undefined;
 }
 
 /** The user's files. Only the other facts can show which of them belong to the cluster. */

@@ -1,3 +1,4 @@
+import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { finish } from '../base/node/yielding.ts';
 import { isEnabled } from '../engine/check.ts';
@@ -22,7 +23,7 @@ import { addToHistory, readRunHistory } from './runs/run-history.ts';
 
 /** The source of the facts, with its remarks about the run. */
 export type Judged = Pick<Connection, 'name' | 'skipVerify'> & { readonly notes?: readonly string[] };
-export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes' | 'diagnosed'>;
+export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes'>;
 
 /** `judgeAsked` with the earlier runs of the same cluster on this machine. */
 export async function judgeLive(
@@ -49,7 +50,17 @@ export async function judgeAsked(
 	signal: AbortSignal,
 ): Promise<Run> {
 	// Secrets are removed first: everything below is shown, saved and shared.
-	const collected = await finish(removingSecrets(asked, secrets), signal);
+	return judgeWithoutSecrets(await finish(removingSecrets(asked, secrets), signal), source, options, takenAt, signal);
+}
+
+/** `judgeAsked` for facts whose secrets were removed when they were read. */
+export async function judgeWithoutSecrets(
+	collected: Collected,
+	source: Judged,
+	options: Judging,
+	takenAt: number,
+	signal: AbortSignal,
+): Promise<Run> {
 	const { hosts } = collected.facts;
 	const isOnlyEtcd = !hasKubernetes(collected) && !hosts && !options.ownFiles && options.only.length === 0;
 	const chooseRules = isOnlyEtcd ? chooseEtcdRules : (await import('./checks-for.ts')).chooseRules;
@@ -102,7 +113,6 @@ export function* judging(
 		takenAt,
 		notes,
 		writer,
-		diagnosed: options.diagnosed,
 		votes: votesOf(facts),
 		changes: recentChangesOf(facts),
 		...(state && { state }),
@@ -128,10 +138,17 @@ function notesOnMembers(facts: Partial<Facts>, state: ClusterState | undefined):
 		return onlyLocal;
 	}
 	return [
-		t(
-			'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
-			state.notQueried,
-			state.members,
-		),
+		forFrontEnd({
+			commandLine: t(
+				'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs. `--discover` does so if the URLs that they advertise work from here.',
+				state.notQueried,
+				state.members,
+			),
+			editor: t(
+				'Not queried: {0} of {1} members, because no given endpoint leads to them. Add their URLs to the connection.',
+				state.notQueried,
+				state.members,
+			),
+		}),
 	];
 }

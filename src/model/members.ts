@@ -2,7 +2,6 @@ import type { Facts, From, Member, Reply, Status } from './facts.ts';
 import { findHealthReply, reportsNoLeader } from './health-pages.ts';
 import { withoutProxyAnswers } from './proxies.ts';
 import { answersOf, isAnswered, isOmitted } from './reply.ts';
-import { areMembersUnseen } from './series.ts';
 
 // Code that loads with the extension imports these from their own file, which is small.
 export { quorumOf, soleClusterIdOf } from './agreement.ts';
@@ -14,9 +13,6 @@ type Identifying = Pick<Facts, 'statuses' | 'memberLists'>;
 
 /** All members in any member list and all queried endpoints. A member with two endpoints is listed once. */
 export function summarizeMembers(facts: Partial<Facts>): MemberSummary[] {
-	if (areMembersUnseen(facts)) {
-		return [];
-	}
 	const known = { statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] };
 	const asked = uniqueMembers(known.statuses.map(reply => summarizeReply(reply, facts)));
 	const ids = new Set(asked.map(member => member.id));

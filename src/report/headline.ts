@@ -6,7 +6,13 @@ import { decideUrgency, type ClusterStates, type JudgedCause } from '../engine/u
 import { hasFinding } from '../engine/verdict.ts';
 import { nothingFound } from './nothing-found.ts';
 import { briefProblem } from './problem-words.ts';
-import { describeState, describeStateBefore, describeStateWithCause, describeStatus } from './state-words.ts';
+import {
+	describeAlreadyDown,
+	describeState,
+	describeStateBefore,
+	describeStateWithCause,
+	describeStatus,
+} from './state-words.ts';
 
 /** The first line: whether the cluster works, and why not. Undefined for files without a cause, which have no state. */
 export function headlineOf(explained: FirstLineInput): string | undefined {
@@ -15,6 +21,7 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (sentences.length === 0) {
 		return undefined;
 	}
+	sentences.push(...describeAlreadyDown(explained));
 	if (line.otherOutages > 0) {
 		const count = line.otherOutages;
 		sentences.push(count === 1 ? t('There is 1 more cause.') : t('There are {0} more causes.', count));

@@ -32,6 +32,9 @@ function shortOf({ state, kubernetes }: Explained, report: Report, level: Health
 	if (state?.reads === 'fail' && responding > 0) {
 		return t('reads fail, {0}/{1} respond', responding, members.length);
 	}
+	if (kubernetes?.alreadyDown) {
+		return t('quorum probably lost');
+	}
 	if (kubernetes?.isReady === false) {
 		const isSilent = report.causes?.some(({ cause }) => cause === 'kubernetes/api-server-silent');
 		return isSilent ? t('API server does not respond') : t('API server not ready');

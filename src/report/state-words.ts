@@ -1,5 +1,6 @@
 import { formatDuration } from '../base/duration.ts';
 import { t } from '../base/localize.ts';
+import { namesOf } from '../base/name-list.ts';
 import type { ExplainedCause } from '../engine/explain.ts';
 import type { ClusterStatus } from '../engine/first-line.ts';
 import type { ClusterStates } from '../engine/urgency.ts';
@@ -34,6 +35,19 @@ export function describeStatus(status: ClusterStatus, { state }: ClusterStates):
 	}
 }
 
+/** What a watched cluster showed before its API server lost etcd. */
+export function describeAlreadyDown({ kubernetes }: ClusterStates): string[] {
+	const names = kubernetes?.alreadyDown ?? [];
+	if (names.length === 0) {
+		return [];
+	}
+	return [
+		names.length === 1
+			? t('{0} was already down; quorum is probably lost.', namesOf(names))
+			: t('{0} were already down; quorum is probably lost.', namesOf(names)),
+	];
+}
+
 /** The state with its numbers, for a report without a cause. */
 export function describeState(status: ClusterStatus, cluster: ClusterStates): string[] {
 	const { state, kubernetes } = cluster;
@@ -56,15 +70,15 @@ function describeMembers({ healthy, members, notQueried, tolerates, writes, wind
 		notQueried === undefined
 			? t('The cluster works: {0} of {1} members are healthy.', healthy, members)
 			: t('The cluster works: {0} of {1} members are healthy, {2} not queried.', healthy, members, notQueried),
-		...(tolerates === undefined ? [] : [describeTolerance(tolerates)]),
+		...(tolerates === undefined ? [] : [describeTolerance(tolerates, healthy < members)]),
 		...(writes === 'none' ? [t('No client wrote in the last {0}.', formatDuration(windowMs))] : []),
 	];
 }
 
-function describeTolerance(failures: number): string {
+function describeTolerance(failures: number, hasFailed: boolean): string {
 	switch (failures) {
 		case 0:
-			return t('It tolerates no failure.');
+			return hasFailed ? t('One more failure loses quorum.') : t('It tolerates no failure.');
 		case 1:
 			return t('It tolerates 1 failure.');
 		default:

@@ -71,7 +71,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 		await window.screenshot('outage-healthy');
 	});
 
-	it('shows the loss of two members in tree, page, status bar and markers', async () => {
+	it('shows the loss of two members in tree, page, status bar and markers, with its steps', async () => {
 		await Promise.all([cluster.member(0).kill(), cluster.member(1).kill()]);
 		await rowOf(window, /^prod.*no quorum/).waitFor();
 		await rowOf(window, /^m0.*no response/).waitFor();
@@ -80,6 +80,7 @@ describe('A window on a cluster that loses quorum @release', () => {
 		await marker('etcd/quorum-lost').waitFor();
 		assert.equal(await webviewOf(window).locator('header.error').count(), 1);
 		assert.doesNotMatch(await rowOf(window, /^m1/).innerText(), /leader/);
+		await webviewOf(window).locator('.card', { hasText: 'Start m0 and m1 again' }).waitFor();
 		await assertAccessible(window);
 		await window.screenshot('outage-lost');
 	});
@@ -98,6 +99,11 @@ describe('A window on a cluster that loses quorum @release', () => {
 		await statusBar(/prod: 3\/3 healthy$/).waitFor();
 		await marker('etcd/quorum-lost').waitFor({ state: 'detached' });
 		await marker('etcd/member-unreachable').waitFor({ state: 'detached' });
+		await webviewOf(window).locator('[data-figure="size"] canvas').waitFor();
+		// m0 was down, so its line has a gap that has ended.
+		await webviewOf(window)
+			.locator('#text-size tr', { hasText: /m0.*\d\d:\d\d:\d\d to \d\d:/s })
+			.waitFor({ state: 'attached' });
 		await window.screenshot('outage-back');
 	});
 

@@ -80,7 +80,7 @@ describe('The live state of a cluster', () => {
 		assert.equal(given.members.length, 1);
 	});
 
-	it('shows a lost quorum without steps of its own, and drops the symptoms of an outage that has ended', async () => {
+	it('shows a lost quorum without steps from a poll alone, and drops the symptoms of an outage that has ended', async () => {
 		await cluster.member(1).kill();
 		const lost = await pollUntil(poller, 'no quorum, 1/3 respond', healthy);
 		assert.equal(healthOf(lost).level, 'error');
@@ -129,7 +129,7 @@ describe('The live state of a cluster', () => {
 	it('keeps the steps of a diagnosis when it judges again, until a member stops', async () => {
 		const full = await diagnosisOf(connection);
 		const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
-		const { report } = (await stateAfter(full, { ...facts, now: Date.now() + 60_000 })).shown;
+		const { report } = (await stateAfter(full, { ...facts, now: Date.now() + 40_000 })).shown;
 		assert.notEqual(report.verdicts, full.report.verdicts);
 		assert.deepEqual(checksOf(report), checksOf(full.report));
 		const kindsOf = (each: Report) => explain(each).causes.map(({ steps }) => steps.map(({ kind }) => kind));

@@ -1,110 +1,106 @@
 import type { CheckSettings } from '../../engine/check.ts';
-import type { Collected } from '../../engine/collect.ts';
-import { containerStatusesOf } from '../../kubernetes/analysis/pods.ts';
-import { isOlder } from '../../kubernetes/analysis/time.ts';
+import { confirmLive, type Confirmed } from '../../engine/confirm-live.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf } from '../../model/kubernetes.ts';
-import { clusterIdOf } from '../../model/members.ts';
+import { resourceNames } from '../../model/kubernetes-resources.ts';
 import { answersOf } from '../../model/reply.ts';
-import { findDiagnosedSample, findNewestTime, isDiagnosisOld, isPolled, readSeries } from '../../model/series.ts';
 import { withHistory } from '../../report/since.ts';
+import type { CommandAccess } from '../command-writer.ts';
 import type { Run } from '../diagnosis.ts';
-import { judgeAsked } from '../judge.ts';
-import { findCurrentFacts, type CurrentFacts } from './current-facts.ts';
-import { pollChecks } from './poll-checks.ts';
+import { judgeWithoutSecrets } from '../judge.ts';
+import { listNames, readHeldFacts, type Held } from './held-facts.ts';
 import { describeSituation, readApiState, readPageStates, readPodStates, readStatusStates } from './situation.ts';
 
-/** A situation that polls began to show this long after the start of a diagnosis can still be the one that it saw. */
+/** A change this long after the start of a diagnosis can still belong to the outage that it saw. */
 const sameOutageMs = 30_000;
 /** A database size that has changed by this share is judged again. */
 const sizeStep = 0.05;
-/** For this long after a pod has become ready or not ready, time alone can begin or end a finding about it. */
-const settlingMs = 15 * 60_000;
+/** Time alone can begin or end a finding. */
+const agingMs = 30_000;
 
 export interface About {
 	readonly name: string;
 	readonly skipVerify: boolean;
 	readonly settings: CheckSettings;
+	/** For the commands in steps. */
+	readonly access?: CommandAccess | undefined;
 }
 
-/** The facts to show after a poll. */
-export function chooseFacts(diagnosis: Run | undefined, polled: Collected): CurrentFacts {
-	// An address can lead to another cluster later, as through a tunnel.
-	const ids = [diagnosis?.report.cluster.id, clusterIdOf({ statuses: polled.facts.statuses ?? [] })];
-	if (!diagnosis || (ids.every(Boolean) && ids[0] !== ids[1])) {
-		return polled;
+/** The report of held facts. */
+export interface Judgment extends Omit<Confirmed, 'report'> {
+	readonly held: Held;
+	/** Before the findings were placed. */
+	readonly report: Run['report'];
+	/** When the judging began, and how long it took. */
+	readonly at: number;
+	readonly tookMs: number;
+}
+
+/**
+ * The time from which the facts are to be judged again. Judging a large cluster is slow, so changing objects may use a
+ * fifth of the time, and metrics and time alone a hundredth.
+ */
+export function findJudgingTime({ held: before, at, tookMs }: Judgment, held: Held): number {
+	if (outline(held) !== outline(before) || hasOtherSizes(before.facts, held.facts)) {
+		return 0;
 	}
-	return isExplainedOnNodes(diagnosis, polled.facts)
-		? diagnosis.collected
-		: findCurrentFacts(diagnosis.collected, polled);
-}
-
-/** A poll sees an outage from outside, so it adds nothing to the cause on the nodes until it sees a change. */
-function isExplainedOnNodes({ collected, report }: Run, polled: Partial<Facts>): boolean {
-	if (!collected.facts.hosts || (report.causes ?? []).length === 0 || !showsFailure(polled)) {
-		return false;
+	if (resourceNames.some(name => held.facts[name] !== before.facts[name])) {
+		return at + Math.min(5 * tookMs, 10_000);
 	}
-	const series = readSeries(polled);
-	const other = series.findLastIndex(({ facts }) => describeSituation(facts) !== describeSituation(polled));
-	return (series[other + 1]?.at ?? Infinity) < report.takenAt + sameOutageMs;
-}
-
-function showsFailure(polled: Partial<Facts>): boolean {
-	const members = [...readStatusStates(polled), ...readPageStates(polled)];
-	return (
-		members.some(({ process, isLeaderless, alarms }) => process !== 'runs' || isLeaderless || alarms) ||
-		(readApiState(polled) ?? 'ready') !== 'ready' ||
-		readPodStates(polled).some(({ isReady }) => !isReady)
+	const isOther = listNames(held.facts).some(
+		name => !held.renewedAt[name] && name !== 'series' && held.facts[name] !== before.facts[name],
 	);
+	const waitMs = Math.min(100 * tookMs, 2 * agingMs);
+	return at + Math.max(waitMs, isOther ? 0 : agingMs);
 }
 
-/** Whether the report of `judged` may not be that of `current`. Judging a large cluster takes seconds. */
-export function needsJudging(judged: CurrentFacts, current: CurrentFacts): boolean {
-	const [before = [], now = []] = [judged, current].map(({ facts: { statuses = [] } }) =>
+function outline({ facts, gaps, changes, details, windowAt }: Held): string {
+	return JSON.stringify([changes, details?.at, windowAt, describeSituation(facts), listNames(gaps).sort()]);
+}
+
+function hasOtherSizes(...both: readonly Partial<Facts>[]): boolean {
+	const [before = [], now = []] = both.map(({ statuses = [] }) =>
 		answersOf(statuses)
 			.toSorted((a, b) => a.endpoint.localeCompare(b.endpoint))
 			.flatMap(({ answer }) => [answer.dbSizeBytes, answer.dbSizeInUseBytes]),
 	);
+	return before.some((bytes, index) => Math.abs((now[index] ?? 0) - bytes) > bytes * sizeStep);
+}
+
+/** A poll sees an outage from outside, so it adds nothing to the cause on the nodes until it sees a change. */
+export function isExplainedOnNodes({ collected, report }: Run, { newest }: Held): boolean {
+	const { facts: polled = {}, since = Infinity } = newest ?? {};
+	const members = [...readStatusStates(polled), ...readPageStates(polled)];
 	return (
-		describeFacts(judged) !== describeFacts(current) ||
-		before.some((bytes, index) => Math.abs((now[index] ?? 0) - bytes) > bytes * sizeStep)
+		collected.facts.hosts !== undefined &&
+		(report.causes ?? []).length > 0 &&
+		since < report.takenAt + sameOutageMs &&
+		(members.some(({ process, isLeaderless, alarms }) => process !== 'runs' || isLeaderless || alarms) ||
+			(readApiState(polled) ?? 'ready') !== 'ready' ||
+			readPodStates(polled).some(({ isReady }) => !isReady))
 	);
 }
 
-function describeFacts({ facts, hasChanged = false }: CurrentFacts): string {
-	const now = findNewestTime(facts);
-	const pods = readPodStates(facts).map(({ pod, isReady, start }) => {
-		const isSettled = isOlder(now, conditionOf(pod, 'Ready')?.lastTransitionTime, settlingMs);
-		const reasons = containerStatusesOf(pod).map(({ waiting }) => waiting?.reason);
-		return [pod.metadata.name, isReady, start, ...reasons, isSettled ? '' : Math.floor(now / 60_000)].join();
+/** Judges the held facts like any run. `diagnosis` is the last one of the same cluster. */
+export async function judgeHeld(
+	held: Held,
+	{ diagnosis, before }: { readonly diagnosis: Run | undefined; readonly before: Judgment | undefined },
+	{ about, now, signal }: { readonly about: About; readonly now: number; readonly signal: AbortSignal },
+): Promise<{ readonly run: Run; readonly judgment: Judgment }> {
+	const [started, usage] = [performance.now(), process.cpuUsage()];
+	const { settings, access } = about;
+	const options = { only: [], ...(access && { access }), ...diagnosis?.options, ownFiles: held.ownFiles, settings };
+	const run = await judgeWithoutSecrets(readHeldFacts(held), about, options, held.at, signal);
+	const { report: confirmed, ...open } = confirmLive(run.report, run.checks ?? [], run.collected, {
+		earlier: before?.report,
+		hasChanged: held.changes !== before?.held.changes,
+		details: held.details?.at === before?.held.details?.at ? undefined : held.details?.names,
+		hasWindow: held.windowAt !== undefined && held.windowAt !== before?.held.windowAt,
 	});
-	return JSON.stringify([describeSituation(facts), pods.sort(), hasChanged, isDiagnosisOld(facts)]);
-}
-
-/** Judges the result of `chooseFacts` like any run. The report has the time of its diagnosis while nothing is outdated. */
-export async function judgeCurrent(
-	{ hasChanged, isRepaired, ...current }: CurrentFacts,
-	diagnosis: Run | undefined,
-	about: About,
-	signal: AbortSignal,
-): Promise<Run> {
-	const { settings } = about;
-	const polledAt = findNewestTime(current.facts);
-	if (!diagnosis || (isPolled(current.facts) && !findDiagnosedSample(current.facts))) {
-		return judgeAsked(current, [], about, { settings, only: pollChecks }, polledAt, signal);
-	}
-	const { report: before, options, earlier = [] } = diagnosis;
-	const judging = {
-		only: [],
-		...options,
-		...(isRepaired && { ownFiles: undefined }),
-		settings,
-		diagnosed: before.causes,
-	};
-	const run = await judgeAsked(current, [], about, judging, hasChanged ? polledAt : before.takenAt, signal);
-	const history = earlier.map(({ report }) => report).filter(({ takenAt }) => takenAt < before.takenAt);
-	// The ages of the recent changes are those at the time of the diagnosis.
-	const changes = hasChanged ? [] : (run.report.changes ?? []);
-	const report = withHistory({ ...run.report, changes, ...(before.refused && { refused: before.refused }) }, history);
-	return { ...diagnosis, ...run, report };
+	const { earlier = [], report: { refused, takenAt = 0 } = {} } = diagnosis ?? {};
+	const history = earlier.map(({ report }) => report).filter(each => each.takenAt < takenAt);
+	const report = withHistory({ ...confirmed, ...(refused && { refused }) }, history);
+	// On a busy machine, most of the time is spent waiting.
+	const tookMs = Math.min(performance.now() - started, process.cpuUsage(usage).user / 1000);
+	const judgment = { ...open, held, report, at: now, tookMs };
+	return { run: { ...diagnosis, ...run, report }, judgment };
 }

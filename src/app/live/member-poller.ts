@@ -10,24 +10,24 @@ import { identify, soleClusterIdOf } from '../../model/members.ts';
 import { answersOf, failedReplies } from '../../model/reply.ts';
 import type { Access } from '../../net/access.ts';
 import { accessOf, endpointsOf, givenUrls, type Secrets } from '../../connect/connect.ts';
+import { createMemberReaders } from './member-details.ts';
+import { OverdueMembers } from './overdue-members.ts';
+import { reportWaiting, type Poller, type PollHost } from './poller.ts';
+import { lacksQuorum } from './situation.ts';
 
 /** Three small requests to each member; the status is repeated during an election. */
 const polledFacts: readonly FactName[] = ['endpoints', 'statuses', 'statusesLater', 'memberLists', 'linearizableReads'];
 
-export interface PollHost {
-	readonly timeoutMs: number;
-	readonly signal: AbortSignal;
-	/** Gets the members before the reads end, which use the whole time limit if there is no quorum. */
-	onMembers?(soFar: Collected): void;
-	bug(error: unknown): void;
-}
-
 /** Asks the members of a connection for their state, one poll at a time. Keeps its connections, because a sign-in is costly for etcd. */
-export class MemberPoller {
+export class MemberPoller implements Poller {
+	readonly secrets: readonly string[];
+	readonly readMetrics: Poller['readMetrics'];
+	readonly readDetails: Poller['readDetails'];
 	readonly #connection: Connection;
 	readonly #secrets: Secrets;
 	readonly #clients = new Map<string, MemberClient>();
 	readonly #budget: { -readonly [Name in keyof Budget]: Budget[Name] } = { timeoutMs: 0, signal: AbortSignal.abort() };
+	readonly #overdue = new OverdueMembers();
 	#access: Access | undefined;
 	#endpoints: readonly Endpoint[] | undefined;
 	#lastKnown: Connection['lastKnown'];
@@ -37,6 +37,8 @@ export class MemberPoller {
 		this.#connection = connection;
 		this.#lastKnown = connection.lastKnown;
 		this.#secrets = secrets;
+		this.secrets = Object.values(secrets);
+		({ readMetrics: this.readMetrics, readDetails: this.readDetails } = createMemberReaders(connection, secrets));
 	}
 
 	/** A member that does not respond is a fact. Throws `ExpectedError` if no member can be asked. */
@@ -49,6 +51,11 @@ export class MemberPoller {
 		const failed = this.#dropFailed(collected.facts);
 		// A kept connection or its token can have expired although the member is healthy.
 		let isOutdated = failed.some(url => kept.has(url)) && !this.#budget.signal.aborted;
+		if (lacksQuorum(collected.facts) && answersOf(collected.facts.linearizableReads ?? []).length > 0) {
+			// The read has waited for the return of the quorum, so the statuses are older than that.
+			isOutdated = true;
+			this.#startBudget(host);
+		}
 		if (this.#hasOtherCluster(collected.facts)) {
 			// Discovery decides, as in a diagnosis: only a given URL can lead to another cluster.
 			this.#startBudget(host);
@@ -61,12 +68,14 @@ export class MemberPoller {
 			collected = await this.#ask(endpoints, access, host);
 			this.#dropFailed(collected.facts);
 		}
+		this.#overdue.follow(collected.facts.statuses ?? [], this.#budget.signal.aborted, access, host);
 		await this.#followMembership(collected.facts);
 		this.#drop([...this.#clients.keys()].filter(url => !urlsOf(endpoints).includes(url)));
 		return collected;
 	}
 
 	close(): void {
+		this.#overdue.close();
 		this.#drop([...this.#clients.keys()]);
 	}
 
@@ -94,6 +103,8 @@ export class MemberPoller {
 			budget: this.#budget,
 			runSignal: host.signal,
 			...withoutExtras,
+			onStatusRequests: responses =>
+				reportWaiting(urlsOf(endpoints), responses, { ...host, signal: this.#budget.signal }),
 		});
 		const onAnswer = (_: FactName, facts: Partial<Facts>) => {
 			const hasMembers = facts.statuses && facts.statusesLater && facts.memberLists;
@@ -105,7 +116,7 @@ export class MemberPoller {
 	}
 
 	#clientOf(url: string, access: Access): MemberClient {
-		const client = this.#clients.get(url) ?? new MemberClient(url, access, this.#budget);
+		const client = this.#clients.get(url) ?? new MemberClient(url, this.#overdue.accessFor(url, access), this.#budget);
 		this.#clients.set(url, client);
 		return client;
 	}

@@ -1,12 +1,13 @@
 import { memoize } from '../../base/memoize.ts';
 import { currentMembers } from '../../etcd/analysis/cluster.ts';
-import { isDown, isPortClosed } from '../../etcd/analysis/quorum.ts';
+import { newestOf, sampleValue } from '../../etcd/analysis/counters.ts';
+import { attendanceOf, isDown, isPortClosed, votersOf } from '../../etcd/analysis/quorum.ts';
 import { containerStatusesOf, controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import { hasLostEtcd } from '../../kubernetes/analysis/state.ts';
 import type { Facts, FactSample, From, Health, Reply, Status } from '../../model/facts.ts';
 import { reportsNoLeader } from '../../model/health-pages.ts';
 import { conditionOf, type KubeObject } from '../../model/kubernetes.ts';
-import { isAnswered, isOmitted } from '../../model/reply.ts';
+import { answersOf, isAnswered, isOmitted } from '../../model/reply.ts';
 
 type Sampled = FactSample['facts'];
 
@@ -16,7 +17,6 @@ export interface MemberState {
 	readonly process: 'runs' | 'down' | 'refuses' | 'unknown';
 	/** Its port is closed, so the process has ended. One that is only down can come back as it was. */
 	readonly hasEnded?: boolean;
-	readonly isLeader?: boolean;
 	readonly isLeaderless?: boolean;
 	readonly alarms?: string;
 	/** Version and quota, which only a restart changes. */
@@ -31,8 +31,7 @@ export interface PodState {
 }
 
 export function readStatusStates({ statuses = [] }: Sampled): MemberState[] {
-	return readStates(statuses, ({ leaderId, memberId, errors, version, quotaBytes }: Status) => ({
-		isLeader: leaderId === memberId,
+	return readStates(statuses, ({ leaderId, errors, version, quotaBytes }: Status) => ({
 		isLeaderless: leaderId === '0',
 		alarms: findAlarms(errors.join()),
 		settings: [version, quotaBytes].join(),
@@ -60,6 +59,30 @@ function readStates<T>(replies: readonly Reply<T>[], read: (answer: T) => Partia
 
 function findAlarms(text: string): string {
 	return ['NOSPACE', 'CORRUPT'].filter(alarm => text.includes(alarm)).join();
+}
+
+/** Whether too few voters respond, so that no election can help. */
+export function lacksQuorum({ statuses = [], memberLists = [] }: Sampled): boolean {
+	const voters = votersOf({ statuses, memberLists });
+	const { count, quorum } = attendanceOf(voters);
+	return count > 0 && voters.filter(({ state }) => state !== 'down').length < quorum;
+}
+
+/** A size that differs by this share is another one. */
+const sizeStep = 0.1;
+
+/** Whether newer metrics show another leader or size. The size in use changes all the time, and matters only during an alarm. */
+export function contradictsStatuses(metrics: Facts['metrics'], statuses: Facts['statuses']): boolean {
+	return answersOf(statuses).some(({ endpoint, answer: status }) => {
+		const samples = answersOf(metrics).flatMap(reply => (reply.endpoint === endpoint ? newestOf(reply) : []));
+		const differs = (name: string, value: number) =>
+			Math.abs((sampleValue(samples, name) ?? value) - value) > value * sizeStep;
+		return (
+			differs('etcd_server_is_leader', Number(status.leaderId === status.memberId)) ||
+			differs('etcd_mvcc_db_total_size_in_bytes', status.dbSizeBytes) ||
+			(status.errors.length > 0 && differs('etcd_mvcc_db_total_size_in_use_in_bytes', status.dbSizeInUseBytes))
+		);
+	});
 }
 
 export function readApiState({ apiServerHealth: health }: Sampled): string | undefined {

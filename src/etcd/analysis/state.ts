@@ -7,7 +7,7 @@ import type { ClusterState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { findHealthReply, isSameMember, reportsAlarm } from '../../model/health-pages.ts';
 import { answersOf, failedReplies, isOmitted, type FailedReply } from '../../model/reply.ts';
-import { areMembersUnseen, isDiagnosisOld, isPolled } from '../../model/series.ts';
+import { isPolled } from '../../model/series.ts';
 import { quorumOf } from '../../model/members.ts';
 
 type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> & Partial<Facts>;
@@ -15,9 +15,6 @@ type StateFacts = Pick<Facts, 'statuses' | 'memberLists' | 'linearizableReads'> 
 /** What works now. Nothing is written: writes work if the revision grows, and fail if an alarm or lost quorum blocks it. */
 export function stateOf(facts: Partial<Facts>): ClusterState | undefined {
 	const { statuses, memberLists, linearizableReads } = facts;
-	if (areMembersUnseen(facts)) {
-		return undefined;
-	}
 	return statuses && memberLists && linearizableReads && statuses.length > 0
 		? stateOfKnown({ ...facts, statuses, memberLists, linearizableReads })
 		: readHealthPages(facts);
@@ -39,6 +36,7 @@ function readHealthPages(facts: Partial<Facts>): ClusterState | undefined {
 	}
 	const healthy = pages.filter(({ answer }) => answer.health?.ok).length;
 	const notQueried = replies.length - asked.length;
+	const isAtLimit = healthy === quorumOf(replies.length) && asked.filter(isDown).length === replies.length - healthy;
 	return {
 		// The page reads a key with quorum.
 		reads: healthy > 0 ? 'work' : 'unknown',
@@ -47,6 +45,7 @@ function readHealthPages(facts: Partial<Facts>): ClusterState | undefined {
 		members: replies.length,
 		healthy,
 		...(notQueried > 0 && { notQueried }),
+		...(isAtLimit && { tolerates: 0 }),
 	};
 }
 
@@ -113,8 +112,7 @@ function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly V
 }
 
 function writesOf(facts: StateFacts, reads: ClusterState['reads']): Pick<ClusterState, 'writes' | 'windowMs'> {
-	const { statuses, alarms = [] } = facts;
-	const metrics = isDiagnosisOld(facts) ? [] : (facts.metrics ?? []);
+	const { statuses, alarms = [], metrics = [] } = facts;
 	const watches = answersOf(ofCluster(metrics, statuses)).flatMap(reply => watchOf(reply) ?? []);
 	const windowMs = Math.max(0, ...watches.map(({ seconds }) => seconds * 1000));
 	const fromStatuses = answersOf(ofCluster(statuses, statuses)).flatMap(({ answer }) => answer.errors.flatMap(alarmIn));

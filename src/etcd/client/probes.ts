@@ -39,7 +39,11 @@ type EtcdProbes = Omit<LiveProbes, 'now' | 'manifests' | 'snapshots'>;
 /** Probes for all facts from etcd members. All are read-only; see `calls`. */
 export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 	const { clients, access, budget } = questions;
-	const statuses = once(() => clients.map(client => reply(client, () => client.call(calls.status))));
+	const statuses = once(() => {
+		const responses = clients.map(client => reply(client, () => client.call(calls.status)));
+		questions.onStatusRequests?.(responses);
+		return responses;
+	});
 	const localReads = once(() => askAll(clients, client => timed(client, true)));
 	const lists = once(() => clients.map(client => reply(client, () => client.call(calls.memberList))));
 	const early = once(() => gather(statuses(), graceMs, budget.signal));

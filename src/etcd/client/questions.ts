@@ -18,6 +18,8 @@ export interface EtcdQuestions {
 	readonly metricsClients?: readonly MemberClient[];
 	/** Further URLs where a member may serve its metrics, from its manifest. */
 	readonly metricsUrlsOf: (endpoint: string) => readonly string[];
+	/** Gets the first status requests when they are sent, in the order of `clients`. */
+	readonly onStatusRequests?: (responses: readonly Promise<unknown>[]) => void;
 }
 
 /** For a poll: no metrics window and no hashes. */

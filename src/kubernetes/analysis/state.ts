@@ -1,15 +1,12 @@
 import type { KubernetesState } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import { conditionOf, numberOf, type ApiServerHealth, type KubeObject } from '../../model/kubernetes.ts';
-import { isDiagnosisOld } from '../../model/series.ts';
 import { isRenewedWithin } from './leases.ts';
 import { controlPlanePods, hasDroppedOut } from './pods.ts';
 
 /** Availability of the API servers, nodes and workloads; undefined if no API server was queried. */
 export function kubernetesStateOf(facts: Partial<Facts>): KubernetesState | undefined {
-	const { apiServerHealth, pods } = facts;
-	// A poll reads no nodes and no workloads.
-	const { nodes, deployments, statefulSets }: Partial<Facts> = isDiagnosisOld(facts) ? {} : facts;
+	const { apiServerHealth, pods, nodes, deployments, statefulSets } = facts;
 	const unready = [deployments, statefulSets].flatMap(list => list?.objects.filter(hasNoReadyPod) ?? []);
 	const ready = nodes?.objects.filter(node => conditionOf(node, 'Ready')?.status === 'True');
 	// Without etcd, no kubelet can report the state of a pod.

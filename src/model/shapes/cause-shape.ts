@@ -31,7 +31,7 @@ export const causeShape = v.object({
 	verify: v.exactOptional(text),
 	/** Names only the part that failed: another cause that explains the same findings is preferred. */
 	isFallback: flag,
-	/** Only a poll has found it, so its one step is to diagnose. */
+	/** The details on which its steps depend are not read yet, so its one step only says so. */
 	isUnconfirmed: v.exactOptional(v.literal(true)),
 	/** Findings that this cause explains, by `findingKey`. */
 	explains: texts,

@@ -35,7 +35,7 @@ export type FactSample = Infer<typeof factSample>;
 const factSample = v.object({
 	/** Milliseconds since 1970. */
 	at: moment,
-	/** Missing for a diagnosis. */
+	/** Only a poll has seen the cluster at this time, which is not enough for steps. */
 	isPoll: v.exactOptional(v.literal(true)),
 	facts: v.object({
 		statuses: v.exactOptional(replies(etcd.status)),
@@ -103,7 +103,7 @@ export const factShapes = {
 	logTails: v.array(logTailShape),
 	/** The machines that were read, locally or over ssh. */
 	hosts: v.array(hostReplyShape),
-	/** Samples over time, oldest first; missing in a single run (`readSeries`). The other facts are those that hold at the newest one. */
+	/** Samples of a cluster that is watched, oldest first; missing in a single run (`readSeries`). */
 	series: v.array(factSample),
 };
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, number, text, type Infer } from '../../base/schema.ts';
+import { flag, number, text, texts, type Infer } from '../../base/schema.ts';
 
 /** One member as shown in the report. */
 export type MemberSummary = Infer<typeof memberSummaryShape>;
@@ -47,4 +47,6 @@ export const kubernetesStateShape = v.object({
 	etcdPods: v.exactOptional(v.object({ all: number, ready: number })),
 	/** Deployments and StatefulSets that should run and have no ready pod; missing if there is none. */
 	unreadyWorkloads: v.exactOptional(number),
+	/** Only while a watched cluster has no etcd: the voters that were down before, when it tolerated no further failure. */
+	alreadyDown: v.exactOptional(texts),
 });

@@ -6,7 +6,7 @@ import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
 import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
-import { knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
+import { isOvertaken, knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
 import type { Poll } from './take-poll.ts';
 
 /** State that was not seen again for this long is old. */
@@ -115,7 +115,9 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, diagnosis, early, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
 			this.#markSeen('diagnosis', diagnosis);
-			this.#remember({ run: diagnosis, fresh: diagnosis.collected, at: diagnosis.report.takenAt });
+			if (!isOvertaken(this.#knowledge)) {
+				this.#remember({ run: diagnosis, fresh: diagnosis.collected, at: diagnosis.report.takenAt });
+			}
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -196,63 +198,53 @@ export class ClusterModel {
 	#stopPolling(): void {
 		this.#polling?.abort();
 		this.#polling = undefined;
-		this.#knowledge = { ...this.#knowledge, isConnecting: false };
+		this.#knowledge = { ...this.#knowledge, isConnecting: false, waiting: undefined };
 	}
 
 	async #poll(cluster: Cluster, signal: AbortSignal): Promise<void> {
-		const [{ keepPolling }] = await Promise.all([import('./polling.ts'), this.#restored]);
-		const listener = {
-			wantsEarly: () => !this.#knowledge.isLive,
-			onPoll: (polled: Collected, takenAt: number) => this.#takePoll(cluster, polled, takenAt, signal),
-			onProblem: (problem: string) => this.#publish({ problem, isLive: false, isConnecting: false }),
+		const [{ keepPolling }, storing, { followPlans }] = await Promise.all([
+			import('./polling.ts'),
+			import('./stored-poll.ts'),
+			import('../findings/follow-plans.ts'),
+			this.#restored,
+		]);
+		const readPlans = followPlans(cluster.name, this.#app.log);
+		let stored: Poll | undefined;
+		const onPoll = (poll: Poll, fresh: Collected, hasPoll: boolean) => {
+			if (hasPoll) {
+				this.#markSeen('poll', poll.run);
+			}
+			const plans = readPlans(poll.run);
+			this.#remember({ run: poll.run, fresh, at: poll.held.at, ...(plans && { plans }) });
+			this.#publish({ poll, ...(hasPoll && { isConnecting: false, problem: undefined, waiting: undefined }) });
+			if (storing.needsStoring(stored, poll)) {
+				stored = poll;
+				this.#storeRun('poll', poll.run, storing.prepareForStoring(poll));
+			}
 		};
+		const onTick = (waiting: Knowledge['waiting']) => {
+			if (waiting || this.#state.members.some(({ last, silentSince }) => last ?? silentSince)) {
+				this.#publish(waiting ? { waiting } : {});
+			}
+		};
+		const onProblem = (problem: string) =>
+			this.#publish({ problem, isLive: false, isConnecting: false, waiting: undefined });
+		const listener = { earlier: () => this.#knowledge, filesVersion: () => this.#placings, onPoll, onTick, onProblem };
 		await keepPolling(this.#app, cluster, listener, signal);
-	}
-
-	async #takePoll(cluster: Cluster, polled: Collected, takenAt: number, signal: AbortSignal): Promise<void> {
-		const { keepOwnFacts } = await import('./take-poll.ts');
-		const before = this.#knowledge.poll;
-		const placings = this.#placings;
-		const judged = await this.#judgePoll(cluster, this.#knowledge, polled, takenAt, signal);
-		if (signal.aborted) {
-			return;
-		}
-		if (placings !== this.#placings) {
-			// The files have changed in the meantime, so its findings can be at old places.
-			return this.#takePoll(cluster, polled, takenAt, signal);
-		}
-		const own = keepOwnFacts(judged);
-		this.#markSeen('poll', own);
-		this.#remember({ run: judged.run, fresh: polled, at: takenAt });
-		this.#publish({ poll: judged, isConnecting: false, problem: undefined });
-		if (judged.judgedFacts !== before?.judgedFacts) {
-			this.#storeRun('poll', own);
-		}
 	}
 
 	/** Keeps the result of `place` unless a later poll was judged again. */
 	async placePollAgain(place: (run: SessionRun) => Promise<SessionRun>): Promise<void> {
 		this.#placings++;
-		const [{ withNewerFacts }, { poll }] = [await import('./take-poll.ts'), this.#knowledge];
+		const { poll } = this.#knowledge;
 		const placed = poll && (await place(poll.run));
 		const latest = this.#knowledge.poll;
-		if (placed && placed !== poll.run && latest?.judgedFacts === poll.judgedFacts) {
+		if (placed && placed !== poll.run && latest && latest.judgment === poll.judgment) {
 			this.#placings++;
-			this.#publish({ poll: { ...latest, run: withNewerFacts(placed, latest.run.collected) } }, true);
+			const { collected, report } = latest.run;
+			const run = { ...placed, collected, report: { ...placed.report, members: report.members } };
+			this.#publish({ poll: { ...latest, run } }, true);
 		}
-	}
-
-	async #judgePoll(
-		cluster: Cluster,
-		earlier: Pick<Knowledge, 'diagnosis' | 'poll'>,
-		polled: Collected,
-		takenAt: number,
-		signal = new AbortController().signal,
-	): Promise<Poll> {
-		const [{ takePoll }, { placeRun }] = await Promise.all([import('./take-poll.ts'), import('./place-run.ts')]);
-		const about = { ...sourceOf(cluster), settings: readRunSettings().checks };
-		const place = (run: Run) => placeRun(this.#app, cluster, run);
-		return takePoll(earlier, polled, takenAt, { about, place, signal });
 	}
 
 	#markSeen(kind: RunKind, run: Run): void {
@@ -269,13 +261,13 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, ...derivation?.remember(this.#knowledge, seen) };
 	}
 
-	#storeRun(kind: RunKind, run: SessionRun): void {
+	#storeRun(kind: RunKind, run: SessionRun, kept = run): void {
 		if (keepsRuns()) {
 			const cluster = this.#cluster;
 			void this.#withStore(async store => {
 				const { rememberNodes } = await import('../nodes/remembered-hosts.ts');
 				await (cluster && rememberNodes(this.#app.globalState, cluster, run.collected.facts));
-				await store.writeRun(kind, run, this.#app.version, run.source.skipVerify);
+				await store.writeRun(kind, kept, this.#app.version, run.source.skipVerify);
 			});
 		}
 	}
@@ -297,12 +289,12 @@ export class ClusterModel {
 			diagnosed &&
 			(await placeRun(this.#app, cluster, await judge.judgeStoredDiagnosis(this.#app, cluster, diagnosed)));
 		const isLater = polled && polled.takenAt >= (diagnosed?.takenAt ?? 0);
-		const poll = isLater && (await this.#judgePoll(cluster, { diagnosis, poll: undefined }, polled, polled.takenAt));
+		const poll = isLater && (await judge.judgeStoredPoll(this.#app, cluster, diagnosis, polled));
 		if (this.#cluster?.key !== cluster.key || targetOf(this.#cluster) !== targetOf(cluster)) {
 			return;
 		}
 		if (poll && !this.#knowledge.poll) {
-			this.#knowledge = { ...this.#knowledge, poll: { ...poll, seenAt: polled.takenAt } };
+			this.#knowledge = { ...this.#knowledge, poll };
 		}
 		if (diagnosis && !this.#app.session.latest(cluster.key)) {
 			this.#restoredAt = diagnosis.report.takenAt;
@@ -326,8 +318,7 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, ...change };
 		const state = derivation?.clusterStateOf(this.#knowledge) ?? unseenState(this.#knowledge);
 		const appearance = derivation?.appearanceOf(state) ?? '';
-		const hasMoved = state.course !== this.#state.course || state.trends !== this.#state.trends;
-		if (isForced || !derivation || hasMoved || appearance !== this.#appearance) {
+		if (isForced || !derivation || derivation.hasOtherParts(state, this.#state) || appearance !== this.#appearance) {
 			this.#state = state;
 			this.#appearance = appearance;
 			this.#listener.onChange(this.#key);

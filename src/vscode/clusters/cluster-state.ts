@@ -1,19 +1,25 @@
+import { createHash } from 'node:crypto';
 import { followCourse } from '../../app/live/course.ts';
+import { addLapses } from '../../app/live/last-seen.ts';
 import type { Sighting } from '../../app/live/sighting.ts';
 import { appendTrends } from '../../app/live/trends.ts';
 import { formatBytes } from '../../base/bytes.ts';
+import { memoize } from '../../base/memoize.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
-import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
 import { findingKey } from '../../model/finding.ts';
+import { watchedNames } from '../../model/kubernetes-resources.ts';
 import { sameUrl } from '../../model/members.ts';
 import { healthOf } from '../../report/health.ts';
+import { describeLapse } from '../../report/live-member.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterHealth, ClusterState } from './cluster.ts';
 import type { KnownMembers } from './cluster-store.ts';
-import { unseenState, type Knowledge } from './knowledge.ts';
+import { isOvertaken, unseenState, type Knowledge } from './knowledge.ts';
+import type { Poll } from './take-poll.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
-	if (knowledge.early) {
+	// The live state has more than the first part of a diagnosis.
+	if (knowledge.early && !(knowledge.isLive && knowledge.poll)) {
 		return clusterStateOf({
 			...knowledge,
 			diagnosis: knowledge.early,
@@ -23,7 +29,8 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 		});
 	}
 	const { known, isDiagnosing, isConnected, isConnecting, problem, course, trends } = knowledge;
-	const poll = knowledge.poll?.diagnosedAt === knowledge.diagnosis?.report.takenAt ? knowledge.poll : undefined;
+	const isNewer = knowledge.poll?.diagnosedAt === knowledge.diagnosis?.report.takenAt || isOvertaken(knowledge);
+	const poll = isNewer ? knowledge.poll : undefined;
 	const diagnosis = isOfOtherCluster(knowledge.diagnosis, poll?.run) ? undefined : knowledge.diagnosis;
 	const current = poll?.run ?? diagnosis;
 	if (!current) {
@@ -32,13 +39,13 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 	const shown = withKnownNames(current, known);
 	const { report, collected } = shown;
 	return {
-		health: clusterHealthOf(report, poll?.seenAt ?? report.takenAt, knowledge),
+		health: clusterHealthOf(report, poll, knowledge),
 		id: [report.cluster.id, diagnosis?.report.cluster.id, known?.clusterId].find(id => id) ?? '',
 		formerId: known?.formerId,
-		members: report.members,
+		members: addLapses(report.members, knowledge.poll?.members ?? [], knowledge.waiting),
 		facts: collected.facts,
 		diagnosis,
-		run: diagnosis || findingsOf(report).length > 0 ? shown : undefined,
+		run: diagnosis || report.verdicts.some(({ verdict }) => verdict.kind === 'failed') ? shown : undefined,
 		shown,
 		course,
 		trends,
@@ -54,26 +61,51 @@ export function remember({ course, trends }: Knowledge, seen: Sighting): Pick<Kn
 	return { course: followCourse(course, seen), trends: appendTrends(trends, seen) };
 }
 
-/** Equal for two states that look the same, so that views are not rebuilt at each poll. */
-export function appearanceOf({ health, members, shown, facts, ...state }: ClusterState): string {
+/** Equal for two states that look the same, so that views are not rebuilt at each poll. See also `hasOtherParts`. */
+export function appearanceOf({ health, members, shown, ...state }: ClusterState): string {
 	const sizes = (...bytes: readonly (number | undefined)[]) => bytes.map(each => formatBytes(each ?? 0));
 	return JSON.stringify([
 		{ ...health, at: health.isLive ? 0 : health.at },
-		members.map(({ dbSizeBytes, dbSizeInUseBytes, ...member }) => [member, sizes(dbSizeBytes, dbSizeInUseBytes)]),
-		shown && findingsOf(shown.report).map(finding => [findingKey(finding), finding.message, finding.location]),
-		shown?.report.causes?.map(({ because, action }) => [because, action]),
-		controlPlanePods(facts.pods?.objects ?? []).map(({ metadata, status }) => [metadata.name, status]),
+		members.map(member => ({
+			...member,
+			dbSizeBytes: sizes(member.dbSizeBytes),
+			dbSizeInUseBytes: sizes(member.dbSizeInUseBytes),
+			last: describeLapse(member, health),
+		})),
+		shown && [digestReport(shown.report.verdicts, shown.report), shown.collected.gaps],
 		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem, state.formerId],
 	]);
 }
 
-function clusterHealthOf(report: Report, at: number, { isLive, diagnosis, known }: Knowledge): ClusterHealth {
-	const health = healthOf(report);
-	// A diagnosis during an outage could check little. That says nothing against the cluster after the outage.
-	const hasChanged = report.takenAt !== diagnosis?.report.takenAt;
-	const verdicts = report.verdicts.filter(({ verdict }) => verdict.kind !== 'unknown');
-	const { level } = diagnosis && hasChanged && health.level === 'unknown' ? healthOf({ ...report, verdicts }) : health;
+/** The parts that are too large to compare, and are the same object until they change. */
+export function hasOtherParts(state: ClusterState, before: ClusterState): boolean {
+	return (
+		state.course?.revision !== before.course?.revision ||
+		state.trends !== before.trends ||
+		watchedNames.some(name => state.facts[name] !== before.facts[name])
+	);
+}
+
+// Between two judgments, only the members of a report change. Its verdicts stay the same object.
+const digestReport = memoize((_: Report['verdicts'], report: Report): string => {
+	const findings = findingsOf(report).map(finding => [findingKey(finding), finding.message, finding.location]);
+	const causes = report.causes?.map(({ because, action }) => [because, action]);
+	const kinds = report.verdicts.map(({ verdict }) => verdict.kind);
+	return createHash('sha256')
+		.update(JSON.stringify([findings, causes, kinds]))
+		.digest('hex');
+});
+const judgeHealth = memoize((_: Report['verdicts'], report: Report) => healthOf(report));
+
+function clusterHealthOf(report: Report, poll: Poll | undefined, { isLive, known }: Knowledge): ClusterHealth {
+	const health = judgeHealth(report.verdicts, report);
+	// That the details are still being read says nothing against the cluster.
+	const isReading = health.level === 'unknown' && poll?.judgment && !poll.held.details;
+	const { level } = isReading
+		? healthOf({ ...report, verdicts: report.verdicts.filter(({ verdict }) => verdict.kind !== 'unknown') })
+		: health;
 	const isDoubtful = !isLive || known?.formerId !== undefined;
+	const at = poll?.seenAt ?? report.takenAt;
 	return { ...health, level: level === 'healthy' && isDoubtful ? 'unknown' : level, at, isLive };
 }
 

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { rm } from 'node:fs/promises';
+import { rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import type { Run } from '../../app/diagnosis.ts';
@@ -7,7 +7,7 @@ import { record } from '../../app/runs/record.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { readTextIfExists } from '../../base/node/read-file.ts';
-import { writeOwnFile, writing } from '../../base/node/write-file.ts';
+import { ignoreMissing, writeOwnFile, writing } from '../../base/node/write-file.ts';
 import { text } from '../../base/schema.ts';
 import { demandReadable, parseStored, withVersion, type StoredFormat } from '../../base/stored-format.ts';
 import { parseRecording, type Recording } from '../../report/recording.ts';
@@ -27,6 +27,9 @@ export const knownMembersFormat: StoredFormat<KnownMembers> = { version: 1, sche
 export type RunKind = 'diagnosis' | 'poll';
 
 const maxBytes = 50_000_000;
+
+/** By path, the time and size of the files that this process has written. They need not be read again before they are replaced. */
+const ownFiles = new Map<string, string | undefined>();
 
 /** What is kept of one cluster for the next window: its members, and recordings of its last diagnosis and poll. */
 export class ClusterStore {
@@ -64,7 +67,13 @@ export class ClusterStore {
 
 	async writeRun(kind: RunKind, run: Run, quorum: string, skipVerify: boolean): Promise<void> {
 		const path = join(this.#folder, `${kind}.json`);
-		await this.readRun(kind);
+		const readStamp = async () => {
+			const file = await writing(path, () => stat(path).catch(ignoreMissing));
+			return file && `${file.ctimeMs} ${file.size}`;
+		};
+		if (ownFiles.get(path) !== (await readStamp())) {
+			await this.readRun(kind);
+		}
 		const recorded = record(run, { quorum, skipVerify, anonymize: false });
 		if (Buffer.byteLength(recorded) > maxBytes) {
 			await writing(path, () => rm(path, { force: true }));
@@ -73,6 +82,7 @@ export class ClusterStore {
 			);
 		}
 		await writeOwnFile(path, recorded);
+		ownFiles.set(path, await readStamp());
 	}
 
 	async moveTo(other: ClusterStore): Promise<void> {

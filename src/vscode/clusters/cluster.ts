@@ -41,9 +41,9 @@ export interface ClusterState {
 	readonly facts: Partial<Facts>;
 	/** The last diagnosis as it was made. */
 	readonly diagnosis: SessionRun | undefined;
-	/** The last diagnosis with the live state. Without a diagnosis, only if the live state has findings. */
+	/** `shown`, if the cluster was diagnosed or has findings. */
 	readonly run: SessionRun | undefined;
-	/** `run`, or else the live state. */
+	/** The report of the facts that hold now. */
 	readonly shown: SessionRun | undefined;
 	/** Undefined until the cluster was seen in this window. */
 	readonly course?: Course | undefined;

@@ -1,4 +1,5 @@
 import type { Run } from '../../app/diagnosis.ts';
+import type { Waiting } from '../../app/live/last-seen.ts';
 import { t } from '../../base/localize.ts';
 import { soleClusterIdOf } from '../../model/agreement.ts';
 import type { SessionRun } from '../session.ts';
@@ -14,6 +15,8 @@ export interface Knowledge extends Pick<
 	readonly poll: Poll | undefined;
 	/** The proved part of a diagnosis in progress. */
 	readonly early?: SessionRun | undefined;
+	/** The members that keep the poll in progress waiting. */
+	readonly waiting?: Waiting | undefined;
 	readonly known: KnownMembers | undefined;
 	readonly isLive: boolean;
 }
@@ -49,6 +52,11 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 		isConnecting,
 		problem,
 	};
+}
+
+/** Whether polls have seen a change since the diagnosis began, so that its result would be a step back in time. */
+export function isOvertaken({ diagnosis, poll, isLive }: Knowledge): boolean {
+	return isLive && !diagnosis?.collected.facts.hosts && (poll?.held.changedAt ?? 0) > (diagnosis?.report.takenAt ?? 0);
 }
 
 /** Changes only if the members that responded agree on their cluster. A URL that was not asked may not work from here. */

@@ -4,7 +4,7 @@ import { openManifests, parseManifests, type FileSources } from '../files/manife
 import type { SessionRun } from '../session.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
 
-/** Puts the findings of a poll or of a stored run on the files of its cluster. */
+/** Puts the findings of a stored run on the files of its cluster. */
 export async function placeRun(app: FileSources, cluster: Cluster, run: Run): Promise<SessionRun> {
 	const needsNoFiles = findingsOf(run.report).length === 0 && !run.collected.facts.manifests;
 	const manifests = needsNoFiles ? parseManifests([]) : openManifests(app, cluster.key);

@@ -1,20 +1,10 @@
-import type { PollHost } from '../../app/live/member-poller.ts';
+import type { Poller } from '../../app/live/poller.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import type { Collected } from '../../engine/collect.ts';
 import type { ContextEntry } from '../../kubernetes/client/kubeconfig/contexts.ts';
 import type { App } from '../app.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import type { Cluster } from './cluster.ts';
-
-/** Asks one cluster for its state, one poll at a time. */
-export interface Poller {
-	/** Removed from all that is shown or stored. */
-	readonly secrets: readonly string[];
-	/** Undefined while signing in. Throws `ExpectedError` if the cluster cannot be asked. */
-	poll(host: PollHost): Promise<Collected | undefined>;
-	close(): void;
-}
 
 /** Undefined for a file. Never prompts. */
 export async function openPoller(app: App, { access }: Cluster): Promise<Poller | undefined> {
@@ -33,15 +23,16 @@ async function openMemberPoller(app: App, saved: SavedConnection): Promise<Polle
 	app.log.hide(secrets.password);
 	app.log.hide(secrets.passphrase);
 	const { MemberPoller } = await import('../../app/live/member-poller.ts');
-	const poller = new MemberPoller(await app.clusters.connectionOf(saved), secrets);
-	return { secrets: Object.values(secrets), poll: host => poller.poll(host), close: () => poller.close() };
+	return new MemberPoller(await app.clusters.connectionOf(saved), secrets);
 }
 
-function openContextPoller({ kubernetes }: App, entry: ContextEntry): Poller {
-	const poll = async ({ signal }: PollHost) => {
-		const facts = await kubernetes.poll(entry, signal);
-		return facts.apiServerHealth && { facts, gaps: {} };
-	};
-	// The connection stays open for the other rows of the context.
-	return { secrets: [], poll, close: () => undefined };
+async function openContextPoller({ kubernetes }: App, entry: ContextEntry): Promise<Poller> {
+	const { createContextPoller } = await import('../../app/kubernetes/context-poller.ts');
+	return createContextPoller({
+		poll: (signal, onWaiting) => kubernetes.pollContext(entry, signal, onWaiting),
+		untilChange: signal => kubernetes.untilChange(entry, signal),
+		readLists: () => kubernetes.readLists(entry),
+		opened: () => kubernetes.known(entry.key)?.opened(),
+		options: async () => (await kubernetes.etcdOf(entry)).options(),
+	});
 }

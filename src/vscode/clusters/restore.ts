@@ -1,11 +1,15 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { judgeLive } from '../../app/judge.ts';
+import type { About } from '../../app/live/judge-current.ts';
 import type { CommandAccess } from '../../app/command-writer.ts';
 import type { Recording } from '../../report/recording.ts';
 import { resolvePaths } from '../connection/local-paths.ts';
 import { openManifests, type FileSources } from '../files/manifests.ts';
-import { readRunSettings } from '../settings.ts';
-import type { Cluster } from './cluster.ts';
+import type { SessionRun } from '../session.ts';
+import { etcdFilesOf, readRunSettings } from '../settings.ts';
+import { sourceOf, type Cluster } from './cluster.ts';
+import { placeRun } from './place-run.ts';
+import { takePoll, type Poll } from './take-poll.ts';
 
 const never = new AbortController().signal;
 
@@ -23,9 +27,25 @@ export async function judgeStoredDiagnosis(
 	return { ...run, earlier: (run.earlier ?? []).filter(({ report }) => report.takenAt < takenAt) };
 }
 
+/** Judges a stored live state. Its details are all read again as soon as the cluster is polled. */
+export async function judgeStoredPoll(
+	app: FileSources,
+	cluster: Cluster,
+	diagnosis: SessionRun | undefined,
+	stored: Recording,
+): Promise<Poll> {
+	const judge = { about: describeCluster(cluster), signal: never, place: (run: Run) => placeRun(app, cluster, run) };
+	const poll = await takePoll({ diagnosis, poll: undefined }, stored, stored.takenAt, judge);
+	return { ...poll, held: { ...poll.held, allAt: undefined }, seenAt: stored.takenAt };
+}
+
+export function describeCluster(cluster: Cluster): About {
+	return { ...sourceOf(cluster), settings: readRunSettings().checks, access: commandAccessOf(cluster) };
+}
+
 function commandAccessOf({ access }: Cluster): CommandAccess {
 	if (access.kind === 'context' && !access.entry.workload) {
-		return { kubernetes: access.entry.choice };
+		return { kubernetes: access.entry.choice, etcd: etcdFilesOf(access.entry) };
 	}
 	return access.kind === 'connection' ? { etcd: resolvePaths(access.saved) } : {};
 }

@@ -1,20 +1,31 @@
 import type { Run } from '../../app/diagnosis.ts';
-import { appendPoll } from '../../app/live/append-poll.ts';
-import type { CurrentFacts } from '../../app/live/current-facts.ts';
-import { chooseFacts, judgeCurrent, needsJudging, type About } from '../../app/live/judge-current.ts';
+import { addReading } from '../../app/live/add-reading.ts';
+import { holdDiagnosis, listNames, nothingHeld, readHeldFacts, type Held } from '../../app/live/held-facts.ts';
+import {
+	findJudgingTime,
+	isExplainedOnNodes,
+	judgeHeld,
+	type About,
+	type Judgment,
+} from '../../app/live/judge-current.ts';
+import { rememberMembers } from '../../app/live/last-seen.ts';
+import { omitFacts } from '../../app/live/outdated-facts.ts';
 import type { Collected } from '../../engine/collect.ts';
-import { summarizeMembers } from '../../model/members.ts';
-import { findNewestTime } from '../../model/series.ts';
+import type { FactName } from '../../model/facts.ts';
+import { watchedNames } from '../../model/kubernetes-resources.ts';
+import { clusterIdOf, summarizeMembers } from '../../model/members.ts';
+import { isPolled, lacksDetails, markLackingDetails } from '../../model/series.ts';
+import type { LiveMember } from '../../report/live-member.ts';
 import type { SessionRun } from '../session.ts';
 
-/** A cluster after its latest poll. */
+/** A cluster after its latest reading. */
 export interface Poll {
-	/** The facts of the poll, with the series of all polls. */
-	readonly polled: Collected;
+	readonly held: Held;
 	/** The facts that hold now, and their report. */
 	readonly run: SessionRun;
-	/** The facts from which that report was made: the same object until they are judged again. */
-	readonly judgedFacts: CurrentFacts;
+	/** The same object until the facts are judged again. Missing while the diagnosis of the nodes stands. */
+	readonly judgment: Judgment | undefined;
+	readonly members: readonly LiveMember[];
 	/** The time of the diagnosis that the poll followed. */
 	readonly diagnosedAt: number | undefined;
 	readonly seenAt: number;
@@ -27,35 +38,87 @@ export interface PollJudge {
 	place(run: Run): Promise<SessionRun>;
 }
 
-/** Appends a poll to what is known, and judges the facts that then hold unless they are as before. */
-export async function takePoll(
-	{ diagnosis, poll }: { readonly diagnosis: SessionRun | undefined; readonly poll: Poll | undefined },
-	facts: Collected,
-	takenAt: number,
-	judge: PollJudge,
-): Promise<Poll> {
-	// A stored poll has its own series.
-	const polled = appendPoll(poll?.polled ?? facts, facts, takenAt);
-	const current = chooseFacts(diagnosis, polled);
-	const diagnosedAt = diagnosis?.report.takenAt;
-	const before =
-		poll && poll.diagnosedAt === diagnosedAt ? poll : diagnosis && { run: diagnosis, judgedFacts: diagnosis.collected };
-	const taken = { polled, diagnosedAt, seenAt: Date.now() };
-	if (before && !needsJudging(before.judgedFacts, current)) {
-		return { ...taken, run: withNewerFacts(before.run, current), judgedFacts: before.judgedFacts };
+export interface Earlier {
+	readonly diagnosis: SessionRun | undefined;
+	readonly poll: Poll | undefined;
+}
+
+/** What the next reading is added to: the last poll, or a diagnosis that has ended since. */
+export function resume({ diagnosis, poll }: Earlier): Partial<Poll> & Pick<Poll, 'held' | 'members'> {
+	if (!diagnosis || poll?.diagnosedAt === diagnosis.report.takenAt) {
+		return poll ?? { held: nothingHeld, members: [] };
 	}
-	const run = await judge.place(await judgeCurrent(current, diagnosis, judge.about, judge.signal));
-	return { ...taken, run: { ...run, source: diagnosis?.source ?? run.source }, judgedFacts: current };
+	const held = holdDiagnosis(diagnosis, poll?.held);
+	const { at } = held;
+	return {
+		held,
+		run: diagnosis,
+		judgment: { held, report: diagnosis.judged, awaits: undefined, wanted: [], at, tookMs: 0 },
+		members: rememberMembers(poll?.members ?? [], { run: diagnosis, fresh: diagnosis.collected, at }),
+	};
 }
 
-/** The poll without the facts and members of the diagnosis, which is stored by itself. */
-export function keepOwnFacts({ run, polled }: Poll): SessionRun {
-	const report = { ...run.report, takenAt: findNewestTime(polled.facts), members: summarizeMembers(polled.facts) };
-	return { ...run, collected: polled, report };
+/** Judges the held facts if that is due at `now`, or else shows the newest of them with the last report. `fresh` were just added. */
+export async function judgePoll(
+	earlier: Earlier,
+	{ held, fresh, now }: { readonly held: Held; readonly fresh: Collected; readonly now: number },
+	{ about, signal, place }: PollJudge,
+): Promise<Poll> {
+	const { judgment: before, run: shown, members } = resume(earlier);
+	const ids = [earlier.diagnosis?.report.cluster.id, clusterIdOf({ statuses: held.facts.statuses ?? [] })];
+	const diagnosis = ids.every(Boolean) && ids[0] !== ids[1] ? undefined : earlier.diagnosis;
+	const finish = (run: SessionRun, judgment?: Judgment): Poll => ({
+		...{ held, run, judgment, diagnosedAt: earlier.diagnosis?.report.takenAt, seenAt: Date.now() },
+		members: rememberMembers(members, { run, fresh, at: held.at }),
+	});
+	if (diagnosis && isExplainedOnNodes(diagnosis, held)) {
+		return finish(diagnosis);
+	}
+	if (before && shown && now >= before.at && now < findJudgingTime(before, held)) {
+		return finish(withNewerFacts(shown, held, before), before);
+	}
+	const { run, judgment } = await judgeHeld(held, { diagnosis, before }, { about, now, signal });
+	const placed = await place(run);
+	const collected = markUnconfirmed(placed.collected, held, judgment);
+	return finish({ ...placed, collected, source: diagnosis?.source ?? placed.source }, judgment);
 }
 
-/** Keeps the findings and their places, and shows the newest sizes. */
-export function withNewerFacts(run: SessionRun, { facts, gaps }: Collected): SessionRun {
+/** Keeps the findings and their places, and shows the newest facts and sizes. */
+function withNewerFacts(run: SessionRun, held: Held, judgment: Judgment): SessionRun {
+	const { facts, gaps } = readHeldFacts(held);
+	// Those of the report are only the cluster's own.
+	const { manifests } = run.collected.facts;
+	const collected = markUnconfirmed({ facts: { ...facts, ...(manifests && { manifests }) }, gaps }, held, judgment);
 	const members = summarizeMembers(facts);
-	return { ...run, collected: { facts, gaps }, report: { ...run.report, members }, judged: { ...run.judged, members } };
+	return { ...run, collected, report: { ...run.report, members }, judged: { ...run.judged, members } };
+}
+
+function markUnconfirmed(collected: Collected, { details }: Held, { awaits }: Judgment): Collected {
+	return details && !awaits ? collected : { ...collected, facts: markLackingDetails(collected.facts) };
+}
+
+const polledNames: readonly FactName[] = [
+	...(['now', 'endpoints', 'statuses', 'statusesLater', 'memberLists', 'linearizableReads'] as const),
+	...(['health', 'apiServerHealth', ...watchedNames] as const),
+];
+
+/** Takes a live state that was stored. That of an earlier release has only the facts of a poll, and gives no steps of its own. */
+export async function takePoll(earlier: Earlier, stored: Collected, takenAt: number, judge: PollJudge): Promise<Poll> {
+	const { facts, gaps } = stored;
+	const at = facts.now ?? takenAt;
+	const others = listNames({ ...facts, ...gaps }).filter(name => !polledNames.includes(name));
+	const series = facts.series?.filter(({ isPoll }) => !isPoll);
+	const rest = {
+		facts: omitFacts({ ...facts, ...(series && { series }) }, polledNames),
+		gaps: omitFacts(gaps, polledNames),
+	};
+	const isConfirmed = (facts.snapshots !== undefined || isPolled(facts)) && !lacksDetails(facts);
+	const held = [
+		{ facts: omitFacts(facts, others), gaps: omitFacts(gaps, others), kind: 'poll', at } as const,
+		{ ...rest, kind: isConfirmed ? 'details' : 'other', at } as const,
+		...(isConfirmed ? [{ facts: {}, gaps: {}, kind: 'window', at } as const] : []),
+	].reduce(addReading, resume(earlier).held);
+	const poll = await judgePoll(earlier, { held, fresh: stored, now: at }, judge);
+	// This time includes the loading of the rules, and must not delay the next judgment.
+	return { ...poll, judgment: poll.judgment && { ...poll.judgment, tookMs: 0 } };
 }

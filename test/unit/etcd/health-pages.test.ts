@@ -12,7 +12,7 @@ function judge(pages) {
 
 describe('A diagnosis with health pages but no statuses', () => {
 	it('reports a member whose page does not respond, and counts the others', () => {
-		const state = { reads: 'work', writes: 'unknown', windowMs: 0, members: 3, healthy: 2 };
+		const state = { reads: 'work', writes: 'unknown', windowMs: 0, members: 3, healthy: 2, tolerates: 0 };
 		assert.deepEqual(judge([well, well, silent(2)]), { state, verdict: 'failed' });
 	});
 

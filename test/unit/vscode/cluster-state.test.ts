@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { judgeRun } from '../../../src/app/judge-at-once.ts';
-import { pollChecks } from '../../../src/app/live/poll-checks.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { explain } from '../../../src/engine/explain.ts';
@@ -18,9 +17,13 @@ const stateOf = (known: Partial<Knowledge>) => clusterStateOf({ ...nothingKnown,
 const words = state => stateInWords(state, () => 'as of then');
 
 describe('The state of a cluster', () => {
-	it('has members and health from a poll alone, but no run that could read as "no problems"', async () => {
+	it('has members, health and the findings of all checks from a poll alone', async () => {
 		const { health, members, run } = await stateAfter(undefined, pollOf());
-		assert.deepEqual([health.level, health.short, members.length, run], ['healthy', '3/3 healthy', 3, undefined]);
+		assert.deepEqual([health.level, health.short, members.length], ['healthy', '3/3 healthy', 3]);
+		assert.deepEqual(
+			findingsOf(run.report).map(({ check }) => check),
+			['etcd/version-with-known-bug'],
+		);
 	});
 
 	it('is never healthy when it is old, and stays an error', async () => {
@@ -31,14 +34,13 @@ describe('The state of a cluster', () => {
 		assert.equal(stateOf({ ...old, poll: await takePolls(old.diagnosis, [pollOf(down(0, 1))]) }).health.level, 'error');
 	});
 
-	it('follows a later poll, and ignores an earlier one', async () => {
+	it('follows a later poll, and ignores one before the diagnosis', async () => {
 		const state = await stateAfter(diagnosisOf(), pollOf(down(0, 1)));
 		assert.equal(words(state), 'no quorum, 1/3 respond');
 		assert.deepEqual(
 			state.members.filter(({ role }) => role === 'leader'),
 			[],
 		);
-		assert.equal(words(await stateAfter(diagnosisOf(), pollOf(down(0, 1), now - 1))), '3/3 healthy');
 		const poll = await takePolls(undefined, [pollOf(down(0, 1))]);
 		assert.equal(words(stateOf({ diagnosis: diagnosisOf(), poll })), '3/3 healthy');
 	});
@@ -72,7 +74,7 @@ describe('The state of a cluster', () => {
 		assert.equal((await stateAfter(blind, pollOf())).health.level, 'healthy');
 	});
 
-	it('offers no recovery for a cause that only a poll has found', async () => {
+	it('offers no recovery before the details of a lost quorum are read', async () => {
 		const commandsOf = ({ run }) => actionsOf(run, explain(run.report).causes[0]).map(({ command }) => command);
 		assert.ok(
 			commandsOf(stateOf({ diagnosis: diagnosisOf({ ...down(0, 1), metrics: [], peerConnections: [] }) })).includes(
@@ -134,7 +136,7 @@ describe('The state of a cluster', () => {
 				judgeRun(
 					{ facts: pollWith(Ready, now), gaps: {} },
 					source,
-					{ settings: defaultSettings, only: pollChecks },
+					{ settings: defaultSettings, only: ['kubernetes/control-plane-pod-not-ready'] },
 					now,
 				),
 			);
@@ -193,10 +195,7 @@ describe('The state of a cluster', () => {
 				health: poll.health,
 			});
 			const { shown } = await stateAfter(diagnosis, poll);
-			assert.deepEqual(
-				[shown.report.takenAt, shown.report.state.reads, shown.report.state.writes],
-				[now, 'work', 'fail'],
-			);
+			assert.deepEqual([shown.report.state.reads, shown.report.state.writes], ['work', 'fail']);
 		});
 
 		it('names a new alarm', async () => {

@@ -6,7 +6,6 @@ import type { Facts } from '../../../model/facts.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { answered, answersOf, memberNames } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { findDiagnosedSample } from '../../../model/series.ts';
 import { compactsAutomatically } from '../../../model/flags.ts';
 
 /** Without compaction, the database only grows. In Kubernetes, the API server compacts every five minutes. Elsewhere, compaction must be configured. */
@@ -19,7 +18,6 @@ export default check({
 	severity: 'info',
 	needs: ['now', 'statuses', 'metrics'],
 	helps: ['hashes', 'manifests'],
-	uses: ['series'],
 	params: {
 		historyRevisions: {
 			default: 100_000,
@@ -35,8 +33,7 @@ export default check({
 		},
 	},
 	*run(facts, { historyRevisions, kubernetesMinutes }) {
-		// A poll sees newer revisions, but not the compactions since the metrics were read.
-		const statuses = findDiagnosedSample(facts)?.statuses ?? facts.statuses;
+		const { statuses } = facts;
 		const members = yield* answered(ofCluster(statuses, statuses), 'statuses');
 		const compacted = compactRevisionOf(facts);
 		if (compacted === undefined) {

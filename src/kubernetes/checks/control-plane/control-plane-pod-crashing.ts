@@ -5,7 +5,6 @@ import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import { isOlder } from '../../analysis/time.ts';
 import { seenPods } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
-import { findNewestTime } from '../../../model/series.ts';
 
 /** The component works only for short periods, and the kubelet increases the delay before each restart. */
 export default check({
@@ -15,7 +14,6 @@ export default check({
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
-	uses: ['series'],
 	params: {
 		recentMinutes: {
 			default: 10,
@@ -30,8 +28,7 @@ export default check({
 			source: 'Quorum default: an upgrade or a reboot causes one or two restarts',
 		},
 	},
-	*run(facts, { recentMinutes, restarts }) {
-		const [{ pods }, now] = [facts, findNewestTime(facts)];
+	*run({ pods, now }, { recentMinutes, restarts }) {
 		for (const pod of yield* seenPods(pods.objects)) {
 			for (const { name, waiting, ended, restarts: count } of containerStatusesOf(pod)) {
 				const anchor = flagAnchor(componentOf(pod) ?? name);

@@ -1,5 +1,4 @@
 import { t } from '../../../base/localize.ts';
-import { findNewestTime } from '../../../model/series.ts';
 import { isStarting } from '../../analysis/backends.ts';
 import { check } from '../../../engine/check.ts';
 import { componentOf, containerStatusesOf, hasDroppedOut } from '../../analysis/pods.ts';
@@ -14,9 +13,7 @@ export default check({
 	severity: 'warning',
 	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
-	uses: ['series'],
-	*run(facts) {
-		const [{ pods }, now] = [facts, findNewestTime(facts)];
+	*run({ pods, now }) {
 		for (const pod of (yield* seenPods(pods.objects)).filter(hasDroppedOut)) {
 			const component = componentOf(pod) ?? '';
 			const reason = containerStatusesOf(pod).find(({ waiting }) => waiting)?.waiting?.reason;

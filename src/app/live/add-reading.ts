@@ -1,0 +1,122 @@
+import { keepOutageSamples } from '../../kubernetes/analysis/etcd/already-down.ts';
+import type { FactName } from '../../model/facts.ts';
+import { clusterIdOf, identify } from '../../model/members.ts';
+import { answersOf } from '../../model/reply.ts';
+import { pickSampledFacts } from '../../model/series.ts';
+import { findChanges, isAmong } from './changes.ts';
+import { listNames, nothingHeld, type Held, type Reading } from './held-facts.ts';
+import { findRestarted, pairMetrics } from './metric-pairs.ts';
+import { dropOutdated, explainOutdated, omitFacts, omitReply } from './outdated-facts.ts';
+import { contradictsStatuses, describeSituation } from './situation.ts';
+
+/** A fact that polls no longer bring stays for this long, as while a watch starts again. */
+const lastingMs = 30_000;
+/** In a longer pause between two polls, anything can have happened. */
+const maxPauseMs = 60_000;
+
+/** The held facts after a reading. A poll that shows a change drops what that makes untrue. */
+export function addReading(held: Held, reading: Reading): Held {
+	const { kind, at, ownFiles = held.ownFiles } = reading;
+	if (kind === 'poll') {
+		return addPoll(held, reading);
+	}
+	const added = overlay(addMetrics(held, reading), { ...reading, facts: omitFacts(reading.facts, ['metrics']) });
+	// The list of alarms goes through raft, so only a diagnosis reads it. The statuses have them too.
+	const details = { details: { at, names: listNames(reading.facts) }, facts: omitFacts(added.facts, ['alarms']) };
+	return {
+		...added,
+		ownFiles,
+		...(kind === 'details' && details),
+		...(kind === 'window' && { windowAt: at }),
+		...(reading.isAll && { allAt: at }),
+	};
+}
+
+function addPoll(earlier: Held, reading: Reading): Held {
+	const { facts: now, gaps, at } = reading;
+	// An address can lead to another cluster later, as through a tunnel.
+	const ids = [earlier.facts, now].map(({ statuses = [] }) => clusterIdOf({ statuses }));
+	const held = ids.every(Boolean) && ids[0] !== ids[1] ? markChanged(nothingHeld, at, earlier.changes) : earlier;
+	const changes = findChanges(held.polled, now);
+	const changed = changes || (held.polledAt > 0 && at - held.polledAt > maxPauseMs) ? markChanged(held, at) : held;
+	const isLasting = (name: FactName) => at - (held.renewedAt[name] ?? at) < lastingMs;
+	const left = changes ? dropOutdated(held.facts, changes) : held.facts;
+	const kept = omitFacts(
+		left,
+		listNames(left).filter(name => !isLasting(name)),
+	);
+	const dropped = listNames(held.facts).filter(name => !kept[name] && !now[name]);
+	// A list beside its gap is only a part, so the whole list is better while it lasts. Events are cut for good.
+	const lacking = listNames(gaps).filter(name => kept[name] && !held.gaps[name] && name !== 'kubeEvents');
+	const taken = { ...reading, facts: omitFacts(now, lacking), gaps: omitFacts(gaps, lacking) };
+	const added = overlay(
+		{
+			...changed,
+			facts: kept,
+			gaps: { ...held.gaps, ...Object.fromEntries(dropped.map(name => [name, explainOutdated()])) },
+			dropped: [...held.dropped, ...dropped],
+		},
+		taken,
+	);
+	const sample = { at, facts: pickSampledFacts(identify({ ...added.facts, ...now })) };
+	return {
+		...added,
+		facts: { ...added.facts, series: keepOutageSamples(held.facts.series ?? [], sample) },
+		polled: { ...omitFacts(held.polled, now.statuses ? ['linearizableReads'] : []), ...now },
+		polledAt: added.at,
+		newest: findNewest(held, reading),
+		renewedAt: { ...added.renewedAt, ...Object.fromEntries(listNames(taken.facts).map(name => [name, at])) },
+		...(changes?.isEtcdChanged && { etcdChangedAt: at }),
+		...(changes?.apiState && { allAt: undefined }),
+	};
+}
+
+function findNewest({ newest }: Held, { facts, at }: Reading): Held['newest'] {
+	if (!facts.statuses && !facts.apiServerHealth) {
+		return newest;
+	}
+	return { facts, since: newest && describeSituation(newest.facts) === describeSituation(facts) ? newest.since : at };
+}
+
+/** The metrics also show a restart between two polls, and that statuses from etcdctl no longer hold. */
+function addMetrics(held: Held, { kind, facts: { metrics: read }, at }: Reading): Held {
+	if (!read) {
+		return held;
+	}
+	const { metrics: earlier = [], hashes, statuses = [] } = held.facts;
+	const restarted = findRestarted(earlier, read);
+	const isChanged = restarted.length > 0 || (!held.renewedAt.statuses && contradictsStatuses(read, statuses));
+	const facts = {
+		...held.facts,
+		metrics: pairMetrics(earlier, read, at - (held.metricsAt ?? -Infinity)),
+		...(hashes && { hashes: hashes.map(reply => (isAmong(restarted, reply) ? omitReply(reply) : reply)) }),
+	};
+	return {
+		...(isChanged && kind !== 'details' ? markChanged(held, at) : held),
+		facts,
+		gaps: omitFacts(held.gaps, ['metrics']),
+		dropped: held.dropped.filter(name => name !== 'metrics'),
+		metricsAt: at,
+		...(restarted.length > 0 && { etcdChangedAt: at }),
+		// A stored pair was judged as it is, and is no start for the next one.
+		...(answersOf(read).some(({ answer }) => answer.second) && { metricsAt: undefined, etcdChangedAt: undefined }),
+	};
+}
+
+function markChanged(held: Held, at: number, changes = held.changes): Held {
+	return { ...held, changes: changes + 1, changedAt: at, details: undefined, windowAt: undefined };
+}
+
+/** A gap replaces its fact, and a fact its gap. */
+function overlay(held: Held, { facts, gaps, at }: Reading): Held {
+	const names = [...listNames(facts), ...listNames(gaps)];
+	return {
+		...held,
+		// A slow reading arrives after a later one, and the clock can be set back.
+		at: at < held.at && held.at - at < maxPauseMs ? held.at : at,
+		facts: { ...omitFacts(held.facts, names), ...facts },
+		gaps: { ...omitFacts(held.gaps, names), ...gaps },
+		dropped: held.dropped.filter(name => !names.includes(name)),
+		renewedAt: omitFacts(held.renewedAt, names),
+	};
+}

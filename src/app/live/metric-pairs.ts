@@ -1,0 +1,86 @@
+import { memoize } from '../../base/memoize.ts';
+import { newestOf, sampleValue } from '../../etcd/analysis/counters.ts';
+import type { Facts, MetricsWindow, Sample } from '../../model/facts.ts';
+import { answersOf, isAnswered } from '../../model/reply.ts';
+
+type Metrics = Facts['metrics'];
+
+/** A read that comes sooner extends the window, which would otherwise have too few events for a percentile. */
+const minWindowMs = 8000;
+/** Samples that are further apart say little about the present. */
+const maxWindowMs = 60_000;
+
+/** Joins the single samples of `read` with those of the same processes that were taken `gapMs` earlier. */
+export function pairMetrics(earlier: Metrics, read: Metrics, gapMs: number): Metrics {
+	return read.map(reply => {
+		const before = answersOf(earlier).find(({ endpoint }) => endpoint === reply.endpoint);
+		if (!isAnswered(reply) || reply.answer.second || !before || gapMs <= 0 || gapMs > maxWindowMs) {
+			return reply;
+		}
+		const { first: second, url, ownFailures = {} } = reply.answer;
+		if (isRestarted(newestOf(before), second)) {
+			return reply;
+		}
+		const { first, windowMs, ownFailures: earlierFailures = {} } = before.answer;
+		const window =
+			gapMs >= minWindowMs || windowMs + gapMs > maxWindowMs / 2
+				? { first: newestOf(before), windowMs: gapMs, ownFailures }
+				: { first, windowMs: windowMs + gapMs, ownFailures: addCounts(earlierFailures, ownFailures) };
+		return { ...reply, answer: { url, second, ...window } };
+	});
+}
+
+/** The replies of `read` that come from another process than those of `earlier`. */
+export function findRestarted(earlier: Metrics, read: Metrics): Metrics {
+	return answersOf(read).filter(reply =>
+		answersOf(earlier).some(
+			before =>
+				before.endpoint === reply.endpoint &&
+				// Behind a load balancer, another member can respond each time.
+				before.memberId === reply.memberId &&
+				isRestarted(newestOf(before), newestOf(reply)),
+		),
+	);
+}
+
+function isRestarted(before: readonly Sample[], now: readonly Sample[]): boolean {
+	const [was, is] = [before, now].map(samples => sampleValue(samples, 'process_start_time_seconds'));
+	return was !== is;
+}
+
+function addCounts(...all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
+	const byName = Map.groupBy(all.flatMap(Object.entries), ([name]) => name);
+	return Object.fromEntries([...byName].map(([name, counts]) => [name, counts.reduce((sum, [, n]) => sum + n, 0)]));
+}
+
+/** What a member sees of the others at one moment. */
+const gauges = /^etcd_(?:network_(?:active|known)_peers|server_(?:has_leader|is_leader|proposals_pending))$/;
+/** They grow during any outage. */
+const failures =
+	/^(?:grpc_server_(?:handl|started)|etcd_(?:http_failed|network_(?:disconnected|peer_\w+_failures)|server_(?:proposals_failed|\w*read_indexes|health_failures|heartbeat)))/;
+/** Without a second sample, checks would judge their sums since the start of the process. */
+const durations = /^etcd_(?:disk_\w+_duration|server_(?:apply_duration|range_duration|slow_apply))/;
+
+/**
+ * The metrics without those that describe another time than the present. `sinceChangeMs` is the time from the last change
+ * of the cluster to the newest sample, negative if that is older. The disk, memory and CPU of a process are not affected.
+ */
+export function keepPresentMetrics(metrics: Metrics, sinceChangeMs: number): Metrics {
+	const keep = (window: MetricsWindow): MetricsWindow => {
+		const { first, second, windowMs } = window;
+		const newest = sinceChangeMs < 0 ? dropGaugesAndFailures : dropFailures;
+		if (!second) {
+			return { ...window, first: dropDurations(newest(first)) };
+		}
+		return sinceChangeMs < windowMs
+			? { ...window, first: dropGaugesAndFailures(first), second: newest(second) }
+			: window;
+	};
+	return metrics.map(reply => (isAnswered(reply) ? { ...reply, answer: keep(reply.answer) } : reply));
+}
+
+const dropping = (...patterns: readonly RegExp[]) =>
+	memoize((samples: readonly Sample[]) => samples.filter(({ name }) => !patterns.some(each => each.test(name))));
+const dropFailures = dropping(failures);
+const dropGaugesAndFailures = dropping(gauges, failures);
+const dropDurations = dropping(durations);

@@ -1,0 +1,51 @@
+import { listNames } from '../../app/live/held-facts.ts';
+import { omitFacts } from '../../app/live/outdated-facts.ts';
+import { t } from '../../base/localize.ts';
+import { findingsOf } from '../../engine/report.ts';
+import { controlPlanePods } from '../../kubernetes/analysis/pods.ts';
+import type { FactName } from '../../model/facts.ts';
+import { findingKey } from '../../model/finding.ts';
+import { resourceNames } from '../../model/kubernetes-resources.ts';
+import type { SessionRun } from '../session.ts';
+import type { Poll } from './take-poll.ts';
+
+/** Findings come and go all the time in a large cluster. */
+const storePauseMs = 30_000;
+/** More would block the editor while they are written. */
+const maxObjects = 1000;
+const maxSamples = 5000;
+
+/** Whether the next window would show something else than `stored`: at once after a change of the cluster. */
+export function needsStoring(stored: Poll | undefined, poll: Poll): boolean {
+	const outline = ({ held, judgment, diagnosedAt }: Poll) =>
+		[diagnosedAt, held.changes, held.details === undefined, judgment === undefined].join();
+	if (!stored || outline(stored) !== outline(poll)) {
+		return true;
+	}
+	const listKeys = ({ run, judgment }: Poll) => [judgment?.awaits, ...findingsOf(run.judged).map(findingKey)].join();
+	const isDue =
+		Math.abs(poll.seenAt - stored.seenAt) >= storePauseMs ||
+		(stored.judgment?.awaits !== undefined && !poll.judgment?.awaits);
+	return isDue && stored.judgment !== poll.judgment && listKeys(stored) !== listKeys(poll);
+}
+
+/** The live state as it is stored. Of a large cluster, only the control plane is kept. */
+export function prepareForStoring({ run, held }: Poll): SessionRun {
+	const { facts, gaps } = run.collected;
+	const count = resourceNames.reduce((sum, name) => sum + (facts[name]?.objects.length ?? 0), 0);
+	const left: readonly FactName[] = [
+		...(count > maxObjects ? resourceNames : []),
+		...((facts.apiServerMetrics?.length ?? 0) > maxSamples
+			? (['apiServerMetrics', 'apiServerMetricsLater'] as const)
+			: []),
+	];
+	const reason = t('This data is too large to keep for the next window.');
+	const lost = listNames(facts).flatMap(name => (left.includes(name) ? [[name, reason]] : []));
+	const { pods } = facts;
+	const plane = pods && left.includes('pods') && { pods: { ...pods, objects: controlPlanePods(pods.objects) } };
+	return {
+		...run,
+		collected: { facts: { ...omitFacts(facts, left), ...plane }, gaps: { ...gaps, ...Object.fromEntries(lost) } },
+		report: { ...run.report, takenAt: held.at },
+	};
+}
