@@ -35,10 +35,10 @@ export class Watcher {
 		return this;
 	}
 
-	take(run, at: number): this {
+	take(run, at: number, fresh = { ...run.collected }): this {
 		this.at = at;
 		this.run = run;
-		this.course = followCourse(this.course, { run, fresh: run.collected, at, plans: this.plans });
+		this.course = followCourse(this.course, { run, fresh, at, plans: this.plans });
 		if (this.course.notice) this.notices.add(this.course.notice);
 		return this;
 	}

@@ -5,7 +5,6 @@ import { isPortClosed } from '../../etcd/analysis/quorum.ts';
 import type { Course, Moment, Period, PlanRun, ResolvedTrouble, TimelineEntry } from '../../model/course.ts';
 import type { Facts } from '../../model/facts.ts';
 import { failedReplies, isOmitted } from '../../model/reply.ts';
-import { isPolled } from '../../model/series.ts';
 import { describeFault } from '../../report/page/course-section.ts';
 import { followEvents } from './course-events.ts';
 import { followOutage, listWorking } from './course-outage.ts';
@@ -29,7 +28,7 @@ export function followCourse(earlier: Course | undefined, seen: Sighting & Parti
 	const { run, at } = seen;
 	const { id } = run.report.cluster;
 	// Polls go on during a diagnosis, which then arrives with older facts.
-	if (earlier && at < earlier.seenAt && !isPolled(run.collected.facts)) {
+	if (earlier && at < earlier.seenAt && isDiagnosis(seen)) {
 		return earlier;
 	}
 	// Another cluster at the same address is no recovery.
@@ -66,8 +65,10 @@ function beginCourse(at: number): Course {
 	};
 }
 
-function advance(before: Course, { run: { report, collected }, at }: Sighting, plans: readonly PlanRun[]): Course {
-	const { facts } = collected;
+function advance(before: Course, seen: Sighting, plans: readonly PlanRun[]): Course {
+	const { at, run } = seen;
+	const { report } = run;
+	const { facts } = run.collected;
 	const { memory } = before;
 	const isAfterGap = at > memory.dueAt;
 	const dateChange = (seenAt = 0): Moment =>
@@ -109,7 +110,7 @@ function advance(before: Course, { run: { report, collected }, at }: Sighting, p
 		memory: {
 			clusterId: report.cluster.id || memory.clusterId,
 			voters: report.state?.members || memory.voters,
-			dueAt: at + (mayHaveWaited(facts) ? longPauseMs : pauseMs),
+			dueAt: at + (isDiagnosis(seen) || mayHaveWaited(facts) ? longPauseMs : pauseMs),
 			judgedAt: new Map([...memory.judgedAt, ...[...now.judged].map(check => [check, at] as const)]),
 			processes,
 			leader,
@@ -128,14 +129,14 @@ function listJudged({ verdicts }: Report): Set<string> {
 	return new Set(complete.map(({ check }) => check));
 }
 
+function isDiagnosis({ run, fresh }: Sighting): boolean {
+	return fresh === run.collected;
+}
+
 function mayHaveWaited(facts: Partial<Facts>): boolean {
 	const { statuses = [], linearizableReads = [], health = [], apiServerHealth } = facts;
 	const failed = failedReplies<unknown>([...statuses, ...linearizableReads, ...health]);
-	return (
-		!isPolled(facts) ||
-		apiServerHealth?.readyz.ok === false ||
-		failed.some(reply => !isOmitted(reply) && !isPortClosed(reply))
-	);
+	return apiServerHealth?.readyz.ok === false || failed.some(reply => !isOmitted(reply) && !isPortClosed(reply));
 }
 
 function describeGap(from: number, to: number): TimelineEntry {

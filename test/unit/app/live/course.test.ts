@@ -88,6 +88,7 @@ describe('The course of a cluster', () => {
 				.see(noQuorum)
 				.see(healthy, 20 * minute);
 			assert.match(watcher.text, new RegExp(`Recovered between ${clock(now)} and ${clock(watcher.at)} `));
+			assert.deepEqual(new Watcher().see(healthy).see(healthy, 25_000).timeline, ['gap: Not watched']);
 			assert.match(watcher.text, /resolved between .*Not watched \(20 min\)/);
 		});
 
@@ -111,7 +112,8 @@ describe('The course of a cluster', () => {
 
 		it('not because a diagnosis from before the outage arrives late', () => {
 			const watcher = new Watcher().see(healthy).see(noQuorum).wait(4000);
-			assert.equal(watcher.course, watcher.see(healthy, -5000).course);
+			const { run } = new Watcher().see(healthy);
+			assert.equal(watcher.course, watcher.take(run, now + 1000, run.collected).course);
 		});
 	});
 
