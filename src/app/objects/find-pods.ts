@@ -1,4 +1,4 @@
-import { findFailingCondition, findFailingContainer, hasCrashed } from '../../kubernetes/analysis/failing-part.ts';
+import { findFailingContainer, hasCrashed } from '../../kubernetes/analysis/failing-part.ts';
 import { controllerOf } from '../../kubernetes/analysis/owners.ts';
 import { phaseOf } from '../../kubernetes/analysis/pods.ts';
 import { workloadOf } from '../../kubernetes/analysis/workloads/workloads.ts';
@@ -6,8 +6,9 @@ import type { ListQuery } from '../../kubernetes/client/calls.ts';
 import { denialOf } from '../../kubernetes/client/lists.ts';
 import type { ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
 import { groupOf } from '../../model/anchor.ts';
-import { referenceOf, textOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
+import { referenceOf, type KubeObject, type ObjectReference } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
+import { describeUnreadyPod, isPodReady } from '../browse/pod-rows.ts';
 
 /** What a list needs of a pod. A cluster can have too many to keep them whole. */
 export interface PodSummary {
@@ -64,17 +65,11 @@ function isOwnedBy(pod: KubeObject, owner: ObjectReference): boolean {
 function summarize(pod: KubeObject): PodSummary {
 	const container = findFailingContainer(pod, Date.now());
 	const crashed = container !== undefined && hasCrashed(container, Date.now());
-	const condition = findFailingCondition(pod);
-	const reasons = [
-		container?.waiting?.reason,
-		crashed ? container.ended?.reason || 'Error' : undefined,
-		phaseOf(pod) === 'Failed' ? (textOf(pod, 'status', 'reason') ?? 'Failed') : undefined,
-		condition && (condition.reason || 'NotReady'),
-	];
+	const works = !crashed && (isPodReady(pod) || phaseOf(pod) === 'Succeeded');
 	return {
 		pod: referenceOf(pod),
 		workload: workloadOf(pod),
-		reason: reasons.find(reason => reason !== undefined),
+		reason: works ? undefined : describeUnreadyPod(pod, { facts: {} }),
 		hasCrashed: crashed,
 		createdAt: pod.metadata.creationTimestamp ?? '',
 	};

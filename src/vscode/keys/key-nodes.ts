@@ -45,7 +45,7 @@ export function keysNode(cluster: string, keys: LiveKeys): TreeNode {
 	const id = `${cluster}/keys`;
 	return new OutlineNode(
 		cluster,
-		{ id, label: t('Keys'), icon: 'symbol-key', contextValue: 'dataGroup', isOpen: true },
+		{ id, label: t('Keys'), icon: 'symbol-key', contextValue: 'allKeys', isOpen: true },
 		async () => [
 			...(await rowsBelow(cluster, keys, '', '')),
 			linesNode(cluster, 'leases', t('Leases and locks'), 'watch', async () => leasesInWords(await keys.leases())),

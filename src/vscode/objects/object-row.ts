@@ -23,7 +23,7 @@ const kindsWithLogs = new Set([
 	'batch/CronJob',
 ]);
 
-export function hasLogs({ apiVersion, kind }: ObjectReference): boolean {
+function hasLogs({ apiVersion, kind }: ObjectReference): boolean {
 	return kindsWithLogs.has(`${apiVersion.slice(0, Math.max(0, apiVersion.indexOf('/')))}/${kind}`);
 }
 
@@ -44,7 +44,7 @@ function chooseMenu(cluster: string, object: ObjectReference, ownsPods: boolean)
 		return 'kubeObject.backup';
 	}
 	if (ownsPods || hasLogs(object)) {
-		return object.kind === 'Node' ? 'kubeObject.logs.node' : 'kubeObject.logs';
+		return 'kubeObject.logs';
 	}
 	return isClusterApiCluster(object) ? 'kubeObject.cluster' : 'kubeObject';
 }

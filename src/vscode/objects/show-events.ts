@@ -4,6 +4,7 @@ import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { objectLabel, type ObjectReference } from '../../model/kubernetes.ts';
 import { PermissionError } from '../../model/permission.ts';
+import { listTimeline } from '../../report/page/course-section.ts';
 import type { App } from '../app.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
@@ -62,7 +63,8 @@ async function readEvents(
 }
 
 function formatTimeline({ clusters }: App, { key, name }: Cluster): string[] {
-	const entries = (clusters.stateOf(key).course?.timeline ?? []).toReversed();
+	const { course } = clusters.stateOf(key);
+	const entries = course ? listTimeline(course) : [];
 	return [
 		`# ${wholeMessage(t('etcd stores no events. Quorum has seen these while it watched {0}, the newest first.', name))}`,
 		'',
