@@ -38,8 +38,14 @@ export function explainLastRun(component: HostComponent, state: HostState): LogE
 	const latest = explain(log.lines);
 	// In a crash loop, the present run may not have reached its error yet.
 	const isRepeated = process !== undefined && process.startedAt - since > 10_000 && latest.reasons.length === 0;
-	const previous = isRepeated && state.now - process.startedAt < 60_000 ? explain(log.previous) : nothing;
+	const mayRepeat = isRepeated && state.now - process.startedAt < 60_000 && !waitsOnlyForEtcd(component);
+	const previous = mayRepeat ? explain(log.previous) : nothing;
 	return previous.ending === 'error' ? previous : latest;
+}
+
+/** The API server has completed its start, and passes all its checks but those of etcd. */
+export function waitsOnlyForEtcd({ health }: HostComponent): boolean {
+	return health?.outcome === 'failing' && health.detail.split('\n').every(line => line.startsWith('[-]etcd'));
 }
 
 const shortRunMs = 10_000;

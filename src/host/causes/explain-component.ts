@@ -6,7 +6,7 @@ import type { Step } from '../../model/action.ts';
 import type { FileError } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { conditionOf, needsOf, withDependents } from '../analysis/condition.ts';
-import { explainLastRun, finalError, presentLines } from '../analysis/last-log.ts';
+import { explainLastRun, finalError, presentLines, waitsOnlyForEtcd } from '../analysis/last-log.ts';
 import { agentOf, isRead, layerOf, placeIn, placeOfData, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
@@ -82,10 +82,8 @@ function hasFailed(one: HostComponent, { state }: Machine, { ending, reasons }: 
 }
 
 /** An election or a slow read fails this check once. With a lasting fault, the API server logs the errors of its etcd client. */
-function isHiccup({ process, health }: HostComponent, { reasons }: LogExplanation): boolean {
-	const isOnlyEtcd =
-		health?.outcome === 'failing' && health.detail.split('\n').every(line => line.startsWith('[-]etcd'));
-	return process !== undefined && isOnlyEtcd && reasons.length === 0;
+function isHiccup(one: HostComponent, { reasons }: LogExplanation): boolean {
+	return one.process !== undefined && waitsOnlyForEtcd(one) && reasons.length === 0;
 }
 
 function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {

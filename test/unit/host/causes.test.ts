@@ -756,6 +756,23 @@ describe('What the cluster and a log say about a host', () => {
 		);
 	});
 
+	it('drops the error of the previous run once the present one has completed its start', async () => {
+		const causesAt = async (detail: string) => {
+			const { causes } = await replay(state => {
+				const server = part(state, 'kube-apiserver');
+				const error = 'failed to listen on 0.0.0.0:6443: listen tcp 0.0.0.0:6443: bind: address already in use';
+				const previous = [`E1226 15:25:01.000000       1 run.go:72] "command failed" err="${error}"`];
+				state.now += minute;
+				found(server.process).startedAt = state.now - 10_000;
+				Object.assign(found(server.log), { lines: [], previous });
+				Object.assign(found(server.health), { outcome: 'failing', detail });
+			});
+			return causes.map(({ cause }) => cause);
+		};
+		assert.deepEqual(await causesAt('[-]informer-sync failed'), ['host/component-fails']);
+		assert.deepEqual(await causesAt('[-]etcd-readiness failed'), []);
+	});
+
 	it('names a fault of the host before leader changes of unknown cause', async () => {
 		const { causes, summary } = await replay(() => undefined, 'file-missing-among-elections');
 		assert.match(summary, /because \/etc\/kubernetes\/pki\/sa\.key does not exist/);
