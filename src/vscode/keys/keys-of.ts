@@ -5,8 +5,7 @@ import { bytesOf, mapKeyOf } from '../../storage/format/live-keys.ts';
 import { decodeText } from '../../storage/format/value-kind.ts';
 import type { App } from '../app.ts';
 import { secretsFor } from '../connection/ask-secrets.ts';
-import { chooseConnection, clusterKeyOf } from '../ui/choose.ts';
-import { ErrorWithAction } from '../ui/error-with-action.ts';
+import { chooseDirectConnection } from '../ui/choose-direct-connection.ts';
 import type { SavedConnection } from '../connection/saved-connection.ts';
 import { readRunSettings } from '../settings.ts';
 
@@ -41,12 +40,7 @@ export async function openKeysAt(
 	app: App,
 	node: unknown,
 ): Promise<(Pick<KeyTarget, 'saved' | 'keys'> & { readonly prefix: string }) | undefined> {
-	const key = clusterKeyOf(node);
-	if (key !== undefined && !(await app.connections.find(key)) && (await app.kubernetes.find(key))) {
-		const action = { title: t('Add Connection…'), command: 'quorum.addConnection', args: [] };
-		throw new ErrorWithAction(t('Keys need a direct connection to etcd.'), action);
-	}
-	const saved = await chooseConnection(app, node);
+	const saved = await chooseDirectConnection(app, node);
 	const keys = saved && (await keysOf(app, saved));
 	const { name, isPrefix } = Object(node) as Partial<KeyTarget>;
 	const prefix = (isPrefix && name !== undefined && decodeText(bytesOf(name))) || '';
