@@ -23,6 +23,7 @@ import { refutations } from '../kubernetes/causes/refutations.ts';
 import { readingEvents } from '../kubernetes/events/events.ts';
 import { presentIdOf } from '../model/former-check-ids.ts';
 import { hasKubernetes, type Rules } from './rules.ts';
+import { readingPods } from '../kubernetes/analysis/workloads/unsettled-pods.ts';
 
 /** Checks for a Kubernetes cluster and its etcd. */
 export const allChecks: readonly Check[] = [...clusterChecks, ...etcdChecks];
@@ -69,6 +70,7 @@ export function* chooseRules(
 	const { facts, gaps } = collected;
 	const { hosts, etcdAccess } = facts;
 	yield* readingEvents(facts.kubeEvents?.objects ?? []);
+	yield* readingPods(facts.pods?.objects ?? []);
 	const set = etcdAccess?.statefulSet;
 	const checks = chooseChecks(only, checksFor(collected));
 	const [ofApiServer, alreadyDown] = [kubernetesStateOf(facts), findAlreadyDown(facts)];

@@ -69,7 +69,7 @@ export class WatchedList {
 		if (objects !== this.#listing?.objects || served !== this.#listing.served) {
 			this.#listing = { served, objects, ...time };
 		}
-		const gap = isCut ? t('Only the latest events are shown. Run "quorum events" to show all.') : undefined;
+		const gap = isCut ? t('Only the latest events are shown.') : undefined;
 		return { listing: this.#listing, gap };
 	}
 

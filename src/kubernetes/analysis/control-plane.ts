@@ -11,8 +11,8 @@ import { runsEtcd } from './nodes.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, staticComponents } from './pods.ts';
 import { hasLostEtcd } from './state.ts';
 
-/** `undefined` if no API server was asked. `areNodesOld`: the pods were read later than the nodes. */
-export function controlPlaneOf(facts: Partial<Facts>, areNodesOld = false): ControlPlane | undefined {
+/** `undefined` if no API server was asked. */
+export function controlPlaneOf(facts: Partial<Facts>): ControlPlane | undefined {
 	const { apiServerHealth: health, etcdAccess, pods: { objects: pods = [] } = {} } = facts;
 	if ((!health && !etcdAccess) || etcdAccess?.statefulSet) {
 		return undefined;
@@ -24,7 +24,7 @@ export function controlPlaneOf(facts: Partial<Facts>, areNodesOld = false): Cont
 		storage: storageStateOf(facts),
 		storageNote: hasPods ? undefined : storageNoteOf(facts, storageUrls),
 		storageUrls,
-		nodes: nodesOf(facts, areNodesOld),
+		nodes: nodesOf(facts),
 	};
 }
 
@@ -42,7 +42,7 @@ function storageNoteOf(
 	return hidden ?? (pods ? t('No etcd pods found.') : t('The pods could not be listed.'));
 }
 
-function nodesOf(facts: Partial<Facts>, areNodesOld: boolean): ControlPlaneNode[] {
+function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
 	const [nodes, pods] = [facts.nodes?.objects ?? [], facts.pods?.objects ?? []];
 	const etcdPods = new Set(etcdPodsIn(pods).map(({ name }) => name));
 	const placed = staticComponents.flatMap(component => {
@@ -69,10 +69,7 @@ function nodesOf(facts: Partial<Facts>, areNodesOld: boolean): ControlPlaneNode[
 				return { component, member: etcd, ...state };
 			});
 		const state = node && nodeState(node);
-		// The pods of a lost node are marked as not ready, so a ready pod confirms its node.
-		const isConfirmed = placed.some(each => each.node === name && podState(each.pod).level === 'healthy');
-		const isOutdated = isStale(facts) || (areNodesOld && state?.level === 'healthy' && !isConfirmed);
-		return { name, state: state && (isOutdated ? notKnown() : state), components };
+		return { name, state: state && (isStale(facts) ? notKnown() : state), components };
 	});
 }
 
