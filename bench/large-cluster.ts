@@ -30,7 +30,7 @@ function metadataOf(name: string, index: number) {
 	};
 }
 
-export function podOf(index: number): readonly [string, object] {
+export function podOf(index: number) {
 	const name = `app-${index}-6d5f7c9b8d-x2x2x`;
 	const isFailing = index % 100 === 0;
 	return [
@@ -77,10 +77,10 @@ export function podOf(index: number): readonly [string, object] {
 				],
 			},
 		},
-	];
+	] as const;
 }
 
-export function eventOf(index: number): readonly [string, object] {
+export function eventOf(index: number) {
 	const name = `app-${index % pods}.${index.toString(16)}`;
 	const at = '2026-08-20T12:00:00Z';
 	return [
@@ -104,10 +104,10 @@ export function eventOf(index: number): readonly [string, object] {
 			count: 1 + (index % 9),
 			type: 'Warning',
 		},
-	];
+	] as const;
 }
 
-export function nodeOf(index: number): readonly [string, object] {
+export function nodeOf(index: number) {
 	const name = `node-${index}`;
 	const condition = (type: string, status: string) => ({
 		type,
@@ -144,5 +144,5 @@ export function nodeOf(index: number): readonly [string, object] {
 				},
 			},
 		},
-	];
+	] as const;
 }

@@ -1,0 +1,100 @@
+import { setTimeout } from 'node:timers/promises';
+import { rowOf, webviewOf } from '../../test/e2e/workbench.ts';
+import type { KubeApiServer } from '../../test/support/kube-apiserver.ts';
+import { controlPlaneOf } from '../../test/support/quorum-kubernetes.ts';
+import { nodes } from '../large-cluster.ts';
+import { Activity, ownNode, ownPod, perHour } from './activity.ts';
+import type { MeasuredWindow } from './measured-window.ts';
+import { makeCrashingPod, makeLease, makeNode, makePod, makeRunningCluster } from './running-cluster.ts';
+
+/** Longer than a watch lasts, and than the time after which unchanged facts are judged again. */
+const idleSeconds = 45;
+const memorySamples = 4;
+const controlPlanes = ['cp-1', 'cp-2', 'cp-3'];
+
+/** The API server reads objects faster at its start than from its watches. */
+export async function fillCluster(server: KubeApiServer, kubeletPort: number): Promise<void> {
+	await server.createAll(controlPlanes.flatMap(name => controlPlaneOf(name, { kubeletPort })));
+	await server.stop();
+	await new Activity(server.etcd.member(0).clientUrl, kubeletPort).write([...makeRunningCluster(kubeletPort)]);
+	await server.start();
+}
+
+/** Measures a window that shows the large cluster in the sidebar and on its page. */
+export async function measureLarge(
+	window: MeasuredWindow,
+	server: KubeApiServer,
+	{ kubeletPort, minutes }: { readonly kubeletPort: number; readonly minutes: number },
+): Promise<void> {
+	const activity = new Activity(server.etcd.member(0).clientUrl, kubeletPort);
+	await activity.write(Array.from({ length: nodes }, (_, index) => makeLease(index)));
+	let isIdleOver = false;
+	const idle = activity.run(['renewals', 'heartbeats'], 1, () => isIdleOver);
+	try {
+		await reportBlocks(window, 'loading', () => open(window));
+		await reportBlocks(window, 'changes', () => measureChanges(window, activity, kubeletPort));
+		const percent = await window.measureIdle(idleSeconds);
+		console.log(`idle for ${idleSeconds} s: ${percent.toFixed(1)} % of a core (goal: 3 %)`);
+	} finally {
+		isIdleOver = true;
+		await idle;
+	}
+	await measureMemory(window, activity, minutes);
+}
+
+async function open(window: MeasuredWindow): Promise<void> {
+	const toNodes = await window.timeUntilShown(/Nodes\s*503\/503/, () => window.toggle(/^large/), 60_000);
+	const toPods = toNodes + (await window.timeUntilShown(/15 failing/, () => undefined, 60_000));
+	console.log(`large cluster: nodes shown after ${toNodes.toFixed(1)} s, workloads after ${toPods.toFixed(1)} s`);
+	await rowOf(window.window, /^large/).hover();
+	await rowOf(window.window, /^large/)
+		.locator('.action-label[aria-label^="Show Report"]')
+		.click();
+	await webviewOf(window.window).locator('h1').waitFor({ timeout: 60_000 });
+	await setTimeout(5000);
+}
+
+async function measureChanges(window: MeasuredWindow, activity: Activity, kubeletPort: number): Promise<void> {
+	const changes = [
+		['a node dies', makeNode(ownNode, kubeletPort, 'Unknown'), /Nodes\s*502\/503/],
+		['it returns', makeNode(ownNode, kubeletPort), /Nodes\s*503\/503/],
+		['a pod crashes', makeCrashingPod(ownPod), /16 failing/],
+		['it is repaired', makePod(ownPod), /15 failing/],
+	] as const;
+	for (const [what, object, text] of changes) {
+		const seconds = await window.timeUntilShown(text, () => activity.write([object]));
+		console.log(`${what}: shown after ${seconds.toFixed(1)} s (goal: 2 s)`);
+		await setTimeout(2000);
+	}
+}
+
+/** The changes of an hour come within `minutes`. */
+async function measureMemory(window: MeasuredWindow, activity: Activity, minutes: number): Promise<void> {
+	const [before, samples] = [{ ...activity.done }, [await window.measureMemory()]];
+	const blocks = [];
+	for (let sample = 0; sample < memorySamples; sample++) {
+		const end = performance.now() + (minutes * 60_000) / memorySamples;
+		const run = () =>
+			activity.run(['renewals', 'heartbeats', 'replacedPods'], 60 / minutes, () => performance.now() > end);
+		blocks.push(await window.measureBlocks(`churn-${sample}`, run));
+		samples.push(await window.measureMemory());
+	}
+	const counts = (['renewals', 'heartbeats', 'replacedPods'] as const).map(
+		kind => `${activity.done[kind] - before[kind]} of ${perHour[kind]} ${kind}`,
+	);
+	const list = (part: 'heap' | 'resident') => samples.map(each => each[part].toFixed(0)).join(', ');
+	console.log(`the changes of an hour in ${minutes} min: ${counts.join(', ')}`);
+	console.log(`memory: heap ${list('heap')} MiB; resident ${list('resident')} MiB (goal: level)`);
+	printBlocks('churn', blocks);
+}
+
+async function reportBlocks(window: MeasuredWindow, phase: string, work: () => Promise<void>): Promise<void> {
+	printBlocks(phase, [await window.measureBlocks(phase, work)]);
+}
+
+function printBlocks(phase: string, blocks: readonly { readonly ownMs: number; readonly wallMs: number }[]): void {
+	const [own, wall] = (['ownMs', 'wallMs'] as const).map(clock =>
+		Math.max(...blocks.map(each => each[clock])).toFixed(0),
+	);
+	console.log(`longest block during ${phase}: ${own} ms, ${wall} ms of wall time (goal: 100 ms)`);
+}
