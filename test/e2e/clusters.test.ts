@@ -6,7 +6,7 @@ import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startTcpProxy } from '../support/tcp-proxy.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { openView, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 describe('The Clusters view with two connections and thousands of contexts', function () {
 	this.timeout(120_000);
@@ -36,7 +36,12 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		window = await startWindow(
 			{
 				workspace,
-				settings: { 'git.enabled': false, 'remote.autoForwardPorts': false, 'quorum.metricsWindow': '0' },
+				settings: {
+					'git.enabled': false,
+					'remote.autoForwardPorts': false,
+					'quorum.metricsWindow': '0',
+					...withoutTimedChecks,
+				},
 				env: {
 					XDG_CONFIG_HOME: join(dir, 'config'),
 					XDG_STATE_HOME: join(dir, 'state'),

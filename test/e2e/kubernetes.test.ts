@@ -119,9 +119,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('shows new members without a refresh', async function () {
 		this.timeout(120_000);
-		await rowOf(window, /^cp-2responds/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^cp-2.*responds/).waitFor({ timeout: 60_000 });
 		await cluster?.createAll(controlPlaneOf('cp-3', { kubeletPort: kubelet?.port ?? 0 }));
-		await rowOf(window, /^cp-3responds/).waitFor({ timeout: 60_000 });
+		await rowOf(window, /^cp-3.*responds/).waitFor({ timeout: 60_000 });
 		await rowOf(window, /^etcd3\/3/).waitFor();
 		await rowOf(window, /^Control plane3\/3/).waitFor();
 		await fold(/^Control plane/, 'closed');
@@ -132,13 +132,13 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		const line = (text: RegExp) => window.page.locator('.editor-instance .view-line', { hasText: text }).first();
 		// An editor that takes the focus late would close the next menu.
 		const focused = window.page.locator('.editor-instance .monaco-editor.focused');
-		await choose(rowOf(window, /^cp-1responds/), 'Show Logs');
+		await choose(rowOf(window, /^cp-1.*responds/), 'Show Logs');
 		await line(/elected\sleader\sat\sterm\s7/).waitFor();
 		await focused.waitFor();
-		await choose(rowOf(window, /^cp-1responds/), 'Open Manifest');
+		await choose(rowOf(window, /^cp-1.*responds/), 'Open Manifest');
 		await window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ }).waitFor();
 		await focused.waitFor();
-		await choose(rowOf(window, /^cp-2responds/), 'Show Logs');
+		await choose(rowOf(window, /^cp-2.*responds/), 'Show Logs');
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' }).waitFor();
 		await window.screenshot('member-without-log');
 		await window.page.keyboard.press('Escape');

@@ -55,18 +55,16 @@ async function listKindRows(cluster: ReadableCluster, known: Kinds, namespace: s
 			first: at < maxProbedKinds ? await inTurn(() => probeKind(cluster, kind, namespace, signal)) : undefined,
 		})),
 	);
-	const makeRow = (kind: Kind, count?: number): Row => ({
+	const makeRow = (kind: Kind, count?: string): Row => ({
 		id: resourceInWords(kind),
 		label: labelKind(kind),
-		description: joinWords(count?.toString(), isCustom(kind) && kind.group),
+		description: joinWords(count, isCustom(kind) && kind.group),
 		details: [resourceInWords(kind)],
 		icon: 'folder',
 		load: () => listPage(cluster, kind, namespace, line => makeObjectRow(kind, namespace, line)),
 	});
 	const filled = probed.flatMap(({ kind, first }) =>
-		typeof first === 'object' && first.lines.length > 0
-			? [makeRow(kind, first.remaining === undefined ? undefined : first.lines.length + first.remaining)]
-			: [],
+		typeof first === 'object' && first.lines.length > 0 ? [makeRow(kind, countObjects(first))] : [],
 	);
 	const unknown = probed.filter(({ first }) => first === undefined).map(({ kind }) => kind);
 	const denied = probed.filter(({ first }) => first === 'denied').length;
@@ -85,6 +83,11 @@ async function listKindRows(cluster: ReadableCluster, known: Kinds, namespace: s
 		...(known.failed.length > 0 ? [makeNoteRow('failed', t('No response from {0}', namesOf(known.failed)))] : []),
 	];
 	return rows.length > 0 ? rows : [makeEmptyRow()];
+}
+
+/** A backup says only that there are more. */
+function countObjects({ lines, remaining }: TablePage): string {
+	return remaining === undefined ? `${lines.length + 1}+` : String(lines.length + remaining);
 }
 
 /** Undefined if the request fails. The row of the kind then shows the error when it is opened. */
@@ -144,7 +147,7 @@ function makeObjectRow(
 		id: name,
 		...(isUnready
 			? { label: status, description: joinWords(name, ...words.slice(1)), mark: 'unready' }
-			: { label: name, description: joinWords(...words), icon: 'symbol-object' }),
+			: { label: name, description: joinWords(...words), icon: 'file' }),
 		details: [...cells].map(([heading, text]) => `${heading}: ${text}`),
 		object: { apiVersion, kind, ...(namespace !== undefined && { namespace }), name },
 	};

@@ -109,7 +109,7 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 		label: 'etcd',
 		description: joinWords(
 			isCounted && `${rows.filter(({ isUp }) => isUp).length}/${rows.length}`,
-			...failing.map(describeBriefly),
+			...new Set(failing.map(describeBriefly)),
 			storage?.text,
 			failing.length === 0 && findings[0]?.title,
 		),
@@ -124,7 +124,8 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 }
 
 /** Without the seconds of a silence, for which the row and all members would be redrawn each second. */
-function describeBriefly({ label, member, words: [first = ''] }: MemberRow): string {
+function describeBriefly({ label, member, findings, words: [first = ''] }: MemberRow): string {
 	const isSilent = member.silentSince !== undefined || (member.asked && !member.reachable);
-	return `${label} ${isSilent ? t('no response') : first}`;
+	// A title can be long, and often all members have it.
+	return findings.some(({ title }) => title === first) ? first : `${label} ${isSilent ? t('no response') : first}`;
 }

@@ -38,7 +38,6 @@ export const contextValues = [
 	'kubeObject.backup',
 	'kubeObject.cluster',
 	'kubeObject.logs',
-	'kubeObject.logs.node',
 	'kubeRow',
 	'kubeRow.etcdSet',
 	'kubeSection',
