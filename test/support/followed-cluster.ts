@@ -45,6 +45,10 @@ export class FollowedCluster {
 		await this.#running;
 	}
 
+	forget(): void {
+		this.#publish({ poll: undefined });
+	}
+
 	/** The first state from the present one on that fits. */
 	async until(fits: (state: ClusterState) => unknown, ms = 60_000): Promise<ClusterState> {
 		const [from, deadline] = [Math.max(0, this.states.length - 1), Date.now() + ms];
