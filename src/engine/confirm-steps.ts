@@ -4,11 +4,7 @@ import type { Facts } from '../model/facts.ts';
 import { lacksDetails } from '../model/series.ts';
 
 /** A recording of a live state can lack the metrics, peer probes and logs on which safe steps depend. */
-export function confirmSteps(
-	causes: readonly FoundCause[],
-	facts: Partial<Facts>,
-	_diagnosed?: unknown,
-): readonly FoundCause[] {
+export function confirmSteps(causes: readonly FoundCause[], facts: Partial<Facts>): readonly FoundCause[] {
 	return lacksDetails(facts) ? causes.map(withholdSteps) : causes;
 }
 

@@ -3,7 +3,6 @@ import { factsOf, isEnabled, paramsOf, pause, severityIn, type Check, type Check
 import type { Refutation } from './candidate.ts';
 import { findCauses, listCautions, toFoundCause, type Cause } from './cause.ts';
 import type { Collected } from './collect.ts';
-import type { FoundCause } from '../model/cause.ts';
 import type { FactName, Facts } from '../model/facts.ts';
 import { severities, type Finding, type Outcome, type Problem, type Severity, type Verdict } from '../model/finding.ts';
 import { clusterIdOf, summarizeMembers } from '../model/members.ts';
@@ -30,8 +29,6 @@ export interface About extends Pick<Report, Described> {
 	readonly causes?: readonly Cause[];
 	readonly refutations?: readonly Refutation[];
 	readonly writer?: CommandWriter;
-	/** For facts that a poll has renewed: the causes of the diagnosis, whose steps can still hold. */
-	readonly diagnosed?: readonly FoundCause[] | undefined;
 	readonly limits?: AccessLimits | undefined;
 	/** What the facts leave open. If no cause and no specific error is found, the report is unexplained, with these notes. */
 	readonly doubts?: readonly string[];
@@ -57,18 +54,7 @@ export function* diagnosing(
 	about: About,
 ): Generator<void, Report> {
 	const { facts } = collected;
-	const {
-		name,
-		notes = [],
-		causes = [],
-		refutations,
-		writer,
-		limits,
-		doubts = [],
-		secrets,
-		diagnosed,
-		...described
-	} = about;
+	const { name, notes = [], causes = [], refutations, writer, limits, doubts = [], secrets, ...described } = about;
 	const crashes = new Crashes(secrets);
 	const verdicts = verdictsOfFiles(facts.fileErrors, crashes);
 	for (const check of checks.filter(each => isEnabled(each, settings))) {
@@ -87,7 +73,7 @@ export function* diagnosing(
 		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name },
 		members: summarizeMembers(facts),
 		verdicts: withSafeRemedies(verdicts, found),
-		causes: confirmSteps(found.filter(each => each.findings.length > 0).map(toFoundCause), facts, diagnosed),
+		causes: confirmSteps(found.filter(each => each.findings.length > 0).map(toFoundCause), facts),
 		notes: [...crashes.notes.values(), ...listCautions(causes, crashes), ...notes, ...(isUnexplained ? doubts : [])],
 		...(isUnexplained && { isUnexplained }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
