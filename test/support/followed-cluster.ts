@@ -59,7 +59,15 @@ export class FollowedCluster {
 			next = this.states.length;
 			const last = this.states.at(-1);
 			const causes = last && causesIn(last).map(({ cause, action }) => `${cause}: ${action}`);
-			assert.ok(Date.now() < deadline, `Expected ${fits}, but: ${last?.health.sentence}\n${causes?.join('\n')}`);
+			assert.ok(
+				Date.now() < deadline,
+				[
+					`Expected ${fits}`,
+					last?.health.sentence,
+					...(causes ?? []),
+					JSON.stringify(last?.facts.statuses ?? last?.shown?.collected.gaps),
+				].join('\n'),
+			);
 		}
 	}
 

@@ -1,3 +1,5 @@
+import { findHealthReply } from '../../model/health-pages.ts';
+import { failedReplies, isAnswered } from '../../model/reply.ts';
 import type { Held } from './held-facts.ts';
 import type { Judgment } from './judge-current.ts';
 import type { DetailsRequest } from './poller.ts';
@@ -20,6 +22,7 @@ export type DueDetails = Pick<DetailsRequest, 'reason' | 'watchesPauses'>;
 export class Rhythm {
 	#starts: number[] = [];
 	#isStarting = true;
+	#retries = 0;
 
 	/** The read that is due now, which then counts as started. `judgment` is the last one. */
 	takeDue(held: Held, judgment: Judgment | undefined, now: number): DueDetails | undefined {
@@ -34,7 +37,8 @@ export class Rhythm {
 		return due;
 	}
 
-	#findDue({ details, allAt = -Infinity }: Held, judgment: Judgment | undefined, now: number): DueDetails | undefined {
+	#findDue(held: Held, judgment: Judgment | undefined, now: number): DueDetails | undefined {
+		const { details, allAt = -Infinity } = held;
 		const isAllDue = now - allAt >= allMs;
 		if (!details) {
 			return { reason: isAllDue ? 'all' : 'change', watchesPauses: false };
@@ -42,6 +46,12 @@ export class Rhythm {
 		const awaits = judgment?.held.details?.at === details.at ? judgment.awaits : undefined;
 		if (awaits) {
 			return { reason: 'cause', watchesPauses: awaits === 'window' };
+		}
+		if (!lacksStatuses(held)) {
+			this.#retries = 0;
+		} else if (now - details.at >= Math.min(allMs, windowMs * 2 ** this.#retries)) {
+			this.#retries++;
+			return { reason: 'change', watchesPauses: false };
 		}
 		const wanted = judgment?.wanted ?? [];
 		const reason = isAllDue ? 'all' : 'routine';
@@ -54,4 +64,11 @@ export class Rhythm {
 		}
 		return undefined;
 	}
+}
+
+/** Whether etcdctl gave no status of a member that runs, as happens while a control plane recovers. */
+function lacksStatuses({ facts, gaps, newest }: Held): boolean {
+	const pages = failedReplies(facts.statuses ?? []).flatMap(status => findHealthReply(facts, status) ?? []);
+	const hasFailed = facts.etcdAccess?.steps.some(({ route, outcome }) => route === 'exec' && outcome === 'failed');
+	return !newest?.facts.statuses && (pages.some(isAnswered) || hasFailed === true || gaps.etcdAccess !== undefined);
 }

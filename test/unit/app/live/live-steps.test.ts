@@ -181,6 +181,15 @@ describe('The details of a cluster', () => {
 		assert.equal(readsIn(300, quiet, { held: nothingHeld, wanted: ['certificates'] }).length, 5);
 	});
 
+	it('are read again, more and more rarely, while etcdctl gives no status of a member that runs', () => {
+		const statuses = [silent(0, 'etcd', 'etcdctl failed.', 'omitted')];
+		const timesWith = page => {
+			const facts = { ...pagesOf([page, well, well]), statuses };
+			return readsIn(200, reads => ({ ...quiet(reads), facts })).map(({ at }) => at / 1000);
+		};
+		assert.deepEqual([timesWith(well), timesWith(silent(0))], [[0, 10, 30, 70, 150], [0]]);
+	});
+
 	it('are read at once after a change, but only a few times a minute while it flaps', () => {
 		const reads = readsIn(3600, () => ({ ...nothingHeld, allAt: Infinity }));
 		assert.deepEqual(
