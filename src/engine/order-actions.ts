@@ -92,7 +92,7 @@ function guarded(steps: readonly ActionStep[], votes: readonly Vote[]): ActionSt
 				const onlyWay =
 					step.effect === 'stops'
 						? t('Reads and writes fail until a later step starts enough voters. There is no other way.')
-						: t('Reads and writes fail during this step, because quorum needs every voter. There is no other way.');
+						: t('Reads and writes fail during this step, because quorum needs every voter.');
 				step = { ...step, warning: step.warning === undefined ? onlyWay : `${step.warning} ${onlyWay}` };
 			}
 			states.set(member.id, after);
