@@ -1,13 +1,11 @@
 import type { Run } from '../../app/diagnosis.ts';
-import type { Sighting } from '../../app/live/sighting.ts';
-import type { Collected } from '../../engine/collect.ts';
 import type { App } from '../app.ts';
 import { readRunSettings } from '../settings.ts';
 import { renamed, type SessionRun } from '../session.ts';
-import { sourceOf, targetOf, type Cluster, type ClusterState } from './cluster.ts';
+import { targetOf, type Cluster, type ClusterState } from './cluster.ts';
 import type { ClusterStore, KnownMembers, RunKind } from './cluster-store.ts';
-import { isOvertaken, knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
-import type { Poll } from './take-poll.ts';
+import { knownAfter, nothingKnown, unseenState, type Knowledge } from './knowledge.ts';
+import type { PolledModel } from './polling.ts';
 
 /** State that was not seen again for this long is old. */
 const liveMs = 10_000;
@@ -115,9 +113,7 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, diagnosis, early, isDiagnosing: session.isRunning(this.#key) };
 		if (isNew && this.#cluster && targetOf(this.#cluster) !== undefined) {
 			this.#markSeen('diagnosis', diagnosis);
-			if (!isOvertaken(this.#knowledge)) {
-				this.#remember({ run: diagnosis, fresh: diagnosis.collected, at: diagnosis.report.takenAt });
-			}
+			this.#knowledge = { ...this.#knowledge, ...derivation?.rememberDiagnosis(this.#knowledge, diagnosis) };
 			this.#storeRun('diagnosis', diagnosis);
 			// The diagnosis can have got a password or a way to etcd that the poll lacks.
 			this.connect();
@@ -202,35 +198,15 @@ export class ClusterModel {
 	}
 
 	async #poll(cluster: Cluster, signal: AbortSignal): Promise<void> {
-		const [{ keepPolling }, storing, { followPlans }] = await Promise.all([
-			import('./polling.ts'),
-			import('./stored-poll.ts'),
-			import('../findings/follow-plans.ts'),
-			this.#restored,
-		]);
-		const readPlans = followPlans(cluster.name, this.#app.log);
-		let stored: Poll | undefined;
-		const onPoll = (poll: Poll, fresh: Collected, hasPoll: boolean) => {
-			if (hasPoll) {
-				this.#markSeen('poll', poll.run);
-			}
-			const plans = readPlans(poll.run);
-			this.#remember({ run: poll.run, fresh, at: poll.held.at, ...(plans && { plans }) });
-			this.#publish({ poll, ...(hasPoll && { isConnecting: false, problem: undefined, waiting: undefined }) });
-			if (storing.needsStoring(stored, poll)) {
-				stored = poll;
-				this.#storeRun('poll', poll.run, storing.prepareForStoring(poll));
-			}
+		const [{ keepPolling }] = await Promise.all([import('./polling.ts'), this.#restored]);
+		const model: PolledModel = {
+			knowledge: () => this.#knowledge,
+			filesVersion: () => this.#placings,
+			markSeen: run => this.#markSeen('poll', run),
+			publish: change => this.#publish(change),
+			store: (run, kept) => this.#storeRun('poll', run, kept),
 		};
-		const onTick = (waiting: Knowledge['waiting']) => {
-			if (waiting || this.#state.members.some(({ last, silentSince }) => last ?? silentSince)) {
-				this.#publish(waiting ? { waiting } : {});
-			}
-		};
-		const onProblem = (problem: string) =>
-			this.#publish({ problem, isLive: false, isConnecting: false, waiting: undefined });
-		const listener = { earlier: () => this.#knowledge, filesVersion: () => this.#placings, onPoll, onTick, onProblem };
-		await keepPolling(this.#app, cluster, listener, signal);
+		await keepPolling(this.#app, cluster, model, signal);
 	}
 
 	/** Keeps the result of `place` unless a later poll was judged again. */
@@ -257,10 +233,6 @@ export class ClusterModel {
 		this.#knowledge = { ...this.#knowledge, isLive: true, known };
 	}
 
-	#remember(seen: Sighting): void {
-		this.#knowledge = { ...this.#knowledge, ...derivation?.remember(this.#knowledge, seen) };
-	}
-
 	#storeRun(kind: RunKind, run: SessionRun, kept = run): void {
 		if (keepsRuns()) {
 			const cluster = this.#cluster;
@@ -273,23 +245,12 @@ export class ClusterModel {
 	}
 
 	async #restore(store: ClusterStore, cluster: Cluster): Promise<void> {
-		const skip = (error: unknown): undefined => void this.#app.log.failure(error);
-		const [known, diagnosed, polled] = await Promise.all([
-			store.readMembers().catch(skip),
-			store.readRun('diagnosis').catch(skip),
-			store.readRun('poll').catch(skip),
-		]);
+		const { known, ...stored } = await store.readAll(error => this.#app.log.failure(error));
 		this.#knowledge = { ...this.#knowledge, known: this.#knowledge.known ?? known };
-		if (!diagnosed && !polled) {
+		if (!stored.diagnosed && !stored.polled) {
 			return;
 		}
-		const [judge, { placeRun }] = await Promise.all([import('./restore.ts'), import('./place-run.ts')]);
-		const source = { ...sourceOf(cluster), skipVerify: diagnosed?.connection.skipVerify ?? false };
-		const diagnosis =
-			diagnosed &&
-			(await placeRun(this.#app, cluster, await judge.judgeStoredDiagnosis(this.#app, cluster, diagnosed)));
-		const isLater = polled && polled.takenAt >= (diagnosed?.takenAt ?? 0);
-		const poll = isLater && (await judge.judgeStoredPoll(this.#app, cluster, diagnosis, polled));
+		const { diagnosis, poll } = await (await import('./restore.ts')).judgeStored(this.#app, cluster, stored);
 		if (this.#cluster?.key !== cluster.key || targetOf(this.#cluster) !== targetOf(cluster)) {
 			return;
 		}
@@ -298,7 +259,7 @@ export class ClusterModel {
 		}
 		if (diagnosis && !this.#app.session.latest(cluster.key)) {
 			this.#restoredAt = diagnosis.report.takenAt;
-			this.#app.session.add({ ...diagnosis, source });
+			this.#app.session.add(diagnosis);
 		}
 		this.#publish({});
 	}

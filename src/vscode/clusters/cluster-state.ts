@@ -14,7 +14,7 @@ import { describeLapse } from '../../report/live-member.ts';
 import type { SessionRun } from '../session.ts';
 import type { ClusterHealth, ClusterState } from './cluster.ts';
 import type { KnownMembers } from './cluster-store.ts';
-import { isOvertaken, unseenState, type Knowledge } from './knowledge.ts';
+import { unseenState, type Knowledge } from './knowledge.ts';
 import type { Poll } from './take-poll.ts';
 
 export function clusterStateOf(knowledge: Knowledge): ClusterState {
@@ -59,6 +59,15 @@ export function clusterStateOf(knowledge: Knowledge): ClusterState {
 /** Adds a poll or a diagnosis to what is remembered of earlier ones. */
 export function remember({ course, trends }: Knowledge, seen: Sighting): Pick<Knowledge, 'course' | 'trends'> {
 	return { course: followCourse(course, seen), trends: appendTrends(trends, seen) };
+}
+
+export function rememberDiagnosis(knowledge: Knowledge, run: SessionRun): Partial<Knowledge> {
+	return isOvertaken(knowledge) ? {} : remember(knowledge, { run, fresh: run.collected, at: run.report.takenAt });
+}
+
+/** Whether polls have seen a change since the diagnosis began, so that its result would be a step back in time. */
+function isOvertaken({ diagnosis, poll, isLive }: Knowledge): boolean {
+	return isLive && !diagnosis?.collected.facts.hosts && (poll?.held.changedAt ?? 0) > (diagnosis?.report.takenAt ?? 0);
 }
 
 /** Equal for two states that look the same, so that views are not rebuilt at each poll. See also `hasOtherParts`. */

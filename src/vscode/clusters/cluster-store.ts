@@ -26,6 +26,11 @@ export const knownMembersFormat: StoredFormat<KnownMembers> = { version: 1, sche
 
 export type RunKind = 'diagnosis' | 'poll';
 
+export interface StoredRuns {
+	readonly diagnosed: Recording | undefined;
+	readonly polled: Recording | undefined;
+}
+
 const maxBytes = 50_000_000;
 
 /** By path, the time and size of the files that this process has written. They need not be read again before they are replaced. */
@@ -39,6 +44,17 @@ export class ClusterStore {
 	constructor(storage: string, key: string, target: string) {
 		const name = createHash('sha256').update(`${key}\n${target}`).digest('hex').slice(0, 32);
 		this.#folder = join(storage, 'clusters', name);
+	}
+
+	/** A file that cannot be read is left out. */
+	async readAll(onError: (error: unknown) => void): Promise<StoredRuns & { readonly known: KnownMembers | undefined }> {
+		const skip = (error: unknown): undefined => void onError(error);
+		const [known, diagnosed, polled] = await Promise.all([
+			this.readMembers().catch(skip),
+			this.readRun('diagnosis').catch(skip),
+			this.readRun('poll').catch(skip),
+		]);
+		return { known, diagnosed, polled };
 	}
 
 	async readMembers(): Promise<KnownMembers | undefined> {

@@ -54,11 +54,6 @@ export function unseenState({ known, isDiagnosing, isConnected, isConnecting, pr
 	};
 }
 
-/** Whether polls have seen a change since the diagnosis began, so that its result would be a step back in time. */
-export function isOvertaken({ diagnosis, poll, isLive }: Knowledge): boolean {
-	return isLive && !diagnosis?.collected.facts.hosts && (poll?.held.changedAt ?? 0) > (diagnosis?.report.takenAt ?? 0);
-}
-
 /** Changes only if the members that responded agree on their cluster. A URL that was not asked may not work from here. */
 export function knownAfter(
 	{ report, collected }: Run,

@@ -8,13 +8,28 @@ import { openManifests, type FileSources } from '../files/manifests.ts';
 import type { SessionRun } from '../session.ts';
 import { etcdFilesOf, readRunSettings } from '../settings.ts';
 import { sourceOf, type Cluster } from './cluster.ts';
+import type { StoredRuns } from './cluster-store.ts';
 import { placeRun } from './place-run.ts';
-import { takePoll, type Poll } from './take-poll.ts';
+import { takePoll, type Earlier, type Poll } from './take-poll.ts';
 
 const never = new AbortController().signal;
 
-/** Judges a stored diagnosis with the present checks, settings and language. Connects to nothing. */
-export async function judgeStoredDiagnosis(
+/** Judges what an earlier window stored with the present checks, settings and language. Connects to nothing. */
+export async function judgeStored(
+	app: FileSources,
+	cluster: Cluster,
+	{ diagnosed, polled }: StoredRuns,
+): Promise<Earlier> {
+	const source = { ...sourceOf(cluster), skipVerify: diagnosed?.connection.skipVerify ?? false };
+	const diagnosis = diagnosed && {
+		...(await placeRun(app, cluster, await judgeStoredDiagnosis(app, cluster, diagnosed))),
+		source,
+	};
+	const isLater = polled && polled.takenAt >= (diagnosed?.takenAt ?? 0);
+	return { diagnosis, poll: isLater ? await judgeStoredPoll(app, cluster, diagnosis, polled) : undefined };
+}
+
+async function judgeStoredDiagnosis(
 	app: FileSources,
 	cluster: Cluster,
 	{ facts, gaps, takenAt, connection }: Recording,
@@ -28,7 +43,7 @@ export async function judgeStoredDiagnosis(
 }
 
 /** Judges a stored live state. Its details are all read again as soon as the cluster is polled. */
-export async function judgeStoredPoll(
+async function judgeStoredPoll(
 	app: FileSources,
 	cluster: Cluster,
 	diagnosis: SessionRun | undefined,
