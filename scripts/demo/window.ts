@@ -1,7 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '../../test/support/etcd-cluster.ts';
-import { withoutTimedChecks } from '../../test/support/timed-checks.ts';
 import { quietSettings, startVsCodeServer } from '../../test/support/vscode-server.ts';
 import { run, runVisibly } from '../setup/exec.mjs';
 import { installVsix, packFolder } from '../vsix.ts';
@@ -16,8 +15,7 @@ export interface DemoWindow {
 	readonly opener: string;
 }
 
-/** The members share one machine with the window, so their latency says nothing about a cluster. */
-const settings = { 'quorum.metricsWindow': '2s', ...withoutTimedChecks };
+const settings = { 'quorum.metricsWindow': '2s' };
 
 /** Plans only run on a connection of the user. The demo saves one in folders of its own, and hides the real kubeconfig. */
 export async function prepareWindow(dir: string, workspace: string, cluster: Cluster): Promise<DemoWindow> {

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { endChild, start } from '../../scripts/setup/exec.mjs';
 import { cacheDir, node24, root } from '../../scripts/setup/paths.mjs';
 import { openWindow, type BrowserWindow } from '../support/browser-window.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { buttonOfPlan, planOf } from './plan.ts';
-import { rowOf, webviewOf } from './workbench.ts';
+import { rowOf, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 const MiB = 1024 * 1024;
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
@@ -106,6 +106,10 @@ describe('The demo of `npm start` @release', function () {
 
 	it('is repaired by its main button', async () => {
 		const page = webviewOf(window);
+		// On a busy machine, the members are really slow.
+		const settings = join(/Files that describe it: (.+)/.exec(printed)?.[1] ?? dir, '.vscode');
+		mkdirSync(settings);
+		writeFileSync(join(settings, 'settings.json'), JSON.stringify(withoutTimedChecks));
 		assert.ok((await fetchDatabaseSize('cp-2')) > 256 * MiB);
 		await mainButton().click();
 		const run = await buttonOfPlan(window, 'Run Plan');

@@ -62,7 +62,24 @@ export async function openLightbulb({ page }: BrowserWindow, text: string): Prom
 	}
 }
 
-export { withoutTimedChecks } from '../support/timed-checks.ts';
+const timedChecks = [
+	'heartbeats-late',
+	'leader-changes',
+	'one-slow-disk',
+	'packets-lost',
+	'process-pauses',
+	'slow-apply',
+	'slow-backend-commit',
+	'slow-peer-round-trip',
+	'slow-read',
+	'slow-requests',
+	'slow-wal-fsync',
+];
+
+/** Settings that turn off the checks which a busy machine can fail. */
+export const withoutTimedChecks = {
+	'quorum.severity': Object.fromEntries(timedChecks.map(name => [`etcd/${name}`, 'off'])),
+};
 
 /** Opens the view container of the extension from the activity bar. */
 export async function openView({ page }: BrowserWindow): Promise<void> {

@@ -11,7 +11,7 @@ import { activate, diagnose, extensionId, pause, scene } from './window.ts';
 
 const name = 'recorded';
 /** Answers for input boxes; the first valid one is used. */
-const texts = ['http://127.0.0.1:9', '8GiB', '1'];
+const texts = ['http://127.0.0.1:9', '127.0.0.1:9', '8GiB', '1'];
 
 /** Runs every command of the manifest with all of its choices on a read-only connection. */
 describe('With a locked connection,', function () {
@@ -23,7 +23,7 @@ describe('With a locked connection,', function () {
 	/** The enabled buttons of the plan that a page has shown last. */
 	let questions: readonly PlanLink[] = [];
 	let isAsking = false;
-	let choose: (count: number) => number;
+	let choose: (count: number, question?: string) => number;
 
 	before(async () => {
 		await activate();
@@ -31,7 +31,7 @@ describe('With a locked connection,', function () {
 		restorePages = watchPlans((links, isReview) => ([questions, isAsking] = [links, isReview]));
 		recorders = await Promise.all(scene.healthy.map(recordRpcs));
 		saveConnection({});
-		restore = answerQuestions(count => choose(count));
+		restore = answerQuestions((count, question) => choose(count, question));
 	});
 	after(async () => {
 		restore();
@@ -80,7 +80,13 @@ describe('With a locked connection,', function () {
 		for (let path: readonly number[] | undefined = []; path; runs++) {
 			const counts: number[] = [];
 			const wanted: readonly number[] = path;
-			choose = count => wanted[counts.push(count) - 1] ?? 0;
+			const asked = new Set<string>();
+			choose = (count, question = crypto.randomUUID()) => {
+				// A list that returns, as after Try Again, is canceled.
+				const isRepeated = asked.has(question);
+				asked.add(question);
+				return isRepeated ? -1 : (wanted[counts.push(count) - 1] ?? 0);
+			};
 			await run(command);
 			path = nextPath(wanted, counts);
 			assert.ok(runs < 50, `${command} has no end`);
@@ -197,18 +203,18 @@ function nextPath(path: readonly number[], counts: readonly number[]): number[] 
 }
 
 /** Answers prompts: uses `choose` for lists and a valid text for input boxes, and cancels file dialogs and messages. */
-function answerQuestions(choose: (count: number) => number): () => void {
+function answerQuestions(choose: (count: number, question?: string) => number): () => void {
 	const { showQuickPick, showInputBox, showOpenDialog, showSaveDialog } = window;
 	const { showErrorMessage, showInformationMessage, showWarningMessage } = window;
 	const cancel = async () => undefined;
 	Object.assign(window, {
 		showQuickPick: async (
 			items: Promise<readonly unknown[]> | readonly unknown[],
-			options?: { canPickMany?: boolean },
+			options?: { canPickMany?: boolean; placeHolder?: string },
 		) => {
 			const offered = await items;
-			const chosen = offered[choose(offered.length)];
-			return options?.canPickMany ? [chosen] : chosen;
+			const chosen = offered[choose(offered.length, options?.placeHolder)];
+			return options?.canPickMany && chosen ? [chosen] : chosen;
 		},
 		showInputBox: async ({ value = '', validateInput }: InputBoxOptions = {}) => {
 			for (const text of [value, ...texts]) {
