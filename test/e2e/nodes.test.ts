@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
+import { openView, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 const slow =
 	'{"level":"warn","ts":"2026-01-02T03:04:05.000Z","caller":"wal/wal.go:805","logger":"etcd","msg":"slow fdatasync","took":"2.1s"}';
