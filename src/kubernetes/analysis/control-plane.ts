@@ -18,7 +18,9 @@ export function controlPlaneOf(facts: Partial<Facts>): ControlPlane | undefined 
 		return undefined;
 	}
 	const hasPods = etcdPodsIn(pods).length > 0;
-	const storageUrls = hasPods ? [] : (health?.silence?.etcdUrls ?? etcdUrlsIn(pods));
+	const storageUrls = hasPods
+		? []
+		: (health?.silence?.etcdUrls ?? (facts.pods ? etcdUrlsIn(pods) : (health?.etcdUrls ?? [])));
 	return {
 		apiServer: apiServerStateOf(facts),
 		storage: storageStateOf(facts),
@@ -36,7 +38,7 @@ function storageNoteOf(
 		return urls.length > 0 ? t('Last known client URLs:') : undefined;
 	}
 	if (urls.length > 0) {
-		return t('External etcd:');
+		return pods ? t('External etcd:') : t('Last known client URLs:');
 	}
 	const hidden = etcdAccess && unreachableIn(etcdAccess.distribution, etcdAccess.evidence);
 	return hidden ?? (pods ? t('No etcd pods found.') : t('The pods could not be listed.'));

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { defaultSettings } from '../../../../src/engine/check.ts';
 import { writeSteps } from '../../../../src/engine/commands.ts';
+import { controlPlaneOf as describeControlPlane } from '../../../../src/kubernetes/analysis/control-plane.ts';
 import cause from '../../../../src/kubernetes/causes/etcd-unreachable.ts';
 import { listingOf } from '../../../support/kubernetes-facts.ts';
 import { controlPlaneNodeOf, controlPlaneOf, nodeOf } from '../../../support/kubernetes-objects.ts';
@@ -22,8 +23,11 @@ describe('The steps for an API server without etcd', () => {
 	});
 
 	it('have the last known hosts if no pods can be listed', () => {
-		const [nodes] = stepsFor({ apiServerHealth: { ...apiServerHealth, etcdUrls: ['https://[fd00::1]:2379'] } });
-		assert.deepEqual(nodes.commands, ['quorum diagnose --ssh fd00::1']);
+		const etcdUrls = ['https://[fd00::1]:2379'];
+		const facts = { apiServerHealth: { ...apiServerHealth, etcdUrls } };
+		assert.deepEqual(stepsFor(facts)[0].commands, ['quorum diagnose --ssh fd00::1']);
+		const { storageNote, storageUrls } = describeControlPlane(facts);
+		assert.deepEqual([storageNote, storageUrls], ['Last known client URLs:', etcdUrls]);
 	});
 
 	it('have the control plane nodes otherwise, and a variable only if nothing is known', () => {
