@@ -55,7 +55,9 @@ class LogDocument implements Content {
 	}
 
 	followWhileVisible(): void {
-		if (this.#editors().length === 0) {
+		const editors = this.#editors();
+		editors.forEach(editor => this.#tops.set(editor, editor.visibleRanges[0]?.start.line ?? 0));
+		if (editors.length === 0) {
 			this.#stop();
 		} else if (this.#hasMore && !this.#following) {
 			const following = new AbortController();
