@@ -4,7 +4,7 @@ import { html, type Html } from './html.ts';
 
 export const controlPlaneStyle = `
 .plane:not(:first-child) { margin-top: 18px; } .plane h2 { padding: 0; } .plane .path { margin: 0; font-size: .92em; } .plane table { margin-top: 2px; }
-.plane th, .plane td { padding: 2px 4px; white-space: normal; line-height: 1.3; } .plane tbody tr { border-top: 1px solid var(--line); } .plane tbody th { min-width: 4.5em; padding-inline-start: 0; overflow-wrap: anywhere; } .plane thead th { font-size: .92em; } .plane td, .plane thead th + th { text-align: center; } .plane thead th:first-child { padding-inline-start: 0; }
+.plane th, .plane td { padding: 2px 4px; white-space: normal; line-height: 1.3; } .plane tbody tr { border-top: 1px solid var(--line); } .plane tbody th { min-width: 4.5em; padding-inline-start: 0; overflow-wrap: anywhere; } .plane thead th { font-size: .92em; } .plane td, .plane thead th { text-align: center; }
 .plane .sign { color: var(--dim); } .plane .healthy > .sign { color: var(--good); } .plane .error > .sign { color: var(--error); } .plane .path .error { font-weight: 600; } .plane td:is(.error, .unknown) { width: 7em; overflow-wrap: anywhere; } .plane td.unknown { color: var(--dim); }
 @container (max-width: 400px) { .plane th, .plane td { padding-inline: 2px; font-size: .9em; overflow-wrap: anywhere; } .plane tbody th { min-width: 3em; } }
 `;
@@ -47,7 +47,8 @@ function grid(nodes: readonly ControlPlaneNode[]): Html {
 	return html`<table aria-label="${t('Control plane')}">
 		<thead>
 			<tr>
-				<th scope="col" colspan="2">${t('Node')}</th>
+				<td></td>
+				<th scope="col">${t('Node')}</th>
 				${columns.map(([, label]) => html`<th scope="col">${label}</th>`)}
 			</tr>
 		</thead>

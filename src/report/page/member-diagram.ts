@@ -26,7 +26,7 @@ const nodeRadius = 22;
 const captionHeight = 50;
 
 /** Symbols for the roles, so that color is not required. A member with a problem has ! instead, or ✕ if it is down. */
-const signs = { leader: '★', follower: '●', learner: '○', unknown: '?' } as const;
+const signs = { leader: '★', follower: '●', learner: '○', responds: '✓', unknown: '?' } as const;
 
 interface Placed {
 	readonly member: DiagramMember;
@@ -106,7 +106,8 @@ function node(
 	const { summary, label, shortLabel, fact, silence } = member;
 	const { reachable, role } = summary;
 	const level = decideLevel(member);
-	const state = reachable ? role : level === 'error' ? 'down' : 'unknown';
+	// A health page shows that a member works, but not its role.
+	const state = reachable ? (role === 'unknown' ? 'responds' : role) : level === 'error' ? 'down' : 'unknown';
 	const sign = state === 'down' ? '✕' : level ? '!' : signs[state];
 	// Relative to the width of the diagram, so that nodes stay on the ends of the lines.
 	const at = `left:${percentOfWidth(x)}cqw;top:${percentOfWidth(y)}cqw`;

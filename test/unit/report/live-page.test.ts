@@ -61,6 +61,11 @@ describe('The live page', () => {
 		assert.match(words(renderLive(healthy())), /★ m\d leader/);
 	});
 
+	it('does not doubt a member of which only the health page is read', () => {
+		const members = [{ id: '', name: 'm0', endpoint: '', role: 'unknown', reachable: true, asked: true }];
+		assert.match(words(renderLive(healthy(), { members })), /✓ m0 responds/);
+	});
+
 	it('shows for how long a member has not answered, and its last values', () => {
 		const run = healthy();
 		const [leader] = run.report.members.filter(({ role }) => role === 'leader');
