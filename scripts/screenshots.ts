@@ -1,17 +1,19 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { assertAccessible, openView, startWindow, webviewOf, widenSideBar } from '../test/e2e/workbench.ts';
+import { assertAccessible, openView, rowOf, startWindow, webviewOf, widenSideBar } from '../test/e2e/workbench.ts';
 import { startCluster, type Cluster } from '../test/support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../test/support/temp-dir.ts';
 import { demo, startDemoCluster } from './demo/cluster.ts';
 import { writeDemoWorkspace } from './demo/workspace.ts';
+import { startContext, type Scene } from './screenshot-context.ts';
 
 /**
  * Diagnoses real clusters in a real window, and saves `out/screenshots/STATE-LOOK.png` for a review of the design. Fails if
  * axe-core finds a violation in any theme. Arguments select states. Build first.
  */
-const states: Readonly<Record<string, () => Promise<Cluster>>> = {
+const states: Readonly<Record<string, () => Promise<Cluster | Scene>>> = {
+	context: startContext,
 	healthy: () => startMembers(3),
 	warnings: startDemoCluster,
 	'lost-quorum': () => startAndKill(2),
@@ -26,9 +28,9 @@ const states: Readonly<Record<string, () => Promise<Cluster>>> = {
 
 /** The name of each theme, and the class that VS Code sets on pages with it. */
 const themes = {
+	light: ['Default Light Modern', 'vscode-light'],
 	dark: ['Default Dark Modern', 'vscode-dark'],
 	'high-contrast': ['Default High Contrast', 'vscode-high-contrast'],
-	light: ['Default Light Modern', 'vscode-light'],
 } as const;
 
 function startMembers(size: number, prefix = 'cp'): Promise<Cluster> {
@@ -42,14 +44,22 @@ async function startAndKill(count: number): Promise<Cluster> {
 	return cluster;
 }
 
-async function capture(state: string, cluster: Cluster, language: '' | 'zh-cn'): Promise<void> {
+async function capture(state: string, scene: Scene, language: '' | 'zh-cn'): Promise<void> {
+	const { etcd, kubeconfig, play } = scene;
 	const dir = makeTempDir('screenshots');
 	const workspace = join(dir, 'demo');
-	mkdirSync(workspace);
-	writeDemoWorkspace(workspace, cluster);
-	const settings = { 'quorum.metricsWindow': '1s', 'git.enabled': false, 'remote.autoForwardPorts': false };
-	const env = { XDG_CONFIG_HOME: dir };
-	const window = await startWindow({ workspace, settings, env }, { width: 1366, height: 900, language });
+	const file = join(workspace, '.vscode', 'settings.json');
+	mkdirSync(dirname(file), { recursive: true });
+	if (kubeconfig === undefined) writeDemoWorkspace(workspace, etcd);
+	else writeFileSync(file, '{}');
+	const settings = {
+		'quorum.metricsWindow': '1s',
+		'git.enabled': false,
+		'remote.autoForwardPorts': false,
+		...scene.settings,
+	};
+	const env = { XDG_CONFIG_HOME: dir, ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) };
+	const window = await startWindow({ workspace, settings, env }, { width: 1366, height: 1080, language });
 	const save = async (look: string) => {
 		await window.page.mouse.move(0, 0);
 		// The end of animations.
@@ -63,11 +73,16 @@ async function capture(state: string, cluster: Cluster, language: '' | 'zh-cn'):
 	try {
 		await openView(window);
 		await window.runCommand(language === '' ? 'Quorum: Diagnose etcd' : '诊断 etcd');
-		await webviewOf(window).locator('h1').waitFor();
+		if (kubeconfig !== undefined) {
+			await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'prod' }).first().click();
+		}
+		await webviewOf(window).locator('h1').waitFor({ timeout: 60_000 });
 		if (language !== '') {
 			return await save('chinese');
 		}
-		const file = join(workspace, '.vscode', 'settings.json');
+		await play?.();
+		if (kubeconfig !== undefined) await rowOf(window, /^etcd/).locator('.monaco-tl-twistie').click();
+		await window.runCommand('Notifications: Clear All Notifications');
 		for (const [look, [theme, className]] of Object.entries(themes)) {
 			writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), 'workbench.colorTheme': theme }));
 			await webviewOf(window).locator(`body.${className}`).waitFor();
@@ -88,11 +103,12 @@ for (const state of chosen.length > 0 ? chosen : Object.keys(states)) {
 	if (!start) {
 		throw new Error(`No state ${state}; there are ${Object.keys(states).join(', ')}.`);
 	}
-	const cluster = await start();
+	const started = await start();
+	const scene: Scene = 'etcd' in started ? started : { etcd: started, close: () => started.close() };
 	try {
-		await capture(state, cluster, '');
-		await capture(state, cluster, 'zh-cn');
+		await capture(state, scene, '');
+		if (!scene.play) await capture(state, scene, 'zh-cn');
 	} finally {
-		await cluster.close();
+		await scene.close();
 	}
 }

@@ -35,7 +35,7 @@ const securePeerUrls = ['https://10.0.0.1:2380', 'https://10.0.0.2:2380', 'https
  * `factsOf({ statuses: each(i => statusOf(i, { leaderId: '0' })) })`.
  */
 export function factsOf(overrides: Partial<Facts> = {}): Facts {
-	const facts: Facts = {
+	const facts: Partial<Facts> = {
 		now,
 		endpoints: endpoints.map(url => ({ url, source: 'given' })),
 		memberLists: each(() => memberListOf()),
