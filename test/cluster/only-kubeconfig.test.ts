@@ -7,6 +7,7 @@ import { buttonOfPlan, planOf, pressInPlan } from '../e2e/plan.ts';
 import { assertAccessible, startWindow } from '../e2e/workbench.ts';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { quorum } from '../support/command-line.ts';
+import { until } from '../support/operations.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { cluster, type NodeName } from './shared-cluster.ts';
 
@@ -53,6 +54,9 @@ describe('An administrator with only admin.conf, who reaches only the API server
 	async function fragment(): Promise<() => Promise<void>> {
 		const assertShrunk = await writeHistory();
 		await cluster.etcdctl('compact', '--physical', String((await statuses())[0].header.revision));
+		// Each member counts its free pages at a commit after its own compaction.
+		const isCounted = async () => (await statuses()).every(({ dbSize, dbSizeInUse }) => dbSizeInUse < dbSize - 3 * MiB);
+		await until(isCounted, 'the free pages');
 		return assertShrunk;
 	}
 
@@ -84,7 +88,7 @@ describe('An administrator with only admin.conf, who reaches only the API server
 		const byPlan = async () => (await operate('alarm', 'resolve', '--by-hand-done')).stdout;
 		const byHand = async () => {
 			const { stdout } = await operate('alarm', 'resolve', '--dry-run');
-			const summary = /`(kubectl [^`]*stats\/summary)`/.exec(stdout)?.[1] ?? assert.fail(stdout);
+			const summary = /kubectl .*stats\/summary/.exec(stdout)?.[0] ?? assert.fail(stdout);
 			assert.ok(JSON.parse(await shell(summary)).node.fs.availableBytes > 0);
 			for (const [command] of stdout.matchAll(/^kubectl .*/gm)) await shell(command);
 			return stdout;
@@ -116,7 +120,7 @@ describe('An administrator with only admin.conf, who reaches only the API server
 				await opened.screenshot(`only-kubeconfig-${step}-${isDark ? 'dark' : 'light'}`);
 				await opened.runCommand('Preferences: Toggle between Light/Dark Themes');
 				await opened.page.locator(`.monaco-workbench.${isDark ? 'vs' : 'vs-dark'}`).waitFor();
-				await planOf(opened).page().waitForTimeout(500);
+				await opened.page.waitForTimeout(500);
 			}
 		};
 		try {
