@@ -1,6 +1,7 @@
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { shellCommand } from '../base/shell/shell-command.ts';
+import type { Connection } from '../etcd/connection/connection.ts';
 import type { ClusterState, MemberPod } from './cluster-state.ts';
 import type { EtcdCall } from './etcd-call.ts';
 import type { Plan } from './plan.ts';
@@ -33,6 +34,13 @@ export function planInPods(plan: Plan, execContext: string): Plan {
 	);
 	const hasCommands = plan.steps.some(({ action }) => action.kind === 'etcd');
 	return { ...plan, execContext, notes: hasCommands ? [note, ...plan.notes] : plan.notes };
+}
+
+/** A plan keeps the route with which it was approved, whatever credentials are given when it is resumed. */
+export function withRouteOfPlan(connection: Connection, { execContext }: Plan): Connection {
+	return execContext === undefined
+		? { ...connection, usesExec: false }
+		: { ...connection, usesExec: true, through: connection.through ?? { context: execContext } };
 }
 
 /** Throws for a plan that can only be shown, because it needs more than etcdctl in the pods. */

@@ -8,7 +8,7 @@ import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
 import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
-import { assertRunnable } from '../in-pods.ts';
+import { assertRunnable, withRouteOfPlan } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
 import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';
 import { runbook } from '../runbook.ts';
@@ -63,18 +63,14 @@ export async function resumePlan(id: string, runner: PlanRunner, host: PlanHost)
 const identityMs = 10_000;
 
 /** Throws if the cluster is not the one of the plan. Plans with hosts check files that they left there instead. */
-async function demandSameCluster(
-	{ cluster, hosts, steps, execContext }: Plan,
-	runner: PlanRunner,
-	signal: AbortSignal,
-): Promise<void> {
+async function demandSameCluster(plan: Plan, runner: PlanRunner, signal: AbortSignal): Promise<void> {
+	const { cluster, hosts, steps } = plan;
 	const { identity } = cluster;
 	if (!identity || hosts) {
 		return;
 	}
 	const { readIdentity } = await import('./cluster-state.ts');
-	const connection = { ...runner.connection, usesExec: execContext !== undefined };
-	const now = await readIdentity(connection, runner.secrets, identityMs, signal);
+	const now = await readIdentity(withRouteOfPlan(runner.connection, plan), runner.secrets, identityMs, signal);
 	const removedIds = steps.flatMap(({ action }) =>
 		action.kind === 'etcd' && action.call.name === 'member-remove' ? [action.call.memberId] : [],
 	);

@@ -5,6 +5,7 @@ import { sshExecutor } from './ssh/ssh-executor.ts';
 import type { Connection } from '../../etcd/connection/connection.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
+import { withRouteOfPlan } from '../in-pods.ts';
 import { isForApiServer, type Plan } from '../plan.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';
@@ -24,8 +25,9 @@ export async function openExecutors(
 	if (isForApiServer(plan)) {
 		return { kubernetes: kubernetesExecutor(connection.through ?? {}, cluster.id) };
 	}
-	if (plan.execContext !== undefined) {
-		return { etcd: podExecutor(await openEtcdPods(connection.through ?? { context: plan.execContext }), cluster.id) };
+	const { usesExec, through = {} } = withRouteOfPlan(connection, plan);
+	if (usesExec) {
+		return { etcd: podExecutor(await openEtcdPods(through), cluster.id) };
 	}
 	return {
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id),

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { ClusterState } from '../../../src/operations/cluster-state.ts';
-import { assertRunnable, CertificateRequired } from '../../../src/operations/in-pods.ts';
+import { assertRunnable, CertificateRequired, withRouteOfPlan } from '../../../src/operations/in-pods.ts';
 import { lineOf, parseJournal } from '../../../src/operations/journal.ts';
 import { disarmPlan, nospacePlan } from '../../../src/operations/maintenance/alarms.ts';
 import { defragmentPlan } from '../../../src/operations/maintenance/defragment.ts';
@@ -69,6 +69,16 @@ describe('A plan that runs etcdctl in the pods', () => {
 
 	it('saves no snapshot that would be lost with its container', () => {
 		assert.throws(() => snapshotPlan(inPods({}, false), { path: '/here.db' }), /no folder of its node/);
+	});
+
+	it('keeps its route when it is resumed, and no other plan gets it', () => {
+		const connection = { name: '', endpoints: [] };
+		assert.equal(withRouteOfPlan({ ...connection, usesExec: true }, defragmentPlan(stateOf())).usesExec, false);
+		assert.deepEqual(withRouteOfPlan(connection, defragmentPlan(inPods())), {
+			...connection,
+			usesExec: true,
+			through: { context: 'my prod' },
+		});
 	});
 
 	it('changes no members', () => {
