@@ -3,9 +3,10 @@ import { conditionOf, itemsOf, numberOf, textOf, type KubeObject } from '../../.
 import { eventsOf } from '../../events/events.ts';
 import { keyOf, topWorkload, type Lists } from '../lookup.ts';
 import { containerStatusesOf } from '../pods.ts';
-import { isFinished, isPodReady } from '../recovery.ts';
+import { isPodReady } from '../recovery.ts';
 import { refusalsOf } from './refusals.ts';
 import { isOlder } from '../time.ts';
+import { findRunningWorkload } from './unsettled-pods.ts';
 import { workloadOf } from './workloads.ts';
 import { inNamespace } from '../selectors.ts';
 
@@ -32,9 +33,6 @@ export function isLastToDropOut(pod: KubeObject, pods: readonly KubeObject[], no
 const servedWorkloadsOf = memoize(
 	(pods: readonly KubeObject[]) => new Set(pods.filter(isPodReady).map(pod => keyOf(workloadOf(pod)))),
 );
-
-/** Cached for each pod, because a watched list changes by a few of them at a time. */
-const findRunningWorkload = memoize((pod: KubeObject) => (isFinished(pod) ? undefined : workloadOf(pod)));
 
 /** The pods of a workload are usually next to each other in a list, so few are repeated. */
 const findRunningWorkloads = memoize((pods: readonly KubeObject[]) =>

@@ -1,6 +1,8 @@
 import { memoize } from '../../../base/memoize.ts';
 import { conditionOf, fieldOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { containerStatusesOf, phaseOf, type ContainerStatus } from '../pods.ts';
+import { isFinished } from '../recovery.ts';
+import { workloadOf } from './workloads.ts';
 
 /** Reading this many pods takes about a millisecond. */
 const podsPerStep = 200;
@@ -13,10 +15,16 @@ export const findUnsettledPods = memoize((pods: readonly KubeObject[]): readonly
 	pods.filter(pod => !isSettled(pod)),
 );
 
-/** Prepares `findUnsettledPods` in steps, so that the caller can yield to the event loop. */
+/** Cached for each pod, because a watched list changes by a few of them at a time. */
+export const findRunningWorkload = memoize((pod: KubeObject) => (isFinished(pod) ? undefined : workloadOf(pod)));
+
+/** Reads each new pod once, in steps, so that the caller can yield to the event loop. */
 export function* readingPods(pods: readonly KubeObject[]): Generator<void, void> {
 	for (let start = 0; start < pods.length; start += podsPerStep) {
-		pods.slice(start, start + podsPerStep).forEach(pod => isSettled(pod));
+		for (const pod of pods.slice(start, start + podsPerStep)) {
+			isSettled(pod);
+			findRunningWorkload(pod);
+		}
 		yield;
 	}
 }
