@@ -16,9 +16,6 @@ import { dayAndTime } from '../ui/time.ts';
 import { fileUriOf } from '../nodes/host-document.ts';
 import { offersNodes } from '../nodes/unresponsive.ts';
 
-export { documentOf } from '../../report/page/page.ts';
-export { findUpdate } from '../../report/page/page-update.ts';
-
 /** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
 export function bodyOf(app: App, key: string, cluster: Cluster | undefined, parts: readonly Html[]): Html {
 	const state = app.clusters.stateOf(key);
