@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { isDown } from '../../etcd/analysis/quorum.ts';
 import type { Facts, Reply } from '../../model/facts.ts';
-import { conditionOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
+import { conditionOf, textOf, type KubeObject, type Listing } from '../../model/kubernetes.ts';
 import { summarizeMembers } from '../../model/members.ts';
 import { isAnswered, isOmitted } from '../../model/reply.ts';
 import type { ControlPlane, ControlPlaneNode, PartState } from '../../model/control-plane.ts';
@@ -9,6 +9,7 @@ import { etcdPodsIn, etcdUrlsIn, type EtcdPod } from './etcd/etcd-pods.ts';
 import { unreachableIn } from './etcd/etcd-route-facts.ts';
 import { runsEtcd } from './nodes.ts';
 import { containerStatusesOf, controlPlanePods, nodeNameOf, staticComponents } from './pods.ts';
+import { findByName } from './lookup.ts';
 import { hasLostEtcd } from './state.ts';
 
 /** `undefined` if no API server was asked. */
@@ -46,12 +47,9 @@ function storageNoteOf(
 
 function nodesOf(facts: Partial<Facts>): ControlPlaneNode[] {
 	const [nodes, pods] = [facts.nodes?.objects ?? [], facts.pods?.objects ?? []];
-	const etcdPods = new Set(etcdPodsIn(pods).map(({ name }) => name));
+	const etcdPods = findEtcdPods(facts.pods);
 	const placed = staticComponents.flatMap(component => {
-		const own =
-			component === 'etcd'
-				? pods.filter(pod => etcdPods.has(pod.metadata.name) && isEtcd(pod))
-				: controlPlanePods(pods, component);
+		const own = component === 'etcd' ? etcdPods : controlPlanePods(pods, component);
 		return own.map(pod => ({ component, pod, node: nodeNameOf(pod) ?? '' }));
 	});
 	const names = new Set([
@@ -99,8 +97,9 @@ function isStale({ apiServerHealth: health, pods }: Partial<Facts>): boolean {
 	return pods?.cached === true || (health !== undefined && (health.silence !== undefined || hasLostEtcd(health)));
 }
 
-function isEtcd(pod: KubeObject): boolean {
-	return etcdPodsIn([pod]).length > 0;
+/** Without a pass over all pods: the page is rendered after each poll. */
+function findEtcdPods(pods: Listing | undefined): KubeObject[] {
+	return pods ? etcdPodsIn(pods.objects).flatMap(({ namespace, name }) => findByName(pods, namespace, name) ?? []) : [];
 }
 
 function notKnown(): PartState {

@@ -30,10 +30,14 @@ export function listOfKind(lists: Lists, kind: string): Listing | undefined {
 	return name && lists[name];
 }
 
-/** Each namespace of a list is indexed once, when it is first used. */
 export function lookUp(lists: Lists, { kind, namespace, name }: Named): KubeObject | undefined {
 	const list = listOfKind(lists, kind);
-	return list && byName(inNamespace(list.objects, namespace || undefined)).get(name);
+	return list && findByName(list, namespace, name);
+}
+
+/** Each namespace of a list is indexed once, when it is first used. */
+export function findByName({ objects }: Listing, namespace: string | undefined, name: string): KubeObject | undefined {
+	return byName(inNamespace(objects, namespace || undefined)).get(name);
 }
 
 /** `Pod/shop/web-1`, for an object or a reference. */

@@ -6,6 +6,7 @@ import { objectLabel, referenceOf, type KubeObject, type ObjectReference } from 
 import { resourceNames } from '../../model/kubernetes-resources.ts';
 import { etcdPodsIn } from './etcd/etcd-pods.ts';
 import { controlPlanePods, flagsOf, nodeNameOf } from './pods.ts';
+import { findByName } from './lookup.ts';
 
 type CollectedFacts = Partial<Facts>;
 
@@ -18,7 +19,7 @@ export function objectOfProblem(
 }
 
 export function objectIn(facts: CollectedFacts, reference: ObjectReference): KubeObject | undefined {
-	return objectsOf(facts).get(keyOf(groupOf(reference.apiVersion), reference));
+	return findObject(facts, groupOf(reference.apiVersion), reference);
 }
 
 /** By name, or by client URL if the name is not known. */
@@ -29,11 +30,25 @@ export function podOfMember(name: string | undefined, endpoint: string, facts: C
 
 const membersOf = memoize((facts: CollectedFacts) => etcdPodsIn(facts.pods?.objects ?? []));
 
-/** Cached: there can be thousands of findings and objects. */
-const objectsOf = memoize((facts: CollectedFacts) => {
-	const names = [...resourceNames, 'clusterApiReferences'] as const;
-	const objects = [...names.flatMap(name => facts[name]?.objects ?? []), ...kubeadmConfigOf(facts)];
-	return new Map(objects.map(object => [keyOf(groupOf(object.apiVersion), referenceOf(object)), object]));
+function findObject(
+	facts: CollectedFacts,
+	group: string,
+	named: Omit<ObjectReference, 'apiVersion'>,
+): KubeObject | undefined {
+	const { lists, others } = indexObjects(facts);
+	const own = lists.get(`${group} ${named.kind}`) ?? [];
+	const listed = own.map(list => findByName(list, named.namespace, named.name)).findLast(each => each !== undefined);
+	return others.get(keyOf(group, named)) ?? listed;
+}
+
+/** Each poll has new facts with the same large lists, so this reads only the first object of a list, which has one kind. */
+const indexObjects = memoize((facts: CollectedFacts) => {
+	const lists = Map.groupBy(
+		resourceNames.flatMap(name => facts[name] ?? []),
+		({ objects: [first] }) => first && `${groupOf(first.apiVersion)} ${first.kind}`,
+	);
+	const others = [...(facts.clusterApiReferences?.objects ?? []), ...kubeadmConfigOf(facts)];
+	return { lists, others: new Map(others.map(each => [keyOf(groupOf(each.apiVersion), referenceOf(each)), each])) };
 });
 
 /** The facts have the fields of this ConfigMap by their paths, not its text. */
@@ -60,7 +75,7 @@ function objectOfSubject(subject: Subject, facts: CollectedFacts): KubeObject | 
 
 function objectOfAnchor(anchor: Anchor, subject: Subject, facts: CollectedFacts): KubeObject | undefined {
 	if (anchor.kind === 'object-field') {
-		return objectsOf(facts).get(keyOf(anchor.group, { ...anchor, kind: anchor.kindName }));
+		return findObject(facts, anchor.group, { ...anchor, kind: anchor.kindName });
 	}
 	if (anchor.kind !== 'flag' && anchor.kind !== 'image') {
 		return undefined;
