@@ -48,7 +48,7 @@ export class Activity {
 		while (!isOver()) {
 			const hours = ((performance.now() - started) * speed) / 3_600_000;
 			for (const kind of kinds) {
-				const due = Math.min(before[kind] + Math.floor(hours * perHour[kind]) - this.done[kind], nodes - 1);
+				const due = Math.min(before[kind] + Math.floor(hours * perHour[kind]) - this.done[kind], perHour[kind] / 100);
 				const changes = Array.from({ length: due }, () => this.#change(kind, this.done[kind]++));
 				await this.write(
 					changes.flatMap(({ written }) => written),

@@ -7,7 +7,7 @@ import { Activity, ownNode, ownPod, perHour } from './activity.ts';
 import type { MeasuredWindow } from './measured-window.ts';
 import { makeCrashingPod, makeLease, makeNode, makePod, makeRunningCluster } from './running-cluster.ts';
 
-/** Longer than a watch lasts, and than the time after which unchanged facts are judged again. */
+/** Longer than the watches of nodes and pods last, and than the time after which unchanged facts are judged again. */
 const idleSeconds = 45;
 const memorySamples = 4;
 const controlPlanes = ['cp-1', 'cp-2', 'cp-3'];

@@ -19,8 +19,19 @@ function hasSecretWord(name: string): boolean {
  * (`secretName`, `token-auth-file`), nor does etcd's `--auth-token`, which is a token type.
  */
 export function isSecretName(name: string): boolean {
-	return hasSecretWord(name) && !/(?:^|\.)(?:ETCD_AUTH_TOKEN|auth-token)$/.test(name);
+	if (harmlessNames.has(name)) {
+		return false;
+	}
+	const isSecret = hasSecretWord(name) && !/(?:^|\.)(?:ETCD_AUTH_TOKEN|auth-token)$/.test(name);
+	if (!isSecret && /^[a-zA-Z]{1,40}$/.test(name) && harmlessNames.size < maxHarmlessNames) {
+		harmlessNames.add(name);
+	}
+	return isSecret;
 }
+
+/** Tens of thousands of objects have the same few hundred fields. */
+const harmlessNames = new Set<string>();
+const maxHarmlessNames = 2000;
 
 /** Whether a key of etcd has a secret value. Applications choose their keys freely, so a part of a name is enough. */
 export function isSecretPath(key: string): boolean {

@@ -27,10 +27,18 @@ export interface ListState {
 const limit = 30_000;
 const maxEvents = 5000;
 
+/** A stuck watch is replaced after this time, at the price of a TLS handshake. Nodes count as lost after 50 s. */
+const watchSeconds = { urgent: 31, other: 120 };
+const urgentNames: readonly ResourceName[] = ['nodes', 'leases', 'pods', 'deployments', 'endpointSlices'];
+
 const rules: Partial<Record<ResourceName, HoldingRule>> = {
 	kubeEvents: { limit: maxEvents, rank: rankEvent },
 	nodes: { limit, pickContent: pickWithoutHeartbeats },
-	leases: { limit, pickContent: lease => [lease.metadata.labels, omit(lease['spec'], 'renewTime')] },
+	leases: {
+		limit,
+		pickContent: lease => [lease.metadata.labels, omit(lease['spec'], 'renewTime')],
+		update: (before, { spec }) => ({ ...before, spec }),
+	},
 	// Older controllers hold their lock in an annotation.
 	configMapNames: { limit, pickContent: ({ metadata }) => metadata.uid },
 	horizontalPodAutoscalers: {
@@ -47,10 +55,11 @@ export class WatchedList {
 	#listing: Listing | undefined;
 	#lateLeases = '';
 
-	constructor(name: ResourceName, settings: Omit<WatchSettings, 'resource' | 'held'>) {
+	constructor(name: ResourceName, settings: Omit<WatchSettings, 'resource' | 'held' | 'seconds'>) {
 		this.#name = name;
 		this.#held = new HeldObjects(rules[name] ?? { limit });
-		this.watch = new Watch({ ...settings, resource: kubernetesResources[name], held: this.#held });
+		const seconds = urgentNames.includes(name) ? watchSeconds.urgent : watchSeconds.other;
+		this.watch = new Watch({ ...settings, resource: kubernetesResources[name], held: this.#held, seconds });
 	}
 
 	get isPending(): boolean {

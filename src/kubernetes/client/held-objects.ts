@@ -10,6 +10,8 @@ export interface HoldingRule {
 	readonly rank?: (object: KubeObject) => string;
 	/** The part of an object whose change matters; default: all of it. */
 	readonly pickContent?: (object: KubeObject) => unknown;
+	/** What is held after a change that does not matter; default: the object as it was. */
+	readonly update?: (before: KubeObject, received: KubeObject) => KubeObject;
 }
 
 /** A part of such a list would make the other objects look deleted. */
@@ -41,7 +43,7 @@ export class HeldObjects {
 		return (this.#sorted ??= [...this.#objects.keys()].sort().flatMap(key => this.#objects.get(key) ?? []));
 	}
 
-	/** Also with the changes that do not matter. */
+	/** Also with the updates that do not matter. */
 	get newest(): Iterable<KubeObject> {
 		return this.#objects.values();
 	}
@@ -56,18 +58,20 @@ export class HeldObjects {
 
 	/** Returns whether the change matters. Throws `TooManyObjectsError`. */
 	put(received: KubeObject): boolean {
-		const { rank, pickContent } = this.#rule;
+		const { rank, pickContent, update } = this.#rule;
 		if (rank && this.#dropped !== undefined && rank(received) <= this.#dropped) {
 			return false;
 		}
 		const key = makeKey(received);
-		const [before, object] = [this.#objects.get(key), removeSecrets(received)];
+		const before = this.#objects.get(key);
+		const pick = pickContent ?? ((object: KubeObject) => object);
+		const isAlike = (object: KubeObject) => before !== undefined && isDeepStrictEqual(pick(before), pick(object));
 		this.#listed?.add(key);
-		if (before && pickContent && isDeepStrictEqual(pickContent(before), pickContent(object))) {
-			this.#objects.set(key, object);
-			return false;
-		}
-		if (before && isDeepStrictEqual(before, object)) {
+		// Content that equals what is held has no secret.
+		const isKnown = isAlike(received);
+		const object = isKnown ? received : removeSecrets(received);
+		if (before && (isKnown || (object !== received && isAlike(object)))) {
+			this.#objects.set(key, update?.(before, object) ?? before);
 			return false;
 		}
 		this.#objects.set(key, object);

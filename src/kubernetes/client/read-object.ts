@@ -52,7 +52,13 @@ function fieldsOf(fields: Fields, kind: string): Fields {
 }
 
 function dropped(fields: Fields, keys: readonly string[]): Record<string, unknown> {
-	return Object.fromEntries(Object.entries(fields).filter(([key]) => !keys.includes(key)));
+	const kept: Record<string, unknown> = {};
+	for (const key of Object.keys(fields)) {
+		if (!keys.includes(key) && key !== '__proto__') {
+			kept[key] = fields[key];
+		}
+	}
+	return kept;
 }
 
 function withoutNull(value: unknown): Json | undefined {
@@ -64,7 +70,8 @@ function withoutNull(value: unknown): Json | undefined {
 		return value === null ? undefined : (value as Json);
 	}
 	const out: Record<string, Json | undefined> = {};
-	for (const [key, item] of Object.entries(value)) {
+	for (const key of Object.keys(value)) {
+		const item = value[key];
 		const read = key === 'env' && Array.isArray(item) ? item.map(withoutValue) : item;
 		const plain = withoutNull(read);
 		if (plain !== undefined) {

@@ -18,6 +18,11 @@ export interface WatchSettings {
 	readonly cluster: Pick<OpenCluster, 'client' | 'discovery' | 'lists'>;
 	readonly resource: KubernetesResource;
 	readonly held: HeldObjects;
+	/**
+	 * After this time, the watch gets a new connection, which goes to an API server that is ready. Nothing else ends one that is
+	 * stuck: an API server without etcd keeps it open, and so does a load balancer whose server has vanished.
+	 */
+	readonly seconds: number;
 	/** Limits the number of lists that are read at a time. */
 	queue<T>(read: () => Promise<T>): Promise<T>;
 	/** An object has changed in a way that matters, or the list has become current or has failed. */
@@ -26,11 +31,8 @@ export interface WatchSettings {
 	onSignIn(error: SignInError): void;
 }
 
-/**
- * Each watch is short and has a new connection, which goes to an API server that is ready. Nothing else shows that a watch is
- * stuck: an API server without etcd keeps it open, and so does a load balancer whose server has vanished.
- */
-const watchSeconds = { min: 31, spread: 10 };
+/** So that the watches do not all end at once. */
+const spreadSeconds = 10;
 /** A list counts as current for this long between two watches. */
 const graceMs = 5000;
 /** A watch that resumes has caught up after its first pause. */
@@ -157,7 +159,7 @@ export class Watch {
 	/** Applies changes until the server ends the watch. Returns false if it was denied, and lists were repeated instead. */
 	async #follow(version: string, signal: AbortSignal): Promise<boolean> {
 		const { cluster, resource } = this.#settings;
-		const seconds = watchSeconds.min + Math.floor(Math.random() * watchSeconds.spread);
+		const seconds = this.#settings.seconds + Math.floor(Math.random() * spreadSeconds);
 		const call = apiCalls.watch(resource, version, { resourceVersion: this.#resourceVersion ?? '' }, seconds);
 		const limitMs = seconds * 1000 + graceMs;
 		const refusal = await withDeadline(limitMs, [signal], async inTime => {
