@@ -1,4 +1,4 @@
-import { Disposable, Range, window, workspace, type Selection, type TextEditor, type Uri } from 'vscode';
+import { Disposable, Range, Selection, window, workspace, type TextEditor, type Uri } from 'vscode';
 import { followSource, type LogSource } from '../../app/objects/log-source.ts';
 import type { App } from '../app.ts';
 import { keepWhileOpen, type Content } from './open-documents.ts';
@@ -119,17 +119,20 @@ class LogDocument implements Content {
 			this.text = text;
 			this.#dropped = buffer.dropped;
 			this.#updatedAt = performance.now();
-			this.#selections = new Map(isMoved ? [] : this.#editors().map(editor => [editor, editor.selections]));
+			// A cursor on the last line moves with it.
+			const placed = this.#editors().filter(({ selection, document }) => selection.start.line < document.lineCount - 1);
+			this.#selections = new Map(isMoved ? [] : placed.map(editor => [editor, editor.selections]));
 			this.#app.documents.refresh(this.#uri);
 		}
 	}
 
 	#onUpdate(): void {
 		for (const editor of this.#editors()) {
-			editor.selections = this.#selections.get(editor) ?? editor.selections;
+			const last = editor.document.lineCount - 1;
+			const end = new Selection(last, 0, last, 0);
+			editor.selections = this.#selections.get(editor) ?? (this.#isAtEnd ? [end] : editor.selections);
 			if (this.#isAtEnd) {
-				const end = editor.document.lineCount - 1;
-				editor.revealRange(new Range(end, 0, end, 0));
+				editor.revealRange(end);
 			}
 		}
 	}

@@ -1,5 +1,6 @@
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
 import { withDeadline } from '../../base/node/with-deadline.ts';
 import { orAborted } from '../../base/or-aborted.ts';
 import type { OpenCluster, ReadableCluster } from '../../kubernetes/client/open-cluster.ts';
@@ -9,6 +10,8 @@ import { withProgress } from '../ui/progress.ts';
 
 /** Time limit for all that a command reads before it shows something. It includes a sign-in. */
 const readMs = 60_000;
+/** A notification stays for a moment, and covers the end of a log. */
+const quietMs = 1000;
 
 export async function demandCluster({ clusters }: App, key: string): Promise<Cluster> {
 	const cluster = await clusters.find(key);
@@ -18,12 +21,25 @@ export async function demandCluster({ clusters }: App, key: string): Promise<Clu
 	return cluster;
 }
 
-/** Reads with progress and a time limit. Undefined if the user cancels. */
-export function readWithProgress<T>(title: string, read: (signal: AbortSignal) => Promise<T>): Promise<T | undefined> {
+/** Reads with a time limit, and with progress if it takes long. Undefined if the user cancels. */
+export async function readWithProgress<T>(
+	title: string,
+	read: (signal: AbortSignal) => Promise<T>,
+): Promise<T | undefined> {
+	const cancel = new AbortController();
 	const late = () => new ExpectedError(t('The request timed out.'));
-	return withProgress(title, ({ signal }) =>
-		withDeadline(readMs, [signal], inTime => orAborted(read(inTime), inTime, late)),
+	const reading = withDeadline(readMs, [cancel.signal], inTime => orAborted(read(inTime), inTime, late));
+	const quick = await waitAtMost(
+		reading.then(value => ({ value })),
+		quietMs,
+		cancel.signal,
 	);
+	return quick
+		? quick.value
+		: withProgress(title, ({ signal }) => {
+				signal.addEventListener('abort', () => cancel.abort());
+				return reading;
+			});
 }
 
 /** The objects of a backup or a context, to which it connects if necessary. Throws `ExpectedError`. */
