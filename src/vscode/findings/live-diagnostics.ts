@@ -8,6 +8,8 @@ import type { SessionRun } from '../session.ts';
 export function registerLiveDiagnostics(app: App): Disposable {
 	const collection = languages.createDiagnosticCollection('quorum-live');
 	let timer: NodeJS.Timeout | undefined;
+	let updating = Promise.resolve();
+	let waiting: Promise<void> | undefined;
 	let shown: readonly SessionRun[] = [];
 	const { markers } = app.editing;
 	// Lint reports after each keystroke, and new markers make VS Code cancel a request for quick fixes.
@@ -25,14 +27,20 @@ export function registerLiveDiagnostics(app: App): Disposable {
 		const { markersOf } = await import('./live-markers.ts');
 		shown = app.clusters.runs();
 		assumed = [];
-		const all = shown.flatMap(run => markersOf(run, isCovered));
+		const all = (await Promise.all(shown.map(run => markersOf(run, isCovered)))).flat();
 		const byFile = Map.groupBy(all, ({ uri }) => uri.toString());
 		collection.clear();
 		collection.set([...byFile].map(([uri, each]) => [Uri.parse(uri), each.map(({ diagnostic }) => diagnostic)]));
 	};
 	const soon = () => {
 		clearTimeout(timer);
-		timer = setTimeout(() => void update().catch(error => app.log.bug(error)), 0);
+		// One at a time, so that older markers never replace newer ones.
+		timer = setTimeout(() => {
+			waiting ??= updating.then(() => {
+				waiting = undefined;
+				return (updating = update().catch(error => app.log.bug(error)));
+			});
+		}, 0);
 	};
 	const onCluster = (key: string | undefined) => {
 		const run = key === undefined ? undefined : app.clusters.stateOf(key).shown;

@@ -1,4 +1,5 @@
-import { DiagnosticRelatedInformation, type Diagnostic, type Uri } from 'vscode';
+import { DiagnosticRelatedInformation, type Diagnostic, type Uri, type Location } from 'vscode';
+import { finish } from '../../base/node/yielding.ts';
 import { t } from '../../base/localize.ts';
 import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
 import { stepText } from '../../engine/action-text.ts';
@@ -30,12 +31,13 @@ export function findMarked(diagnostic: Diagnostic): MarkedFindings | undefined {
 }
 
 /** Omits the errors in files that lint marks itself: its markers follow each edit, and have the quick fixes. */
-export function markersOf(run: SessionRun, isCovered: (uri: string, check: string) => boolean): Marker[] {
-	const find = finderOf(run);
-	const placed = findingsOf(run.report)
-		.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity))
-		.map(finding => ({ finding, place: find(finding) }))
-		.filter(({ finding: { check }, place }) => !check.startsWith('config/') || !isCovered(place.uri.toString(), check));
+export async function markersOf(
+	run: SessionRun,
+	isCovered: (uri: string, check: string) => boolean,
+): Promise<Marker[]> {
+	const placed = (await finish(placeFindings(run), undefined, 1)).filter(
+		({ finding: { check }, place }) => !check.startsWith('config/') || !isCovered(place.uri.toString(), check),
+	);
 	const groups = Map.groupBy(placed, ({ finding, place: { uri, range } }) =>
 		[uri.toString(), range.start.line, causeOfFinding(run.report, finding)?.cause ?? finding.check].join(' '),
 	);
@@ -52,6 +54,19 @@ export function markersOf(run: SessionRun, isCovered: (uri: string, check: strin
 		marked.set(diagnostic, { run, findings: [finding, ...others.map(other => other.finding)] });
 		return [{ uri: place.uri, diagnostic }];
 	});
+}
+
+/** In steps, because each object is parsed to find its line. */
+function* placeFindings(run: SessionRun): Generator<void, { finding: Finding; place: Location }[]> {
+	const find = finderOf(run);
+	const placed = [];
+	for (const finding of findingsOf(run.report).toSorted(
+		(a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
+	)) {
+		placed.push({ finding, place: find(finding) });
+		yield;
+	}
+	return placed;
 }
 
 function linkToMember(run: SessionRun, { subject }: Finding): DiagnosticRelatedInformation[] {
