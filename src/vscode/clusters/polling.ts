@@ -12,7 +12,7 @@ import { Follower } from './follower.ts';
 import type { Knowledge } from './knowledge.ts';
 import { openPoller } from './pollers.ts';
 import { describeCluster } from './restore.ts';
-import { needsStoring, prepareForStoring } from './stored-poll.ts';
+import { forgetFacts, needsStoring, prepareForStoring, type StoredPoll } from './stored-poll.ts';
 import { judgePoll, resume, type Poll } from './take-poll.ts';
 
 /** The parts of a `ClusterModel` that polls read and change. */
@@ -39,7 +39,7 @@ export function keepPolling(app: App, cluster: Cluster, model: PolledModel, sign
 		return manifests.place(run, sourceOf(cluster));
 	};
 	const readPlans = followPlans(cluster.name, app.log);
-	let stored: Poll | undefined;
+	let stored: StoredPoll | undefined;
 	const publish = (poll: Poll, fresh: Collected, hasPoll: boolean) => {
 		const { run, held } = poll;
 		if (hasPoll) {
@@ -53,7 +53,7 @@ export function keepPolling(app: App, cluster: Cluster, model: PolledModel, sign
 			...(hasPoll && { isConnecting: false, problem: undefined, waiting: undefined }),
 		});
 		if (needsStoring(stored, poll)) {
-			stored = poll;
+			stored = forgetFacts(poll);
 			model.store(run, prepareForStoring(poll));
 		}
 	};

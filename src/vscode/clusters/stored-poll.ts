@@ -15,18 +15,31 @@ const storePauseMs = 30_000;
 const maxObjects = 1000;
 const maxSamples = 5000;
 
+/** What is remembered of the poll that was stored last. Its facts would keep each pod that has been deleted since. */
+export interface StoredPoll extends Pick<Poll, 'diagnosedAt' | 'seenAt'> {
+	readonly held: Pick<Poll['held'], 'changes' | 'details'>;
+	readonly judgment: Pick<NonNullable<Poll['judgment']>, 'awaits'> | undefined;
+	readonly run: Pick<SessionRun, 'judged'>;
+}
+
+export function forgetFacts({ held: { changes, details }, judgment, run, diagnosedAt, seenAt }: Poll): StoredPoll {
+	const parts = { held: { changes, details }, judgment: judgment && { awaits: judgment.awaits } };
+	return { ...parts, run: { judged: run.judged }, diagnosedAt, seenAt };
+}
+
 /** Whether the next window would show something else than `stored`: at once after a change of the cluster. */
-export function needsStoring(stored: Poll | undefined, poll: Poll): boolean {
-	const outline = ({ held, judgment, diagnosedAt }: Poll) =>
+export function needsStoring(stored: StoredPoll | undefined, poll: Poll): boolean {
+	const outline = ({ held, judgment, diagnosedAt }: StoredPoll) =>
 		[diagnosedAt, held.changes, held.details === undefined, judgment === undefined].join();
 	if (!stored || outline(stored) !== outline(poll)) {
 		return true;
 	}
-	const listKeys = ({ run, judgment }: Poll) => [judgment?.awaits, ...findingsOf(run.judged).map(findingKey)].join();
+	const listKeys = ({ run, judgment }: StoredPoll) =>
+		[judgment?.awaits, ...findingsOf(run.judged).map(findingKey)].join();
 	const isDue =
 		Math.abs(poll.seenAt - stored.seenAt) >= storePauseMs ||
 		(stored.judgment?.awaits !== undefined && !poll.judgment?.awaits);
-	return isDue && stored.judgment !== poll.judgment && listKeys(stored) !== listKeys(poll);
+	return isDue && stored.run.judged.verdicts !== poll.run.judged.verdicts && listKeys(stored) !== listKeys(poll);
 }
 
 /** The live state as it is stored. Of a large cluster, only the control plane is kept. */
