@@ -61,12 +61,7 @@ export class FollowedCluster {
 			const causes = last && causesIn(last).map(({ cause, action }) => `${cause}: ${action}`);
 			assert.ok(
 				Date.now() < deadline,
-				[
-					`Expected ${fits}`,
-					last?.health.sentence,
-					...(causes ?? []),
-					JSON.stringify(last?.facts.statuses ?? last?.shown?.collected.gaps),
-				].join('\n'),
+				[`Expected ${fits}`, last?.health.sentence, ...(causes ?? []), JSON.stringify(last?.facts.series)].join('\n'),
 			);
 		}
 	}

@@ -6,11 +6,14 @@ import { pickSampledFacts } from '../../model/series.ts';
 import { findChanges, isAmong } from './changes.ts';
 import { listNames, nothingHeld, type Held, type Reading } from './held-facts.ts';
 import { findRestarted, pairMetrics } from './metric-pairs.ts';
+import { fillMissedReplies } from './missed-replies.ts';
 import { dropOutdated, explainOutdated, omitFacts, omitReply } from './outdated-facts.ts';
 import { contradictsStatuses, describeSituation } from './situation.ts';
 
 /** A fact that polls no longer bring stays for this long, as while a watch starts again. */
 const lastingMs = 30_000;
+/** Members whose port-forward fails count as unchanged for this long, if the API server is ready. */
+const missedMs = 10_000;
 /** In a longer pause between two polls, anything can have happened. */
 const maxPauseMs = 60_000;
 
@@ -18,9 +21,19 @@ const maxPauseMs = 60_000;
 export function addReading(held: Held, reading: Reading): Held {
 	const { kind, at, ownFiles = held.ownFiles } = reading;
 	if (kind === 'poll') {
-		return addPoll(held, reading);
+		const isBrief = at - (held.renewedAt.health ?? held.renewedAt.statuses ?? -Infinity) < missedMs;
+		const filled =
+			isBrief && reading.facts.apiServerHealth?.readyz.ok ? fillMissedReplies(held.polled, reading.facts) : {};
+		const polled = addPoll(held, { ...reading, facts: { ...reading.facts, ...filled } });
+		const unrenewed = listNames(filled).map(name => [name, held.renewedAt[name] ?? at]);
+		return { ...polled, renewedAt: { ...polled.renewedAt, ...Object.fromEntries(unrenewed) } };
 	}
-	const added = overlay(addMetrics(held, reading), { ...reading, facts: omitFacts(reading.facts, ['metrics']) });
+	// After a change, no earlier answer can stand in.
+	const facts = {
+		...omitFacts(reading.facts, ['metrics']),
+		...(held.details && fillMissedReplies(held.facts, reading.facts)),
+	};
+	const added = overlay(addMetrics(held, reading), { ...reading, facts });
 	// The list of alarms goes through raft, so only a diagnosis reads it. The statuses have them too.
 	const details = { details: { at, names: listNames(reading.facts) }, facts: omitFacts(added.facts, ['alarms']) };
 	return {

@@ -1,7 +1,7 @@
 import { isDown } from '../../../etcd/analysis/quorum.ts';
 import type { Facts, FactSample, Reply } from '../../../model/facts.ts';
 import { knownMembers, quorumOf } from '../../../model/members.ts';
-import { answersOf } from '../../../model/reply.ts';
+import { isOmitted } from '../../../model/reply.ts';
 import { controlPlanePods, hasDroppedOut } from '../pods.ts';
 import { hasLostEtcd } from '../state.ts';
 import { etcdPodsIn } from './etcd-pods.ts';
@@ -14,9 +14,16 @@ export function keepOutageSamples(series: readonly FactSample[], sample: FactSam
 	const [before, lost] = series;
 	const health = sample.facts.apiServerHealth;
 	if (!before || !health || !(health.silence || hasLostEtcd(health))) {
-		return [sample];
+		// Port-forwards hang a moment before the API server reports its etcd as lost.
+		const isBlind = before && countSeen(sample) < countSeen(before) && sample.at - before.at < maxGapMs / 2;
+		return [isBlind ? before : sample];
 	}
 	return !lost && hasLostEtcd(health) && sample.at - before.at < maxGapMs ? [before, sample] : series;
+}
+
+function countSeen({ facts: { health, statuses = [] } }: FactSample): number {
+	const replies: readonly Reply<unknown>[] = health ?? statuses;
+	return replies.filter(reply => !isOmitted(reply)).length;
 }
 
 /**
@@ -30,7 +37,7 @@ export function findAlreadyDown({ series = [], apiServerHealth, pods }: Partial<
 	}
 	const { statuses = [], health = [], memberLists = [] } = before.facts;
 	const learners = knownMembers({ memberLists }).filter(({ isLearner }) => isLearner);
-	const replies: readonly Reply<unknown>[] = answersOf(health).length > 0 ? health : statuses;
+	const replies: readonly Reply<unknown>[] = health.some(reply => !isOmitted(reply)) ? health : statuses;
 	const voters = replies.filter(({ memberId }) => learners.every(({ id }) => id !== memberId));
 	// The pods are as they were when the API server could last write.
 	const etcdPods = controlPlanePods(pods?.objects ?? [], 'etcd');

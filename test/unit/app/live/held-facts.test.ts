@@ -165,6 +165,15 @@ describe('The facts that hold after a poll', () => {
 				);
 			});
 
+			it('say so also if the port-forwards hang first', async () => {
+				const hung = pagesOf(
+					[0, 1, 2].map(index => silent(index, 'etcd', 'No response.', 'omitted')),
+					now + 13_000,
+				);
+				const { health } = await stateAfter(diagnosisOf({}, []), oneDown, hung, withoutEtcd(now + 18_000));
+				assert.equal(health.short, 'quorum probably lost');
+			});
+
 			it('still say so after the API server has ended', async () => {
 				const polls = [oneDown, withoutEtcd(now + 9000), { ...lost, now: now + 50_000 }];
 				assert.match((await stateAfter(diagnosisOf({}, []), ...polls)).health.sentence, /m2 was already down/);

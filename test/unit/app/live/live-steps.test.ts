@@ -44,6 +44,18 @@ describe('The steps of a live cause', () => {
 		assert.deepEqual(await follow(diagnosisOf({ statuses }), ...readings), [[space], [space], [space]]);
 	});
 
+	it('stay if a port-forward or etcdctl fails once, but not for long', async () => {
+		const missed = [0, 1, 2].map(index => silent(index, 'etcd', 'No response.', 'omitted'));
+		const pages = (ms, replies) => ({ kind: 'poll', at: now + ms, facts: pagesOf(replies, now + ms) });
+		const readings = [pages(1000, well), details(2000, { statuses: missed }), pages(3000, missed), pages(4000, well)];
+		const lasting = [9000, 15_000].map(ms => pages(ms, missed));
+		const causes = await follow(diagnosisOf({ statuses }), ...readings, ...lasting);
+		assert.deepEqual(
+			causes.map(each => each.includes(space)),
+			[true, true, true, true, true, false],
+		);
+	});
+
 	it('are held back after a member has failed, while the cause stays', async () => {
 		const failed = poll(12_000, { ...down(2), statuses: except(statuses, 2, silent(2)) });
 		const [before, after] = await follow(diagnosisOf({ statuses }), failed, details(12_100));
