@@ -105,7 +105,7 @@ export const spaceStories: readonly Story[] = [
 				},
 				cause: 'etcd/space-used-up',
 				says: /^Writes fail because the database of m0 has reached its space quota of 16 MiB \(NOSPACE\)/,
-				advises: [/--user=root/, /--auto-compaction-retention=1h/, /There is no other way/],
+				advises: [/--user=root/, /--auto-compaction-retention=1h/, /quorum needs every voter/],
 				folds: ['etcd/alarm-nospace', 'etcd/quota-near-limit'],
 			},
 		],

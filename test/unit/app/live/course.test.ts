@@ -4,7 +4,18 @@ import { defaultSettings } from '../../../../src/engine/check.ts';
 import { conditionOf } from '../../../../src/model/kubernetes.ts';
 import { withHistory } from '../../../../src/report/since.ts';
 import { clock, etcdFacts, Watcher, withStopped } from '../../../support/course.ts';
-import { each, ids, metricsOf, now, samplesOf, silent, statusOf } from '../../../support/facts.ts';
+import {
+	each,
+	factsOf,
+	ids,
+	memberListOf,
+	memberOf,
+	metricsOf,
+	now,
+	samplesOf,
+	silent,
+	statusOf,
+} from '../../../support/facts.ts';
 import { readScenario } from '../../../support/recordings.ts';
 
 const minute = 60_000;
@@ -76,6 +87,21 @@ describe('The course of a cluster', () => {
 			assert.match(watcher.text, /Outage: Reads and writes fail.*\(4 min\)/);
 		});
 
+		it('when an API server responds again, but not while only its readiness is known after an alarm', () => {
+			const { apiServerHealth: ready } = factsOf();
+			const failed = { ok: false, checks: [] };
+			const gone = { livez: failed, readyz: failed, silence: { reason: 'No response.', etcdUrls: [] } };
+			const context = apiServerHealth => ({ now, apiServerHealth });
+			const watcher = new Watcher()
+				.see(context(ready))
+				.see(context(gone))
+				.wait(4 * minute);
+			assert.equal(watcher.notices.size, 1);
+			assert.match(watcher.see(context(ready)).text, /^ Recovered at \S+ after 4 min /);
+			const alarm = { ...withStatus({ errors: ['alarm:NOSPACE'] }), ...context(ready) };
+			assert.doesNotMatch(new Watcher().see(alarm).see(context(ready)).wait(minute).text, /Recovered|Resolved/);
+		});
+
 		it('when a member is back, until it fails again', () => {
 			const watcher = new Watcher().see(oneDown).wait(minute).see(healthy);
 			assert.match(watcher.text, /Recovered at \S+ after at least 1 min .*Problem: m2 is not running/);
@@ -132,6 +158,17 @@ describe('The course of a cluster', () => {
 					.wait(4000).notices.size,
 				2,
 			);
+		});
+
+		it('of a single member, although no member list then shows that it is the only one', () => {
+			const alone = facts => ({
+				...Object.fromEntries(Object.entries(facts).map(([name, list]) => [name, list.slice?.(0, 1) ?? list])),
+				memberLists: facts.memberLists.slice(0, 1).map(reply => (reply.answer ? { ...reply, answer: one } : reply)),
+			});
+			const one = memberListOf({ members: [memberOf(0)] });
+			const stopped = alone(withStopped([0]));
+			assert.equal(new Watcher().see(alone(healthy)).see(stopped).wait(4000).notices.size, 1);
+			assert.equal(new Watcher().see(healthy).see(stopped).wait(4000).notices.size, 0);
 		});
 
 		it('not for one failed poll, nor while quorum holds', () => {
