@@ -52,6 +52,7 @@ export interface Trouble {
 	readonly id: string;
 	/** The ID of its newest cause, or of its check if it has no cause. */
 	readonly source: string;
+	/** For when it is resolved: that of the cause whose steps were followed, not of a rest such as "alarm is still active". */
 	readonly title: string;
 	/** The cause as it was first seen. */
 	readonly cause: { readonly because: string; readonly impact: Impact } | undefined;

@@ -52,7 +52,7 @@ export function followTroubles(earlier: Pick<Course, 'troubles' | 'memory'>, now
 		return {
 			id,
 			source: readSource(about),
-			title: about.title,
+			title: before && before.steps.length > 0 && !before.hasOnlySymptoms ? before.title : about.title,
 			cause: before?.cause ?? (cause && { because: cause.because, impact: cause.impact }),
 			signs: new Map(defining.map(finding => [signKey(finding), finding.check])),
 			hasOnlySymptoms: defining.every(({ check }) => symptoms.has(check)),

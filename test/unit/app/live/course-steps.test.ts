@@ -62,7 +62,7 @@ describe('The steps of NOSPACE', () => {
 		watcher.see(etcdFacts(full([large, large, large], [])));
 		assert.match(
 			watcher.text,
-			/Recovered at .* Resolved .*2147483648.* Seen as done .* Disarm the alarm\. Seen as done/,
+			/Recovered at .* Resolved Database fills its space quota .*2147483648.* Seen as done .* Disarm the alarm\. Seen as done/,
 		);
 	});
 
