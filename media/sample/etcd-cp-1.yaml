@@ -2,7 +2,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    kubeadm.kubernetes.io/etcd.advertise-client-urls: http://127.0.0.1:31569
+    kubeadm.kubernetes.io/etcd.advertise-client-urls: http://127.0.0.1:28801
   labels:
     component: etcd
     tier: control-plane
@@ -12,14 +12,14 @@ spec:
   containers:
   - command:
     - etcd
-    - --advertise-client-urls=http://127.0.0.1:31569
+    - --advertise-client-urls=http://127.0.0.1:28801
     - --data-dir=/var/lib/etcd
-    - --initial-advertise-peer-urls=http://127.0.0.1:19345
-    - --initial-cluster=cp-1=http://127.0.0.1:19345,cp-2=http://127.0.0.1:22164,cp-3=http://127.0.0.1:16344
+    - --initial-advertise-peer-urls=http://127.0.0.1:28802
+    - --initial-cluster=cp-1=http://127.0.0.1:28802,cp-2=http://127.0.0.1:28805
     - --initial-cluster-state=new
-    - --listen-client-urls=http://127.0.0.1:31569
-    - --listen-metrics-urls=http://127.0.0.1:21191
-    - --listen-peer-urls=http://127.0.0.1:19345
+    - --listen-client-urls=http://127.0.0.1:28801
+    - --listen-metrics-urls=http://127.0.0.1:28803
+    - --listen-peer-urls=http://127.0.0.1:28802
     - --name=cp-1
     - --quota-backend-bytes=335544320
     image: registry.k8s.io/etcd:3.6.16-0
@@ -29,7 +29,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /livez
-        port: 21191
+        port: 28803
         scheme: HTTP
       initialDelaySeconds: 10
       periodSeconds: 10
@@ -40,7 +40,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /readyz
-        port: 21191
+        port: 28803
         scheme: HTTP
       periodSeconds: 1
       timeoutSeconds: 15
@@ -53,7 +53,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /readyz
-        port: 21191
+        port: 28803
         scheme: HTTP
       initialDelaySeconds: 10
       periodSeconds: 10

@@ -1,10 +1,8 @@
-# one line more
-# and another
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    kubeadm.kubernetes.io/etcd.advertise-client-urls: http://127.0.0.1:12344
+    kubeadm.kubernetes.io/etcd.advertise-client-urls: http://127.0.0.1:28807
   labels:
     component: etcd
     tier: control-plane
@@ -14,14 +12,14 @@ spec:
   containers:
   - command:
     - etcd
-    - --advertise-client-urls=http://127.0.0.1:12344
+    - --advertise-client-urls=http://127.0.0.1:28807
     - --data-dir=/var/lib/etcd
-    - --initial-advertise-peer-urls=http://127.0.0.1:16344
-    - --initial-cluster=cp-1=http://127.0.0.1:19345,cp-2=http://127.0.0.1:22164,cp-3=http://127.0.0.1:16344
-    - --initial-cluster-state=new
-    - --listen-client-urls=http://127.0.0.1:12344
-    - --listen-metrics-urls=http://127.0.0.1:23938
-    - --listen-peer-urls=http://127.0.0.1:16344
+    - --initial-advertise-peer-urls=http://127.0.0.1:28808
+    - --initial-cluster=cp-1=http://127.0.0.1:28802,cp-2=http://127.0.0.1:28805,cp-3=http://127.0.0.1:28808
+    - --initial-cluster-state=existing
+    - --listen-client-urls=http://127.0.0.1:28807
+    - --listen-metrics-urls=http://127.0.0.1:28809
+    - --listen-peer-urls=http://127.0.0.1:28808
     - --name=cp-3
     - --quota-backend-bytes=335544320
     image: registry.k8s.io/etcd:3.6.16-0
@@ -31,7 +29,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /livez
-        port: 23938
+        port: 28809
         scheme: HTTP
       initialDelaySeconds: 10
       periodSeconds: 10
@@ -42,7 +40,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /readyz
-        port: 23938
+        port: 28809
         scheme: HTTP
       periodSeconds: 1
       timeoutSeconds: 15
@@ -55,7 +53,7 @@ spec:
       httpGet:
         host: 127.0.0.1
         path: /readyz
-        port: 23938
+        port: 28809
         scheme: HTTP
       initialDelaySeconds: 10
       periodSeconds: 10

@@ -42,11 +42,11 @@ describe('A window in Simplified Chinese @release', () => {
 		const { page } = window;
 		await page.locator('.welcome-view-content a', { hasText: '打开示例报告' }).first().click();
 		const report = webviewOf(window);
-		await report.locator('.diagram').getByText('cp-4', { exact: true }).waitFor({ timeout: 20_000 });
+		await report.locator('.diagram').getByText('cp-3', { exact: true }).waitFor({ timeout: 20_000 });
 		for (const heading of await report.locator('h1, h2, h3, h4').allInnerTexts()) {
 			assert.match(heading, chinese);
 		}
-		await rowOf(window, /^cp-4/).waitFor();
+		await rowOf(window, /^cp-3/).waitFor();
 		const rows = await page.locator('.sidebar .monaco-list-row').allInnerTexts();
 		assert.ok(rows.length > 10);
 		assert.deepEqual(

@@ -114,7 +114,7 @@ describe('A window of a new user @release', () => {
 		await window.screenshot('walkthrough');
 		await steps.last().locator('.monaco-button').click();
 		const report = webviewOf(window);
-		await report.locator('.diagram').getByText('cp-4', { exact: true }).waitFor({ timeout: 20_000 });
+		await report.locator('.diagram').getByText('cp-3', { exact: true }).waitFor({ timeout: 20_000 });
 		await rowOf(window, 'sample').waitFor();
 		await window.screenshot('sample');
 		await window.runCommand('View: Close All Editors');

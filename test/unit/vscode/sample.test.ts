@@ -4,6 +4,7 @@ import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { findingsOf } from '../../../src/engine/diagnose.ts';
 import { parseFiles, specsOf, type SourceFile } from '../../../src/config/parse/index.ts';
+import { healthOf } from '../../../src/report/health.ts';
 import { placedAgain, placedIn } from '../../../src/vscode/files/own-files.ts';
 import type { SessionRun, Source } from '../../../src/vscode/session.ts';
 
@@ -41,6 +42,10 @@ describe('The bundled sample', () => {
 			findings.filter(({ location }) => !location?.file.startsWith('media/sample/')),
 			[],
 		);
+	});
+
+	it('tells the story of the quota first', () => {
+		assert.match(healthOf(openSample().run.report).sentence, /^The cluster works, but writes will fail .* space quota/);
 	});
 
 	it('contains nothing about the machine that created it', () => {
