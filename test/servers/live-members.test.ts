@@ -127,9 +127,14 @@ describe('The live state of a cluster', () => {
 	});
 
 	it('keeps the steps of a diagnosis when it judges again, until a member stops', async () => {
-		const full = await diagnosisOf(connection);
-		const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
-		const { report } = (await stateAfter(full, { ...facts, now: Date.now() + 40_000 })).shown;
+		const listUsed = ({ members }: Report) => members.map(({ dbSizeInUseBytes }) => dbSizeInUseBytes).join();
+		let [full, report]: [SessionRun?, Report?] = [];
+		// The steps depend on the size in use, which changes with the next commits of the backend.
+		while (!full || listUsed(report) !== listUsed(full.report)) {
+			full = await diagnosisOf(connection);
+			const { facts } = await poller.poll({ timeoutMs, signal, bug: assert.ifError });
+			({ report } = (await stateAfter(full, { ...facts, now: Date.now() + 40_000 })).shown);
+		}
 		assert.notEqual(report.verdicts, full.report.verdicts);
 		assert.deepEqual(checksOf(report), checksOf(full.report));
 		const kindsOf = (each: Report) => explain(each).causes.map(({ steps }) => steps.map(({ kind }) => kind));

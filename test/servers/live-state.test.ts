@@ -74,6 +74,26 @@ describe('A connection that is only visible, and never diagnosed @release', func
 		await untilHealthy();
 	});
 
+	it('does not wait again for a member that has timed out, and sees it return', async () => {
+		const member = await findFollower();
+		const poller = new MemberPoller(connectionOf(), {});
+		const countAnswers = async (timeoutMs: number) => {
+			const { facts } = await poller.poll({ timeoutMs, signal: new AbortController().signal, bug: assert.ifError });
+			return answersOf(facts.statuses).length;
+		};
+		try {
+			assert.equal(await countAnswers(5000), 3);
+			member.pause();
+			// The second limit is longer than that of this test.
+			assert.deepEqual([await countAnswers(2000), await countAnswers(600_000)], [2, 2]);
+			member.resume();
+			while ((await countAnswers(5000)) < 3) await setTimeout(100);
+		} finally {
+			member.resume();
+			poller.close();
+		}
+	});
+
 	it('gives the steps of a diagnosis for a killed member, and shows a lost quorum before the reads end', async () => {
 		const first = await findFollower();
 		await first.kill();

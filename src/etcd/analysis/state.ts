@@ -114,7 +114,9 @@ function readsOf({ linearizableReads, statuses }: StateFacts, voters: readonly V
 function writesOf(facts: StateFacts, reads: ClusterState['reads']): Pick<ClusterState, 'writes' | 'windowMs'> {
 	const { statuses, alarms = [], metrics = [] } = facts;
 	const watches = answersOf(ofCluster(metrics, statuses)).flatMap(reply => watchOf(reply) ?? []);
-	const windowMs = Math.max(0, ...watches.map(({ seconds }) => seconds * 1000));
+	// The windows of a watched cluster differ a little, which must not change its first line each time.
+	const lengths = watches.map(({ seconds }) => (isPolled(facts) && seconds > 1 ? Math.floor(seconds) : seconds));
+	const windowMs = Math.max(0, ...lengths) * 1000;
 	const fromStatuses = answersOf(ofCluster(statuses, statuses)).flatMap(({ answer }) => answer.errors.flatMap(alarmIn));
 	const raised = [...fromStatuses, ...answersOf(ofCluster(alarms, statuses)).flatMap(({ answer }) => answer)];
 	if (reads === 'fail' || raised.length > 0) {
