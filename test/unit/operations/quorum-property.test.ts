@@ -14,6 +14,7 @@ import { cancelDowngradePlan, validateDowngradePlan } from '../../../src/operati
 import { deletePlan, putPlan } from '../../../src/operations/maintenance/edit-keys.ts';
 import * as members from '../../../src/operations/maintenance/members.ts';
 import { moveLeaderPlan } from '../../../src/operations/maintenance/move-leader.ts';
+import { raiseQuotaPlan } from '../../../src/operations/maintenance/raise-quota.ts';
 import { renewCertificatesPlan } from '../../../src/operations/maintenance/renew-certificates.ts';
 import { snapshotPlan } from '../../../src/operations/maintenance/snapshot.ts';
 import { changesCluster, type Plan } from '../../../src/operations/plan.ts';
@@ -43,6 +44,7 @@ const plans: Record<string, (state: ClusterState, member: string) => Plan> = {
 	'moveLeaderPlan to a member': moveLeaderPlan,
 	nospacePlan: state => nospacePlan(state, space),
 	'nospacePlan with a quota': state => nospacePlan(state, { ...space, quotaBytes: 1024 ** 3 }),
+	raiseQuotaPlan: state => raiseQuotaPlan(state, 16 * 1024 ** 3, space.placeOf),
 	disarmPlan: state => disarmPlan(state, 'NOSPACE'),
 	compactPlan: state => compactPlan(state),
 	snapshotPlan: state => snapshotPlan(state, { path: 'a.db' }),
