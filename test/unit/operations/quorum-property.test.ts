@@ -44,7 +44,7 @@ const plans: Record<string, (state: ClusterState, member: string) => Plan> = {
 	'moveLeaderPlan to a member': moveLeaderPlan,
 	nospacePlan: state => nospacePlan(state, space),
 	'nospacePlan with a quota': state => nospacePlan(state, { ...space, quotaBytes: 1024 ** 3 }),
-	raiseQuotaPlan: state => raiseQuotaPlan(state, 16 * 1024 ** 3, space.placeOf),
+	raiseQuotaPlan: state => raiseQuotaPlan(state, 1024 ** 3, space.placeOf),
 	disarmPlan: state => disarmPlan(state, 'NOSPACE'),
 	compactPlan: state => compactPlan(state),
 	snapshotPlan: state => snapshotPlan(state, { path: 'a.db' }),
