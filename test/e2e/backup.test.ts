@@ -90,7 +90,7 @@ describe('A window with a backup in which objects were deleted @release', () => 
 	});
 
 	it('diagnoses it at the moment that the user chooses', async () => {
-		await pointInMenu(window, rowOf(window, /^shop\.db/), 'Diagnose Cluster');
+		await pointInMenu(window, rowOf(window, /^shop\.db/), 'Diagnose Kubernetes Cluster');
 		await window.page.keyboard.press('Enter');
 		await rowOf(window, /^shop\.db.*1 (error|warning)/s).waitFor({ timeout: 60_000 });
 		await window.screenshot('backup-diagnosed');

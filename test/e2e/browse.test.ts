@@ -7,7 +7,7 @@ import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInExplorerMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { openView, pointInExplorerMenu, startWindow, webviewOf } from './workbench.ts';
 
 const owners = { cart: 'worker-1', checkout: 'worker-1', search: 'worker-1' };
 const podNameOf = (owner: string) => `${owner}-665b9d7fb-hgqq4`;
@@ -165,7 +165,8 @@ describe('A context that is only expanded @release', function () {
 		await hasIcon(/^worker-2ready/, 'pass');
 		await hasIcon(/^prod/, 'pass');
 		assert.equal(await row(/^worker-1/).getAttribute('aria-selected'), 'true');
-		await rowOf(window, /^Kubelet has stopped reporting/).waitFor({ state: 'detached' });
+		await row(/^prodRecovered at/).waitFor();
+		await window.page.locator('.sidebar').getByText('No problems found in the live state of prod.').waitFor();
 		await webviewOf(window)
 			.getByText(/Recovered at/)
 			.first()
@@ -185,13 +186,18 @@ describe('A context that is only expanded @release', function () {
 			.click();
 		await row(/^stock/).waitFor();
 		await shoot('5-namespaces');
-		await toggle(/^prod/);
 	});
 
 	it('has the same rows in a backup', async () => {
+		// VS Code drops a click on a row that it is redrawing, as after a Refresh.
+		while ((await row(/^prod/).getAttribute('aria-expanded')) === 'true') {
+			await toggle(/^prod/);
+			await window.page.waitForTimeout(1000);
+		}
 		await window.runCommand('View: Show Explorer');
 		await pointInExplorerMenu(window, 'shop.db', 'Open Backup as Cluster');
 		await window.page.keyboard.press('Enter');
+		await row(/^Workloads2 ready/).waitFor();
 		for (const text of [/^Namespaces/, /^kube-system/, /^Deployments/]) await toggle(text);
 		await row(/^coredns/).click();
 		await window.page.locator('.editor-instance .view-line', { hasText: /kind:\sDeployment/ }).waitFor();

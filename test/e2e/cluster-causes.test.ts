@@ -68,7 +68,7 @@ describe('A window on a cluster with a misspelled template and an etcd without p
 	it('names the template in the tree, and marks its line in the manifest', async () => {
 		await open(/^Cluster API/);
 		await rowOf(window, /^Cluster\/no-template.*"no-tempalte", which does not exist/s).waitFor({ timeout: 60_000 });
-		await pointInMenu(window, rowOf(window, /^management/), 'Diagnose Cluster');
+		await pointInMenu(window, rowOf(window, /^management/), 'Diagnose Kubernetes Cluster');
 		await window.page.keyboard.press('Enter');
 		await webviewOf(window).locator('h1', { hasText: 'no-tempalte' }).waitFor({ timeout: 90_000 });
 		await window.screenshot('cluster-api-cause');

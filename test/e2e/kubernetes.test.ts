@@ -202,7 +202,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		// VS Code drops a click on a row that it is redrawing, as after the filter of events has changed.
 		const started = rowOf(window, /^healthy.*diagnosing|^Checks/);
 		while (!(await started.isVisible())) {
-			await choose(rowOf(window, /^healthy/), 'Diagnose Cluster');
+			await choose(rowOf(window, /^healthy/), 'Diagnose Kubernetes Cluster');
 			await started.waitFor({ timeout: 10_000 }).catch(error => assert.ok(error instanceof errors.TimeoutError));
 		}
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
@@ -221,7 +221,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await fold(/^healthy/, 'closed');
 		await open(/^viewer/);
 		await rowOf(window, /viewer.*v1\.36/s).waitFor({ timeout: 60_000 });
-		await choose(rowOf(window, /^viewer/), 'Diagnose Cluster');
+		await choose(rowOf(window, /^viewer/), 'Diagnose Kubernetes Cluster');
 		// The tree is redrawn when a run ends. A menu that is open at that moment has no effect.
 		for (let attempt = 1; ; attempt++) {
 			await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
@@ -312,8 +312,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 			.locator('.codicon-error, .codicon-debug-disconnect')
 			.waitFor();
 		await window.page.locator('.sidebar .codicon-pass').first().waitFor({ state: 'detached' });
-		await rowOf(window, /^Control planeAPI server: no response/).hover();
-		await window.page.locator('.sidebar').getByRole('button', { name: 'Check the Nodes…' }).waitFor();
+		const plane = rowOf(window, /^Control planeAPI server: no response/);
+		await plane.hover();
+		await plane.getByRole('button', { name: 'Check the Nodes…' }).waitFor();
 		await window.screenshot('api-server-stopped');
 	});
 

@@ -19,7 +19,7 @@ export function makeNodeSection(seen: Seen): Row | undefined {
 	const section = { id: 'nodes', label: t('Nodes') };
 	const { nodes } = seen.facts;
 	if (!nodes || nodes.objects.length === 0) {
-		return makeGapRow(section, seen.gaps.nodes);
+		return makeGapRow(section, seen, 'nodes');
 	}
 	const judged = sortByName(nodes)
 		.map((node): JudgedNode => {

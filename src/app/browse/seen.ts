@@ -57,7 +57,8 @@ const filterSystemPods = memoize((pods: Listing): Listing => {
 	return { ...pods, objects: pods.objects.filter(({ metadata }) => namespaces.has(metadata.namespace)) };
 });
 
-/** In place of a section whose list could not be read. */
-export function makeGapRow(section: Pick<Row, 'id' | 'label'>, gap: string | undefined): Row | undefined {
+/** In place of a section whose list could not be read. That the API server does not respond has its own row. */
+export function makeGapRow(section: Pick<Row, 'id' | 'label'>, seen: Seen, list: 'nodes' | 'pods'): Row | undefined {
+	const gap = seen.facts.apiServerHealth?.silence ? undefined : seen.gaps[list];
 	return gap === undefined ? undefined : { ...section, description: t('not known'), mark: 'unknown', details: [gap] };
 }

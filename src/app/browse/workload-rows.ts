@@ -15,7 +15,7 @@ export async function makeWorkloadSection(seen: Seen): Promise<Row | undefined> 
 	const section = { id: 'workloads', label: t('Workloads') };
 	// With a gap, the list has only the control plane.
 	if (!seen.facts.pods || seen.gaps.pods !== undefined) {
-		return makeGapRow(section, seen.gaps.pods);
+		return makeGapRow(section, seen, 'pods');
 	}
 	const all = await listWorkloads(seen.facts.pods, seen);
 	const troubled = all.filter(({ mark }) => mark !== 'healthy').sort((a, b) => compareMarks(a.mark, b.mark));

@@ -92,7 +92,8 @@ function describeMember(
 /** The row above the members of a context: `1/3 · cp-1 no leader`. Without members, etcd as the API server sees it. */
 export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRow[]): Row | undefined {
 	const plane = controlPlaneOf(keepSystemPods(facts));
-	if (!shown || (!plane && rows.length === 0)) {
+	const isKnown = plane && (plane.storage.level !== 'unknown' || plane.storageUrls.length > 0);
+	if (!shown || (!isKnown && rows.length === 0)) {
 		return undefined;
 	}
 	const ofMembers = new Set(rows.flatMap(({ findings }) => findings.map(findingKey)));
@@ -109,7 +110,7 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 		label: 'etcd',
 		description: joinWords(
 			isCounted && `${rows.filter(({ isUp }) => isUp).length}/${rows.length}`,
-			...new Set(failing.map(describeBriefly)),
+			...new Set(failing.toSorted((a, b) => Number(a.isUp === true) - Number(b.isUp === true)).map(describeBriefly)),
 			storage?.text,
 			failing.length === 0 && findings[0]?.title,
 		),

@@ -11,7 +11,9 @@ import { stateInWords } from '../clusters/state-words.ts';
 /** `3/3 healthy, 1 warning`. The age of an old state comes first, so that it is never cut off. */
 export function healthInWords(state: ClusterState, now: number): string[] {
 	const { health, isDiagnosing, isConnecting, problem } = state;
-	const seen = [...describeState(state), ...describeCourse(state, now)].filter(part => part !== '').join(', ');
+	const [what, when] = [describeState(state), describeCourse(state, now)];
+	const parts = health.level === 'healthy' ? [...when, ...what] : [...what, ...when];
+	const seen = parts.filter(part => part !== '').join(', ');
 	const words = [
 		isDiagnosing
 			? t('diagnosing…')

@@ -76,6 +76,10 @@ function registerFindings(app: App): Disposable {
 		const [only, ...others] = clusters.runs();
 		const age = only && others.length === 0 ? ageOf(only.source.key) : '';
 		const counts = [countsInWords(found), age].filter(part => part !== '').join(', ');
+		// A message replaces the invitation to diagnose.
+		const healthy = only ? [] : clusters.states().filter(({ health }) => health.level === 'healthy');
+		const names = healthy.map(({ shown }) => shown?.source.name).join(', ');
+		view.message = names && t('No problems found in the live state of {0}.', names);
 		view.badge = makeBadge(listRuns());
 		view.description = findingsView.filter === '' ? counts : t('filter: {0}', findingsView.filter);
 		setContext('quorum.runState', found.length > 0 ? 'found' : stateOf(app));

@@ -87,6 +87,14 @@ describe('The section of nodes', () => {
 		assert.equal(line(makeNodeSection(readSeen({ facts, gaps: {} }))), 'unready Nodes | 0/1');
 	});
 
+	it('is missing if the API server has never responded', () => {
+		const silent = { readyz: { ok: false, checks: [] }, livez: { ok: false, checks: [] }, silence: { etcdUrls: [] } };
+		assert.equal(
+			makeNodeSection(readSeen({ facts: { apiServerHealth: silent }, gaps: { nodes: 'refused' } })),
+			undefined,
+		);
+	});
+
 	it('says why the nodes are not known', () => {
 		const section = makeNodeSection(see({}, { nodes: 'Permission is missing.' }));
 		assert.deepEqual([line(section), section.details], ['unknown Nodes | not known', ['Permission is missing.']]);
