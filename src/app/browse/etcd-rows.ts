@@ -44,7 +44,7 @@ export function makeEtcdPodSection(seen: Seen): Row | undefined {
 	const children = listEtcdPodRows(seen);
 	const description = `${children.filter(({ isReady }) => isReady).length}/${children.length}`;
 	const mark = findWorstMark(children.flatMap(row => row.mark ?? []));
-	return children.length === 0 ? undefined : { id: 'etcd', label: 'etcd', description, mark, children };
+	return children.length === 0 ? undefined : { id: 'etcd', label: t('etcd'), description, mark, children };
 }
 
 const filterSetPods = memoize(({ objects }: Listing) => objects.filter(pod => statefulSetNameOf(pod) !== undefined));

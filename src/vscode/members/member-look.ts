@@ -107,7 +107,7 @@ export function makeEtcdSection({ facts, shown }: Shown, rows: readonly MemberRo
 	const failing = rows.filter(({ mark, isUp, member }) => mark === 'error' || isUp === false || member.isLeaderless);
 	return {
 		id: 'etcd',
-		label: 'etcd',
+		label: t('etcd'),
 		description: joinWords(
 			isCounted && `${rows.filter(({ isUp }) => isUp).length}/${rows.length}`,
 			...new Set(failing.toSorted((a, b) => Number(a.isUp === true) - Number(b.isUp === true)).map(describeBriefly)),
