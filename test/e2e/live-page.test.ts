@@ -97,6 +97,8 @@ describe('The live page in a browser @release', function () {
 	it('keeps focus, selection, scroll position, folds and canvases if something is added above them', async () => {
 		const run = replayRun('test/recordings/one-member-down-3.6.json');
 		await show(run, 60);
+		// Leaves room to scroll.
+		await page.setViewportSize({ width: 1010, height: 400 });
 		const fold = page.locator('article details', { hasText: 'Symptoms' }).first();
 		await fold.locator('summary').click();
 		await fold.locator('a').first().focus();
@@ -112,7 +114,7 @@ describe('The live page in a browser @release', function () {
 			focused: await page.evaluate('document.activeElement.tagName'),
 			selected: await page.evaluate('getSelection().toString()'),
 			isOpen: await fold.evaluate(each => each.open),
-			top: Math.round((await page.locator('#charts').boundingBox()).y),
+			top: Math.round((await fold.boundingBox()).y),
 		});
 		const before = await look();
 		assert.deepEqual([before.focused, before.isOpen, before.selected !== ''], ['A', true, true]);
@@ -121,7 +123,10 @@ describe('The live page in a browser @release', function () {
 		const added = body.replace('<article', '<p>Recovered.</p><article class="card"><h3>Another</h3></article>$&');
 		await post(findUpdate(undefined, { body: added, trends }));
 		await page.getByText('Another').waitFor();
-		assert.deepEqual(await look(), before);
+		const after = await look();
+		// The browser scrolls by whole pixels, but lines have fractions.
+		assert.ok(Math.abs(after.top - before.top) <= 1, `${before.top}, then ${after.top}`);
+		assert.deepEqual({ ...after, top: before.top }, before);
 	});
 
 	it('keeps the focus and the selection in cards that change places, but not on a link with another target', async () => {

@@ -24,7 +24,7 @@ summary { cursor: pointer; overflow-wrap: anywhere; } ul, dl { margin: 4px 0; pa
 .healthy .state { color: var(--good); } .error .state { color: var(--error); } .warning .state { color: var(--warning); } .unknown .state { color: var(--dim); }
 main { display: grid; grid-template-columns: minmax(0, 6fr) minmax(0, 7fr); gap: 24px 28px; } aside { order: -1; container-type: inline-size; }
 main.text { display: block; max-width: 900px; }
-@media (max-width: 860px) { main { display: flex; flex-direction: column; } main:not(.calm) aside { order: 1; } } @media (max-width: 500px) { body { padding: 10px; } .top .actions { grid-column: 1 / -1; } }
+@media (max-width: 860px) { main { display: flex; flex-direction: column; } main:not(.calm) aside { order: 1; } } @media (max-width: 500px) { body { padding: 10px; } .top .actions { grid-column: 1 / -1; } } @media (max-width: 360px) { code { white-space: normal; overflow-wrap: anywhere; } }
 
 .actions { display: flex; flex-wrap: wrap; gap: 4px 14px; align-items: baseline; margin: 8px 0 2px; } .actions a:not(:hover) { text-decoration: none; }
 .actions .main { padding: 3px 11px; border: 1px solid var(--vscode-button-border, transparent); color: var(--vscode-button-foreground, #fff); background: var(--vscode-button-background, #0969da); }
