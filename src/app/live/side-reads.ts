@@ -70,7 +70,8 @@ export class SideReads {
 				void this.#readDetails(due, judgment?.wanted ?? [], running, onFirst)
 					.catch(this.#fail(running.end.signal))
 					.finally(() => {
-						running.isBlocking = false;
+						// The listeners of its signal would keep the facts of that time in memory.
+						this.#details = this.#details === running ? undefined : this.#details;
 						onFirst();
 					});
 			});
