@@ -3,18 +3,19 @@ import type { Explained, ExplainedCause } from './explain.ts';
 /** `if-used`: now, for clients that Quorum cannot see. `none`: it ends by itself. */
 export type Urgency = 'now' | 'if-used' | 'morning' | 'none';
 
-export type JudgedCause = Pick<ExplainedCause, 'impact' | 'steps' | 'urgentIf'>;
+export type JudgedCause = Pick<ExplainedCause, 'impact' | 'steps' | 'urgentIf'> &
+	Partial<Pick<ExplainedCause, 'findings'>>;
 export type ClusterStates = Pick<Explained, 'state' | 'kubernetes'>;
 
 /** How soon someone must act on a cause. Nothing can wait if the cluster did not respond, because requests can fail. */
 export function decideUrgency(cause: JudgedCause, { state, kubernetes }: ClusterStates): Urgency {
-	const { impact, steps, urgentIf } = cause;
+	const { impact, steps, urgentIf, findings = [] } = cause;
 	if (steps.length > 0 && steps.every(({ kind }) => kind === 'wait')) {
 		return 'none';
 	}
 	const isUnknown = state?.reads === 'unknown' && kubernetes === undefined;
 	const isHarmless = impact === 'load' || (impact === 'redundancy' && (state?.tolerates ?? 0) > 0);
-	if (isUnknown || !isHarmless) {
+	if (isUnknown || !isHarmless || findings.some(({ check }) => check === 'etcd/quorum-lost')) {
 		return 'now';
 	}
 	return urgentIf === undefined ? 'morning' : 'if-used';

@@ -4,10 +4,10 @@ import type { FactName, Facts } from '../../model/facts.ts';
 import { findHealthReply } from '../../model/health-pages.ts';
 import { watchedNames } from '../../model/kubernetes-resources.ts';
 import { identify } from '../../model/members.ts';
-import { isAnswered, isOmitted } from '../../model/reply.ts';
+import { failedReplies, isAnswered, isOmitted } from '../../model/reply.ts';
 import { pickSampledFacts } from '../../model/series.ts';
 import type { OwnFiles, Run } from '../diagnosis.ts';
-import { keepPresentMetrics } from './metric-pairs.ts';
+import { dropDataFrom, keepPresentMetrics } from './metric-pairs.ts';
 
 /** Facts that were read together. */
 export interface Reading extends Collected {
@@ -90,11 +90,14 @@ export function listNames(facts: Partial<Record<FactName, unknown>>): FactName[]
 /** The facts to judge. `now` is the time of the newest. */
 export function readHeldFacts({ facts, gaps, at: now, metricsAt, etcdChangedAt = -Infinity }: Held): Collected {
 	const sinceChangeMs = (metricsAt ?? now) - etcdChangedAt;
-	const metrics = facts.metrics && keepPresentMetrics(facts.metrics, sinceChangeMs);
 	// Without a client certificate, the failed request for a health page is the newest that is known of a member.
 	const statuses = facts.statuses?.map(status => {
 		const page = isOmitted(status) ? findHealthReply(facts, status) : undefined;
 		return page && !isAnswered(page) && !isOmitted(page) ? { ...status, silence: page.silence } : status;
 	});
-	return { facts: identify({ ...facts, now, ...(metrics && { metrics }), ...(statuses && { statuses }) }), gaps };
+	const known = identify({ ...facts, now, ...(statuses && { statuses }) });
+	const failedIds = failedReplies(known.statuses ?? []).flatMap(each => (isOmitted(each) ? [] : (each.memberId ?? [])));
+	const metrics =
+		known.metrics && dropDataFrom(failedIds, keepPresentMetrics(known.metrics, sinceChangeMs), sinceChangeMs);
+	return { facts: { ...known, ...(metrics && { metrics }) }, gaps };
 }

@@ -79,6 +79,23 @@ export function keepPresentMetrics(metrics: Metrics, sinceChangeMs: number): Met
 	return metrics.map(reply => (isAnswered(reply) ? { ...reply, answer: keep(reply.answer) } : reply));
 }
 
+/** In a window that began before a change, the data from a member that has failed since would show that it runs. */
+export function dropDataFrom(
+	failedIds: readonly (string | undefined)[],
+	metrics: Metrics,
+	sinceChangeMs: number,
+): Metrics {
+	const keep = (samples: readonly Sample[]) =>
+		samples.filter(
+			({ name, labels }) => name !== 'etcd_network_peer_received_bytes_total' || !failedIds.includes(labels['From']),
+		);
+	return metrics.map(reply =>
+		failedIds.length > 0 && isAnswered(reply) && reply.answer.second && sinceChangeMs < reply.answer.windowMs
+			? { ...reply, answer: { ...reply.answer, second: keep(reply.answer.second) } }
+			: reply,
+	);
+}
+
 const dropping = (...patterns: readonly RegExp[]) =>
 	memoize((samples: readonly Sample[]) => samples.filter(({ name }) => !patterns.some(each => each.test(name))));
 const dropFailures = dropping(failures);
