@@ -10,5 +10,5 @@ export function confirmSteps(causes: readonly FoundCause[], facts: Partial<Facts
 
 export function withholdSteps(cause: FoundCause): FoundCause {
 	const action = t('The steps follow when Quorum has read the current details of the cluster.');
-	return { ...cause, action, steps: [{ kind: 'manual', text: action }], isUnconfirmed: true };
+	return { ...cause, action, steps: [{ kind: 'run', text: action }], isUnconfirmed: true };
 }
