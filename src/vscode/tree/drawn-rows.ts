@@ -15,6 +15,9 @@ export class DrawnRows {
 	/** By ID, because a redraw replaces the nodes. */
 	readonly #closed = new Set<string | undefined>();
 
+	/** When a redraw of one row first replaced the nodes below it, since the last redraw of all. */
+	#replacedAt: number | undefined;
+
 	constructor(redraw: (node: Parent) => void) {
 		this.#redraw = redraw;
 	}
@@ -27,10 +30,20 @@ export class DrawnRows {
 
 	drawChildren(node: Parent): Promise<TreeNode[]> {
 		const children = (async () => (await node.children?.()) ?? [])();
+		if (!node.item) {
+			this.#replacedAt = undefined;
+		} else if (this.#children.has(node)) {
+			this.#replacedAt ??= Date.now();
+		}
 		this.#children.set(node, children);
 		// VS Code asks only for those of an open row.
 		this.#closed.delete(this.#looks.get(node)?.id);
 		return children;
+	}
+
+	/** VS Code keeps replaced nodes, and with them the facts of their time, until all rows are redrawn. */
+	keepsReplacedFor(ms: number): boolean {
+		return Date.now() - (this.#replacedAt ?? Infinity) >= ms;
 	}
 
 	/** The children of a closed row are not compared. Returns whether that has changed. */

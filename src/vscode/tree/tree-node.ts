@@ -41,9 +41,9 @@ export class Tree implements TreeDataProvider<TreeNode> {
 		this.#changed.fire(node);
 	}
 
-	/** Redraws the rows that have changed. Default: of all nodes. */
-	update(node?: TreeNode): Promise<void> {
-		return this.drawn.update(node ?? this.#root);
+	/** Redraws the rows that have changed; default: of all nodes. Redraws all rows once replaced nodes were kept for that long. */
+	async update(node?: TreeNode, keepReplacedMs = 300_000): Promise<void> {
+		return this.drawn.keepsReplacedFor(keepReplacedMs) ? this.refresh() : this.drawn.update(node ?? this.#root);
 	}
 
 	getTreeItem(node: TreeNode): TreeItem {

@@ -70,7 +70,8 @@ function registerFindings(app: App): Disposable {
 	};
 	const update = () => {
 		if (hasChanged()) {
-			tree.update().catch(error => app.log.bug(error));
+			// Unlike the tree of clusters, this one is redrawn without a request.
+			tree.update(undefined, 20_000).catch(error => app.log.bug(error));
 		}
 		const found = clusters.runs().flatMap(({ report }) => findingsOf(report));
 		const [only, ...others] = clusters.runs();

@@ -52,6 +52,16 @@ describe('An update of a tree', () => {
 		assert.deepEqual(await show(rowsOf('ready')), []);
 	});
 
+	it('knows whether the view keeps replaced nodes, until all rows are drawn again', async () => {
+		const rows = rowsOf('ready');
+		const { drawn } = await draw(rows);
+		assert.equal(drawn.keepsReplacedFor(0), false);
+		await drawn.drawChildren(rows[0]);
+		assert.deepEqual([drawn.keepsReplacedFor(0), drawn.keepsReplacedFor(3_600_000)], [true, false]);
+		await drawn.drawChildren({ children: () => rows });
+		assert.equal(drawn.keepsReplacedFor(0), false);
+	});
+
 	it('redraws only the changed row, through the node that the view has', async () => {
 		const first = rowsOf('ready');
 		const [, shown] = first[0].below;
