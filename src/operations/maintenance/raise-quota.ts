@@ -1,7 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { assertQuorum, isLive, leaderOf, type ClusterState } from '../cluster-state.ts';
+import { assertQuorum, isLive, leaderOf, missingVotes, type ClusterState } from '../cluster-state.ts';
 import type { Plan } from '../plan.ts';
 import { quotaStep, type NospaceOptions } from './alarms.ts';
 import { needsEveryVoter, planFor } from './parts.ts';
@@ -9,6 +9,14 @@ import { needsEveryVoter, planFor } from './parts.ts';
 /** Guides through a restart of each member whose quota is smaller, the leader last. It changes no data. */
 export function raiseQuotaPlan(state: ClusterState, quotaBytes: number, placeOf: NospaceOptions['placeOf']): Plan {
 	assertQuorum(state);
+	const missing = missingVotes(state);
+	if (missing.length > 0) {
+		const message = t(
+			'Cannot restart a member while another one is down. Repair that one first. {0}',
+			missing.join(' '),
+		);
+		throw new ExpectedError(message, { next: 'diagnose' });
+	}
 	const leaderId = leaderOf(state)?.id;
 	const members = state.members
 		.filter(isLive)
