@@ -22,7 +22,7 @@ export interface Lapse {
 export function describeLapse(
 	{ last, silentSince }: LiveMember,
 	seen: { readonly isLive: boolean; readonly at: number | undefined },
-	now: number = Date.now(),
+	now: number,
 ): Lapse {
 	// It can have responded since the cluster was last asked.
 	const silentMs = silentSince === undefined ? undefined : (seen.isLive ? now : (seen.at ?? now)) - silentSince;

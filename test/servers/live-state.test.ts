@@ -63,10 +63,10 @@ describe('A connection that is only visible, and never diagnosed @release', func
 		try {
 			const hanging = await live.until(state => rowOf(state).silentSince);
 			assert.deepEqual([rowOf(hanging).reachable, hanging.health.short], [true, '3/3 healthy']);
-			assert.match(describeLapse(rowOf(hanging), hanging.health).silence, /^no answer for [2-4] s$/);
+			assert.match(describeLapse(rowOf(hanging), hanging.health, Date.now()).silence, /^no answer for [2-4] s$/);
 			const down = await live.until(state => !rowOf(state).reachable);
 			assert.equal(rowOf(down).silentSince, rowOf(hanging).silentSince);
-			assert.match(describeLapse(rowOf(down), down.health).last, /s ago: follower, 3\.\d/);
+			assert.match(describeLapse(rowOf(down), down.health, Date.now()).last, /s ago: follower, 3\.\d/);
 			assert.match((await live.untilSteps('etcd/member-down')).because, /does not respond/);
 		} finally {
 			member.resume();

@@ -79,7 +79,7 @@ export function appearanceOf({ health, members, shown, ...state }: ClusterState)
 			...member,
 			dbSizeBytes: sizes(member.dbSizeBytes),
 			dbSizeInUseBytes: sizes(member.dbSizeInUseBytes),
-			last: describeLapse(member, health),
+			last: describeLapse(member, health, Date.now()),
 		})),
 		shown && [digestReport(shown.report.verdicts, shown.report), shown.collected.gaps],
 		[state.isDiagnosing, state.isConnected, state.isConnecting, state.problem, state.formerId],

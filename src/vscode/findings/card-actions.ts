@@ -4,7 +4,8 @@ import { findFirstTask } from '../../report/page/cards.ts';
 import type { ClusterState } from '../clusters/cluster.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
 import type { SessionRun } from '../session.ts';
-import { actionsOf, type FindingAction } from './finding-actions.ts';
+import type { FindingAction } from './finding-action.ts';
+import { actionsOf } from './finding-actions.ts';
 
 /** The button and the links of a card. */
 export function listCardActions(run: SessionRun, about: Parameters<typeof actionsOf>[1]): CardAction[] {

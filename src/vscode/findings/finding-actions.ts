@@ -2,21 +2,12 @@ import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import { findingKey, type Finding } from '../../model/finding.ts';
 import { t } from '../../base/localize.ts';
 import { mainChangeOf } from '../../report/cause-change.ts';
-import type { CardAction } from '../../report/page/advice-part.ts';
+import type { FindingAction } from './finding-action.ts';
 import { repairLabel, repairOfCause, repairOfFinding } from '../operations/finding-plans.ts';
 import type { SessionRun } from '../session.ts';
 import { logActions } from '../objects/log-actions.ts';
 import { needsNodes } from '../nodes/unresponsive.ts';
 import { hostFilesOf } from '../../host/host-files.ts';
-
-export interface FindingAction {
-	readonly title: string;
-	readonly command: string;
-	readonly args: readonly unknown[];
-	/** Fixes the problem. */
-	readonly isMain?: true;
-	readonly does?: CardAction['does'];
-}
 
 /** Causes for which a recovery can help. It does not if members run, but are busy or cannot connect to each other. */
 const recoverable = new Set(['etcd/member-down', 'etcd/member-never-started', 'etcd/own-cluster']);

@@ -2,7 +2,8 @@ import { CodeAction, CodeActionKind, Hover, MarkdownString, type Diagnostic, typ
 import { t } from '../../base/localize.ts';
 import { describeProposal } from '../../config/editor/proposal-title.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
-import { actionsOf, type FindingAction } from '../findings/finding-actions.ts';
+import type { FindingAction } from '../findings/finding-action.ts';
+import { actionsOf } from '../findings/finding-actions.ts';
 import { findMarked } from '../findings/live-markers.ts';
 import { ignoringEdit } from './ignoring-edit.ts';
 

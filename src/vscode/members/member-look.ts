@@ -69,7 +69,7 @@ function describeMember(
 	health: ClusterHealth,
 ): Pick<MemberRow, 'words' | 'isUp'> & { readonly mark: Mark } {
 	const { reachable, asked, role, isLeaderless } = member;
-	const { silence, last } = describeLapse(member, health);
+	const { silence, last } = describeLapse(member, health, Date.now());
 	const before = last === undefined ? [] : [last];
 	if (silence !== undefined) {
 		// One that is still reachable hangs, and its request has not timed out yet.

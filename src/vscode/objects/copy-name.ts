@@ -1,7 +1,8 @@
 import { env, window } from 'vscode';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { findTarget, nameTarget } from './find-target.ts';
+import { findTarget } from './find-target.ts';
+import { nameTarget } from './target.ts';
 
 export async function copyName(app: App, ...args: readonly unknown[]): Promise<string | undefined> {
 	const target = await findTarget(app, ...args);

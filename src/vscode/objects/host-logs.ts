@@ -8,7 +8,7 @@ import { hostOfMember } from '../members/host-commands.ts';
 import { podOf } from '../members/member-pods.ts';
 import { readNodeChoice } from '../nodes/node-hosts.ts';
 import { rememberedHosts } from '../nodes/remembered-hosts.ts';
-import type { Target } from './find-target.ts';
+import type { Target } from './target.ts';
 
 /** The names and addresses of the machine of a member or a node, the best known first. */
 export function listHostNames({ clusters }: App, { cluster, member, object }: Target): string[] {

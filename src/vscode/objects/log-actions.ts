@@ -7,7 +7,7 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { referenceOf, type KubeObject } from '../../model/kubernetes.ts';
 import { isBackupKey } from '../backups/backups.ts';
-import type { FindingAction } from '../findings/finding-actions.ts';
+import type { FindingAction } from '../findings/finding-action.ts';
 import type { SessionRun } from '../session.ts';
 
 /** A cause can have thousands of findings, and a finding thousands of pods. */

@@ -7,7 +7,7 @@ import type { App } from '../app.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { kubeletLogCommand, logCommands } from '../members/host-commands.ts';
 import { copyStep, offerSteps, openFileStep, type Step } from '../members/offer-steps.ts';
-import { formatQuery, nameTarget, type Target } from './find-target.ts';
+import { formatQuery, nameTarget, type Target } from './target.ts';
 import { listHostNames } from './host-logs.ts';
 import { createCommandStep, createRoleStep } from './next-steps.ts';
 

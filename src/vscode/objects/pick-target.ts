@@ -12,7 +12,7 @@ import type { App } from '../app.ts';
 import type { Cluster } from '../clusters/cluster.ts';
 import { membersOf } from '../members/member-pods.ts';
 import { chooseCluster } from '../ui/choose-cluster.ts';
-import { createMemberTarget, type Target } from './find-target.ts';
+import { createMemberTarget, type Target } from './target.ts';
 import { demandCluster, openObjects, readWithProgress } from './read-cluster.ts';
 
 interface Item extends QuickPickItem {

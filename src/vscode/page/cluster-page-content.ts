@@ -32,7 +32,7 @@ export function bodyOf(app: App, key: string, cluster: Cluster | undefined, part
 		health: { ...health, sentence },
 		isOld,
 		diagnosis,
-		members: state.members.map(member => ({ ...member, lapse: describeLapse(member, health) })),
+		members: state.members.map(member => ({ ...member, lapse: describeLapse(member, health, Date.now()) })),
 		course: state.course,
 		trends: state.trends,
 		formatTime: dayAndTime,

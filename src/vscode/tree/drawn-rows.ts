@@ -1,5 +1,15 @@
 import type { TreeItem } from 'vscode';
-import type { TreeNode } from './tree-node.ts';
+
+/**
+ * Holds data but no client. To update a row, the fields of a newer node with the same ID are assigned to it, so what can
+ * change must not be private.
+ */
+export interface TreeNode {
+	item(): TreeItem;
+	children?(): TreeNode[] | Promise<TreeNode[]>;
+	/** Its children cost requests, so they are read only when it is opened or refreshed. */
+	readonly isRequested?: boolean;
+}
 
 /** The parent of the top rows has no item. */
 export type Parent = Partial<TreeNode>;

@@ -1,17 +1,8 @@
 import { type TreeItem, EventEmitter, type Event, type TreeDataProvider } from 'vscode';
 import type { Ending } from '../emitter.ts';
-import { DrawnRows, type Parent } from './drawn-rows.ts';
+import { DrawnRows, type Parent, type TreeNode } from './drawn-rows.ts';
 
-/**
- * Holds data but no client. To update a row, the fields of a newer node with the same ID are assigned to it, so what can
- * change must not be private.
- */
-export interface TreeNode {
-	item(): TreeItem;
-	children?(): TreeNode[] | Promise<TreeNode[]>;
-	/** Its children cost requests, so they are read only when it is opened or refreshed. */
-	readonly isRequested?: boolean;
-}
+export type { TreeNode };
 
 /** The row of a cluster. It reads the state each time, so that it can be redrawn alone. */
 export interface ClusterRow extends TreeNode {

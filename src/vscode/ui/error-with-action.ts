@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import type { FindingAction } from '../findings/finding-actions.ts';
+import type { FindingAction } from '../findings/finding-action.ts';
 
 /** Its notification has a button. */
 export class ErrorWithAction extends ExpectedError {

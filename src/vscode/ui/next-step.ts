@@ -2,7 +2,7 @@ import { ExpectedError, type NextStep } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 import type { Cluster } from '../clusters/cluster.ts';
-import type { FindingAction } from '../findings/finding-actions.ts';
+import type { FindingAction } from '../findings/finding-action.ts';
 import { ErrorWithAction } from './error-with-action.ts';
 
 /** The command that failed. */
