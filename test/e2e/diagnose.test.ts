@@ -80,6 +80,8 @@ describe('A window with a faulty cluster', () => {
 		await window.runCommand('Notifications: Clear All Notifications');
 		await window.runCommand('Problems: Focus on Problems View');
 		const problems = window.page.locator('.markers-panel');
+		// The list has only the rows that fit.
+		await window.page.locator('.viewpane-filter input').filter({ visible: true }).fill('quota-near-limit');
 		await problems.getByText('etcd-cp-2.yaml').first().waitFor();
 		const finding = problems.locator('.monaco-list-row', { hasText: 'etcd/quota-near-limit' }).first();
 		assert.match(await finding.innerText(), /cp-2/);
