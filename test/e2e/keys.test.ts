@@ -238,14 +238,14 @@ describe('A connection and the keys of its cluster @release', function () {
 			saved().map(({ name, access }) => [name, access]),
 			[['prod', 'operations']],
 		);
-		await window.page.getByRole('tab', { name: /prod/ }).click();
+		await window.page.locator('.tab', { hasText: /prod/ }).click();
 		await webviewOf(window).locator('.diagram').waitFor();
 		await rowOf(window, 'Cluster has a single voter').waitFor();
 		await window.screenshot('renamed');
 		await inMenu(/^prod/, 'Test Connection');
 		await notification(window, 'prod: all endpoints respond');
 		// The diagnosis that follows the plan of the previous test can still run during the rename.
-		assert.equal(await window.page.getByRole('tab', { name: /127\.0\.0\.1/ }).count(), 0);
+		assert.equal(await window.page.locator('.tab', { hasText: /127\.0\.0\.1/ }).count(), 0);
 		await window.runCommand('Preferences: Open Remote Settings (JSON)');
 		await editor(/"prod":\s*"never"/).waitFor();
 		// Escape closes notifications first.
@@ -306,7 +306,7 @@ describe('A connection and the keys of its cluster @release', function () {
 		await type('not-real');
 		await until('the saved connection', () => saved().length === 2);
 		assert.deepEqual(saved()[1]?.['endpoints'], plain.endpoints);
-		await window.page.getByRole('tab', { name: /127\.0\.0\.1/ }).waitFor();
+		await window.page.locator('.tab', { hasText: /127\.0\.0\.1/ }).waitFor();
 		await webviewOf(window).locator('.diagram').waitFor();
 	});
 

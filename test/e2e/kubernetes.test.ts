@@ -77,13 +77,19 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await row.locator('.monaco-tl-twistie').click();
 	};
 
-	/** Retries because a click on a row is lost while the tree is redrawn. */
+	/** Retries because a click on a row is lost while the tree is redrawn. The row can then look open for a moment, without children. */
 	const fold = async (name: RegExp, wanted: 'open' | 'closed') => {
 		const row = rowOf(window, name);
 		await row.waitFor({ timeout: 60_000 });
-		const isDone = async () => (await row.getAttribute('aria-expanded')) === String(wanted === 'open');
+		const hasChildren = () =>
+			row.evaluate(each => {
+				const next = each.parentElement?.querySelector(`[data-index="${Number(each.dataset['index']) + 1}"]`);
+				return Number(next?.getAttribute('aria-level')) > Number(each.getAttribute('aria-level'));
+			});
+		const isDone = async () =>
+			wanted === 'open' ? hasChildren() : (await row.getAttribute('aria-expanded')) === 'false';
 		for (let clicks = 0; !(await isDone()); clicks++) {
-			assert.ok(clicks < 4, `${name} is not ${wanted}`);
+			assert.ok(clicks < 6, `${name} is not ${wanted}`);
 			await row.locator('.monaco-tl-twistie').click();
 			for (const deadline = Date.now() + 10_000; Date.now() < deadline && !(await isDone());) {
 				await window.page.waitForTimeout(100);
@@ -95,6 +101,19 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await row.waitFor({ timeout: 90_000 });
 		await pointInMenu(window, row, action);
 		await window.page.keyboard.press('Enter');
+	};
+
+	/** VS Code gives a command no row while the parent of that row is redrawn. The command then asks for its object. */
+	const chooseUntil = async (row: Locator, action: string, result: Locator) => {
+		for (let attempt = 1; ; attempt++) {
+			await choose(row, action);
+			try {
+				return await result.waitFor({ timeout: 15_000 });
+			} catch (error) {
+				if (!(error instanceof errors.TimeoutError) || attempt === 3) throw error;
+				await window.page.keyboard.press('Escape');
+			}
+		}
 	};
 
 	it('shows the state of each cluster', async function () {
@@ -132,14 +151,13 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		const line = (text: RegExp) => window.page.locator('.editor-instance .view-line', { hasText: text }).first();
 		// An editor that takes the focus late would close the next menu.
 		const focused = window.page.locator('.editor-instance .monaco-editor.focused');
-		await choose(rowOf(window, /^cp-1.*responds/), 'Show Logs');
-		await line(/elected\sleader\sat\sterm\s7/).waitFor();
+		await chooseUntil(rowOf(window, /^cp-1.*responds/), 'Show Logs', line(/elected\sleader\sat\sterm\s7/));
 		await focused.waitFor();
-		await choose(rowOf(window, /^cp-1.*responds/), 'Open Manifest');
-		await window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ }).waitFor();
+		const manifest = window.page.locator('.tab.active', { hasText: /Pod.*etcd-cp-1/ });
+		await chooseUntil(rowOf(window, /^cp-1.*responds/), 'Open Manifest', manifest);
 		await focused.waitFor();
-		await choose(rowOf(window, /^cp-2.*responds/), 'Show Logs');
-		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' }).waitFor();
+		const offer = window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'crictl logs' });
+		await chooseUntil(rowOf(window, /^cp-2.*responds/), 'Show Logs', offer);
 		await window.screenshot('member-without-log');
 		await window.page.keyboard.press('Escape');
 	});
@@ -270,7 +288,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('refuses a plan for a workload cluster, whose file leads to the management cluster', async function () {
 		this.timeout(120_000);
-		await choose(rowOf(window, /cp-1.*leader/s), 'Run Member Maintenance');
+		const question = window.page.getByPlaceholder('Select an operation for cp-1');
+		await chooseUntil(rowOf(window, /cp-1.*leader/s), 'Run Member Maintenance', question);
 		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Defragment' }).click();
 		await planOf(window, 'Add the kubeconfig of this workload cluster').waitFor({ timeout: 60_000 });
 		await pressInPlan(window, 'Cancel');
