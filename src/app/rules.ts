@@ -3,6 +3,7 @@ import type { Collected } from '../engine/collect.ts';
 import type { CommandWriter } from '../engine/commands.ts';
 import type { About } from '../engine/diagnose.ts';
 import { causes } from '../etcd/causes/index.ts';
+import { memberRefutations } from '../etcd/causes/refutations.ts';
 import { checks } from '../etcd/checks/index.ts';
 import { kubernetesFacts } from '../model/kubernetes.ts';
 
@@ -24,7 +25,7 @@ export type ChooseRules = (
 /** For endpoints alone. `checks-for.ts` has the rules for all other facts, and is much larger. */
 export function* chooseEtcdRules(): Generator<void, Rules> {
 	yield;
-	return { checks, causes };
+	return { checks, causes, refutations: memberRefutations };
 }
 
 /** Whether an API server was asked. */

@@ -2,6 +2,7 @@ import type { ActionStep, Step } from '../model/action.ts';
 import type { Explanation } from '../model/cause.ts';
 import type { Facts } from '../model/facts.ts';
 import type { Finding, Location } from '../model/finding.ts';
+import type { Premises, Span } from './premises.ts';
 
 /** What a cause yields: an explanation, and how it relates to the findings and to other explanations. */
 export interface Proposed<S extends Step = Step> extends Explanation<S> {
@@ -19,8 +20,24 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly isSymptom?: boolean;
 	/** Whether it is an effect of `other`, or the same. Then `other` explains its findings, too. */
 	readonly followsFrom?: (other: Candidate) => boolean;
+	/** Whether it is an effect of `other`, but keeps its own steps. Then `other` comes first, and is at least as urgent. */
+	readonly comesAfter?: (other: Candidate) => boolean;
+	readonly reliesOn?: Premises;
+	/** When the fault existed. It explains nothing that began before it, or after its end. */
+	readonly span?: Span;
+	readonly sameFault?: SameFault;
 	/** Hosts on which no other action may start or change anything. */
 	readonly offLimits?: OffLimits;
+}
+
+/** For a fault that several members or nodes can have. Those that no fact refutes become one cause. */
+export interface SameFault {
+	/** JSON that is equal for the same fault, such as a component and a flag. No sentence, place or measurement. */
+	readonly key: unknown;
+	/** The name of the member or node. */
+	readonly place: string;
+	/** What changes for several places. By default, they have all their evidence and actions, and the worst impact. */
+	describe(places: readonly string[]): Partial<Explanation>;
 }
 
 /** The title is translated. */
@@ -38,7 +55,7 @@ export interface OffLimits {
 	readonly remedy: string;
 }
 
-/** Whether the facts contradict a candidate. `all` includes it. */
+/** Whether the facts contradict a candidate. `all` has the candidates of its cause and of the more specific ones. */
 export type Refutation = (candidate: Candidate, facts: Partial<Facts>, all: readonly Candidate[]) => boolean;
 
 /** An explanation that is not yet folded with the others. */
@@ -50,4 +67,6 @@ export interface Candidate {
 	readonly proposed: Proposed;
 	readonly steps: readonly ActionStep[];
 	readonly findings: readonly Finding[];
+	/** IDs of the causes that it comes after. */
+	readonly after?: readonly string[];
 }

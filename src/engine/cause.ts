@@ -9,6 +9,7 @@ import { restoredBy, type ActionStep, type ManualStep, type Step } from '../mode
 import { actionText } from './action-text.ts';
 import type { Candidate, Proposed, Refutation, Variant } from './candidate.ts';
 import { foldCauses } from './fold.ts';
+import { joinEqual } from './join-equal.ts';
 import { writeSteps, type CommandWriter } from './commands.ts';
 
 /** A cause answers "why, and what do I do first?"; a check answers "what is wrong?". One file each. */
@@ -83,16 +84,19 @@ export function* findCauses(
 	findings: readonly Finding[],
 	context: CauseContext,
 ): Generator<void, Candidate[]> {
-	const { crashes, refutations = [] } = context;
+	const { crashes, refutations = [], writer } = context;
 	const found: Candidate[] = [];
 	for (const each of causes) {
 		const finding = findCandidates(each, facts, findings, restoredIn(found), context);
-		found.push(...(yield* crashes.contain(each.id, finding, () => [])));
+		const candidates = yield* crashes.contain(each.id, finding, () => []);
+		const all = [...found, ...candidates];
+		const isRefuted = (one: Candidate) => refutations.some(refutes => refutes(one, facts, all));
+		// At once, because a refuted candidate must not keep a later cause from a member.
+		const standing = candidates.filter(one => !crashes.attempt(one.id, () => isRefuted(one), false));
+		found.push(...crashes.attempt(each.id, () => joinEqual(standing, writer), standing));
 	}
-	const isRefuted = (each: Candidate) => refutations.some(refutes => refutes(each, facts, found));
-	const standing = found.filter(each => !crashes.attempt(each.id, () => isRefuted(each), false));
 	const cautions = listCautions(causes, crashes).map((text): ActionStep => ({ kind: 'manual', text }));
-	return foldCauses(standing, findings, crashes).map(each => ({ ...each, steps: [...cautions, ...each.steps] }));
+	return foldCauses(found, findings, crashes).map(each => ({ ...each, steps: [...cautions, ...each.steps] }));
 }
 
 /** What no longer keeps advice away from hosts that are off limits, because it threw. */
@@ -130,7 +134,7 @@ function* findCandidates(
 	return found;
 }
 
-export function toFoundCause({ id, title, isFallback, proposed, steps, findings }: Candidate): FoundCause {
+export function toFoundCause({ id, title, isFallback, proposed, steps, findings, after }: Candidate): FoundCause {
 	const { because, evidence, impact, layer, effect, anchor, verify, location, urgentIf } = proposed;
 	return {
 		cause: id,
@@ -142,6 +146,7 @@ export function toFoundCause({ id, title, isFallback, proposed, steps, findings 
 		steps,
 		isFallback,
 		explains: findings.map(findingKey),
+		...(after && { after }),
 		...(layer !== undefined && { layer }),
 		...(effect !== undefined && { effect }),
 		...(urgentIf !== undefined && { urgentIf }),

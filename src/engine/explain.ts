@@ -74,7 +74,21 @@ function byUrgency(causes: readonly ExplainedCause[], state: ClusterState | unde
 	const isFound = !isFailing && causes.some(each => isOnHost(each) && !each.isFallback);
 	const rankOf = ({ impact, isFallback }: FoundCause): number =>
 		impacts.indexOf(impact) + (isFound && isFallback ? impacts.length : 0);
-	return causes.toSorted((a, b) => rankOf(a) - rankOf(b) || layerHeight(a.layer) - layerHeight(b.layer));
+	return rootsFirst(causes.toSorted((a, b) => rankOf(a) - rankOf(b) || layerHeight(a.layer) - layerHeight(b.layer)));
+}
+
+/** Keeps the order, except that a cause moves before the first of its effects. */
+function rootsFirst(causes: readonly ExplainedCause[]): ExplainedCause[] {
+	const seen = new Set<ExplainedCause>();
+	const withRoots = (each: ExplainedCause): ExplainedCause[] => {
+		if (seen.has(each)) {
+			return [];
+		}
+		seen.add(each);
+		const roots = each.after ? causes.filter(({ cause }) => each.after?.includes(cause)) : [];
+		return [...roots.flatMap(withRoots), each];
+	};
+	return causes.flatMap(withRoots);
 }
 
 function isOnHost({ effect, impact }: FoundCause): boolean {
@@ -97,7 +111,12 @@ function pickCauses(found: readonly FoundCause[], findings: readonly Finding[]):
 	const left = new Set(findings);
 	const rest = new Set(found);
 	for (;;) {
-		const ranked = [...rest].map(each => ({ each, covers: coveredBy(each, left) })).filter(isUseful);
+		const useful = [...rest].map(each => ({ each, covers: coveredBy(each, left) })).filter(isUseful);
+		// A cause takes the findings that it shares with its effect.
+		const roots = useful.filter(
+			({ each: { after } }) => !after || !useful.some(({ each }) => after.includes(each.cause)),
+		);
+		const ranked = roots.length > 0 ? roots : useful;
 		ranked.sort((a, b) => Number(a.each.isFallback) - Number(b.each.isFallback) || weightOf(b) - weightOf(a));
 		const [best, ...others] = ranked;
 		if (!best) {

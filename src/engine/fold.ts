@@ -1,9 +1,11 @@
 import type { Finding } from '../model/finding.ts';
+import { worstImpact } from '../model/impact.ts';
 import { layers, type Layer } from '../model/layer.ts';
 import { nodeDownSymptoms, outageSymptoms } from '../model/symptom-checks.ts';
 import type { Candidate } from './candidate.ts';
 import type { Crashes } from './crashes.ts';
 import { withoutOffLimits } from './off-limits.ts';
+import { canLeadTo } from './premises.ts';
 
 /** Removes the candidates that follow from others. The rest keep their order. */
 export function foldCauses(
@@ -11,7 +13,7 @@ export function foldCauses(
 	findings: readonly Finding[],
 	crashes: Crashes,
 ): Candidate[] {
-	return withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings);
+	return linkEffects(withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings), crashes);
 }
 
 export function layerHeight(layer: Layer = 'etcd'): number {
@@ -48,12 +50,33 @@ function withoutEffects(candidates: readonly Candidate[], crashes: Crashes): Can
 	// Those that follow from nothing come first, so that an effect finds them in any layer.
 	sorted.filter(({ proposed }) => !proposed.followsFrom).forEach(each => remaining.set(each, [...each.findings]));
 	for (const each of sorted.filter(candidate => !remaining.has(candidate))) {
-		const findRoot = () => sorted.find(other => remaining.has(other) && each.proposed.followsFrom?.(other));
+		const findRoot = () => sorted.find(other => remaining.has(other) && isEffect(each, 'followsFrom', other));
 		const root = crashes.attempt(each.id, findRoot, undefined) ?? each;
 		remaining.set(root, [...(remaining.get(root) ?? []), ...each.findings]);
 	}
 	return candidates.flatMap(each => {
 		const findings = remaining.get(each);
 		return findings ? [{ ...each, findings: [...new Set(findings)] }] : [];
+	});
+}
+
+function isEffect({ proposed }: Candidate, relation: 'followsFrom' | 'comesAfter', other: Candidate): boolean {
+	return proposed[relation]?.(other) === true && canLeadTo(other.proposed.span, proposed.span);
+}
+
+/** An effect that stays names its causes, and these get its impact if that is worse. */
+function linkEffects(candidates: readonly Candidate[], crashes: Crashes): Candidate[] {
+	const links = candidates
+		.filter(({ proposed }) => proposed.comesAfter)
+		.flatMap(effect => {
+			const findRoots = () => candidates.filter(other => other !== effect && isEffect(effect, 'comesAfter', other));
+			return crashes.attempt(effect.id, findRoots, []).map(root => ({ root, effect }));
+		});
+	return candidates.map(each => {
+		const after = [...new Set(links.filter(({ effect }) => effect === each).map(({ root }) => root.id))];
+		const effects = links.filter(({ root }) => root === each).map(({ effect }) => effect);
+		const impact = worstImpact([each, ...effects].map(({ proposed }) => proposed.impact));
+		const proposed = impact === each.proposed.impact ? each.proposed : { ...each.proposed, impact };
+		return { ...each, proposed, ...(after.length > 0 && { after }) };
 	});
 }

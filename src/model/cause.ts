@@ -6,7 +6,8 @@ export { impacts, type Impact } from './impact.ts';
 export type { ClusterState, KubernetesState } from './shapes/state-shape.ts';
 
 /** The fields that the engine adds or converts when it stores an explanation. */
-type SetByEngine = 'cause' | 'title' | 'action' | 'steps' | 'isFallback' | 'isUnconfirmed' | 'explains' | 'location';
+type SetByEngine =
+	'cause' | 'title' | 'action' | 'steps' | 'isFallback' | 'isUnconfirmed' | 'explains' | 'location' | 'after';
 
 /** Why something is wrong, and what to do first. */
 export interface Explanation<S extends Step = Step> extends Omit<FoundCause, SetByEngine> {

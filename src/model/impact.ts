@@ -4,3 +4,7 @@
  */
 export const impacts = ['outage', 'writes', 'api-server', 'workloads', 'redundancy', 'load'] as const;
 export type Impact = (typeof impacts)[number];
+
+export function worstImpact(some: readonly Impact[]): Impact {
+	return impacts.find(impact => some.includes(impact)) ?? 'load';
+}

@@ -1,4 +1,5 @@
 import type { Refutation } from '../../engine/candidate.ts';
+import { memberRefutations } from '../../etcd/causes/refutations.ts';
 import { machinesOf } from '../../host/analysis/machine.ts';
 import { hasStarting } from '../../host/analysis/node-condition.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -23,4 +24,4 @@ function isOfNode({ subject }: Finding, node: string): boolean {
 }
 
 /** Facts that contradict a cause, whichever it is. */
-export const refutations: readonly Refutation[] = [nodeIsStarting];
+export const refutations: readonly Refutation[] = [...memberRefutations, nodeIsStarting];
