@@ -33,10 +33,10 @@ export const nodesOf = (fault: NodeFault): readonly NodeName[] => (fault.isOnAll
 
 export async function makeFault(fault: NodeFault): Promise<void> {
 	const { make, later = '', until } = fault;
-	await Promise.all(nodesOf(fault).map(node => onNode(node, `save; off\n${make}`)));
+	await Promise.all(nodesOf(fault).map(node => onNode(node, `save; ${fault.isLive ? '' : 'off'}\n${make}`)));
 	await Promise.all(
 		nodesOf(fault).map(node =>
-			onNode(node, `systemctl start kubelet\n${later}\nshows() { ${until}; }; within 60 shows; sleep 3`),
+			onNode(node, `systemctl start kubelet\n${later}\nshows() { ${until}; }; within 90 shows; sleep 3`),
 		),
 	);
 }

@@ -4,10 +4,14 @@ export interface NodeFault {
 	readonly title: string;
 	/** The cause in the first sentence of the report: the part after "because". */
 	readonly because: RegExp;
+	/** What the first line says about the cluster, if the diagnosis sees all nodes. */
+	readonly effect?: RegExp;
 	/** The file at fault, and a pattern of `grep` for the line. */
 	readonly at?: readonly [file: string, line: string];
 	/** Runs while the kubelet and all pods are off, as before a boot. */
 	readonly make: string;
+	/** `make` runs on the running node instead. */
+	readonly isLive?: true;
 	/** Runs after the kubelet was started. */
 	readonly later?: string;
 	/** Succeeds once the fault shows. */
@@ -504,7 +508,7 @@ const controlPlane: readonly NodeFault[] = [
 	},
 ];
 
-export const nodeFaults: readonly NodeFault[] = [...host, ...runtime, ...kubelet, ...pods, ...controlPlane];
+export const startFaults: readonly NodeFault[] = [...host, ...runtime, ...kubelet, ...pods, ...controlPlane];
 
 /** Not a fault: the data is in another folder of the node, as after a restore by hand. The old folder stays. */
 export const movedData = {

@@ -46,6 +46,7 @@ restore() {
 restart_containerd() { systemctl restart containerd && within 20 'ctr version'; }
 
 add_flag() { sed -i "s|^    - $1\$|&\n    - $2|" "manifests/$1.yaml"; } # POD FLAG
+recreate_pod() { mv "manifests/$1.yaml" . && within 40 "! pgrep -x ${1:0:15}" && mv "$1.yaml" manifests/; }
 readdress() { ip -4 addr flush dev eth0 && ip addr add "$1/24" dev eth0 && ip route add default via 10.77.0.1; }
 
 # Moves a folder to a small file system of its own, and back.
@@ -74,10 +75,11 @@ expire_all() {
 	for c in apiserver apiserver-kubelet-client; do expire pki/$c.{crt,key} pki/ca; done
 	for c in apiserver-etcd-client etcd/{server,peer,healthcheck-client}; do expire pki/$c.{crt,key} pki/etcd/ca; done
 	expire pki/front-proxy-client.{crt,key} pki/front-proxy-ca
-	for c in {admin,controller-manager,scheduler}.conf; do
-		awk '/client-certificate-data/ {print $2}' $c | base64 -d >/root/client.crt
-		awk '/client-key-data/ {print $2}' $c | base64 -d >/root/client.key
-		expire /root/client.{crt,key} pki/ca
-		sed -i "s|client-certificate-data: .*|client-certificate-data: $(base64 -w0 /root/client.crt)|" $c
-	done
+	for c in {admin,controller-manager,scheduler}.conf; do expire_kubeconfig $c; done
+}
+expire_kubeconfig() {
+	awk '/client-certificate-data/ {print $2}' "$1" | base64 -d >/root/client.crt
+	awk '/client-key-data/ {print $2}' "$1" | base64 -d >/root/client.key
+	expire /root/client.{crt,key} pki/ca
+	sed -i "s|client-certificate-data: .*|client-certificate-data: $(base64 -w0 /root/client.crt)|" "$1"
 }

@@ -1,4 +1,4 @@
-import { nodeFaults } from '../../../cluster/node-fault-recipes.ts';
+import { nodeFaults } from '../../../cluster/node-fault-list.ts';
 import { assertNodeReplay, readNodeRecordings } from '../../../cluster/node-recordings.ts';
 
 describe('A recording of a node of the kubeadm lab', () => {
