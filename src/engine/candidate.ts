@@ -18,6 +18,8 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly isPointer?: boolean;
 	/** It shows only that something else fails. In its layer, it is folded last. */
 	readonly isSymptom?: boolean;
+	/** It only quotes an error that no rule knows, so the report also gets leads. */
+	readonly isQuote?: boolean;
 	/** Whether it is an effect of `other`, or the same. Then `other` explains its findings, too. */
 	readonly followsFrom?: (other: Candidate) => boolean;
 	/** Whether it is an effect of `other`, but keeps its own steps. Then `other` comes first, and is at least as urgent. */
