@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { flag, moment, number, text, texts, type Infer } from '../../base/schema.ts';
 import { isObject } from '../../base/shapes.ts';
 import { component, health } from './host-component-shape.ts';
+import { hostConnection } from './host-connection-shape.ts';
 import { certificate } from '../values.ts';
 
 /** The parts of a host that can be unreadable. */
@@ -152,6 +153,8 @@ const state = v.object({
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),
+	/** Missing if none was tested. */
+	connections: v.exactOptional(v.array(hostConnection)),
 });
 
 const hostFailure = v.object({
@@ -168,7 +171,12 @@ const hostName = v.object({
 	destination: v.exactOptional(text),
 });
 
-const answered = v.object({ ...hostName.entries, state });
+const answered = v.object({
+	...hostName.entries,
+	state,
+	/** The user did not name it: it was read because its member does not work. */
+	isFollowUp: v.exactOptional(v.literal(true)),
+});
 const failed = v.object({ ...hostName.entries, failure: hostFailure });
 
 /** A host that was asked: its state, or why it is not known. */

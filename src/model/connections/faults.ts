@@ -1,0 +1,102 @@
+import { hostOf } from '../../base/hosts.ts';
+import type { ConnectionOutcome, HostConnection, HostName, HostReply, HostState } from '../host.ts';
+
+/** `rejected`: a firewall replies in place of a program that listens. `other-address`: the name stands for another machine. */
+export type FaultKind =
+	Exclude<ConnectionOutcome, 'works' | 'refused' | 'closed' | 'no-response' | 'unknown'> | 'rejected' | 'other-address';
+
+type ReadHost = HostName & { readonly state: HostState };
+
+export interface TestedConnection {
+	readonly from: ReadHost;
+	readonly connection: HostConnection;
+}
+
+/** A connection that fails although the program at its end runs. */
+export interface ConnectionFault extends TestedConnection {
+	readonly kind: FaultKind;
+}
+
+export function listConnections(hosts: readonly HostReply[]): TestedConnection[] {
+	return hosts.flatMap(from =>
+		'state' in from ? (from.state.connections ?? []).map(connection => ({ from, connection })) : [],
+	);
+}
+
+/** The faults that the tests between hosts prove. A port whose program is down, or may be, is not among them. */
+export function findConnectionFaults(hosts: readonly HostReply[]): ConnectionFault[] {
+	const all = listConnections(hosts);
+	return all.flatMap(tested => {
+		const kind = proveFault(tested, all, hosts);
+		return kind === undefined ? [] : [{ ...tested, kind }];
+	});
+}
+
+function proveFault(
+	tested: TestedConnection,
+	all: readonly TestedConnection[],
+	hosts: readonly HostReply[],
+): FaultKind | undefined {
+	const { outcome, isListening, url, service } = tested.connection;
+	if (outcome === 'works' || outcome === 'unknown' || isListening === false) {
+		return undefined;
+	}
+	const working = all.filter(({ connection }) => connection.url === url && connection.outcome === 'works');
+	if (hasOtherAddress(tested.connection, working, hosts)) {
+		return 'other-address';
+	}
+	const isUp = isListening === true || working.length > 0;
+	const witnesses = findWitnesses(tested, all);
+	switch (outcome) {
+		case 'unresolved':
+			return isUp ? outcome : undefined;
+		case 'refused':
+			return isUp ? 'rejected' : undefined;
+		case 'dropped':
+			return isUp || witnesses.length > 0 ? outcome : undefined;
+		case 'no-route':
+			// firewalld rejects with "No route to host".
+			return witnesses.some(({ from }) => from === tested.from) ? 'rejected' : isUp ? outcome : undefined;
+		case 'untrusted':
+			return service === 'endpoint' && trustsApiServer(tested, all) ? 'other-program' : outcome;
+		case 'closed':
+		case 'no-response':
+			return undefined;
+		default:
+			return outcome;
+	}
+}
+
+/** The connections which show that the machine at this address is on. */
+function findWitnesses({ connection: { address } }: TestedConnection, all: readonly TestedConnection[]) {
+	const silent: readonly ConnectionOutcome[] = ['dropped', 'no-route', 'unresolved', 'unknown'];
+	return all.filter(
+		({ connection }) => address !== undefined && connection.address === address && !silent.includes(connection.outcome),
+	);
+}
+
+/** Whether the name leads to none of the addresses at which other hosts reach it, or that its own host has. */
+function hasOtherAddress(
+	{ url, address, target, service }: HostConnection,
+	working: readonly TestedConnection[],
+	hosts: readonly HostReply[],
+): boolean {
+	// The name of a load balancer can have an address for each zone.
+	const isSpread = service === 'endpoint' && new Set(working.map(({ connection }) => connection.address)).size > 1;
+	if (address === undefined || address === hostOf(url) || isSpread) {
+		return false;
+	}
+	const own = hosts.flatMap(host => ('state' in host && host.name === target ? host.state.addresses : []));
+	const right = [...working.map(({ connection }) => connection.address), ...own.filter(each => !isLocal(each))];
+	return right.length > 0 && !right.includes(address);
+}
+
+function isLocal(address: string): boolean {
+	return address === '::1' || address.startsWith('127.');
+}
+
+/** Whether the host trusts every API server at its own address. */
+function trustsApiServer({ from }: TestedConnection, all: readonly TestedConnection[]): boolean {
+	const direct = all.filter(each => each.from === from && each.connection.service === 'api-server');
+	return direct.length > 0 && direct.every(({ connection }) => connection.outcome === 'works');
+}
