@@ -15,6 +15,10 @@ export type Question = 'file' | 'environment' | 'config' | 'folder' | 'moved' | 
 /** What `stateAnswerScript` can add. */
 export type StateQuestion =
 	| 'survey'
+	| 'stamps'
+	| 'digests'
+	| 'keys'
+	| 'kernel'
 	| 'service'
 	| 'process'
 	| 'found'

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { lstat, readdir } from 'node:fs/promises';
 import { isIP } from 'node:net';
 import { ExpectedError } from '../../base/errors.ts';
@@ -9,6 +10,7 @@ import { linesOf } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
 import { readNode } from '../state/node.ts';
 import { stateAnswerScript, stateScript } from '../state/scripts.ts';
+import { readStamps } from '../state/stamps.ts';
 import { unreadOf } from '../state/unread.ts';
 import { runScript } from './collect.ts';
 import { credentialsOf } from './read-credentials.ts';
@@ -17,7 +19,10 @@ import { lookMs, type HostShell } from './shell.ts';
 const maxRounds = 10;
 
 /** Questions that can wait for another program. They are asked together and last, so their limits do not add up. */
-const slow = /^(?:health|cri|resolve|disk|clock) /;
+const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel) /;
+
+/** For the digests of files. It lasts as long as this process, so that hosts can be compared. */
+const salt = randomBytes(16).toString('hex');
 
 /** Reads the state of a host. Read-only. */
 export async function readHostState(
@@ -59,7 +64,8 @@ function stateOf(facts: HostFacts, unit: string | undefined): Omit<HostState, 'n
 	const hostname = facts.get('hostname')?.trim() ?? '';
 	const isRoot = facts.get('user')?.trim() === '0';
 	const machine = machineOf(facts);
-	const node = readNode(facts, hostname, unit);
+	const setup = readNode(facts, hostname, unit);
+	const node = { ...setup, ...readStamps(facts, setup, salt) };
 	const credentials = credentialsOf(facts, node.components);
 	const urls = [
 		...credentials.kubeconfigs.map(({ server }) => server ?? ''),

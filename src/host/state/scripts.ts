@@ -1,5 +1,6 @@
 import { putFunction } from '../host-facts.ts';
 import { listEtcdUnits } from '../look-scripts.ts';
+import { stampCases } from './stamps.ts';
 
 /** Keeps the lines of a text, without private keys and logins in URLs. */
 const filter = String.raw`
@@ -56,6 +57,7 @@ unitfiles() {
 	return 1
 }
 case $kind in
+${stampCases}
 survey)
 	uname -n | put hostname
 	id -u | put user

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { flag, moment, number, text, texts, type Infer } from '../../base/schema.ts';
+import { flag, moment, number, text, texts, textsByName, type Infer } from '../../base/schema.ts';
 import { isObject } from '../../base/shapes.ts';
 import { component, health } from './host-component-shape.ts';
 import { hostConnection } from './host-connection-shape.ts';
@@ -63,6 +63,19 @@ const file = v.object({
 	/** With the lines of the file, and only the values of listed fields. */
 	text,
 	modifiedAt: moment,
+});
+
+export type FileStamp = Infer<typeof stamp>;
+const stamp = v.object({
+	path: text,
+	/** Its content, name, owner or mode. */
+	changedAt: moment,
+	/** Octal. */
+	mode: text,
+	/** Of its content, with a salt that is not stored: only the hosts of one run can be compared. */
+	digest: v.exactOptional(text),
+	/** The same for each public key or encryption key in it, in order; or `unknown`, or the provider `identity` or `kms`. */
+	keys: v.exactOptional(texts),
 });
 
 export type HostCertificate = Infer<typeof hostCertificate>;
@@ -150,6 +163,10 @@ const state = v.object({
 	manifestFolder: v.exactOptional(text),
 	/** Configuration of the components, including every file that the kubelet reads in the manifest folder. */
 	files: v.array(file),
+	/** Those of `files`, of the paths that components name, and of some system files. */
+	stamps: v.exactOptional(v.array(stamp)),
+	/** Some kernel settings, by their path. */
+	kernel: v.exactOptional(textsByName),
 	certificates: v.array(hostCertificate),
 	kubeconfigs: v.array(kubeconfig),
 	etcdData: v.exactOptional(etcdFolder),
