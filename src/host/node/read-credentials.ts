@@ -83,6 +83,7 @@ export function credentialsOf(
 			clientCertificate: facts.get('embedded', path) === undefined ? client : path,
 			trusts: pathsWith(({ publicKey }) => trusted.some(each => each.publicKey.equals(publicKey))),
 			health: server === undefined ? undefined : healthAt(facts, `${server.replace(/\/$/, '')}/readyz?verbose`),
+			modifiedAt: modifiedAt(facts, path),
 		});
 	});
 	return { certificates, kubeconfigs };

@@ -121,6 +121,7 @@ podlog)
 	readable "$f" || exit 0
 	say "$q" "$f"
 	stat -L -c %Y "$f" | put "modified $f"
+	for g in $(ls -tr "$d" | grep -E '^[0-9]+\.log$' | tail -n 10); do echo "$(head -c 40 "$d/$g" | head -n 1 | cut -d ' ' -f 1) $(stat -L -c %Y "$d/$g")"; done | put "runs $f"
 	tail -n 300 "$f" | ending 300 | put "lines $f"
 	tail -n 300 "$d/$((n - 1)).log" | ending 300 | put "previous $f" ;;
 journal)

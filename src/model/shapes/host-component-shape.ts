@@ -45,6 +45,8 @@ const log = v.object({
 	writtenAt: v.exactOptional(moment),
 	/** For a pod: the number of its latest run, from 0. */
 	attempt: v.exactOptional(number),
+	/** The last runs whose logs are kept, oldest first, with the latest one: the times of their first and last lines. */
+	runs: v.exactOptional(v.array(v.object({ first: moment, last: moment }))),
 });
 
 export type HostProcess = Infer<typeof hostProcess>;

@@ -105,6 +105,7 @@ const kubeconfig = v.object({
 	trusts: texts,
 	/** What its server replies to a client on this host without credentials. */
 	health: v.exactOptional(health),
+	modifiedAt: v.exactOptional(moment),
 });
 
 export type EtcdFolder = Infer<typeof etcdFolder>;
