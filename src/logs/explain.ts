@@ -1,6 +1,8 @@
+import type { LogDigest } from '../model/log-facts.ts';
 import { findReasons } from './find-reasons.ts';
 import { digestLines } from './log-of.ts';
 import { matchMessage, type LogReason } from './reason.ts';
+import type { Collection } from './time/message-times.ts';
 
 export type { LogReason } from './reason.ts';
 export type { Target } from './rules/rule.ts';
@@ -14,13 +16,31 @@ export interface LogExplanation {
 	readonly ending?: 'error' | 'signal' | 'success' | undefined;
 }
 
-/** Explains lines in any format that `component` wrote. `name` is what the sentences call it, such as "etcd on cp3". */
-export function explainLog(lines: readonly string[], component: string, name: string): LogExplanation {
-	const { tail = [], lastErrors = [], ending } = digestLines(lines, `${component}.log`);
+const digests = new WeakMap<readonly string[], LogDigest>();
+
+/** Summarizes lines that one program wrote. Several checks ask for the same lines. */
+export function digestOwnLog(lines: readonly string[], component: string): LogDigest {
+	const known = digests.get(lines);
+	if (known) {
+		return known;
+	}
+	const log = digestLines(lines, `${component}.log`);
 	// The caller knows the program better than a guess from the format.
-	const messages = tail.map(({ program: _program, ...message }) => message);
+	const own = { ...log, tail: (log.tail ?? []).map(({ program: _program, ...message }) => message) };
+	digests.set(lines, own);
+	return own;
+}
+
+/** Explains lines in any format that `component` wrote. `name` is what the sentences call it, such as "etcd on cp3". */
+export function explainLog(
+	lines: readonly string[],
+	component: string,
+	name: string,
+	collection: Collection = {},
+): LogExplanation {
+	const { tail = [], lastErrors = [], ending } = digestOwnLog(lines, component);
 	return {
-		reasons: findReasons(messages, { program: component, name, isExcerpt: false }).map(({ reason }) => reason),
+		reasons: findReasons(tail, { ...collection, program: component, name }).map(({ reason }) => reason),
 		lastError: (lastErrors.findLast(({ level }) => level === 'fatal') ?? lastErrors.at(-1))?.text,
 		ending,
 	};

@@ -1,9 +1,10 @@
 import type { LogDigest, LogGroup, LogMessage } from '../model/log-facts.ts';
-import { findReasons, recentMs, type FoundReason } from './find-reasons.ts';
+import { findReasons, type FoundReason } from './find-reasons.ts';
 import { kubectlRowIn } from './kubectl-rows.ts';
 import { findWriter } from './log-writer.ts';
 import { recoveredAt } from './recovery.ts';
 import { rowReasons } from './row-reasons.ts';
+import { retryMs } from './time/recurrence.ts';
 
 /** Up to this many lines are a paste, not a whole log. */
 const excerptLines = 200;
@@ -25,7 +26,7 @@ function search(log: LogDigest): FoundReason[] {
 	}
 	const isPaste = lines <= excerptLines;
 	const hasStarted = tail.some(({ phase }) => phase === 'ready');
-	const reasons = findReasons(tail, { ...findWriter(log), isMixed: isPaste, isExcerpt: isPaste && !hasStarted });
+	const reasons = findReasons(tail, { ...findWriter(log), isMixed: isPaste }, isPaste && !hasStarted);
 	const current = reasons.filter(({ messages, isFatal }) => {
 		const groups = groupsWith(log, messages);
 		const hasRecovered = groups.length > 0 && groups.every(group => recoveredAt(log, group) !== undefined);
@@ -61,7 +62,7 @@ export function currentGroups(log: LogDigest): LogGroup[] {
 		group =>
 			!group.isBeforeStart &&
 			recoveredAt(log, group) === undefined &&
-			(group.last === undefined || log.last === undefined || log.last - group.last < recentMs),
+			(group.last === undefined || log.last === undefined || log.last - group.last < retryMs),
 	);
 }
 

@@ -4,6 +4,7 @@ import { manual, type Step } from '../model/action.ts';
 import type { Layer } from '../model/layer.ts';
 import { chainMeaning, fillReason, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
+import { isAboutControlPlanePod, isAboutWorkload } from './error-layer.ts';
 import { explainPull } from './pull-reasons.ts';
 import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
 import type { LogRule, Target } from './rules/rule.ts';
@@ -21,6 +22,10 @@ export interface LogReason {
 	readonly target?: Target | undefined;
 	/** The line shows only that the target did not respond, not why. */
 	readonly isSymptom?: boolean | undefined;
+	/** The program rejects one of its clients, and can work for all others. */
+	readonly isOfClient?: boolean | undefined;
+	/** No rule knows the message: the reason follows from its last words, and the address or path in it. */
+	readonly isInferred?: boolean | undefined;
 	/** The cure is to remove the etcd member and add it again. */
 	readonly needsReplacement?: boolean | undefined;
 	/** The flag without dashes and the file that the line names. */
@@ -54,7 +59,8 @@ export interface Writer {
 }
 
 const longestMessage = 3000;
-const controlPlanePod = /kube-system\/(?:etcd|kube-(?:apiserver|controller-manager|scheduler))-/;
+/** Whichever pod meets these, the others will, too. */
+const breaksHost = /^(?:no-space|io-error|too-many-files)$/;
 
 /** These run the other components in their own process. */
 export const distributions: ReadonlySet<string> = new Set(['k3s', 'rke2', 'K3s/RKE2', 'kubelite']);
@@ -111,12 +117,13 @@ function reasonOfRule(
 	const meaning = {
 		...fillReason(rule, values),
 		remedy: t(rule.remedy, ...values),
-		layer: rule.layer === 'workloads' && controlPlanePod.test(found.input) ? 'setup' : rule.layer,
+		layer: rule.layer === 'workloads' && isAboutControlPlanePod(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
 	};
 	return {
 		...reasonOf(rule.id, meaning, message, program),
 		target: rule.target,
+		isOfClient: rule.isOfClient,
 		needsReplacement: rule.needsReplacement,
 		flag: found.groups?.['flag']?.replace(/^-+/, ''),
 		path: found.groups?.['path'] ?? pathIn(found.input),
@@ -144,9 +151,11 @@ function matchError(message: string, writer: Writer): Match | undefined {
 		return undefined;
 	}
 	const { target, failure, path, address } = chain;
-	return {
-		reason: { ...reasonOf(`${target ?? 'other'}/${failure}`, meaning, message, writer.program), target, path, address },
-	};
+	const isOfWorkload =
+		writer.goesOn && (target ?? 'file') === 'file' && !breaksHost.test(failure) && isAboutWorkload(text);
+	const layer = isOfWorkload ? 'workloads' : meaning.layer;
+	const reason = reasonOf(`${target ?? 'other'}/${failure}`, { ...meaning, layer }, message, writer.program);
+	return { reason: { ...reason, target, path, address, isInferred: true } };
 }
 
 /** kubectl prints the errors that the API server has with other servers. */

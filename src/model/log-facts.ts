@@ -34,6 +34,12 @@ const logMessage = v.object({
 	/** From 1. */
 	lineNumber: number,
 	time: v.exactOptional(moment),
+	/** Instead of `time`, if the line has neither year nor zone: as if it were in UTC and in the year 2000. */
+	clock: v.exactOptional(number),
+	/** How long before it the last attempts were logged that it stands for. */
+	earlierMs: v.exactOptional(v.array(number)),
+	/** An error that the program retries. */
+	isRetried: v.exactOptional(v.literal(true)),
 	/** Missing if the line does not name its program. */
 	program: v.exactOptional(text),
 	/** `line` of the group that counts it. */

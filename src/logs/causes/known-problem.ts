@@ -4,13 +4,15 @@ import { manualCause } from '../../engine/cause.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import { severities, type Finding } from '../../model/finding.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
-import { isNoise, isRecent, persistentCount } from '../find-reasons.ts';
 import { currentGroups, reasonsOf } from '../log-reasons.ts';
 import { findWriter } from '../log-writer.ts';
+import { isNoise } from '../noise.ts';
 import { matchMessage, nameOf, ownLayerOf } from '../reason.ts';
 import { ruleNamed } from '../rules/lookup.ts';
 import type { Topic } from '../rules/topic.ts';
 import { findTopic, topics } from '../rules/topics.ts';
+import { findCourse, persistentCount } from '../time/course.ts';
+import { findMessageTimes } from '../time/message-times.ts';
 import { findingsAbout, findingsIn } from './log-findings.ts';
 
 interface KnownProblem {
@@ -73,12 +75,13 @@ function findProblem(log: LogDigest, group: LogGroup, findings: readonly Finding
 
 /** The lines are among the last ones, not those of a shutdown, and were not already judged as a reason. */
 function isOpen({ tail = [], program, ending }: LogDigest, { line }: LogGroup): boolean {
-	const index = tail.findLastIndex(({ group }) => group === line);
-	const text = tail[index]?.text;
+	const indexes = tail.flatMap(({ group }, index) => (group === line ? [index] : []));
+	const text = tail.findLast(({ group }) => group === line)?.text;
 	if (text === undefined || ending === 'signal' || ending === 'success') {
 		return false;
 	}
-	return isRecent(tail, index) && !isNoise(text) && matchMessage(text, { program }) === undefined;
+	const { hasEnded } = findCourse(tail, indexes, findMessageTimes(tail, {}));
+	return !hasEnded && !isNoise(text) && matchMessage(text, { program }) === undefined;
 }
 
 /** Errors first, and a fault before a symptom. */

@@ -76,6 +76,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 		},
 		{
 			id: 'api-server-client-expired',
+			isOfClient: true,
 			pattern: /Unable to authenticate the request.{0,200}certificate has expired/,
 			layer: 'setup',
 			isRetried: true,
@@ -84,6 +85,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 		},
 		{
 			id: 'api-server-client-other-ca',
+			isOfClient: true,
 			pattern: /Unable to authenticate the request.{0,300}signed by unknown authority/,
 			layer: 'controllers',
 			isRetried: true,

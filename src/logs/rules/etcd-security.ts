@@ -22,6 +22,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 						variants: [
 							{
 								id: 'etcd-client-expired',
+								isOfClient: true,
 								pattern: /certificate has expired/,
 								layer: 'setup',
 								because: '{0} rejects clients with an expired certificate',
@@ -67,6 +68,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 				},
 				{
 					id: 'etcd-client-other-ca',
+					isOfClient: true,
 					pattern: /certificate signed by unknown authority/,
 					layer: 'setup',
 					isRetried: true,
@@ -85,6 +87,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 				},
 				{
 					id: 'etcd-client-without-tls',
+					isOfClient: true,
 					pattern: /first record does not look like a TLS handshake/,
 					layer: 'etcd',
 					kind: 'symptom',
@@ -95,6 +98,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 				},
 				{
 					id: 'etcd-client-without-certificate',
+					isOfClient: true,
 					pattern: /client didn't provide a certificate/,
 					layer: 'etcd',
 					kind: 'symptom',

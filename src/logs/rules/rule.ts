@@ -68,6 +68,8 @@ export interface Explanation {
 	readonly kind?: 'symptom' | 'vague';
 	/** A healthy program also logs it for a while: it counts only if it persists, or ends the program. */
 	readonly isRetried?: true;
+	/** The program rejects one of its clients, and can work for all others. */
+	readonly isOfClient?: true;
 	/** It matters only in the first minutes of a run. */
 	readonly isSoonAfterStart?: true;
 	/** The program completes its start in spite of it. */

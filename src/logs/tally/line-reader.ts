@@ -26,6 +26,8 @@ interface Classified {
 /** Everything that the parts of a summary need to know about a line. */
 export interface ReadLine extends Classified {
 	readonly line: LogLine;
+	/** As written. */
+	readonly text: string;
 	readonly number: number;
 	readonly state: RunState | undefined;
 	/** `system`: of systemd or the kernel. `other`: of a service that is not a part of Kubernetes. */
@@ -60,7 +62,17 @@ export class LineReader {
 		this.recognized += Number(isRead);
 		this.foreign += Number(!isRead);
 		const isPlain = own.unit !== undefined && line.msg === own.message.trim();
-		return { line, number, known, kind, heading, state, isPlain, writer: parsed ? 'program' : findWriter(own, line) };
+		return {
+			line,
+			text,
+			number,
+			known,
+			kind,
+			heading,
+			state,
+			isPlain,
+			writer: parsed ? 'program' : findWriter(own, line),
+		};
 	}
 
 	/** For a line that only its context makes known. */

@@ -2,6 +2,8 @@ import { wholeMessage, withoutMiddle } from '../../base/whole-message.ts';
 import { lineCleaner } from '../../base/secrets.ts';
 import type { LogMessage } from '../../model/log-facts.ts';
 import type { LogLine } from '../log-line.ts';
+import { readClock } from '../time/message-times.ts';
+import { attemptMs, keptAttempts } from '../time/recurrence.ts';
 import type { GroupTally } from './group-tally.ts';
 import type { ReadLine } from './line-reader.ts';
 import { isEnd, turnOfYearMs } from './line-values.ts';
@@ -9,6 +11,10 @@ import { isEnd, turnOfYearMs } from './line-values.ts';
 /** A message while its log is read. */
 export interface Kept {
 	line: LogLine;
+	/** As written. */
+	text: string;
+	/** Times or clocks of the last attempts. */
+	readonly attempts: number[];
 	lineNumber: number;
 	count: number;
 	group: GroupTally | undefined;
@@ -30,15 +36,19 @@ export class LogMessages {
 
 	/** `isLast`: it is one of the last messages, which are all kept. */
 	add(read: ReadLine, group: GroupTally | undefined, isLast: boolean): Kept {
-		const { line, number: lineNumber, kind } = read;
+		const { line, text, number: lineNumber, kind } = read;
 		const phase = findPhase(read);
 		const kinds = line.level === 'info' || line.level === 'debug' ? this.#infos : this.#problems;
 		const known = isLast ? undefined : kinds.get(kind);
-		const kept = known ?? { line, lineNumber, count: 0, group, phase };
+		const kept = known ?? { line, text, attempts: [], lineNumber, count: 0, group, phase };
 		kept.line = line;
+		kept.text = text;
 		kept.lineNumber = lineNumber;
 		kept.group = group;
 		kept.count++;
+		if (!isLast && (kinds === this.#problems || phase)) {
+			addAttempt(kept.attempts, line.time ?? readClock(text));
+		}
 		if (isLast) {
 			this.#recent.push(kept);
 		} else if (!known && kinds.size < (phase || isEnd(line) ? 1.2 * maxKinds : maxKinds)) {
@@ -63,7 +73,10 @@ export class LogMessages {
 		return { tail: all.map(({ message }) => message), lastErrors: distinct.slice(-maxErrors) };
 	}
 
-	#messageOf({ line, lineNumber, count, group, phase }: Kept, clean: (text: string) => string): LogMessage {
+	#messageOf(kept: Kept, clean: (text: string) => string): LogMessage {
+		const { line, attempts, lineNumber, count, group, phase } = kept;
+		const clock = line.time === undefined ? readClock(kept.text) : undefined;
+		const earlierMs = attempts.map(time => (line.time ?? clock ?? time) - time).filter(before => before > 0);
 		const ready = this.#ready.get(originOf(line));
 		const laterMs = (line.origin?.order ?? 0) - (ready?.line.origin?.order ?? 0);
 		const isOver = ready !== undefined && ready.lineNumber > lineNumber && !(laterMs > 0 && laterMs < turnOfYearMs);
@@ -73,11 +86,20 @@ export class LogMessages {
 			count,
 			lineNumber,
 			...(line.time !== undefined && { time: line.time }),
+			...(clock !== undefined && { clock }),
+			...(earlierMs.length > 0 && { earlierMs }),
+			...(line.isRetried && { isRetried: true }),
 			...(line.program !== undefined && { program: line.program }),
 			...(phase && { phase }),
 			...(group && { group: group.name() }),
 			...(isOver && { isBeforeStart: true }),
 		};
+	}
+}
+
+function addAttempt(attempts: number[], time: number | undefined): void {
+	if (time !== undefined && time - (attempts.at(-1) ?? -Infinity) >= attemptMs && attempts.push(time) > keptAttempts) {
+		attempts.shift();
 	}
 }
 

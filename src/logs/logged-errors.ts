@@ -1,0 +1,112 @@
+import type { LogMessage } from '../model/log-facts.ts';
+import { isErrorText } from './log-line.ts';
+import { isNoise } from './noise.ts';
+import { matchMessage, matchRule, type Match, type Writer } from './reason.ts';
+import { withoutNumbers } from './tally/line-values.ts';
+import { findCourse, type Course } from './time/course.ts';
+import { findMessageTimes, type Collection } from './time/message-times.ts';
+
+export interface Reading extends Writer, Collection {
+	/** Earlier lines do not count, such as those from before a change. */
+	readonly since?: number | undefined;
+}
+
+/** The lines of one error that no later success has ended. */
+export interface LoggedError extends Course {
+	/** Missing if neither a rule nor its last words explain it. */
+	readonly match: Match | undefined;
+	readonly messages: readonly LogMessage[];
+	/** The last one that ended the program, or else the last one. */
+	readonly message: LogMessage;
+}
+
+interface Entry {
+	readonly match: Match | undefined;
+	readonly message: LogMessage;
+	readonly index: number;
+}
+
+const soonMs = 300_000;
+
+/** A client of the API server shows that it works. */
+const apiServerWorks =
+	/^(?:Caches are synced|Caches populated|Successfully registered node|Node was previously registered|[Ss]uccessfully acquired lease)/;
+
+/** IDs, the ports of clients, durations and times. Addresses and the ports of servers stay. */
+const changing = /\d{4}-\d\d-\d\d[T ][\d:.]+|\d[\da-f]{5,}|[3-6]\d{4}|\b[\d.hm]*\d[mµn]?s\b/g;
+
+/** Groups the errors of a log by their meaning, or else by their words, and says how each goes on. */
+export function findLoggedErrors(messages: readonly LogMessage[], reading: Reading): LoggedError[] {
+	const clock = findMessageTimes(messages, reading);
+	const entries = readEntries(messages, reading).filter(
+		({ index }) => (clock.times[index] ?? Infinity) >= (reading.since ?? -Infinity),
+	);
+	return [...Map.groupBy(entries, findKey).values()].flatMap(alike => {
+		const open = alike.filter(entry => !isOver(entry, messages));
+		const last = open.findLast(({ message }) => message.level === 'fatal') ?? open.at(-1);
+		if (!last) {
+			return [];
+		}
+		const { match, message } = last;
+		// Each run has its own last line.
+		const own = message.level === 'fatal' ? alike.filter(each => each.message.level === 'fatal') : open;
+		const indexes = own.map(({ index }) => index);
+		const course = findCourse(messages, indexes, clock, match?.reason.isSymptom === true && !match.rule);
+		const reason = match && { ...match, reason: { ...match.reason, line: message.text } };
+		return [{ ...course, match: reason, message, messages: open.map(each => each.message) }];
+	});
+}
+
+function readEntries(messages: readonly LogMessage[], reading: Reading): Entry[] {
+	const texts = messages.map(({ text }) => text);
+	const matches = new Map<string, Match | undefined>();
+	const entries: Entry[] = [];
+	// From the end, so that a meaning has the values of the last line.
+	for (const [index, message] of [...messages.entries()].reverse()) {
+		const { text, level, program = reading.program } = message;
+		const isIgnored = level === 'info' || (level !== 'fatal' && isNoise(text));
+		const key = `${level} ${program} ${text.replace(changing, '')}`;
+		if (!matches.has(key)) {
+			const writer = program === reading.program ? reading : { program, isMixed: reading.isMixed };
+			matches.set(key, (isIgnored ? matchRule : matchMessage)(text, { ...writer, goesOn: level !== 'fatal' }, texts));
+		}
+		const match = matches.get(key);
+		if (match || (!isIgnored && (level !== 'warn' || message.isRetried || isErrorText(withoutFields(text))))) {
+			entries.push({ match, message, index });
+		}
+	}
+	return entries.reverse();
+}
+
+function findKey({ match, message }: Entry): string {
+	return match
+		? `${match.reason.id} ${match.reason.key.replace(changing, '')}`
+		: `${withoutNumbers(withoutFields(message.text))} ${/ pod="([^"]*)/.exec(message.text)?.[1]}`;
+}
+
+function withoutFields(text: string): string {
+	return text.replace(/ [\w-]{1,40}=".*/s, '');
+}
+
+/** Whether a later line shows a success. */
+function isOver({ match, message, index }: Entry, messages: readonly LogMessage[]): boolean {
+	const rule = match?.rule;
+	if (message.isBeforeStart && !rule?.outlastsStart) {
+		return true;
+	}
+	if (rule?.isSoonAfterStart) {
+		const started = messages.slice(0, index).findLast(({ phase }) => phase !== undefined)?.time;
+		if (started === undefined || message.time === undefined || message.time - started > soonMs) {
+			return true;
+		}
+	}
+	const later = messages.slice(index + 1).filter(({ program }) => program === message.program);
+	const restart = later.findIndex(({ phase }) => phase === 'start');
+	// The next run has read its files again, or has ended with another error.
+	const endsAgain = message.level === 'fatal' && later.slice(restart).some(({ level }) => level === 'fatal');
+	if (restart >= 0 && (rule?.outlastsStart || endsAgain)) {
+		return true;
+	}
+	const endedBy = rule?.endedBy ?? (match?.reason.target === 'api-server' ? apiServerWorks : undefined);
+	return endedBy !== undefined && later.some(({ text }) => endedBy.test(text));
+}

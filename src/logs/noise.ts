@@ -1,0 +1,26 @@
+/** Errors that healthy programs log again and again. Source: the logs of working clusters, and public reports. */
+const usualErrors = [
+	// Of any program: a client has left, or another one was faster.
+	/operation was canceled|context canceled|use of closed network connection|TLS handshake error from|write: broken pipe/,
+	/the object has been modified|too old resource version|required revision has been compacted|very short watch/,
+	/\[WARNING |machine-id|rlimit|flexvolume|\b(?:is|been) deprecated/,
+	// The kubelet and the container runtime, about containers that have just ended.
+	/code = NotFound desc = (?:an error occurred when try to find|could not find container|no running task)|No such container/,
+	/failed to get (?:container|cgroup|system container) (?:info|stats)|Partial failure issuing cadvisor|RemoveStaleState/,
+	/Failed to (?:process watch event|create existing container)|Unable to fetch (?:container|pod) \w+ (?:hosts )?stats/,
+	/shim disconnected|^cleanup warnings|^copy shim log|closed fifo|ttrpc: (?:closed|received message on inactive stream)/,
+	/^(?:collecting metrics for|failed to (?:exec in container|get usage for snapshot))|ExecSync /,
+	// The same, about optional parts of a node.
+	/oom_score_adj|probe failed|skip loading plugin|snapshotter\.v1\.|could not use snapshotter|Nameserver limits/,
+	/status check may not have completed yet|pleg has yet to be successful|invalid capacity 0 on image filesystem/,
+	/orphaned pod|mirror pod.{0,200}already exists|Unable to read config path.{0,60}\/etc\/kubernetes\/manifests\/?(?![\w.-])/,
+	// The API server and etcd, about single requests.
+	/failing open|^rejected connection|http: Handler timeout|post-timeout activity|client disconnected|http2: stream closed/,
+	/Error proxying data|because it is being terminated/,
+];
+
+const noise = new RegExp(usualErrors.map(({ source }) => source).join('|'), 'i');
+
+export function isNoise(text: string): boolean {
+	return noise.test(text);
+}
