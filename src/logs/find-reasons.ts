@@ -30,13 +30,18 @@ export function findReasons(messages: readonly LogMessage[], reading: Reading, i
 		}
 		const { reason, rule } = match;
 		const isFatal = message.level === 'fatal';
-		const isEnough = rule ? !rule.isRetried : lasting.test(reason.id);
+		const isEnough = rule ? !rule.isRetried : lasting.test(reason.id) || isVitalPull(reason);
 		const persists =
 			(isEnough || recurs || hasExited) && !hasEnded && (rule !== undefined || !tolerated.test(reason.id));
 		const counts = isFatal || isExcerpt || rule?.outlastsStart === true || persists;
 		return counts ? [{ reason, rule, messages: own, isFatal }] : [];
 	});
 	return withoutRepeats(found.sort(byLikelihood));
+}
+
+/** The kubelet waits up to five minutes before it pulls again. */
+function isVitalPull({ target, layer }: KeyedReason): boolean {
+	return target === 'registry' && layer !== 'workloads';
 }
 
 /** What ended the program is first, unless it is a symptom. Then the lowest layer, in which a cause precedes a symptom. */
