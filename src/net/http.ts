@@ -17,6 +17,8 @@ export interface Page {
 	readonly date: string | undefined;
 	/** ID of the cluster, which the peer port of etcd reports. */
 	readonly clusterId?: string;
+	/** The header `Server`, which etcd does not send. */
+	readonly server?: string;
 	readonly tookMs: number;
 	/** Time of the response in milliseconds since 1970. */
 	readonly at: number;
@@ -67,6 +69,7 @@ export class PageReader {
 				body,
 				date: response.headers.date,
 				...(typeof clusterId === 'string' && { clusterId }),
+				...(response.headers.server && { server: String(response.headers.server) }),
 				tookMs: performance.now() - started,
 				at: Date.now(),
 			};

@@ -15,8 +15,14 @@ const absentIn = {
 		'etcd_server_apply_duration_seconds',
 		'etcd_server_feature_enabled',
 		'etcd_server_range_duration_seconds',
+		'process_network_transmit_bytes_total',
 	],
-	'3.5': ['etcd_network_known_peers', 'etcd_server_feature_enabled', 'etcd_server_range_duration_seconds'],
+	'3.5': [
+		'etcd_network_known_peers',
+		'etcd_server_feature_enabled',
+		'etcd_server_range_duration_seconds',
+		'process_network_transmit_bytes_total',
+	],
 	'3.6': [],
 	'3.7': [],
 } as const;
@@ -30,6 +36,8 @@ const absentUntilCounted = [
 	'etcd_network_peer_sent_failures_total',
 	'etcd_network_snapshot_receive_failures',
 	'etcd_network_snapshot_send_failures',
+	'etcd_network_snapshot_send_inflights_total',
+	'etcd_network_snapshot_send_success',
 	'etcd_server_learner_promote_failures',
 ];
 

@@ -1,11 +1,22 @@
-import type { From, PeerConnection, Reply } from '../../model/facts.ts';
-import { knownMembers } from '../../model/members.ts';
+import { isHttp } from '../../base/hosts.ts';
+import { waitAtMost } from '../../base/node/wait.ts';
+import { plain } from '../../base/plain.ts';
+import type { From, Member, PeerConnection, Reply } from '../../model/facts.ts';
+import { knownMembers, sameUrl } from '../../model/members.ts';
+import { answersOf, isAnswered } from '../../model/reply.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
-import { PageReader } from '../../net/http.ts';
+import { PageReader, type Page } from '../../net/http.ts';
 import type { Budget } from './member-client.ts';
+import { parsePeerMembers, parsePeerVersion } from './peer-pages.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 
 type Lists = Parameters<typeof knownMembers>[0]['memberLists'];
+
+/** More than a jumbo frame, so that the request has packets of the full size. */
+const largeRequestBytes = 12_000;
+
+/** The most peer URLs that are tried because a peer port lists them. etcd recommends at most 7 members. */
+const maxListedPeers = 16;
 
 /** Without a member list, the peer URLs of endpoints that do not respond: etcd's default ports are 2379 and 2380. */
 export function likelyPeers(clientUrls: readonly string[]): From[] {
@@ -13,7 +24,11 @@ export function likelyPeers(clientUrls: readonly string[]): From[] {
 }
 
 export function peersIn(memberLists: Lists): From[] {
-	return knownMembers({ memberLists }).flatMap(({ id, name, peerUrls }) =>
+	return listPeerUrls(knownMembers({ memberLists }));
+}
+
+function listPeerUrls(members: readonly Member[]): From[] {
+	return members.flatMap(({ id, name, peerUrls }) =>
 		peerUrls
 			.filter(url => URL.canParse(url))
 			.map(url => ({ endpoint: url, memberId: id, ...(name && { memberName: name }) })),
@@ -21,36 +36,90 @@ export function peersIn(memberLists: Lists): From[] {
 }
 
 /**
- * Connects to each peer URL once: TCP, TLS with the client certificate of this connection, then the
- * member list of the peer port. A member serves it before it has joined, and with it the ID of its cluster. etcd can log a failed handshake as a rejected connection.
+ * Connects to each peer URL: TCP, TLS with the client certificate of this connection, then the pages of the peer port.
+ * A member serves them before it has joined. etcd can log a failed handshake as a rejected connection.
  */
-export function peerConnections(
+export async function peerConnections(
 	peers: readonly From[],
 	access: Access,
 	budget: Budget,
 ): Promise<Reply<PeerConnection>[]> {
-	return Promise.all(
-		peers.map(async from => {
-			const url = new URL(from.endpoint);
-			// `serverName` applies to client URLs. Peer certificates are judged by their own names.
-			const { serverName: _name, ...rest } = access;
-			const own = { ...rest, skipVerify: true };
-			const reader = new PageReader(url, own, url.protocol === 'https:' ? secureContextOf(own) : undefined);
-			try {
-				const { status, clusterId } = await reader.get('/members', budget.signal);
-				const { handshake } = reader;
-				return { ...from, answer: { status, ...(clusterId && { clusterId }), ...(handshake && { handshake }) } };
-			} catch (error) {
-				if (!(error instanceof ProbeError)) {
-					throw error;
-				}
-				// The server sent its certificate: that it rejected this connection is not a problem between peers.
-				return reader.handshake
-					? { ...from, answer: { handshake: reader.handshake } }
-					: { ...from, silence: error.silence };
-			} finally {
-				reader.close();
-			}
-		}),
+	const asked = new Map<string, Promise<Reply<PeerConnection>>>();
+	const ask = (endpoint: string): Promise<Reply<PeerConnection>> => {
+		const key = [...asked.keys()].find(url => sameUrl(url, endpoint)) ?? endpoint;
+		const reply = asked.get(key) ?? askPeerPort({ endpoint }, access, budget);
+		asked.set(key, reply);
+		return reply;
+	};
+	// If no member serves clients, only the peer ports show the member list, and the scheme that they use.
+	const explore = async ({ endpoint }: From): Promise<Reply<PeerConnection>[]> => {
+		const first = await ask(endpoint);
+		const hasOtherScheme = !isAnswered(first) && first.silence.cause !== undefined;
+		const second = hasOtherScheme ? await ask(swapScheme(endpoint)) : first;
+		const own = isAnswered(second) ? second : first;
+		const listed = listPeerUrls(answersOf([own]).flatMap(({ answer }) => answer.members ?? []));
+		const urls = listed.map(peer => peer.endpoint).filter(isHttp);
+		return [own, ...(await Promise.all(urls.slice(0, maxListedPeers).map(ask)))];
+	};
+	const replies = await Promise.all(
+		peers.map(async from => (from.memberId === undefined ? explore(from) : [await askPeerPort(from, access, budget)])),
 	);
+	return [...new Set(replies.flat())];
+}
+
+function swapScheme(url: string): string {
+	return url.startsWith('https:') ? url.replace('https:', 'http:') : url.replace('http:', 'https:');
+}
+
+async function askPeerPort(from: From, access: Access, budget: Budget): Promise<Reply<PeerConnection>> {
+	const url = new URL(from.endpoint);
+	// `serverName` applies to client URLs. Peer certificates are judged by their own names.
+	const { serverName: _name, ...rest } = access;
+	const own = { ...rest, skipVerify: true };
+	const reader = new PageReader(url, own, url.protocol === 'https:' ? secureContextOf(own) : undefined);
+	try {
+		const page = await readPage(reader, '/members', budget.signal);
+		const { handshake } = reader;
+		if (page instanceof ProbeError) {
+			// The server sent its certificate: that it rejected this connection is not a problem between peers.
+			const refusal = page.silence.stage === 'tls' && { refusal: page.silence.message };
+			return handshake ? { ...from, answer: { handshake, ...refusal } } : { ...from, silence: page.silence };
+		}
+		const { status, clusterId, server, body } = page;
+		// With a member list from the clients' side, this one would only make recordings larger.
+		const members = from.memberId === undefined && clusterId ? parsePeerMembers(body) : undefined;
+		const details = clusterId && { clusterId, ...(members && { members }), ...(await tryLargeRequest(reader, budget)) };
+		const program = server && { program: plain(server, 100) };
+		return { ...from, answer: { status, ...details, ...program, ...(handshake && { handshake }) } };
+	} finally {
+		reader.close();
+	}
+}
+
+/** Asks for the version with a long query, which etcd ignores. A process that pauses would not answer the small request either. */
+async function tryLargeRequest(
+	reader: PageReader,
+	{ signal, timeoutMs }: Budget,
+): Promise<Pick<PeerConnection, 'version' | 'losesLargeRequests'>> {
+	const large = readPage(reader, `/version?${'0'.repeat(largeRequestBytes)}`, signal);
+	const prompt = await waitAtMost(large, timeoutMs / 3, signal);
+	const page = prompt ?? (await readPage(reader, '/version', signal));
+	if (page instanceof ProbeError) {
+		return {};
+	}
+	const version = parsePeerVersion(page.body);
+	// A lost packet is sent again in this time.
+	const isLost = !prompt && page.tookMs < timeoutMs / 20 && !(await waitAtMost(large, timeoutMs / 10, signal));
+	return { ...(version && { version }), ...(isLost && { losesLargeRequests: true }) };
+}
+
+async function readPage(reader: PageReader, path: string, signal: AbortSignal): Promise<Page | ProbeError> {
+	try {
+		return await reader.get(path, signal);
+	} catch (error) {
+		if (error instanceof ProbeError) {
+			return error;
+		}
+		throw error;
+	}
 }

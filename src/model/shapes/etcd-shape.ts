@@ -105,6 +105,16 @@ export const peerConnection = v.object({
 	/** The cluster that the member belongs to, or tries to join. */
 	clusterId: v.exactOptional(text),
 	handshake: v.exactOptional(handshake),
+	/** Why the request failed after the server had sent its certificate. */
+	refusal: v.exactOptional(text),
+	/** The member list that the peer port serves, also before the member has joined. */
+	members: v.exactOptional(v.array(member)),
+	/** The name that a proxy or another program gives in its response. */
+	program: v.exactOptional(text),
+	/** The version of etcd. */
+	version: v.exactOptional(text),
+	/** The port responded to a small request before and after a large one, but not to the large one. */
+	losesLargeRequests: v.exactOptional(v.literal(true)),
 });
 
 /** The member that responds at a URL. */
