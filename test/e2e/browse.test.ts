@@ -7,7 +7,7 @@ import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInExplorerMenu, startWindow, webviewOf } from './workbench.ts';
+import { foldRow, openView, pointInExplorerMenu, startWindow, webviewOf } from './workbench.ts';
 
 const owners = { cart: 'worker-1', checkout: 'worker-1', search: 'worker-1' };
 const podNameOf = (owner: string) => `${owner}-665b9d7fb-hgqq4`;
@@ -189,16 +189,12 @@ describe('A context that is only expanded @release', function () {
 	});
 
 	it('has the same rows in a backup', async () => {
-		// VS Code drops a click on a row that it is redrawing, as after a Refresh.
-		while ((await row(/^prod/).getAttribute('aria-expanded')) === 'true') {
-			await toggle(/^prod/);
-			await window.page.waitForTimeout(1000);
-		}
+		await foldRow(row(/^prod/), 'closed');
 		await window.runCommand('View: Show Explorer');
 		await pointInExplorerMenu(window, 'shop.db', 'Open Backup as Cluster');
 		await window.page.keyboard.press('Enter');
 		await row(/^Workloads2 ready/).waitFor();
-		for (const text of [/^Namespaces/, /^kube-system/, /^Deployments/]) await toggle(text);
+		for (const text of [/^Namespaces/, /^kube-system/, /^Deployments/]) await foldRow(row(text), 'open');
 		await row(/^coredns/).click();
 		await window.page.locator('.editor-instance .view-line', { hasText: /kind:\sDeployment/ }).waitFor();
 		await shoot('6-backup');

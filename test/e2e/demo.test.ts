@@ -153,10 +153,11 @@ describe('The demo of `npm start` @release', function () {
 		const { page } = window;
 		const rows = page.locator('.quick-input-list .monaco-list-row');
 		await page.keyboard.press('F1');
-		await page.keyboard.type('Quorum: Re');
+		const input = page.locator('.quick-input-widget input[type=text]').first();
+		await input.fill('>Quorum: Re');
 		await rows.filter({ hasText: 'Restore Snapshot…' }).waitFor();
 		assert.equal(await rows.filter({ hasText: 'Resume' }).count(), 0);
-		await page.locator('.quick-input-widget input[type=text]').first().fill('>member');
+		await input.fill('>member');
 		await window.screenshot('demo-palette');
 		await rows.filter({ hasText: 'Quorum: Remove Member…' }).click();
 		await page.getByPlaceholder('Select a member of demo').waitFor();

@@ -8,6 +8,7 @@ import { backupBytes, canary } from '../support/kubernetes-backup.ts';
 import { until } from '../support/odd-api-server.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import {
+	foldRow,
 	notification,
 	openView,
 	pointInExplorerMenu,
@@ -272,6 +273,8 @@ describe('A connection and the keys of its cluster @release', function () {
 		await inMenu(/^prod/, 'Edit Connection');
 		await asks(/Endpoints.*Client certificate.*Members to query/s);
 		await window.screenshot('edit-connection');
+		// A diagnosis that began just before the rename leaves no findings under the old name.
+		assert.equal(await rowOf(window, /^127\.0\.0\.1/).count(), 0);
 		await pick('Server name');
 		await asks('Host name expected');
 		await type('localhost', /Server name.*localhost/s);
@@ -317,9 +320,7 @@ describe('A connection and the keys of its cluster @release', function () {
 		await pointInExplorerMenu(window, 'shop.db', 'Open Backup as Cluster');
 		await press('Enter');
 		await window.page.locator('.pane-header', { hasText: 'Findings' }).click();
-		await rowOf(window, /^Deleted objects/)
-			.locator('.monaco-tl-twistie')
-			.click();
+		await foldRow(rowOf(window, /^Deleted objects/), 'open');
 		await inMenu(/^Secret\/shop-system/, 'Save Manifest');
 		await answer('Save the values of Secret/shop-system', 'Save with Values');
 		await asks('Save the manifest of');

@@ -11,7 +11,16 @@ import { freePort } from '../support/ports.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { notification, openFile, openView, packageDouble, pointInMenu, rowOf, startWindow } from './workbench.ts';
+import {
+	foldRow,
+	notification,
+	openFile,
+	openView,
+	packageDouble,
+	pointInMenu,
+	rowOf,
+	startWindow,
+} from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
 	let dir: string;
@@ -77,25 +86,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await row.locator('.monaco-tl-twistie').click();
 	};
 
-	/** Retries because a click on a row is lost while the tree is redrawn. The row can then look open for a moment, without children. */
-	const fold = async (name: RegExp, wanted: 'open' | 'closed') => {
-		const row = rowOf(window, name);
-		await row.waitFor({ timeout: 60_000 });
-		const hasChildren = () =>
-			row.evaluate(each => {
-				const next = each.parentElement?.querySelector(`[data-index="${Number(each.dataset['index']) + 1}"]`);
-				return Number(next?.getAttribute('aria-level')) > Number(each.getAttribute('aria-level'));
-			});
-		const isDone = async () =>
-			wanted === 'open' ? hasChildren() : (await row.getAttribute('aria-expanded')) === 'false';
-		for (let clicks = 0; !(await isDone()); clicks++) {
-			assert.ok(clicks < 6, `${name} is not ${wanted}`);
-			await row.locator('.monaco-tl-twistie').click();
-			for (const deadline = Date.now() + 10_000; Date.now() < deadline && !(await isDone());) {
-				await window.page.waitForTimeout(100);
-			}
-		}
-	};
+	const fold = (name: RegExp, wanted: 'open' | 'closed') => foldRow(rowOf(window, name), wanted);
 
 	const choose = async (row: Locator, action: string) => {
 		await row.waitFor({ timeout: 90_000 });

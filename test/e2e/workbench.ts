@@ -106,6 +106,25 @@ export function rowOf({ page }: BrowserWindow, text: string | RegExp): Locator {
 	return page.locator('.sidebar .monaco-list-row', { hasText: text }).first();
 }
 
+/** Retries because VS Code loses a click on a row while it redraws it. The row can then look open for a moment, without children. */
+export async function foldRow(row: Locator, wanted: 'open' | 'closed'): Promise<void> {
+	await row.waitFor({ timeout: 60_000 });
+	const hasChildren = () =>
+		row.evaluate(each => {
+			const next = each.parentElement?.querySelector(`[data-index="${Number(each.dataset['index']) + 1}"]`);
+			return Number(next?.getAttribute('aria-level')) > Number(each.getAttribute('aria-level'));
+		});
+	const isDone = async () =>
+		wanted === 'open' ? hasChildren() : (await row.getAttribute('aria-expanded')) === 'false';
+	for (let clicks = 0; !(await isDone()); clicks++) {
+		assert.ok(clicks < 6, `${await row.innerText()} is not ${wanted}`);
+		await row.locator('.monaco-tl-twistie').click();
+		for (const deadline = Date.now() + 10_000; Date.now() < deadline && !(await isDone());) {
+			await row.page().waitForTimeout(100);
+		}
+	}
+}
+
 /** Waits for a notification to pop up. Pop-ups fade, and only three fit, so it then looks in the notification center. */
 export async function notification(window: BrowserWindow, text: string | RegExp): Promise<Locator> {
 	const shown = window.page.locator('.notification-list-item', { hasText: text }).filter({ visible: true }).first();

@@ -1,7 +1,7 @@
 import type { Run } from '../../app/diagnosis.ts';
 import { t } from '../../base/localize.ts';
 import type { App } from '../app.ts';
-import { clusterOf, sourceOf } from '../clusters/cluster.ts';
+import { clusterOf, sourceOf, targetOf } from '../clusters/cluster.ts';
 import type { Diagnosis } from '../diagnosis/run-diagnosis.ts';
 import { maxFiles } from '../files/manifest-files.ts';
 import { secretsFor } from './ask-secrets.ts';
@@ -20,9 +20,18 @@ export async function prepareDiagnosis(app: App, saved: SavedConnection, deep = 
 				app.log.info(`${connection.name}: asking ${connection.endpoints.join(', ') || connection.discoverySrv}`);
 				return { kind: 'endpoints', connection, secrets };
 			},
-			finish: (run, manifests) => manifests.place(manifests.isCutOff ? withCutOffNote(run) : run, row),
+			async finish(run, manifests) {
+				const placed = await manifests.place(manifests.isCutOff ? withCutOffNote(run) : run, row);
+				return (await isStillSaved(app, saved)) ? placed : undefined;
+			},
 		}
 	);
+}
+
+/** During a diagnosis, its connection can be renamed, removed or pointed elsewhere, also by another window. */
+async function isStillSaved(app: App, saved: SavedConnection): Promise<boolean> {
+	const current = await app.connections.find(saved.key);
+	return current !== undefined && targetOf(clusterOf(current)) === targetOf(clusterOf(saved));
 }
 
 function withCutOffNote(run: Run): Run {

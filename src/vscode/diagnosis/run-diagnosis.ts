@@ -20,8 +20,8 @@ export interface Diagnosis {
 	findSource(signal: AbortSignal): Promise<DiagnosisSource | undefined>;
 	/** Whether causes that are proved before the end are shown. Default: yes. */
 	showsEarly?(run: Run): boolean;
-	/** Default: places the findings in the files, under `row`. */
-	finish?(run: SourceRun, manifests: Manifests): Promise<SessionRun>;
+	/** Default: places the findings in the files, under `row`. Undefined drops the result. */
+	finish?(run: SourceRun, manifests: Manifests): Promise<SessionRun | undefined>;
 }
 
 /** Runs a diagnosis with progress and a cancel button. A second call for the same row joins the first. */

@@ -25,7 +25,12 @@ class KeyNode extends OutlineNode {
 		super(
 			cluster,
 			isFolder
-				? { ...common, description: t('{0} keys', row.keys), icon: 'folder', contextValue: 'keyFolder' }
+				? {
+						...common,
+						description: row.keys === 1 ? t('1 key') : t('{0} keys', row.keys),
+						icon: 'folder',
+						contextValue: 'keyFolder',
+					}
 				: {
 						...common,
 						description: bytes === undefined ? '' : formatBytes(bytes),
