@@ -10,7 +10,7 @@ import { revealOnPage } from '../page/cluster-page.ts';
 import { finderOf } from './finding-location.ts';
 import { causeKey, findingFor } from './finding-place.ts';
 import { groupFindings, type Found } from '../tree/finding-groups.ts';
-import { FindingNode } from '../tree/finding-node.ts';
+import { FindingNode, type FindingReference } from '../tree/finding-node.ts';
 
 /**
  * Shows the line of a finding, given as a tree item, or as the keys of its cluster and itself. Default: the most urgent
@@ -51,10 +51,12 @@ function foundOf(app: App, from: unknown, key: unknown): Found | undefined {
 	if (from instanceof FindingNode) {
 		return findByKey(app, from.run.source.key, findingKey(from.finding)) ?? from;
 	}
-	if (typeof from !== 'string') {
+	const row: Partial<FindingReference> = Object(from);
+	const cluster = typeof from === 'string' ? from : row.findingKey && row.cluster;
+	if (!cluster) {
 		return mostUrgent(app);
 	}
-	const found = findByKey(app, from, String(key));
+	const found = findByKey(app, cluster, String(row.findingKey ?? key));
 	if (!found) {
 		throw new ExpectedError(t('The finding no longer exists. Diagnose the cluster again.'));
 	}

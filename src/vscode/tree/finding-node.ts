@@ -17,6 +17,12 @@ interface FindingLook {
 	readonly isGraded: boolean;
 }
 
+/** VS Code can keep the arguments of a row's command forever, so they must not hold the facts of a run. */
+export interface FindingReference {
+	readonly cluster: string;
+	readonly findingKey: string;
+}
+
 /** Their IDs do not depend on their order, so that a selected row stays the same finding. */
 export function findingNodes(
 	run: SessionRun | undefined,
@@ -59,6 +65,7 @@ export class FindingNode implements TreeNode {
 		const name = member?.name || member?.endpoint || brief;
 		const rest =
 			this.#look.isBelowTitle && brief.startsWith(name) ? brief.slice(name.length).replace(/^[:： ]+/, '') : brief;
+		const reference: FindingReference = { cluster: source.key, findingKey: findingKey(this.finding) };
 		return treeItem({
 			id: this.#id,
 			label: this.#look.isBelowTitle ? subject : this.finding.title,
@@ -70,7 +77,7 @@ export class FindingNode implements TreeNode {
 			].join('\n\n'),
 			icon: severityIcon(this.#look.isGraded ? gradeFinding(report, this.finding) : severity),
 			contextValue: this.repair ? 'finding.fixable' : this.finding.change ? 'finding.changeable' : 'finding',
-			command: { command: 'quorum.showFinding', title: t('Show'), arguments: [this] },
+			command: { command: 'quorum.showFinding', title: t('Show'), arguments: [reference] },
 			children: 'none',
 		});
 	}
