@@ -46,7 +46,10 @@ export function inTurn<T>(work: () => T | Promise<T>): Promise<T> {
 	return own;
 }
 
+let lastTurn: Promise<void> = Promise.resolve();
+
+/** Each caller continues in a turn of its own. Otherwise the time slices of all jobs would add up to one long block. */
 export async function yieldToEventLoop(signal?: AbortSignal): Promise<void> {
-	await setImmediate();
+	await (lastTurn = lastTurn.then(() => setImmediate()));
 	signal?.throwIfAborted();
 }

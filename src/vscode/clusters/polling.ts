@@ -1,5 +1,6 @@
 import type { Run } from '../../app/diagnosis.ts';
 import type { Held } from '../../app/live/held-facts.ts';
+import { yieldToEventLoop } from '../../base/node/yielding.ts';
 import type { Collected } from '../../engine/collect.ts';
 import type { App } from '../app.ts';
 import { openManifests, type Manifests } from '../files/manifests.ts';
@@ -61,7 +62,8 @@ export function keepPolling(app: App, cluster: Cluster, model: PolledModel, sign
 		const version = model.filesVersion();
 		const judge = { about: describeCluster(cluster), place, signal };
 		const poll = await judgePoll(model.knowledge(), { held, fresh, now: Date.now() }, judge);
-		signal.throwIfAborted();
+		// The views draw at once, which must not add to the last time slice of the judgment.
+		await yieldToEventLoop(signal);
 		if (version !== model.filesVersion()) {
 			// Its findings can be at old places.
 			return show(held, fresh, hasPoll);

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { sliceMs, finish, inTurn } from '../../../../src/base/node/yielding.ts';
+import { sliceMs, finish, inTurn, yieldToEventLoop } from '../../../../src/base/node/yielding.ts';
 
 describe('yielding to the event loop', () => {
 	it('runs other work between steps and returns the result', async () => {
@@ -13,6 +13,13 @@ describe('yielding to the event loop', () => {
 		const abort = new AbortController();
 		setImmediate(() => abort.abort());
 		await assert.rejects(finish(steps(100, sliceMs + 1), abort.signal, 1), { name: 'AbortError' });
+	});
+
+	it('continues only one of the jobs that wait in each turn', async () => {
+		const turns = turnsOfOthers();
+		const seen = await Promise.all([1, 2, 3].map(() => yieldToEventLoop().then(turns.count)));
+		turns.end();
+		assert.equal(new Set(seen).size, 3);
 	});
 
 	it('runs concurrent jobs in sequence, also after a failure', async () => {
