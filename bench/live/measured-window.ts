@@ -23,7 +23,9 @@ export class MeasuredWindow {
 		const [workspace, otherVsix, port] = [join(dir, 'workspace'), join(dir, 'probe.vsix'), await freePort()];
 		mkdirSync(workspace);
 		await packFolder(join(import.meta.dirname, 'host-probe'), otherVsix, 'local');
-		const window = await startWindow({ workspace, otherVsix, env: { ...env, PROBE_PORT: String(port) } });
+		// The search for open ports is VS Code's own work, which only a remote window does.
+		const settings = { 'remote.autoForwardPorts': false };
+		const window = await startWindow({ workspace, otherVsix, settings, env: { ...env, PROBE_PORT: String(port) } });
 		await openView(window);
 		return new MeasuredWindow(window, port, profiles);
 	}

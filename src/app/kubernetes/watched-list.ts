@@ -26,6 +26,8 @@ export interface ListState {
 /** A pod takes about 10 kB of memory. */
 const limit = 30_000;
 const maxEvents = 5000;
+/** Each node renews a lease every 10 s. */
+const maxWatchedLeases = 200;
 
 /** A stuck watch is replaced after this time, at the price of a TLS handshake. Nodes count as lost after 50 s. */
 const watchSeconds = { urgent: 31, other: 120 };
@@ -59,7 +61,8 @@ export class WatchedList {
 		this.#name = name;
 		this.#held = new HeldObjects(rules[name] ?? { limit });
 		const seconds = urgentNames.includes(name) ? watchSeconds.urgent : watchSeconds.other;
-		this.watch = new Watch({ ...settings, resource: kubernetesResources[name], held: this.#held, seconds });
+		const listsAbove = name === 'leases' ? maxWatchedLeases : undefined;
+		this.watch = new Watch({ ...settings, resource: kubernetesResources[name], held: this.#held, seconds, listsAbove });
 	}
 
 	get isPending(): boolean {

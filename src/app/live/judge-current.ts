@@ -37,7 +37,7 @@ export interface Judgment extends Omit<Confirmed, 'report'> {
 
 /**
  * The time from which the facts are to be judged again. Judging a large cluster is slow, so changing objects may use a
- * fifth of the time, and metrics and time alone a hundredth.
+ * fifth of the time, and metrics and time alone half a percent.
  */
 export function findJudgingTime({ held: before, at, tookMs }: Judgment, held: Held): number {
 	if (outline(held) !== outline(before) || hasOtherSizes(before.facts, held.facts)) {
@@ -49,7 +49,7 @@ export function findJudgingTime({ held: before, at, tookMs }: Judgment, held: He
 	const isOther = listNames(held.facts).some(
 		name => !held.renewedAt[name] && name !== 'series' && held.facts[name] !== before.facts[name],
 	);
-	const waitMs = Math.min(100 * tookMs, 2 * agingMs);
+	const waitMs = Math.min(200 * tookMs, 2 * agingMs);
 	return at + Math.max(waitMs, isOther ? 0 : agingMs);
 }
 

@@ -23,6 +23,8 @@ export interface WatchSettings {
 	 * stuck: an API server without etcd keeps it open, and so does a load balancer whose server has vanished.
 	 */
 	readonly seconds: number;
+	/** For objects that change all the time: above this number, one list in an interval costs less than their events. */
+	readonly listsAbove?: number | undefined;
 	/** Limits the number of lists that are read at a time. */
 	queue<T>(read: () => Promise<T>): Promise<T>;
 	/** An object has changed in a way that matters, or the list has become current or has failed. */
@@ -39,6 +41,8 @@ const graceMs = 5000;
 const catchUpMs = { quiet: 200, max: 2000 };
 /** Without permission to watch, a list up to this size is read again at this interval. */
 const relisting = { maxObjects: 2000, intervalMs: 15_000 };
+/** A kubelet renews its lease this often. */
+const busyListMs = 10_000;
 /** Each denied request is a line in the audit log. */
 const afterDenialMs = 300_000;
 
@@ -89,6 +93,7 @@ export class Watch {
 					return;
 				}
 				followedSince = performance.now();
+				await this.#listWhileBusy(version, signal);
 				isResuming = !(await this.#follow(version, signal));
 			} catch (error) {
 				if (signal.aborted) {
@@ -154,6 +159,18 @@ export class Watch {
 		held.endList();
 		[this.#resourceVersion, this.quietAt, this.isServed] = [first, startedAt, true];
 		this.#confirm(Date.now() + holdsMs);
+	}
+
+	async #listWhileBusy(version: string, signal: AbortSignal): Promise<void> {
+		const { held, queue, listsAbove = Infinity } = this.#settings;
+		// The pause begins after a list, so that a slow API server does not get one after the other.
+		for (let isRecent = Date.now() - this.quietAt < busyListMs; held.size > listsAbove; isRecent = true) {
+			if (isRecent) {
+				this.#confirm(Date.now() + busyListMs + graceMs);
+				await sleep(busyListMs, signal);
+			}
+			await queue(() => this.#list(version, graceMs, signal));
+		}
 	}
 
 	/** Applies changes until the server ends the watch. Returns false if it was denied, and lists were repeated instead. */

@@ -126,6 +126,19 @@ describe('The watched lists of a context', function () {
 		await visible.pollUntil(polled => findStaleLeases(polled).length === 0);
 	});
 
+	it('read the leases of many nodes again instead of watching them, and show one that has stopped', async () => {
+		const others = (age: number) => Array.from({ length: 200 }, (_, index) => lease(`node-${index}`, age));
+		api.lists['leases'] = [lease('a', 15), ...others(0)];
+		await visible.pollUntil(isComplete);
+		await until('the watch of nodes', () => api.watches.has('nodes'));
+		assert.deepEqual(findStaleLeases(await visible.poll()), []);
+		visible.hide();
+		advanceClock(60);
+		api.lists['leases'] = [lease('a', 75), lease('b'), ...others(0)];
+		await visible.pollUntil(polled => findStaleLeases(polled).join() === 'a');
+		assert.equal(countRequests(/leases\?.*watch/), 0);
+	});
+
 	it('do not delay the first poll, which has the pods of the control plane and nothing that needs all pods', async () => {
 		api.before = (_request, _response, url) => url.pathname === '/api/v1/pods';
 		const { facts, gaps } = await visible.pollUntil(polled => polled.facts.nodes);

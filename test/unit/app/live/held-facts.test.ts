@@ -236,7 +236,7 @@ describe('Judging after a poll', () => {
 		const waitAfter = facts =>
 			findJudgingTime({ ...judgment, tookMs: 500 }, addReading(held, { kind: 'poll', at: now + 1, facts, gaps: {} })) -
 			now;
-		assert.deepEqual([waitAfter({ pods: listingOf() }), waitAfter({ pods: held.facts.pods })], [2500, 50_000]);
+		assert.deepEqual([waitAfter({ pods: listingOf() }), waitAfter({ pods: held.facts.pods })], [2500, 60_000]);
 		assert.ok(waitAfter(pagesOf([well, well, silent(2)])) < 0);
 	});
 
