@@ -1,0 +1,101 @@
+import type { Facts, Member, MetricsWindow, Status } from '../../../model/facts.ts';
+import { clusterIdOf } from '../../../model/members.ts';
+import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts';
+import { currentMembers, isLeftover, isStarted, ofCluster } from '../cluster.ts';
+import { hasPeer, increaseOf, increasesOf, listsPeers, newestOf, sampleValue, uptimeMs } from '../counters.ts';
+import { watchOf, type Watch } from '../counters.ts';
+import { hasPaused } from '../pauses.ts';
+import { isPortClosed } from '../quorum.ts';
+import { isRaftStalled } from '../stall.ts';
+
+/** The facts that links are read from, for `uses`. Each is optional. */
+export const linkFacts = [
+	...(['now', 'statuses', 'memberLists', 'metrics'] as const),
+	...(['peerConnections', 'linearizableReads', 'pauses'] as const),
+] as const;
+
+export type LinkFacts = Partial<Pick<Facts, (typeof linkFacts)[number] | 'hosts'>>;
+
+/** What one member reports about itself and its peers. Counters are their increases in the window, by peer ID. */
+export interface MemberView {
+	readonly member: Member;
+	readonly status: Status | undefined;
+	readonly page: Answered<MetricsWindow> | undefined;
+	readonly watch: Watch | undefined;
+	/** Undefined if it changed in the window, or is not known. A candidate has no leader. */
+	readonly role: 'leader' | 'follower' | 'candidate' | undefined;
+	/** It has started or ended around the window, which also breaks connections. */
+	readonly hasChangedLife: boolean;
+	/** Its process pauses or waits for its disk, so it can be silent over a sound connection. */
+	readonly isStalled: boolean;
+	readonly isPeerPortUp: boolean;
+	/** Raft messages. The heartbeats of all connections count under the ID 0. */
+	readonly receivedBytes: ReadonlyMap<string, number>;
+	/** Raft messages and the heartbeats of the connections. */
+	readonly sentBytes: ReadonlyMap<string, number>;
+	readonly sendFailures: ReadonlyMap<string, number>;
+	readonly disconnects: ReadonlyMap<string, number>;
+	readonly probeResults: ReadonlyMap<string, number>;
+}
+
+/** The peers of a process connect to it within this time. */
+const connectMs = 2000;
+
+/** One view for each member of the list that has ever started. */
+export function readMemberViews(facts: LinkFacts): MemberView[] {
+	const about = { statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] };
+	return currentMembers(about)
+		.filter(member => isStarted(member) && !isLeftover(member, about))
+		.map(member => readView(member, facts));
+}
+
+function readView(member: Member, facts: LinkFacts): MemberView {
+	const { statuses = [], metrics = [], peerConnections = [], now } = facts;
+	const isOwn = ({ memberId }: { readonly memberId?: string }) => memberId === member.id;
+	const status = answersOf(ofCluster(statuses, statuses)).find(({ answer }) => isOwn(answer))?.answer;
+	const page = answersOf(ofCluster(metrics, statuses)).find(isOwn);
+	const watch = page && watchOf(page);
+	const count = (name: string, label: string) =>
+		new Map((watch ? increasesOf(watch, name) : []).map(({ labels, value }) => [labels[label] ?? '', value]));
+	const isNew = page && now !== undefined && (uptimeMs(newestOf(page), now) ?? Infinity) < connectMs;
+	const hasEnded =
+		!page &&
+		failedReplies<unknown>([...statuses, ...metrics])
+			.filter(isOwn)
+			.some(isPortClosed);
+	const clusterId = clusterIdOf({ statuses });
+	return {
+		member,
+		status,
+		page,
+		watch,
+		role: decideRole(status, watch),
+		hasChangedLife: hasEnded || (page?.answer.second !== undefined && (!watch || isNew === true)),
+		isStalled: page !== undefined && (isRaftStalled(page) || hasPaused(page, facts)),
+		isPeerPortUp: answersOf(peerConnections).some(peer => isOwn(peer) && peer.answer.clusterId === clusterId),
+		receivedBytes: count('etcd_network_peer_received_bytes_total', 'From'),
+		sentBytes: count('etcd_network_peer_sent_bytes_total', 'To'),
+		sendFailures: count('etcd_network_peer_sent_failures_total', 'To'),
+		disconnects: count('etcd_network_disconnected_peers_total', 'Remote'),
+		probeResults: count('etcd_network_peer_round_trip_time_seconds_count', 'To'),
+	};
+}
+
+function decideRole(status: Status | undefined, watch: Watch | undefined): MemberView['role'] {
+	if (!status || (watch && increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0)) {
+		return undefined;
+	}
+	if (status.leaderId === '0' || (watch && sampleValue(watch.second, 'etcd_server_has_leader') === 0)) {
+		return 'candidate';
+	}
+	return status.leaderId === status.memberId ? 'leader' : 'follower';
+}
+
+/** Whether each sample of a member lists the peer as active, or none does. Undefined otherwise. */
+export function readActive({ page }: MemberView, peerId: string): boolean | undefined {
+	if (!page || !listsPeers(page.answer.first)) {
+		return undefined;
+	}
+	const [first, last] = [page.answer.first, newestOf(page)].map(samples => hasPeer(samples, peerId));
+	return first === last ? first : undefined;
+}
