@@ -24,6 +24,7 @@ export async function diagnoseCluster(
 ): Promise<Run> {
 	const chosen = options.only.length === 0 ? checks : (await import('./checks-for.ts')).chooseChecks(options.only);
 	const access = await accessOf(connection, secrets);
+	const startedAt = Date.now();
 	const budget = {
 		timeoutMs: options.timeoutMs,
 		signal: AbortSignal.any([host.signal, patientTimeout(options.timeoutMs)]),
@@ -45,6 +46,7 @@ export async function diagnoseCluster(
 				budget,
 				runSignal: host.signal,
 				windowMs: options.windowMs,
+				startedAt,
 				deep: options.deep,
 				hashLimitBytes: hashLimitOf(options.settings),
 				metricsClients,
@@ -100,7 +102,7 @@ export async function askFor(
 async function showProved(judged: Promise<Run>, host: Host): Promise<void> {
 	try {
 		const run = await judged;
-		const report = provedPart(run.report, run.checks ?? []);
+		const report = provedPart(run.report, run.checks ?? [], causes);
 		if (report && !host.signal.aborted) {
 			await host.showEarly?.({ ...run, report });
 		}

@@ -1,5 +1,5 @@
 import { ExpectedError, messageOf } from '../base/errors.ts';
-import type { FactName, Facts, Probes } from '../model/facts.ts';
+import type { FactName, Facts, Probes, Revision } from '../model/facts.ts';
 import { identify } from '../model/members.ts';
 import { PermissionError, type Permission } from '../model/permission.ts';
 import { t } from '../base/localize.ts';
@@ -33,6 +33,7 @@ export async function collect(
 	const gaps: Partial<Record<FactName, string>> = {};
 	const refused: Partial<Record<FactName, Permission>> = {};
 	const interim = new Map<FactName, unknown>();
+	const revisions: Revision[] = [];
 	const unheard = new Set(names);
 	const hear = (name: FactName): void => {
 		if (unheard.delete(name) && unheard.size === 0 && interim.size > 0) {
@@ -49,10 +50,11 @@ export async function collect(
 			if (!probe) {
 				throw new ExpectedError(t('This source does not provide this data.'));
 			}
-			facts[name] = await probe(signal, (soFar: unknown) => {
+			const note = (soFar: unknown): void => {
 				interim.set(name, soFar);
 				hear(name);
-			});
+			};
+			facts[name] = await probe(signal, note, revision => revisions.push(revision));
 		} catch (error) {
 			gaps[name] = messageOf(error);
 			if (error instanceof PermissionError) {
@@ -68,5 +70,6 @@ export async function collect(
 	};
 	await Promise.all([...unheard].map(ask));
 	// Safe because `Probes` ties each name to its type.
-	return { facts: identify(facts as Partial<Facts>), gaps, ...(Object.keys(refused).length > 0 && { refused }) };
+	const revised = revisions.reduce((known, revise) => revise(known), facts as Partial<Facts>);
+	return { facts: identify(revised), gaps, ...(Object.keys(refused).length > 0 && { refused }) };
 }

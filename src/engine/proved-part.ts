@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import type { Cause } from './cause.ts';
 import type { Check } from './check.ts';
 import { explain, type ExplainedCause } from './explain.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
@@ -8,16 +9,22 @@ import { findingKey } from '../model/finding.ts';
 import { quorumOf } from '../model/members.ts';
 
 /** Until the second sample, these have only sums since the start of a process. */
-const sampled: readonly FactName[] = ['metrics', 'pauses', 'apiServerMetrics', 'apiServerMetricsLater'];
+const sampled: readonly FactName[] = ['metrics', 'pauses', 'presence', 'apiServerMetrics', 'apiServerMetricsLater'];
 
 /** An election gives these findings for a moment. */
 const ofElections: readonly CheckId[] = ['etcd/no-leader', 'etcd/leader-disagreement', 'etcd/term-growing'];
 
-/** Of a report that was made before the second sample, the part that is already proved; undefined without a cause. */
-export function provedPart(report: Report, checks: readonly Check[]): Report | undefined {
-	const waiting = new Set(checks.filter(({ needs }) => needs.some(name => sampled.includes(name))).map(({ id }) => id));
+/**
+ * Of a report that was made before the second sample, the part that is already proved; undefined without a cause. Those of
+ * `rules` that need a second sample are not proved, even if their findings are.
+ */
+export function provedPart(report: Report, checks: readonly Check[], rules: readonly Cause[] = []): Report | undefined {
+	const waits = ({ needs }: Check | Cause) => needs.some(name => sampled.includes(name));
+	const waiting = new Set(checks.filter(waits).map(({ id }) => id));
+	const open = new Set(rules.filter(waits).flatMap(rule => [rule, ...(rule.variants?.() ?? [])].map(({ id }) => id)));
 	const isElecting = mayBeElecting(report);
-	const isProved = ({ impact, isFallback, alternatives, findings }: ExplainedCause): boolean =>
+	const isProved = ({ cause, impact, isFallback, alternatives, findings }: ExplainedCause): boolean =>
+		!open.has(cause) &&
 		impact !== 'load' &&
 		alternatives.length === 0 &&
 		!(isFallback && isElecting) &&
@@ -36,6 +43,19 @@ export function provedPart(report: Report, checks: readonly Check[]): Report | u
 	);
 	const note = t('Sampling goes on. The complete report can have more causes.');
 	return { ...report, verdicts, causes, notes: [...report.notes, note] };
+}
+
+/** The complete report, with a note for each cause of the early one that it no longer has. */
+export function noteWithdrawn(report: Report, early: Report): Report {
+	const { causes } = explain(report);
+	const withdrawn = explain(early).causes.filter(
+		({ cause, explains }) =>
+			!causes.some(each => each.cause === cause && each.explains.some(key => explains.includes(key))),
+	);
+	const notes = withdrawn.map(({ because }) =>
+		t('The early report said that {0}. This report replaces it: do not follow the early steps.', because),
+	);
+	return { ...report, notes: [...notes, ...report.notes] };
 }
 
 /** Enough voters respond to elect a leader, and they do not agree on one yet. */

@@ -6,7 +6,7 @@ import type { Listing } from '../model/kubernetes.ts';
 
 /** These values are never secrets: a short password must not remove them. A document can be a URI with user information. */
 const fixed = new Set([
-	...['stage', 'cause', 'source', 'alarm', 'use', 'refusedBy', 'component', 'protocol', 'untrusted'],
+	...['stage', 'cause', 'source', 'alarm', 'use', 'refusedBy', 'component', 'protocol', 'untrusted', 'contact'],
 	...['version', 'server', 'cluster', 'storageVersion', 'downgradeTarget', 'notBefore', 'notAfter'],
 	...['memberId', 'clusterId', 'leaderId', 'id', 'document'],
 ]);

@@ -15,7 +15,8 @@ export function decideUrgency(cause: JudgedCause, { state, kubernetes }: Cluster
 	}
 	const isUnknown = state?.reads === 'unknown' && kubernetes === undefined;
 	const isHarmless = impact === 'load' || (impact === 'redundancy' && (state?.tolerates ?? 0) > 0);
-	if (isUnknown || !isHarmless || findings.some(({ check }) => check === 'etcd/quorum-lost')) {
+	const isPartOfOutage = state?.reads === 'fail' && findings.some(({ severity }) => severity === 'error');
+	if (isUnknown || !isHarmless || isPartOfOutage) {
 		return 'now';
 	}
 	return urgentIf === undefined ? 'morning' : 'if-used';

@@ -5,6 +5,7 @@ import type { KubernetesFact } from './kubernetes.ts';
 export type * from './shapes/config-shape.ts';
 export type * from './shapes/etcd-shape.ts';
 export type * from './shapes/facts-shape.ts';
+export type * from './shapes/presence-shape.ts';
 export type * from './shapes/reply-shape.ts';
 export type * from './values.ts';
 
@@ -24,8 +25,18 @@ export type FactName = keyof Facts;
 
 export type ListFact = { [K in FactName]: Facts[K] extends readonly unknown[] ? K : never }[FactName];
 
-/** Reads a fact. One that waits for a second sample gives what it has to `onInterim` first. */
-export type Probe<T> = (signal: AbortSignal, onInterim?: (soFar: T) => void) => Promise<T>;
+/** Corrects the facts of a run after all probes have ended. */
+export type Revision = (facts: Partial<Facts>) => Partial<Facts>;
+
+/**
+ * Reads a fact. One that waits for a second sample gives what it has to `onInterim` first. One that learns that other
+ * facts are outdated calls `revise`.
+ */
+export type Probe<T> = (
+	signal: AbortSignal,
+	onInterim?: (soFar: T) => void,
+	revise?: (revision: Revision) => void,
+) => Promise<T>;
 
 /** How each fact is read. An adapter reads some; a recording provides all. */
 export type Probes = { readonly [K in FactName]: Probe<Facts[K]> };

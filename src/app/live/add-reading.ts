@@ -1,3 +1,4 @@
+import { addPollToPresence } from '../../etcd/analysis/history/polled-presence.ts';
 import { keepOutageSamples } from '../../kubernetes/analysis/etcd/already-down.ts';
 import type { FactName } from '../../model/facts.ts';
 import { clusterIdOf, identify } from '../../model/members.ts';
@@ -72,9 +73,14 @@ function addPoll(earlier: Held, reading: Reading): Held {
 		taken,
 	);
 	const sample = { at, facts: pickSampledFacts(identify({ ...added.facts, ...now })) };
+	const presence = now.statuses && addPollToPresence(held.facts.presence ?? [], now.statuses, at);
 	return {
 		...added,
-		facts: { ...added.facts, series: keepOutageSamples(held.facts.series ?? [], sample) },
+		facts: {
+			...added.facts,
+			...(presence && { presence }),
+			series: keepOutageSamples(held.facts.series ?? [], sample),
+		},
 		polled: { ...omitFacts(held.polled, now.statuses ? ['linearizableReads'] : []), ...now },
 		polledAt: added.at,
 		newest: findNewest(held, reading),

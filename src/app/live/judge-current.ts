@@ -47,7 +47,8 @@ export function findJudgingTime({ held: before, at, tookMs }: Judgment, held: He
 		return at + Math.min(5 * tookMs, 10_000);
 	}
 	const isOther = listNames(held.facts).some(
-		name => !held.renewedAt[name] && name !== 'series' && held.facts[name] !== before.facts[name],
+		name =>
+			!held.renewedAt[name] && name !== 'series' && name !== 'presence' && held.facts[name] !== before.facts[name],
 	);
 	const waitMs = Math.min(200 * tookMs, 2 * agingMs);
 	return at + Math.max(waitMs, isOther ? 0 : agingMs);

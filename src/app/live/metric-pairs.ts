@@ -1,5 +1,6 @@
 import { memoize } from '../../base/memoize.ts';
-import { newestOf, sampleValue } from '../../etcd/analysis/counters.ts';
+import { isRestarted, newestOf, samplesOf } from '../../etcd/analysis/counters.ts';
+import { disconnects } from '../../etcd/analysis/history/drop-outs.ts';
 import type { Facts, MetricsWindow, Sample } from '../../model/facts.ts';
 import { answersOf, isAnswered } from '../../model/reply.ts';
 
@@ -43,11 +44,6 @@ export function findRestarted(earlier: Metrics, read: Metrics): Metrics {
 	);
 }
 
-function isRestarted(before: readonly Sample[], now: readonly Sample[]): boolean {
-	const [was, is] = [before, now].map(samples => sampleValue(samples, 'process_start_time_seconds'));
-	return was !== is;
-}
-
 function addCounts(...all: readonly Readonly<Record<string, number>>[]): Record<string, number> {
 	const byName = Map.groupBy(all.flatMap(Object.entries), ([name]) => name);
 	return Object.fromEntries([...byName].map(([name, counts]) => [name, counts.reduce((sum, [, n]) => sum + n, 0)]));
@@ -57,7 +53,7 @@ function addCounts(...all: readonly Readonly<Record<string, number>>[]): Record<
 const gauges = /^etcd_(?:network_(?:active|known)_peers|server_(?:has_leader|is_leader|proposals_pending))$/;
 /** They grow during any outage. */
 const failures =
-	/^(?:grpc_server_(?:handl|started)|etcd_(?:http_failed|network_(?:disconnected|peer_\w+_failures)|server_(?:proposals_failed|\w*read_indexes|health_failures|heartbeat)))/;
+	/^(?:grpc_server_(?:handl|started)|etcd_(?:http_failed|network_peer_\w+_failures|server_(?:proposals_failed|\w*read_indexes|health_failures|heartbeat)))/;
 /** Without a second sample, checks would judge their sums since the start of the process. */
 const durations = /^etcd_(?:disk_\w+_duration|server_(?:apply_duration|range_duration|slow_apply))/;
 
@@ -72,9 +68,12 @@ export function keepPresentMetrics(metrics: Metrics, sinceChangeMs: number): Met
 		if (!second) {
 			return { ...window, first: dropDurations(newest(first)) };
 		}
-		return sinceChangeMs < windowMs
-			? { ...window, first: dropGaugesAndFailures(first), second: newest(second) }
-			: window;
+		if (sinceChangeMs >= windowMs) {
+			return window;
+		}
+		// The history needs the sum of the disconnects. Their increase would only repeat the change.
+		const earlier = dropGaugesAndFailures(first).filter(({ name }) => name !== disconnects);
+		return { ...window, first: [...earlier, ...samplesOf(second, disconnects)], second: newest(second) };
 	};
 	return metrics.map(reply => (isAnswered(reply) ? { ...reply, answer: keep(reply.answer) } : reply));
 }

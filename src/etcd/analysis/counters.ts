@@ -38,6 +38,8 @@ export function* watched(metrics: Facts['metrics']): Generator<Unknown | NotAppl
 			watches.push(watch);
 		} else if (reply.answer.second) {
 			yield { unknown: t('{0} restarted between the two metrics samples.', labelOf(reply)) };
+		} else if (reply.answer.windowMs > 0) {
+			yield { unknown: t('There is only one metrics sample of the process of {0}.', labelOf(reply)) };
 		} else {
 			yield {
 				unknown: t(
@@ -61,7 +63,8 @@ export function watchOf(reply: Answered<MetricsWindow>): Watch | undefined {
 		: undefined;
 }
 
-function isRestarted(first: readonly Sample[], second: readonly Sample[]): boolean {
+/** Whether two samples are from different processes. */
+export function isRestarted(first: readonly Sample[], second: readonly Sample[]): boolean {
 	const before = sampleValue(first, startTime);
 	return before !== undefined && before !== sampleValue(second, startTime);
 }

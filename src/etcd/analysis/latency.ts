@@ -30,6 +30,9 @@ const extremelySlowMs = 1000;
 export const walFsync = 'etcd_disk_wal_fsync_duration_seconds';
 export const backendCommit = 'etcd_disk_backend_commit_duration_seconds';
 
+/** The default election timeout. A sync that takes longer can cost the leader its role. */
+export const stallMs = 1000;
+
 /** The 99th percentile of a histogram in seconds, for one member and time span. */
 export interface Latency {
 	readonly reply: Answered<MetricsWindow>;
@@ -111,7 +114,7 @@ function* newSamplesOf(reply: Answered<MetricsWindow>, family: string): Generato
 }
 
 function spanOf({ answer }: Answered<MetricsWindow>, now: number): string {
-	return answer.second ? windowWords(answer.windowMs) : sinceStartWords(answer.first, now);
+	return answer.second ? windowWords(answer.windowMs) : sinceStartWords(answer.first, now + answer.windowMs);
 }
 
 /** Whether the percentile is above a limit in milliseconds, and more than a single outlier is. */

@@ -1,6 +1,7 @@
 import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
+import { readHistories } from './history/member-history.ts';
 import { listedAs } from './votes.ts';
 import { isDown, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
@@ -51,7 +52,11 @@ function readHealthPages(facts: Partial<Facts>): ClusterState | undefined {
 
 function stateOfKnown(facts: StateFacts): ClusterState {
 	const voters = votersOf(facts);
-	const healthyIds = voters.filter(voter => isHealthy(voter, facts)).map(({ member }) => member.id);
+	// A member that has just crashed again responds only by chance.
+	const crashing = readHistories(facts).filter(({ state, endsSeen = 0 }) => state === 'crash-loop' && endsSeen > 0);
+	const healthyIds = voters
+		.filter(voter => isHealthy(voter, facts) && crashing.every(({ member }) => member.memberId !== voter.member.id))
+		.map(({ member }) => member.id);
 	const healthy = healthyIds.length;
 	const notQueried = voters.filter(({ state }) => state === 'not-asked').length;
 	const isSure = voters.length > 0 && voters.every(voter => isKnown(voter, facts));

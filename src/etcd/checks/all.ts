@@ -34,11 +34,13 @@ export { default as leaderDisagreement } from './membership/leader-disagreement.
 export { default as learnerNotPromoted } from './membership/learner-not-promoted.ts';
 export { default as learnerPromotionFailing } from './membership/learner-promotion-failing.ts';
 export { default as manyKeys } from './storage/many-keys.ts';
+export { default as memberCrashLoop } from './membership/member-crash-loop.ts';
 export { default as memberLagging } from './membership/member-lagging.ts';
 export { default as memberListsDiffer } from './membership/member-lists-differ.ts';
 export { default as memberNameAmbiguous } from './membership/member-name-ambiguous.ts';
 export { default as memberNotStarted } from './membership/member-not-started.ts';
 export { default as memberUnreachable } from './membership/member-unreachable.ts';
+export { default as memberWasDown } from './membership/member-was-down.ts';
 export { default as metricsExposed } from './security/metrics-exposed.ts';
 export { default as noCompaction } from './storage/no-compaction.ts';
 export { default as noLeader } from './membership/no-leader.ts';

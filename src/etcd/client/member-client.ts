@@ -36,7 +36,7 @@ export class MemberClient {
 	readonly #given: Access;
 	readonly #budget: Budget;
 	readonly #closed = new AbortController();
-	#isConnected = false;
+	#connections = 0;
 	#hasTimedOutInTunnel = false;
 	#hasAddress = false;
 	/** The host of the first direct connection. */
@@ -62,7 +62,7 @@ export class MemberClient {
 		};
 		const dial: Access['dial'] = async (...target) => {
 			const socket = await (own.dial ?? dialDirectly)(...target);
-			this.#isConnected = true;
+			this.#connections++;
 			return socket;
 		};
 		const access = { ...own, dial };
@@ -87,6 +87,15 @@ export class MemberClient {
 	/** False through a tunnel, and for a URL that cannot be used. */
 	get isDirect(): boolean {
 		return this.#access.dial === undefined;
+	}
+
+	/** How many it has opened. */
+	get connections(): number {
+		return this.#connections;
+	}
+
+	get #isConnected(): boolean {
+		return this.#connections > 0;
 	}
 
 	get handshake(): Handshake | undefined {

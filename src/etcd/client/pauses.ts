@@ -8,7 +8,7 @@ import { PauseWatch } from './pause-watch.ts';
 import type { EtcdQuestions } from './questions.ts';
 
 /** etcd answers an unknown path without its disk, its database and its peers, and neither logs nor counts it. */
-const path = '/quorum-ping';
+export const pingPath = '/quorum-ping';
 
 /** The other probes open their connections first: they have a time limit, and show a load balancer by their order. */
 const laterMs = 200;
@@ -56,5 +56,5 @@ async function watch(
 	if (windowMs === 0) {
 		throw new ProbeError('protocol', t('Pauses are measured only with a sampling window greater than 0.'));
 	}
-	return new PauseWatch(new URL(path, client.endpoint), access, signal).run(note);
+	return new PauseWatch(new URL(pingPath, client.endpoint), access, signal).run(note);
 }

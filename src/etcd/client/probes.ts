@@ -27,6 +27,7 @@ import { sampleAll } from './metrics.ts';
 import { watchPauses } from './pauses.ts';
 import { ProbeError } from '../../net/request-failure.ts';
 import type { EtcdQuestions } from './questions.ts';
+import { watchMembers } from './watch/watch-members.ts';
 
 /** How long the next request to the other members waits for one that has not responded to the first. */
 const graceMs = 500;
@@ -47,7 +48,8 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 	const localReads = once(() => askAll(clients, client => timed(client, true)));
 	const lists = once(() => clients.map(client => reply(client, () => client.call(calls.memberList))));
 	const early = once(() => gather(statuses(), graceMs, budget.signal));
-	const reads = once(() => askAll(clients, client => timed(client, false)));
+	const eachRead = once(() => clients.map(client => reply(client, () => timed(client, false))));
+	const reads = once(() => Promise.all(eachRead()));
 	const afterReads = once(() =>
 		waitAtMost(
 			Promise.allSettled([reads(), localReads()]),
@@ -84,6 +86,7 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 		metrics: (_signal, onInterim) =>
 			afterReads().then(() => sampleAll(clients, questions, onInterim, metricsEndpointOf)),
 		pauses: (_signal, onInterim) => afterReads().then(() => watchPauses(questions, overHttp, onInterim)),
+		presence: watchMembers(questions, () => ({ statuses: statuses(), reads: eachRead() }), etcdProbes),
 		health: later(() => askAll(clients, overHttp(healthOf))),
 		versions: later(() => askAll(clients, overHttp(versionAt))),
 		jsonGateways: later(() => askAll(clients, overHttp(askGateway))),

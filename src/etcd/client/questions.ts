@@ -11,6 +11,8 @@ export interface EtcdQuestions {
 	readonly runSignal: AbortSignal;
 	/** Milliseconds between the two samples of the metrics; 0 takes one sample. */
 	readonly windowMs: number;
+	/** When the budget began, if members were discovered first. Milliseconds since 1970. */
+	readonly startedAt?: number;
 	/** Also hash members above `hashLimitBytes`, one after another; without a limit, none is hashed. */
 	readonly deep: boolean;
 	readonly hashLimitBytes: number | undefined;

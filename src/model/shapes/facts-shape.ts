@@ -6,6 +6,7 @@ import * as etcd from './etcd-shape.ts';
 import { hostReplyShape } from './host-shape.ts';
 import { kubernetesShapes } from './kubernetes-shape.ts';
 import { logShape, logTailShape } from '../log-facts.ts';
+import { presence } from './presence-shape.ts';
 import { replies } from './reply-shape.ts';
 import { handshake } from '../values.ts';
 
@@ -67,6 +68,8 @@ export const factShapes = {
 	metrics: replies(etcd.metricsWindow),
 	/** How promptly each process responded during the window. */
 	pauses: replies(etcd.pauses),
+	/** How each endpoint responded through the window. If that changed, the other facts are those of its end. */
+	presence: replies(presence),
 	health: replies(etcd.health),
 	versions: replies(etcd.versionAnswer),
 	/** Certificates from the TLS handshake. No entry for endpoints without TLS. */

@@ -1,5 +1,6 @@
 import { increasesOf, newestOf, sampleValue, samplesOf, totalOf, watchOf } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { findHistory, historyFacts } from '../../analysis/history/member-history.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { usesPeerTls } from '../../analysis/peer-reach.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
@@ -21,15 +22,26 @@ export default manualCause({
 	id: 'etcd/client-port-silent',
 	title: 'Member runs, but does not serve clients',
 	needs: ['statuses', 'metrics'],
-	uses: ['peerConnections'],
+	uses: [...historyFacts, 'peerConnections'],
 	explains: outageSymptoms,
-	*find({ statuses, metrics, peerConnections = [] }, findings) {
+	*find(facts, findings) {
+		const { statuses, metrics, peerConnections = [] } = facts;
 		const silent = failedReplies(statuses).filter(each => isDown(each) && each.silence.stage !== 'dns');
 		for (const reply of silent.filter(({ memberId }) => memberId !== undefined)) {
 			const name = nameOf(reply);
+			const { state, lastEnd = -Infinity, stoppedAt = -Infinity, at = 0 } = findHistory(reply, facts) ?? {};
+			if (state === 'crash-loop') {
+				continue;
+			}
+			// Its peers can have received the data before it failed.
+			const windowMs = Math.max(0, ...answersOf(metrics).map(({ answer }) => answer.windowMs));
+			const hasJustFailed = at - Math.max(lastEnd, stoppedAt) < windowMs;
 			// If both ports are closed, the process ended during the diagnosis, for example because it restarts repeatedly.
 			const hasEnded = [reply, ...failedReplies(peerConnections).filter(({ memberId }) => memberId === reply.memberId)];
-			const isVoting = hasSentTo(reply.memberId, metrics) && (hasEnded.length === 1 || !hasEnded.every(isPortClosed));
+			const isVoting =
+				!hasJustFailed &&
+				hasSentTo(reply.memberId, metrics) &&
+				(hasEnded.length === 1 || !hasEnded.every(isPortClosed));
 			const peer = answersOf(peerConnections).find(({ memberId }) => memberId === reply.memberId);
 			const isPeerPortSilent = peer?.answer.status === undefined && reply.silence.stage === 'deadline';
 			if (isVoting && isPeerPortSilent && isSlowForPeers(reply.memberId, metrics)) {
@@ -46,6 +58,7 @@ export default manualCause({
 					...(isVoting
 						? explainVoter(reply)
 						: explainNotJoined(reply, peer?.endpoint ?? '', usesPeerTls({ peerConnections }))),
+					reliesOn: { silent: [reply] },
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};

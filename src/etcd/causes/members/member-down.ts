@@ -1,5 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { findHistory, historyFacts, isStillWatched, type HistoryFacts } from '../../analysis/history/member-history.ts';
+import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { allNamesOf, namesOf } from '../../../base/name-list.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
 import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
@@ -20,12 +21,17 @@ export default cause({
 	id: 'etcd/member-down',
 	title: 'Members do not respond',
 	needs: ['statuses'],
-	uses: ['memberLists', 'peerConnections', 'metrics', 'hosts'],
+	uses: [...historyFacts, 'peerConnections', 'hosts'],
 	explains: outageSymptoms,
 	isFallback: true,
-	*find(known, findings, restored) {
+	*find(known, all, restored) {
 		const facts = { memberLists: [], ...known };
-		const queried = failedReplies(facts.statuses).filter(reply => isDown(reply) && reply.silence.cause === undefined);
+		// A crash loop has its own cause, and a start does not cure it.
+		const loops = all.filter(({ check }) => check === 'etcd/member-crash-loop');
+		const findings = all.filter(finding => !loops.includes(finding));
+		const queried = failedReplies(facts.statuses).filter(
+			reply => isDown(reply) && reply.silence.cause === undefined && findingsOfMember(loops, reply).length === 0,
+		);
 		const silent = [...queried, ...unqueriedDown(facts)].filter(reply => !restored.has(stepMember(reply).id));
 		// A learner does not vote, so it is not the reason if voters are down.
 		const learners = currentMembers(facts).filter(({ isLearner }) => isLearner);
@@ -45,6 +51,7 @@ export default cause({
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 				),
+				...down.flatMap(each => describeDropOuts(each, facts)),
 				...peerEvidence(
 					down.filter(each => queried.includes(each) && !isPortClosed(each)),
 					facts,
@@ -54,8 +61,9 @@ export default cause({
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...actionOf(down, isLost, facts.hosts, usesPeerTls(facts)),
-				...(isLost ? [recoverIfGone()] : replaceIfDamaged(down, facts)),
+				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
 			],
+			reliesOn: { silent: down },
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
 			anchor: etcdFlagAnchor(['listen-client-urls'], first),
 			// Without quorum, findings of all members follow; otherwise those of the unreachable members and their peers.
@@ -63,6 +71,21 @@ export default cause({
 		};
 	},
 });
+
+/** A member that waits for its next start in a crash loop looks like one that was stopped. */
+function describeDropOuts(down: FailedReply, facts: HistoryFacts): string[] {
+	const { ends = 0, dropOuts } = findHistory(down, facts) ?? {};
+	return dropOuts && ends > 2
+		? [
+				t(
+					'{0} has dropped out {1} times since {2} started, so it may be crashing.',
+					nameOf(down),
+					ends,
+					nameOf(dropOuts.peer),
+				),
+			]
+		: [];
+}
 
 /** A closed port means that the process has ended; an open one without a response, that it hangs or waits. */
 function isStopped(down: readonly FailedReply[]): boolean {

@@ -1,63 +1,93 @@
-import { newestOf, uptimeMs, watchOf } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { historyFacts, readHistories, type MemberHistory } from '../../analysis/history/member-history.ts';
+import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { unqueriedDown } from '../../analysis/quorum.ts';
-import { manualCause } from '../../../engine/cause.ts';
+import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { cause } from '../../../engine/cause.ts';
 import { formatDuration } from '../../../base/duration.ts';
-import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { manual } from '../../../model/action.ts';
+import type { CheckId } from '../../../model/check-ids.ts';
+import { settledMs } from '../../../model/history.ts';
 
-/** etcd opens its connections within seconds. Quorum default. */
-const settledMs = 30_000;
+/** A start leaves these for some seconds. */
+const afterStart: readonly CheckId[] = [
+	'etcd/peer-inactive',
+	'etcd/peer-failures',
+	'etcd/snapshot-transfer-failing',
+	'etcd/member-lagging',
+];
 
-/**
- * A member has just started, so connections and leadership are still changing. If this cause returns, the process may be
- * crashing repeatedly.
- */
-export default manualCause({
+/** These count what failed in the window. While a member is away, that happens on all members. */
+const whileAway: readonly CheckId[] = [
+	'etcd/health-check-failures',
+	'etcd/heartbeats-late',
+	'etcd/leader-changes',
+	'etcd/proposals-failing',
+	'etcd/read-indexes-failing',
+	'etcd/requests-failing',
+	'etcd/slow-requests',
+];
+
+/** A member was down during the diagnosis and is back, or has just started, so connections and leadership have changed. */
+export default cause({
 	id: 'etcd/member-restarted',
 	title: 'Member has just restarted',
-	needs: ['metrics', 'now'],
-	uses: ['statuses', 'memberLists', 'peerConnections'],
-	explains: ['etcd/peer-inactive', 'etcd/peer-failures', 'etcd/snapshot-transfer-failing', 'etcd/member-lagging'],
+	needs: [],
+	uses: [...historyFacts, 'peerConnections'],
+	explains: outageSymptoms,
 	isFallback: true,
 	*find(facts, all) {
-		const { metrics, now } = facts;
 		// A restart does not explain why there is no connection to a member that is down.
 		const down = unqueriedDown({ statuses: [], memberLists: [], ...facts });
 		const findings = all.filter(({ peerId }) => down.every(({ memberId }) => memberId !== peerId));
-		const recent = answersOf(metrics).flatMap(reply => {
-			const { second, windowMs } = reply.answer;
-			const isRestarted = second !== undefined && watchOf(reply) === undefined;
-			const uptime = isRestarted ? 0 : uptimeMs(newestOf(reply), now + windowMs);
-			const explains = findingsAbout(findings, [reply]);
-			return uptime !== undefined && uptime < settledMs && explains.length > 0 ? [{ reply, uptime, explains }] : [];
-		});
+		const returns = findings.filter(
+			({ check, severity }) => check === 'etcd/member-was-down' && severity !== 'warning',
+		);
+		const ofStarts = findings.filter(({ check }) => afterStart.includes(check));
+		const working = readHistories(facts).filter(({ now, state }) => now === 'working' && state !== 'crash-loop');
+		const back = working.filter(({ member }) => findingsOfMember(returns, member).length > 0);
+		const started = working.filter(
+			({ member, at, lastStart = -Infinity }) =>
+				at - lastStart < settledMs && findingsAbout(ofStarts, [member]).length > 0,
+		);
+		const recent = back.length > 0 ? back : started;
 		const [first] = recent;
-		if (first) {
-			const names = namesOf(recent.map(({ reply }) => nameOf(reply)));
-			yield {
-				because:
-					recent.length > 1
-						? t('{0} have just restarted', names)
-						: first.uptime === 0
-							? t('{0} restarted during this diagnosis', names)
-							: t('{0} restarted {1} ago', names, formatDuration(first.uptime)),
-				evidence: [],
-				action: [
-					manual(
-						t(
-							'Run the diagnosis again in a minute. If {0} restarts again, the end of its previous log shows why.',
-							nameOf(first.reply),
-						),
-					),
-				],
-				impact: 'redundancy',
-				anchor: etcdFlagAnchor(['data-dir'], first.reply),
-				explains: recent.flatMap(({ explains }) => explains),
-			};
+		if (!first) {
+			return;
 		}
+		const members = recent.map(({ member }) => member);
+		const text =
+			back.length > 0
+				? t('Change nothing. If this was not planned, the log of {0} shows why it was down.', nameOf(first.member))
+				: t(
+						'Run the diagnosis again in a minute. If {0} restarts again, the end of its previous log shows why.',
+						nameOf(first.member),
+					);
+		yield {
+			...(back.length > 0 && { variant: { id: 'etcd/member-restarted', title: t('Member was down, and is back') } }),
+			because: back.length > 0 ? describeReturn(back) : describeStart(first, recent),
+			evidence: returns.map(({ message }) => message),
+			action: [{ kind: 'wait', text }],
+			impact: 'load',
+			anchor: etcdFlagAnchor(['data-dir'], first.member),
+			explains: [
+				...returns,
+				...findingsAbout(ofStarts, members),
+				...findings.filter(({ check }) => back.length > 0 && whileAway.includes(check)),
+			],
+		};
 	},
 });
+
+function describeReturn(back: readonly MemberHistory[]): string {
+	const names = namesOf(back.map(({ member }) => nameOf(member)));
+	return back.length === 1 ? t('{0} was down and is back', names) : t('{0} were down and are back', names);
+}
+
+function describeStart({ at, lastStart = at }: MemberHistory, all: readonly MemberHistory[]): string {
+	const names = namesOf(all.map(({ member }) => nameOf(member)));
+	return all.length > 1
+		? t('{0} have just restarted', names)
+		: t('{0} restarted {1} ago', names, formatDuration(Math.max(1000, at - lastStart)));
+}

@@ -1,5 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { newestOf, sampleValue } from '../../analysis/counters.ts';
+import { increaseOf, newestOf, sampleValue, watchOf } from '../../analysis/counters.ts';
+import { historyFacts, readHistories, type HistoryFacts } from '../../analysis/history/member-history.ts';
 import { electionSymptoms, outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { manualCause } from '../../../engine/cause.ts';
@@ -13,12 +14,14 @@ export default manualCause({
 	id: 'etcd/leader-unstable',
 	title: 'Leader changes repeatedly',
 	needs: ['statuses'],
-	uses: ['metrics'],
+	uses: historyFacts,
 	explains: outageSymptoms,
 	isFallback: true,
-	*find({ statuses, metrics = [] }, findings) {
+	*find(facts, findings) {
+		const { statuses, metrics = [] } = facts;
 		const seen = findings.filter(({ check }) => electionSymptoms.includes(check));
-		const isOver = seen.every(({ check }) => check === 'etcd/leader-changes') && hasKeptLeader(metrics);
+		const isOver =
+			seen.every(({ check }) => check === 'etcd/leader-changes') && (hasKeptLeader(metrics) || followRestarts(facts));
 		if (seen.length > 0 && !isOver && !statuses.some(isDown)) {
 			yield {
 				because: t('the members elect a new leader repeatedly'),
@@ -36,6 +39,14 @@ export default manualCause({
 		}
 	},
 });
+
+/** Whether the members that have just restarted account for the changes in the window: each can have been the leader. */
+function followRestarts(facts: HistoryFacts): boolean {
+	const restarted = readHistories(facts).filter(({ state }) => state === 'back' || state === 'crash-loop');
+	const restarts = restarted.reduce((sum, { ends }) => sum + ends, 0);
+	const watches = answersOf(facts.metrics ?? []).flatMap(reply => watchOf(reply) ?? []);
+	return restarts > 0 && watches.every(watch => increaseOf(watch, 'etcd_server_leader_changes_seen_total') <= restarts);
+}
 
 /** Whether a member still has its first leader. The changes were then before its start, as after a repair or a rolling restart. */
 function hasKeptLeader(metrics: Facts['metrics']): boolean {

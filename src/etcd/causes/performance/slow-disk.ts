@@ -1,11 +1,12 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { backendCommit, timeSpentOn, verySlowMs, walFsync } from '../../analysis/latency.ts';
+import { findStalls } from '../../analysis/history/disk-stalls.ts';
+import { backendCommit, stallMs, timeSpentOn, verySlowMs, walFsync } from '../../analysis/latency.ts';
 import { requestsByResource } from '../../analysis/load-by-resource.ts';
 import { findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { isWalStalled } from '../../analysis/stall.ts';
-import { delaySymptoms, followingFrom, leads, outageSymptoms } from '../../analysis/symptoms.ts';
+import { delaySymptoms, electionSymptoms, followingFrom, leads, outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { cause } from '../../../engine/cause.ts';
@@ -36,22 +37,23 @@ const usualMs = 10;
 
 interface Disk {
 	readonly reply: Answered<MetricsWindow>;
-	readonly grade: 'hangs' | 'writes' | 'commits' | 'slow';
+	readonly grade: 'hangs' | 'stalls' | 'writes' | 'commits' | 'slow';
+	/** For a disk that stalls, the length of a stall. */
 	readonly meanMs: number;
 	readonly sign: Finding;
 }
 
-type DiskFacts = Pick<Facts, 'metrics' | 'statuses'> & Partial<Pick<Facts, 'alarms' | 'serializableReads'>>;
+type DiskFacts = Pick<Facts, 'metrics' | 'statuses'> & Partial<Pick<Facts, 'now' | 'alarms' | 'serializableReads'>>;
 
 /**
- * The disk of a member is slow or hangs. Every write waits for the WAL of a majority, so a slow follower delays only its
+ * The disk of a member is slow, stalls again and again, or hangs. Every write waits for the WAL of a majority, so a slow follower delays only its
  * own clients until another member fails.
  */
 export default cause({
 	id: 'etcd/slow-disk',
 	title: 'Disk is slow',
 	needs: ['metrics', 'statuses'],
-	uses: ['apiServerMetrics', 'alarms', 'serializableReads'],
+	uses: ['now', 'apiServerMetrics', 'alarms', 'serializableReads'],
 	explains: [...new Set([...whileSlow, ...outageSymptoms])],
 	*find(facts, findings) {
 		const disks = answersOf(facts.metrics).flatMap(reply => diskOf(reply, facts, findings) ?? []);
@@ -71,6 +73,9 @@ export default cause({
 			const canMove = isLeader && first.grade !== 'hangs' && (isSevere ? severe : outlier).length === 1;
 			const isLost = isSevere && (severe.length > 1 || facts.statuses.length === 1) && findings.some(isQuorumLost);
 			const isWeak = outlier.length === 0 && group.every(isSlowAtTimes);
+			// While the leader stalls, a follower can have nothing to sync.
+			const count = answersOf(facts.metrics).length;
+			const isShared = first.grade === 'stalls' && group.length > Math.max(1, count / 2);
 			const failingReads = replies
 				.flatMap(reply => findingsOfMember(possible, reply))
 				.filter(({ check }) => check === 'etcd/read-fails');
@@ -79,12 +84,22 @@ export default cause({
 				because: becauseOf(first, group, isLeader, outlier.includes(first)),
 				evidence: [
 					...group.map(({ sign }) => sign.message),
+					...(isShared
+						? [
+								t(
+									'{0} of {1} members are affected, so they probably share their storage or their host.',
+									group.length,
+									count,
+								),
+							]
+						: []),
 					...failingReads.map(({ message }) => message),
 					...requestsByResource(facts.apiServerMetrics),
 				],
 				action: [
 					...(canMove ? moveLeaderFrom(replies, facts) : []),
 					...(isWeak ? [checkCpu(replies)] : []),
+					...(first.grade === 'stalls' ? [findStaller(replies, isShared)] : []),
 					repair(first, group, facts),
 				],
 				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
@@ -119,6 +134,17 @@ function checkCpu(replies: readonly Answered<MetricsWindow>[]): Step {
 	return onHostOf(replies, text, ['vmstat', '1', '3']);
 }
 
+function findStaller(replies: readonly Answered<MetricsWindow>[], isShared: boolean): Step {
+	const text = isShared
+		? t(
+				'Check the storage that the members share for what pauses it: snapshots, backups, a failover or a limit of IOPS. A restart of etcd does not help.',
+			)
+		: t(
+				'Check the volume of the data directory for what pauses it: I/O errors, snapshots, backups or a limit of IOPS. A restart of etcd does not help.',
+			);
+	return onHostOf(replies, text, ['dmesg', '--level=err,warn', '--ctime']);
+}
+
 function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: readonly Finding[]): Disk | undefined {
 	const own = findingsOfMember(findings, reply);
 	const find = (id: CheckId): Finding | undefined => own.find(({ check }) => check === id);
@@ -132,6 +158,11 @@ function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: read
 	}
 	const [syncs, commits] = [timeSpentOn(reply, walFsync), timeSpentOn(reply, backendCommit)];
 	const isSevere = ({ meanMs, totalMs }: typeof syncs) => meanMs >= severeMs && totalMs >= severeTotalMs;
+	const stalls = wal && findStalls(reply, walFsync, stallMs, facts.now ?? 0);
+	const hasElections = findings.some(({ check }) => electionSymptoms.includes(check));
+	if (wal && stalls && (stalls.isFrequent || (hasElections && stalls.inWindow > 0))) {
+		return { reply, grade: 'stalls', meanMs: stalls.longestMs, sign: wal };
+	}
 	if (wal && isSevere(syncs)) {
 		return { reply, grade: 'writes', meanMs: syncs.meanMs, sign: wal };
 	}
@@ -153,6 +184,10 @@ function becauseOf({ grade, reply }: Disk, group: readonly Disk[], isLeader: boo
 			return isOne
 				? t('the disk of {0} has finished no write in {1}', names, window)
 				: t('the disks of {0} have finished no write in {1}', names, window);
+		case 'stalls':
+			return isOne
+				? t('the disk of {0} stalls for more than {1} at a time', names, time)
+				: t('the disks of {0} stall for more than {1} at a time', names, time);
 		case 'writes':
 			return isOne
 				? t('the disk of {0} takes {1} for each write', names, time)

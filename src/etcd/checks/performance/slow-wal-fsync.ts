@@ -1,12 +1,16 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { formatDuration } from '../../../base/duration.ts';
-import { isSlower, latenciesOf, quantileWords, verySlowMs, walFsync } from '../../analysis/latency.ts';
+import { describeStalls, findStalls } from '../../analysis/history/disk-stalls.ts';
+import { isSlower, latenciesOf, quantileWords, stallMs, verySlowMs, walFsync } from '../../analysis/latency.ts';
 import { isWalStalled } from '../../analysis/stall.ts';
 import { answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
-/** etcd confirms a write once it is in the WAL on disk: a slow disk slows all writes, a very slow one causes elections. */
+/**
+ * etcd confirms a write once it is in the WAL on disk: a slow disk slows all writes, a very slow one causes elections.
+ * Storage that stalls is fast in between, so a single sync counts if it takes longer than the election timeout.
+ */
 export default check({
 	id: 'etcd/slow-wal-fsync',
 	title: 'WAL fsync is slow',
@@ -30,8 +34,14 @@ export default check({
 			description: 'p99 latency that causes an error',
 			source: 'etcd mixin alert etcdHighFsyncDurations',
 		},
+		stallMs: {
+			default: stallMs,
+			unit: 'milliseconds',
+			description: 'Duration from which a single fsync is a stall',
+			source: 'The default of --election-timeout',
+		},
 	},
-	*run(facts, { warnMs, errorMs }) {
+	*run(facts, { warnMs, errorMs, stallMs: limitMs }) {
 		const tooFew = (member: string, count: number, span: string) =>
 			t('{0}: only {1} WAL fsyncs {2}.', member, count, span);
 		for (const reply of answersOf(facts.metrics).filter(each => isWalStalled(each, facts))) {
@@ -46,7 +56,19 @@ export default check({
 				anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], reply),
 			};
 		}
-		for (const latency of yield* latenciesOf(facts, walFsync, tooFew)) {
+		const latencies = yield* latenciesOf(facts, walFsync, tooFew);
+		const stalling = answersOf(facts.metrics)
+			.filter(reply => !isWalStalled(reply, facts))
+			.flatMap(reply => findStalls(reply, walFsync, limitMs, facts.now) ?? []);
+		for (const stalls of stalling) {
+			yield {
+				message: describeStalls(stalls, limitMs),
+				severity: stalls.isFrequent ? 'error' : 'warning',
+				subject: subjectOf(stalls.reply),
+				anchor: etcdFlagAnchor(['wal-dir', 'data-dir'], stalls.reply),
+			};
+		}
+		for (const latency of latencies.filter(each => stalling.every(({ reply }) => reply !== each.reply))) {
 			if (isSlower(latency, warnMs)) {
 				const { reply, p99, count, meanMs, span } = latency;
 				yield {

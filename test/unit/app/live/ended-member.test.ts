@@ -24,6 +24,6 @@ describe('A member whose port has closed', () => {
 	it('cannot wait if it explains a lost quorum', () => {
 		const cause = { impact: 'load', steps: [{ kind: 'manual', text: '' }] };
 		const decide = findings => decideUrgency({ ...cause, findings }, { state: { reads: 'fail' } });
-		assert.deepEqual([decide([]), decide([{ check: 'etcd/quorum-lost' }])], ['morning', 'now']);
+		assert.deepEqual([decide([]), decide([{ check: 'etcd/quorum-lost', severity: 'error' }])], ['morning', 'now']);
 	});
 });

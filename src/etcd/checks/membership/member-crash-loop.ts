@@ -1,0 +1,45 @@
+import { formatDuration } from '../../../base/duration.ts';
+import { t } from '../../../base/localize.ts';
+import { check } from '../../../engine/check.ts';
+import { labelOf, subjectOf } from '../../../model/reply.ts';
+import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { historyFacts, readHistories } from '../../analysis/history/member-history.ts';
+
+/**
+ * A member that ends again and again can respond at any one moment, but requests fail at each end, and the cluster cannot
+ * rely on its vote. The ends are those that Quorum saw, or the lost connections that a peer counted before a recent start.
+ */
+export default check({
+	id: 'etcd/member-crash-loop',
+	title: 'Member crashes repeatedly',
+	remedy:
+		'Read the log of its previous run, and look for an out-of-memory kill or a failed liveness probe. Do not restart other members meanwhile.',
+	severity: 'error',
+	symptomOf: ['outage'],
+	needs: [],
+	helps: ['statuses', 'metrics'],
+	uses: historyFacts,
+	*run(facts) {
+		const histories = readHistories(facts);
+		for (const { member, state, ends, lastStart, at } of histories) {
+			if (state === 'crash-loop') {
+				yield {
+					message:
+						lastStart === undefined
+							? t('{0} has dropped out {1} times.', labelOf(member), ends)
+							: t(
+									'{0} has dropped out {1} times; it last started {2} ago.',
+									labelOf(member),
+									ends,
+									formatDuration(Math.max(1000, at - lastStart)),
+								),
+					subject: subjectOf(member),
+					anchor: etcdFlagAnchor(['data-dir'], member),
+				};
+			}
+		}
+		if (histories.every(({ lastStart }) => lastStart === undefined)) {
+			yield { unknown: t('It is not known when the members started.'), missing: ['metrics'] };
+		}
+	},
+});

@@ -1,0 +1,147 @@
+import { sleep, waitAtMost } from '../../../base/node/wait.ts';
+import type { Facts, Probe, Reply, Status } from '../../../model/facts.ts';
+import { isAnswered } from '../../../model/reply.ts';
+import { classifyContact } from '../../analysis/history/sightings.ts';
+import { isDown } from '../../analysis/quorum.ts';
+import { reply } from '../ask.ts';
+import { calls } from '../calls.ts';
+import type { MemberClient } from '../member-client.ts';
+import type { EtcdQuestions } from '../questions.ts';
+import { lookAgain, reviseFacts, withOwnClients, type MakeProbes } from './last-look.ts';
+import { MemberWatch } from './member-watch.ts';
+
+/** The first requests of a run, in the order of the clients. */
+export interface FirstRequests {
+	readonly statuses: readonly Promise<Reply<Status>>[];
+	readonly reads: readonly Promise<Reply<unknown>>[];
+}
+
+/** A sound member gives its status and a key within this time. Quorum default. */
+const glanceMs = 1000;
+
+/** After its first response, a member needs a moment to connect to all its peers. */
+const joinMs = 300;
+const tickMs = 50;
+
+/**
+ * Follows all members through the window. If the cluster is not at its end as it was at its start, all members are asked
+ * again, and those answers replace the first ones. Takes at most the window and one timeout.
+ */
+export function watchMembers(
+	questions: EtcdQuestions,
+	ask: () => FirstRequests,
+	makeProbes: MakeProbes,
+): Probe<Facts['presence']> {
+	return async (_signal, onInterim, revise) => {
+		const { clients, budget, runSignal, windowMs, startedAt = Date.now() } = questions;
+		const [askedAt, windowEnd, first, end] = [Date.now(), startedAt + windowMs, ask(), new AbortController()];
+		const signal = AbortSignal.any([runSignal, end.signal]);
+		const watches = clients.map(({ endpoint }) => new MemberWatch(endpoint, questions, signal));
+		const running = Promise.all(first.statuses.map(async (status, index) => watches[index]?.run(status)));
+		const list = (until?: number) =>
+			watches.map(({ endpoint, sightings }) => ({ endpoint, answer: { sightings, ...(until && { until }) } }));
+		const hasChanged = () => watches.some(({ changedAt }) => changedAt !== undefined);
+		const observe = async (): Promise<void> => {
+			const differs = windowMs > 0 && (await differsAtEnd(questions, first, windowEnd, signal));
+			const lastStart = windowEnd + budget.timeoutMs / 2;
+			let isConfirmed = false;
+			const confirmed = Promise.all(watches.map(each => each.confirmed)).then(() => (isConfirmed = true));
+			// A member that is on its way down or up gets some time, because a restart takes only seconds.
+			const isMoving = ({ changedAt, contact, sightings }: MemberWatch) =>
+				changedAt !== undefined && (contact !== 'responds' || Date.now() - (sightings.at(-1)?.at ?? 0) < joinMs);
+			const waits = () => watches.some(isMoving) || (windowMs === 0 && !isConfirmed && !hasChanged());
+			while (waits() && Date.now() < lastStart && !signal.aborted) {
+				await (isConfirmed ? sleep(tickMs, signal) : waitAtMost(confirmed, tickMs, signal));
+			}
+			const lookedAt = Date.now();
+			const leftMs = Math.min(budget.timeoutMs, windowEnd + budget.timeoutMs - lookedAt);
+			const isDue = (differs || hasChanged()) && leftMs > budget.timeoutMs / 3 && !signal.aborted;
+			const later = isDue ? await lookAgain(questions, leftMs, makeProbes) : undefined;
+			// Without a window, a request can still fail late, and is then repeated.
+			await waitAtMost(confirmed, later || windowMs > 0 ? 0 : leftMs, signal);
+			await Promise.all(watches.map(watch => watch.settle()));
+			const unsteady = watches.filter(({ changedAt = 0 }) => changedAt >= (later ? lookedAt : askedAt));
+			if (later || unsteady.length > 0) {
+				revise?.(facts => reviseFacts(facts, later, unsteady, windowMs === 0 ? 0 : lookedAt - askedAt));
+			}
+		};
+		if (windowMs > 0) {
+			onInterim?.(list());
+		}
+		try {
+			// An error of a watch is a bug, and ends the probe.
+			await Promise.race([observe(), running.then(() => new Promise(() => undefined))]);
+		} finally {
+			end.abort();
+		}
+		return list(Date.now());
+	};
+}
+
+/** Waits for the end of the window, and asks for the status and a key in its last second. */
+async function differsAtEnd(
+	questions: EtcdQuestions,
+	first: FirstRequests,
+	windowEnd: number,
+	signal: AbortSignal,
+): Promise<boolean> {
+	const before = new Map<number, Glance>();
+	const settled = first.statuses.map(async (asking, index) => {
+		const status = await asking;
+		before.set(index, { status });
+		before.set(index, { status, read: await first.reads[index] });
+		return status;
+	});
+	const limitMs = Math.min(glanceMs, questions.windowMs / 2);
+	const waiting = sleep(windowEnd - limitMs - Date.now(), signal);
+	// Waiting does not help against a wrong name, certificate or password.
+	const isHopeless = Promise.all(settled).then(all => all.every(isLasting) || waiting.then(() => false));
+	if ((await Promise.race([isHopeless, waiting])) || signal.aborted || Date.now() >= windowEnd) {
+		return false;
+	}
+	// The answer to a request that is still pending will be as new as any.
+	const earlier = new Map([...before].filter(([, { status }]) => isAnswered(status) || !isRefusal(status)));
+	const changes = await withOwnClients(questions, limitMs, ({ clients }) =>
+		Promise.all(
+			clients.map(async (client, index) => {
+				const known = earlier.get(index);
+				return known !== undefined && describe(known) !== describe(await glanceAt(client, known));
+			}),
+		),
+	);
+	await sleep(windowEnd - Date.now(), signal);
+	return changes.includes(true);
+}
+
+interface Glance {
+	readonly status: Reply<Status>;
+	readonly read?: Reply<unknown> | undefined;
+}
+
+async function glanceAt(client: MemberClient, { read: earlier }: Glance): Promise<Glance> {
+	const isRepeated = earlier !== undefined && !isRefusal(earlier);
+	const [status, read] = await Promise.all([
+		reply(client, () => client.call(calls.status)),
+		isRepeated ? reply(client, () => client.call(calls.read(false))) : earlier,
+	]);
+	return { status, read };
+}
+
+/** What decides the state of the cluster. A key that the user may not read shows that reads work. */
+function describe({ status, read }: Glance): string {
+	const isRead = read && (isAnswered(read) || read.silence.stage === 'permission');
+	const told = isAnswered(status) && [status.answer.leaderId === '0', status.answer.errors.length];
+	return JSON.stringify([classifyContact(status), told, isRead]);
+}
+
+/** Rejected credentials are not sent again. */
+function isRefusal(asked: Reply<unknown>): boolean {
+	return (
+		!isAnswered(asked) &&
+		(asked.silence.cause === 'unsupported' || ['authentication', 'permission'].includes(asked.silence.stage))
+	);
+}
+
+function isLasting(status: Reply<Status>): boolean {
+	return !isAnswered(status) && (status.silence.stage === 'dns' || !isDown(status));
+}
