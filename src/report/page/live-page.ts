@@ -49,7 +49,9 @@ export function liveBodyOf(run: ReportedRun | undefined, links: PageLinks, live:
 	const findings =
 		run && (live.diagnosis || findingsOf(run.report).length > 0)
 			? findingsSection(run.report, explain(run.report), { ...links, canCopy: true }, live.course)
-			: html`<p>${t('Not diagnosed yet.')}</p>
+			: html`<p>
+						${level === 'healthy' ? t('No problems found in the live state of {0}.', live.name) : t('Not diagnosed yet.')}
+					</p>
 					${resolvedCards(live.course)}`;
 	const story = html`${findings}${timelineSection(live.course)}`;
 	return html`<div data-key="${live.key}" class="${live.isOld ? 'old' : 'live'}">

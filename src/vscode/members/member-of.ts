@@ -32,9 +32,10 @@ export async function findMember({ clusters }: App, target: unknown): Promise<Fo
 		return undefined;
 	}
 	const state = clusters.stateOf(cluster.key);
-	const member = membersOf(state).find(({ id, name, endpoint: url }) =>
+	const alike = membersOf(state).filter(({ id, name, endpoint: url }) =>
 		memberId && id ? id === memberId : url === endpoint && (!memberName || name === memberName),
 	);
+	const member = alike.find(each => each.endpoint === endpoint) ?? alike[0];
 	return member && { cluster, state, member };
 }
 

@@ -31,8 +31,9 @@ class MemberNode implements TreeNode, MemberTarget {
 		this.endpoint = endpoint;
 		this.state = state;
 		this.row = row;
-		// Pods can advertise the same URL.
-		this.#id = `${key}/member/${id || `${name}/${endpoint}`}`;
+		// Pods can advertise the same URL, and members of separate clusters can have the same ID.
+		const isUnique = id !== '' && state.members.filter(each => each.id === id).length < 2;
+		this.#id = `${key}/member/${isUnique ? id : `${name}/${endpoint}`}`;
 	}
 
 	item(): TreeItem {
