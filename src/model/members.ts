@@ -2,6 +2,7 @@ import type { Facts, From, Member, Reply, Status } from './facts.ts';
 import { findHealthReply, reportsNoLeader } from './health-pages.ts';
 import { withoutProxyAnswers } from './proxies.ts';
 import { answersOf, isAnswered, isOmitted } from './reply.ts';
+import { findSeparateClusters } from './separate-clusters.ts';
 
 // Code that loads with the extension imports these from their own file, which is small.
 export { quorumOf, soleClusterIdOf } from './agreement.ts';
@@ -14,7 +15,11 @@ type Identifying = Pick<Facts, 'statuses' | 'memberLists'>;
 /** All members in any member list and all queried endpoints. A member with two endpoints is listed once. */
 export function summarizeMembers(facts: Partial<Facts>): MemberSummary[] {
 	const known = { statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] };
-	const asked = uniqueMembers(known.statuses.map(reply => summarizeReply(reply, facts)));
+	const separate = findSeparateClusters(facts).map(({ status }) => status.endpoint);
+	const asked = uniqueMembers(
+		known.statuses.map(reply => summarizeReply(reply, facts)),
+		separate,
+	);
 	const ids = new Set(asked.map(member => member.id));
 	const notAsked = knownMembers(known)
 		.filter(member => !ids.has(member.id))
@@ -68,11 +73,11 @@ function summarizeUnasked(member: Member): MemberSummary {
 	};
 }
 
-/** Prefers the entry that responded. */
-function uniqueMembers(members: readonly MemberSummary[]): MemberSummary[] {
+/** Prefers the entry that responded. The `separate` endpoints are other processes, whatever their IDs. */
+function uniqueMembers(members: readonly MemberSummary[], separate: readonly string[]): MemberSummary[] {
 	const byId = new Map<string, MemberSummary>();
 	for (const member of members) {
-		const key = member.id || member.endpoint;
+		const key = separate.slice(1).includes(member.endpoint) ? member.endpoint : member.id || member.endpoint;
 		if (!byId.get(key)?.reachable) {
 			byId.set(key, member);
 		}
@@ -121,6 +126,7 @@ export function identify(all: Partial<Facts>): Partial<Facts> {
 	const who = identifier(
 		{ statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] },
 		facts.endpoints ?? [],
+		facts.peerConnections ?? [],
 	);
 	const metrics = facts.metrics && {
 		metrics: facts.metrics.map(reply => withOwnId(reply, who({ endpoint: reply.endpoint }).memberId)),
@@ -153,19 +159,41 @@ function isReplies(value: unknown): value is From[] {
 	return Array.isArray(value) && value.every(item => 'endpoint' in item);
 }
 
-function identifier(facts: Identifying, endpoints: Facts['endpoints']): (from: From) => From {
+function identifier(
+	facts: Identifying,
+	endpoints: Facts['endpoints'],
+	peers: Facts['peerConnections'],
+): (from: From) => From {
 	const members = knownMembers(facts);
 	const idByEndpoint = new Map(answersOf(facts.statuses).map(reply => [reply.endpoint, reply.answer.memberId]));
 	return from => {
 		const byStatus = from.memberId ?? idByEndpoint.get(from.endpoint);
 		const formerName = byStatus ? undefined : endpoints.find(({ url }) => url === from.endpoint)?.memberName;
+		// Clusters of one member can have equal IDs.
+		const [only, other] =
+			answersOf(facts.memberLists).find(list => list.endpoint === from.endpoint)?.answer.members ?? [];
 		const member =
+			(only?.id === byStatus && !other ? only : undefined) ??
 			members.find(m => (byStatus ? m.id === byStatus : m.clientUrls.some(url => sameUrl(url, from.endpoint)))) ??
 			members.find(({ name }) => name === formerName);
 		const memberId = byStatus ?? member?.id;
-		const memberName = from.memberName ?? member?.name ?? formerName;
+		const memberName = from.memberName ?? member?.name ?? formerName ?? findNameAtPeerPorts(from.endpoint, peers);
 		return { ...from, ...(memberId !== undefined && { memberId }), ...(memberName !== undefined && { memberName }) };
 	};
+}
+
+/** The host and port at which the member with this URL listens for peers, if it has etcd's default ports 2379 and 2380. */
+export function toPeerAddress(url: string): string | undefined {
+	return URL.parse(url)?.host.replace(/2379$/, '2380');
+}
+
+/** Members that wait for quorum list their names only at their peer ports. The list at the same address counts first. */
+function findNameAtPeerPorts(url: string, peers: Facts['peerConnections']): string | undefined {
+	const isHere = (other: string) => toPeerAddress(other) === toPeerAddress(url);
+	const listed = answersOf(peers)
+		.toSorted((a, b) => Number(isHere(b.endpoint)) - Number(isHere(a.endpoint)))
+		.flatMap(({ answer }) => answer.members ?? []);
+	return listed.find(({ peerUrls, clientUrls }) => [...peerUrls, ...clientUrls].some(isHere))?.name || undefined;
 }
 
 /** Whether two client URLs are equal, ignoring case, a trailing slash and the default port. */

@@ -1,5 +1,5 @@
 import { isHttp } from '../../base/hosts.ts';
-import { waitAtMost } from '../../base/node/wait.ts';
+import { sleep, waitAtMost } from '../../base/node/wait.ts';
 import { plain } from '../../base/plain.ts';
 import type { From, Member, PeerConnection, Reply } from '../../model/facts.ts';
 import { knownMembers, sameUrl } from '../../model/members.ts';
@@ -14,6 +14,8 @@ type Lists = Parameters<typeof knownMembers>[0]['memberLists'];
 
 /** More than a jumbo frame, so that the request has packets of the full size. */
 const largeRequestBytes = 12_000;
+
+const retryPauseMs = 200;
 
 /** The most peer URLs that are tried because a peer port lists them. etcd recommends at most 7 members. */
 const maxListedPeers = 16;
@@ -78,7 +80,7 @@ async function askPeerPort(from: From, access: Access, budget: Budget): Promise<
 	const own = { ...rest, skipVerify: true };
 	const reader = new PageReader(url, own, url.protocol === 'https:' ? secureContextOf(own) : undefined);
 	try {
-		const page = await readPage(reader, '/members', budget.signal);
+		const page = await readPageTwice(reader, '/members', budget.signal);
 		const { handshake } = reader;
 		if (page instanceof ProbeError) {
 			// The server sent its certificate: that it rejected this connection is not a problem between peers.
@@ -111,6 +113,18 @@ async function tryLargeRequest(
 	// A lost packet is sent again in this time.
 	const isLost = !prompt && page.tookMs < timeoutMs / 20 && !(await waitAtMost(large, timeoutMs / 10, signal));
 	return { ...(version && { version }), ...(isLost && { losesLargeRequests: true }) };
+}
+
+/** A process that starts or ends also closes a connection without a response. */
+async function readPageTwice(reader: PageReader, path: string, signal: AbortSignal): Promise<Page | ProbeError> {
+	const first = await readPage(reader, path, signal);
+	const isClosed =
+		first instanceof ProbeError && !reader.handshake && ['tls', 'protocol'].includes(first.silence.stage);
+	if (!isClosed || first.silence.cause === 'no-tls') {
+		return first;
+	}
+	await sleep(retryPauseMs, signal);
+	return signal.aborted ? first : readPage(reader, path, signal);
 }
 
 async function readPage(reader: PageReader, path: string, signal: AbortSignal): Promise<Page | ProbeError> {

@@ -56,7 +56,7 @@ export function giveCpu(members: readonly From[], { statuses }: StatusFacts): Ma
 
 export function checkNetwork(members: readonly From[]): ManualStep {
 	const text = t(
-		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If the network is sound, check their CPU usage. Do not restart members.',
+		'Check latency (rtt), packet loss (retrans) and bandwidth between the hosts of {0}. If these are sound, test packets of the full size (`ping -M do -s 1472 HOST`), look for a proxy that buffers the peer streams, and check their CPU usage. Do not restart members.',
 		namesOf(members.map(nameOf)),
 	);
 	return onHostOf(members, text, ['ss', '--tcp', '--info', '--numeric']);

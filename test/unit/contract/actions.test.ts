@@ -6,6 +6,7 @@ import { objectIncidents } from '../../cluster/objects/recordings.ts';
 import { podIncidents } from '../../cluster/pod-incidents.ts';
 import { stories } from '../../servers/fault-matrix/incidents.ts';
 import { soundWorks } from '../../servers/fault-matrix/sound-works.ts';
+import { linkIncidents } from '../../servers/fault-matrix/link-incidents.ts';
 import { stallStories } from '../../servers/fault-matrix/stall-incidents.ts';
 
 /** The IDs of the causes whose actions a test follows with real programs; one entry for each table of incidents. */
@@ -15,6 +16,7 @@ const proved: readonly (string | undefined)[] = [
 	// test/servers/fault-matrix
 	...stories.flatMap(({ incidents }) => incidents.flatMap(each => [each.cause, ...(each.causesAfter ?? [])])),
 	...soundWorks.map(({ cause }) => cause),
+	...linkIncidents.map(({ cause }) => cause),
 	// test/cluster/etcd-stalls.test.ts
 	...stallStories.flatMap(({ incidents }) => incidents.map(({ cause }) => cause)),
 	// test/cluster/workloads.test.ts

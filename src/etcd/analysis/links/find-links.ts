@@ -100,3 +100,21 @@ function addSilentStreams(links: readonly Link[], views: readonly MemberView[]):
 			: link,
 	);
 }
+
+/** The IDs of the members at either end of a broken link. */
+export function findDisconnected(facts: LinkFacts): Set<string> {
+	const broken = findLinks(facts).links.filter(isBroken);
+	return new Set(broken.flatMap(({ from, to }) => [from, to]));
+}
+
+/** The IDs of the members that no peer hears, although one that is counting would. */
+export function findUnheard(facts: LinkFacts): Set<string> {
+	const views = readMemberViews(facts);
+	const isMissed = ({ member: { id } }: MemberView) =>
+		views.some(
+			peer =>
+				peer.member.id !== id &&
+				(readActive(peer, id) === false || (peer.watch && peer.countsBytes && peer.role === 'leader')),
+		);
+	return new Set(views.filter(view => !isRunning(view, views) && isMissed(view)).map(({ member }) => member.id));
+}

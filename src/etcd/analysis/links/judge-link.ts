@@ -31,6 +31,9 @@ const minFailures = 2;
 /** Three requests for a vote. A member that starts can send one before it hears its leader. */
 const campaignBytes = 80;
 
+/** More than the statuses of two members differ by chance, at a low rate of writes. */
+const minLagEntries = 10;
+
 /** Whether the messages of one member reach another, by the counters of both. */
 export function judgeLink(from: MemberView, to: MemberView, all: readonly MemberView[]): Judgment {
 	const hasArrived = to.receivedBytes.has(from.member.id);
@@ -45,9 +48,8 @@ export function judgeLink(from: MemberView, to: MemberView, all: readonly Member
 	if (failure) {
 		return { state: 'failing', sign: failure };
 	}
-	const isFollowed = !to.watch && to.status?.leaderId === from.member.id;
 	const hasStream = readActive(to, from.member.id) === true && countSilentStreams(to, all) === 0;
-	return { state: hasArrived || isFollowed || hasStream ? 'heard' : 'unknown' };
+	return { state: hasArrived || hasStream ? 'heard' : 'unknown' };
 }
 
 function findSilence(from: MemberView, to: MemberView, all: readonly MemberView[]): LinkSign | undefined {
@@ -57,7 +59,7 @@ function findSilence(from: MemberView, to: MemberView, all: readonly MemberView[
 	if (readActive(to, id) === false && isLasting) {
 		return { kind: 'inactive' };
 	}
-	if (!to.watch) {
+	if (!to.watch || !to.countsBytes) {
 		const lacksLeader = to.status ? to.role === 'candidate' : isCampaigning(to, from, all);
 		return from.role === 'leader' && lacksLeader ? { kind: 'no-leader' } : undefined;
 	}
@@ -121,6 +123,3 @@ function findShortage(from: MemberView, to: MemberView, all: readonly MemberView
 		? { kind: 'too-little', bytesPerSecond: received / watch.seconds, neededPerSecond: needed / watch.seconds }
 		: undefined;
 }
-
-/** More than the statuses of two members differ by chance, at a low rate of writes. */
-const minLagEntries = 10;

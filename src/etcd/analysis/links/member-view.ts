@@ -2,17 +2,24 @@ import type { Facts, Member, MetricsWindow, Status } from '../../../model/facts.
 import { clusterIdOf } from '../../../model/members.ts';
 import { answersOf, failedReplies, type Answered } from '../../../model/reply.ts';
 import { currentMembers, isLeftover, isStarted, ofCluster } from '../cluster.ts';
-import { hasPeer, increaseOf, increasesOf, listsPeers, newestOf, sampleValue, uptimeMs } from '../counters.ts';
-import { watchOf, type Watch } from '../counters.ts';
+import {
+	hasPeer,
+	increaseOf,
+	increasesOf,
+	listsPeers,
+	newestOf,
+	sampleValue,
+	uptimeMs,
+	watchOf,
+	type Watch,
+} from '../counters.ts';
+import { historyFacts, readHistories, type MemberHistory } from '../history/member-history.ts';
 import { hasPaused } from '../pauses.ts';
 import { isPortClosed } from '../quorum.ts';
 import { isRaftStalled } from '../stall.ts';
 
 /** The facts that links are read from, for `uses`. Each is optional. */
-export const linkFacts = [
-	...(['now', 'statuses', 'memberLists', 'metrics'] as const),
-	...(['peerConnections', 'linearizableReads', 'pauses'] as const),
-] as const;
+export const linkFacts = [...historyFacts, 'peerConnections', 'pauses'] as const;
 
 export type LinkFacts = Partial<Pick<Facts, (typeof linkFacts)[number] | 'hosts'>>;
 
@@ -29,6 +36,8 @@ export interface MemberView {
 	/** Its process pauses or waits for its disk, so it can be silent over a sound connection. */
 	readonly isStalled: boolean;
 	readonly isPeerPortUp: boolean;
+	/** False if its metrics lack the bytes of peers, as a filtered page can. */
+	readonly countsBytes: boolean;
 	/** Raft messages. The heartbeats of all connections count under the ID 0. */
 	readonly receivedBytes: ReadonlyMap<string, number>;
 	/** Raft messages and the heartbeats of the connections. */
@@ -44,12 +53,19 @@ const connectMs = 2000;
 /** One view for each member of the list that has ever started. */
 export function readMemberViews(facts: LinkFacts): MemberView[] {
 	const about = { statuses: facts.statuses ?? [], memberLists: facts.memberLists ?? [] };
+	const histories = readHistories(facts);
 	return currentMembers(about)
 		.filter(member => isStarted(member) && !isLeftover(member, about))
-		.map(member => readView(member, facts));
+		.map(member =>
+			readView(
+				member,
+				histories.find(each => each.member.memberId === member.id),
+				facts,
+			),
+		);
 }
 
-function readView(member: Member, facts: LinkFacts): MemberView {
+function readView(member: Member, history: MemberHistory | undefined, facts: LinkFacts): MemberView {
 	const { statuses = [], metrics = [], peerConnections = [], now } = facts;
 	const isOwn = ({ memberId }: { readonly memberId?: string }) => memberId === member.id;
 	const status = answersOf(ofCluster(statuses, statuses)).find(({ answer }) => isOwn(answer))?.answer;
@@ -58,11 +74,8 @@ function readView(member: Member, facts: LinkFacts): MemberView {
 	const count = (name: string, label: string) =>
 		new Map((watch ? increasesOf(watch, name) : []).map(({ labels, value }) => [labels[label] ?? '', value]));
 	const isNew = page && now !== undefined && (uptimeMs(newestOf(page), now) ?? Infinity) < connectMs;
-	const hasEnded =
-		!page &&
-		failedReplies<unknown>([...statuses, ...metrics])
-			.filter(isOwn)
-			.some(isPortClosed);
+	const isClosed = !status && failedReplies(statuses).filter(isOwn).some(isPortClosed);
+	const hasEnded = isClosed || (history?.endsSeen ?? 0) > 0;
 	const clusterId = clusterIdOf({ statuses });
 	return {
 		member,
@@ -73,6 +86,8 @@ function readView(member: Member, facts: LinkFacts): MemberView {
 		hasChangedLife: hasEnded || (page?.answer.second !== undefined && (!watch || isNew === true)),
 		isStalled: page !== undefined && (isRaftStalled(page) || hasPaused(page, facts)),
 		isPeerPortUp: answersOf(peerConnections).some(peer => isOwn(peer) && peer.answer.clusterId === clusterId),
+		countsBytes:
+			page !== undefined && newestOf(page).some(({ name }) => /^etcd_network_peer_\w+_bytes_total$/.test(name)),
 		receivedBytes: count('etcd_network_peer_received_bytes_total', 'From'),
 		sentBytes: count('etcd_network_peer_sent_bytes_total', 'To'),
 		sendFailures: count('etcd_network_peer_sent_failures_total', 'To'),
@@ -85,10 +100,13 @@ function decideRole(status: Status | undefined, watch: Watch | undefined): Membe
 	if (!status || (watch && increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0)) {
 		return undefined;
 	}
-	if (status.leaderId === '0' || (watch && sampleValue(watch.second, 'etcd_server_has_leader') === 0)) {
+	const [first, last] = [watch?.first, watch?.second].map(samples =>
+		sampleValue(samples ?? [], 'etcd_server_has_leader'),
+	);
+	if (status.leaderId === '0' || first === 0) {
 		return 'candidate';
 	}
-	return status.leaderId === status.memberId ? 'leader' : 'follower';
+	return last === 0 ? undefined : status.leaderId === status.memberId ? 'leader' : 'follower';
 }
 
 /** Whether each sample of a member lists the peer as active, or none does. Undefined otherwise. */

@@ -1,6 +1,7 @@
 import { increasesOf, newestOf, sampleValue, samplesOf, totalOf, watchOf } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { findHistory, historyFacts } from '../../analysis/history/member-history.ts';
+import { findHistory } from '../../analysis/history/member-history.ts';
+import { findDisconnected, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { usesPeerTls } from '../../analysis/peer-reach.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
@@ -22,15 +23,17 @@ export default manualCause({
 	id: 'etcd/client-port-silent',
 	title: 'Member runs, but does not serve clients',
 	needs: ['statuses', 'metrics'],
-	uses: [...historyFacts, 'peerConnections'],
+	uses: linkFacts,
 	explains: outageSymptoms,
 	*find(facts, findings) {
 		const { statuses, metrics, peerConnections = [] } = facts;
+		// Such a member waits for its peers, and its port is not the fault.
+		const disconnected = findDisconnected(facts);
 		const silent = failedReplies(statuses).filter(each => isDown(each) && each.silence.stage !== 'dns');
 		for (const reply of silent.filter(({ memberId }) => memberId !== undefined)) {
 			const name = nameOf(reply);
 			const { state, lastEnd = -Infinity, stoppedAt = -Infinity, at = 0 } = findHistory(reply, facts) ?? {};
-			if (state === 'crash-loop') {
+			if (state === 'crash-loop' || disconnected.has(reply.memberId ?? '')) {
 				continue;
 			}
 			// Its peers can have received the data before it failed.

@@ -1,5 +1,6 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { findHistory, historyFacts, isStillWatched, type HistoryFacts } from '../../analysis/history/member-history.ts';
+import { findHistory, isStillWatched, type HistoryFacts } from '../../analysis/history/member-history.ts';
+import { findUnheard, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { allNamesOf, namesOf } from '../../../base/name-list.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
@@ -13,6 +14,7 @@ import { manual, type Step } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
+import { findWhetherRuns, makeNamesResolve } from '../../steps/name-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 import { quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
 
@@ -21,7 +23,7 @@ export default cause({
 	id: 'etcd/member-down',
 	title: 'Members do not respond',
 	needs: ['statuses'],
-	uses: [...historyFacts, 'peerConnections', 'hosts'],
+	uses: [...linkFacts, 'endpoints', 'hosts'],
 	explains: outageSymptoms,
 	isFallback: true,
 	*find(known, all, restored) {
@@ -44,9 +46,13 @@ export default cause({
 		const isAll = queried.length === facts.statuses.length && queried.length > 1 && silent.length >= queried.length;
 		const isLost = isAll || findings.some(({ check }) => check === 'etcd/quorum-lost');
 		const hanging = down.filter(each => isHanging([each]));
+		// The error of this connection then only follows from their absence.
+		const unheard = findUnheard(facts);
+		const isAbsent = (isLost && !isAll) || down.every(({ memberId = '' }) => unheard.has(memberId));
+		const mayRun = isUnresolved(down) && !isAbsent;
 		yield {
 			variant: { id: 'etcd/member-down', title: describeDown(down) },
-			because: withUnresolved(isAll ? noneOf(down) : reasonOf(down), hanging, facts),
+			because: withUnresolved(isAll ? noneOf(down) : reasonOf(down, isAbsent), hanging, facts),
 			evidence: [
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
@@ -60,7 +66,8 @@ export default cause({
 			action: [
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
-				...actionOf(down, isLost, facts.hosts, usesPeerTls(facts)),
+				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
+				...(mayRun && !isLost ? [] : actionOf(down, isLost, facts.hosts, usesPeerTls(facts))),
 				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
 			],
 			reliesOn: { silent: down },
@@ -115,10 +122,15 @@ function noneOf(down: readonly FailedReply[]): string {
 			: t('none of the {0} endpoints is reachable', down.length);
 }
 
-function reasonOf(down: readonly FailedReply[]): string {
+function reasonOf(down: readonly FailedReply[], isAbsent: boolean): string {
 	const names = namesOf(down.map(nameOf));
 	if (isUnresolved(down)) {
-		return t('the host name of {0} cannot be resolved', names);
+		if (!isAbsent) {
+			return t('the host name of {0} cannot be resolved', names);
+		}
+		return down.length === 1
+			? t('{0} is missing from the cluster', names)
+			: t('{0} are missing from the cluster', names);
 	}
 	if (isStopped(down) && down.every(({ memberName }) => !memberName)) {
 		return t('etcd is not running at {0}', names);
@@ -148,18 +160,16 @@ function actionOf(
 	hasTls: boolean,
 ): Step[] {
 	const members = down.map(stepMember);
-	if (isUnresolved(down)) {
-		return [manual(t('Correct the endpoint, or check the DNS server.'), { members, effect: 'restores' })];
-	}
 	const hanging = down.filter(({ silence }) => silence.stage === 'deadline').map(stepMember);
 	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
+	const ended = down.filter(({ silence }) => silence.stage !== 'deadline');
 	const steps: Step[] = [];
 	if (stopped[0]) {
 		const warning = t(
 			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 		);
 		steps.push(
-			findReason(stopped[0], hosts, isStopped(down.filter(({ silence }) => silence.stage !== 'deadline'))),
+			isUnresolved(ended) ? findWhetherRuns(ended) : findReason(stopped[0], hosts, isStopped(ended)),
 			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
 				warning: isLost ? warning : undefined,
 			}),

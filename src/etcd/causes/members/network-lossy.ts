@@ -36,6 +36,7 @@ export default manualCause({
 				action: [checkNetwork([...lossy, ...others])],
 				impact: impactOf(lossy, facts, findings),
 				anchor: etcdFlagAnchor(['initial-advertise-peer-urls'], first),
+				reliesOn: { enoughCpu: lossy },
 				explains: followingFrom(findings, lossy, facts),
 			};
 		}

@@ -1,5 +1,5 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { brokenLinks } from '../../analysis/links.ts';
+import { findDisconnected, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../../analysis/quorum.ts';
@@ -24,15 +24,17 @@ export default cause({
 	id: 'etcd/peer-address-changed',
 	title: 'Member is not reachable at its peer URL',
 	needs: ['peerConnections', 'statuses'],
-	uses: ['manifests', 'metrics', 'linearizableReads'],
+	uses: [...linkFacts, 'manifests'],
 	explains: [...outageSymptoms, 'etcd/peer-url-unusable'],
 	*find(facts, findings) {
 		const unusable = judgePeerUrls(facts).filter(verdict => verdict.kind === 'unusable');
 		// While the peers are connected, a URL that is silent from here proves nothing.
-		const disconnected = brokenLinks(facts, findings).flat();
+		const disconnected = findDisconnected(facts);
 		for (const peer of facts.peerConnections) {
 			const name = nameOf(peer);
-			const isDisconnected = disconnected.includes(peer.memberId ?? '');
+			const isDisconnected = answersOf(facts.statuses).some(
+				({ memberId = '' }) => memberId === peer.memberId && disconnected.has(memberId),
+			);
 			const which = unusable.find(each => each.peer === peer)?.which;
 			const because =
 				(isDisconnected ? silenceInWords(peer, facts) : undefined) ??
@@ -45,6 +47,7 @@ export default cause({
 					action: repair(peer, facts),
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], peer),
+					reliesOn: { oneLife: [peer] },
 					explains: findingsAbout(findings, [peer]).filter(
 						({ check }) => isDisconnected || check === 'etcd/peer-url-unusable',
 					),
@@ -54,8 +57,9 @@ export default cause({
 	},
 });
 
+/** A handshake that only ends early can also be due to a proxy or to the network. */
 function hasOtherScheme(peer: Peer): boolean {
-	return !isAnswered(peer) && (peer.silence.stage === 'tls' || peer.silence.stage === 'protocol');
+	return !isAnswered(peer) && (peer.silence.cause === 'no-tls' || peer.silence.stage === 'protocol');
 }
 
 function silenceInWords(peer: Peer, { peerConnections }: PeerFacts): string | undefined {

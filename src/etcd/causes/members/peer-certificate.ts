@@ -1,28 +1,31 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
-import { namesOf } from '../../../base/name-list.ts';
+import { findDisconnected, linkFacts, type LinkFacts } from '../../analysis/links/find-links.ts';
+import { allNamesOf, namesOf } from '../../../base/name-list.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
-import type { From, Handshake, PeerConnection } from '../../../model/facts.ts';
-import { answersOf, type Answered } from '../../../model/reply.ts';
+import type { Facts, From, Handshake } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual } from '../../../model/action.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { restart } from '../../steps/steps.ts';
-import { hasExpired } from '../../../model/certificate-age.ts';
+import { hasExpired, validFrom } from '../../../model/certificate-age.ts';
 
 const ownFiles = ['--peer-cert-file', '--peer-key-file'];
 
 /**
- * The peer certificate of a member has expired, is from another CA, or is not valid for its peer URL. The others reject
- * it, and its client port may not open.
+ * The peer certificate of a member has expired, is from another CA, or is not valid yet, for its peer URL or for clients.
+ * The others reject it, and its client port may not open.
  */
 export default cause({
 	id: 'etcd/peer-certificate',
 	title: 'Peer certificate is not accepted by the other members',
 	needs: ['peerConnections', 'now'],
+	uses: [...linkFacts, 'ownCertificates'],
 	explains: [...outageSymptoms, 'etcd/certificate-expires', 'etcd/tls-refused'],
-	*find({ peerConnections, now }, findings) {
+	*find(facts, findings) {
+		const { peerConnections, now } = facts;
 		// Without a member list, it is not known which client URL belongs to a peer URL.
 		const about = (replies: readonly From[]) =>
 			replies.some(({ memberId }) => memberId === undefined) ? findings : findingsAbout(findings, replies);
@@ -52,61 +55,139 @@ export default cause({
 				],
 				impact: 'redundancy',
 				anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], first.reply),
+				reliesOn: { oneLife: expired.map(({ reply }) => reply) },
 				explains: about(expired.map(({ reply }) => reply)),
 			};
 		}
-		const isTrusted = seen.some(({ handshake }) => handshake.untrusted === undefined);
-		for (const { reply, handshake } of seen.filter(each => !expired.includes(each))) {
-			const reason = reasonOf(reply, handshake, { isTrusted, others: seen.map(each => each.handshake) });
-			if (reason) {
-				yield {
-					because: reason.because,
-					evidence: [
-						t('TLS handshake with {0}: {1}', reply.endpoint, handshake.untrusted ?? handshake.nameMismatch ?? ''),
-					],
-					action: [
-						manual(reason.action, { members: [stepMember(reply)], replaceFiles: reason.files }),
-						restart([stepMember(reply)]),
-					],
-					impact: 'redundancy',
-					anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], reply),
-					explains: about([reply]),
-				};
-			}
+		const around = {
+			isTrusted: seen.some(({ handshake }) => handshake.untrusted === undefined),
+			others: seen.map(({ handshake }) => handshake),
+			needsClientCertificate: seen.some(({ reply }) => reply.answer.refusal) || hasClientCertificate(facts),
+			now,
+		};
+		const faults = seen
+			.filter(each => !expired.includes(each))
+			.flatMap(({ reply, handshake }) => {
+				const fault = findFault(handshake, around);
+				// Nothing but a broken link shows that the others verify these two.
+				const isProved = (fault !== 'usage' && fault !== 'early') || isCutOff(reply, facts);
+				return fault && isProved ? [{ reply, handshake, fault }] : [];
+			});
+		for (const [fault, alike] of Map.groupBy(faults, each => each.fault)) {
+			const replies = alike.map(({ reply }) => reply);
+			const { because, action, files = ownFiles } = describeFault(fault, replies, replies.length === seen.length);
+			const members = replies.map(stepMember);
+			yield {
+				because,
+				evidence: alike.map(({ reply, handshake }) =>
+					t('TLS handshake with {0}: {1}', reply.endpoint, describeHandshake(fault, handshake)),
+				),
+				action: [manual(action, { members, replaceFiles: files }), restart(members)],
+				impact: 'redundancy',
+				anchor: etcdFlagAnchor(['peer-cert-file', 'peer-trusted-ca-file'], replies[0]),
+				reliesOn: { oneLife: replies },
+				explains: about(replies),
+			};
 		}
 	},
 });
+
+type Fault = 'authority' | 'name' | 'usage' | 'early';
 
 interface Around {
 	/** Whether the CA of this connection is the one that signs peer certificates. */
 	readonly isTrusted: boolean;
 	readonly others: readonly Handshake[];
+	readonly needsClientCertificate: boolean;
+	readonly now: number;
 }
 
-function reasonOf(
-	reply: Answered<PeerConnection>,
-	{ chain: [leaf], untrusted, nameMismatch }: Handshake,
-	{ isTrusted, others }: Around,
-): { readonly because: string; readonly action: string; readonly files: readonly string[] } | undefined {
-	const name = nameOf(reply);
-	const issuers = others.map(({ chain }) => chain[0]?.issuer);
+function hasClientCertificate({ ownCertificates = [] }: Partial<Pick<Facts, 'ownCertificates'>>): boolean {
+	return ownCertificates.some(({ use }) => use === 'client');
+}
+
+function isCutOff({ memberId }: From, facts: LinkFacts): boolean {
+	const responds = answersOf(facts.statuses ?? []).some(reply => reply.memberId === memberId);
+	return !responds || findDisconnected(facts).has(memberId ?? '');
+}
+
+function findFault({ chain: [leaf], untrusted, nameMismatch }: Handshake, around: Around): Fault | undefined {
+	const issuers = around.others.map(({ chain }) => chain[0]?.issuer);
 	const isForeign =
 		issuers.filter(issuer => issuer === leaf?.issuer).length <= issuers.length / 2 && issuers.length > 2;
-	if (isTrusted ? untrusted !== undefined : isForeign) {
-		return {
-			because: t('{0} has a peer certificate of another CA', name),
-			action: t(
-				'Issue the peer certificate of {0} from the CA of the other members, and put that CA into its --peer-trusted-ca-file. To change the CA instead, first put both CAs into this file on all members.',
-				name,
-			),
-			files: [...ownFiles, '--peer-trusted-ca-file'],
-		};
+	if (leaf && validFrom(leaf) > around.now) {
+		return 'early';
 	}
-	return nameMismatch === undefined
-		? undefined
-		: {
-				because: t('the peer certificate of {0} is not valid for its peer URL', name),
-				action: t('Issue a certificate with the host of {0} as a SAN.', reply.endpoint),
-				files: ownFiles,
+	if (around.isTrusted ? untrusted !== undefined : isForeign) {
+		return 'authority';
+	}
+	if (nameMismatch !== undefined) {
+		return 'name';
+	}
+	return leaf && (!leaf.serverAuth || (!leaf.clientAuth && around.needsClientCertificate)) ? 'usage' : undefined;
+}
+
+function describeHandshake(fault: Fault, { chain: [leaf], untrusted = '', nameMismatch = '' }: Handshake): string {
+	switch (fault) {
+		case 'authority':
+			return t('Its certificate is from "{0}" ({1}).', leaf?.issuer ?? '', untrusted);
+		case 'name':
+			return nameMismatch;
+		case 'usage':
+			return t('Its certificate lacks the extended key usage {0}.', leaf?.serverAuth ? 'clientAuth' : 'serverAuth');
+		case 'early':
+			return t('Its certificate is valid from {0}.', leaf?.notBefore ?? '');
+	}
+}
+
+function describeFault(
+	fault: Fault,
+	replies: readonly From[],
+	isAll: boolean,
+): { readonly because: string; readonly action: string; readonly files?: readonly string[] } {
+	const names = namesOf(replies.map(nameOf));
+	const files = [...ownFiles, '--peer-trusted-ca-file'];
+	switch (fault) {
+		case 'authority':
+			return isAll
+				? {
+						because: t('{0} have peer certificates of different CAs', names),
+						action: t(
+							'Issue all peer certificates from one CA, and put that CA into --peer-trusted-ca-file on all members.',
+						),
+						files,
+					}
+				: {
+						because:
+							replies.length === 1
+								? t('{0} has a peer certificate of another CA', names)
+								: t('{0} have peer certificates of another CA', names),
+						action: t(
+							'Issue the peer certificate of {0} from the CA of the other members, and put that CA into its --peer-trusted-ca-file. To change the CA instead, first put both CAs into this file on all members.',
+							names,
+						),
+						files,
+					};
+		case 'name':
+			return {
+				because: t('the peer certificate of {0} is not valid for its peer URL', names),
+				action: t(
+					'Issue a certificate with the host of {0} as a SAN.',
+					allNamesOf(replies.map(({ endpoint }) => endpoint)),
+				),
 			};
+		case 'usage':
+			return {
+				because: t('the peer certificate of {0} is not valid for both ends of a connection', names),
+				action: t('Issue the peer certificate of {0} with the extended key usages serverAuth and clientAuth.', names),
+			};
+		case 'early':
+			return {
+				because: t('the peer certificate of {0} is not valid yet', names),
+				action: t(
+					'Correct the clock of the machine that issued it, and issue the peer certificate of {0} again.',
+					names,
+				),
+			};
+	}
 }

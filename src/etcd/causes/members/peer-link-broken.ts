@@ -1,83 +1,177 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { currentMembers } from '../../analysis/cluster.ts';
-import { brokenLinks } from '../../analysis/links.ts';
+import { findBrokenPairs, findLosingLarge, listEnds, type BrokenPair } from '../../analysis/links/broken-pairs.ts';
+import { describeFault, describeQuorum, describeSigns, listNames } from '../../analysis/links/describe-links.ts';
+import { findLinks, hasBrokenLink, isBroken, linkFacts, type Links } from '../../analysis/links/find-links.ts';
+import { findGroups, listVoters } from '../../analysis/links/groups.ts';
 import { findingsAbout } from '../../analysis/names.ts';
-import { namesOf } from '../../../base/name-list.ts';
-import { peerEvidence } from '../../analysis/peer-reach.ts';
-import { outageSymptoms } from '../../analysis/symptoms.ts';
+import { isPlain } from '../../../base/hosts.ts';
+import { allNamesOf, namesOf } from '../../../base/name-list.ts';
+import { findPeerProxy, peerEvidence, type PeerFacts } from '../../analysis/peer-reach.ts';
+import { isDown, isPortClosed } from '../../analysis/quorum.ts';
+import { delaySymptoms, electionSymptoms, outageSymptoms } from '../../analysis/symptoms.ts';
 import { manualCause } from '../../../engine/cause.ts';
-import { answersOf } from '../../../model/reply.ts';
+import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { manual } from '../../../model/action.ts';
-import { listedMember } from '../../analysis/votes.ts';
+import type { ManualStep } from '../../../model/action.ts';
+import type { Impact } from '../../../model/cause.ts';
+import type { Facts, Member } from '../../../model/facts.ts';
+import type { Finding } from '../../../model/finding.ts';
+import { quorumOf } from '../../../model/members.ts';
+import { listedAs, listedMember } from '../../analysis/votes.ts';
+import {
+	checkProxy,
+	checkThroughput,
+	testLargePackets,
+	testSmallRequest,
+	warnOfRecovery,
+	type PeerPath,
+} from '../../steps/link-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 
-/** Members run but cannot connect to each other: a network partition, often between only two hosts. */
+type Pairs = readonly BrokenPair[];
+
+const cutSymptoms = outageSymptoms.filter(check => !check.includes('slow'));
+
+/**
+ * Members run, but do not get each other's messages: a partition of any shape, a port that is blocked in one direction, or
+ * a link that passes small requests and fails with large packets or long streams.
+ */
 export default manualCause({
 	id: 'etcd/peer-link-broken',
 	title: 'Members cannot connect to each other',
 	needs: ['statuses', 'memberLists'],
-	uses: ['metrics', 'peerConnections'],
-	explains: outageSymptoms.filter(check => !check.includes('slow')),
+	uses: [...linkFacts, 'hosts'],
+	explains: [...new Set([...outageSymptoms, ...delaySymptoms, 'etcd/packets-lost' as const])],
 	isFallback: true,
 	*find(facts, findings) {
-		const alive = answersOf(facts.statuses).map(({ answer }) => answer.memberId);
-		const nameById = new Map(currentMembers(facts).map(({ id, name }) => [id, name || id]));
-		const links = brokenLinks(facts, findings);
-		const [first] = links;
-		if (!first) {
+		const links = findLinks(facts);
+		const pairs = findBrokenPairs(links);
+		const ends = listEnds(pairs);
+		const apart = findApart(pairs, links);
+		const path = choosePath(pairs, links);
+		if (!path) {
 			return;
 		}
-		const ends = [...new Set(links.flat())];
-		const names = (ids: readonly string[]) => namesOf(ids.map(id => nameById.get(id) ?? id).sort());
-		// If no other member can connect to a member, that member is the isolated one.
-		const alone =
-			alive.length > 2 && currentMembers(facts).every(({ id }) => alive.includes(id))
-				? ends.filter(id => links.filter(link => link.includes(id)).length === alive.length - 1)
-				: [];
-		const [cutOff] = alone;
-		const isAlone = alone.length === 1 && cutOff !== undefined;
-		const stepMembers = (ids: readonly string[]) =>
-			currentMembers(facts)
-				.filter(({ id }) => ids.includes(id))
-				.map(listedMember);
-		const apart = answersOf(facts.statuses).filter(({ answer }) =>
-			(isAlone ? [cutOff] : ends).includes(answer.memberId),
+		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
+		// If the members that run would be enough, those that do not are not the whole reason.
+		const hasEnough = listVoters(links.running).length >= quorumOf(listVoters(links.members).length);
+		const absent = isLost && hasEnough ? describeAbsent(links, facts) : undefined;
+		const isResponding = (member: Member) => answersOf(facts.statuses).some(({ memberId }) => memberId === member.id);
+		const isProved = absent !== undefined || !apart.every(isResponding) || findLosingLarge(pairs, links).length > 0;
+		const isCut = pairs.every(({ kind }) => kind === 'cut');
+		const explains = findingsAbout(findings, ends.map(listedAs)).filter(
+			({ check }) => !isCut || cutSymptoms.includes(check),
 		);
+		const own = findingsAbout(explains, apart.map(listedAs)).filter(({ subject }) => subject.kind === 'member');
+		const fault = withUnresolved(describeFault(pairs, links), apart.map(listedAs), facts);
 		yield {
-			because: withUnresolved(
-				isAlone
-					? t('{0} is cut off from all other members', names([cutOff]))
-					: t('{0} cannot connect to each other', names(ends)),
-				apart,
-				facts,
+			...(!isCut && { variant: { id: 'etcd/peer-link-broken', title: t('Connections between members fail') } }),
+			because: absent === undefined ? fault : t('{0}, and {1}', fault, absent),
+			evidence: [...describeQuorum(links), ...describeSigns(pairs, links), ...peerEvidence(apart.map(listedAs), facts)],
+			action: listSteps(pairs, links, path, facts).map((step, index) =>
+				index > 0
+					? step
+					: {
+							...step,
+							members: apart.map(listedMember),
+							effect: 'restores',
+							warning: warnOfRecovery(),
+						},
 			),
-			evidence: [
-				isAlone
-					? t('{0} responds to clients, but has no connection to its peers.', names([cutOff]))
-					: t('All of them respond to clients.'),
-				...peerEvidence(apart, facts),
-			],
-			action: [
-				...lookUpPeers(apart, facts),
-				manual(
-					isAlone
-						? t('Check the firewall and the network path to the peer port of {0}, in both directions.', names([cutOff]))
-						: t(
-								'Check the network path between the hosts of {0}: routes, firewall and peer ports, in both directions.',
-								names(ends),
-							),
-					{ members: stepMembers(isAlone ? [cutOff] : ends), effect: 'restores' },
-				),
-			],
-			impact: 'redundancy',
-			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], {
-				memberName: nameById.get(cutOff ?? first[0]) ?? '',
+			impact: isLost ? (hasEnough ? 'outage' : 'redundancy') : decideImpact(pairs, links, explains, facts),
+			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], { memberName: apart[0]?.name ?? '' }),
+			explains,
+			isFallback: !isProved,
+			reliesOn: { oneLife: apart.map(listedAs) },
+			// Any cause that says why these members are not connected is more specific.
+			...(isProved && {
+				followsFrom: ({ id, isFallback, findings: theirs }) =>
+					!isFallback && id !== 'etcd/client-port-silent' && own.some(finding => theirs.includes(finding)),
 			}),
-			explains: findingsAbout(
-				findings,
-				ends.map(memberId => ({ memberId, endpoint: '' })),
-			),
 		};
 	},
 });
+
+/** The members outside the group with quorum, or the one that all broken links have in common, or else all ends. */
+function findApart(pairs: Pairs, links: Links): Member[] {
+	const ends = listEnds(pairs);
+	const able = findGroups(links).find(group => group.canElect)?.members ?? [];
+	const outside = ends.filter(member => !able.includes(member));
+	const common = ends.filter(member => pairs.every(({ members }) => members.includes(member)));
+	return [outside, common].find(some => some.length > 0) ?? ends;
+}
+
+/** A direction in which a test should fail. */
+function choosePath(pairs: Pairs, { members }: Links): PeerPath | undefined {
+	const all = pairs.flatMap(pair => pair.links);
+	const link =
+		all.find(({ smallRequests }) => smallRequests === 'fails') ??
+		all.find(({ losesLargeRequests }) => losesLargeRequests) ??
+		all.find(isBroken);
+	const [from, to] = [link?.from, link?.to].map(id => members.find(member => member.id === id));
+	return from && to && { from: listedMember(from), to: listedMember(to), peerUrl: to.peerUrls[0] ?? '' };
+}
+
+function describeAbsent({ members, running }: Links, { statuses }: Pick<Facts, 'statuses'>): string | undefined {
+	const absent = members.filter(member => !running.includes(member) && !member.isLearner);
+	const replies = failedReplies(statuses).filter(
+		reply => isDown(reply) && absent.some(({ id }) => id === reply.memberId),
+	);
+	const down = absent.filter(({ id }) => replies.some(({ memberId }) => memberId === id));
+	const names = namesOf(listNames(down));
+	if (down.length === 0) {
+		return undefined;
+	}
+	if (replies.every(isPortClosed)) {
+		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
+	}
+	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
+}
+
+/** Each test that passes leads to the next one. What the facts show already is not tested again. */
+function listSteps(
+	pairs: Pairs,
+	links: Links,
+	path: PeerPath,
+	facts: PeerFacts & Pick<Facts, 'statuses'>,
+): ManualStep[] {
+	const ends = listEnds(pairs);
+	const all = pairs.flatMap(pair => pair.links);
+	const small = [...lookUpPeers(ends.map(listedAs), facts), testSmallRequest(path, allNamesOf(listNames(ends)))];
+	if (findLosingLarge(pairs, links).length > 0) {
+		return [testLargePackets(path)];
+	}
+	if (all.some(({ smallRequests }) => smallRequests === 'fails')) {
+		// A TLS handshake has large packets.
+		return isPlain(path.peerUrl) ? small : [...small, testLargePackets(path)];
+	}
+	const proxy = findPeerProxy(ends.map(listedAs), facts);
+	const further = [testLargePackets(path), ...(proxy === undefined ? [checkProxy()] : [])];
+	const isNarrow = all.some(({ sign }) => sign?.kind === 'too-little');
+	const isOpen = pairs.every(({ kind }) => kind === 'failing') || all.every(link => link.smallRequests === 'passes');
+	return [
+		...(proxy === undefined ? [] : [checkProxy(proxy)]),
+		...(isOpen ? [] : small),
+		...(isNarrow ? [checkThroughput(path), ...further] : [...further, checkThroughput(path)]),
+	];
+}
+
+/** A read needs only small messages, so it can work while no write reaches a majority. */
+function decideImpact(
+	pairs: Pairs,
+	links: Links,
+	findings: readonly Finding[],
+	{ statuses }: Pick<Facts, 'statuses'>,
+): Impact {
+	if (!pairs.some(({ kind }) => kind === 'failing')) {
+		return 'redundancy';
+	}
+	const leaderId = answersOf(statuses).find(({ answer }) => answer.leaderId === answer.memberId)?.answer.memberId ?? '';
+	const reached = listVoters(links.running).filter(id => !hasBrokenLink(links, leaderId, id));
+	if (reached.length < quorumOf(listVoters(links.members).length)) {
+		return 'writes';
+	}
+	return findings.some(({ check }) => [...electionSymptoms, 'etcd/read-fails'].includes(check))
+		? 'workloads'
+		: 'redundancy';
+}

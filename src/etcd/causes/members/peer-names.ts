@@ -1,8 +1,8 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { brokenLinks } from '../../analysis/links.ts';
+import { findDisconnected, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { hostNamesOf, peerEvidence, unresolvedPeers } from '../../analysis/peer-reach.ts';
+import { hostNamesOf, isOfAny, peerEvidence, unresolvedPeers } from '../../analysis/peer-reach.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { t } from '../../../base/localize.ts';
@@ -21,11 +21,11 @@ export default manualCause({
 	id: 'etcd/peer-names',
 	title: 'Host names of the peers do not resolve',
 	needs: ['peerConnections', 'statuses'],
-	uses: ['metrics'],
+	uses: linkFacts,
 	explains: outageSymptoms,
 	*find(facts, findings) {
 		const { statuses, peerConnections } = facts;
-		const ends = new Set(brokenLinks(facts, findings).flat());
+		const ends = findDisconnected(facts);
 		const cutOff = statuses.filter(reply =>
 			isAnswered(reply)
 				? reply.answer.leaderId === '0' || ends.has(reply.answer.memberId)
@@ -43,7 +43,7 @@ export default manualCause({
 			return;
 		}
 		const names = hostNamesOf(unresolved);
-		const members = cutOff.filter(({ memberId }) => unresolved.some(peer => peer.memberId === memberId));
+		const members = cutOff.filter(member => unresolved.some(peer => isOfAny(peer, [member])));
 		yield {
 			because:
 				names.length === 1
@@ -58,6 +58,7 @@ export default manualCause({
 			impact: isLost ? 'outage' : 'redundancy',
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'initial-cluster'], first),
 			explains: findingsAbout(findings, members),
+			reliesOn: { oneLife: members },
 		};
 	},
 });

@@ -2,6 +2,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { clusterIdOf } from '../../../model/members.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
+import { findSeparateClusters } from '../../../model/separate-clusters.ts';
 import { t } from '../../../base/localize.ts';
 
 /** An endpoint belongs to another cluster, or a member created its own instead of joining. Clients read different data. */
@@ -12,9 +13,17 @@ export default check({
 		'Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, run `quorum member replace NAME`.',
 	severity: 'error',
 	needs: ['statuses'],
-	*run({ statuses }) {
+	uses: ['memberLists', 'metrics', 'hashes'],
+	*run(facts) {
+		const { statuses } = facts;
+		const separate = findSeparateClusters(facts).map(({ status }) => status);
+		const remedy = t(
+			'If they should be one cluster, save a snapshot of each, and keep one. Move the data of the others aside, and add them to it as new members.',
+		);
 		const judged = clusterIdOf({ statuses });
 		for (const reply of yield* answered(statuses, 'statuses')) {
+			const anchor = etcdFlagAnchor(['initial-cluster-state', 'initial-cluster-token', 'initial-cluster'], reply);
+			const found = { subject: subjectOf(reply), anchor };
 			if (reply.answer.clusterId !== judged) {
 				yield {
 					message: t(
@@ -23,8 +32,16 @@ export default check({
 						reply.answer.clusterId,
 						judged,
 					),
-					subject: subjectOf(reply),
-					anchor: etcdFlagAnchor(['initial-cluster-state', 'initial-cluster-token', 'initial-cluster'], reply),
+					...(separate.length > 0 && { remedy }),
+					...found,
+				};
+			} else if (separate.filter(({ answer }) => answer.clusterId === judged).indexOf(reply) > 0) {
+				yield {
+					message: t('{0} is a cluster of its own, although it has the same cluster ID {1}.', labelOf(reply), judged),
+					remedy,
+					// Their member IDs can be equal, too.
+					data: { endpoint: reply.endpoint },
+					...found,
 				};
 			}
 		}

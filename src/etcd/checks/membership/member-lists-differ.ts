@@ -2,6 +2,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { compared, currentMembers } from '../../analysis/cluster.ts';
 import type { Member } from '../../../model/facts.ts';
+import { findSeparateClusters } from '../../../model/separate-clusters.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -15,6 +16,10 @@ export default check({
 	needs: ['memberLists'],
 	helps: ['statuses'],
 	*run(facts) {
+		if (findSeparateClusters(facts).length > 0) {
+			yield { notApplicable: t('The endpoints belong to different clusters.') };
+			return;
+		}
 		const lists = yield* compared(facts.memberLists, 'memberLists', facts);
 		const right = currentMembers(facts);
 		for (const reply of lists) {

@@ -42,6 +42,9 @@ export default check({
 					count,
 					leaderless,
 				),
+				remedy: t(
+					'Enough voters run. Find out why they elect no leader: the network between them, their disks or their CPU. Do not restore a snapshot.',
+				),
 			};
 			return;
 		}

@@ -2,7 +2,7 @@ import { windowWords } from '../../analysis/counters.ts';
 import { hasCleanPath } from '../../analysis/pauses.ts';
 import { t } from '../../../base/localize.ts';
 import { check } from '../../../engine/check.ts';
-import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
+import { answered, answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
 
 /**
  * Each lost packet delays a request by 200 ms or more, and etcd does not count them. Quorum repeats a late request over a
@@ -14,6 +14,7 @@ export default check({
 	remedy: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).',
 	severity: 'warning',
 	needs: ['pauses'],
+	uses: ['peerConnections'],
 	params: {
 		warnCount: {
 			default: 4,
@@ -22,7 +23,17 @@ export default check({
 			source: 'Quorum default: 2 % of its requests',
 		},
 	},
-	*run({ pauses }, { warnCount }) {
+	*run({ pauses, peerConnections = [] }, { warnCount }) {
+		const tested = answersOf(peerConnections).filter(({ answer }) => answer.version !== undefined);
+		const losing = tested.filter(({ answer }) => answer.losesLargeRequests);
+		// If all lose them, it can be the network of this machine.
+		for (const peer of losing.length < tested.length ? losing : []) {
+			yield {
+				message: t('The peer port of {0} responds to small requests, but not to large ones.', labelOf(peer)),
+				remedy: t('Compare the MTU of its host with that of the network path, for example of a tunnel.'),
+				subject: subjectOf(peer),
+			};
+		}
 		for (const reply of yield* answered(pauses, 'pauses')) {
 			const { networkDelays, watchedMs } = reply.answer;
 			if (networkDelays < warnCount * Math.max(1, watchedMs / 10_000)) {

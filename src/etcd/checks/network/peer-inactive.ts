@@ -1,6 +1,7 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { hasPeer, increasesOf, listsPeers, totalOf, watchOf } from '../../analysis/counters.ts';
+import { findLinks } from '../../analysis/links/find-links.ts';
 import type { MetricsWindow } from '../../../model/facts.ts';
 import { usesPeerTls } from '../../analysis/peer-reach.ts';
 import { livePeersOf } from '../../analysis/peers.ts';
@@ -19,7 +20,9 @@ export default check({
 	symptomOf: ['outage'],
 	needs: ['metrics'],
 	helps: ['memberLists', 'statuses'],
+	uses: ['now', 'presence', 'clocks', 'pauses', 'peerConnections'],
 	*run(facts) {
+		const { links } = findLinks(facts);
 		for (const reply of yield* answered(facts.metrics, 'metrics')) {
 			const others = yield* livePeersOf(reply, facts);
 			if (others.length > 0 && !listsPeers(reply.answer.first)) {
@@ -28,11 +31,16 @@ export default check({
 			}
 			for (const { id, name } of others) {
 				const lost = disconnectsOf(reply, id);
-				if (isInactive(reply, id) || lost > 0) {
+				const isUnheard = links.some(
+					({ from, to, sign }) => from === id && to === reply.memberId && sign?.kind === 'nothing-arrives',
+				);
+				if (isInactive(reply, id) || lost > 0 || isUnheard) {
 					yield {
 						message: isInactive(reply, id)
 							? t('{0} has no connection to {1}.', labelOf(reply), name)
-							: t('{0} lost its connection to {1} during the diagnosis.', labelOf(reply), name),
+							: isUnheard
+								? t('{0} receives nothing from {1}.', labelOf(reply), name)
+								: t('{0} lost its connection to {1} during the diagnosis.', labelOf(reply), name),
 						...(usesPeerTls(facts) && {
 							remedy: t(
 								'Check the firewall, DNS names and certificates between the peer ports of the two hosts, in both directions.',

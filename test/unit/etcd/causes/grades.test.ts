@@ -31,7 +31,7 @@ const grades: readonly (readonly [recording: string, urgency: 'waits' | 'now', s
 	['follower-network-250ms', 'waits', /the network between m2 and m3 is so slow that a read takes 792 ms/],
 	['follower-network-700ms', 'waits', /the network between m0 and m1 is so slow that a read takes 1.63 s/],
 	['follower-network-3s', 'now', /the network between m0 and m1 is so slow that a read takes 4.79 s/],
-	['follower-network-60s', 'now', /the network between m0 and m1 is so slow that reads time out/],
+	['follower-network-60s', 'now', /m1 is cut off from all other members/],
 	['all-network-600ms', 'now', /the network between m0, m1 and m2 is so slow/],
 	['follower-paused-800ms', 'waits', /the etcd process on m1 is short of CPU or is paused/],
 	['follower-paused-3s', 'now', /the etcd process on m1 is short of CPU or is paused, or its network/],

@@ -346,11 +346,7 @@ describe('A broken link', () => {
 			[cause?.because, cause?.evidence],
 			[
 				'm0 and m1 cannot connect to each other',
-				[
-					'All of them respond to clients.',
-					'The peer URL http://127.0.0.1:2380 of m0 responds from here.',
-					'The peer URL http://127.0.0.1:22380 of m1 responds from here.',
-				],
+				['No messages from m1 reach m0.', 'The peer URLs of m0 and m1, from here: etcd responds.'],
 			],
 		);
 	});
