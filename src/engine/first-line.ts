@@ -24,6 +24,8 @@ export interface FirstLine {
 	readonly blocker: ExplainedCause | undefined;
 	/** The worst finding without a cause, unless a cause matters more. Never a possible improvement. */
 	readonly problem: ProblemGroup | undefined;
+	/** Control plane pods and nodes that are not ready, unless `problem` or a cause is about them, or one cannot wait. */
+	readonly notReady: readonly string[];
 	/** Why the report may lack a cause. */
 	readonly gap: 'crashed' | 'files-unread' | undefined;
 }
@@ -43,12 +45,18 @@ export function decideFirstLine(explained: FirstLineInput): FirstLine {
 	const status = decideStatus(explained, cause);
 	const problem = cause ? risks.find(({ severity }) => severity === 'error') : risks[0];
 	const gap = crashed ? 'crashed' : isPartial ? 'files-unread' : undefined;
+	const canAllWait = causes.every(each => canWait(each, explained));
+	const named = [...(cause?.findings ?? []), ...(problem?.findings ?? [])];
+	const isNamed = (name: string): boolean =>
+		named.some(({ subject }) => subject.kind === 'object' && subject.name === name);
+	const notReady = canAllWait && !isFailing(status) ? (explained.kubernetes?.notReady ?? []) : [];
 	return {
 		status,
 		cause,
 		otherOutages: causes.filter(each => each !== cause && each.impact === 'outage').length,
 		blocker: cause && status === 'unknown' ? findBlocker([cause, ...causes], explained) : undefined,
-		problem: causes.every(each => canWait(each, explained)) ? problem : undefined,
+		problem: canAllWait ? problem : undefined,
+		notReady: notReady.filter(name => !isNamed(name)),
 		gap: cause || isFailing(status) ? undefined : gap,
 	};
 }

@@ -62,11 +62,15 @@ function findGap(report: Report): Gap | undefined {
 
 /** Healthy only if reads work and nothing needs a fix. */
 function decideLevel({ explained, firstLine: { status }, gap }: Judged): HealthLevel {
-	const { state, causes, risks, hygiene } = explained;
+	const { state, kubernetes, causes, risks, hygiene } = explained;
 	if (isFailing(status) || causes.some(({ impact }) => impact === 'outage')) {
 		return 'error';
 	}
-	if (causes.length + risks.length > 0 || hygiene.some(({ severity }) => severity === 'error')) {
+	if (
+		causes.length + risks.length > 0 ||
+		kubernetes?.notReady ||
+		hygiene.some(({ severity }) => severity === 'error')
+	) {
 		return 'warning';
 	}
 	const works = status === 'works' || (status === 'api-server-works' && state === undefined);
@@ -81,7 +85,7 @@ function decideLevelOfFiles(report: Report, { explained, isUrgent, gap }: Judged
 	return gap === undefined && report.verdicts.some(({ verdict }) => verdict.kind === 'passed') ? 'healthy' : 'unknown';
 }
 
-/** 1 for a finding at or above `failOn` or an urgent cause, 2 for a run that proves too little. */
+/** 1 for a finding at or above `failOn` or an urgent cause, 2 for a run that proves too little, as while a component starts. */
 function decideExitCode(report: Report, { isUrgent, gap }: Judged, options: VerdictOptions): RunVerdict['exitCode'] {
 	const { source, failOn = 'error' } = options;
 	if (gap === 'unreached' || gap === 'crashed' || gap === 'nothing-known') {
@@ -92,6 +96,9 @@ function decideExitCode(report: Report, { isUrgent, gap }: Judged, options: Verd
 	}
 	if (isUrgent || hasFinding(report, failOn)) {
 		return 1;
+	}
+	if (report.kubernetes?.notReady) {
+		return 2;
 	}
 	// A recording or a file never has the data for all checks.
 	return gap === undefined || (gap === 'mostly-unknown' && source !== 'live') ? 0 : 2;

@@ -28,3 +28,25 @@ export function findStartFailure({ reasons, errors = [], isStarting }: StartEvid
 		(logged || isStarting ? undefined : errors.find(({ refusedBy }) => refusedBy !== undefined));
 	return error ? { kind: 'file', error, logged } : logged && { kind: 'log', reason: logged };
 }
+
+/** What a log or an event says if the danger of which these checks warn has come true. */
+const effects: Readonly<Partial<Record<string, RegExp>>> = {
+	'config/containerd-cgroup-driver-differs': /sandbox changed|cgroupsPath|CrashLoopBackOff|Back-off restarting/i,
+	'config/static-pod-host-network': /cannot assign requested address|network is not ready/,
+	'config/static-pod-limits-low': /OOMKilled|probe failed.*(?:deadline exceeded|Timeout)/,
+};
+
+/** A doubtful setting is a cause only if one of the lines shows its effect, or names it. */
+export function findMatchingWarning(
+	warnings: readonly FileError[],
+	lines: readonly string[],
+): { readonly error: FileError; readonly line: string } | undefined {
+	return warnings.flatMap(error => {
+		// A single word, such as "image", can be in any line.
+		const name = /-|[a-z][A-Z]/.test(error.key ?? '') ? error.key : undefined;
+		const isEffect = (line: string): boolean =>
+			effects[error.finding.check]?.test(line) ?? (name !== undefined && line.includes(name));
+		const line = lines.filter(each => !/deprecated/i.test(each)).findLast(isEffect);
+		return line === undefined ? [] : [{ error, line }];
+	})[0];
+}

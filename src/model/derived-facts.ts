@@ -10,6 +10,8 @@ export interface DerivedFacts {
 /** What lint finds in the files that a cluster runs from: those of its hosts, and those that the user has. */
 export interface FileErrors {
 	readonly errors: readonly FileError[];
+	/** In the files of hosts. They are no findings of the cluster, but can explain one. */
+	readonly warnings?: readonly FileError[];
 	/** The static pods among the user's files. */
 	readonly staticPods: readonly StaticPodFile[];
 	/** The rules that threw, with the note about each. */

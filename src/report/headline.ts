@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { namesOf } from '../base/name-list.ts';
 import { mainCauseOf, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import { decideFirstLine, type FirstLine, type FirstLineInput } from '../engine/first-line.ts';
 import type { Report } from '../engine/report.ts';
@@ -25,6 +26,9 @@ export function headlineOf(explained: FirstLineInput): string | undefined {
 	if (line.otherOutages > 0) {
 		const count = line.otherOutages;
 		sentences.push(count === 1 ? t('There is 1 more cause.') : t('There are {0} more causes.', count));
+	}
+	if (line.notReady.length > 0) {
+		sentences.push(t('Not ready: {0}.', namesOf(line.notReady)));
 	}
 	if (line.problem) {
 		const problem = briefProblem(line.problem, explained.members ?? []);

@@ -26,6 +26,23 @@ export async function followAction(fault: NodeFault, { summary, causes: [cause] 
 	}
 }
 
+/** Does what the first cause of a report over ssh says, on one host after the other. */
+export async function followOnEachHost(fault: NodeFault, { summary, causes: [cause] }: NodeReport): Promise<void> {
+	assert.ok(cause?.steps.length, `The report has no action: ${summary}`);
+	let last: NodeName | undefined;
+	for (const step of cause.steps) {
+		const node = allNodes.find(name => name === step.host);
+		if (node === undefined) {
+			assert.ok(step.kind === 'wait' && last, `No host: ${step.text}`);
+			await onNode(last, "within 90 'curl -fsk https://127.0.0.1:6443/readyz'");
+			continue;
+		}
+		if (step.kind === 'manual' && node !== last) await onNode(node, fault.byHand ?? 'false');
+		await runCommands(step, node);
+		last = node;
+	}
+}
+
 async function runCommands(step: ActionStep, place: string): Promise<void> {
 	const node = allNodes.find(name => name === place);
 	assert.ok(node, `No node is named ${place}.`);

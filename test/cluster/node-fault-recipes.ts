@@ -4,8 +4,6 @@ export interface NodeFault {
 	readonly title: string;
 	/** The cause in the first sentence of the report: the part after "because". */
 	readonly because: RegExp;
-	/** What the first line says about the cluster, if the diagnosis sees all nodes. */
-	readonly effect?: RegExp;
 	/** The file at fault, and a pattern of `grep` for the line. */
 	readonly at?: readonly [file: string, line: string];
 	/** Runs while the kubelet and all pods are off, as before a boot. */

@@ -10,7 +10,7 @@ import type { NodeFault } from './node-fault-recipes.ts';
 const archive = join(import.meta.dirname, '..', 'recordings', 'lab', 'nodes.json.br');
 
 /** Facts of the cluster that are large and say nothing about a node. */
-const dropped = /metrics|^kubeEvents$|roles$|roleBindings$|^serviceAccounts$/i;
+const dropped = /metrics|roles$|roleBindings$|^serviceAccounts$/i;
 const logLines = 80;
 const loggedOnce = /Pod admission denied/;
 
@@ -29,7 +29,7 @@ export function assertNamesCause(fault: NodeFault, text: string): void {
 	assert.match(reasons.join(' because '), fault.because, `The first line does not name ${fault.title}:\n${text}`);
 }
 
-/** Keeps the end of each log, and the facts about nodes and members. */
+/** Keeps the end of each log, the failed probes, and the facts about nodes and members. */
 export function shrink(recording: string): string {
 	const parsed = JSON.parse(recording, (key, value) =>
 		['lines', 'previous'].includes(key) && Array.isArray(value)
@@ -37,6 +37,9 @@ export function shrink(recording: string): string {
 			: value,
 	);
 	parsed.facts = Object.fromEntries(Object.entries(parsed.facts).filter(([name]) => !dropped.test(name)));
+	const { kubeEvents } = parsed.facts;
+	if (kubeEvents)
+		kubeEvents.objects = kubeEvents.objects.filter(({ reason }: { reason?: string }) => reason === 'Unhealthy');
 	return JSON.stringify(parsed);
 }
 

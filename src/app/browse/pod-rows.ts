@@ -1,17 +1,14 @@
 import { podRowOf } from '../../backup/pod-row.ts';
 import { t } from '../../base/localize.ts';
 import { lookUp } from '../../kubernetes/analysis/lookup.ts';
-import { containerStatusesOf, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
-import { crashDetail } from '../../kubernetes/analysis/workloads/waiting.ts';
-import { conditionOf, fieldOf, itemsOf, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
+import { containerStatusesOf, nodeNameOf, type ContainerStatus } from '../../kubernetes/analysis/pods.ts';
+import { isFinished, isPodReady } from '../../kubernetes/analysis/recovery.ts';
+import { readContainerHistory } from '../../kubernetes/analysis/workloads/container-history.ts';
+import { conditionOf, referenceOf, type KubeObject } from '../../model/kubernetes.ts';
 import { decideMark, joinWords, type Mark, type Row } from './rows.ts';
 import { findProblems, type Seen } from './seen.ts';
 
-export function isPodReady(pod: KubeObject): boolean {
-	// The condition can follow a moment after the state of a container.
-	const isWaiting = itemsOf(pod, 'status', 'containerStatuses').some(each => fieldOf(each, 'state', 'waiting'));
-	return conditionOf(pod, 'Ready')?.status === 'True' && !isWaiting;
-}
+export { isPodReady };
 
 export function markPod(pod: KubeObject, seen: Seen): Mark {
 	return decideMark(findProblems(seen, pod), isPodReady(pod));
@@ -30,9 +27,8 @@ export function describeUnreadyPod(pod: KubeObject, { facts }: Pick<Seen, 'facts
 		return scheduled.reason || status;
 	}
 	// The status of a crashing container alternates with "Error".
-	const crashing = containerStatusesOf(pod).find(
-		each => each.waiting?.reason === 'CrashLoopBackOff' || crashDetail(pod, each) !== undefined,
-	);
+	const isLooping = (each: ContainerStatus): boolean => readContainerHistory(each, facts.now).state === 'crash-loop';
+	const crashing = isFinished(pod) ? undefined : containerStatusesOf(pod).find(isLooping);
 	if (crashing && status !== 'Terminating') {
 		return crashing.ended?.reason === 'OOMKilled' ? 'OOMKilled' : 'CrashLoopBackOff';
 	}

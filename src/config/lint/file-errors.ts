@@ -2,7 +2,7 @@ import type { CheckSettings } from '../../engine/check.ts';
 import { findingsOf, type Report } from '../../engine/report.ts';
 import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { CertificateFile } from '../../model/facts.ts';
-import type { Finding } from '../../model/finding.ts';
+import type { Finding, Severity } from '../../model/finding.ts';
 import { nodeOf, specsOf, type ManifestSet, type ParsedFile } from '../parse/index.ts';
 import { withTriedFixes } from './fix-files.ts';
 import { lintParsed } from './lint.ts';
@@ -34,10 +34,11 @@ export function findOwnFileErrors(
 /** The errors in the files of one host. Their texts lack secrets, so no fix is made, and a removed value is not judged. */
 export function findHostFileErrors(files: readonly ParsedFile[], settings: CheckSettings, now: number): FileErrors {
 	const { report } = lintParsed(files, { settings, targets: {}, now });
-	const errors = errorsIn(report)
-		.filter(finding => !lineOf(finding, files).includes('(removed'))
-		.map(({ fix: _fix, ...finding }) => describeError(finding, files));
-	return { errors, staticPods: [], crashes: crashesIn(report) };
+	const describeAll = (severity: Severity): FileError[] =>
+		findingsOf(report)
+			.filter(finding => finding.severity === severity && !lineOf(finding, files).includes('(removed'))
+			.map(({ fix: _fix, ...finding }) => describeError(finding, files));
+	return { errors: describeAll('error'), warnings: describeAll('warning'), staticPods: [], crashes: crashesIn(report) };
 }
 
 function errorsIn(report: Report): Finding[] {

@@ -1,8 +1,13 @@
 import { hostOf } from '../../base/hosts.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { History } from '../../model/history.ts';
 import type { HostComponent, HostState, LocalHealth } from '../../model/host.ts';
-import { agentOf, componentIn, isRead, runtimes } from './machine.ts';
+import { listOwnFiles } from './changes.ts';
+import { agentOf, componentIn, isRead, placeIn, runtimes } from './machine.ts';
+import { findRefusedStatus } from './probe-failure.ts';
+import { readHistory } from './runs.ts';
 
-/** `starting` does not work yet, which is normal. `failing` has a process that does not do its work. */
+/** `starting` does not work yet, which is normal. `failing` has a process that does not do its work, or keeps ending. */
 export type Condition = 'works' | 'starting' | 'failing' | 'down' | 'unknown';
 
 /** Quorum default: a control plane is ready within two minutes after the start of the kubelet. */
@@ -10,10 +15,35 @@ const startMs = 120_000;
 
 export function conditionOf(component: HostComponent, state: HostState): Condition {
 	const now = presentCondition(component, state);
+	if (now !== 'unknown' && findHistory(component, state).state === 'crash-loop') {
+		return component.process ? 'failing' : 'down';
+	}
 	return (now === 'down' || now === 'failing') && isStarting(component, state) ? 'starting' : now;
 }
 
-function presentCondition({ component, process, health, unit }: HostComponent, state: HostState): Condition {
+/** Quorum default: an API server that starts before etcd exits after 20 s, and is started again after 10 s. */
+export const settledMs = 45_000;
+
+/** The runs of a component since its files changed, and since what it needs is there. */
+export const findHistory = memoize((one: HostComponent, state: HostState): History => {
+	const agent = one.supervisor === 'static-pod' ? agentOf(state) : undefined;
+	const since = Math.max(
+		agent?.process?.startedAt ?? 0,
+		...listOwnFiles(one, state).map(({ modifiedAt }) => modifiedAt),
+		...needsOf(one, state).map(({ process }) => (process?.startedAt ?? state.now) + settledMs),
+	);
+	return readHistory(one, state, { works: presentCondition(one, state) === 'works', since });
+});
+
+/** The kubelet gets the same reply, unless the manifest gives it credentials. */
+export function refusesProbe(one: HostComponent, state: HostState): boolean {
+	const { supervisor, health } = one;
+	const isRefused = health?.outcome === 'denied' && findRefusedStatus(health.detail) !== undefined;
+	return isRefused && supervisor === 'static-pod' && !placeIn(one, state, 'httpHeaders');
+}
+
+function presentCondition(one: HostComponent, state: HostState): Condition {
+	const { component, process, health, unit } = one;
 	if (!process) {
 		// Without root, the processes of other users can be hidden.
 		const isHidden = !isRead(state, 'processes') && health?.outcome !== 'refused';
@@ -22,7 +52,8 @@ function presentCondition({ component, process, health, unit }: HostComponent, s
 	}
 	const cri = runtimes.includes(component) ? state.runtime?.cri : undefined;
 
-	const isFailing = process.isStopped || isUnhealthy(health) || cri === 'missing' || cri === 'no-response';
+	const isFailing =
+		process.isStopped || isUnhealthy(health) || refusesProbe(one, state) || cri === 'missing' || cri === 'no-response';
 	// The services of K3s and RKE2 and of etcd report to systemd when they are ready.
 	return isFailing || (unit !== undefined && ['activating', 'inactive', 'failed'].includes(unit.active))
 		? 'failing'

@@ -1,6 +1,6 @@
 import { explainLog, type LogExplanation, type LogReason } from '../../logs/explain.ts';
-import { isNoise } from '../../logs/find-reasons.ts';
-import type { HostComponent, HostState } from '../../model/host.ts';
+import { isNoise } from '../../logs/noise.ts';
+import type { HostComponent, HostLog, HostState } from '../../model/host.ts';
 import { agentOf, filesOf } from './machine.ts';
 
 const nothing: LogExplanation = { reasons: [] };
@@ -11,18 +11,33 @@ const roundingMs = 1000;
 /** A start that fails can leave only a few lines after those of a run that was stopped. */
 const linesAfterStop = 3;
 
-/** No component of a node stops because a workload, a webhook or the kubelet of another node fails. */
-function isVital({ layer, target }: LogReason): boolean {
-	return layer !== 'workloads' && target !== 'webhook' && target !== 'kubelet';
+/** No component of a node stops because a workload, a webhook, a client or the kubelet of another node fails. */
+function isVital({ layer, target, isOfClient }: LogReason): boolean {
+	return layer !== 'workloads' && target !== 'webhook' && target !== 'kubelet' && !isOfClient;
+}
+
+/** What the lines of one run show about the component itself. */
+export function explainRun(lines: readonly string[], component: string, name = component): LogExplanation {
+	const { reasons, ...rest } = explainLog(lines, component, name);
+	const lastError = findErrorBeforeRelease(lines, component);
+	return lastError === undefined
+		? { ...rest, reasons: reasons.filter(isVital) }
+		: { lastError, ending: 'error', reasons: reasons.filter(each => isVital(each) && each.id !== 'lease-lost') };
+}
+
+/** A leader that fails gives up its lease, and its last line says only that. */
+function findErrorBeforeRelease(lines: readonly string[], component: string): string | undefined {
+	if (!/leader ?election lost/i.test(lines.at(-1) ?? '') || lines.some(line => /failed to renew lease/i.test(line))) {
+		return undefined;
+	}
+	const { lastError } = explainLog(lines.slice(-linesAfterStop, -1), component, component);
+	return lastError === undefined || isNoise(lastError) ? undefined : lastError;
 }
 
 /** What the log of a component says about its present state. A run from before the last change or start does not count. */
 export function explainLastRun(component: HostComponent, state: HostState): LogExplanation {
 	const { log, process, supervisor } = component;
-	const explain = (lines: readonly string[]): LogExplanation => {
-		const { reasons, ...rest } = explainLog(lines, component.component, component.component);
-		return { ...rest, reasons: reasons.filter(isVital) };
-	};
+	const explain = (lines: readonly string[]): LogExplanation => explainRun(lines, component.component);
 	if (!log) {
 		return nothing;
 	}
@@ -55,7 +70,7 @@ const linesAtExit = 8;
 /** The kubelet can exit after an ordinary error, without a word. That it has ended more than one run shows that it is the reason. */
 export function finalError({ component, process, log }: HostComponent, { now }: HostState): string | undefined {
 	const lines = process && now - process.startedAt > shortRunMs ? [] : (log?.lines ?? []);
-	const runs = Map.groupBy(lines, pidOf);
+	const runs = Map.groupBy(lines, readPid);
 	[undefined, String(process?.pid)].forEach(pid => runs.delete(pid));
 	const errors = [...runs.values()].slice(-3).flatMap(run => {
 		const texts = run.slice(-linesAtExit).map(line => explainLog([line], component, component).lastError);
@@ -64,9 +79,9 @@ export function finalError({ component, process, log }: HostComponent, { now }: 
 	return errors.findLast((error, index) => errors.indexOf(error) < index);
 }
 
-/** In a line of klog. */
-function pidOf(line: string): string | undefined {
-	return /\b[IWEF]\d{4} \S+ +(\d+) /.exec(line)?.[1];
+/** In a line of klog, or of the journal of etcd. */
+export function readPid(line: string): string | undefined {
+	return (/\b[IWEF]\d{4} \S+ +(\d+) /.exec(line) ?? /^\S+ \S+ etcd\[(\d+)\]: /.exec(line))?.[1];
 }
 
 /** A program tries a connection again at least every 10 s. Quorum default. */
@@ -74,12 +89,17 @@ const presentMs = 30_000;
 
 /** The lines that show what a running program does now. Its last error can be the last line for days. */
 export function presentLines({ log }: HostComponent, { now }: HostState, after = 0): string[] {
-	const times = (log?.lines ?? []).map(timeOf);
-	const last = times.findLast(time => !Number.isNaN(time)) ?? 0;
-	// The date of the file gives the year and the time zone, which klog leaves out.
-	const since = Math.max(now - presentMs, after) - (log?.writtenAt === undefined ? 0 : log.writtenAt - last);
-	const first = times.findIndex(time => time >= since);
+	const times = log ? readTimes(log, log.lines) : [];
+	const first = times.findIndex(time => time >= Math.max(now - presentMs, after));
 	return log && first >= 0 ? log.lines.slice(first) : [];
+}
+
+/** The times of some lines of a log, in milliseconds since 1970; NaN for a line without one. */
+export function readTimes({ lines: all, writtenAt }: HostLog, lines: readonly string[]): number[] {
+	const last = all.findLast(line => !Number.isNaN(timeOf(line))) ?? '';
+	// The date of the file gives the year and the time zone, which klog leaves out.
+	const offset = writtenAt === undefined || !/^[IWEF]/.test(last) ? 0 : writtenAt - timeOf(last);
+	return lines.map(line => timeOf(line) + offset);
 }
 
 function timeOf(line: string): number {

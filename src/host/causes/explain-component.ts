@@ -3,33 +3,40 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { LogExplanation, LogReason } from '../../logs/explain.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
 import type { Step } from '../../model/action.ts';
-import type { FileError } from '../../model/derived-facts.ts';
+import type { FileError, FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
-import { conditionOf, needsOf, withDependents } from '../analysis/condition.ts';
-import { explainLastRun, finalError, presentLines, waitsOnlyForEtcd } from '../analysis/last-log.ts';
-import { agentOf, isRead, layerOf, placeIn, placeOfData, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { enabling, findFormerData, readLog, run, startAgain, unitOf } from '../analysis/steps.ts';
+import { conditionOf, findHistory, needsOf, settledMs, withDependents } from '../analysis/condition.ts';
+import { explainLastRun, explainRun, finalError, presentLines, waitsOnlyForEtcd } from '../analysis/last-log.ts';
+import { locateOn } from '../analysis/locate.ts';
+import { agentOf, isRead, layerOf, placeIn, placeOfData, type Machine } from '../analysis/machine.ts';
+import { findEndedRun } from '../analysis/runs.ts';
+import { enabling, findFormerData, readLog, run, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
+import { fromLog, quoteError } from './explain-log.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
-import { listensElsewhere, suspended } from './explain-process.ts';
-import { componentFails, serviceStopped, type HostExplanation, type Reason } from './explanation.ts';
-import { locateOn } from '../analysis/locate.ts';
+import { explainByWarning, explainProbe } from './explain-probe.ts';
+import { listensElsewhere, notRestarted, suspended } from './explain-process.ts';
+import { serviceStopped, type HostExplanation, type Reason } from './explanation.ts';
 
 /** Explains a component that does not work although all that it needs works. Undefined if it only starts, or fails for a moment. */
 export function explainComponent(
 	one: HostComponent,
 	machine: Machine,
-	lint: readonly FileError[],
+	lint: FileErrors | undefined,
+	events: readonly string[],
 ): HostExplanation | undefined {
 	const { state } = machine;
-	const log = explainLastRun(one, state);
+	const log = explainRuns(one, machine);
 	const isStarting = conditionOf(one, state) === 'starting';
+	const isPassing = (isStarting && !hasFailed(one, machine, log)) || isHiccup(one, log);
 	const reason =
 		suspended(one, machine) ??
-		explainStart(one, machine, log, lint) ??
+		explainProbe(one, machine, isStarting) ??
+		(isPassing ? undefined : notRestarted(one, machine, lint)) ??
+		explainStart(one, machine, log, lint?.errors ?? []) ??
 		listensElsewhere(one, machine) ??
-		((isStarting && !hasFailed(one, machine, log)) || isHiccup(one, log) ? undefined : unexplained(one, machine, log));
+		(isPassing ? undefined : (explainByWarning(one, machine, lint, log, events) ?? unexplained(one, machine, log)));
 	return (
 		reason && {
 			machine,
@@ -40,6 +47,14 @@ export function explainComponent(
 			evidence: [conditionInWords(one, machine), ...(reason.evidence ?? [])],
 		}
 	);
+}
+
+/** In a crash loop, the run that has ended shows the reason, whatever the present one has logged so far. */
+function explainRuns(one: HostComponent, { state }: Machine): LogExplanation {
+	const latest = explainLastRun(one, state);
+	const ended = findHistory(one, state).state === 'crash-loop' ? findEndedRun(one) : undefined;
+	const isEnough = latest.ending !== undefined || latest.reasons.some(({ isSymptom }) => !isSymptom);
+	return ended && !isEnough ? explainRun(ended.lines, one.component) : latest;
 }
 
 /** By an error in its files, or by its log. */
@@ -61,7 +76,7 @@ function explainStart(
 	const failure = findStartFailure({ reasons, errors, isStarting });
 	if (failure?.kind === 'file') {
 		return {
-			...explainFile(failure.error, failure.logged, one, machine),
+			...explainFile(failure.error, failure.logged?.line, one, machine),
 			findings: errors.map(({ finding }) => finding),
 		};
 	}
@@ -70,9 +85,6 @@ function explainStart(
 		reason && ((reason.id === 'etcd-data-lost' && emptyFolder(reason, one, machine)) || fromLog(reason, one, machine))
 	);
 }
-
-/** Quorum default: an API server that starts before etcd exits after 20 s, and is started again after 10 s. */
-const settledMs = 45_000;
 
 /** Whether a run ended for another reason than that what it needs was not there yet. */
 function hasFailed(one: HostComponent, { state }: Machine, { ending, reasons }: LogExplanation): boolean {
@@ -84,39 +96,6 @@ function hasFailed(one: HostComponent, { state }: Machine, { ending, reasons }: 
 /** An election or a slow read fails this check once. With a lasting fault, the API server logs the errors of its etcd client. */
 function isHiccup(one: HostComponent, { reasons }: LogExplanation): boolean {
 	return one.process !== undefined && waitsOnlyForEtcd(one) && reasons.length === 0;
-}
-
-function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
-	const { flag, path, address, needsReplacement } = reason;
-	const user = reason.id.endsWith('/permission') ? 'runAsUser' : undefined;
-	const named = [user, path, address].filter(text => text !== undefined);
-	const { state } = machine;
-	// A pod also fails at a setting of the runtime or the kubelet.
-	const services = needsOf(one, state).filter(({ supervisor }) => supervisor === 'service');
-	const places = [one, ...services].flatMap(each => placeIn(each, state, ...named) ?? []);
-	const place = (flag && placeOfFlag(one, state, flag)) || places[0];
-	const steps = reason.steps.map((step): Step => {
-		const text = withoutDiagnosis(step.text);
-		return text
-			? { ...step, text, host: step.host ?? machine.name }
-			: readLog(one, machine, t('Fix what the error says.'));
-	});
-	return {
-		...componentFails(),
-		layer: reason.layer,
-		because: reason.because,
-		evidence: [wholeMessage(reason.line)],
-		location: locateOn(machine, place),
-		needsReplacement,
-		steps: needsReplacement || reason.isSymptom ? steps : [...steps, ...startAgain(one, machine)],
-	};
-}
-
-/** The advice for a pasted line can end with the command that is running now. */
-function withoutDiagnosis(text: string): string {
-	const sentences = text.split(/(?<=\. |。)/);
-	const at = sentences.findIndex(sentence => sentence.includes('`quorum diagnose`'));
-	return at < 0 ? text : sentences.slice(0, at).join('').trim();
 }
 
 /** The data can still be on the host. */
@@ -143,6 +122,7 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	if (!process && isStopped) {
 		return {
 			...serviceStopped(),
+			key: component,
 			because: hasDependents ? t('{0} is not running', component) : t('its unit is stopped'),
 			evidence: [t('The unit {0} is inactive ({1}).', unit.name, unit.enabled ?? t('stopped'))],
 			steps: startService(one, machine),
@@ -157,8 +137,12 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 			...unknown,
 			title: t('Component exits with an error'),
 			isSymptom: false,
-			because: t('{0} exits with this error: {1}', component, wholeMessage(error).replace(/\.$/, '')),
-			steps: [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)],
+			...quoteError(
+				t('{0} exits with this error: {1}', component, wholeMessage(error).replace(/\.$/, '')),
+				error,
+				one,
+				machine,
+			),
 		};
 	}
 	return { ...unknown, ...describeSilentFailure(one, machine, log) };
@@ -175,6 +159,7 @@ function describeSilentFailure(
 	const state = process ? t('{0} runs, but does not work', component) : t('{0} is not running', component);
 	const isKilled = log.ending === 'signal' && one.supervisor === 'static-pod';
 	return {
+		key: component,
 		because: hasDependents ? state : t('it fails for a reason that Quorum did not find'),
 		evidence: [
 			isRead(machine.state, 'logs') ? t('Quorum found no cause in its log.') : t('Its log could not be read.'),

@@ -1,13 +1,12 @@
 import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
-import type { LogReason } from '../../logs/explain.ts';
 import type { FileError } from '../../model/derived-facts.ts';
 import { hostFileName, type HostComponent } from '../../model/host.ts';
 import { filesOf, type Machine } from '../analysis/machine.ts';
 import { byHand, startAgain } from '../analysis/steps.ts';
 import { fileRefused, type Reason } from './explanation.ts';
 
-/** The errors in the files that configure a component, with the paths that its log would name. */
+/** Those of `all` that are in the files of a component, with the paths that its log would name. */
 export function findErrorsOf(one: HostComponent, machine: Machine, all: readonly FileError[]): FileError[] {
 	return filesOf(one, machine.state).flatMap(({ path }) =>
 		all
@@ -18,7 +17,7 @@ export function findErrorsOf(one: HostComponent, machine: Machine, all: readonly
 
 export function explainFile(
 	{ finding, path = '', key }: FileError,
-	logged: LogReason | undefined,
+	logged: string | undefined,
 	one: HostComponent,
 	machine: Machine,
 ): Reason {
@@ -29,11 +28,12 @@ export function explainFile(
 	const format = check === 'config/yaml-invalid' ? 'YAML' : check === 'config/containerd-toml-invalid' && 'TOML';
 	return {
 		...fileRefused(),
+		key: [check, key, path],
 		...(one.supervisor === 'static-pod' && { layer: 'setup' }),
 		because: format
 			? t('line {0} of {1} is not valid {2}', line, path, format)
 			: t('line {0} of {1} has an error: {2}', line, path, detail),
-		evidence: [message, ...(logged ? [wholeMessage(logged.line)] : [])],
+		evidence: [message, ...(logged === undefined ? [] : [wholeMessage(logged)])],
 		location,
 		steps: [byHand(machine, remedy), ...startAgain(one, machine)],
 	};

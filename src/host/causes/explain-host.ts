@@ -1,15 +1,16 @@
 import { t } from '../../base/localize.ts';
 import { findingsFrom, paramsOf, type CheckSettings } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
-import type { FileError } from '../../model/derived-facts.ts';
+import type { FileErrors } from '../../model/derived-facts.ts';
 import type { Finding } from '../../model/finding.ts';
-import { hostFileName } from '../../model/host.ts';
-import { brokenOn, needsOf, withDependents } from '../analysis/condition.ts';
+import { hostFileName, type HostComponent } from '../../model/host.ts';
+import { brokenOn, conditionOf, findHistory, needsOf, withDependents } from '../analysis/condition.ts';
 import type { Fault, HostCheck } from '../analysis/fault.ts';
 import type { Machine } from '../analysis/machine.ts';
 import { byHand, run, startAgain } from '../analysis/steps.ts';
 import { hostChecks } from '../checks/index.ts';
 import { explainComponent } from './explain-component.ts';
+import { explainRunning, type ClusterView } from './explain-running.ts';
 import type { HostExplanation } from './explanation.ts';
 
 export interface FoundFault {
@@ -41,12 +42,13 @@ export function isOfMachine({ subject }: Finding, { name }: Machine): boolean {
 
 /**
  * Each fault that stops a component is a cause. A broken component that none of them explains, and whose needs work, is
- * explained by its log and by `lint`, the errors in the files of the host.
+ * explained by its log and by `lint`, the errors in the files of the host. So is one that passes its probe, but does no work.
  */
 export function explainHost(
 	machine: Machine,
 	faults: readonly FoundFault[],
-	lint: readonly FileError[],
+	lint: FileErrors | undefined,
+	view: (one: HostComponent) => ClusterView,
 ): HostExplanation[] {
 	const { state } = machine;
 	const all = faults.flatMap(each => explainFault(each, machine) ?? []);
@@ -55,13 +57,27 @@ export function explainHost(
 	);
 	const broken = brokenOn(state);
 	const explained = new Set(found.flatMap(({ components }) => components));
-	const roots = broken.filter(one => !explained.has(one) && needsOf(one, state).every(need => !broken.includes(need)));
-	const ofRoots = roots.flatMap(root => explainComponent(root, machine, lint) ?? []);
+	// A crash loop has only the ends that the component is to blame for.
+	const isRoot = (one: HostComponent): boolean =>
+		needsOf(one, state).every(need => !broken.includes(need)) ||
+		(one.process !== undefined && findHistory(one, state).state === 'crash-loop');
+	const roots = broken.filter(one => !explained.has(one) && isRoot(one));
+	const ofRoots = roots.flatMap(root => explainComponent(root, machine, lint, view(root).events) ?? []);
 	ofRoots.flatMap(({ components }) => components).forEach(one => explained.add(one));
 	// A component has its own fault also while what it needs still starts.
 	const waiting = broken.filter(one => !explained.has(one) && !roots.includes(one));
-	const [own] = waiting.flatMap(one => explainComponent(one, machine, lint) ?? []).filter(isOfOwnSetup);
-	return [...found, ...ofRoots, ...(own ? [own] : [])].map(reloadUnit).map(guardData);
+	const [own] = waiting
+		.flatMap(one => explainComponent(one, machine, lint, view(one).events) ?? [])
+		.filter(isOfOwnSetup);
+	const running = state.components
+		.filter(one => conditionOf(one, state) === 'works' && !explained.has(one))
+		.flatMap(one => {
+			// Without what it needs, any component is idle.
+			const isWaiting = needsOf(one, state).some(need => broken.includes(need));
+			return explainRunning(one, machine, lint, isWaiting ? { events: [] } : view(one)) ?? [];
+		})
+		.filter(({ stillWorks }) => !stillWorks || broken.length + found.length === 0);
+	return [...found, ...ofRoots, ...(own ? [own] : []), ...running].map(reloadUnit).map(guardData);
 }
 
 function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {

@@ -1,8 +1,14 @@
 import { t } from '../../base/localize.ts';
+import { formatDuration } from '../../base/duration.ts';
+import type { Step } from '../../model/action.ts';
+import type { FileErrors } from '../../model/derived-facts.ts';
 import type { HostComponent } from '../../model/host.ts';
+import { expiredOn, usersOf } from '../analysis/certificates.ts';
+import { findOutdatedFiles } from '../analysis/changes.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { byHand, run, startAgain } from '../analysis/steps.ts';
-import { processSuspended, wrongAddress, type Reason } from './explanation.ts';
+import { findErrorsOf } from './explain-file.ts';
+import { oldFilesInUse, processSuspended, wrongAddress, type Reason } from './explanation.ts';
 import { locateOn } from '../analysis/locate.ts';
 
 export function suspended({ component, process }: HostComponent, machine: Machine): Reason | undefined {
@@ -27,6 +33,11 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	if (one.supervisor !== 'static-pod' || !isOpen || health?.outcome !== 'refused' || !probed) {
 		return undefined;
 	}
+	const host = probed.hostname.replace(/^\[|\]$/g, '');
+	// The process has started or ended between the probe and the list of ports.
+	if (own.some(({ address, port }) => String(port) === probed.port && ['*', '0.0.0.0', '::', host].includes(address))) {
+		return undefined;
+	}
 	const addresses = own.map(({ address, port }) => `${address}:${port}`).join(', ');
 	const isPortOpen = own.some(({ port }) => String(port) === probed.port);
 	// etcd opens its port for metrics only after its database.
@@ -37,6 +48,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	const flag = ['listen-metrics-urls', isPortOpen ? 'bind-address' : 'secure-port'].find(name => name in flags);
 	return {
 		...wrongAddress(),
+		key: [component, flag],
 		layer: 'setup',
 		because: t('{0} listens on {1}, but its manifest expects it at {2}', component, addresses, probed.host),
 		location: locateOn(machine, flag ? placeOfFlag(one, state, flag) : placeIn(one, state, 'livenessProbe')),
@@ -45,5 +57,34 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 			...startAgain(one, machine),
 			...(component === 'kube-apiserver' ? [byHand(machine, end, ['kill', String(process.pid)])] : []),
 		],
+	};
+}
+
+/** For a component that does no work. A restart is no cure if its present files are wrong, too. */
+export function notRestarted(one: HostComponent, machine: Machine, lint: FileErrors | undefined): Reason | undefined {
+	const { component, process } = one;
+	const { name, state } = machine;
+	const [file] = findOutdatedFiles(one, state);
+	const isExpired = expiredOn(state).some(each => usersOf(each, state).includes(one));
+	// These contain a member of etcd, which may be needed for the quorum.
+	const hasVote = ['etcd', 'k3s', 'rke2'].includes(component);
+	if (!file || !process || hasVote || isExpired || findErrorsOf(one, machine, lint?.errors ?? []).length > 0) {
+		return undefined;
+	}
+	const [started, changed] = [
+		formatDuration(state.now - process.startedAt),
+		formatDuration(Math.max(0, state.now - file.modifiedAt)),
+	];
+	const restart: Step[] =
+		one.supervisor === 'service'
+			? startAgain(one, machine)
+			: [run(machine, t('End {0}. The kubelet starts it again.', component), ['kill', String(process.pid)])];
+	return {
+		...oldFilesInUse(),
+		key: file.isCredential || file.path,
+		layer: 'setup',
+		because: t('{0} started before {1} was changed, and has not been restarted', component, file.path),
+		evidence: [t('{0} on {1} started {2} ago, and {3} changed {4} ago.', component, name, started, file.path, changed)],
+		steps: restart,
 	};
 }

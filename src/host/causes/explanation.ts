@@ -27,9 +27,22 @@ export function wrongAddress(): Variant {
 	return { id: 'host/listens-elsewhere', title: t('Component listens at another address than its probes use') };
 }
 
+export function oldFilesInUse(): Variant {
+	return { id: 'host/not-restarted', title: t('Component still uses a file that has changed') };
+}
+
+/** Also the IDs of the checks that report these errors. */
+export function accessFails(): Variant {
+	return { id: 'host/api-access-fails', title: t('Component has no access to the API server') };
+}
+
+export function errorRecurs(): Variant {
+	return { id: 'host/error-recurs', title: t('Component keeps logging an error') };
+}
+
 /** The causes on a host that have no check of their own. */
 export function hostVariants(): Variant[] {
-	return [componentFails(), fileRefused(), serviceStopped(), processSuspended(), wrongAddress()];
+	return [componentFails(), fileRefused(), serviceStopped(), processSuspended(), wrongAddress(), oldFilesInUse()];
 }
 
 /** Why something on one host does not work. */
@@ -37,6 +50,8 @@ export interface HostExplanation {
 	/** The ID and title of the cause. */
 	readonly id: string;
 	readonly title: string;
+	/** JSON that is equal for the same fault on other hosts or of other components. Default: `because`. */
+	readonly key?: unknown;
 	readonly machine: Machine;
 	readonly layer: Layer;
 	readonly because: string;
@@ -53,6 +68,10 @@ export interface HostExplanation {
 	readonly explains?: readonly CheckId[] | undefined;
 	/** The host shows only that something elsewhere fails, or nothing: a cause in the cluster is preferred. */
 	readonly isSymptom?: boolean | undefined;
+	/** It quotes an error that no rule knows. */
+	readonly isQuote?: boolean | undefined;
+	/** Nothing shows that the component fails at its main work. */
+	readonly stillWorks?: boolean | undefined;
 	/** The member of etcd on this host must be replaced. */
 	readonly needsReplacement?: boolean | undefined;
 	/** What can make that unnecessary. */

@@ -1,6 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { HostComponent } from '../../model/host.ts';
-import { brokenOn, conditionOf, isUnhealthy } from '../analysis/condition.ts';
+import { brokenOn, conditionOf, findHistory, isUnhealthy, refusesProbe } from '../analysis/condition.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import type { Machine } from '../analysis/machine.ts';
 
@@ -22,8 +22,16 @@ export default hostCheck({
 
 export function conditionInWords(one: HostComponent, { name, state }: Machine): string {
 	const { component, process, health } = one;
+	if (findHistory(one, state).state === 'crash-loop') {
+		return process
+			? t('{0} on {1} is in a crash loop, although it runs at this moment.', component, name)
+			: t('{0} on {1} is in a crash loop.', component, name);
+	}
 	if (!process) {
 		return t('{0} on {1} is not running.', component, name);
+	}
+	if (health && refusesProbe(one, state)) {
+		return t('{0} on {1} runs, but refuses the probe of the kubelet at {2}.', component, name, health.url);
 	}
 	if (health && isUnhealthy(health)) {
 		return t(

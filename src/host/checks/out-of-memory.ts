@@ -1,6 +1,7 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { formatDuration } from '../../base/duration.ts';
 import { t } from '../../base/localize.ts';
+import type { HostComponent, HostState } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { placeIn } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
@@ -30,7 +31,8 @@ export default hostCheck({
 		for (const one of state.components) {
 			const programs = one.component === 'k3s' ? ['k3s', 'k3s-server', 'k3s-agent'] : [one.component.slice(0, 15)];
 			const kill = state.oomKills.findLast(({ program }) => programs.includes(program));
-			if (!kill || state.now - kill.at > recentMs) {
+			const limit = placeIn(one, state, 'limits:', 'MemoryMax', 'MemoryLimit');
+			if (!kill || state.now - kill.at > recentMs || !canBeOwn(kill, one, limit !== undefined)) {
 				continue;
 			}
 			const ago = formatDuration(state.now - kill.at);
@@ -42,7 +44,7 @@ export default hostCheck({
 				because: kill.isOfCgroup
 					? t('{0} exceeds its memory limit', one.component)
 					: t('the host is out of memory, and the kernel killed {0}', one.component),
-				place: kill.isOfCgroup ? placeIn(one, state, 'limits:', 'MemoryMax') : undefined,
+				place: kill.isOfCgroup ? limit : undefined,
 				breaks: state.now - kill.at < loopMs ? [one] : [],
 				steps: [byHand(machine, fix)],
 			};
@@ -54,3 +56,13 @@ export default hostCheck({
 		}
 	},
 });
+
+/** The time of a kill is inexact, because the clock of the kernel log drifts. */
+const driftMs = 60_000;
+
+/** The kernel log also has the processes of the same name in workloads, and in nodes that are containers on one machine. */
+function canBeOwn({ at, isOfCgroup }: HostState['oomKills'][number], one: HostComponent, hasLimit: boolean): boolean {
+	const hasSurvived = one.process !== undefined && one.process.startedAt < at - driftMs;
+	// A service can have the limit of its slice.
+	return !hasSurvived && (!isOfCgroup || hasLimit || one.supervisor === 'service');
+}

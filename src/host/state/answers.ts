@@ -1,5 +1,6 @@
 import { lineCleaner } from '../../base/secrets.ts';
 import { withoutMiddle } from '../../base/whole-message.ts';
+import { isLineOfProbe } from '../../model/connections/probe-lines.ts';
 import type { HostLog, LocalHealth, NamedPath } from '../../model/host.ts';
 import { variablesIn } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
@@ -43,14 +44,24 @@ export function logOf(facts: HostFacts, kind: 'podlog' | 'journal', name: string
 	}
 	// Cleaning is slow, and only the last round counts.
 	const read = (part: string): string[] =>
-		facts.open.size > 0 ? [] : linesOf(facts.get(part, source)).map(lineCleaner());
+		facts.open.size > 0
+			? []
+			: linesOf(facts.get(part, source))
+					.filter(line => !isLineOfProbe(line))
+					.map(lineCleaner());
 	const attempt = numberOf(/\/(\d+)\.log$/.exec(source)?.[1]);
+	const runs = linesOf(facts.get('runs', source)).flatMap(line => {
+		const [first, last] = [Date.parse(line.split(' ')[0] ?? ''), numberOf(line.split(' ')[1])];
+		// The log of a run that has just begun is empty.
+		return last === undefined ? [] : [{ first: first || last * 1000, last: last * 1000 }];
+	});
 	return defined({
 		source,
 		lines: read('lines'),
 		previous: read('previous'),
 		writtenAt: modifiedAt(facts, source),
 		attempt,
+		runs: runs.length > 0 ? runs : undefined,
 	});
 }
 

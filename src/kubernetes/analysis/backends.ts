@@ -8,7 +8,7 @@ import { podLabelsOf } from './dependency-graph.ts';
 import { endWords } from './endings.ts';
 import { keyOf, lookUp, type Lists } from './lookup.ts';
 import { isReady } from './nodes.ts';
-import { containerStatusesOf, nodeNameOf, phaseOf } from './pods.ts';
+import { containerStatusesOf, isRunning, nodeNameOf, phaseOf } from './pods.ts';
 import { isFinished } from './recovery.ts';
 import { refusalsOf } from './workloads/refusals.ts';
 import { inNamespace, podsSelected, selects } from './selectors.ts';
@@ -64,7 +64,12 @@ export function podFailureOf(lists: Lists & Partial<Pick<Facts, 'podLogs'>>, pod
 	}
 	const node = lookUp(lists, { kind: 'Node', name });
 	const statuses = containerStatusesOf(pod).filter(({ ready }) => !ready);
-	const crashed = statuses.find(({ waiting, ended }) => ended && (!waiting || waiting.reason === 'CrashLoopBackOff'));
+	// A container that was stopped in an orderly way, and runs again, has not crashed.
+	const crashed = statuses.find(
+		each =>
+			each.ended &&
+			(each.waiting ? each.waiting.reason === 'CrashLoopBackOff' : !isRunning(each) || each.ended.exitCode !== 0),
+	);
 	if (node && conditionOf(node, 'Ready')?.status === 'Unknown') {
 		return { words: t('is on the node {0}, which is not ready', name) };
 	}

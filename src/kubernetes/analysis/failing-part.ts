@@ -1,28 +1,11 @@
-import { conditionsOf, fieldOf, itemsOf, textOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
-import { containerStatusesOf, phaseOf, type ContainerStatus } from './pods.ts';
-import { isOlder } from './time.ts';
+import { conditionsOf, fieldOf, itemsOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
+import { containerStatusesOf, isRunning, phaseOf, type ContainerStatus } from './pods.ts';
+import { hasCrashed } from './workloads/container-history.ts';
 
-/** A container that crashes again and again can be ready for a moment. Quorum default. */
-const readyAfterCrashMs = 60_000;
-/** Source: Kubernetes, the kubelet forgets earlier crashes after a run of this length. */
-const unreadyAfterCrashMs = 600_000;
-
-export function isRunning({ json }: ContainerStatus): boolean {
-	return fieldOf(json, 'state', 'running') !== undefined;
-}
+export { hasCrashed, isRunning };
 
 export function hasPreviousRun({ json }: ContainerStatus): boolean {
 	return fieldOf(json, 'lastState', 'terminated') !== undefined;
-}
-
-/** Whether the last run ended with an error, and no run has worked since. `now` is in milliseconds since 1970. */
-export function hasCrashed(status: ContainerStatus, now: number): boolean {
-	const { ended, ready, json } = status;
-	if (!ended?.exitCode) {
-		return false;
-	}
-	const startedAt = textOf(json, 'state', 'running', 'startedAt');
-	return !isRunning(status) || !isOlder(now, startedAt, ready ? readyAfterCrashMs : unreadyAfterCrashMs);
 }
 
 /** The container that keeps a pod from working: one that crashed, else one that cannot start, else one that is not ready. */

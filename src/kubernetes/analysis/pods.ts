@@ -1,6 +1,7 @@
 import { memoize } from '../../base/memoize.ts';
 import { conditionOf, itemsOf, numberOf, textOf, fieldOf, type Json, type KubeObject } from '../../model/kubernetes.ts';
 import { labelsOf } from './nodes.ts';
+import { isOlder } from './time.ts';
 import { programOf } from '../../base/shell/shell-words.ts';
 import { parseVersion, type Version } from '../../base/version.ts';
 import { flagsInContainer } from '../../config/parse/command-line.ts';
@@ -78,14 +79,31 @@ export const containerStatusesOf = memoize((pod: KubeObject): readonly Container
 	statusLists.flatMap(list => itemsOf(pod, 'status', list)).map(containerStatusOf),
 );
 
-/** Whether a pod is not ready, other than during its first start. */
-export function hasDroppedOut(pod: KubeObject): boolean {
+export function isRunning({ json }: ContainerStatus): boolean {
+	return fieldOf(json, 'state', 'running') !== undefined;
+}
+
+/** Quorum default: a component of the control plane is ready this long after its start. */
+export const componentStartMs = 60_000;
+
+/** Whether a pod is not ready, other than in the first minute of its first run. */
+export function hasDroppedOut(pod: KubeObject, now: number): boolean {
+	const ready = conditionOf(pod, 'Ready');
 	const isStarting = ({ restarts, waiting, ended, json }: ContainerStatus): boolean =>
 		restarts === 0 &&
 		!ended &&
 		(waiting ? ['ContainerCreating', 'PodInitializing'].includes(waiting.reason) : fieldOf(json, 'started') === false);
+	if (ready === undefined || ready.status === 'True') {
+		return false;
+	}
+	return !containerStatusesOf(pod).some(isStarting) || isLongUnready(pod, now);
+}
+
+/** Whether a pod has not been ready for longer than a start takes. The condition of a replaced static pod keeps its time. */
+export function isLongUnready(pod: KubeObject, now: number): boolean {
 	const ready = conditionOf(pod, 'Ready');
-	return ready !== undefined && ready.status !== 'True' && !containerStatusesOf(pod).some(isStarting);
+	const times = [ready?.lastTransitionTime, pod.metadata.creationTimestamp].filter(Boolean);
+	return ready?.status !== 'True' && times.length > 0 && times.every(time => isOlder(now, time, componentStartMs));
 }
 
 function containerStatusOf(json: Json): ContainerStatus {

@@ -108,7 +108,11 @@ export function hasSandbox(pod: KubeObject): boolean {
 }
 
 export function isPodReady(pod: KubeObject): boolean {
-	return conditionOf(pod, 'Ready')?.status === 'True';
+	// The condition can follow a moment after the state of a container.
+	return (
+		conditionOf(pod, 'Ready')?.status === 'True' &&
+		!itemsOf(pod, 'status', 'containerStatuses').some(each => fieldOf(each, 'state', 'waiting'))
+	);
 }
 
 /** Whether a workload or pod has fewer ready pods than it should, or cannot roll out. True for other kinds. */

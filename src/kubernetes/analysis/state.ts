@@ -6,20 +6,42 @@ import { controlPlanePods, hasDroppedOut } from './pods.ts';
 
 /** Availability of the API servers, nodes and workloads; undefined if no API server was queried. */
 export function kubernetesStateOf(facts: Partial<Facts>): KubernetesState | undefined {
-	const { apiServerHealth, pods, nodes, deployments, statefulSets } = facts;
+	const { apiServerHealth, pods, nodes, deployments, statefulSets, now = 0 } = facts;
 	const unready = [deployments, statefulSets].flatMap(list => list?.objects.filter(hasNoReadyPod) ?? []);
 	const ready = nodes?.objects.filter(node => conditionOf(node, 'Ready')?.status === 'True');
 	// Without etcd, no kubelet can report the state of a pod.
 	const etcd = pods && apiServerHealth?.readyz.ok && !pods.cached ? controlPlanePods(pods.objects, 'etcd') : [];
 	const readyEtcd = etcd.filter(pod => conditionOf(pod, 'Ready')?.status === 'True');
+	const notReady = listNotReady(facts);
 	return (
 		apiServerHealth && {
 			isReady: apiServerHealth.readyz.ok,
 			...(nodes && ready && nodes.objects.length > 0 && { nodes: nodes.objects.length, readyNodes: ready.length }),
-			...(etcd.some(hasDroppedOut) && { etcdPods: { all: etcd.length, ready: readyEtcd.length } }),
+			...(etcd.some(pod => hasDroppedOut(pod, now)) && { etcdPods: { all: etcd.length, ready: readyEtcd.length } }),
+			...(notReady.length > 0 && { notReady }),
 			...(unready.length > 0 && { unreadyWorkloads: unready.length }),
 		}
 	);
+}
+
+/** Enough to name some, and to say that there are more. */
+const maxNotReady = 20;
+
+function listNotReady({ pods, nodes, hosts = [] }: Partial<Facts>): string[] {
+	const isUnready = (object: KubeObject): boolean => (conditionOf(object, 'Ready')?.status ?? 'True') !== 'True';
+	// The probe on a host is more recent than the status of its pod.
+	const passing = hosts.flatMap(host =>
+		'state' in host
+			? host.state.components.flatMap(one =>
+					one.health?.outcome === 'ok' ? `${one.component}-${host.state.nodeName}` : [],
+				)
+			: [],
+	);
+	const unready = controlPlanePods(pods?.objects ?? []).filter(
+		pod => isUnready(pod) && !passing.includes(pod.metadata.name),
+	);
+	const all = [...unready, ...(nodes?.objects.filter(isUnready) ?? [])];
+	return all.slice(0, maxNotReady).map(({ metadata }) => metadata.name);
 }
 
 function hasNoReadyPod(workload: KubeObject): boolean {

@@ -1,14 +1,17 @@
 import { votersOf } from '../../etcd/analysis/quorum.ts';
 import type { MemberFacts } from '../../etcd/steps/member-steps.ts';
-import { worksOnHost } from '../../host/analysis/node-condition.ts';
+import { isReadOnHost } from '../../host/analysis/node-condition.ts';
+import { hadLease } from '../../host/analysis/runs.ts';
 import type { FileError, StaticPodFile } from '../../model/derived-facts.ts';
 import type { ComponentSpec, Facts } from '../../model/facts.ts';
-import { textOf } from '../../model/kubernetes.ts';
+import { textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { sameUrl } from '../../model/members.ts';
 import { answersOf, failedReplies } from '../../model/reply.ts';
 import { componentSpecsOf } from './component-specs.ts';
 import { etcdPodsIn } from './etcd/etcd-pods.ts';
-import { componentOf, containerStatusesOf, controlPlanePods } from './pods.ts';
+import { componentOf, containerStatusesOf, controlPlanePods, isRunning } from './pods.ts';
+import { hasCrashed } from './workloads/container-history.ts';
+import { keepsCrashing } from './workloads/instances.ts';
 
 /** A component of the control plane on one node, with what can show why it does not run. */
 export interface StoppedComponent {
@@ -51,12 +54,29 @@ function findByLog(facts: ComponentFacts): StoppedComponent[] {
 		});
 	const others = controlPlanePods(objects)
 		.map(each => {
-			const { name: pod, namespace } = each.metadata;
 			const [component = '', node = ''] = [componentOf(each), textOf(each, 'spec', 'nodeName')];
-			return { component, node, pod, lines: linesOf(pod, namespace) };
+			return { component, node, pod: each.metadata.name, lines: findEndedLines(each, facts) };
 		})
-		.filter(({ component, node }) => component !== 'etcd' && !worksOnHost(node, facts));
+		.filter(({ component, node }) => component !== 'etcd' && !isReadOnHost(component, node, facts));
 	return [...members, ...others].flatMap(each => (each.lines.length > 0 ? { ...each, endpoints: [], errors: [] } : []));
+}
+
+/** The log of the run that has ended, unless the present run has got further. */
+function findEndedLines(pod: KubeObject, { podLogs = [], pods, now }: ComponentFacts): string[] {
+	const statuses = containerStatusesOf(pod);
+	const runs = statuses.some(isRunning);
+	const lines = podLogs
+		.filter(log => log.pod === pod.metadata.name && log.namespace === pod.metadata.namespace && (log.previous || !runs))
+		.flatMap(log => log.lines);
+	if (!runs) {
+		return lines;
+	}
+	const isLooping = keepsCrashing(pod, pods?.objects ?? [], now);
+	return (
+		statuses.every(({ ready }) => ready) ? isLooping && hadLease(lines) : statuses.some(each => hasCrashed(each, now))
+	)
+		? lines
+		: [];
 }
 
 function findByFile(facts: ComponentFacts): StoppedComponent[] {

@@ -1,9 +1,8 @@
 import { t } from '../../base/localize.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
+import type { Candidate } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
-import { explainLog } from '../../logs/explain.ts';
-import { manual, type Step } from '../../model/action.ts';
+import { manual } from '../../model/action.ts';
 import type { Explanation } from '../../model/cause.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Facts } from '../../model/facts.ts';
@@ -12,10 +11,11 @@ import { numberOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { podFailureOf } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
 import { isControlPlane } from '../analysis/nodes.ts';
-import { controlPlanePods, nodeNameOf } from '../analysis/pods.ts';
+import { controlPlanePods } from '../analysis/pods.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { isPodReady, lacksPods } from '../analysis/recovery.ts';
 import { deploymentsWithoutPods } from '../analysis/workloads/silent-workloads.ts';
+import { describeIdleControllers } from '../analysis/workloads/instances.ts';
 import { schedulerOf, unseenPods } from '../analysis/workloads/stalls.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 
@@ -61,9 +61,7 @@ export default cause({
 				continue;
 			}
 			const { evidence, ...reason } = reasonOf(facts, name, lease.length > 0);
-			const idle = isManager
-				? t('Failed pods are not replaced and workloads are not updated')
-				: t('New pods are not scheduled');
+			const idle = describeIdleControllers([name]) ?? t('New pods are not scheduled');
 			const isOwn = ({ check, anchor }: Finding): boolean =>
 				ofPod.includes(check) && anchor?.kind === 'flag' && anchor.component === name;
 			yield {
@@ -73,11 +71,17 @@ export default cause({
 				evidence: [sign.message, ...evidence, ...links],
 				impact: 'workloads',
 				layer: 'controllers',
+				// A log or a host shows why.
+				followsFrom: other => isOfComponent(other) && lease.some(each => other.findings.includes(each)),
 				explains: [...lease, ...own, ...findings.filter(isOwn)],
 			};
 		}
 	},
 });
+
+function isOfComponent({ id, proposed }: Candidate): boolean {
+	return proposed.isObserved === true || id === 'kubernetes/component-exits' || id === 'kubernetes/component-idle';
+}
 
 /** Workloads whose last change no controller has seen, and namespaces that none deletes. */
 function unobserved({ deployments, statefulSets, daemonSets, namespaces }: Partial<Facts>): KubeObject[] {
@@ -104,19 +108,6 @@ function reasonOf(facts: Partial<Facts>, name: string, hasLostLease: boolean): R
 	const hosts = facts.nodes?.objects.filter(isControlPlane).map(({ metadata }) => metadata.name) ?? [];
 	const inspect = diagnoseHosts(t('Find out why {0} does not work.', name), hosts);
 	const anchor = flagAnchor(name);
-	for (const pod of pods.filter(each => !isPodReady(each))) {
-		const lines = facts.podLogs?.filter(log => log.pod === pod.metadata.name).flatMap(log => log.lines) ?? [];
-		const host = nodeNameOf(pod) ?? '';
-		const found = explainLog(lines, name, t('{0} on {1}', name, host)).reasons[0];
-		if (found) {
-			return {
-				because: found.because,
-				evidence: [t('Log of {0}: {1}', pod.metadata.name, wholeMessage(found.line))],
-				action: [...found.steps.map((step): Step => ({ host, ...step, kind: 'manual' })), inspect],
-				anchor: found.flag === undefined ? anchor : flagAnchor(name, found.flag),
-			};
-		}
-	}
 	const [first] = pods;
 	if (first && !pods.some(isPodReady)) {
 		const { words, detail } = podFailureOf(facts, first);

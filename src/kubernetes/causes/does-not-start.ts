@@ -6,11 +6,11 @@ import { currentMembers } from '../../etcd/analysis/cluster.ts';
 import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
-import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { stopAndReplace, type MemberFacts } from '../../etcd/steps/member-steps.ts';
+import { explainRun } from '../../host/analysis/last-log.ts';
 import { layerOf } from '../../host/analysis/machine.ts';
 import { firstSentence } from '../../host/causes/explain-file.ts';
-import { explainLog, type LogReason } from '../../logs/explain.ts';
+import type { LogReason } from '../../logs/explain.ts';
 import { findStartFailure } from '../../logs/start-failure.ts';
 import { manual, type ManualStep, type Step } from '../../model/action.ts';
 import type { Impact } from '../../model/cause.ts';
@@ -20,7 +20,8 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { findStoppedComponents, type StoppedComponent } from '../analysis/stopped-components.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
-import { flagAnchor } from '../analysis/problem.ts';
+import { findIdlePods, quoteEnd } from '../analysis/workloads/idle-pods.ts';
+import { proposeForPods, type PodFailure } from '../steps/control-plane-pods.ts';
 
 const manifestRefused = (): Variant => ({
 	id: 'config/manifest-refused',
@@ -28,31 +29,54 @@ const manifestRefused = (): Variant => ({
 });
 const etcdExits = (): Variant => ({ id: 'kubernetes/etcd-exits', title: t('etcd does not run on a node') });
 const componentExits = (): Variant => ({ id: 'kubernetes/component-exits', title: t('Control plane component exits') });
+const componentIdle = (): Variant => ({
+	id: 'kubernetes/component-idle',
+	title: t('Control plane component runs, but does not work'),
+});
 
 type Found = Proposed<ManualStep>;
 type EtcdFacts = MemberFacts & Partial<Facts>;
 
-/** A component of the control plane does not run on a node, and its manifest or the end of its log shows why. */
+/** A component of the control plane does not run, keeps ending or does no work, and its manifest, its log or an event shows why. */
 export default manualCause({
 	id: 'kubernetes/component-exits',
 	title: 'Control plane component exits',
-	variants: () => [manifestRefused(), etcdExits(), componentExits()],
+	variants: () => [manifestRefused(), etcdExits(), componentExits(), componentIdle()],
 	needs: ['now'],
-	uses: ['pods', 'podLogs', 'statuses', 'memberLists', 'metrics', 'manifests', 'hosts', 'fileErrors'],
+	uses: [
+		'pods',
+		'podLogs',
+		'statuses',
+		'memberLists',
+		'metrics',
+		'manifests',
+		'hosts',
+		'fileErrors',
+		'leases',
+		'kubeEvents',
+		'apiServerHealth',
+	],
 	explains: nodeSymptoms,
 	explainsAny: true,
 	*find(given, findings) {
 		const facts = { statuses: [], memberLists: [], ...given };
+		const failures: PodFailure[] = [];
 		for (const stopped of findStoppedComponents(facts)) {
-			const { component, node, member, lines, errors } = stopped;
-			const { reasons } = explainLog(lines, component, member ?? t('{0} on {1}', component, node));
+			const { component, member, lines, errors } = stopped;
+			const log = explainRun(lines, component, member);
+			const { reasons } = log;
 			const failure = findStartFailure({ reasons, errors });
 			if (failure?.kind === 'file') {
 				yield explainByFile(stopped, failure.error, facts, findings);
-			} else if (failure) {
-				yield explainByLog(stopped, failure.reason, facts, findings);
+			} else if (failure && member !== undefined) {
+				yield explainMember(stopped, member, failure.reason, facts, findings);
+			} else if (member === undefined) {
+				const reason = failure?.reason ?? quoteEnd(component, log);
+				failures.push(...(reason ? [{ ...stopped, reason, variant: componentExits() }] : []));
 			}
 		}
+		const idle = findIdlePods(facts, findings).filter(({ pod }) => failures.every(each => each.pod !== pod));
+		yield* proposeForPods([...failures, ...idle.map(each => ({ ...each, variant: componentIdle() }))], facts, findings);
 	},
 });
 
@@ -81,34 +105,22 @@ function explainByFile(
 	};
 }
 
-function explainByLog(
+function explainMember(
 	stopped: StoppedComponent,
+	member: string,
 	reason: LogReason,
 	facts: EtcdFacts,
 	findings: readonly Finding[],
 ): Found {
-	const { component, node, pod, member } = stopped;
-	const symptoms = findings.filter(({ check }) => nodeSymptoms.includes(check));
-	const evidence = [t('Log of {0}: {1}', pod, wholeMessage(reason.line))];
-	const found = { because: reason.because, evidence, impact: impactOf(stopped, facts) };
-	if (member !== undefined) {
-		return {
-			...found,
-			variant: etcdExits(),
-			action: replacement(reason, member, facts) ?? withVote(reason.steps.map(asManual), stopped, facts),
-			anchor: { kind: 'flag', component, flags: ['data-dir'], member },
-			explains: symptoms.filter(finding => aboutNode(finding, node)),
-		};
-	}
+	const { component, node, pod } = stopped;
 	return {
-		...found,
-		action: [
-			...reason.steps.map(step => asManual({ host: node, ...step })),
-			diagnoseHosts(t('If it still exits, check its node.'), [node]),
-		],
-		layer: reason.layer,
-		anchor: reason.flag === undefined ? flagAnchor(component) : flagAnchor(component, reason.flag),
-		explains: symptoms.filter(({ subject }) => subject.kind === 'object' && subject.name === pod),
+		variant: etcdExits(),
+		because: reason.because,
+		evidence: [t('Log of {0}: {1}', pod, wholeMessage(reason.line))],
+		impact: impactOf(stopped, facts),
+		action: replacement(reason, member, facts) ?? withVote(reason.steps.map(asManual), stopped, facts),
+		anchor: { kind: 'flag', component, flags: ['data-dir'], member },
+		explains: findings.filter(finding => nodeSymptoms.includes(finding.check) && aboutNode(finding, node)),
 	};
 }
 

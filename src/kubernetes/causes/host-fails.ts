@@ -1,52 +1,88 @@
 import { hostOf } from '../../base/hosts.ts';
-import { t } from '../../base/localize.ts';
 import type { Candidate, Proposed } from '../../engine/candidate.ts';
 import { cause } from '../../engine/cause.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
-import { namesOf } from '../../base/name-list.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
 import { compareAllHosts, othersThan, replaceByHand, replacePlan } from '../../etcd/steps/member-steps.ts';
-import { conditionOf, isOwnAddress } from '../../host/analysis/condition.ts';
+import { isOwnAddress } from '../../host/analysis/condition.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { leaseHolders } from '../../host/analysis/runs.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/causes/explain-host.ts';
 import { hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
+import { joinSteps, listOtherPlaces } from '../../host/causes/join-steps.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
+import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
+import { findHostEffect } from '../analysis/workloads/host-effects.ts';
+import { isAboutLease } from '../analysis/workloads/instances.ts';
 import type { Step } from '../../model/action.ts';
-import type { Impact } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { HostComponent } from '../../model/host.ts';
 
 /**
- * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. A fault that
- * a check of the host finds is a cause with the ID of that check.
+ * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. It
+ * also does so for one that runs, but keeps ending or does no work. A fault that a check of the host finds is a cause with the ID of that check.
  */
 export default cause({
 	id: 'host/component-fails',
 	title: 'Log of a component shows why it fails',
 	variants: hostVariants,
 	needs: ['hosts'],
-	uses: ['fileErrors', 'statuses', 'memberLists', 'linearizableReads', 'apiServerHealth', 'now'],
+	uses: [
+		'fileErrors',
+		'statuses',
+		'memberLists',
+		'linearizableReads',
+		'apiServerHealth',
+		'now',
+		'pods',
+		'nodes',
+		'leases',
+		'kubeEvents',
+	],
 	explains: nodeSymptoms,
 	explainsAny: true,
 	*find(facts, findings, _restored, settings) {
 		const machines = machinesOf(facts.hosts);
 		const explanations = machines.flatMap(machine =>
-			explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors?.errors ?? []),
+			explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors, one =>
+				viewFromCluster(one, machine, facts, findings),
+			),
 		);
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
 		const mayFollow = explanations.every(({ isSymptom, machine }) => !isSymptom || runsEtcd(machine));
-		const alike = Map.groupBy(explanations, ({ id, because, steps }) => JSON.stringify([id, because, steps]));
-		for (const [first, ...others] of alike.values()) {
-			if (first) {
-				const proposed = propose([first, ...others], facts, findings);
-				yield first.isSymptom && mayFollow ? { ...proposed, followsFrom: isOutageOfEtcd } : proposed;
+		for (const [key, alike] of Map.groupBy(explanations, identify)) {
+			const describe = (places: readonly string[]) =>
+				describeFault(
+					alike.filter(({ machine }) => places.includes(machine.name)),
+					explanations,
+					facts,
+				);
+			for (const each of alike) {
+				const proposed = propose(each, explanations, facts, findings);
+				yield {
+					...proposed,
+					sameFault: { key, place: each.machine.name, describe },
+					...(each.isSymptom && mayFollow && { followsFrom: isOutageOfEtcd }),
+					...(each.stillWorks && { followsFrom: other => mayCauseError(other, each) }),
+				};
 			}
 		}
 	},
 });
+
+/** Members are replaced one by one, each with the state that the one before has left. */
+function identify({ id, key, because, needsReplacement, machine }: HostExplanation): string {
+	return JSON.stringify([id, key ?? because, needsReplacement && machine.name]);
+}
+
+/** Components log the effects of the faults of their node, of etcd, and of the clients of the API server. */
+function mayCauseError({ id, proposed, findings }: Candidate, { machine }: HostExplanation): boolean {
+	const isOfNode = (finding: Finding): boolean => aboutNode(finding, machine.state.nodeName ?? machine.name);
+	return id !== 'host/error-recurs' && (proposed.isObserved === true || findings.some(isOfNode));
+}
 
 function isOutageOfEtcd({ id, proposed }: Candidate): boolean {
 	return id.startsWith('etcd/') && proposed.impact === 'outage';
@@ -57,30 +93,51 @@ function runsEtcd({ state }: Machine): boolean {
 	return etcd === undefined || etcd.process !== undefined;
 }
 
-/** One cause for the same explanation on several hosts. */
 function propose(
-	alike: readonly [HostExplanation, ...HostExplanation[]],
+	explanation: HostExplanation,
+	all: readonly HostExplanation[],
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
 ): Proposed {
-	const [first] = alike;
-	const { id, title, because, layer, location, isSymptom = false, needsReplacement, beforeReplacement = [] } = first;
-	const explains = alike.flatMap(each => [...each.findings, ...findings.filter(one => followsFrom(one, each, facts))]);
-	const effect = effectOf(alike);
+	const { id, title, because, location, isSymptom = false, isQuote, stillWorks = false } = explanation;
+	const { idle } = findHostEffect([explanation], all, facts);
+	const effects = findings.filter(one => isAboutLease(one, idle) || followsFrom(one, explanation, facts));
 	return {
 		variant: { id, title },
 		because,
-		layer,
 		location,
-		evidence: [...new Set(alike.flatMap(each => each.evidence))],
-		action: needsReplacement ? [...beforeReplacement, ...replacement(first, facts)] : first.steps,
-		impact: impactOf(alike, facts),
-		isFallback: isSymptom,
-		isObserved: true,
-		explains: [...new Set(explains)],
-		...(effect !== undefined && { effect }),
+		...describeFault([explanation], all, facts),
+		isFallback: isSymptom || stillWorks,
+		isObserved: !stillWorks,
+		...(isQuote && { isQuote }),
+		explains: [...new Set([...explanation.findings, ...effects])],
 	};
 }
+
+/** What depends on the hosts that have the same fault. */
+function describeFault(
+	alike: readonly HostExplanation[],
+	all: readonly HostExplanation[],
+	facts: Partial<Facts>,
+): Pick<Proposed, 'evidence' | 'action' | 'impact' | 'effect' | 'layer'> {
+	const [first] = alike;
+	const { idle: _idle, ...effect } = findHostEffect(alike, all, facts);
+	// The log lines and the numbers of the other hosts say the same.
+	const evidence = alike.flatMap((each, index) =>
+		index === 0 || each.key === undefined ? each.evidence : each.evidence.slice(0, 1),
+	);
+	return {
+		...(first && { layer: first.layer }),
+		...effect,
+		evidence: [...new Set(evidence), ...listOtherPlaces(alike)],
+		action: first?.needsReplacement
+			? [...(first.beforeReplacement ?? []), ...replacement(first, facts)]
+			: joinSteps(alike),
+	};
+}
+
+/** These report the state or the log of one component. */
+const ofComponent = ['host/component-down', 'host/api-access-fails', 'host/error-recurs', 'host/restart-pending'];
 
 const has = (components: readonly HostComponent[], ...names: readonly string[]): boolean =>
 	components.some(({ component }) => names.includes(component));
@@ -88,14 +145,27 @@ const has = (components: readonly HostComponent[], ...names: readonly string[]):
 function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [] }: Partial<Facts>): boolean {
 	const { machine, components, explains = [] } = explanation;
 	const { check, data, subject } = finding;
-	if (check === 'host/component-down') {
-		return isOfMachine(finding, machine) && components.some(({ component }) => component === data?.['component']);
+	if (ofComponent.includes(check)) {
+		const isOwn = explains.includes(check) || components.some(({ component }) => component === data?.['component']);
+		return isOwn && isOfMachine(finding, machine);
+	}
+	if (explanation.stillWorks) {
+		return false;
 	}
 	const { file, line } = finding.location ?? {};
 	if (subject.kind === 'file') {
 		return file !== undefined && file === explanation.location?.file && line === explanation.location.line;
 	}
 	const hasEtcd = has(components, 'etcd', 'k3s', 'rke2');
+	// The scheduler and the controller manager take nothing else of their node with them.
+	if (
+		components.length > 0 &&
+		components.every(({ component }) => leaseHolders.includes(component)) &&
+		!explains.includes(check)
+	) {
+		const pods = components.map(({ component }) => `${component}-${machine.state.nodeName ?? machine.name}`);
+		return nodeSymptoms.includes(check) && subject.kind === 'object' && pods.includes(subject.name);
+	}
 	const isSymptom =
 		[...nodeSymptoms, 'kubernetes/pod-stuck-creating'].includes(check) &&
 		(check.startsWith('etcd/') ? hasEtcd : components.length > 0);
@@ -111,40 +181,6 @@ function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [
 		urls.includes(url) ||
 		(isOwnAddress(hostOf(url), state) && (hosts.length === 1 || !/\/\/(?:127\.|localhost)/.test(url)));
 	return (subject.kind === 'member' && isAtHost(subject.endpoint)) || names.some(name => aboutNode(finding, name));
-}
-
-/** The components that a reader cares about most come first. */
-const importance = ['kube-apiserver', 'k3s', 'rke2', 'etcd', 'kubelet'];
-
-function effectOf(alike: readonly HostExplanation[]): string | undefined {
-	const rankOf = ({ component }: HostComponent): number =>
-		importance.includes(component) ? importance.indexOf(component) : importance.length;
-	const [top] = alike.flatMap(({ components }) => components).toSorted((a, b) => rankOf(a) - rankOf(b));
-	if (!top) {
-		return alike[0]?.effect;
-	}
-	const { component } = top;
-	const affected = alike.filter(({ components }) => has(components, component)).map(({ machine }) => machine);
-	const isDown = affected.every(({ state }) => {
-		const one = componentIn(state, component);
-		return one !== undefined && conditionOf(one, state) !== 'works';
-	});
-	const known: Readonly<Record<string, string>> = { 'kube-apiserver': t('The API server'), kubelet: t('The kubelet') };
-	const [what, where] = [known[component] ?? component, namesOf(affected.map(({ name }) => name))];
-	if (isDown && affected.length > 1) {
-		return t('{0} is down on {1}', what, where);
-	}
-	return isDown ? t('{0} on {1} is down', what, where) : t('{0} on {1} cannot do its work', what, where);
-}
-
-function impactOf(alike: readonly HostExplanation[], facts: Partial<Facts>): Impact {
-	const components = alike.flatMap(each => each.components);
-	if (has(components, 'kube-apiserver', 'etcd', 'k3s', 'rke2')) {
-		const isServed = stateOf(facts)?.reads === 'work' && facts.apiServerHealth?.readyz.ok !== false;
-		return !isServed ? 'outage' : has(components, 'kube-apiserver', 'k3s', 'rke2') ? 'api-server' : 'redundancy';
-	}
-	// No other member takes over the work of a kubelet or a client.
-	return 'api-server';
 }
 
 /** Only members with quorum can give a member new data. */

@@ -19,6 +19,7 @@ export { default as containerOutOfMemory } from './workloads/container-out-of-me
 export { default as containerRestartsOften } from './workloads/container-restarts-often.ts';
 export { default as containerWaiting } from './workloads/container-waiting.ts';
 export { default as controlPlaneNodeCount } from './control-plane/control-plane-node-count.ts';
+export { default as controlPlaneNodeMissing } from './control-plane/control-plane-node-missing.ts';
 export { default as controlPlanePodCrashing } from './control-plane/control-plane-pod-crashing.ts';
 export { default as controlPlanePodMissing } from './control-plane/control-plane-pod-missing.ts';
 export { default as controlPlanePodNotReady } from './control-plane/control-plane-pod-not-ready.ts';

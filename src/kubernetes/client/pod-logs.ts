@@ -9,6 +9,7 @@ import { keyOf } from '../analysis/lookup.ts';
 import { componentOf, containerStatusesOf, controlPlanePods, type ContainerStatus } from '../analysis/pods.ts';
 import { isFinished } from '../analysis/recovery.ts';
 import { workloadOf, workloadPods } from '../analysis/workloads/workloads.ts';
+import { keepsCrashing } from '../analysis/workloads/instances.ts';
 import { isOlder } from '../analysis/time.ts';
 import { isAuthorizationError } from '../causes/control-plane-down.ts';
 import { ApiError, type ApiClient } from './api-client.ts';
@@ -40,7 +41,7 @@ const maxAddOns = 10;
 /** As in the check `kubernetes/node-lease-stale`. */
 const staleLeaseMs = 40_000;
 
-/** The logs of control plane pods and add-ons that are down, and one from each silent node, which shows whether its kubelet responds. */
+/** The logs of control plane pods and add-ons that are down or do no work, and one from each silent node, which shows whether its kubelet responds. */
 export async function readPodLogs(client: ApiClient, clues: LogClues, signal: AbortSignal): Promise<PodLog[]> {
 	return readLogs(client, wantedLogs(clues), signal);
 }
@@ -68,8 +69,14 @@ function wantedLogs({ pods, nodes, leases, silent, withLogs, extensions }: LogCl
 			({ clientUrl, node }) => withLogs || isDown(pod) || silent.includes(clientUrl) || silentNodes.includes(node),
 		),
 	);
-	const crashing = controlPlanePods(pods).filter(
-		pod => componentOf(pod) !== 'etcd' && containerStatusesOf(pod).some(({ ready, ended }) => !ready && ended),
+	const now = Date.now();
+	const others = controlPlanePods(pods).filter(pod => componentOf(pod) !== 'etcd');
+	const crashing = others.filter(
+		pod => containerStatusesOf(pod).some(({ ready, ended }) => !ready && ended) || keepsCrashing(pod, pods, now),
+	);
+	const late = findLateLeases(leases, 'kube-system');
+	const idle = others.filter(
+		pod => (isDown(pod) || late.has(componentOf(pod) ?? '')) && !silentNodes.includes(nodeOf(pod)),
 	);
 	const witnesses = silentNodes
 		.filter(node => ![...etcd, ...crashing].some(pod => nodeOf(pod) === node))
@@ -83,8 +90,9 @@ function wantedLogs({ pods, nodes, leases, silent, withLogs, extensions }: LogCl
 	const runs = (pod: KubeObject): boolean =>
 		containerStatusesOf(pod).some(({ json }) => textOf(json, 'state', 'running', 'startedAt'));
 	return [
-		...etcd.map(pod => wanted(pod, 'etcd', 500)),
+		...etcd.map(pod => wanted(pod, 'etcd', 500, runs(pod) && isDown(pod) && keepsCrashing(pod, pods, now))),
 		...crashing.map(pod => wanted(pod, firstContainer(pod), 500, runs(pod))),
+		...idle.filter(runs).map(pod => wanted(pod, firstContainer(pod), 300)),
 		...crashingAddOns(pods, extensions)
 			.filter(({ pod }) => !silentNodes.includes(nodeOf(pod)) && !etcd.includes(pod))
 			.map(({ pod, name, json }): Wanted => ({
@@ -114,14 +122,18 @@ function crashingAddOns(
 	return [...byWorkload.values()].flatMap(own => own.slice(0, 1)).slice(0, maxAddOns);
 }
 
-function silentNodesIn(nodes: readonly KubeObject[], leases: readonly KubeObject[]): string[] {
+function findLateLeases(leases: readonly KubeObject[], namespace: string): Set<string> {
 	const now = Date.now();
-	const late = new Set(
+	return new Set(
 		leases
-			.filter(lease => lease.metadata.namespace === 'kube-node-lease')
+			.filter(lease => lease.metadata.namespace === namespace)
 			.filter(lease => isOlder(now, textOf(lease, 'spec', 'renewTime'), staleLeaseMs))
 			.map(({ metadata }) => metadata.name),
 	);
+}
+
+function silentNodesIn(nodes: readonly KubeObject[], leases: readonly KubeObject[]): string[] {
+	const late = findLateLeases(leases, 'kube-node-lease');
 	return nodes
 		.filter(node => conditionOf(node, 'Ready')?.status === 'Unknown' || late.has(node.metadata.name))
 		.map(({ metadata }) => metadata.name);

@@ -45,6 +45,8 @@ export const kubernetesStateShape = v.object({
 	readyNodes: v.exactOptional(number),
 	/** Missing unless an etcd pod has dropped out. */
 	etcdPods: v.exactOptional(v.object({ all: number, ready: number })),
+	/** The first control plane pods and nodes that are not ready, also if they only start; missing if there is none. */
+	notReady: v.exactOptional(texts),
 	/** Deployments and StatefulSets that should run and have no ready pod; missing if there is none. */
 	unreadyWorkloads: v.exactOptional(number),
 	/** Only while a watched cluster has no etcd: the voters that were down before, when it tolerated no further failure. */

@@ -43,6 +43,7 @@ async function replay(
 	if (name === 'healthy') {
 		(state as State).components.forEach(({ process }) => process && (process.startedAt -= day));
 		(state as State).files.forEach(file => (file.modifiedAt -= day));
+		[...state.certificates, ...state.kubeconfigs].forEach(each => each.modifiedAt && (each.modifiedAt -= day));
 		state.bootedAt -= day;
 	}
 	change(state, recording.facts, recording.gaps);
@@ -247,8 +248,10 @@ describe('A model of a node', () => {
 	});
 
 	describe('without memory or space', () => {
-		const killed = (isOfCgroup: boolean, ago: number): Promise<Result> =>
+		const killed = (isOfCgroup: boolean, ago: number, hasLimit = isOfCgroup): Promise<Result> =>
 			replay(state => {
+				const manifest = file(state, 'kube-apiserver.yaml');
+				if (hasLimit) manifest.text = manifest.text.replace('    resources:\n', '$&      limits: {memory: 100Mi}\n');
 				end(state, 'kube-apiserver');
 				state.oomKills = [{ program: 'kube-apiserver', at: state.now - ago, isOfCgroup }];
 			});
@@ -262,6 +265,18 @@ describe('A model of a node', () => {
 			assert.match(host.action, /Add memory/);
 			assert.match(limit.summary, /because kube-apiserver exceeds its memory limit/);
 			assert.match(limit.action, /Raise or remove the memory limit/);
+		});
+
+		it('blames no limit that the manifest does not have', async () => {
+			const { summary, findings } = await killed(true, minute, false);
+			assert.match(summary, /because it fails for a reason that Quorum did not find/);
+			assert.deepEqual(findings, ['error host/component-down']);
+		});
+
+		it('takes the kill of a program that has run since before it for that of another one', async () => {
+			assertQuiet(
+				await replay(state => (state.oomKills = [{ program: 'etcd', at: state.now - minute, isOfCgroup: false }])),
+			);
 		});
 
 		it('does not blame an old kill', async () => {
@@ -652,8 +667,11 @@ describe('What the cluster and a log say about a host', () => {
 
 	describe('whose kubelet has logged that it is not accepted', () => {
 		const logAt = (state: State, ago: number): void => {
-			const line = `${new Date(state.now - ago).toISOString()} cp3 kubelet[7]: E1226 10:00:00.000000 7 reflector.go:227] "Failed to watch" err="Get \\"https://10.77.0.13:6443/api/v1/nodes\\": x509: certificate signed by unknown authority"`;
-			part(state, 'kubelet').log = { source: 'journalctl', lines: [line], previous: [] };
+			const lines = [4000, 2000, 0].map(
+				before =>
+					`${new Date(state.now - ago - before).toISOString()} cp3 kubelet[7]: E1226 10:00:00.000000 7 reflector.go:227] "Failed to watch" err="Get \\"https://10.77.0.13:6443/api/v1/nodes\\": x509: certificate signed by unknown authority"`,
+			);
+			part(state, 'kubelet').log = { source: 'journalctl', lines, previous: [] };
 		};
 
 		it('names the error while it goes on, and does not give it the rights of an administrator', async () => {
@@ -796,5 +814,144 @@ describe('What the cluster and a log say about a host', () => {
 			assert.equal(part(state, 'kube-apiserver').health?.outcome, 'ok');
 		});
 		assert.deepEqual(causes, []);
+	});
+});
+
+describe('A component of a host over time', () => {
+	before(() => (recordings = readNodeRecordings()));
+
+	/** Lines of a pod, each with its age in seconds. */
+	const logged = (state: State, ...lines: readonly (readonly [number, string])[]): string[] =>
+		lines.map(([ago, text]) => {
+			const time = new Date(state.now - ago * 1000).toISOString();
+			return `${time} stderr F ${text[0]}${time.slice(5, 10).replace('-', '')} ${time.slice(11, 23)}000       1 main.go:1] ${text.slice(2)}`;
+		});
+	const every = (seconds: number, from: number, to: number, text: string): [number, string][] =>
+		Array.from({ length: (from - to) / seconds + 1 }, (_, index) => [from - index * seconds, text]);
+	const setLog = (state: State, name: string, log: Partial<NonNullable<Component['log']>>): unknown =>
+		Object.assign(found(part(state, name).log), { writtenAt: state.now, previous: [] }, log);
+	const lease = (facts: Facts, name: string): { renewTime: string } =>
+		found(
+			(facts['leases'] as { objects: { metadata: { name: string }; spec: { renewTime: string } }[] }).objects.find(
+				each => each.metadata.name === name,
+			),
+		).spec;
+
+	describe('whose last run as the leader has failed', () => {
+		const afterRun = (ageSeconds: number, ...end: readonly string[]): Promise<Result> =>
+			replay(state => {
+				const waits = 'I "Attempting to acquire leader lease..."';
+				const before = ageSeconds + 20;
+				const ending = [...end, 'E "leaderelection lost/stopped"'].map((text): [number, string] => [before, text]);
+				const manager = part(state, 'kube-controller-manager');
+				found(manager.process).startedAt = state.now - ageSeconds * 1000;
+				setLog(state, manager.component, {
+					previous: logged(state, [before + 15, waits], [before, 'I "Successfully acquired lease"'], ...ending),
+					lines: logged(state, [ageSeconds, waits]),
+				});
+			});
+		const error = 'E "Error building controllers" err="the service account private key file is from the moon"';
+
+		it('quotes its error and names the flag while it waits for the lease again', async () => {
+			const { summary, text } = await afterRun(50, error);
+			assert.match(summary, /kube-controller-manager on cp3 keeps crashing because .* is from the moon/);
+			assert.match(text, /kube-controller-manager\.yaml",\s*"line": (?!11\b)\d+/);
+		});
+
+		it('needs nothing after it has run much longer', async () => assertQuiet(await afterRun(600, error)));
+
+		it('needs nothing if it only lost the lease in an outage', async () =>
+			assertQuiet(await afterRun(50, 'E "Failed to renew lease" err="context deadline exceeded"')));
+	});
+
+	it('names the cgroup driver if the kubelet keeps replacing a pod that passes its probe', async () => {
+		const { summary, text } = await replay(state => {
+			file(state, 'config.yaml').text = file(state, 'config.yaml').text.replace('cgroupfs', 'systemd');
+			file(state, 'config.toml').text =
+				'version = 2\n[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]\nruntime_type = "io.containerd.runc.v2"\n[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]\nSystemdCgroup = false\n';
+			found(part(state, 'kube-scheduler').process).startedAt = state.now - 40_000;
+			setLog(state, 'kube-scheduler', {
+				previous: logged(
+					state,
+					[200, 'I "Starting Kubernetes Scheduler"'],
+					[120, 'I "Requested to terminate, exiting"'],
+				),
+				lines: logged(state, [40, 'I "Starting Kubernetes Scheduler"']),
+			});
+			const backOff =
+				'back-off 1m20s restarting failed container=kube-scheduler pod=kube-scheduler-cp3_kube-system(d59e)';
+			setLog(state, 'kubelet', {
+				lines: logged(state, [
+					50,
+					`E "Error syncing pod, skipping" err="CrashLoopBackOff: ${backOff}" pod="kube-system/kube-scheduler-cp3"`,
+				]),
+			});
+		});
+		assert.match(
+			summary,
+			/keeps crashing because line 5 of \/etc\/containerd\/config\.toml .*containerd uses cgroupfs/,
+		);
+		assert.match(text, /SystemdCgroup = true/);
+	});
+
+	describe('that logs a known error', () => {
+		const noSpace = 'E "Failed to write checkpoint" err="write /var/lib/kubelet/checkpoint: no space left on device"';
+		const withErrors = (from: number, to: number, text = noSpace): Promise<Result> =>
+			replay(state =>
+				setLog(state, 'kubelet', { lines: logged(state, ...every(10, from, to, text), [0, 'I "Idle"']) }),
+			);
+
+		it('is a cause while the error goes on, and restarts nothing', async () => {
+			const { summary, action, findings } = await withErrors(60, 0);
+			assert.match(summary, /The kubelet on cp3 keeps logging an error because .*(space|full)/);
+			assert.doesNotMatch(action, /systemctl restart/);
+			assert.deepEqual(findings, ['warning host/error-recurs']);
+		});
+
+		it('needs nothing once it has ended', async () => assertQuiet(await withErrors(400, 300)));
+
+		it('needs nothing for the error of an application', async () =>
+			assertQuiet(
+				await withErrors(
+					60,
+					0,
+					'E "Error syncing pod, skipping" err="open /data/x: no such file or directory" pod="shop/web-1"',
+				),
+			));
+	});
+
+	describe('that logs an unknown error about its lease', () => {
+		const withLease = (isLost: boolean): Promise<Result> =>
+			replay((state, facts) => {
+				const error = 'E "Error initially creating lease lock" err="namespaces \\"control\\" not found"';
+				setLog(state, 'kube-scheduler', { lines: logged(state, ...every(3, 60, 0, error)) });
+				if (isLost) lease(facts, 'kube-scheduler').renewTime = new Date(state.now - 5 * minute).toISOString();
+			});
+
+		it('is quoted if no instance holds the lease', async () => {
+			const { summary, causes } = await withLease(true);
+			assert.match(
+				summary,
+				/New pods are not scheduled because kube-scheduler keeps logging this error: .*"control" not found/,
+			);
+			assert.equal(causes.length, 1);
+		});
+
+		it('is no cause while the lease is held', async () => assertQuiet(await withLease(false)));
+	});
+
+	it('warns of a renewed kubeconfig that a working scheduler has not read', async () => {
+		const { causes, findings } = await replay(
+			state => (certificate(state, 'scheduler.conf').modifiedAt = state.now - 10 * minute),
+		);
+		assert.deepEqual([causes, findings], [[], ['warning host/restart-pending']]);
+	});
+
+	it('does not say that it listens elsewhere than at the same address', async () => {
+		const { summary } = await replay(state => {
+			found(part(state, 'kube-scheduler').health).outcome = 'refused';
+			setLog(state, 'kube-scheduler', { lines: [] });
+		});
+		assert.match(summary, /kube-scheduler on cp3 is down because it fails for a reason that Quorum did not find/);
 	});
 });

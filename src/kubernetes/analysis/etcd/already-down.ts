@@ -44,6 +44,9 @@ export function findAlreadyDown({ series = [], apiServerHealth, pods }: Partial<
 	const [count, down] =
 		voters.length > 0
 			? [voters.length, voters.filter(isDown).map(({ memberName, endpoint }) => memberName || endpoint)]
-			: [etcdPods.length, etcdPodsIn(etcdPods.filter(hasDroppedOut)).map(({ memberName }) => memberName)];
+			: [
+					etcdPods.length,
+					etcdPodsIn(etcdPods.filter(pod => hasDroppedOut(pod, 0))).map(({ memberName }) => memberName),
+				];
 	return count - down.length <= quorumOf(count) ? down : [];
 }

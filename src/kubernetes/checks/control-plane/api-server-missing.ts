@@ -8,7 +8,7 @@ export default check({
 	id: 'kubernetes/api-server-missing',
 	title: 'API server is missing on a control plane node',
 	remedy: 'Check the kube-apiserver static pod on the affected node.',
-	severity: 'warning',
+	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['leases', 'nodes', 'now'],
 	params: {

@@ -4,6 +4,7 @@ import { componentOf, containerStatusesOf } from '../../analysis/pods.ts';
 import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import { isOlder } from '../../analysis/time.ts';
 import { seenPods } from '../../analysis/seen-pods.ts';
+import { keepsCrashing } from '../../analysis/workloads/instances.ts';
 import { t } from '../../../base/localize.ts';
 
 /** The component works only for short periods, and the kubelet increases the delay before each restart. */
@@ -41,7 +42,7 @@ export default check({
 					ended &&
 					!isLost(ended) &&
 					componentOf(pod) !== 'etcd' &&
-					count >= restarts &&
+					(count >= restarts || keepsCrashing(pod, pods.objects, now)) &&
 					!isOlder(now, ended.finishedAt, recentMinutes * 60_000)
 				) {
 					yield problemWith(

@@ -1,7 +1,7 @@
 import { t } from '../../../base/localize.ts';
 import { isStarting } from '../../analysis/backends.ts';
 import { check } from '../../../engine/check.ts';
-import { componentOf, containerStatusesOf, hasDroppedOut } from '../../analysis/pods.ts';
+import { componentOf, containerStatusesOf, hasDroppedOut, isLongUnready } from '../../analysis/pods.ts';
 import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import { seenPods } from '../../analysis/seen-pods.ts';
 
@@ -14,7 +14,7 @@ export default check({
 	symptomOf: ['nodeDown'],
 	needs: ['pods', 'now'],
 	*run({ pods, now }) {
-		for (const pod of (yield* seenPods(pods.objects)).filter(hasDroppedOut)) {
+		for (const pod of (yield* seenPods(pods.objects)).filter(each => hasDroppedOut(each, now))) {
 			const component = componentOf(pod) ?? '';
 			const reason = containerStatusesOf(pod).find(({ waiting }) => waiting)?.waiting?.reason;
 			// A crash loop has its own check.
@@ -22,7 +22,7 @@ export default check({
 				const message =
 					reason === undefined ? t('{0} is not ready.', called(pod)) : t('{0} is not ready: {1}.', called(pod), reason);
 				yield problemWith(pod, message, {
-					severity: component === 'etcd' ? 'error' : 'warning',
+					severity: component === 'etcd' || isLongUnready(pod, now) ? 'error' : 'warning',
 					anchor: flagAnchor(component),
 				});
 			}

@@ -32,6 +32,15 @@ works() {
 	(($(date -d "$renewed" +%s) >= $(stat -c %Y /run/services/kubelet.pid)))
 }
 
+all_ready() { k -n kube-system wait --for=condition=Ready --timeout=1s pod -l tier=control-plane; }
+leases_held() {
+	local name renewed
+	for name in kube-scheduler kube-controller-manager; do
+		renewed=$(k -n kube-system get lease $name -o 'jsonpath={.spec.renewTime}') || return 1
+		(($(date +%s) - $(date -d "$renewed" +%s) < 5)) || return 1
+	done
+}
+
 save() {
 	tar -C / -cf /root/before-fault.tar etc/{kubernetes,containerd,hosts,resolv.conf} var/lib/kubelet/{config.yaml,kubeadm-flags.env,pki}
 }

@@ -73,6 +73,10 @@ describe('Logs of pods in a diagnosis', () => {
 			'kube-scheduler-cp-1': 'Error: unknown flag: --port\n',
 		});
 		assert.equal(cause?.cause, 'kubernetes/component-exits');
-		assert.match(cause.because, /kube-scheduler on cp-1.*--port/);
+		assert.equal(
+			`${cause.effect} because ${cause.because}`,
+			'New pods are not scheduled because kube-scheduler has no flag --port',
+		);
+		assert.equal(cause.steps[0]?.host, 'cp-1');
 	});
 });

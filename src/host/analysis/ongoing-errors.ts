@@ -1,0 +1,92 @@
+import { digestOwnLog, explainError, type LogReason } from '../../logs/explain.ts';
+import { isNoise } from '../../logs/noise.ts';
+import { findRecurringErrors, type RecurringError } from '../../logs/recurring-errors.ts';
+import type { Collection } from '../../logs/time/message-times.ts';
+import { memoize } from '../../base/memoize.ts';
+import type { HostComponent, HostState } from '../../model/host.ts';
+import { componentIn } from './machine.ts';
+
+/**
+ * `access`: the API server does not accept the component, so it does no work. `fault`: a rule knows that something is
+ * broken. `other`: it matters only if something else shows that the component does no work.
+ */
+export type ErrorWeight = 'access' | 'fault' | 'other';
+
+export interface OngoingError extends RecurringError {
+	readonly weight: ErrorWeight;
+}
+
+/** A component that has no access tries again at least every 10 s. Quorum default. */
+const presentMs = 30_000;
+/** Quorum default: an API server denies requests until it has read the roles, and its clients log that for a while. */
+const rolesMs = 40_000;
+/** A start or an election is over after this time. Quorum default. */
+const lastingMs = 30_000;
+
+/** The errors that the running process keeps logging, those that weigh most first. */
+export const findOngoingErrors = memoize((one: HostComponent, state: HostState): OngoingError[] => {
+	const { component, process, log } = one;
+	if (!process || !log) {
+		return [];
+	}
+	const serverStart = componentIn(state, 'kube-apiserver')?.process?.startedAt ?? 0;
+	const since = Math.max(process.startedAt - 1000, component === 'etcd' ? 0 : serverStart);
+	const errors = weighErrors(log.lines, component, { now: state.now, writtenAt: log.writtenAt, since });
+	const isWarmingUp = state.now - serverStart < rolesMs;
+	return errors.filter(({ reason }) => !(isWarmingUp && reason?.id === 'api-server/forbidden'));
+});
+
+/** The same for the log of a pod. Errors about applications, and about servers that the component can do without, are left out. */
+export function weighErrors(
+	lines: readonly string[],
+	component: string,
+	collection: Collection & { readonly now: number; readonly since?: number },
+): OngoingError[] {
+	const weights: readonly ErrorWeight[] = ['access', 'fault', 'other'];
+	return findRecurringErrors(lines, { ...collection, program: component, name: component })
+		.filter(error => !error.isFatal && (isDenied(error, component) || isOwn(error)))
+		.map(error => ({ ...error, weight: weigh(error, component, collection.now) }))
+		.sort((a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight));
+}
+
+function isOwn({ layer, reason }: RecurringError): boolean {
+	const isOptional = ['webhook', 'kubelet', 'registry'].includes(reason?.target ?? '');
+	return layer !== 'workloads' && layer !== 'admission' && !isOptional;
+}
+
+function weigh(error: RecurringError, component: string, now: number): ErrorWeight {
+	const { reason, first = now, last = now } = error;
+	const isClient = component !== 'kube-apiserver' && component !== 'etcd';
+	if (isClient && (isRefused(reason) || isDenied(error, component))) {
+		return now - last <= presentMs ? 'access' : 'other';
+	}
+	const isKnown = reason !== undefined && !reason.isSymptom && (!reason.isInferred || reason.layer === 'host');
+	return isKnown && last - first >= lastingMs ? 'fault' : 'other';
+}
+
+/** A server that does not respond is a fault of that server or of the path to it. */
+function isRefused(reason: LogReason | undefined): boolean {
+	return reason?.target === 'api-server' && ['host', 'setup', 'kubelet'].includes(reason.layer) && !reason.isSymptom;
+}
+
+/** A healthy kubelet, and the service accounts of controllers, are also denied some requests. */
+function isDenied({ reason, line }: RecurringError, component: string): boolean {
+	const isEssential = line.includes(`"system:${component}"`) || line.includes('cannot get resource "leases"');
+	return reason?.id === 'api-server/forbidden' && isEssential;
+}
+
+/** The scheduler logs a failed connection only at its start, and then waits. Only for a run that has never become ready. */
+export function findStartError(lines: readonly string[], component: string): LogReason | undefined {
+	return (digestOwnLog(lines, component).tail ?? [])
+		.filter(({ level, text }) => level !== 'info' && !isNoise(text))
+		.map(({ text }) => explainError(text, component))
+		.findLast(reason => reason?.target === 'api-server' && reason.id !== 'api-server/forbidden');
+}
+
+/** Whether an error is about the lease or the node status, which show that a component works, and is no mere delay. */
+export function isAboutDuty(line: string): boolean {
+	return (
+		/\blease\b|leader election|node status|register node/i.test(line) &&
+		!/timed? ?out\b(?!=)|deadline|etcdserver/i.test(line)
+	);
+}

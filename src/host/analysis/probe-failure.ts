@@ -1,0 +1,44 @@
+import { t } from '../../base/localize.ts';
+import type { LogReason } from '../../logs/explain.ts';
+import { manual } from '../../model/action.ts';
+import { booleanFlag, type Flags } from '../../model/flags.ts';
+
+/** The status with which a component has refused a probe, from an event of the kubelet or from the page of the component. */
+export function findRefusedStatus(text: string): 401 | 403 | undefined {
+	const status = /(?:statuscode: |"code": ?|HTTP\/\S+ )(40[13])\b/.exec(text)?.[1];
+	if (status === '401' || /^Unauthorized$/m.test(text)) {
+		return 401;
+	}
+	return status === undefined ? undefined : 403;
+}
+
+/** The kubelet sends its probes without credentials. It restarts a component that refuses them, however well that works. */
+export function explainRefusedProbe(line: string, component: string, flags: Flags): LogReason | undefined {
+	const status = findRefusedStatus(line);
+	const base = { id: 'kubelet/probe-refused', layer: 'setup', line } as const;
+	if (status === 401 && booleanFlag(flags, 'anonymous-auth') === false) {
+		const fix = t(
+			'Remove anonymous-auth. To allow anonymous requests for health checks only, use an AuthenticationConfiguration with conditions (Kubernetes 1.31 and newer).',
+		);
+		const because = t(
+			'--anonymous-auth is false: the probes of the kubelet get status 401, so it restarts {0}',
+			component,
+		);
+		return { ...base, because, flag: 'anonymous-auth', steps: [manual(fix)] };
+	}
+	const flag = (
+		status === 401 ? ['authentication-config'] : ['authorization-always-allow-paths', 'authorization-mode']
+	).find(each => each in flags);
+	const fix =
+		status === 401
+			? t('Allow anonymous requests to /livez, /readyz and /healthz.')
+			: t('Check that the probes use /livez, /readyz or /healthz, and that anonymous users may read these paths.');
+	return (
+		status && {
+			...base,
+			because: t('{0} refuses the probes of the kubelet with status {1}', component, status),
+			flag,
+			steps: [manual(fix)],
+		}
+	);
+}

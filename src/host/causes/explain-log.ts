@@ -1,0 +1,84 @@
+import { t } from '../../base/localize.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
+import type { LogReason } from '../../logs/explain.ts';
+import type { Step } from '../../model/action.ts';
+import type { HostComponent } from '../../model/host.ts';
+import { needsOf } from '../analysis/condition.ts';
+import { locateOn } from '../analysis/locate.ts';
+import { placeIn, placeOfFlag, type Machine, type Place } from '../analysis/machine.ts';
+import { identifyReason } from '../analysis/same-reason.ts';
+import { readLog, startAgain } from '../analysis/steps.ts';
+import { componentFails, type Reason } from './explanation.ts';
+
+/** A reason in the log of a component, with the line of its files that it names. */
+export function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
+	const { needsReplacement } = reason;
+	const steps = reason.steps.map((step): Step => {
+		const text = withoutDiagnosis(step.text);
+		return text
+			? { ...step, text, host: step.host ?? machine.name }
+			: readLog(one, machine, t('Fix what the error says.'));
+	});
+	return {
+		...componentFails(),
+		key: identifyReason(reason, one.component),
+		layer: reason.layer,
+		because: reason.because,
+		evidence: [wholeMessage(reason.line)],
+		location: locateOn(machine, findPlace(reason, one, machine)),
+		needsReplacement,
+		steps: needsReplacement || reason.isSymptom ? steps : [...steps, ...startAgain(one, machine)],
+	};
+}
+
+/** What a file has to say for these errors, which name no setting. */
+const settings: Readonly<Record<string, readonly string[]>> = {
+	permission: ['runAsUser'],
+	proxy: ['HTTPS_PROXY', 'https_proxy', 'HTTP_PROXY', 'http_proxy'],
+};
+
+function findPlace(reason: LogReason, one: HostComponent, { state }: Machine): Place | undefined {
+	const { id, flag, path, address, line } = reason;
+	const named = [...(settings[id.replace(/^.*\//, '')] ?? []), path, address].filter(text => text !== undefined);
+	// A pod also fails at a setting of the runtime or the kubelet.
+	const services = needsOf(one, state).filter(({ supervisor }) => supervisor === 'service');
+	const places = [one, ...services].flatMap(each => placeIn(each, state, ...named) ?? []);
+	const ofFlag = (name: string | undefined) => (name === undefined ? undefined : placeOfFlag(one, state, name));
+	return ofFlag(flag) ?? places[0] ?? ofFlag(findNamedFlag(line, one.flags));
+}
+
+/** A flag that an error names, also in words such as "cluster cidr", or whose value it quotes. */
+export function findNamedFlag(line: string, flags: HostComponent['flags']): string | undefined {
+	const words = ` ${line.toLowerCase().replace(/[^a-z\d]+/g, ' ')} `;
+	const names = Object.keys(flags).toSorted((a, b) => b.length - a.length);
+	const isQuoted = (value = ''): boolean =>
+		!/^(?:[\d.]*|true|false)$/.test(value) && line.includes(value.length < 8 ? `"${value}"` : value);
+	return (
+		names.find(name => name.includes('-') && words.includes(` ${name.replaceAll('-', ' ')} `)) ??
+		names.find(name => isQuoted(flags[name]))
+	);
+}
+
+/** The advice for a pasted line can end with the command that is running now. */
+function withoutDiagnosis(text: string): string {
+	const sentences = text.split(/(?<=\. |。)/);
+	const at = sentences.findIndex(sentence => sentence.includes('`quorum diagnose`'));
+	return at < 0 ? text : sentences.slice(0, at).join('').trim();
+}
+
+/** An error that no rule knows, with the flag that it names. */
+export function quoteError(
+	because: string,
+	error: string,
+	one: HostComponent,
+	machine: Machine,
+): Omit<Reason, 'id' | 'title'> {
+	const flag = findNamedFlag(error, one.flags);
+	return {
+		because,
+		key: [one.component, error.replace(/[\da-f]{8,}|\d+/g, '')],
+		isQuote: true,
+		location: locateOn(machine, flag === undefined ? undefined : placeOfFlag(one, machine.state, flag)),
+		steps: [readLog(one, machine, t('Fix what the error says.')), ...startAgain(one, machine)],
+	};
+}

@@ -1,0 +1,133 @@
+import { formatDuration } from '../../base/duration.ts';
+import { t } from '../../base/localize.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
+import type { LogReason } from '../../logs/explain.ts';
+import { findMatchingWarning } from '../../logs/start-failure.ts';
+import type { FileErrors } from '../../model/derived-facts.ts';
+import type { HostComponent } from '../../model/host.ts';
+import { kubeconfigOf } from '../analysis/certificates.ts';
+import { layerOf, type Machine } from '../analysis/machine.ts';
+import { findOngoingErrors, findStartError, isAboutDuty, type OngoingError } from '../analysis/ongoing-errors.ts';
+import { byHand } from '../analysis/steps.ts';
+import { explainFile, findErrorsOf } from './explain-file.ts';
+import { fromLog, quoteError } from './explain-log.ts';
+import { withoutRbac } from './explain-probe.ts';
+import { notRestarted } from './explain-process.ts';
+import { accessFails, componentFails, errorRecurs, type HostExplanation, type Reason } from './explanation.ts';
+
+/** What the cluster shows of a component that runs. */
+export interface ClusterView {
+	/** A sentence that shows that it does no work, such as that its lease is not renewed. */
+	readonly idle?: string | undefined;
+	/** Its pod has not been ready in this run. */
+	readonly isUnready?: boolean;
+	/** The messages of the recent warnings about its pod. */
+	readonly events: readonly string[];
+}
+
+/** Explains a component that passes its probe, if it does no work or keeps logging a known error. */
+export function explainRunning(
+	one: HostComponent,
+	machine: Machine,
+	lint: FileErrors | undefined,
+	view: ClusterView,
+): HostExplanation | undefined {
+	const errors = findOngoingErrors(one, machine.state);
+	const [worst] = errors;
+	const isIdle = worst?.weight === 'access' || view.idle !== undefined;
+	const reason = isIdle ? explainIdle(one, machine, lint, view, errors) : explainError(worst, one, machine);
+	return (
+		reason && {
+			machine,
+			layer: layerOf(one),
+			components: [one],
+			findings: [],
+			...reason,
+			evidence: [...(view.idle === undefined ? [] : [view.idle]), ...(reason.evidence ?? [])],
+		}
+	);
+}
+
+function explainError(error: OngoingError | undefined, one: HostComponent, machine: Machine): Reason | undefined {
+	if (!error?.reason || error.weight !== 'fault') {
+		return undefined;
+	}
+	const found = fromLog(error.reason, one, machine);
+	// It works, so nothing is restarted for it.
+	const steps = found.steps.filter(({ kind }) => kind === 'manual');
+	return { ...found, ...errorRecurs(), steps, evidence: describeError(error, one, machine), stillWorks: true };
+}
+
+function explainIdle(
+	one: HostComponent,
+	machine: Machine,
+	lint: FileErrors | undefined,
+	{ isUnready, events }: ClusterView,
+	errors: readonly OngoingError[],
+): Reason | undefined {
+	const [error] = errors;
+	const evidence = error ? describeError(error, one, machine) : [];
+	const outdated = notRestarted(one, machine, lint);
+	if (outdated) {
+		return { ...outdated, evidence: [...(outdated.evidence ?? []), ...evidence] };
+	}
+	const warnings = findErrorsOf(one, machine, [...(lint?.errors ?? []), ...(lint?.warnings ?? [])]);
+	const matching = findMatchingWarning(warnings, [...errors.map(({ line }) => line), ...events]);
+	if (matching) {
+		return explainFile(matching.error, matching.line, one, machine);
+	}
+	const known = error?.reason ?? (isUnready ? findStartError(one.log?.lines ?? [], one.component) : undefined);
+	if (known) {
+		const found = { ...explainAccess(known, one, machine), isSymptom: known.isSymptom };
+		return error?.reason ? { ...found, evidence } : found;
+	}
+	if (!error) {
+		return undefined;
+	}
+	const line = wholeMessage(error.line);
+	const because = t('{0} keeps logging this error: {1}', one.component, line.replace(/\.$/, ''));
+	const quoted = { ...componentFails(), ...quoteError(because, error.line, one, machine) };
+	return {
+		...withRestart(quoted, one, machine),
+		evidence: evidence.filter(sentence => sentence !== line),
+		isSymptom: !isAboutDuty(error.line),
+	};
+}
+
+function describeError(
+	{ line, count, first, reason }: OngoingError,
+	one: HostComponent,
+	{ name, state }: Machine,
+): string[] {
+	const path = reason?.target === 'api-server' ? kubeconfigOf(one, state)?.path : undefined;
+	const span = formatDuration(state.now - (first ?? state.now));
+	return [
+		...(first === undefined
+			? []
+			: [t('{0} on {1} has logged the error at least {2} times in {3}.', one.component, name, count, span)]),
+		wholeMessage(line),
+		...(path === undefined ? [] : [t('Its kubeconfig is {0}.', path)]),
+	];
+}
+
+/** A restart of the kubelet leaves a running pod as it is. The kubelet replaces it only if its manifest changes. */
+function withRestart(reason: Reason, one: HostComponent, machine: Machine): Reason {
+	const { component, supervisor, process, manifests } = one;
+	if (supervisor === 'service' || !process) {
+		return reason;
+	}
+	const isInManifest = manifests.some(path => reason.location?.file.endsWith(path));
+	const text = t('If you have changed its kubeconfig, end {0}. The kubelet starts it again.', component);
+	const restart =
+		isInManifest || !kubeconfigOf(one, machine.state) ? [] : [byHand(machine, text, ['kill', String(process.pid)])];
+	return { ...reason, steps: [...reason.steps.filter(({ kind }) => kind === 'manual'), ...restart] };
+}
+
+function explainAccess(reason: LogReason, one: HostComponent, machine: Machine): Reason {
+	const found = withRestart(fromLog(reason, one, machine), one, machine);
+	if (reason.target !== 'api-server' || reason.isSymptom) {
+		return found;
+	}
+	const lacksRbac = reason.id === 'api-server/forbidden' ? withoutRbac(machine) : undefined;
+	return { ...found, ...accessFails(), layer: 'api-server', ...lacksRbac };
+}

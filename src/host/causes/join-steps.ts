@@ -1,0 +1,43 @@
+import { t } from '../../base/localize.ts';
+import type { Step } from '../../model/action.ts';
+import type { HostExplanation } from './explanation.ts';
+
+/** The steps for one fault of several hosts or components: host after host, and each step once. */
+export function joinSteps(alike: readonly HostExplanation[]): Step[] {
+	const hosts = [...Map.groupBy(alike, ({ machine }) => machine.name)];
+	const done = new Set<string>();
+	const joined = hosts.flatMap(([name, own], index) => {
+		const steps = own.flatMap(each => {
+			const fresh = each.steps.filter(step => !done.has(JSON.stringify(step)));
+			fresh.forEach(step => done.add(JSON.stringify(step)));
+			return fresh;
+		});
+		// A restart comes after all edits that need it.
+		const ordered = own.length > 1 ? steps.toSorted((a, b) => Number(isRestart(a)) - Number(isRestart(b))) : steps;
+		// An API server that still serves is restarted by its steps.
+		const serves = own.some(({ components: [root] }) => root?.component === 'kube-apiserver' && root.process);
+		const isOwn = steps.length > 0 && steps.every(({ host }) => host === name);
+		const text = t('Wait until the API server on {0} is ready, before you change the next node.', name);
+		return serves && isOwn && index < hosts.length - 1 ? [...ordered, { kind: 'wait', text } as const] : ordered;
+	});
+	return hosts.length > 1 ? joined.map(nameHost) : joined;
+}
+
+function isRestart({ calls = [] }: Step): boolean {
+	return calls.some(({ args }) => args.includes('restart') || args.includes('start') || args[0] === 'kill');
+}
+
+/** Reports show the host only with a command. */
+export function nameHost<S extends Step>(step: S): S {
+	return step.host === undefined || step.calls?.length
+		? step
+		: { ...step, text: t('On {0}: {1}', step.host, step.text) };
+}
+
+/** The report shows one line as the place of a cause. */
+export function listOtherPlaces([first, ...others]: readonly HostExplanation[]): string[] {
+	const places = others.flatMap(({ location }) =>
+		location && location.file !== first?.location?.file ? [`${location.file}:${location.line}`] : [],
+	);
+	return places.length > 0 ? [t('The same setting is in {0}.', [...new Set(places)].join(', '))] : [];
+}

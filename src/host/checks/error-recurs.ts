@@ -1,0 +1,15 @@
+import { brokenOn } from '../analysis/condition.ts';
+import { hostCheck } from '../analysis/fault.ts';
+import { reportOngoingErrors } from '../analysis/logged-faults.ts';
+
+/** A health check covers little of what a component does. A known error that it keeps logging shows what else fails. */
+export default hostCheck({
+	id: 'host/error-recurs',
+	title: 'Component keeps logging an error',
+	remedy: 'Read the end of its log, and fix what the error says.',
+	severity: 'warning',
+	layer: 'workloads',
+	reads: ['logs'],
+	// The other components log the effects of one that is broken.
+	faults: machine => (brokenOn(machine.state).length > 0 ? [] : reportOngoingErrors(machine, 'fault')),
+});

@@ -1,0 +1,92 @@
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
+import type { Proposed, Variant } from '../../engine/candidate.ts';
+import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
+import { identifyReason } from '../../host/analysis/same-reason.ts';
+import { nameHost } from '../../host/causes/join-steps.ts';
+import type { ManualStep } from '../../model/action.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import { nodeSymptoms } from '../analysis/node-symptoms.ts';
+import { flagAnchor } from '../analysis/problem.ts';
+import { quoteId, type IdlePod } from '../analysis/workloads/idle-pods.ts';
+import { describeIdleControllers, failsEverywhere, isAboutLease } from '../analysis/workloads/instances.ts';
+
+export interface PodFailure extends IdlePod {
+	readonly variant: Variant;
+}
+
+type Described = Pick<Proposed<ManualStep>, 'effect' | 'impact' | 'action' | 'evidence'>;
+
+/** The causes for failing pods of the control plane, as far as the API shows them. Those with the same reason become one. */
+export function proposeForPods(
+	failures: readonly PodFailure[],
+	facts: Partial<Facts>,
+	findings: readonly Finding[],
+): Proposed<ManualStep>[] {
+	const components = [...new Set(failures.map(({ component }) => component))];
+	const idle = components.filter(name => {
+		const nodes = failures.filter(({ component }) => component === name).map(({ node }) => node);
+		return failsEverywhere(name, nodes, [], facts);
+	});
+	const identify = ({ reason, component }: PodFailure): string =>
+		JSON.stringify([
+			identifyReason(reason, component),
+			reason.id === quoteId && reason.line.replace(/[\da-f]{8,}|\d+/g, ''),
+		]);
+	return [...Map.groupBy(failures, identify)].flatMap(([key, alike]) =>
+		alike.map((failure): Proposed<ManualStep> => {
+			const { component, pod, reason, variant } = failure;
+			const isOwn = (finding: Finding): boolean =>
+				(nodeSymptoms.includes(finding.check) && finding.subject.kind === 'object' && finding.subject.name === pod) ||
+				(idle.includes(component) && isAboutLease(finding, [component]));
+			// A pod that has only just started has no finding yet, but needs the same steps.
+			const describe = (): Described => describeFailures(alike, idle);
+			const isUnready = component === 'kube-apiserver' && idle.includes(component);
+			return {
+				variant,
+				because: reason.because,
+				...describe(),
+				layer: isUnready ? 'api-server' : reason.layer,
+				anchor: reason.flag === undefined ? flagAnchor(component) : flagAnchor(component, reason.flag),
+				...(reason.id === quoteId && { isQuote: true }),
+				sameFault: { key, place: pod, describe },
+				explains: findings.filter(isOwn),
+			};
+		}),
+	);
+}
+
+function describeFailures(alike: readonly PodFailure[], idle: readonly string[]): Described {
+	const stopped = idle.filter(name => alike.some(({ component }) => component === name));
+	const nodes = [...new Set(alike.map(({ node }) => node))];
+	const fixes = new Map(
+		nodes.flatMap(host =>
+			alike
+				.filter(({ node }) => node === host)
+				.flatMap(({ reason }) =>
+					reason.steps.map((step): [string, ManualStep] => [`${host} ${step.text}`, { host, ...step, kind: 'manual' }]),
+				),
+		),
+	);
+	const hasApiServer = stopped.includes('kube-apiserver');
+	const [what, where] = [namesOf(alike.map(({ component }) => component)), namesOf(nodes)];
+	const inTurn = t('Change one node at a time, and wait until its pod is ready.');
+	return {
+		effect: hasApiServer
+			? t('No API server is ready')
+			: (describeIdleControllers(stopped) ?? t('{0} on {1} does not work', what, where)),
+		impact: hasApiServer ? 'api-server' : stopped.length > 0 ? 'workloads' : 'redundancy',
+		evidence: [
+			...alike.slice(0, 1).map(({ pod, reason }) => t('Pod {0}: {1}', pod, wholeMessage(reason.line))),
+			...(alike.length > 1 ? [t('These pods fail in the same way: {0}.', alike.map(({ pod }) => pod).join(', '))] : []),
+		],
+		action: [
+			...[...fixes.values()].map((step, index) =>
+				nodes.length > 1 ? nameHost(index === 0 ? { ...step, warning: inTurn } : step) : step,
+			),
+			diagnoseHosts(t('If it still fails, check its node.'), nodes),
+		],
+	};
+}
