@@ -323,6 +323,7 @@ export type CheckId =
 	| 'host/port-in-use'
 	| 'host/restart-pending'
 	| 'host/runtime-unusable'
+	| 'host/shared-key-differs'
 	| 'host/swap-on'
 	| 'log/api-server-unreachable'
 	| 'log/authentication-failing'

@@ -19,4 +19,5 @@ export { default as peersUnreachable } from './peers-unreachable.ts';
 export { default as portInUse } from './port-in-use.ts';
 export { default as restartPending } from './restart-pending.ts';
 export { default as runtimeUnusable } from './runtime-unusable.ts';
+export { default as sharedKeyDiffers } from './shared-key-differs.ts';
 export { default as swapOn } from './swap-on.ts';
