@@ -16,8 +16,10 @@ import type { FileErrors } from '../model/derived-facts.ts';
 import type { Facts } from '../model/facts.ts';
 import { commandWriter } from './command-writer.ts';
 import type { DiagnoseOptions, Run } from './diagnosis.ts';
+import { createLeadFinder } from './leads/find-leads.ts';
+import type { LeadSource } from './leads/lead-source.ts';
+import { memberSource } from './leads/sources/members.ts';
 import type { FilesOfHosts } from './nodes/files-of-hosts.ts';
-import { recentChangesOf } from './recent-changes.ts';
 import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
 
@@ -65,12 +67,15 @@ export async function judgeWithoutSecrets(
 	const isOnlyEtcd = !hasKubernetes(collected) && !hosts && !options.ownFiles && options.only.length === 0;
 	const chooseRules = isOnlyEtcd ? chooseEtcdRules : (await import('./checks-for.ts')).chooseRules;
 	const hostFiles = hosts && (await import('./nodes/files-of-hosts.ts')).parseFilesOfHosts(hosts);
-	return finish(judging(collected, source, options, takenAt, { chooseRules, hostFiles }), signal, 1);
+	const leadSources = isOnlyEtcd ? [memberSource] : (await import('./leads/sources/index.ts')).leadSources;
+	return finish(judging(collected, source, options, takenAt, { chooseRules, hostFiles, leadSources }), signal, 1);
 }
 
 interface Loaded {
 	readonly chooseRules: ChooseRules;
 	readonly hostFiles: FilesOfHosts | undefined;
+	/** Default: only the members. */
+	readonly leadSources?: readonly LeadSource[];
 }
 
 /** The one way from the facts of a cluster to its report. */
@@ -79,7 +84,7 @@ export function* judging(
 	source: Judged,
 	options: Judging,
 	takenAt: number,
-	{ chooseRules, hostFiles }: Loaded,
+	{ chooseRules, hostFiles, leadSources = [memberSource] }: Loaded,
 ): Generator<void, Run> {
 	const { settings, only, access, ownFiles, quotaBytes } = options;
 	const quota = withGivenQuota(given.facts, quotaBytes);
@@ -114,7 +119,7 @@ export function* judging(
 		notes,
 		writer,
 		votes: votesOf(facts),
-		changes: recentChangesOf(facts),
+		leadFinder: createLeadFinder(facts, leadSources),
 		...(state && { state }),
 		...(planOptions && { planOptions }),
 	});

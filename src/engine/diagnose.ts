@@ -13,6 +13,7 @@ import type { CommandWriter } from './commands.ts';
 import { withKeys } from './finding-keys.ts';
 import { withinLimits, type AccessLimits } from './limits.ts';
 import { withSafeRemedies } from './off-limits.ts';
+import { findHints, type LeadFinder } from './leads.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
 import { describeRemedy, hasOneVoter } from './remedy.ts';
 
@@ -29,6 +30,7 @@ export interface About extends Pick<Report, Described> {
 	readonly causes?: readonly Cause[];
 	readonly refutations?: readonly Refutation[];
 	readonly writer?: CommandWriter;
+	readonly leadFinder?: LeadFinder | undefined;
 	readonly limits?: AccessLimits | undefined;
 	/** What the facts leave open. If no cause and no specific error is found, the report is unexplained, with these notes. */
 	readonly doubts?: readonly string[];
@@ -54,7 +56,18 @@ export function* diagnosing(
 	about: About,
 ): Generator<void, Report> {
 	const { facts } = collected;
-	const { name, notes = [], causes = [], refutations, writer, limits, doubts = [], secrets, ...described } = about;
+	const {
+		name,
+		notes = [],
+		causes = [],
+		refutations,
+		writer,
+		limits,
+		doubts = [],
+		secrets,
+		leadFinder,
+		...described
+	} = about;
 	const crashes = new Crashes(secrets);
 	const verdicts = verdictsOfFiles(facts.fileErrors, crashes);
 	for (const check of checks.filter(each => isEnabled(each, settings))) {
@@ -67,17 +80,23 @@ export function* diagnosing(
 	const isSpecific = ({ check, severity }: Finding): boolean =>
 		severity === 'error' && !checks.some(({ id, isCatchAll }) => isCatchAll && id === check);
 	const isUnexplained = doubts.length > 0 && found.length === 0 && !findings.some(isSpecific);
-	return {
+	const standing = found.filter(each => each.findings.length > 0);
+	const report: Report = {
 		votes: [],
 		...described,
 		cluster: { id: clusterIdOf({ statuses: facts.statuses ?? [] }), name },
 		members: summarizeMembers(facts),
 		verdicts: withSafeRemedies(verdicts, found),
-		causes: confirmSteps(found.filter(each => each.findings.length > 0).map(toFoundCause), facts),
+		causes: confirmSteps(standing.map(toFoundCause), facts),
 		notes: [...crashes.notes.values(), ...listCautions(causes, crashes), ...notes, ...(isUnexplained ? doubts : [])],
 		...(isUnexplained && { isUnexplained }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};
+	yield;
+	// A bug in the leads must not cost the report, and is logged.
+	const hints =
+		leadFinder && new Crashes(secrets).attempt('leads', () => findHints(report, standing, checks, leadFinder), {});
+	return { ...report, ...hints };
 }
 
 function unknown(reason: string): Verdict {

@@ -3,6 +3,7 @@ import { moment, text, texts, type Infer } from '../base/schema.ts';
 import { voteShape } from '../model/shapes/action-shape.ts';
 import { causeShape } from '../model/shapes/cause-shape.ts';
 import { checkIdShape, findingShape } from '../model/shapes/finding-shape.ts';
+import { leadShape } from '../model/shapes/lead-shape.ts';
 import { permissionShape } from '../model/shapes/permission-shape.ts';
 import { clusterStateShape, kubernetesStateShape, memberSummaryShape } from '../model/shapes/state-shape.ts';
 import { factNameShape, verdictShape } from '../model/shapes/verdict-shape.ts';
@@ -37,8 +38,10 @@ export const reportShape = v.object({
 	hostSummary: v.exactOptional(text),
 	/** Options that connect the `quorum` commands in remedies to this cluster. */
 	planOptions: v.exactOptional(text),
-	/** What changed shortly before the run, newest first. */
+	/** What changed shortly before the findings of the causes began, the most telling first. */
 	changes: v.exactOptional(texts),
+	/** Only if something is broken, and no cause gives the reason. */
+	leads: v.exactOptional(v.array(leadShape)),
 	/** Remarks about the run itself, for example that TLS was not verified. */
 	notes: texts,
 	/** IDs of the checks and causes that threw; missing if none did. `notes` has the errors. */

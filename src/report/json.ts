@@ -2,6 +2,7 @@ import type { CheckVerdict, Report } from '../engine/diagnose.ts';
 import { explain, type ExplainedCause } from '../engine/explain.ts';
 import type { Finding, Subject } from '../model/finding.ts';
 import type { MemberSummary } from '../model/members.ts';
+import type { Lead } from '../model/shapes/lead-shape.ts';
 import { summarize } from './headline.ts';
 import { roleFor } from './minimal-role.ts';
 import { objectKey } from '../model/subject.ts';
@@ -21,6 +22,7 @@ export function jsonReportOf(report: Report, quorum: string): Record<string, unk
 		...(summary !== undefined && { summary }),
 		...(explained.state && { state: explained.state }),
 		causes: explained.causes.map(each => causeOf(each, report)),
+		...(report.leads && { leads: report.leads.map(formatLead) }),
 		cluster: report.cluster,
 		members: report.members.map(memberOf),
 		verdicts: report.verdicts.map(verdict => verdictOf(verdict, report)),
@@ -53,6 +55,10 @@ function causeOf(each: ExplainedCause, report: Report): Record<string, unknown> 
 			alternatives: alternatives.map(other => ({ cause: other.cause, because: other.because, verify: other.verify })),
 		}),
 	};
+}
+
+function formatLead({ items, ...lead }: Lead): Record<string, unknown> {
+	return { ...lead, items: items.map(item => ({ ...item, ...(item.at !== undefined && { at: timeOf(item.at) }) })) };
 }
 
 function briefly({ check, message, subject }: Finding, report: Report): Record<string, unknown> {

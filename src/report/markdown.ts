@@ -5,6 +5,7 @@ import { severities, type Finding, type Subject, type Verdict } from '../model/f
 import type { MemberSummary } from '../model/members.ts';
 import { t } from '../base/localize.ts';
 import { headlineOf, sentencesOf, urgencyOf } from './headline.ts';
+import { leadsInMarkdown } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { code, documentOf, literal, table } from './markdown-text.ts';
 import type { ReportedRun } from './run.ts';
@@ -24,6 +25,7 @@ export function toMarkdown({ report, checks }: ReportedRun, quorum: string): str
 		[headline === undefined ? '' : `**${literal(headline)}**`],
 		report.notes.map(note => `> ⚠ ${literal(note)}`),
 		...causeSections(explained),
+		...leadsInMarkdown(report),
 		[summaryOf(report), '', ...severityCounts(report)],
 		[`## ${t('Members')}`],
 		membersTable(report.members),

@@ -8,6 +8,7 @@ import { textTable } from '../base/text-table.ts';
 import { changesInWords, sinceInWords } from './since.ts';
 import { headlineOf, summarize, summarizeFindings } from './headline.ts';
 import { improvementsLine, isImprovement } from './improvements-line.ts';
+import { leadLines } from './lead-text.ts';
 import { roleFor } from './minimal-role.ts';
 import { nothingFound } from './nothing-found.ts';
 import { roleWord, severityWord, sizeOf } from './report-words.ts';
@@ -88,11 +89,15 @@ function judgement(report: Report, explained: Explained, options: TextOptions): 
 	const { causes, risks, hygiene, unknown } = explained;
 	const listed = options.details ? hygiene : hygiene.filter(group => !isImprovement(group));
 	const isQuiet = causes.length + risks.length + hygiene.length === 0;
+	// They follow the symptom.
+	const leads = leadLines(report, options.details);
 	return [
 		noteLines(report),
 		...causeSections(report, explained, options),
 		isQuiet && !report.isUnexplained && !options.isBrief ? [nothingFound(report)] : [],
+		causes.length > 0 ? leads : [],
 		[...groupLines(risks, report, options), ...groupLines(listed, report, options)],
+		causes.length > 0 ? [] : leads,
 		planOptionLines(report, explained, options),
 		unknown === 0
 			? []

@@ -9,7 +9,7 @@ import { ProbeError } from '../../net/request-failure.ts';
 import { ApiError, type ApiReader } from './api-client.ts';
 import { apiCalls, type ListQuery } from './calls.ts';
 import type { Discovery } from './discovery.ts';
-import { readObject } from './read-object.ts';
+import { readListedObject, readObject } from './read-object.ts';
 
 /** Target length of a page, which is parsed synchronously. */
 const pageLength = 1_000_000;
@@ -215,7 +215,7 @@ function* objectsOf(list: Readonly<Record<string, unknown>>): Generator<void, Ku
 	const apiVersion = String(list['apiVersion'] ?? '');
 	const objects: KubeObject[] = [];
 	for (const item of items) {
-		const object = readObject(item, apiVersion, kind);
+		const object = readListedObject(item, apiVersion, kind);
 		if (object) {
 			objects.push(object);
 		}

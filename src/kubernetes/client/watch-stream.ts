@@ -6,7 +6,7 @@ import { isObject } from '../../base/shapes.ts';
 import { jsonIn } from '../../base/stored-format.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
 import { errorOf, type ApiError } from './api-client.ts';
-import { readObject } from './read-object.ts';
+import { readListedObject } from './read-object.ts';
 
 /** One line of the response to a watch. */
 export interface WatchEvent {
@@ -59,7 +59,7 @@ function parseEvent(line: string): WatchEvent {
 	}
 	const version = isObject(raw['metadata']) ? raw['metadata']['resourceVersion'] : undefined;
 	return {
-		object: event['type'] === 'BOOKMARK' ? undefined : readObject(raw),
+		object: event['type'] === 'BOOKMARK' ? undefined : readListedObject(raw),
 		isDeleted: event['type'] === 'DELETED',
 		resourceVersion: typeof version === 'string' ? version : undefined,
 	};

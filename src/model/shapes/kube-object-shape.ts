@@ -26,6 +26,8 @@ const metadata = v.object({
 	ownerReferences: v.exactOptional(v.array(owner)),
 	finalizers: v.exactOptional(texts),
 	generation: v.exactOptional(number),
+	/** Not a field of Kubernetes: the newest of the managed fields, for listed objects that configure the cluster. */
+	lastChange: v.exactOptional(v.object({ manager: text, time: text })),
 });
 
 /**

@@ -12,6 +12,7 @@ import { progressList, remedyPart } from './advice-part.ts';
 import { keepOpenSteps, listCards, listSteps, type Card } from './cards.ts';
 import { resolvedCards } from './course-section.ts';
 import { describeStart } from './course-words.ts';
+import { leadsSection } from './leads-section.ts';
 
 /** Findings of one group that are shown before the others are collapsed. */
 const maxShown = 3;
@@ -25,7 +26,7 @@ export function findingsSection(report: Report, explained: Explained, links: Pag
 	const render = (card: Card, number: string) =>
 		'cause' in card.about ? causeCard(card, card.about, number, page) : groupCard(card, card.about, number, page);
 	return html`${urgent.length === 0 ? undefined : html`<h2>${t('Fix these, in this order')}</h2>`}
-	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${resolvedCards(course)}
+	${urgent.map((card, index) => render(card, `${index + 1}. `))} ${leadsSection(report, links)} ${resolvedCards(course)}
 	${improvements.length === 0 ? undefined : html`<h2>${t('Improvements')}</h2>`}
 	${improvements.map(card => render(card, ''))} ${cards.length === 0 ? html`<p>${nothingFound(report)}</p>` : undefined}
 	${unknownList(report)}`;

@@ -1,5 +1,6 @@
 import type { ExplainedCause, ProblemGroup } from '../../engine/explain.ts';
 import type { Finding, Location } from '../../model/finding.ts';
+import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 
 /** Links and buttons, if the program that shows the page supports them. */
 export interface PageLinks {
@@ -7,6 +8,8 @@ export interface PageLinks {
 	fileAt?(location: Location): string | undefined;
 	/** Where a finding without a file is shown. */
 	placeOf?(about: Finding | ExplainedCause): PageAction | undefined;
+	/** Opens a difference as a diff; undefined if it is in no file. */
+	diffOf?(item: LeadItem): PageAction | undefined;
 	check?(id: string): string;
 	/** Actions for a finding or a cause, the most useful first, or those for all findings of a group. */
 	actionsOf?(about: Finding | ExplainedCause | ProblemGroup): readonly PageAction[];

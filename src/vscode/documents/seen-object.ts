@@ -9,5 +9,6 @@ export function seenObjectText(object: KubeObject, time: string): string {
 		'Last known state, from the diagnosis of {0}. It can have changed, and some values are omitted.',
 		time,
 	);
-	return `# ${comment}\n${withoutSecretsIn(yamlText(object))}`;
+	const { lastChange: _lastChange, ...metadata } = object.metadata;
+	return `# ${comment}\n${withoutSecretsIn(yamlText({ ...object, metadata }))}`;
 }

@@ -14,6 +14,7 @@ import { etcdAccessPart, listAccessNotes } from '../kubernetes/etcd-access-part.
 import type { SessionRun } from '../session.ts';
 import { dayAndTime } from '../ui/time.ts';
 import { fileUriOf } from '../nodes/host-document.ts';
+import { findDiffLink } from '../nodes/lead-diff.ts';
 import { offersNodes } from '../nodes/unresponsive.ts';
 
 /** The page of a cluster as it is now. `cluster` is undefined if it is no longer listed. */
@@ -110,6 +111,7 @@ function linksOf(run: SessionRun): PageLinks {
 		check: id => commandLink(commands.check, id),
 		fileAt: location => fileLink(run, location),
 		placeOf: about => placeLinkOf(run, about),
+		diffOf: item => findDiffLink(run, item),
 		actionsOf: about => listCardActions(run, about),
 		compareWith: takenAt => commandLink(commands.compare, run.source.key, takenAt),
 	};

@@ -1,0 +1,64 @@
+import type { LeadFinder } from '../../engine/leads.ts';
+import type { Facts } from '../../model/facts.ts';
+import type { Finding } from '../../model/finding.ts';
+import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
+import { describeChange, findRecentChanges } from '../recent-changes.ts';
+import { findDifferences } from './differences.ts';
+import type { LeadSource, LoggedError } from './lead-source.ts';
+import { toChangeItem, toDifferenceItem, toErrorItem } from './lead-words.ts';
+import { findEarliest, findTrouble, type Trouble } from './trouble.ts';
+
+const maxErrors = 2;
+const maxItems = 10;
+/** The logs of further parts are not read. */
+const maxParts = 10;
+/** Beside a cause, older changes only distract. Quorum default. */
+const evidenceMs = 600_000;
+
+export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSource[]): LeadFinder {
+	return {
+		findLeads: findings => findLeads(facts, findings, sources),
+		listChanges: findings => {
+			const { now = 0 } = facts;
+			const trouble = findTrouble(facts, findings, sources);
+			return findRecentChanges(facts, trouble, sources)
+				.filter(({ at }) => at > (trouble.since ?? now) - evidenceMs)
+				.slice(0, maxItems)
+				.map(change => describeChange(change, now));
+		},
+	};
+}
+
+/** The error that recurs, what differs, and what changed. A lead without facts is left out. */
+function findLeads(facts: Partial<Facts>, findings: readonly Finding[], sources: readonly LeadSource[]): Lead[] {
+	const { now = 0 } = facts;
+	const found = findTrouble(facts, findings, sources);
+	const errors = findErrors(facts, found, sources);
+	const trouble = { ...found, since: findEarliest([found.since, errors[0]?.first]) };
+	// Without the time of a symptom, a start can as well be an effect.
+	const changes = findRecentChanges(facts, trouble, sources).filter(
+		({ kind }) => kind !== 'start' || trouble.since !== undefined,
+	);
+	const differences = findDifferences(facts, trouble, sources, { errors: errors.map(({ line }) => line), changes });
+	return [
+		...toLead('error', errors.slice(0, maxErrors), each => [toErrorItem(each, now)]),
+		...toLead('difference', differences, ([first, ...others]) => (first ? [toDifferenceItem(first, others)] : [])),
+		...toLead('change', changes, each => [toChangeItem(each, trouble.since, now)]),
+	];
+}
+
+function toLead<T>(kind: Lead['kind'], all: readonly T[], toItems: (each: T) => LeadItem[]): Lead[] {
+	return all.length === 0 ? [] : [{ kind, items: all.slice(0, maxItems).flatMap(toItems), total: all.length }];
+}
+
+/** Those of the lowest part that has any. Of two sources that have the same log, the first counts. */
+function findErrors(facts: Partial<Facts>, { parts }: Trouble, sources: readonly LeadSource[]): LoggedError[] {
+	for (const part of parts.slice(0, maxParts)) {
+		const all = sources.flatMap(source => source.readErrors?.(facts, part) ?? []);
+		const errors = all.filter((each, index) => all.findIndex(({ line }) => line === each.line) === index);
+		if (errors.length > 0) {
+			return errors.sort((a, b) => Number(a.isSymptom ?? false) - Number(b.isSymptom ?? false));
+		}
+	}
+	return [];
+}

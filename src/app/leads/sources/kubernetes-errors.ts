@@ -1,0 +1,85 @@
+import { memoize } from '../../../base/memoize.ts';
+import { shellCommand } from '../../../base/shell/shell-command.ts';
+import { lastErrorIn } from '../../../kubernetes/analysis/backends.ts';
+import { isAuthorizationError } from '../../../kubernetes/causes/control-plane-down.ts';
+import { eventsOf } from '../../../kubernetes/events/events.ts';
+import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
+import type { Facts } from '../../../model/facts.ts';
+import { objectLabel, type KubeObject, type ObjectReference } from '../../../model/kubernetes.ts';
+import type { LoggedError, Part } from '../lead-source.ts';
+
+/** A component updates an event that it repeats at least every 5 minutes. */
+const presentMs = 600_000;
+
+/** From the log of a pod, then from the events of the object and of those that it owns. */
+export function readObjectErrors(facts: Partial<Facts>, part: Part): LoggedError[] {
+	const { object } = part;
+	return object ? [...readPodLogs(facts, part, object), ...readEvents(facts, object)] : [];
+}
+
+function readPodLogs(
+	{ podLogs = [], now }: Partial<Facts>,
+	{ component, node }: Part,
+	object: ObjectReference,
+): LoggedError[] {
+	// In place of a log that the kubelet refuses, there is the error of the API server.
+	const own = podLogs.filter(
+		({ namespace, pod, lines }) =>
+			isOwned({ kind: 'Pod', namespace, name: pod }, object) && !isAuthorizationError(lines[0] ?? ''),
+	);
+	return own.slice(0, 1).flatMap(({ namespace, pod, container, previous, lines }): LoggedError[] => {
+		const source = shellCommand([
+			'kubectl',
+			'logs',
+			'-n',
+			namespace,
+			pod,
+			'-c',
+			container,
+			...(previous ? ['--previous'] : []),
+		]);
+		const where = { component, node, source };
+		const recurring = findRecurringErrors(lines, { program: container, now });
+		const line = recurring.length === 0 ? lastErrorIn(lines, container) : undefined;
+		return line === undefined
+			? recurring.map(({ line, count, first, reason }) => ({
+					...where,
+					line,
+					count,
+					first,
+					isSymptom: reason?.isSymptom,
+				}))
+			: [{ ...where, line, count: 1 }];
+	});
+}
+
+const groupWarnings = memoize((objects: readonly KubeObject[]) =>
+	Map.groupBy(
+		// A back-off says only that something else has failed.
+		eventsOf(objects).filter(({ type, reason, count }) => type === 'Warning' && reason !== 'BackOff' && count > 1),
+		({ object }) => object.namespace,
+	),
+);
+
+function readEvents({ kubeEvents, now = 0 }: Partial<Facts>, object: ObjectReference): LoggedError[] {
+	const events = (groupWarnings(kubeEvents?.objects ?? []).get(object.namespace) ?? []).filter(
+		each => now - each.last < presentMs && isOwned(each.object, object),
+	);
+	return events
+		.sort((a, b) => b.count - a.count)
+		.slice(0, 2)
+		.map(each => {
+			const { kind, name, namespace } = each.object;
+			const words = ['kubectl', 'events', ...(namespace ? ['-n', namespace] : []), '--for', `${kind}/${name}`];
+			const { message, count, first } = each;
+			return { line: message.trim(), count, first, component: objectLabel(each.object), source: shellCommand(words) };
+		});
+}
+
+/** The generated names of ReplicaSets and pods begin with that of their owner. */
+function isOwned(each: Omit<ObjectReference, 'apiVersion'>, owner: ObjectReference): boolean {
+	const suffix = each.name.startsWith(owner.name) ? each.name.slice(owner.name.length) : undefined;
+	const isGenerated =
+		['Pod', 'ReplicaSet'].includes(each.kind) && /^(?:-(?:\d+|[bcdf-hj-np-tv-z\d]{5,10})){1,2}$/.test(suffix ?? '');
+	return each.namespace === owner.namespace && (each.kind === owner.kind ? suffix === '' : isGenerated);
+}

@@ -1,0 +1,77 @@
+import type { FoundCause } from '../model/cause.ts';
+import type { CheckId } from '../model/check-ids.ts';
+import type { Finding } from '../model/finding.ts';
+import type { Lead } from '../model/shapes/lead-shape.ts';
+import { spreadingSymptoms } from '../model/symptom-checks.ts';
+import type { Candidate } from './candidate.ts';
+import type { Check } from './check.ts';
+import { explain, type ExplainedCause } from './explain.ts';
+import { decideFirstLine, isFailing } from './first-line.ts';
+import type { Report } from './report.ts';
+import { canWait } from './urgency.ts';
+
+/** Looks behind findings. It is asked only if something is broken. */
+export interface LeadFinder {
+	findLeads(findings: readonly Finding[]): Lead[];
+	listChanges(findings: readonly Finding[]): string[];
+}
+
+/** A part of the cluster does not work, also if the finding is only a warning. */
+const failures: readonly CheckId[] = [
+	...spreadingSymptoms,
+	'etcd/member-unreachable',
+	'etcd/peer-inactive',
+	'host/component-down',
+	'kubernetes/api-server-missing',
+
+	'kubernetes/control-plane-pod-missing',
+	'kubernetes/control-plane-pod-not-ready',
+	'kubernetes/leader-lost',
+	'kubernetes/node-agent-down',
+	'kubernetes/node-not-ready',
+	'kubernetes/pods-not-created',
+	'kubernetes/pods-not-scheduled',
+];
+
+/** Leads if the reason is open, and else the changes that came before the causes. `standing` has the order of `causes`. */
+export function findHints(
+	report: Report,
+	standing: readonly Candidate[],
+	checks: readonly Check[],
+	finder: LeadFinder,
+): Pick<Report, 'leads' | 'changes'> {
+	const quotes = (report.causes ?? []).filter((_, index) => standing[index]?.proposed.isQuote);
+	const open = findOpenFindings(report, checks, quotes);
+	if (open) {
+		const leads = finder.findLeads(open);
+		return leads.length > 0 ? { leads } : {};
+	}
+	const explained = standing.filter(({ proposed }) => proposed.impact !== 'workloads').flatMap(each => each.findings);
+	return explained.length > 0 ? { changes: finder.listChanges(explained) } : {};
+}
+
+/**
+ * The symptoms whose reason is not known. Undefined if nothing is broken, or if the first cause gives a reason. `quotes` are
+ * the causes that only quote an error.
+ */
+function findOpenFindings(
+	report: Report,
+	checks: readonly Check[],
+	quotes: readonly FoundCause[],
+): Finding[] | undefined {
+	const explained = explain(report);
+	const { cause, status } = decideFirstLine(explained);
+	const isOpen = (each: ExplainedCause): boolean =>
+		(each.isFallback || quotes.some(({ explains }) => explains === each.explains)) &&
+		!(each.impact === 'load' && canWait(each, explained));
+	const isSymptom = ({ check, severity, subject }: Finding): boolean =>
+		failures.some(each => each === check) ||
+		(severity === 'error' &&
+			(subject.kind === 'cluster' || checks.some(({ id, symptomOf }) => id === check && symptomOf !== undefined)));
+	const symptoms = explained.risks.flatMap(({ findings }) => findings).filter(isSymptom);
+	const isBroken = symptoms.length > 0 || isFailing(status);
+	const isNeeded =
+		[cause, explained.causes[0]].some(each => each !== undefined && isOpen(each)) ||
+		(isBroken && explained.causes.every(each => canWait(each, explained)));
+	return isNeeded ? [...explained.causes.filter(isOpen).flatMap(({ findings }) => findings), ...symptoms] : undefined;
+}
