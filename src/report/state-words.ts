@@ -154,7 +154,12 @@ export function describeStateBefore(cause: ExplainedCause, status: ClusterStatus
 			if (kubernetes === undefined) {
 				return [ofEtcd];
 			}
-			if (status === 'works' && impact !== 'workloads' && (isAtLimit || layer !== 'api-server')) {
+			if (
+				status === 'works' &&
+				impact !== 'workloads' &&
+				impact !== 'writes' &&
+				(isAtLimit || layer !== 'api-server')
+			) {
 				return [isAtLimit ? t('The cluster works, but one more failure loses quorum.') : t('The cluster works.')];
 			}
 			return impact === 'api-server' || layer === 'api-server'

@@ -168,6 +168,6 @@ function joinKeys({ machine }: KeyHolder): Step[] {
 				'Give all API servers one configuration that has the keys and providers of all, each key with its present name, and `identity` last.',
 			),
 		),
-		byHand(machine, t('Restart the API servers, one at a time.')),
+		byHand(machine, t('Restart kube-apiserver on one node at a time, and wait until it is ready.')),
 	];
 }

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { Uri } from 'vscode';
+import { applyBaseline } from '../../app/leads/expected-text.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import type { SessionRun } from '../session.ts';
@@ -17,9 +18,14 @@ export function fileUriOf(run: SessionRun, name: string): Uri | undefined {
 		: documentUri('host', `${file.host} ${posix.basename(file.path)}`, `${name}\n${run.source.key}`);
 }
 
-export async function renderHostFile({ clusters }: App, query: string): Promise<string | undefined> {
+/** The fragment of the URI of a file that is shown with the values of kubeadm. */
+export const baselineFragment = 'kubeadm';
+
+export async function renderHostFile({ clusters }: App, { query, fragment }: Uri): Promise<string | undefined> {
 	const split = query.lastIndexOf('\n');
-	const key = query.slice(split + 1);
+	const [name, key] = [query.slice(0, split), query.slice(split + 1)];
 	await clusters.find(key);
-	return hostFilesOf(clusters.stateOf(key).facts).get(query.slice(0, split))?.text;
+	const { facts, shown } = clusters.stateOf(key);
+	const text = hostFilesOf(facts).get(name)?.text;
+	return text && fragment === baselineFragment ? applyBaseline(name, text, shown?.report.leads ?? []) : text;
 }

@@ -1,14 +1,14 @@
 import { posix } from 'node:path';
 import type { Uri } from 'vscode';
-import { applyBaseline, isOnOneLine } from '../../app/leads/expected-text.ts';
+import { isOnOneLine } from '../../app/leads/expected-text.ts';
 import { t } from '../../base/localize.ts';
 import { hostFilesOf } from '../../host/host-files.ts';
 import type { LeadItem } from '../../model/shapes/lead-shape.ts';
 import type { PageAction } from '../../report/page/links.ts';
-import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { commandLink, pageCommands } from '../page/command-link.ts';
 import type { SessionRun } from '../session.ts';
+import { baselineFragment } from './host-document.ts';
 
 /** Opens the file of a difference beside that of a peer, or beside what kubeadm sets. Both are masked, also on this machine. */
 export function findDiffLink(run: SessionRun, item: LeadItem): PageAction | undefined {
@@ -19,23 +19,15 @@ export function findDiffLink(run: SessionRun, item: LeadItem): PageAction | unde
 		return undefined;
 	}
 	const [name, other] = [posix.basename(own.path), peer?.host ?? 'kubeadm'];
-	const toUri = (kind: string, host: string, file: string): Uri =>
-		documentUri(kind, `${host} ${name}`, `${file}\n${run.source.key}`);
-	const left = peer && peerFile ? toUri('host', other, peerFile) : toUri('baseline', other, location.file);
+	const toUri = (host: string, file: string): Uri =>
+		documentUri('host', `${host} ${name}`, `${file}\n${run.source.key}`);
+	const left =
+		peer && peerFile ? toUri(other, peerFile) : toUri(other, location.file).with({ fragment: baselineFragment });
 	const position = { line: location.line - 1, character: 0 };
 	const options = { selection: { start: position, end: position } };
 	const title = `${name}: ${other} ↔ ${own.host}`;
 	return {
 		label: t('Compare with {0}', other),
-		href: commandLink(pageCommands.diff, left, toUri('host', own.host, location.file), title, options),
+		href: commandLink(pageCommands.diff, left, toUri(own.host, location.file), title, options),
 	};
-}
-
-export async function renderBaseline({ clusters }: App, query: string): Promise<string | undefined> {
-	const split = query.lastIndexOf('\n');
-	const [name, key] = [query.slice(0, split), query.slice(split + 1)];
-	await clusters.find(key);
-	const { facts, shown } = clusters.stateOf(key);
-	const file = hostFilesOf(facts).get(name);
-	return file && applyBaseline(name, file.text, shown?.report.leads ?? []);
 }

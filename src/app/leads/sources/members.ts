@@ -1,7 +1,7 @@
 import { formatBytes } from '../../../base/bytes.ts';
 import { hostOf } from '../../../base/hosts.ts';
 import { once } from '../../../base/memoize.ts';
-import { newestOf, samplesOf, sampleValue, uptimeMs } from '../../../etcd/analysis/counters.ts';
+import { newestOf, samplesOf, sampleValue } from '../../../etcd/analysis/counters.ts';
 import { readHistories } from '../../../etcd/analysis/history/member-history.ts';
 import { nameOf } from '../../../etcd/analysis/names.ts';
 import { validFrom } from '../../../model/certificate-age.ts';
@@ -28,11 +28,21 @@ function findParts(facts: Partial<Facts>, findings: readonly Finding[]): Part[] 
 }
 
 function listChanges(facts: Partial<Facts>): Change[] {
-	const { now = 0, metrics = [], certificates = [] } = facts;
-	const starts = answersOf(metrics).map((reply): Change => {
-		const at = now - (uptimeMs(newestOf(reply), now) ?? now);
-		return { kind: 'start', name: 'etcd', node: nameMember(facts, reply), at, components: ['etcd'] };
-	});
+	const { now = 0, certificates = [] } = facts;
+	// Reports give times from the start of the run, and a history from its end.
+	const starts = readHistories(facts).flatMap(({ member, lastStart, at }): Change[] =>
+		lastStart === undefined
+			? []
+			: [
+					{
+						kind: 'start',
+						name: 'etcd',
+						node: nameMember(facts, member),
+						at: now - (at - lastStart),
+						components: ['etcd'],
+					},
+				],
+	);
 	// The time of the file says more.
 	const issued = answersOf(facts.hosts ? [] : certificates).flatMap(reply =>
 		reply.answer.chain
