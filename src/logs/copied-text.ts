@@ -34,7 +34,26 @@ export function unquotedLines(lines: readonly string[]): CopiedLine[] {
 		(least, { text }) => (text.trim() === '' ? least : Math.min(least, text.search(/\S/))),
 		80,
 	);
-	return shown.flatMap(line => unescaped({ ...line, text: line.text.slice(indent) }));
+	return joinErrorLists(shown.flatMap(line => unescaped({ ...line, text: line.text.slice(indent) })));
+}
+
+const longestList = 3000;
+
+/** Go prints a list of errors as "2 errors occurred:", and each of them on a line below. */
+function joinErrorLists(lines: readonly CopiedLine[]): CopiedLine[] {
+	const joined: CopiedLine[] = [];
+	let head: CopiedLine | undefined;
+	for (const line of lines) {
+		const item = head && /^\s*\* (.*)/.exec(line.text)?.[1];
+		if (head && item && head.text.length < longestList) {
+			head = { ...head, text: `${head.text}${head.text.endsWith(':') ? '' : ';'} ${item}` };
+			joined[joined.length - 1] = head;
+		} else {
+			head = /\d errors? occurred:$/.test(line.text) ? line : undefined;
+			joined.push(line);
+		}
+	}
+	return joined;
 }
 
 /** Ansible, Terraform and APIs give the output of a command as one string, or as a list of strings. */

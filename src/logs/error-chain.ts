@@ -5,8 +5,6 @@ import type { Target } from './rules/rule.ts';
 /** An error, reduced to what failed and why. */
 export interface ErrorChain extends Place {
 	readonly failure: Failure;
-	/** The words that show the failure. */
-	readonly words: string;
 }
 
 const ports: Readonly<Record<string, Target>> = {
@@ -26,31 +24,61 @@ const addresses = [
 	/failed to connect to \{(?:https?:\/\/)?([^\s"]+:\d+)/,
 	/\b(?:dial|listen) (?:tcp[46]?|unix) (?!lookup)([^\s"]+?): /,
 	/The connection to the server (\S+) was refused/,
+	/\bendpoint \\?"unix:\/\/([^\s"\\]+)/,
 	/\b(?:read|write) tcp \S+?->([^\s"]+?): /,
 	/\betcd-endpoints:\/\/\w+\/([\w.:[\]-]+)/,
 	/\blookup ([^\s:]+)/,
 ];
 
 const fileOperation =
-	/\b(?:open|openat|stat|lstat|mkdir|read|write|sync|fdatasync|rename|remove|chmod|chown|truncate|symlink|exec) "?(?=[^\s:"]{0,300}[/.])((?:\.{0,2}\/)?[\w.@-][^\s:"]*)"?(?: \/[^\s:]+)?: (?=[a-z])/;
+	/\b(open|openat|stat|lstat|mkdir|read|write|sync|fdatasync|rename|remove|chmod|chown|truncate|symlink|exec) "?(?=[^\s:"]{0,300}[/.])((?:\.{0,2}\/)?[\w.@-][^\s:"]*)"?(?: \/[^\s:]+)?: (?=[a-z])/g;
+const searchedProgram = /\b(exec): \\*"([^\s"\\]+)\\*": (?=executable file)/g;
+const namedFile = /\b(?:file|from|reading|loading|load) \\*"?(\/[\w.@/-]+\.\w+)/;
+const reading = /^(?:open|l?stat|read)/;
+
+/** An error in parentheses before the next link is a remark, such as that the log of the failed program is missing. */
+const remark = / \([^()]{1,400}: [^()]{1,100}\)(?=: )/g;
+
+/** Requests that only an API server gets, and answers that only it gives. */
+const ofApiServer = [
+	/https?:\/\/[^\s/"]+\/(?:apis?|version|openapi)\b|(?:connect|connection|logged in) to the server|API group list|Error from server/,
+	/: Unauthorized(?:$| \w+=)|User "[^"]+" cannot |in the time allotted|apiserver \/healthz/,
+];
+/** Without an address, the operation shows the target. */
+const operations: readonly (readonly [Target, RegExp])[] = [
+	[
+		'api-server',
+		/(?:lease|resource) lock|(?:update|renew|ensure) lease|updating node status|failed to (?:list|watch) \*v\d/i,
+	],
+	['runtime', /\b(?:List\w+(?: with filter)?|Status|Version) from runtime service/],
+];
 
 /** Undefined if the text has no known failure. */
-export function parseErrorChain(text: string): ErrorChain | undefined {
+export function parseErrorChain(whole: string): ErrorChain | undefined {
+	const text = whole.replace(remark, '');
 	for (const { id: failure, pattern } of failures) {
-		const words = pattern.exec(text)?.[0];
-		if (words !== undefined) {
+		const found = pattern.exec(text);
+		if (found) {
+			const [words] = found;
 			// What follows is about the proxy.
-			const address = addressIn(failure === 'proxy' ? text.slice(0, text.indexOf(words)) : text);
-			const path = pathIn(text);
-			return { failure, words: words.replace(/^: /, ''), target: targetOf(text, address, path), address, path };
+			const address = addressIn(failure === 'proxy' ? text.slice(0, found.index) : text);
+			const [, operation = 'open', path] = findFileOperation(text, found.index) ?? [];
+			const target = targetOf(text, address, path);
+			return { failure, words: words.replace(/^: /, ''), target, address, path, isWrite: !reading.test(operation) };
 		}
 	}
 	return undefined;
 }
 
-/** The file of a failed system call. */
+/** The system call that failed with the words at `index`, or else the last one. */
+function findFileOperation(text: string, index = text.length): RegExpExecArray | undefined {
+	const all = [...text.matchAll(fileOperation), ...text.matchAll(searchedProgram)];
+	return all.find(found => found.index + found[0].length === index) ?? all.at(-1);
+}
+
+/** The file of a failed system call, or else the one that was being read. */
 export function pathIn(text: string): string | undefined {
-	return fileOperation.exec(text)?.[1];
+	return findFileOperation(text.replace(remark, ''))?.[2] ?? namedFile.exec(text)?.[1];
 }
 
 function addressIn(text: string): string | undefined {
@@ -68,12 +96,13 @@ function targetOf(text: string, address: string | undefined, path: string | unde
 	if (path !== undefined) {
 		return 'file';
 	}
-	if (
-		/https?:\/\/[^\s/"]+\/(?:apis?|version|openapi)\b|(?:connect|connection|logged in) to the server|: Unauthorized$|API group list|Error from server|User "[^"]+" cannot /.test(
-			text,
-		)
-	) {
+	if (ofApiServer.some(pattern => pattern.test(text))) {
 		return 'api-server';
+	}
+	const [ofOperation] =
+		(address === undefined ? operations.find(([, pattern]) => pattern.test(text)) : undefined) ?? [];
+	if (ofOperation) {
+		return ofOperation;
 	}
 	return /prober detected|remote peer|peer URL|for peer /.test(text) ? 'etcd-peer' : undefined;
 }

@@ -1,6 +1,7 @@
 import { layers } from '../model/layer.ts';
 import type { LogMessage } from '../model/log-facts.ts';
-import { findLoggedErrors, type Reading } from './logged-errors.ts';
+import { findErrorLayer } from './error-layer.ts';
+import { findLoggedErrors, type LoggedError, type Reading } from './logged-errors.ts';
 import type { KeyedReason, Match } from './reason.ts';
 
 export { isNoise } from './noise.ts';
@@ -8,11 +9,13 @@ export { isNoise } from './noise.ts';
 export interface FoundReason extends Match {
 	readonly messages: readonly LogMessage[];
 	readonly isFatal: boolean;
+	/** Only its last words explain it, and a program that works can log the same. */
+	readonly isUncertain?: boolean;
 }
 
 /** A running program looks for optional files, and connects to the servers of workloads. */
 const tolerated =
-	/^file\/(?:not-found|permission)|^other\/(?!no-space|read-only|io-error|too-many-files|address-in-use|no-address)/;
+	/^file\/(?:not-found|permission)|^other\/(?!no-space|read-only|io-error|too-many-files|address-in-use|no-address|no-memory|no-process|clock)/;
 
 /** Errors that do not go away by a retry. */
 const lasting =
@@ -23,20 +26,31 @@ const lasting =
  * matter, so a single retried error counts.
  */
 export function findReasons(messages: readonly LogMessage[], reading: Reading, isExcerpt = false): FoundReason[] {
+	const errors = findLoggedErrors(messages, reading);
 	const hasExited = messages.some(({ level, isBeforeStart }) => level === 'fatal' && !isBeforeStart);
-	const found = findLoggedErrors(messages, reading).flatMap(({ match, message, messages: own, recurs, hasEnded }) => {
-		if (!match) {
+	const found = errors.flatMap(({ match, message, messages: own, recurs, hasEnded }): FoundReason[] => {
+		if (!match || (match.rule?.needsRepeat && !recurs)) {
 			return [];
 		}
 		const { reason, rule } = match;
 		const isFatal = message.level === 'fatal';
+		const isUncertain = !isFatal && reason.isInferred === true && tolerated.test(reason.id);
 		const isEnough = rule ? !rule.isRetried : lasting.test(reason.id) || isVitalPull(reason);
-		const persists =
-			(isEnough || recurs || hasExited) && !hasEnded && (rule !== undefined || !tolerated.test(reason.id));
-		const counts = isFatal || isExcerpt || rule?.outlastsStart === true || persists;
-		return counts ? [{ reason, rule, messages: own, isFatal }] : [];
+		const persists = (isEnough || recurs || hasExited) && !hasEnded && !isUncertain;
+		const counts = isFatal || isExcerpt || rule?.outlastsStart === 'once' || persists;
+		return counts ? [{ reason, rule, messages: own, isFatal, isUncertain }] : [];
 	});
-	return withoutRepeats(found.sort(byLikelihood));
+	const hasFirm = found.some(({ reason, rule }) => rule && !reason.isSymptom && reason.layer !== 'workloads');
+	const left = found.filter(each => !(each.isUncertain && hasFirm) && !followsExit(each, errors, reading));
+	return withoutRepeats(left.sort(byLikelihood));
+}
+
+/** If the program exits with an error that nothing explains, what fails in the layers above it is a consequence. */
+function followsExit({ reason, isFatal }: FoundReason, errors: readonly LoggedError[], reading: Reading): boolean {
+	const exit = errors.findLast(({ match, message }) => !match && message.level === 'fatal')?.message;
+	const layer = exit && findErrorLayer(exit.text, exit.program ?? reading.program);
+	const isKnown = layer !== undefined && layer !== 'setup';
+	return isKnown && !isFatal && reason.isSymptom === true && layers.indexOf(reason.layer) > layers.indexOf(layer);
 }
 
 /** The kubelet waits up to five minutes before it pulls again. */

@@ -5,7 +5,7 @@ import { t } from '../base/localize.ts';
 import { describeGroup } from './describe-group.ts';
 import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
-import { recoveredAt } from './recovery.ts';
+import { hasStopped, recoveredAt } from './recovery.ts';
 import { ruleNamed, type CountingRule } from './rules/lookup.ts';
 import type { Topic } from './rules/topic.ts';
 import { findTopic } from './rules/topics.ts';
@@ -44,6 +44,9 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup): Problem | u
 	if (!rule || findTopic(rule.topic) !== topic || !isReported(log, rule, group, topic.severity)) {
 		return undefined;
 	}
+	if (topic.isHarmless?.(log, group)) {
+		return undefined;
+	}
 	const problem = reportGroup(log, group);
 	const severity = severityOf(rule, group, topic.severity);
 	const end = recoveredAt(log, group);
@@ -55,6 +58,14 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup): Problem | u
 			remedy: t(
 				'Nothing to repair now. To find out why it happened, read the logs of the other members for this period.',
 			),
+		};
+	}
+	if (topic.isRepeated && !group.isFatal && hasStopped(log, group) && !hasReason(log, group)) {
+		return {
+			...problem,
+			message: `${problem.message} ${t('The log goes on without it.')}`,
+			severity: 'info',
+			remedy: t('Nothing to repair now.'),
 		};
 	}
 	const remedy = topic.remedyFor?.(log) ?? remedyOfReason(log, group) ?? (rule.findingRemedy && t(rule.findingRemedy));
@@ -85,6 +96,10 @@ function isReported(
 function remedyOfReason(log: LogDigest, group: LogGroup): string | undefined {
 	const found = reasonsOf(log).find(({ messages }) => groupsWith(log, messages.slice(-1)).includes(group));
 	return log.program === 'etcd' ? undefined : found?.reason.steps[0]?.text;
+}
+
+function hasReason(log: LogDigest, group: LogGroup): boolean {
+	return reasonsOf(log).some(({ messages }) => groupsWith(log, messages).includes(group));
 }
 
 /** Whether the check of its topic, or that for other errors, reports the group as a fault. */

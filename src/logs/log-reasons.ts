@@ -5,6 +5,7 @@ import { findWriter } from './log-writer.ts';
 import { recoveredAt } from './recovery.ts';
 import { rowReasons } from './row-reasons.ts';
 import { retryMs } from './time/recurrence.ts';
+import { findUnfinishedStart } from './time/restart-loop.ts';
 
 /** Up to this many lines are a paste, not a whole log. */
 const excerptLines = 200;
@@ -58,11 +59,13 @@ export function groupsWith(log: LogDigest, messages: readonly LogMessage[]): Log
 
 /** The groups that describe the state at the end of the log. */
 export function currentGroups(log: LogDigest): LogGroup[] {
+	const { tail = [] } = log;
+	const end = tail[findUnfinishedStart(tail) ?? -1]?.time ?? log.last;
 	return allGroups(log).filter(
 		group =>
 			!group.isBeforeStart &&
 			recoveredAt(log, group) === undefined &&
-			(group.last === undefined || log.last === undefined || log.last - group.last < retryMs),
+			(group.last === undefined || end === undefined || end - group.last < retryMs),
 	);
 }
 

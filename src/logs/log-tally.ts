@@ -1,3 +1,4 @@
+import { isLineOfProbe } from '../model/connections/probe-lines.ts';
 import type { LogDigest } from '../model/log-facts.ts';
 import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
 import { withoutPrefix } from './line-prefix.ts';
@@ -6,15 +7,19 @@ import { ProgramRuns, stateOfUnit, type RunState } from './program-runs.ts';
 import { programInName, programInPath, programOfLines } from './programs.ts';
 import { notePrefix } from './quorum-note.ts';
 import { LineReader, type ReadLine, type Recognize } from './tally/line-reader.ts';
-import { detached, greater, lesser } from './tally/line-values.ts';
+import { detached, greater, lesser, turnOfYearMs } from './tally/line-values.ts';
 import { LogGroups } from './tally/log-groups.ts';
 import { LogMessages, type Kept } from './tally/log-messages.ts';
 import { MemberFacts } from './tally/member-facts.ts';
+import { readClock } from './time/message-times.ts';
+import { withRepeatedExits } from './time/restart-loop.ts';
 
 /** A text with at most this many lines is kept whole; of a longer one, the last lines. */
 export const shortText = 1000;
 const lastLines = 200;
 const maxRoutine = 200;
+/** Other threads still log while a program exits. */
+const exitMs = 1000;
 /** An info line of klog with a constant message, or a long constant beginning. */
 const klogInfo = /^[^"]{0,200}?\bI\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] ("[^"\\]{1,200}"|"[^"\\]{40,200}\\)/;
 
@@ -37,6 +42,8 @@ export class LogTally {
 	readonly #previous = new Map<string, KeptLine>();
 	/** Info messages that tell nothing new when they are repeated. */
 	readonly #routine = new Map<string, Kept>();
+	/** When each program failed, until it works again. */
+	readonly #failedAt = new Map<string, number | undefined>();
 	#added = 0;
 	#lines = 0;
 	#first: number | undefined;
@@ -76,13 +83,14 @@ export class LogTally {
 	}
 
 	#read(text: string, isLast: boolean, constant: string | undefined): void {
-		if (text === '' || text.startsWith(notePrefix)) {
+		if (text === '' || text.startsWith(notePrefix) || isLineOfProbe(text)) {
 			return;
 		}
 		const read = this.#reader.read(text, this.#lines, this.#program !== undefined);
 		const { line, writer } = read;
-		const kept = this.#messages.add(read, writer === 'system' ? undefined : this.#groups.add(read), isLast);
-		if (constant !== undefined) {
+		const judged: ReadLine = this.#isBack(read) ? { ...read, state: 'success' } : read;
+		const kept = this.#messages.add(judged, writer === 'system' ? undefined : this.#groups.add(judged), isLast);
+		if (constant !== undefined && judged === read) {
 			this.#addRoutine(constant, { read, kept });
 		}
 		if (writer === 'system') {
@@ -96,6 +104,20 @@ export class LogTally {
 		this.#first = lesser(this.#first, line.time);
 		this.#last = greater(this.#last, line.time);
 		this.#member.add(line);
+	}
+
+	/** Not every program logs that it has started. Its first sign of work after an exit says the same. */
+	#isBack({ line, text, state }: ReadLine): boolean {
+		if (state !== 'error' && (state !== 'running' || this.#failedAt.size === 0)) {
+			return false;
+		}
+		const [program, time] = [line.origin?.name ?? '', readClock(text) ?? line.time];
+		if (state === 'error') {
+			this.#failedAt.set(program, time);
+			return false;
+		}
+		const laterMs = (time ?? Number.NaN) - (this.#failedAt.get(program) ?? Number.NaN);
+		return laterMs > exitMs && laterMs < turnOfYearMs && this.#failedAt.delete(program);
 	}
 
 	#addRoutine(constant: string, { read: { line, known, state = 'running' }, kept }: KeptLine): void {
@@ -146,7 +168,7 @@ export class LogTally {
 		const program = main || (this.#program ?? programInPath(document));
 		const state = this.#runs.stateOf(main);
 		const { recognized, foreign } = this.#reader;
-		return {
+		return withRepeatedExits({
 			document,
 			lines: this.#lines,
 			// Blank lines do not make a text known.
@@ -158,6 +180,6 @@ export class LogTally {
 			...this.#messages.finish(),
 			...this.#groups.finish(this.#lines),
 			...this.#member.finish(),
-		};
+		});
 	}
 }

@@ -4,7 +4,8 @@ import { isNoise } from './noise.ts';
 import { matchMessage, matchRule, type Match, type Writer } from './reason.ts';
 import { withoutNumbers } from './tally/line-values.ts';
 import { findCourse, type Course } from './time/course.ts';
-import { findMessageTimes, type Collection } from './time/message-times.ts';
+import { findMessageTimes, type Collection, type MessageTimes } from './time/message-times.ts';
+import { findUnfinishedStart } from './time/restart-loop.ts';
 
 export interface Reading extends Writer, Collection {
 	/** Earlier lines do not count, such as those from before a change. */
@@ -37,7 +38,9 @@ const changing = /\d{4}-\d\d-\d\d[T ][\d:.]+|\d[\da-f]{5,}|[3-6]\d{4}|\b[\d.hm]*
 
 /** Groups the errors of a log by their meaning, or else by their words, and says how each goes on. */
 export function findLoggedErrors(messages: readonly LogMessage[], reading: Reading): LoggedError[] {
-	const clock = findMessageTimes(messages, reading);
+	const times = findMessageTimes(messages, reading);
+	const unfinished = findUnfinishedStart(messages);
+	const clock = unfinished === undefined ? times : { ...times, now: findLoopTime(times, unfinished) };
 	const entries = readEntries(messages, reading).filter(
 		({ index }) => (clock.times[index] ?? Infinity) >= (reading.since ?? -Infinity),
 	);
@@ -55,6 +58,11 @@ export function findLoggedErrors(messages: readonly LogMessage[], reading: Readi
 		const reason = match && { ...match, reason: { ...match.reason, line: message.text } };
 		return [{ ...course, match: reason, message, messages: open.map(each => each.message) }];
 	});
+}
+
+/** The clock stands still during the start, but not after the end of the log. */
+function findLoopTime({ times, now = 0 }: MessageTimes, start: number): number {
+	return now - ((times.at(-1) ?? 0) - (times[start] ?? 0));
 }
 
 function readEntries(messages: readonly LogMessage[], reading: Reading): Entry[] {

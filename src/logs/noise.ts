@@ -3,7 +3,7 @@ const usualErrors = [
 	// Of any program: a client has left, or another one was faster.
 	/operation was canceled|context canceled|use of closed network connection|TLS handshake error from|write: broken pipe/,
 	/the object has been modified|too old resource version|required revision has been compacted|very short watch/,
-	/\[WARNING |machine-id|rlimit|flexvolume|\b(?:is|been) deprecated/,
+	/\[WARNING |machine-id|rlimit|flexvolume|Failed to unmarshal output for command: init|\b(?:is|been) deprecated/,
 	// The kubelet and the container runtime, about containers that have just ended.
 	/code = NotFound desc = (?:an error occurred when try to find|could not find container|no running task)|No such container/,
 	/failed to get (?:container|cgroup|system container) (?:info|stats)|Partial failure issuing cadvisor|RemoveStaleState/,

@@ -40,7 +40,7 @@ const signatures: readonly (readonly [program: string, pattern: RegExp])[] = [
 		'kubeadm',
 		/^\[(?:init|preflight|certs|kubeconfig|kubelet-\w+|wait-control-plane|upgrade[\w/-]*|addons|check-etcd|discovery|reset|ERROR [^\]]+)\]|error execution phase |^Your Kubernetes control-plane/,
 	],
-	['capi', /controllerGroup="?[\w.]*cluster\.x-k8s\.io|^capi-/],
+	['capi', /controllerGroup="?[\w.]*cluster\.x-k8s\.io|^capi-|\] controllers\/(?:Machine|Cluster|Kubeadm)\w* /],
 	['etcdctl', /"logger":"(?:etcd-)?client".{0,200}etcd-endpoints:|^\S+ is (?:un)?healthy: /],
 	[
 		'kubectl',
@@ -54,8 +54,14 @@ const signatures: readonly (readonly [program: string, pattern: RegExp])[] = [
 		'containerd',
 		/level=\w+ msg=.{0,200}(?:io\.containerd\.|starting containerd|containerd successfully|RunPodSandbox|PullImage)|^containerd: |failed to create CRI service/,
 	],
-	['kube-controller-manager', /\b(?:controllermanager|garbagecollector|node_lifecycle_controller)\.go:/],
-	['kube-scheduler', /Starting Kubernetes Scheduler|\bschedule_one\.go:/],
+	[
+		'kube-controller-manager',
+		/\b(?:controllermanager|garbagecollector|node_lifecycle_controller)\.go:|leaderelection\.go:.{0,400}kube-system\/kube-controller-manager\b/,
+	],
+	[
+		'kube-scheduler',
+		/Starting Kubernetes Scheduler|\bschedule_one\.go:|leaderelection\.go:.{0,400}kube-system\/kube-scheduler\b/,
+	],
 	[
 		'kube-apiserver',
 		/\b(?:cacher|storage_rbac|genericapiserver|apf_controller)\.go:|external host was not specified|Adding GroupVersion/,

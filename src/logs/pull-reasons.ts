@@ -64,12 +64,12 @@ export function explainPull(text: string): PullFailure | undefined {
 	const { rule, server } = reason;
 	const [why, remedy] = [t(rule.because, server), t(rule.remedy, server)];
 	const named = { id: rule.id, image, key: `${rule.id} ${image} ${server}` };
-	if (/sandbox image|\/pause[:@]/.test(text)) {
+	if (/sandbox image|(?:Create|Run)PodSandbox|\/pause(?:-\w+)?[:@]/.test(text)) {
 		return {
 			...named,
 			layer: 'runtime',
 			because: t('the sandbox image {0} cannot be pulled: {1}', image, why),
-			remedy: `${remedy} ${sandboxAdvice()}`,
+			remedy: adviseOnSandbox(rule, remedy),
 		};
 	}
 	const isOfControlPlane =
@@ -83,10 +83,15 @@ export function explainPull(text: string): PullFailure | undefined {
 	};
 }
 
-export function sandboxAdvice(): string {
-	return t(
+/** `remedy` is that for the image of a container. */
+export function adviseOnSandbox(rule: PullRule | undefined, remedy: string): string {
+	const login = t(
+		'Check the name of the image. If it is private, allow anonymous pulls of it, or give the container runtime its own credentials for this registry.',
+	);
+	const place = t(
 		'No pod can start without this image. It is set in /etc/containerd/config.toml, as sandbox_image or in pinned_images, and pull secrets do not apply to it.',
 	);
+	return `${rule?.fault === 'login' ? login : remedy} ${place}`;
 }
 
 /** The image that a text about a failed pull names first. */

@@ -4,7 +4,7 @@ import { manual, type Step } from '../model/action.ts';
 import type { Layer } from '../model/layer.ts';
 import { chainMeaning, fillReason, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
-import { isAboutControlPlanePod, isAboutWorkload } from './error-layer.ts';
+import { findChainLayer, isAboutControlPlanePod, isOfRuntime } from './error-layer.ts';
 import { explainPull } from './pull-reasons.ts';
 import { explanationsOf, type ExplainingRule } from './rules/lookup.ts';
 import type { LogRule, Target } from './rules/rule.ts';
@@ -31,6 +31,8 @@ export interface LogReason {
 	/** The flag without dashes and the file that the line names. */
 	readonly flag?: string | undefined;
 	readonly path?: string | undefined;
+	/** A value of a setting that the line names. */
+	readonly value?: string | undefined;
 	/** Host and port, or the socket, of the target. */
 	readonly address?: string | undefined;
 }
@@ -59,8 +61,6 @@ export interface Writer {
 }
 
 const longestMessage = 3000;
-/** Whichever pod meets these, the others will, too. */
-const breaksHost = /^(?:no-space|io-error|too-many-files)$/;
 
 /** These run the other components in their own process. */
 export const distributions: ReadonlySet<string> = new Set(['k3s', 'rke2', 'K3s/RKE2', 'kubelite']);
@@ -106,7 +106,9 @@ function reasonOfRule(
 ): KeyedReason {
 	const isOwn = isWrittenBy(rule, writer.program);
 	const program = isOwn ? writer.program : (rule.components?.[0] ?? writer.program);
-	const name = nameOf(isOwn || writer.program === undefined ? { program, name: writer.name } : { program });
+	// A message that several programs write does not show which one did.
+	const named = isOwn || rule.components?.length === 1 ? program : undefined;
+	const name = nameOf({ program: named, name: isOwn || writer.program === undefined ? writer.name : undefined });
 	const below = rule.layer === 'host' ? undefined : hostReasonIn(found, { program, name });
 	if (below) {
 		return { ...below, line: message };
@@ -125,7 +127,8 @@ function reasonOfRule(
 		target: rule.target,
 		isOfClient: rule.isOfClient,
 		needsReplacement: rule.needsReplacement,
-		flag: found.groups?.['flag']?.replace(/^-+/, ''),
+		flag: (found.groups?.['flag'] ?? (rule.needsEnd && /^--[a-z][\w-]+/.exec(found[0])?.[0]))?.replace(/^-+/, ''),
+		value: found.groups?.['value'],
 		path: found.groups?.['path'] ?? pathIn(found.input),
 	};
 }
@@ -146,21 +149,22 @@ function matchError(message: string, writer: Writer): Match | undefined {
 		return { reason: { ...reasonOf(`registry/${pull.id}`, pull, message, writer.program), target: 'registry' } };
 	}
 	const chain = parseErrorChain(text);
-	const meaning = chain && chainMeaning(chain, isRelayed(text, chain) ? t('the API server') : nameOf(writer));
+	const meaning = chain && chainMeaning(chain, nameActor(text, chain, writer));
 	if (!chain || !meaning) {
 		return undefined;
 	}
 	const { target, failure, path, address } = chain;
-	const isOfWorkload =
-		writer.goesOn && (target ?? 'file') === 'file' && !breaksHost.test(failure) && isAboutWorkload(text);
-	const layer = isOfWorkload ? 'workloads' : meaning.layer;
+	const layer = findChainLayer(text, chain, writer.goesOn === true) ?? meaning.layer;
 	const reason = reasonOf(`${target ?? 'other'}/${failure}`, { ...meaning, layer }, message, writer.program);
 	return { reason: { ...reason, target, path, address, isInferred: true } };
 }
 
-/** kubectl prints the errors that the API server has with other servers. */
-function isRelayed(text: string, { target, address }: ErrorChain): boolean {
-	return text.includes('Error from server') && address !== undefined && target !== 'api-server';
+/** kubectl prints the errors that the API server has with other servers, and the kubelet those of the runtime. */
+function nameActor(text: string, { target, address }: ErrorChain, writer: Writer): string {
+	if (text.includes('Error from server') && address !== undefined && target !== 'api-server') {
+		return t('the API server');
+	}
+	return isOfRuntime(text) && ownLayerOf(writer.program) !== 'runtime' ? t('the container runtime') : nameOf(writer);
 }
 
 function reasonOf(

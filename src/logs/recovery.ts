@@ -1,6 +1,8 @@
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import { ruleNamed } from './rules/lookup.ts';
 import { findTopic } from './rules/topics.ts';
+import { findCourse } from './time/course.ts';
+import { findMessageTimes } from './time/message-times.ts';
 
 /** When the log shows that the fault of these lines was over; undefined if it does not. */
 export function recoveredAt({ groups }: LogDigest, group: LogGroup): number | undefined {
@@ -10,4 +12,10 @@ export function recoveredAt({ groups }: LogDigest, group: LogGroup): number | un
 	const end = lastOf(groups.filter(({ line }) => ids.includes(line)));
 	const faults = groups.filter(({ line }) => ruleNamed(line)?.topic === topic && !ids.includes(line));
 	return !group.isFatal && !ids.includes(group.line) && end > lastOf(faults) ? end : undefined;
+}
+
+/** Whether the log goes on without these lines for longer than their period allows. */
+export function hasStopped({ tail = [] }: LogDigest, { line }: LogGroup): boolean {
+	const indexes = tail.flatMap(({ group }, index) => (group === line ? [index] : []));
+	return indexes.length > 0 && findCourse(tail, indexes, findMessageTimes(tail, {})).hasEnded;
 }

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { sandboxAdvice, type PullReason } from '../../logs/pull-reasons.ts';
+import { adviseOnSandbox, type PullReason } from '../../logs/pull-reasons.ts';
 import { kubectl, manual, onHost, type Call, type ManualStep } from '../../model/action.ts';
 import { textOf } from '../../model/kubernetes.ts';
 import { imageAnchor, type FailedPull } from '../analysis/workloads/failed-pulls.ts';
@@ -30,7 +30,7 @@ export function pullSteps(group: PullGroup, lists: Lists): ManualStep[] {
 	if (!pulls[0].container) {
 		return [
 			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists) : []),
-			manual(`${remedy} ${sandboxAdvice()}`),
+			manual(adviseOnSandbox(reason?.rule, remedy)),
 		];
 	}
 	if (reason?.rule.fault === 'image') {

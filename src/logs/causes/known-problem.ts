@@ -8,11 +8,11 @@ import { currentGroups, reasonsOf } from '../log-reasons.ts';
 import { findWriter } from '../log-writer.ts';
 import { isNoise } from '../noise.ts';
 import { matchMessage, nameOf, ownLayerOf } from '../reason.ts';
+import { hasStopped } from '../recovery.ts';
 import { ruleNamed } from '../rules/lookup.ts';
 import type { Topic } from '../rules/topic.ts';
 import { findTopic, topics } from '../rules/topics.ts';
-import { findCourse, persistentCount } from '../time/course.ts';
-import { findMessageTimes } from '../time/message-times.ts';
+import { persistentCount } from '../time/course.ts';
 import { findingsAbout, findingsIn } from './log-findings.ts';
 
 interface KnownProblem {
@@ -74,14 +74,13 @@ function findProblem(log: LogDigest, group: LogGroup, findings: readonly Finding
 }
 
 /** The lines are among the last ones, not those of a shutdown, and were not already judged as a reason. */
-function isOpen({ tail = [], program, ending }: LogDigest, { line }: LogGroup): boolean {
-	const indexes = tail.flatMap(({ group }, index) => (group === line ? [index] : []));
-	const text = tail.findLast(({ group }) => group === line)?.text;
+function isOpen(log: LogDigest, group: LogGroup): boolean {
+	const { tail = [], program, ending } = log;
+	const text = tail.findLast(message => message.group === group.line)?.text;
 	if (text === undefined || ending === 'signal' || ending === 'success') {
 		return false;
 	}
-	const { hasEnded } = findCourse(tail, indexes, findMessageTimes(tail, {}));
-	return !hasEnded && !isNoise(text) && matchMessage(text, { program }) === undefined;
+	return !hasStopped(log, group) && !isNoise(text) && matchMessage(text, { program }) === undefined;
 }
 
 /** Errors first, and a fault before a symptom. */

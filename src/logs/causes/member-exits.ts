@@ -1,3 +1,4 @@
+import { t } from '../../base/localize.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
@@ -49,7 +50,7 @@ export default manualCause({
 					id: 'log/member-exits',
 					title: findTitle(layer, findingsAbout(each.log, groupsWith(each.log, each.messages), findings)),
 				},
-				because,
+				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [`${source}${wholeMessage(line)}`],
 				action: steps.map(({ text }) => manual(text)),
 				impact: 'redundancy',

@@ -1,17 +1,31 @@
-import { aimedAt, type FailureRow } from './failure.ts';
+import { aimedAt, isRemote, type FailureRow } from './failure.ts';
 import { runtimeSilent } from './network.ts';
 
+const compareUsers = {
+	remedy:
+		'Compare the user of the program, such as runAsUser of a pod, with the owner of the file and its folders. Also check the SELinux label. Keep private keys unreadable for others.',
+};
+
 export const accessFailures = [
+	{
+		id: 'not-executable',
+		pattern:
+			/(?<=fork\/exec \S{1,300}: )(?:no such file or directory|permission denied)|executable file not found in \$PATH/,
+		meanings: [
+			{
+				because: '{0} cannot run the program {3}: {2}',
+				remedy:
+					'Install the program and make it executable, or correct the setting that names it. For containerd, that is BinaryName in /etc/containerd/config.toml.',
+			},
+		],
+	},
 	{
 		id: 'permission',
 		pattern: /permission denied|operation not permitted/,
 		meanings: [
 			{ when: aimedAt('runtime'), because: '{0} cannot use {4}: {2}', remedy: 'Run the command as root.' },
-			{
-				because: '{0} cannot read {3}: {2}',
-				remedy:
-					'Compare the user of the program, such as runAsUser of a pod, with the owner of the file and its folders. Also check the SELinux label. Keep private keys unreadable for others.',
-			},
+			{ ...compareUsers, when: ({ isWrite }) => isWrite === true, because: '{0} cannot write {3}: {2}' },
+			{ ...compareUsers, because: '{0} cannot read {3}: {2}' },
 		],
 	},
 	{
@@ -19,10 +33,20 @@ export const accessFailures = [
 		pattern: /no such file or directory|is a directory|not a directory/,
 		meanings: [
 			{
+				when: ({ isWrite }) => isWrite === true,
+				because: '{0} cannot write {3}: {2}',
+				remedy: 'Check that its folder exists, and that it is mounted if the component runs in a pod.',
+			},
+			{
 				because: '{0} cannot read {3}: {2}',
 				remedy: 'Check that the file exists, and that it is mounted if the component runs in a pod.',
 			},
 			runtimeSilent,
+			{
+				when: place => isRemote(place) && place.address?.startsWith('/') === true,
+				isUnanswered: true,
+				because: '{0} cannot reach {1}: {2}',
+			},
 		],
 	},
 	{
@@ -61,6 +85,20 @@ export const accessFailures = [
 				because: '{1} denies a request of {0}',
 				remedy:
 					'Check the user in the line, and grant it the permission with RBAC. The user system:anonymous means that no credentials were sent. If the line names no user, check HTTPS_PROXY and NO_PROXY.',
+			},
+		],
+	},
+	{
+		id: 'api-missing',
+		// The garbage collector watches the metadata of custom resources, also after they were removed.
+		pattern:
+			/(?<=failed to list \*)v\w{1,10}\.(?!PartialObject)\w{1,80}(?=: the server could not find the requested resource)/i,
+		meanings: [
+			{
+				layer: 'setup',
+				because: '{0} needs the API {2}, which the API server does not serve',
+				remedy:
+					'Compare its version with that of the API server, which must be upgraded first. If a feature gate needs this API, enable that version of it in --runtime-config, or remove the gate.',
 			},
 		],
 	},

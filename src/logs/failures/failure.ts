@@ -11,12 +11,16 @@ export interface FailureRow {
 	readonly ofCall?: CallMeaning;
 }
 
-/** What the failed operation was aimed at. */
+/** What the failed operation was aimed at, and how it failed. */
 export interface Place {
+	/** The words that show the failure. */
+	readonly words: string;
 	readonly target?: Target | undefined;
 	/** Host and port, or a socket. */
 	readonly address?: string | undefined;
 	readonly path?: string | undefined;
+	/** The operation changes the file. */
+	readonly isWrite?: boolean | undefined;
 }
 
 export interface MeaningRow {

@@ -86,4 +86,39 @@ export const hostFailures = [
 			},
 		],
 	},
+	{
+		id: 'no-memory',
+		pattern: /cannot allocate memory/,
+		meanings: [
+			{
+				layer: 'host',
+				because: '{0} cannot allocate memory',
+				remedy: 'Check `free -m`, the memory limit of the unit or pod, and `dmesg`.',
+			},
+		],
+	},
+	{
+		id: 'no-process',
+		pattern:
+			/(?<=(?:fork\/exec \S{1,300}|fork|pthread_create failed): )[Rr]esource temporarily unavailable|failed to create new OS thread/,
+		meanings: [
+			{
+				layer: 'host',
+				because: '{0} cannot start a process or thread, because a limit on their number is reached',
+				remedy:
+					'Find the process with the most threads (`ps -eo nlwp,pid,comm --sort=-nlwp`). Compare the total with kernel.pid_max, kernel.threads-max and TasksMax of the unit.',
+			},
+		],
+	},
+	{
+		id: 'clock',
+		pattern: /time is not in sync|token is not valid yet|[Tt]oken used before issued/,
+		meanings: [
+			{
+				layer: 'host',
+				because: 'the clock of a host is not synchronized ({2})',
+				remedy: 'Compare the clocks of the hosts, and check that each reaches its time server (NTP, UDP port 123).',
+			},
+		],
+	},
 ] as const satisfies readonly FailureRow[];

@@ -1,7 +1,7 @@
 import { accessFailures } from './access.ts';
 import type { FailureRow } from './failure.ts';
 import { hostFailures } from './host.ts';
-import { closed, noRoute, proxy, refused, timeout, unknownHost } from './network.ts';
+import { closed, noRoute, notReady, proxy, refused, timeout, unknownHost } from './network.ts';
 import { tlsFailures } from './tls.ts';
 
 const rows = [
@@ -14,6 +14,7 @@ const rows = [
 	...accessFailures,
 	timeout,
 	closed,
+	notReady,
 ];
 
 export type Failure = (typeof rows)[number]['id'];

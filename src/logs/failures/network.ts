@@ -8,6 +8,7 @@ export const runtimeSilent: MeaningRow = {
 
 const unreachable: readonly MeaningRow[] = [
 	runtimeSilent,
+	{ when: aimedAt('runtime'), isUnanswered: true, because: 'the container runtime does not respond to {0}' },
 	{
 		when: isRemote,
 		isUnanswered: true,
@@ -110,7 +111,7 @@ export const refused = {
 export const timeout = {
 	id: 'timeout',
 	pattern:
-		/i\/o timeout|TLS handshake timeout|(?:connection|operation) timed out|Client\.Timeout exceeded|context deadline exceeded|request canceled while waiting/,
+		/i\/o timeout|TLS handshake timeout|(?:connection|operation) timed out|Client\.Timeout exceeded|context deadline exceeded|request canceled while waiting|unable to return a response in the time allotted/,
 	meanings: unreachable,
 	ofPull: {
 		id: 'timeout',
@@ -121,6 +122,12 @@ export const timeout = {
 			'Check the load of the registry and the network path from the node. For a large image, raise the time limit of the container runtime for pulls.',
 	},
 	ofCall: callTimesOut,
+} as const satisfies FailureRow;
+
+export const notReady = {
+	id: 'not-ready',
+	pattern: /failed to get apiserver \/healthz status|apiserver not ready/,
+	meanings: [{ when: aimedAt('api-server'), isUnanswered: true, because: '{0} waits for {1}, which is not ready' }],
 } as const satisfies FailureRow;
 
 export const closed = {

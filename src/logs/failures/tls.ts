@@ -59,8 +59,16 @@ export const tlsFailures = [
 	},
 	{
 		id: 'expired',
-		pattern: /certificate has expired/,
+		// Go before 1.14 does not add the times.
+		pattern: /certificate has expired(?: or is not yet valid(?!: current time \S+ is after))?/,
 		meanings: [
+			{
+				when: ({ words }) => words.endsWith('not yet valid'),
+				layer: 'setup',
+				because: 'the clock of {0} is wrong, or the certificate of {1} has expired',
+				remedy:
+					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.',
+			},
 			{ ...expired, when: isEtcd, remedy: remedies.certificateExpired },
 			{
 				...expired,
@@ -109,7 +117,7 @@ export const tlsFailures = [
 	},
 	{
 		id: 'unknown-authority',
-		pattern: /certificate signed by unknown authority|certificate is not trusted/,
+		pattern: /certificate signed by unknown authority|x509: .{0,200}certificate is not trusted/,
 		meanings: [
 			{
 				...untrusted,

@@ -16,7 +16,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'capi-provider-id',
 			pattern:
-				/(?:cannot|unable to) find (?:a )?node with matching ProviderID|Waiting for a node with matching ProviderID|Waiting for Kubernetes node with matching ProviderID/i,
+				/(?:cannot|unable to) find (?:a )?node with matching ProviderID|Waiting for a node with matching ProviderID|Waiting for Kubernetes node with matching ProviderID|providerID is empty/i,
 			layer: 'kubelet',
 			isRetried: true,
 			because: 'no Node has the provider ID of the Machine',

@@ -68,7 +68,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 		},
 		{
 			id: 'api-server-etcd-certificate-expired',
-			pattern: /Addr: "([^\s"]+:(?:2379|2382))\b.*x509: certificate has expired(?!.{0,80} is before)/,
+			pattern: /Addr: "([^\s"]+:(?:2379|2382))\b.*x509: certificate has expired.{0,80} is after/,
 			layer: 'setup',
 			target: 'etcd',
 			because: 'the certificate of etcd at {1} has expired',
@@ -77,7 +77,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'api-server-client-expired',
 			isOfClient: true,
-			pattern: /Unable to authenticate the request.{0,200}certificate has expired/,
+			pattern: /Unable to authenticate the request.{0,200}certificate has expired(?!.{0,80} is before)/,
 			layer: 'setup',
 			isRetried: true,
 			because: 'a client of the API server uses an expired certificate',

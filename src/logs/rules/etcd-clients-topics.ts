@@ -53,6 +53,9 @@ export const etcdClientTopics = [
 		id: 'log/exposed',
 		title: 'etcd traffic or data directory is not protected',
 		remedy: 'Use TLS with client certificates.',
+		// K3s and RKE2 start a temporary etcd on a loopback port, and users cannot change that.
+		isHarmless: ({ program = '' }, { details }) =>
+			/k3s|rke2/i.test(program) && details.length > 0 && details.every(({ value }) => value.startsWith('127.0.0.1:')),
 		severity: 'warning',
 	},
 ] as const satisfies readonly Topic[];

@@ -23,7 +23,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 							{
 								id: 'etcd-client-expired',
 								isOfClient: true,
-								pattern: /certificate has expired/,
+								pattern: /certificate has expired(?!.{0,80} is before)/,
 								layer: 'setup',
 								because: '{0} rejects clients with an expired certificate',
 								remedy:

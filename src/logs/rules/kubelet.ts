@@ -116,7 +116,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /(?<![^\s"])(?<path>\/[^\s:]+): couldn't parse as pod\((.*)\), please check/,
 			layer: 'setup',
 			target: 'file',
-			outlastsStart: true,
+			outlastsStart: 'again',
 			because: '{0} cannot use {1}: {2}',
 			remedy: remedies.correctFile,
 		},
@@ -132,11 +132,19 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					pattern: /(invalid pod: .*)/,
 					layer: 'setup',
 					target: 'file',
-					outlastsStart: true,
+					outlastsStart: 'again',
 					because: '{0} does not accept a manifest: {1}',
 					remedy: remedies.correctFile,
 				},
 			],
+		},
+		{
+			id: 'kubelet-node-deleted',
+			pattern: /updating node status.{0,100}error getting node "([^"]+)": nodes? "[^"]+" not found/i,
+			endedBy: /^Successfully registered node/,
+			isRetried: true,
+			because: 'the Node {1} was deleted while {0} was running',
+			remedy: 'If this node still belongs to the cluster, restart kubelet. It registers the Node only when it starts.',
 		},
 		{
 			id: 'kubelet-node-ip',
@@ -156,7 +164,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 		{
 			id: 'kubelet-name-changed',
 			pattern:
-				/node "([^"]+)" is not allowed to modify node "([^"]+)"|User "system:node:([^"]+)" cannot .{0,200}can only access node lease with the same name/,
+				/node "?([^\s"]+)"? (?:is not allowed to|cannot) modify node "?([^\s"]+)|User "system:node:([^"]+)" cannot .{0,200}can only access node lease with the same name/,
 			because: 'the certificate of {0} is for the node {1}, but the node now has another name',
 			remedy: 'Restore the previous host name, or set --hostname-override to the name in the certificate.',
 		},
@@ -226,6 +234,14 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'api-server',
 			because: 'the API server does not accept the credentials of {0}',
 			remedy: remedies.kubeletCertificate,
+		},
+		{
+			id: 'kubelet-node-refused',
+			pattern: /Unable to register node.{0,400}? is (?:invalid|forbidden): (?!User )(.*?)(?: node="[^"]*")?$/,
+			isRetried: true,
+			target: 'api-server',
+			because: 'the API server refuses to register the node: {1}',
+			remedy: 'Correct the name, labels or taints of the node in the flags of the kubelet, as the message says.',
 		},
 		{
 			id: 'kubelet-node-unknown',

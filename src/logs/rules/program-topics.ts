@@ -27,6 +27,7 @@ export const programTopics = [
 		remedy:
 			'Check that kube-apiserver is running on the address in the log line: `crictl ps -a --name kube-apiserver`, then its log. Then check the load balancer.',
 		severity: 'error',
+		isRepeated: true,
 		isOfAnyProgram: true,
 	},
 	/** One value that the API server cannot decrypt fails every list of its resource. */
@@ -46,6 +47,7 @@ export const programTopics = [
 		because: 'an admission webhook blocks requests',
 		remedy: 'Check the pods, the Service and the certificate of the webhook.',
 		severity: 'error',
+		isRepeated: true,
 		isOfAnyProgram: true,
 	},
 	/** The kubelet does not start a static pod whose manifest it cannot read, and no container log shows why. */
@@ -55,6 +57,7 @@ export const programTopics = [
 		because: 'the kubelet cannot read a static pod manifest',
 		remedy: 'Correct the file. `quorum lint FILE` shows the line.',
 		severity: 'error',
+		isRepeated: true,
 		isOfAnyProgram: true,
 	},
 	/** The node becomes NotReady, and its pods are not started or stopped any more. */
@@ -64,6 +67,7 @@ export const programTopics = [
 		because: 'the container runtime does not respond to {0}',
 		remedy: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
 		severity: 'error',
+		isRepeated: true,
 		isOfAnyProgram: true,
 	},
 	/** The kubelet logs that the container exits, but not why; that is in the container's log. */
@@ -73,6 +77,7 @@ export const programTopics = [
 		because: 'a container of the control plane exits again and again',
 		remedy: 'Read the log of the last attempt: `crictl ps -a --name NAME`, then `crictl logs CONTAINER-ID`.',
 		severity: 'error',
+		isRepeated: true,
 		isOfAnyProgram: true,
 	},
 ] as const satisfies readonly Topic[];

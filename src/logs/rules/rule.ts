@@ -9,8 +9,8 @@ export type Target = 'etcd' | 'etcd-peer' | 'api-server' | 'kubelet' | 'runtime'
 /** A known message and what it means: the check that counts it, why its program fails, or both. */
 export interface LogRule extends Partial<Counting>, Partial<Explanation> {
 	/**
-	 * A text is counted if it is the whole message, and also explains a message that quotes it. Groups named `flag` and
-	 * `path` are also reported as such.
+	 * A text is counted if it is the whole message, and also explains a message that quotes it. Groups named `flag`,
+	 * `value` and `path` are also reported as such.
 	 */
 	readonly pattern: string | RegExp;
 	/** Special cases of the message, which are tried first. They have its `pattern` and `components`, unless they name others. */
@@ -44,7 +44,7 @@ export interface Counting {
 /** Why a program fails. Several messages can share one. Each has an example in `test/fixtures/log-rules`. */
 export interface Explanation {
 	readonly id: string;
-	/** The programs that write or quote the message; missing for all. The first one is assumed if the text names none. */
+	/** The programs that write or quote the message; missing for all. If the text names none, only a single one is assumed. */
 	readonly components?: readonly string[] | undefined;
 	/** Other programs use the same words, so the rule applies only if the program is known. */
 	readonly needsComponent?: true;
@@ -68,12 +68,14 @@ export interface Explanation {
 	readonly kind?: 'symptom' | 'vague';
 	/** A healthy program also logs it for a while: it counts only if it persists, or ends the program. */
 	readonly isRetried?: true;
+	/** Each start logs it, so it counts only if it recurs, also in a paste. */
+	readonly needsRepeat?: true;
 	/** The program rejects one of its clients, and can work for all others. */
 	readonly isOfClient?: true;
 	/** It matters only in the first minutes of a run. */
 	readonly isSoonAfterStart?: true;
-	/** The program completes its start in spite of it. */
-	readonly outlastsStart?: true;
+	/** The program completes its start in spite of it. Then it logs it `once` only, or `again` for as long as it lasts. */
+	readonly outlastsStart?: 'once' | 'again';
 	/** The cure is to remove the etcd member and add it again. */
 	readonly needsReplacement?: true;
 }

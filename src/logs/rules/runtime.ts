@@ -21,7 +21,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			id: 'runtime-mirrors-and-config-path',
 			pattern: /`(mirrors|configs\.tls)` cannot be set when `config_path` is provided/,
 			layer: 'runtime',
-			outlastsStart: true,
+			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load, because both {1} and config_path are set',
 			remedy:
 				'In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.',
@@ -31,7 +31,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/failed to load plugin(?=.{0,400}io\.containerd\.(?:grpc\.v1\.cri|cri\.v1)).{0,200}?((?:invalid (?:plugin|cri image) config|failed to create CRI service|unable to load CRI).*)/,
 			layer: 'runtime',
-			outlastsStart: true,
+			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load: {1}',
 			remedy:
 				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',

@@ -29,7 +29,7 @@ export const systemErrorRules: readonly LogRule[] = [
 			inError: true,
 			fields: ['error'],
 			findingRemedy: remedies.certificateExpired,
-			variants: [{ pattern: /expired or is not yet valid(?!.{0,60} is before)/, ...expiredInEtcd }],
+			variants: [{ pattern: /expired or is not yet valid.{0,60} is after/, ...expiredInEtcd }],
 		},
 		{
 			pattern: /x509: certificate signed by unknown authority/,

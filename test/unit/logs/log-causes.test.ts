@@ -139,7 +139,7 @@ describe('the headline of a log', () => {
 			/webhook policy\.example\.com fails/,
 		],
 		[
-			'createTransport failed to connect to {Addr: "127.0.0.1:2379"}. Err: x509: certificate has expired or is not yet valid',
+			'createTransport failed to connect to {Addr: "127.0.0.1:2379"}. Err: x509: certificate has expired or is not yet valid: current time 2026-03-02T10:00:00Z is after 2026-03-01T10:00:00Z',
 			/certificate of etcd at 127\.0\.0\.1:2379 has expired/,
 		],
 	] as const) {

@@ -98,7 +98,8 @@ describe('log checks', () => {
 	});
 
 	it('report the certificate from any matching line', () => {
-		const error = 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid';
+		const error =
+			'tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time 2026-03-02T10:00:00Z is after 2026-03-01T10:00:00Z';
 		const [finding] = findingsOf(judge(digestOf('x', line('prober detected unhealthy status', { error }))));
 		assert.match(finding?.remedy ?? '', /^Renew the certificate/);
 	});
