@@ -2,6 +2,7 @@ import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import type { LogDigest } from '../model/log-facts.ts';
 import { nameOfLog } from './log-name.ts';
+import { outdatedLog } from './rotated-logs.ts';
 
 /** Logs of which the ending and the last errors are quoted. */
 const maxQuoted = 5;
@@ -21,6 +22,17 @@ export function findDoubts(logs: readonly LogDigest[]): string[] {
 /** Beside the logs of a working cluster, a folder has some that say nothing about it: of add-ons, and of other software. */
 export function findQuietLogs(logs: readonly LogDigest[]): LogDigest[] {
 	return logs.some(showsHealth) ? logs.filter(log => !showsHealth(log) && isQuiet(log)) : [];
+}
+
+/** Quorum default. */
+const historyMs = 3_600_000;
+
+/** The errors of an add-on are history if it did not exit with them, and the log of a working program goes on long after. */
+export function withoutOldErrors(logs: readonly LogDigest[]): LogDigest[] {
+	const end = logs.filter(showsHealth).reduce((latest, { last = 0 }) => Math.max(latest, last), 0);
+	const isOld = ({ program, ending, last = Infinity }: LogDigest): boolean =>
+		addOns.has(program) && ending === undefined && end - last > historyMs;
+	return logs.map(log => (isOld(log) ? outdatedLog(log) : log));
 }
 
 function isQuiet({ program, ending, unread, tail = [], lastErrors = [] }: LogDigest): boolean {

@@ -9,16 +9,17 @@ export function acrossRotations(logs: readonly LogDigest[]): LogDigest[] {
 			later =>
 				(later.program ?? log.program) === (log.program ?? later.program) && follows(later.document, log.document),
 		)
-			? outdatedLog(log)
+			? // The later file says whether the program still runs.
+				{ ...outdatedLog(log), isRunning: true }
 			: log,
 	);
 }
 
-/** The later file says whether the program still runs. */
-function outdatedLog({ ending: _ending, ...log }: LogDigest): LogDigest {
+/** The log with all its errors as history. */
+export function outdatedLog({ ending: _ending, ...log }: LogDigest): LogDigest {
 	const outdated = <T>(all: readonly T[] = []) => all.map(each => ({ ...each, isBeforeStart: true as const }));
 	const [groups, otherErrors, tail] = [outdated(log.groups), outdated(log.otherErrors), outdated(log.tail)];
-	return { ...log, groups, otherErrors, tail, retriedErrors: [], lastErrors: [], isRunning: true };
+	return { ...log, groups, otherErrors, tail, retriedErrors: [], lastErrors: [] };
 }
 
 /** `a.log` follows `a.log.1.gz`, which follows `a.log.2.gz`. The kubelet counts upward: `1.log` follows `0.log`. */

@@ -67,7 +67,7 @@ export const tlsFailures = [
 				layer: 'setup',
 				because: 'the clock of {0} is wrong, or the certificate of {1} has expired',
 				remedy:
-					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.',
+					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.',
 			},
 			{ ...expired, when: isEtcd, remedy: remedies.certificateExpired },
 			{

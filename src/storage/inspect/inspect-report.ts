@@ -19,7 +19,7 @@ import { t } from '../../base/localize.ts';
 import { cardText, jsonLine } from './inspect-text.ts';
 import { nameOfLog } from '../../logs/log-name.ts';
 import { digestLines, readLog } from '../../logs/log-of.ts';
-import { findDoubts, findQuietLogs } from '../../logs/log-doubts.ts';
+import { findDoubts, findQuietLogs, withoutOldErrors } from '../../logs/log-doubts.ts';
 import { readDisks, type ReadOptions } from './read-disks.ts';
 import { summary, summaryRow } from './summary.ts';
 import type { Row } from './subcommand.ts';
@@ -95,7 +95,7 @@ export async function judgeFiles(
 		...logs.flatMap(log => log.unread ?? []),
 		...disks.flatMap(disk => disk.unread.map(each => each.reason)),
 	];
-	const current = acrossRotations(logs);
+	const current = withoutOldErrors(acrossRotations(logs));
 	// The user expects an answer about a file that they name.
 	const quiet = findQuietLogs(current)
 		.map(({ document }) => document)
