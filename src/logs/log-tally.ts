@@ -43,7 +43,7 @@ export class LogTally {
 	/** Info messages that tell nothing new when they are repeated. */
 	readonly #routine = new Map<string, Kept>();
 	/** When each program failed, until it works again. */
-	readonly #failedAt = new Map<string, number | undefined>();
+	readonly #failedAt = new Map<string, { readonly time: number | undefined; readonly clock: number | undefined }>();
 	#added = 0;
 	#lines = 0;
 	#first: number | undefined;
@@ -111,12 +111,15 @@ export class LogTally {
 		if (state !== 'error' && (state !== 'running' || this.#failedAt.size === 0)) {
 			return false;
 		}
-		const [program, time] = [line.origin?.name ?? '', readClock(text) ?? line.time];
+		const [program, time, clock] = [line.origin?.name ?? '', line.time, readClock(text)];
 		if (state === 'error') {
-			this.#failedAt.set(program, time);
+			this.#failedAt.set(program, { time, clock });
 			return false;
 		}
-		const laterMs = (time ?? Number.NaN) - (this.#failedAt.get(program) ?? Number.NaN);
+		const failed = this.#failedAt.get(program);
+		const [from = Number.NaN, to = Number.NaN] =
+			failed?.time !== undefined && time !== undefined ? [failed.time, time] : [failed?.clock, clock];
+		const laterMs = to - from;
 		return laterMs > exitMs && laterMs < turnOfYearMs && this.#failedAt.delete(program);
 	}
 

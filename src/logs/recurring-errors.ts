@@ -30,7 +30,9 @@ export function findRecurringErrors(
 ): RecurringError[] {
 	const log = digestOwnLog(lines, reading.program);
 	return findLoggedErrors(log.tail ?? [], reading)
-		.filter(({ recurs, hasEnded, message }) => recurs && (!hasEnded || message.level === 'fatal'))
+		.filter(
+			({ recurs, hasEnded, message }) => recurs && (!hasEnded || (message.level === 'fatal' && log.ending === 'error')),
+		)
 		.filter(({ message }) => groupsWith(log, [message]).every(group => recoveredAt(log, group) === undefined))
 		.map(({ count, first, last, periodMs, match, message: { text, level, lineNumber } }): RecurringError => {
 			const layer = match?.reason.layer ?? findErrorLayer(text, reading.program);

@@ -143,8 +143,11 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /updating node status.{0,100}error getting node "([^"]+)": nodes? "[^"]+" not found/i,
 			endedBy: /^Successfully registered node/,
 			isRetried: true,
-			because: 'the Node {1} was deleted while {0} was running',
-			remedy: 'If this node still belongs to the cluster, restart kubelet. It registers the Node only when it starts.',
+			layer: 'kubelet',
+			target: 'api-server',
+			because: 'the Node {1} was deleted, and {0} registers it only at its start',
+			remedy:
+				'If the node was removed on purpose, stop here. Otherwise, restart the kubelet, and give the Node its labels and taints again.',
 		},
 		{
 			id: 'kubelet-node-ip',

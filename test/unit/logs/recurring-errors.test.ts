@@ -76,6 +76,15 @@ describe('errors that recur and have not ended', () => {
 		assert.deepEqual([error.isFatal, error.count, error.layer], [true, 2, 'controllers']);
 	});
 
+	it('leave out the exits of a program that works again', () => {
+		const exits = every(5, 3).map(
+			second => `${iso(second)} stderr F ${klog(second, 'the widget is upside down', 'F')}`,
+		);
+		const booted = `time="${iso(20)}" level=info msg="containerd successfully booted in 0.1s"`;
+		assert.equal(find(exits, 9000, 'containerd').length, 1);
+		assert.deepEqual(find([...exits, booted], 21, 'containerd'), []);
+	});
+
 	it('take year and zone from the date of the file, also at the turn of the year', () => {
 		const midnight = (Date.parse('2027-01-01T00:00:00Z') - start) / 1000;
 		const lines = every(5, 4, midnight - 8).map(formats.klog);
