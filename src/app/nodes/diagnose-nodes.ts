@@ -18,6 +18,7 @@ import { type DiagnoseOptions, type Run } from '../diagnosis.ts';
 import { orUnknown, type KubernetesHost, type KubernetesRun } from '../kubernetes/diagnose.ts';
 import { openApi } from './api-of-nodes.ts';
 import { hasComponentDown } from './cluster-of-host.ts';
+import { testNodes, type Listed } from './connections-of-nodes.ts';
 import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
 import {
 	readLocalNode,
@@ -67,8 +68,10 @@ export async function diagnoseNodes(
 		t('{0} has other CAs than the first host, so its cluster was not queried.', each.name),
 	);
 	const reading = Promise.all(pending);
+	const cluster = openParts(nodes, { ...options, ...limits }, isOutage, host);
+	const testing = testNodes(nodes, cluster.listed, limits.timeoutMs + options.windowMs / 2, host.signal);
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
-		const hosts = (await reading).map(({ reply }) => reply);
+		const hosts = (await reading).map(({ reply }) => reply).map(await testing);
 		const name = hosts.map(each => each.name).join(', ');
 		return judge(
 			{ ...asked, facts: { ...asked.facts, hosts } },
@@ -80,8 +83,9 @@ export async function diagnoseNodes(
 		);
 	};
 	const [asked] = await Promise.all([
-		askCluster(nodes, { ...options, ...limits }, isOutage, takenAt, host, soFar => judgeWith(judgeAsked, soFar)),
+		askCluster(nodes, cluster, { ...options, ...limits }, takenAt, host, soFar => judgeWith(judgeAsked, soFar)),
 		reading,
+		testing,
 	]);
 	const run = await judgeWith(judgeLive, asked);
 	return { ...run, skipVerify: false };
@@ -118,25 +122,41 @@ function ofOneCluster(all: readonly OpenNode[]): { readonly nodes: OpenNode[]; r
 	return { nodes: all.filter(node => !foreign.includes(node)), foreign };
 }
 
-async function askCluster(
-	nodes: readonly OpenNode[],
-	options: NodeOptions,
-	isOutage: boolean,
-	takenAt: number,
-	host: KubernetesHost,
-	judgeEarly: (soFar: Collected) => Promise<Run>,
-): Promise<Collected> {
+interface Parts {
+	readonly api: Promise<NodeProbes>;
+	readonly etcd: Promise<NodeProbes>;
+	readonly listed: Listed;
+	readonly signal: AbortSignal;
+}
+
+function openParts(nodes: readonly OpenNode[], options: NodeOptions, isOutage: boolean, host: KubernetesHost): Parts {
 	const { timeoutMs, windowMs } = options;
 	const within = (ms: number): AbortSignal => AbortSignal.any([host.signal, patientTimeout(ms)]);
 	// Otherwise, the lists of a large cluster can take longer.
 	const signal = isOutage ? within(timeoutMs + windowMs) : host.signal;
-	const hasKubernetes = nodes.some(({ state }) => state.distribution !== 'etcd' && state.distribution !== 'none');
 	const api = openApi(nodes, options, { ...host, signal });
 	const urlsOfPods = async (): Promise<string[]> => {
 		const pods = await api.then(({ probes }) => probes.pods?.(signal)).catch(orUnknown);
 		return etcdPodsIn(pods?.objects ?? []).map(({ clientUrl }) => clientUrl);
 	};
 	const etcd = openEtcd(nodes, urlsOfPods, options, { timeoutMs, signal: within(timeoutMs) }, host.signal);
+	// The probes of the same parts report why they fail.
+	const listed = {
+		members: etcd.then(async part => (await part.listMembers?.()) ?? []).catch(() => []),
+		nodes: api.then(async ({ probes }) => (await probes.nodes?.(signal))?.objects ?? []).catch(() => []),
+	};
+	return { api, etcd, listed, signal };
+}
+
+async function askCluster(
+	nodes: readonly OpenNode[],
+	{ api, etcd, signal }: Parts,
+	options: NodeOptions,
+	takenAt: number,
+	host: KubernetesHost,
+	judgeEarly: (soFar: Collected) => Promise<Run>,
+): Promise<Collected> {
+	const hasKubernetes = nodes.some(({ state }) => state.distribution !== 'etcd' && state.distribution !== 'none');
 	const opened = Promise.allSettled([api, etcd]);
 	const probes: Partial<Probes> = {
 		...probesAfter(etcd, [...etcdFactNames, 'peerConnections']),

@@ -9,7 +9,7 @@ import { ownCertificatesOf } from '../../etcd/client/front.ts';
 import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes, handshakeOf } from '../../etcd/client/probes.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
-import type { Endpoint, Probes, Reply, TimedRead } from '../../model/facts.ts';
+import type { Endpoint, Member, Probes, Reply, TimedRead } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
 import { isAnswered } from '../../model/reply.ts';
 import { asStranger, secureContextOf, type Access, type Dial } from '../../net/access.ts';
@@ -24,6 +24,8 @@ export interface NodeProbes {
 	readonly probes: Partial<Probes>;
 	/** Why the other probes are missing, unless the API server does not respond. */
 	readonly gap?: string | undefined;
+	/** The member list of the first member that sends one; empty if none does. */
+	listMembers?(): Promise<readonly Member[]>;
 	close(): void;
 }
 
@@ -64,8 +66,13 @@ export async function openEtcd(
 	const metricsUrlsOf = (url: string) => (best.etcd.own?.url === url && !best.remote ? metricsUrlsOfHost(best) : []);
 	const questions = { endpoints, clients, access, budget, runSignal, windowMs, deep, hashLimitBytes, metricsUrlsOf };
 	const probes = etcdProbes(questions);
+	const listMembers = () =>
+		Promise.any(clients.map(client => client.call(calls.memberList))).then(
+			({ members }) => members,
+			() => [],
+		);
 	if (!best.remote) {
-		return { probes, close: open.close };
+		return { probes, listMembers, close: open.close };
 	}
 	// Without the client certificate, TLS ends here, so that the certificates of the servers are visible.
 	const stranger = asStranger(access);
@@ -92,6 +99,7 @@ export async function openEtcd(
 			peerConnections: etcdProbes({ ...questions, access: stranger }).peerConnections,
 			ownCertificates: async () => ownCertificatesOf({ ...stranger, ...(cert && { cert }) }),
 		},
+		listMembers,
 		close: () => [open, strangers].forEach(each => each.close()),
 	};
 }

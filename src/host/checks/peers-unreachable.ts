@@ -2,17 +2,19 @@ import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { parseErrorChain } from '../../logs/error-chain.ts';
+import { findConnectionFaults } from '../../model/connections/faults.ts';
 import { conditionOf } from '../analysis/condition.ts';
-import { hostCheck } from '../analysis/fault.ts';
+import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { presentLines } from '../analysis/last-log.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
+import { withUntested } from '../connections/untested.ts';
+import { describeFault } from '../connections/words.ts';
 
 /** etcd probes each peer every 5 s. */
 const probeLine = 'prober detected unhealthy status';
 
-/** A member that is cut off looks as if it hangs, and the others look as if they were down. They may have quorum without it. */
-export default hostCheck({
+const check = hostCheck({
 	id: 'host/peers-unreachable',
 	title: 'etcd cannot connect to its peers',
 	remedy: 'Check whether the other hosts run. If they do, check the firewall and the routes for the peer port.',
@@ -22,16 +24,23 @@ export default hostCheck({
 	*faults(machine, _params, all) {
 		const { name, state } = machine;
 		const etcd = componentIn(state, 'etcd');
-		if (!etcd?.process || etcd.process.isStopped || conditionOf(etcd, state) === 'works') {
+		const proved = findConnectionFaults(all).filter(
+			({ from, connection }) => from.name === name && connection.service === 'etcd-peer',
+		);
+		// Connections that were opened before can still work.
+		yield* proved.map((fault): Fault => ({ message: describeFault(fault), severity: 'warning' }));
+		if (proved.length > 0 || !etcd?.process || etcd.process.isStopped || conditionOf(etcd, state) === 'works') {
 			return;
 		}
-		const blocked = blockedPeers(presentLines(etcd, state), all);
+		const working = (state.connections ?? []).filter(({ outcome }) => outcome === 'works');
+		const blocked = blockedPeers(presentLines(etcd, state), all).filter(({ address }) =>
+			working.every(({ url }) => !url.endsWith(`//${address}`)),
+		);
 		const [first] = blocked;
 		if (!first) {
 			return;
 		}
 		const addresses = namesOf(blocked.map(({ address }) => address).toSorted());
-		const unread = blocked.filter(({ host }) => !machineAt(host, all)).map(({ host }) => host);
 		const network = t(
 			'Check the routes and the firewalls between these hosts. They must allow {0}. Do not restore or replace a member for this.',
 			addresses,
@@ -43,12 +52,15 @@ export default hostCheck({
 			disables: [etcd],
 			explains: ['etcd/peer-inactive', 'etcd/peer-failures', 'kubernetes/etcd-calls-slow'],
 			steps: [
-				...(unread.length > 0 ? [diagnoseHosts(look, unread.toSorted())] : []),
+				diagnoseHosts(look, blocked.map(({ host }) => host).toSorted()),
 				byHand(machine, network, ['ip', 'route', 'get', first.host]),
 			],
 		};
 	},
 });
+
+/** A member that is cut off looks as if it hangs, and the others look as if they were down. They may have quorum without it. */
+export default withUntested(['etcd-peer'], check);
 
 interface Peer {
 	readonly address: string;

@@ -20,6 +20,7 @@ export { default as nodeNotAMember } from './node-not-a-member.ts';
 export { default as nodeUnfit } from './node-unfit.ts';
 export { default as objectMissing } from './object-missing.ts';
 export { default as objectsUnreadable } from './objects-unreadable.ts';
+export { default as peersBlocked } from './peers-blocked.ts';
 export { default as podNetworkDown } from './pod-network-down.ts';
 export { default as podsFailAlike } from './pods-fail-alike.ts';
 export { default as podsRejected } from './pods-rejected.ts';

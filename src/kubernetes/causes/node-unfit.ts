@@ -8,6 +8,7 @@ import type { CheckId } from '../../model/check-ids.ts';
 import { conditionOf, conditionsOf, textOf, type Condition, type KubeObject } from '../../model/kubernetes.ts';
 import { startMs } from '../analysis/backends.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
+import { findFullDisks } from '../analysis/full-disks.ts';
 import { pressures } from '../analysis/node-conditions.ts';
 import { stoppedBy } from '../analysis/node-symptoms.ts';
 import { networkFailureOf } from '../analysis/pod-network.ts';
@@ -26,8 +27,8 @@ export default cause({
 	id: 'kubernetes/node-unfit',
 	title: 'Node cannot run its pods',
 	needs: ['nodes', 'now'],
-	uses: dependencyFacts,
-	explains: [...dependentChecks, ...ofNode],
+	uses: [...dependencyFacts, 'hosts'],
+	explains: [...dependentChecks, ...ofNode, 'host/disk-full'],
 	*find(facts, findings) {
 		const unfit = facts.nodes.objects.flatMap(node => {
 			const condition = faultOf(node, facts.now);
@@ -49,20 +50,24 @@ export default cause({
 			);
 			const message = wholeMessage(all[0]?.condition.message ?? '');
 			const idle = type === 'Ready' ? t('No pod can start on {0}', where) : t('Pods are evicted from {0}', where);
+			const disks = type === 'DiskPressure' ? findFullDisks(facts.hosts ?? [], names) : undefined;
 			yield {
 				effect: stopped.length > 0 ? t('Pods of {0} are missing', workloadsInWords(stopped)) : idle,
-				because: becauseOf(type, where, message),
-				evidence: [t('{0}: {1}', names[0] ?? '', message), ...dependents.links],
+				because: disks?.because ?? becauseOf(type, where, message),
+				evidence: [t('{0}: {1}', names[0] ?? '', message), ...(disks?.evidence ?? []), ...dependents.links],
 				action: [
 					diagnoseHosts(t('Find the first part of the node that fails.'), names.slice(0, 10)),
-					manual(remedyOf(type)),
+					...(disks?.steps ?? [manual(remedyOf(type))]),
 				],
 				impact: stopped.length > 0 ? 'workloads' : 'load',
 				layer: 'kubelet',
 				explains: [
 					...dependents.findings,
 					...findings.filter(
-						({ check, subject }) => ofNode.includes(check) && subject.kind === 'object' && known.has(subject.name),
+						({ check, subject }) =>
+							subject.kind === 'object' &&
+							((ofNode.includes(check) && known.has(subject.name)) ||
+								(check === 'host/disk-full' && disks?.hosts.includes(subject.name))),
 					),
 				],
 			};

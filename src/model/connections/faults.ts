@@ -1,9 +1,12 @@
 import { hostOf } from '../../base/hosts.ts';
 import type { ConnectionOutcome, HostConnection, HostName, HostReply, HostState } from '../host.ts';
 
-/** `rejected`: a firewall replies in place of a program that listens. `other-address`: the name stands for another machine. */
+/**
+ * `rejected`: a firewall replies in place of a program that listens. `other-address`: the name stands for another machine. `refused`
+ * alone proves no fault, except at a load balancer.
+ */
 export type FaultKind =
-	Exclude<ConnectionOutcome, 'works' | 'refused' | 'closed' | 'no-response' | 'unknown'> | 'rejected' | 'other-address';
+	Exclude<ConnectionOutcome, 'works' | 'closed' | 'no-response' | 'unknown'> | 'rejected' | 'other-address';
 
 type ReadHost = HostName & { readonly state: HostState };
 
@@ -32,6 +35,9 @@ export function findConnectionFaults(hosts: readonly HostReply[]): ConnectionFau
 	});
 }
 
+/** The errors of the C library for a host's own routing table. A machine that is off causes none of them. */
+const ofOwnRoutes = /^(?:Network is unreachable|Invalid argument|Permission denied)/;
+
 function proveFault(
 	tested: TestedConnection,
 	all: readonly TestedConnection[],
@@ -53,10 +59,14 @@ function proveFault(
 		case 'refused':
 			return isUp ? 'rejected' : undefined;
 		case 'dropped':
-			return isUp || witnesses.length > 0 ? outcome : undefined;
+			// A load balancer can drop the connections of a port while it has no server for it.
+			return isUp || (witnesses.length > 0 && service !== 'endpoint') ? outcome : undefined;
 		case 'no-route':
 			// firewalld rejects with "No route to host".
-			return witnesses.some(({ from }) => from === tested.from) ? 'rejected' : isUp ? outcome : undefined;
+			if (witnesses.some(({ from }) => from === tested.from)) {
+				return 'rejected';
+			}
+			return isUp || ofOwnRoutes.test(tested.connection.detail ?? '') ? outcome : undefined;
 		case 'untrusted':
 			return service === 'endpoint' && trustsApiServer(tested, all) ? 'other-program' : outcome;
 		case 'closed':

@@ -1,0 +1,106 @@
+import { hostOf } from '../../base/hosts.ts';
+import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
+import { manual, onHost, type ManualStep } from '../../model/action.ts';
+import type { HostService } from '../../model/host.ts';
+import { pathOf } from '../analysis/certificates.ts';
+import { componentIn, type Machine } from '../analysis/machine.ts';
+import { findAddress } from './targets.ts';
+import { listPorts, nameTarget, type Faults } from './words.ts';
+
+/** What cures faults of one kind. Each command only shows the present settings. */
+export function cureFaults(faults: Faults, all: readonly Machine[]): ManualStep[] {
+	const [{ kind, from, connection }] = faults;
+	const sources = namesOf(faults.map(each => each.from.name));
+	const targets = namesOf(faults.map(each => nameTarget(each.connection)));
+	const [ports, name, address] = [listPorts(faults), hostOf(connection.url), findAddress(connection)];
+	const onSource = (text: string, ...commands: readonly string[][]) => showOn(from.name, text, commands);
+	const onTarget = (text: string, ...commands: readonly string[][]) => showOn(nameTarget(connection), text, commands);
+	switch (kind) {
+		case 'unresolved':
+		case 'other-address':
+			return [onSource(t('Correct the name in DNS or in /etc/hosts of {0}.', sources), ['getent', 'hosts', name])];
+		case 'no-route': {
+			const text = t(
+				'Restore the route from {0} to {1}. If it exists, look for a firewall rule that rejects these connections.',
+				sources,
+				targets,
+			);
+			return [onSource(text, ['ip', 'route', 'get', address], ['ip', 'route', 'show'])];
+		}
+		case 'only-small': {
+			const text = t(
+				'Set the MTU of {0} to what the path carries, or raise that of the path. Allow the ICMP message "fragmentation needed". This ping tests an MTU of 1500: change its size to find the limit.',
+				namesOf(faults.flatMap(each => [each.from.name, nameTarget(each.connection)])),
+			);
+			const size = address.includes(':') ? '1452' : '1472';
+			return [onSource(text, ['ip', 'link', 'show'], ['ping', '-M', 'do', '-s', size, '-c', '3', '-W', '1', address])];
+		}
+		case 'refused':
+		case 'rejected':
+		case 'dropped': {
+			const text = t(
+				'Allow TCP port {0} from {1} to {2}. The rule can be in the firewall of either host, or in a security group between them. If there is none, check the routes in both directions.',
+				ports,
+				sources,
+				targets,
+			);
+			return [onTarget(text, ['iptables-save'], ['nft', 'list', 'ruleset'])];
+		}
+		case 'other-program': {
+			const text = t(
+				'Find out which machine and program have {0}. Correct the address, or move that program.',
+				connection.url,
+			);
+			return [onSource(text, ['ip', 'route', 'get', address], ['ip', 'neighbor', 'show', address])];
+		}
+		case 'no-tls':
+			return [onTarget(t('Make port {0} of {1} use TLS, as its URL {2} says.', ports, targets, connection.url))];
+		case 'wrong-name': {
+			const text = t(
+				'Issue a certificate for {0} that has {1} as a SAN, with the same CA.',
+				nameTarget(connection),
+				name,
+			);
+			return [onTarget(text, ...showCertificate(findServerCertificate(faults, all)))];
+		}
+		case 'untrusted': {
+			const text = t(
+				'Check the dates and the issuer of this certificate. Issue it again with the CA of the cluster, or give {0} that CA if it has another one.',
+				sources,
+			);
+			return [onTarget(text, ...showCertificate(findServerCertificate(faults, all)))];
+		}
+		case 'certificate-refused': {
+			const text = t(
+				'Check that this certificate is from the CA that {0} trusts, and allows client authentication. A peer certificate must also have the address from which {1} connects as a SAN. Then issue a new one.',
+				targets,
+				from.name,
+			);
+			return [onSource(text, ...showCertificate(connection.certificate))];
+		}
+	}
+}
+
+function showOn(host: string, text: string, commands: readonly string[][]): ManualStep {
+	return manual(text, { host, calls: commands.map(words => onHost(...words)) });
+}
+
+/** A kubeconfig is no file for openssl. */
+function showCertificate(path: string | undefined): string[][] {
+	return path === undefined || path.endsWith('.conf') ? [] : [['openssl', 'x509', '-noout', '-text', '-in', path]];
+}
+
+const serverFlags: Readonly<Record<HostService, readonly [component: string, flag: string]>> = {
+	'etcd-peer': ['etcd', 'peer-cert-file'],
+	'etcd-client': ['etcd', 'cert-file'],
+	endpoint: ['kube-apiserver', 'tls-cert-file'],
+	'api-server': ['kube-apiserver', 'tls-cert-file'],
+	kubelet: ['kubelet', 'tls-cert-file'],
+};
+
+function findServerCertificate([{ connection }]: Faults, all: readonly Machine[]): string | undefined {
+	const state = all.find(({ name }) => name === connection.target)?.state;
+	const [component, flag] = serverFlags[connection.service];
+	return state && pathOf(componentIn(state, component), flag);
+}
