@@ -2,11 +2,11 @@ import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { etcdPodsIn, findDataDir, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
-import type { Call, Word } from '../model/action.ts';
+import type { Call, Step, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import { answersOf, failedReplies } from '../model/reply.ts';
-import { withoutFailedHosts } from './nodes/failed-hosts.ts';
+import { resolveDiagnoses } from './nodes/host-diagnoses.ts';
 import { placeOfCommands, type CommandHost, type CommandPlace } from './nodes/place-of-commands.ts';
 import { writerInSet } from './stateful-set/set-advice.ts';
 
@@ -15,6 +15,8 @@ export interface CommandAccess {
 	readonly etcd?:
 		Pick<Connection, 'caFile' | 'certFile' | 'keyFile' | 'serverName' | 'skipVerify' | 'user'> | undefined;
 	readonly kubernetes?: Connection['through'];
+	/** The host in the URL of an API server that could not be queried. */
+	readonly apiServer?: string;
 	/** Name of the saved connection that the command line used. */
 	readonly connection?: string | undefined;
 	readonly passwordFile?: string | undefined;
@@ -31,16 +33,18 @@ type Flags = Readonly<Record<string, string | boolean | undefined>>;
 
 /** Writes commands that connect as the diagnosis did. If the cluster has etcd pods, etcdctl runs in one of them. */
 export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {}): CommandWriter {
+	const adapt = (steps: readonly Step[]): readonly Step[] => resolveDiagnoses(steps, facts, access.apiServer);
 	const set = facts.etcdAccess?.statefulSet;
 	if (set) {
-		return writerInSet(connectionWriter(facts, access), set, facts, userFor(facts, access.etcd?.user));
+		return { ...writerInSet(connectionWriter(facts, access), set, facts, userFor(facts, access.etcd?.user)), adapt };
 	}
-	const place = placeOfCommands(facts.hosts ?? []);
+	// Commands keep the connection of the user if the diagnosis went on by itself.
+	const place = placeOfCommands((facts.hosts ?? []).filter(host => !('isFollowUp' in host)));
 	const writer = place ? nodeWriter(facts, place, access) : connectionWriter(facts, access);
 	return {
 		...writer,
 		quorum: call => (call.args[0] === 'certs' ? onHosts(call, access) : writer.quorum(call)),
-		adapt: step => withoutFailedHosts(step, facts),
+		adapt,
 	};
 }
 

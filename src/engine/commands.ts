@@ -12,8 +12,8 @@ export interface CommandWriter {
 	readonly kubectl?: { readonly flags: readonly string[]; readonly host?: string | undefined } | undefined;
 	/** What the user must do before a command can connect. */
 	readonly preparation?: string | undefined;
-	/** Changes a step that cannot work with this connection. */
-	adapt?(step: Step): Step;
+	/** Completes the steps of an action, and changes or removes those that cannot help after this run. */
+	adapt?(steps: readonly Step[]): readonly Step[];
 }
 
 interface Written {
@@ -43,13 +43,14 @@ const withoutConnection: CommandWriter = {
 };
 
 /** Writes the commands of an action. A plan that cannot connect is replaced by its steps. */
-export function writeSteps(steps: readonly Step[], writer: CommandWriter = withoutConnection): ActionStep[] {
+export function writeSteps(given: readonly Step[], writer: CommandWriter = withoutConnection): ActionStep[] {
+	const steps = writer.adapt?.(given) ?? given;
 	const isStopping = steps.flatMap(step => [step, ...(step.byHand ?? [])]).some(({ kind }) => kind === 'stop');
 	const firstToConnect = steps.find(({ calls = [] }) =>
 		calls.some(({ program }) => program === 'quorum' || program === 'etcdctl'),
 	);
 	return steps.flatMap((step): ActionStep[] => {
-		const written = writeStep(writer.adapt?.(step) ?? step, call => writeCall(call, writer, isStopping));
+		const written = writeStep(step, call => writeCall(call, writer, isStopping));
 		return step === firstToConnect && writer.preparation !== undefined
 			? [{ kind: 'manual', text: writer.preparation }, ...written]
 			: written;

@@ -29,6 +29,7 @@ import type { ComponentSpec, Facts, KubernetesProbes, LiveProbes } from '../../m
 import type { ApiServerHealth, EtcdRoute, Listing, ThrottledRequests } from '../../model/kubernetes.ts';
 import { kubernetesResources } from '../../model/kubernetes-resources.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
+import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { allChecks } from '../checks-for.ts';
 import { askFor, hashLimitOf } from '../diagnose.ts';
@@ -265,7 +266,8 @@ function judgeFew(
 ): Promise<KubernetesRun> {
 	const missing = [...factsNeeded(allChecks, options.settings)].filter(name => !(name in facts));
 	const gaps = Object.fromEntries(missing.map(name => [name, gap]));
-	return judge(cluster, { facts, gaps }, options, facts.now, host);
+	const access = { ...options.access, apiServer: hostOf(cluster.client.server.href) };
+	return judge(cluster, { facts, gaps }, { ...options, access }, facts.now, host);
 }
 
 async function judge(

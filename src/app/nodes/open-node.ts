@@ -2,6 +2,7 @@ import { hostname } from 'node:os';
 import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { ExpectedError } from '../../base/errors.ts';
+import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { readHostState } from '../../host/node/read-state.ts';
@@ -37,7 +38,7 @@ export interface ReadNode {
 export const shareOfHost = 0.6;
 
 export async function readLocalNode(timeoutMs: number, signal: AbortSignal): Promise<ReadNode> {
-	const state = await readHostState(localShell(hostname(), signal), { timeoutMs: timeoutMs * shareOfHost });
+	const state = await readHostState(localShell(hostname(), signal), { timeoutMs: Math.round(timeoutMs * shareOfHost) });
 	const name = state.nodeName ?? state.hostname;
 	return { reply: { name, state }, node: { name, state } };
 }
@@ -67,7 +68,7 @@ export async function readRemoteNode(
 				});
 			},
 		};
-		const state = await readHostState(shell, { timeoutMs: timeoutMs * shareOfHost, unit });
+		const state = await readHostState(shell, { timeoutMs: Math.round(timeoutMs * shareOfHost), unit });
 		const name = isIP(ssh.name) === 0 ? ssh.name : (state.nodeName ?? state.hostname);
 		const tunnel = new Tunnel({ ...host, name }, login);
 		return { reply: { name, destination, state }, node: { name, state, remote: { shell, tunnel } } };
@@ -76,12 +77,29 @@ export async function readRemoteNode(
 			throw error;
 		}
 		const isLate = !isLoggedIn && inTime.aborted;
-		const message = isLate
-			? t('{0} is not reachable: {1}', ssh.name, t('No response within {0} s.', timeoutMs / 1000))
-			: error.message;
+		const message = isLate ? describeLateLogin(ssh.name, timeoutMs / 1000) : error.message;
 		const failure = { message, isUnreachable: isLate || error instanceof UnreachableError };
 		return { reply: { name: ssh.name, destination, failure } };
 	}
+}
+
+/** `ssh` does not show whether the host is off or busy. */
+function describeLateLogin(name: string, seconds: number): string {
+	const longer = `${Math.max(30, Math.ceil(2 * seconds))}s`;
+	return forFrontEnd({
+		commandLine: t(
+			'The SSH login to {0} did not complete within {1} s. If the host is only slow, add `--timeout {2}`.',
+			name,
+			seconds,
+			longer,
+		),
+		editor: t(
+			'The SSH login to {0} did not complete within {1} s. If the host is only slow, set quorum.timeout to {2}.',
+			name,
+			seconds,
+			longer,
+		),
+	});
 }
 
 const canSudo = '[ "$(id -u)" != 0 ] && sudo -n true';

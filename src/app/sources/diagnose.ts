@@ -1,5 +1,6 @@
 import type { ComponentSpec } from '../../model/facts.ts';
 import type { DiagnoseOptions, OwnFiles } from '../diagnosis.ts';
+import { keepEarlyPromise } from '../early-report.ts';
 import type { KubernetesHost, KubernetesRun } from '../kubernetes/diagnose.ts';
 import type { DiagnosisSource } from './source.ts';
 
@@ -20,7 +21,11 @@ export type SourceRun = KubernetesRun;
  * The diagnosis of the command line, the editor and assistants. Loads only the code for this kind of source. Throws
  * `ExpectedError` if it could not start.
  */
-export async function diagnose(
+export function diagnose(source: DiagnosisSource, options: SourceOptions, host: KubernetesHost): Promise<SourceRun> {
+	return keepEarlyPromise(host, own => diagnoseSource(source, options, own));
+}
+
+async function diagnoseSource(
 	source: DiagnosisSource,
 	{ files, ...common }: SourceOptions,
 	host: KubernetesHost,

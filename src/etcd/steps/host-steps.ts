@@ -1,34 +1,47 @@
-import { hostOf as hostOfUrl } from '../../base/hosts.ts';
+import { hostOf as hostOfUrl, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { manual, onHost, type ManualStep, type StepMember } from '../../model/action.ts';
-import type { HostReply } from '../../model/host.ts';
-import { hostOf, readLog } from './steps.ts';
+import { manual, onHost, type Call, type ManualStep, type Step, type StepMember } from '../../model/action.ts';
+import { hostOf, names } from './steps.ts';
 
-/** Reads the nodes over ssh. Without their names, the user sets them. */
-export function diagnoseHosts(text: string, hosts: readonly string[] = []): ManualStep {
+/** Without hosts, the command is for a node itself. */
+export function diagnoseCall(hosts: readonly string[]): Call {
 	// A cluster can report any name, and one with a dash would be an option.
-	const names = hosts.filter(name => /^[\w:]/.test(name));
-	return names.length > 0
-		? manual(text, { calls: [onHost('quorum', 'diagnose', '--ssh', ...names)] })
-		: manual(`${text} ${t('Set NODES to the addresses of the control plane nodes, separated by commas.')}`, {
-				calls: [onHost('quorum', 'diagnose', '--ssh', { variable: 'NODES' })],
-			});
+	const valid = hosts.filter(name => /^[\w:]/.test(name));
+	return onHost('quorum', 'diagnose', ...(valid.length > 0 ? ['--ssh', ...valid] : ['--local']));
 }
 
-/** The step that shows why a member is down. If its host was read already, only the log remains. */
-export function findReason(member: StepMember, hosts: readonly HostReply[] = [], isStopped = true): ManualStep {
-	const address = hostOfUrl(member.endpoint);
-	const isRemote = hostOf(member) === URL.parse(member.endpoint)?.hostname;
-	const isRead = hosts.some(host => 'state' in host && (!isRemote || host.state.addresses.includes(address)));
+/** The hosts of a step of `diagnoseHosts`; undefined for any other step. */
+export function findDiagnosedHosts({ calls: [call] = [] }: Step): string[] | undefined {
+	const [program, command, option, ...hosts] = call?.program === 'host' ? call.args : [];
+	const isDiagnosis = program === 'quorum' && command === 'diagnose' && (option === '--ssh' || option === '--local');
+	return isDiagnosis ? hosts.filter(word => typeof word === 'string') : undefined;
+}
+
+/**
+ * Reads these hosts; by default, those of the control plane. A cause need not know which hosts the run has read: the writer of
+ * commands fills in the hosts, and leaves those out.
+ */
+export function diagnoseHosts(text: string, hosts: readonly string[] = []): ManualStep {
+	return manual(text, { calls: [diagnoseCall(hosts)] });
+}
+
+/** Reads the hosts of these members, with their logs, and tests the connections between them. */
+export function diagnoseMembers(text: string, members: readonly StepMember[]): ManualStep {
+	const remote = members.filter(({ endpoint }) => !isLoopback(endpoint)).map(({ endpoint }) => hostOfUrl(endpoint));
+	const [first] = members;
+	return { ...diagnoseHosts(text, remote), members, ...(first && remote.length === 0 && { host: hostOf(first) }) };
+}
+
+/** The step that shows why members are down. */
+export function findWhyDown(members: readonly StepMember[], isStopped = true): ManualStep {
 	const text = isStopped
-		? t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', member.name)
-		: t('Find out whether {0} runs. If it does, fix the network or the firewall, and skip the start.', member.name);
-	if (isRead) {
-		return readLog(member, isStopped ? t('The end of the log shows why {0} stopped.', member.name) : text);
-	}
-	return isRemote
-		? { ...diagnoseHosts(text, [address]), members: [member] }
-		: manual(text, { members: [member], host: hostOf(member), calls: [onHost('quorum', 'diagnose', '--local')] });
+		? t('Find out why {0} stopped, and fix that. Otherwise, it can stop again.', names(members))
+		: t('Find out whether {0} runs. If it does, fix the network or the firewall, and skip the start.', names(members));
+	return diagnoseMembers(text, members);
+}
+
+export function findReason(member: StepMember, _hosts?: unknown, isStopped = true): ManualStep {
+	return findWhyDown([member], isStopped);
 }
 
 /** The last step without quorum, for members that cannot be started again. */

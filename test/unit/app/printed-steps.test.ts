@@ -205,8 +205,8 @@ spec:
 			assert.match(judged('majority-wiped').action, /quorum diagnose --ssh 10\.77\.0\.11/);
 			for (const hosts of [['cp1', 'cp2'], ['root@10.77.0.11']]) {
 				const { action } = judged('majority-wiped', facts => (facts.hosts = hosts.map(failed)));
-				assert.doesNotMatch(action, /diagnose --ssh/);
-				assert.match(action, /SSH to 10\.77\.0\.11 has just failed[^]*quorum recover assess/);
+				assert.doesNotMatch(action, /diagnose --ssh.* 10\.77\.0\.11/);
+				assert.match(action, /SSH to 10\.77\.0\.11.* has just failed[^]*quorum recover assess/);
 			}
 		});
 	});

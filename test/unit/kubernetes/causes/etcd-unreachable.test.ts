@@ -30,9 +30,9 @@ describe('The steps for an API server without etcd', () => {
 		assert.deepEqual([storageNote, storageUrls], ['Last known client URLs:', etcdUrls]);
 	});
 
-	it('have the control plane nodes otherwise, and a variable only if nothing is known', () => {
+	it('have the control plane nodes otherwise, and the command for a node only if nothing is known', () => {
 		const [nodes] = stepsFor({ nodes: listingOf(controlPlaneNodeOf('cp-1'), nodeOf('worker-1')) });
 		assert.deepEqual(nodes.commands, ['quorum diagnose --ssh cp-1']);
-		assert.deepEqual(stepsFor({})[0].commands, ['quorum diagnose --ssh "${NODES:?}"']);
+		assert.deepEqual(stepsFor({})[0].commands, ['quorum diagnose --local']);
 	});
 });
