@@ -4,8 +4,6 @@ import { findErrorLayer } from './error-layer.ts';
 import { findLoggedErrors, type LoggedError, type Reading } from './logged-errors.ts';
 import type { KeyedReason, Match } from './reason.ts';
 
-export { isNoise } from './noise.ts';
-
 export interface FoundReason extends Match {
 	readonly messages: readonly LogMessage[];
 	readonly isFatal: boolean;
