@@ -30,10 +30,8 @@ describe('members whose names have ended with them, as those of pods do @release
 				/\netcd_server_has_leader 0/.test((await first.get('/metrics'))?.body ?? ''),
 			);
 
-			const { report } = await diagnose(
-				['--endpoints', first.clientUrl, '--window', '1s', '--timeout', '2s'],
-				launcher,
-			);
+			const endpoints = [first.clientUrl, 'http://m1.test:2379', 'http://m2.test:2379'].join();
+			const { report } = await diagnose(['--endpoints', endpoints, '--window', '1s', '--timeout', '2s'], launcher);
 			assert.match(report.summary ?? '', /^Reads and writes fail because m1 and m2 are missing from the cluster/);
 			assert.doesNotMatch(JSON.stringify(report.causes), /Correct the endpoint/);
 			const started = report.causes[0]?.steps.find(({ kind }) => kind === 'start')?.members ?? [];

@@ -44,7 +44,7 @@ export function judgeLink(from: MemberView, to: MemberView, all: readonly Member
 	if (silence) {
 		return { state: 'not-heard', sign: silence };
 	}
-	const failure = from.status && to.status && (findBreaks(from, to) ?? findShortage(from, to, all));
+	const failure = from.status && to.status && (findBreaks(from, to, all) ?? findShortage(from, to, all));
 	if (failure) {
 		return { state: 'failing', sign: failure };
 	}
@@ -99,10 +99,13 @@ function isCampaigning({ member: { id } }: MemberView, leader: MemberView, all: 
 	);
 }
 
-function findBreaks(from: MemberView, to: MemberView): LinkSign | undefined {
+/** Sends also fail if a queue is full under load, and for a moment when a connection is opened again. */
+function findBreaks(from: MemberView, to: MemberView, all: readonly MemberView[]): LinkSign | undefined {
 	const sendFailures = from.sendFailures.get(to.member.id) ?? 0;
 	const disconnects = Math.max(from.disconnects.get(to.member.id) ?? 0, to.disconnects.get(from.member.id) ?? 0);
-	return Math.max(sendFailures, disconnects) >= minFailures ? { kind: 'breaks', disconnects, sendFailures } : undefined;
+	const wasDown = readActive(from, to.member.id) !== true || (disconnects > 0 && countSilentStreams(to, all) !== 0);
+	const isRepeated = disconnects >= minFailures || (sendFailures >= minFailures && wasDown);
+	return isRepeated ? { kind: 'breaks', disconnects, sendFailures } : undefined;
 }
 
 /** A follower that does not wait for its disk, but gets and applies less than half of what another one does. */

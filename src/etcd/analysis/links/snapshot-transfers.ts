@@ -41,7 +41,9 @@ function readTransfer(from: MemberView, to: MemberView, all: readonly MemberView
 	const isFailing =
 		recent(sent) === 0 &&
 		(recent(failed) > 0 ? total(failed) > 1 : isRunning && total(failed) >= minRepeats && total(sent) === 0);
-	if (!status || to.hasChangedLife || !(isRunning || isFailing)) {
+	// A transfer to a member that is cut off or frozen stays in flight until TCP gives up.
+	const isSilent = watch !== undefined && !from.receivedBytes.has(to.member.id);
+	if (!status || to.hasChangedLife || isSilent || !(isRunning || isFailing)) {
 		return undefined;
 	}
 	return {

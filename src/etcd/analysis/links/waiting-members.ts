@@ -12,7 +12,8 @@ export type WaitReason =
 	| { readonly kind: 'no-tls' | 'only-tls' | 'other-program' | 'not-listening'; readonly ports: readonly Port[] }
 	| { readonly kind: 'tokens' | 'lists' | 'data'; readonly ports: readonly Answered<PeerConnection>[] }
 	| { readonly kind: 'absent'; readonly absent: readonly FailedReply[] }
-	| { readonly kind: 'unreached' };
+	/** `isMoved`: they respond here, and nothing does at the addresses in their list, which can also be a private network. */
+	| { readonly kind: 'unreached'; readonly isMoved: boolean };
 
 /** Members that accept the connections of clients and do not respond, as etcd does until it first has quorum. */
 export interface Waiting {
@@ -37,7 +38,14 @@ export function findWaiting(facts: WaitingFacts): Waiting | undefined {
 		findWrongPorts(ports, listed, waiting) ?? findMismatch(ports, isNew) ?? findAbsent(facts, listed, waiting);
 	const hasPeers = listed.length > 0 ? listed.some(({ id }) => id !== listed[0]?.id) : waiting.length > 1;
 	const isUp = answersOf(ports).some(port => isEtcd(port) && waiting.some(client => isAtHost(port, client)));
-	return reason || (isUp && hasPeers) ? { waiting, listed, isNew, reason: reason ?? { kind: 'unreached' } } : undefined;
+	const used = filterListed(ports, listed);
+	const isMoved =
+		waiting.length > 1 &&
+		used.length > 0 &&
+		used.every(port => 'silence' in port && isDown(port) && port.silence.stage !== 'dns');
+	return reason || (isUp && hasPeers)
+		? { waiting, listed, isNew, reason: reason ?? { kind: 'unreached', isMoved } }
+		: undefined;
 }
 
 /** A port that accepts only peers shows nothing but its certificate. */
@@ -52,14 +60,16 @@ function isAtHost(port: From, client: From): boolean {
 		: URL.parse(port.endpoint)?.host === toPeerAddress(client.endpoint);
 }
 
+function filterListed(ports: readonly Port[], listed: readonly Member[]): Port[] {
+	return ports.filter(({ endpoint }) => listed.some(({ peerUrls }) => peerUrls.some(url => sameUrl(url, endpoint))));
+}
+
 function findWrongPorts(
 	ports: readonly Port[],
 	listed: readonly Member[],
 	waiting: readonly From[],
 ): WaitReason | undefined {
-	const used = ports.filter(({ endpoint }) =>
-		listed.some(({ peerUrls }) => peerUrls.some(url => sameUrl(url, endpoint))),
-	);
+	const used = filterListed(ports, listed);
 	const respondsOtherwise = ({ endpoint }: From) =>
 		answersOf(ports).some(other => URL.parse(other.endpoint)?.host === URL.parse(endpoint)?.host);
 	const closed = failedReplies(listed.length > 0 ? used : ports).filter(isPortClosed);

@@ -4,6 +4,15 @@ import { findUnheard, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { allNamesOf, namesOf } from '../../../base/name-list.ts';
 import { isDown, isPortClosed, unqueriedDown, votersOf } from '../../analysis/quorum.ts';
+import {
+	describeAllDown,
+	describeSomeDown,
+	describeUnlisted,
+	isHanging,
+	isStopped,
+	isUnresolved,
+	titleDown,
+} from '../../analysis/links/describe-absence.ts';
 import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
@@ -51,17 +60,19 @@ export default cause({
 		const isAbsent = (isLost && !isAll) || down.every(({ memberId = '' }) => unheard.has(memberId));
 		const mayRun = isUnresolved(down) && !isAbsent;
 		yield {
-			variant: { id: 'etcd/member-down', title: describeDown(down) },
-			because: withUnresolved(isAll ? noneOf(down) : reasonOf(down, isAbsent), hanging, facts),
+			variant: { id: 'etcd/member-down', title: titleDown(down) },
+			because: withUnresolved(isAll ? describeAllDown(down) : describeSomeDown(down, isAbsent), hanging, facts),
 			evidence: [
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 				),
 				...down.flatMap(each => describeDropOuts(each, facts)),
-				...peerEvidence(
-					down.filter(each => queried.includes(each) && !isPortClosed(each)),
-					facts,
-				),
+				...(currentMembers(facts).length > 0
+					? peerEvidence(
+							down.filter(each => queried.includes(each) && !isPortClosed(each)),
+							facts,
+						)
+					: describeUnlisted(hanging, facts)),
 			],
 			action: [
 				...lookUpPeers(hanging, facts),
@@ -92,53 +103,6 @@ function describeDropOuts(down: FailedReply, facts: HistoryFacts): string[] {
 				),
 			]
 		: [];
-}
-
-/** A closed port means that the process has ended; an open one without a response, that it hangs or waits. */
-function isStopped(down: readonly FailedReply[]): boolean {
-	return down.every(isPortClosed);
-}
-
-function isUnresolved(down: readonly FailedReply[]): boolean {
-	return down.every(({ silence }) => silence.stage === 'dns');
-}
-
-function isHanging(down: readonly FailedReply[]): boolean {
-	return down.every(({ silence }) => silence.stage === 'deadline');
-}
-
-function describeDown(down: readonly FailedReply[]): string {
-	if (isStopped(down)) {
-		return down.length === 1 ? t('Member is not running') : t('Members are not running');
-	}
-	return down.length === 1 ? t('Member does not respond') : t('Members do not respond');
-}
-
-function noneOf(down: readonly FailedReply[]): string {
-	return isStopped(down)
-		? t('etcd is not running at any of the {0} endpoints', down.length)
-		: isHanging(down)
-			? t('all {0} members accept connections, but do not respond', down.length)
-			: t('none of the {0} endpoints is reachable', down.length);
-}
-
-function reasonOf(down: readonly FailedReply[], isAbsent: boolean): string {
-	const names = namesOf(down.map(nameOf));
-	if (isUnresolved(down)) {
-		if (!isAbsent) {
-			return t('the host name of {0} cannot be resolved', names);
-		}
-		return down.length === 1
-			? t('{0} is missing from the cluster', names)
-			: t('{0} are missing from the cluster', names);
-	}
-	if (isStopped(down) && down.every(({ memberName }) => !memberName)) {
-		return t('etcd is not running at {0}', names);
-	}
-	if (isStopped(down)) {
-		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
-	}
-	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
 }
 
 /** A member that starts without quorum does not respond, and only a member list shows whether that is the case. */

@@ -1,15 +1,15 @@
 import { t } from '../../../base/localize.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { cause } from '../../../engine/cause.ts';
-import type { Step } from '../../../model/action.ts';
+import { manual, type Step } from '../../../model/action.ts';
 import type { Facts, From } from '../../../model/facts.ts';
 import { toPeerAddress } from '../../../model/members.ts';
 import type { FailedReply } from '../../../model/reply.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
+import { describeNotRunning, isStopped, isUnresolved } from '../../analysis/links/describe-absence.ts';
 import { findWaiting, type Waiting } from '../../analysis/links/waiting-members.ts';
 import { nameOf } from '../../analysis/names.ts';
 import { describePeerPorts, usesPeerTls } from '../../analysis/peer-reach.ts';
-import { isPortClosed } from '../../analysis/quorum.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
@@ -123,21 +123,13 @@ function explainReason(found: Waiting, facts: Known): Explained {
 		case 'absent':
 			return explainAbsent(found, reason.absent, facts);
 		case 'unreached':
-			return explainUnreached(found, facts);
+			return explainUnreached(found, reason.isMoved, facts);
 	}
 }
 
 function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply[], { hosts }: Known): Explained {
 	const members = absent.map(stepMember);
-	const isStopped = absent.every(isPortClosed);
-	const gone = nameAll(absent);
-	const state = isStopped
-		? absent.length === 1
-			? t('{0} is not running', gone)
-			: t('{0} are not running', gone)
-		: absent.length === 1
-			? t('{0} does not respond', gone)
-			: t('{0} do not respond', gone);
+	const state = describeNotRunning(absent);
 	const warning = t(
 		'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 	);
@@ -147,9 +139,9 @@ function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply
 				? t('{0}, and {1} waits for quorum', state, nameAll(waiting))
 				: t('{0}, and {1} wait for quorum', state, nameAll(waiting)),
 		action: [
-			...(absent.every(({ silence }) => silence.stage === 'dns')
+			...(isUnresolved(absent)
 				? [findWhetherRuns(absent)]
-				: members.slice(0, 1).map(member => findReason(member, hosts, isStopped))),
+				: members.slice(0, 1).map(member => findReason(member, hosts, isStopped(absent)))),
 			...(isNew
 				? [start(members, t('Start {0} with the same --initial-cluster and --initial-cluster-token.', names(members)))]
 				: [start(members, t('Start {0} again with the existing data.', names(members)), { warning }), recoverIfGone()]),
@@ -158,7 +150,7 @@ function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply
 	};
 }
 
-function explainUnreached({ waiting, listed }: Waiting, facts: Known): Explained {
+function explainUnreached({ waiting, listed }: Waiting, isMoved: boolean, facts: Known): Explained {
 	const members = waiting.map(stepMember);
 	const [from] = members;
 	const peers = listed.flatMap(({ name, peerUrls }) => peerUrls.map(endpoint => ({ endpoint, memberName: name })));
@@ -173,15 +165,23 @@ function explainUnreached({ waiting, listed }: Waiting, facts: Known): Explained
 			)
 		: t('Read why {0} has no connection to its peers.', from?.name ?? '');
 	const warning = warnOfRecovery();
-	const because =
-		waiting.length === 1
+	const moved = t(
+		'If the addresses of the hosts have changed, give them their former ones again: the member list cannot be changed without quorum. Then change one peer URL at a time.',
+	);
+	const because = isMoved
+		? t(
+				'{0} have started at other addresses than the peer URLs in their member list, and wait for quorum',
+				nameAll(waiting),
+			)
+		: waiting.length === 1
 			? t('{0} has started, but has not joined the cluster', nameAll(waiting))
 			: t('{0} have started, but do not reach each other, and wait for quorum', nameAll(waiting));
 	return {
-		because: withUnresolved(because, waiting, facts),
+		because: withUnresolved(because, peers, facts),
 		action: [
+			...(isMoved ? [manual(moved)] : []),
 			...(from ? [{ ...readLog(from, text), members, effect: 'restores' as const, warning }] : []),
-			...lookUpPeers(waiting, facts),
+			...lookUpPeers([...waiting, ...peers], facts),
 			...(path && target
 				? [testSmallRequest(path, nameAll([...waiting, target])), testLargePackets(path), checkProxy()]
 				: []),

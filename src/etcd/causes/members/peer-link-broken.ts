@@ -1,13 +1,14 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { findBrokenPairs, findLosingLarge, listEnds, type BrokenPair } from '../../analysis/links/broken-pairs.ts';
+import { describeNotRunning } from '../../analysis/links/describe-absence.ts';
 import { describeFault, describeQuorum, describeSigns, listNames } from '../../analysis/links/describe-links.ts';
 import { findLinks, hasBrokenLink, isBroken, linkFacts, type Links } from '../../analysis/links/find-links.ts';
 import { findGroups, listVoters } from '../../analysis/links/groups.ts';
 import { findingsAbout } from '../../analysis/names.ts';
 import { isPlain } from '../../../base/hosts.ts';
-import { allNamesOf, namesOf } from '../../../base/name-list.ts';
+import { allNamesOf } from '../../../base/name-list.ts';
 import { findPeerProxy, peerEvidence, type PeerFacts } from '../../analysis/peer-reach.ts';
-import { isDown, isPortClosed } from '../../analysis/quorum.ts';
+import { isDown } from '../../analysis/quorum.ts';
 import { delaySymptoms, electionSymptoms, outageSymptoms } from '../../analysis/symptoms.ts';
 import { manualCause } from '../../../engine/cause.ts';
 import { answersOf, failedReplies } from '../../../model/reply.ts';
@@ -117,15 +118,7 @@ function describeAbsent({ members, running }: Links, { statuses }: Pick<Facts, '
 	const replies = failedReplies(statuses).filter(
 		reply => isDown(reply) && absent.some(({ id }) => id === reply.memberId),
 	);
-	const down = absent.filter(({ id }) => replies.some(({ memberId }) => memberId === id));
-	const names = namesOf(listNames(down));
-	if (down.length === 0) {
-		return undefined;
-	}
-	if (replies.every(isPortClosed)) {
-		return down.length === 1 ? t('{0} is not running', names) : t('{0} are not running', names);
-	}
-	return down.length === 1 ? t('{0} does not respond', names) : t('{0} do not respond', names);
+	return replies.length > 0 ? describeNotRunning(replies) : undefined;
 }
 
 /** Each test that passes leads to the next one. What the facts show already is not tested again. */

@@ -38,7 +38,8 @@ export default manualCause({
 			peer => isNamed(peer) && (isAnswered(peer) || peer.silence.stage !== 'dns'),
 		);
 		const isLost = findings.some(({ check }) => check === 'etcd/quorum-lost');
-		const stopped = failedReplies(statuses).filter(isPortClosed);
+		// The name of a pod ends with it.
+		const stopped = failedReplies(statuses).filter(reply => isPortClosed(reply) || reply.silence.stage === 'dns');
 		if (!first || !(resolvesOthers || (isLost && stopped.length < statuses.length / 2))) {
 			return;
 		}

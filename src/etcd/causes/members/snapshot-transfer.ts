@@ -38,10 +38,10 @@ export default cause({
 			const losesLarge = answersOf(facts.peerConnections ?? []).some(
 				({ memberId, answer }) => memberId === to.id && answer.losesLargeRequests,
 			);
-			const isFault = course !== 'runs';
+			const isFault = course !== 'runs' || losesLarge;
 			yield {
 				...(isFault && { variant: { id: 'etcd/snapshot-transfer', title: t('Member cannot catch up') } }),
-				...(course === 'fails'
+				...(course === 'fails' || losesLarge
 					? explainFailing(transfer, losesLarge, facts)
 					: course === 'repeats'
 						? explainRepeating(transfer)
