@@ -60,6 +60,7 @@ export default manualCause({
 		const isResponding = (member: Member) => answersOf(facts.statuses).some(({ memberId }) => memberId === member.id);
 		const isProved = absent !== undefined || !apart.every(isResponding) || findLosingLarge(pairs, links).length > 0;
 		const isCut = pairs.every(({ kind }) => kind === 'cut');
+		const isFailing = pairs.every(({ kind }) => kind === 'failing');
 		const explains = findingsAbout(findings, ends.map(listedAs)).filter(
 			({ check }) => !isCut || cutSymptoms.includes(check),
 		);
@@ -83,12 +84,11 @@ export default manualCause({
 			anchor: etcdFlagAnchor(['initial-advertise-peer-urls', 'listen-peer-urls'], { memberName: apart[0]?.name ?? '' }),
 			explains,
 			isFallback: !isProved,
-			reliesOn: { oneLife: apart.map(listedAs) },
+			reliesOn: { oneLife: apart.map(listedAs), ...(isFailing && { enoughCpu: apart.map(listedAs) }) },
 			// Any cause that says why these members are not connected is more specific.
-			...(isProved && {
-				followsFrom: ({ id, isFallback, findings: theirs }) =>
-					!isFallback && id !== 'etcd/client-port-silent' && own.some(finding => theirs.includes(finding)),
-			}),
+			followsFrom: ({ id, isFallback, findings: theirs }) =>
+				own.some(finding => theirs.includes(finding)) &&
+				(id === 'etcd/elections-too-slow' || (isFailing && id === 'etcd/member-starved') || (isProved && !isFallback)),
 		};
 	},
 });
