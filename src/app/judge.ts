@@ -130,6 +130,7 @@ export function* judging(
 function joinErrors(all: readonly FileErrors[]): FileErrors {
 	return {
 		errors: all.flatMap(({ errors }) => errors),
+		warnings: all.flatMap(({ warnings = [] }) => warnings),
 		staticPods: all.flatMap(({ staticPods }) => staticPods),
 		crashes: all.flatMap(({ crashes }) => crashes),
 	};

@@ -64,10 +64,10 @@ function findOpenFindings(
 	const isOpen = (each: ExplainedCause): boolean =>
 		(each.isFallback || quotes.some(({ explains }) => explains === each.explains)) &&
 		!(each.impact === 'load' && canWait(each, explained));
+	const canFollow = new Set<string>(checks.flatMap(({ id, symptomOf }) => (symptomOf ? [id] : [])));
 	const isSymptom = ({ check, severity, subject }: Finding): boolean =>
 		failures.some(each => each === check) ||
-		(severity === 'error' &&
-			(subject.kind === 'cluster' || checks.some(({ id, symptomOf }) => id === check && symptomOf !== undefined)));
+		(severity === 'error' && (subject.kind === 'cluster' || canFollow.has(check)));
 	const symptoms = explained.risks.flatMap(({ findings }) => findings).filter(isSymptom);
 	const isBroken = symptoms.length > 0 || isFailing(status);
 	const isNeeded =

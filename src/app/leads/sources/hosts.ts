@@ -61,7 +61,7 @@ function readRecurring({ component, log }: HostComponent, { name, state }: Machi
 			component,
 			node: name,
 			source: log.source,
-			isSymptom: reason?.isSymptom,
+			isSymptom: reason?.isSymptom || reason?.isOfClient,
 		}));
 }
 

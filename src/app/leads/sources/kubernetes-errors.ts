@@ -47,7 +47,7 @@ function readPodLogs(
 					line,
 					count,
 					first,
-					isSymptom: reason?.isSymptom,
+					isSymptom: reason?.isSymptom || reason?.isOfClient,
 				}))
 			: [{ ...where, line, count: 1 }];
 	});
