@@ -22,7 +22,7 @@ import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
  */
 export default manualCause({
 	id: 'host/peer-connections-fail',
-	title: 'Connections between members fail',
+	title: 'Peer port is not reachable from another member',
 	needs: ['hosts'],
 	uses: linkFacts,
 	explains: [...nodeSymptoms, 'host/peers-unreachable', 'host/component-down'],
