@@ -18,6 +18,9 @@ export interface Listed {
 /** After this time, the peers are taken from the files. Quorum default. */
 const memberListMs = 1000;
 
+/** Enough for two attempts. Quorum default. */
+export const neededMs = 3000;
+
 /** Tests from each node what its components need from the others, within `withinMs`. Returns what adds the results to a reply. */
 export async function testNodes(
 	nodes: readonly OpenNode[],
@@ -42,7 +45,7 @@ export async function testNodes(
 	// The files name most ports, but only the API server lists the kubelets.
 	const parts = await Promise.all([
 		testAfter(listed.members, Math.min(memberListMs, withinMs / 5), listTargets),
-		testAfter(listed.nodes, withinMs / 2, listKubelets),
+		testAfter(listed.nodes, withinMs - neededMs, listKubelets),
 	]);
 	return reply => {
 		const index = nodes.findIndex(({ state }) => 'state' in reply && state === reply.state);

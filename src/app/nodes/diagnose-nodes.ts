@@ -18,7 +18,7 @@ import { type DiagnoseOptions, type Run } from '../diagnosis.ts';
 import { orUnknown, type KubernetesHost, type KubernetesRun } from '../kubernetes/diagnose.ts';
 import { openApi } from './api-of-nodes.ts';
 import { hasComponentDown } from './cluster-of-host.ts';
-import { testNodes, type Listed } from './connections-of-nodes.ts';
+import { neededMs, testNodes, type Listed } from './connections-of-nodes.ts';
 import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
 import {
 	readLocalNode,
@@ -69,7 +69,7 @@ export async function diagnoseNodes(
 	);
 	const reading = Promise.all(pending);
 	const cluster = openParts(nodes, { ...options, ...limits }, isOutage, host);
-	const testing = testNodes(nodes, cluster.listed, limits.timeoutMs + options.windowMs / 2, host.signal);
+	const testing = testReadNodes(pending, cluster.listed, limits.timeoutMs + options.windowMs / 2, host.signal);
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
 		const hosts = (await reading).map(({ reply }) => reply).map(await testing);
 		const name = hosts.map(each => each.name).join(', ');
@@ -89,6 +89,19 @@ export async function diagnoseNodes(
 	]);
 	const run = await judgeWith(judgeLive, asked);
 	return { ...run, skipVerify: false };
+}
+
+/** A host is late if its own components hang, and then its connections matter most. */
+async function testReadNodes(
+	pending: readonly Promise<ReadNode>[],
+	listed: Listed,
+	withinMs: number,
+	signal: AbortSignal,
+): ReturnType<typeof testNodes> {
+	const end = Date.now() + withinMs;
+	const read = await Promise.all(pending.map(each => waitAtMost(each, withinMs - neededMs, signal)));
+	const { nodes } = ofOneCluster(read.flatMap(each => each?.node ?? []));
+	return testNodes(nodes, listed, end - Date.now(), signal);
 }
 
 function hasWaited({ components, kubeconfigs }: HostState): boolean {
