@@ -24,6 +24,8 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly followsFrom?: (other: Candidate) => boolean;
 	/** Whether it is an effect of `other`, but keeps its own steps. Then `other` comes first, and is at least as urgent. */
 	readonly comesAfter?: (other: Candidate) => boolean;
+	/** IDs of causes that it leads to if they are about the same member or object. These come after it. */
+	readonly leadsTo?: readonly string[];
 	readonly reliesOn?: Premises;
 	/** When the fault existed. It explains nothing that began before it, or after its end. */
 	readonly span?: Span;
@@ -57,8 +59,15 @@ export interface OffLimits {
 	readonly remedy: string;
 }
 
-/** Whether the facts contradict a candidate. `all` has the candidates of its cause and of the more specific ones. */
-export type Refutation = (candidate: Candidate, facts: Partial<Facts>, all: readonly Candidate[]) => boolean;
+/**
+ * Whether the facts contradict a candidate, or the findings that it cannot explain. `all` has the candidates of its cause and
+ * of the more specific ones.
+ */
+export type Refutation = (
+	candidate: Candidate,
+	facts: Partial<Facts>,
+	all: readonly Candidate[],
+) => boolean | readonly Finding[];
 
 /** An explanation that is not yet folded with the others. */
 export interface Candidate {

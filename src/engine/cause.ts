@@ -90,13 +90,29 @@ export function* findCauses(
 		const finding = findCandidates(each, facts, findings, restoredIn(found), context);
 		const candidates = yield* crashes.contain(each.id, finding, () => []);
 		const all = [...found, ...candidates];
-		const isRefuted = (one: Candidate) => refutations.some(refutes => refutes(one, facts, all));
 		// At once, because a refuted candidate must not keep a later cause from a member.
-		const standing = candidates.filter(one => !crashes.attempt(one.id, () => isRefuted(one), false));
+		const standing = candidates.flatMap(one =>
+			crashes.attempt(one.id, () => refute(one, refutations, facts, all), [one]),
+		);
 		found.push(...crashes.attempt(each.id, () => joinEqual(standing, writer), standing));
 	}
 	const cautions = listCautions(causes, crashes).map((text): ActionStep => ({ kind: 'manual', text }));
 	return foldCauses(found, findings, crashes).map(each => ({ ...each, steps: [...cautions, ...each.steps] }));
+}
+
+/** The candidate with the findings that it can explain; nothing if it is refuted. */
+function refute(
+	candidate: Candidate,
+	refutations: readonly Refutation[],
+	facts: Partial<Facts>,
+	all: readonly Candidate[],
+): Candidate[] {
+	const results = refutations.map(refutation => refutation(candidate, facts, all));
+	const excluded = new Set(results.flatMap(result => (typeof result === 'boolean' ? [] : result)));
+	const findings = excluded.size === 0 ? candidate.findings : candidate.findings.filter(each => !excluded.has(each));
+	return results.includes(true) || (findings.length === 0 && !candidate.proposed.offLimits)
+		? []
+		: [{ ...candidate, findings }];
 }
 
 /** What no longer keeps advice away from hosts that are off limits, because it threw. */

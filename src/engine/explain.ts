@@ -45,7 +45,10 @@ const weights: Readonly<Record<Severity, number>> = { error: 100, warning: 10, i
 /** Picks the fewest causes that explain the findings. Pure, and fast enough to call wherever they are shown. */
 export function explain(report: Report): Explained {
 	const findings = findingsOf(report);
-	const picked = withChanges(byUrgency(pickCauses(report.causes ?? [], findings), report.state), report.changes);
+	const picked = withChanges(
+		byUrgency(pickCauses(report.causes ?? [], findings), report.state),
+		report.leads ? [] : report.changes,
+	);
 	const causes = orderActions(picked, report.votes ?? []).map(each => ({ ...each, action: actionText(each.steps) }));
 	const explained = new Set(causes.flatMap(each => each.findings));
 	const groups = groupsOf(findings.filter(finding => !explained.has(finding))).sort(byReach);

@@ -50,7 +50,8 @@ function withoutEffects(candidates: readonly Candidate[], crashes: Crashes): Can
 	// Those that follow from nothing come first, so that an effect finds them in any layer.
 	sorted.filter(({ proposed }) => !proposed.followsFrom).forEach(each => remaining.set(each, [...each.findings]));
 	for (const each of sorted.filter(candidate => !remaining.has(candidate))) {
-		const findRoot = () => sorted.find(other => remaining.has(other) && isEffect(each, 'followsFrom', other));
+		const findRoot = () =>
+			sorted.find(other => remaining.has(other) && each.proposed.followsFrom?.(other) && isInTime(other, each));
 		const root = crashes.attempt(each.id, findRoot, undefined) ?? each;
 		remaining.set(root, [...(remaining.get(root) ?? []), ...each.findings]);
 	}
@@ -60,18 +61,32 @@ function withoutEffects(candidates: readonly Candidate[], crashes: Crashes): Can
 	});
 }
 
-function isEffect({ proposed }: Candidate, relation: 'followsFrom' | 'comesAfter', other: Candidate): boolean {
-	return proposed[relation]?.(other) === true && canLeadTo(other.proposed.span, proposed.span);
+function isInTime(root: Candidate, effect: Candidate): boolean {
+	return canLeadTo(root.proposed.span, effect.proposed.span);
+}
+
+function leadsTo(root: Candidate, effect: Candidate): boolean {
+	const isNamed = root.proposed.leadsTo?.includes(effect.id) && sharesSubject(root, effect);
+	return root !== effect && (isNamed || effect.proposed.comesAfter?.(root) === true) && isInTime(root, effect);
+}
+
+/** A cause with findings only about the whole cluster concerns every member. */
+function sharesSubject(root: Candidate, effect: Candidate): boolean {
+	const listSubjects = ({ findings }: Candidate): string[] =>
+		findings.flatMap(({ subject }) =>
+			subject.kind === 'cluster' ? [] : [subject.kind === 'member' ? subject.endpoint : JSON.stringify(subject)],
+		);
+	const [own, others] = [new Set(listSubjects(root)), listSubjects(effect)];
+	return own.size === 0 || others.length === 0 || others.some(subject => own.has(subject));
 }
 
 /** An effect that stays names its causes, and these get its impact if that is worse. */
 function linkEffects(candidates: readonly Candidate[], crashes: Crashes): Candidate[] {
-	const links = candidates
-		.filter(({ proposed }) => proposed.comesAfter)
-		.flatMap(effect => {
-			const findRoots = () => candidates.filter(other => other !== effect && isEffect(effect, 'comesAfter', other));
-			return crashes.attempt(effect.id, findRoots, []).map(root => ({ root, effect }));
-		});
+	const leading = candidates.filter(({ proposed }) => proposed.leadsTo);
+	const links = candidates.flatMap(effect => {
+		const findRoots = () => (effect.proposed.comesAfter ? candidates : leading).filter(root => leadsTo(root, effect));
+		return crashes.attempt(effect.id, findRoots, []).map(root => ({ root, effect }));
+	});
 	return candidates.map(each => {
 		const after = [...new Set(links.filter(({ effect }) => effect === each).map(({ root }) => root.id))];
 		const effects = links.filter(({ root }) => root === each).map(({ effect }) => effect);

@@ -8,10 +8,16 @@ export interface Premises {
 	readonly oneLife?: readonly From[];
 	/** The answers of these members can be compared, because they belong to one cluster. */
 	readonly oneCluster?: readonly From[];
-	/** Of each pair of member IDs, at least one does not hear the other. */
+	/** In at least one of these pairs of member IDs, one does not hear the other. */
 	readonly cut?: readonly (readonly [string, string])[];
 	/** These members have enough CPU, so the durations that they measure are those of the network or the disk. */
 	readonly enoughCpu?: readonly From[];
+	/** All API servers use the same etcd cluster. */
+	readonly noSplitBrain?: true;
+	/** The fault is confined to the nodes with these names. */
+	readonly nodes?: readonly string[];
+	/** The kubelets of these nodes do not report. */
+	readonly silentKubelets?: readonly string[];
 }
 
 /** In milliseconds since 1970. */
