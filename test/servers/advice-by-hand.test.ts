@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, readdirSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { diagnose, quorum } from '../support/command-line.ts';
@@ -36,6 +36,27 @@ describe('Advice that needs a decision, on real etcd', () => {
 		assert.match(await cluster.etcdctl(['get', 'kept']), /yes/);
 		assert.match((await diagnose(args)).report.summary ?? '', /^The cluster works: 3 of 3 members are healthy/);
 	}).timeout(90_000);
+
+	it('names an expired intermediate CA, wherever the client gets it from @release', async () => {
+		const notAfter = new Date(Date.now() + 6000);
+		cluster = await startCluster({ size: 1, tls: { hasRoot: true, ca: { notAfter } } });
+		const { pki, tls, dir, endpoints } = cluster;
+		assert.ok(pki?.root && tls);
+		const bundle = join(dir, 'bundle.crt');
+		writeFileSync(bundle, readFileSync(pki.root.cert, 'utf8') + readFileSync(pki.ca.cert, 'utf8'));
+		await sleep(notAfter.getTime() + 1000 - Date.now());
+		for (const caFile of [pki.ca.cert, bundle, pki.root.cert]) {
+			// etcd reads its certificate at each handshake, and then sends the intermediate one.
+			if (caFile === pki.root.cert) appendFileSync(pki.server.cert, readFileSync(pki.ca.cert));
+			const access = ['--cacert', caFile, '--cert', tls.cert, '--key', tls.key];
+			const { report } = await diagnose(['--endpoints', endpoints.join(), '--window', '0', ...access]);
+			const [cause, ...others] = report.causes;
+			assert.match(report.summary ?? '', /the CA certificate "CN=etcd-ca" expired on/, caFile);
+			assert.deepEqual([cause?.cause, others], ['etcd/ca-expired', []]);
+			assert.match(cause?.steps[0]?.text ?? '', /^Have "CN=root-ca" issue this CA certificate again/);
+			assert.match(cause?.steps[1]?.text ?? '', /each server and client certificate file that contains it/);
+		}
+	}).timeout(60_000);
 
 	it('says which of two databases has writes that the other lacks @release', async () => {
 		cluster = await startCluster({ size: 1 });

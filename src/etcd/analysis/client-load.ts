@@ -15,19 +15,21 @@ import {
 	type Watch,
 } from './counters.ts';
 import { handledRequests, withCode, withMethod } from './failed-requests.ts';
-import { histogramsOf } from './histogram.ts';
+import { findCommonTtl, leasesKeptBy, readNewTtl } from './load/leases.ts';
 
 /** One kind of load that clients put on a member. */
 export interface Load {
 	readonly kind: string;
 	readonly watch: Watch;
-	/** From 1, it is a fault by itself. A lower one can explain why the member is slow. Limits are Quorum defaults. */
+	/** From 1, it is reported. A lower one can explain why the member is slow. Limits are Quorum defaults. */
 	readonly level: number;
 	/** What clients do, with the numbers: no capital letter, no full stop. */
 	readonly because: string;
 	readonly remedy: string;
 	/** Set if the load is replicated, so that all members show it. */
 	readonly isOfCluster?: true;
+	/** A sound client can cause it, so it is a fault only if the member suffers from it. */
+	readonly isVolume?: boolean;
 	/** What fails or will fail soon. */
 	readonly effect?: string | undefined;
 }
@@ -73,25 +75,6 @@ function sentByKind(watch: Watch): { readonly events: number; readonly reads: nu
 	return { events: ofEvents, reads: Math.max(0, all - ofEvents - (sent(watch, 'Snapshot') * MiB) / 32) };
 }
 
-/**
- * About how many leases that many renewals per second keep alive. Clients renew three times per TTL. The shortest leases
- * get them first, or the session of one sound client would pass for thousands of leases that last a day.
- */
-function leasesKeptBy(renewals: number, { second }: Watch): number {
-	let [kept, left] = [0, renewals];
-	for (const { bound, count } of histogramsOf(second, 'etcd_debugging_lease_ttl_total')[0]?.buckets ?? []) {
-		// A bucket starts at half of its bound.
-		const costOfEach = 3 / (bound / 2);
-		const affordable = left > 0 ? left / costOfEach : 0;
-		if (affordable < count - kept) {
-			return kept + affordable;
-		}
-		left -= (count - kept) * costOfEach;
-		kept = count;
-	}
-	return kept;
-}
-
 const measures: Readonly<Record<string, Measure>> = {
 	reads(watch) {
 		const [count, read] = [served(watch, 'Range', 'RangeStream', 'Txn'), sentByKind(watch).reads];
@@ -114,6 +97,8 @@ const measures: Readonly<Record<string, Measure>> = {
 				windowOf(watch),
 			),
 			remedy: t('Make this client read in pages with a limit, or watch the keys instead of listing them again.'),
+			// etcd builds each response in memory.
+			isVolume: valueOf(watch, 'process_resident_memory_bytes') < Math.max(GiB, 4 * valueOf(watch, databaseBytes)),
 		};
 	},
 	events: watch => ({
@@ -124,6 +109,7 @@ const measures: Readonly<Record<string, Measure>> = {
 			bytes(sentByKind(watch).events / watch.seconds),
 		),
 		remedy: t('Make these clients watch fewer keys or share their watches, or write these keys less often.'),
+		isVolume: true,
 	}),
 	writes(watch) {
 		const rate = Math.min(rateOf(watch, putBytes), rateOf(watch, 'etcd_network_client_grpc_received_bytes_total'));
@@ -142,6 +128,7 @@ const measures: Readonly<Record<string, Measure>> = {
 			remedy: t(
 				'Make this client write less often, or keep large values outside of etcd. Each write uses space until the next compaction.',
 			),
+			isVolume: !isFilling,
 			effect: isFilling
 				? t('At this rate, the space quota is reached in {0}', formatDuration(secondsLeft * 1000))
 				: undefined,
@@ -155,6 +142,7 @@ const measures: Readonly<Record<string, Measure>> = {
 			level: rate / 10_000,
 			because: t('clients send {0} {1} requests per second', Math.round(rate), method),
 			remedy: t('Make this client send fewer requests: it can watch instead of polling, and pause before it retries.'),
+			isVolume: true,
 		};
 	},
 	signIns(watch) {
@@ -189,25 +177,29 @@ const measures: Readonly<Record<string, Measure>> = {
 		const [granted, revoked] = ['etcd_debugging_lease_granted_total', 'etcd_debugging_lease_revoked_total'];
 		const count = valueOf(watch, granted) - valueOf(watch, revoked);
 		const growth = rateOf(watch, granted) - rateOf(watch, revoked);
-		const [ttls, ttlCount] = ['etcd_debugging_lease_ttl_total_sum', 'etcd_debugging_lease_ttl_total_count'];
-		const ttl =
-			growth > 0
-				? increaseOf(watch, ttls) / Math.max(1, increaseOf(watch, ttlCount))
-				: valueOf(watch, ttls) / Math.max(1, valueOf(watch, ttlCount));
+		const [ttl, added] = [findCommonTtl(watch), growth * readNewTtl(watch)];
 		const renewals = all.reduce((sum, each) => sum + sent(each, 'LeaseKeepAlive') / each.seconds, 0);
-		const expected = Math.max(count, growth * ttl);
+		const expected = Math.max(count, added);
 		return {
 			level:
 				leasesKeptBy(renewals, watch) > count / 6
 					? 0
 					: Math.min(expected / 10_000, pileLevel(count, growth, 10_000, 10)),
 			because: withGrowth(
-				t('clients hold {0} leases with a TTL of about {1} that they do not revoke', count, formatDuration(ttl * 1000)),
+				ttl === undefined
+					? t('clients hold {0} leases that they do not revoke', count)
+					: t(
+							'clients hold {0} leases with a TTL of about {1} that they do not revoke',
+							count,
+							formatDuration(ttl * 1000),
+						),
 				growth,
 			),
 			remedy: t(
 				'Make this client reuse one lease, or revoke those that it no longer needs. The others end after their TTL. Revoking a lease deletes its keys.',
 			),
+			// They leak if the new ones alone will reach the limit before they expire.
+			isVolume: added < 10_000,
 			isOfCluster: true,
 		};
 	},
@@ -218,6 +210,7 @@ const measures: Readonly<Record<string, Measure>> = {
 			level: rate / 500,
 			because: t('{0} leases expire per second', Math.round(rate)),
 			remedy: t('Make this client attach its keys to a shared lease, and renew it within the TTL.'),
+			isVolume: true,
 			isOfCluster: true,
 		};
 	},

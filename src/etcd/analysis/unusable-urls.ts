@@ -3,9 +3,10 @@ import { t } from '../../base/localize.ts';
 import type { Facts, Member, MemberAt, Reply } from '../../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../../model/members.ts';
 import { answersOf, isAnswered } from '../../model/reply.ts';
+import { isLeftover } from './cluster.ts';
 import { isDown, isPortClosed } from './quorum.ts';
 
-export type UrlFacts = Pick<Facts, 'statuses' | 'advertisedUrls' | 'peerConnections'>;
+export type UrlFacts = Pick<Facts, 'statuses' | 'memberLists' | 'advertisedUrls' | 'peerConnections'>;
 
 /** A client URL in the member list that clients cannot use. */
 export interface UnusableUrl {
@@ -21,7 +22,9 @@ export interface UnusableUrl {
 
 type Found = Omit<UnusableUrl, 'member'>;
 
-export function unusableUrls(members: readonly Member[], facts: UrlFacts): UnusableUrl[] {
+export function unusableUrls(listed: readonly Member[], facts: UrlFacts): UnusableUrl[] {
+	// An entry from before a restore has the URLs of its successor, and no process that could advertise others.
+	const members = listed.filter(member => !isLeftover(member, facts));
 	return members.flatMap(member => {
 		const others = members.filter(other => other !== member);
 		const all = [

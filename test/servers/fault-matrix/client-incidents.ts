@@ -170,19 +170,6 @@ const requests: readonly Incident[] = [
 
 const loads: readonly Incident[] = [
 	{
-		incident: 'an application lists all keys again and again',
-		happens: using(async (application, cluster) => {
-			await cluster.fill({ bytes: 8_000_000, prefix: 'sorted' });
-			let limit = 0;
-			application.repeat(5, () =>
-				application.call('KV/Range', { 1: 'sorted/', 2: 'sorted0', 3: limit }).then(() => settle(50 * limit)),
-			);
-			return { args: ['--window', '3s'], correct: () => (limit = 1) };
-		}),
-		...overload,
-		says: /^etcd works[^.]*\. m\d is under heavy load because clients pull [\d.]+ [MG]iB per second in large range reads/,
-	},
-	{
 		incident: 'an application gets a new lease for each write',
 		happens: using(async application => {
 			const grant = () => application.call('Lease/LeaseGrant', { 1: 3600 });

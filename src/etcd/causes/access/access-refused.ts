@@ -55,6 +55,8 @@ export default manualCause({
 							: t('Compare --cert-file and --trusted-ca-file of {0} with those of the other members.', names),
 					),
 				],
+				// A process that ends or starts also breaks off a handshake.
+				reliesOn: { oneLife: refused.filter(({ silence }) => silence.stage !== 'authentication') },
 				impact: 'load',
 				...(own.anchor && { anchor: own.anchor }),
 				explains,

@@ -51,6 +51,7 @@ export default cause({
 			because: t('{0} advertises {1}, {2}', first.member.name || first.member.id, first.url, first.which ?? ''),
 			evidence: wrong.map(unusableUrlMessage),
 			action: affected.flatMap(member => correct(member, facts)),
+			reliesOn: { oneLife: froms },
 			impact: isUrgent ? 'workloads' : 'load',
 			anchor: etcdFlagAnchor([flag], { memberName: first.member.name }),
 			// A certificate that is not valid for the endpoint is a fault of its own.

@@ -49,6 +49,7 @@ export default cause({
 						manual(t('Set --etcd-servers to all members: {0}', urls.join(','))),
 						start(down.map(stepMember), t('Start {0} again with the existing data.', namesOf(down.map(nameOf)))),
 					],
+					reliesOn: { silent: down },
 					impact: 'api-server',
 					anchor: { kind: 'flag', component, flags: ['etcd-servers'], ...(document !== undefined && { document }) },
 					explains: findingsAbout(findings, down),

@@ -34,7 +34,7 @@ export default manualCause({
 					t('Do not restart a member yet: open connections between the members still work.'),
 					t('If the members already have a newer CA certificate, only copy it to the clients.'),
 				],
-				action: [reissue(ca, facts.now), ...rollOut(affected, facts.now)],
+				action: [reissue(ca, facts.now), ...rollOut(ca, affected, facts.now)],
 				impact: 'outage',
 				layer: 'setup',
 				anchor: etcdFlagAnchor(['trusted-ca-file'], first),
@@ -70,12 +70,18 @@ function reissue({ subject, issuer }: Certificate, now: number): ManualStep {
 	);
 }
 
-function rollOut(affected: readonly Answered<Handshake>[], now: number): ManualStep[] {
+function rollOut(ca: Certificate, affected: readonly Answered<Handshake>[], now: number): ManualStep[] {
 	const members = affected.map(stepMember);
 	const expired = affected.filter(({ answer }) => hasExpired(answer.chain[0], now)).map(stepMember);
 	const renewal = t('Renew the server certificate of {0}, which has also expired.', names(expired));
+	const replacement =
+		ca.subject === ca.issuer
+			? t('Put the new certificate into the CA files of all members and clients. Keep a copy of the old one.')
+			: t(
+					'Replace the old certificate in each CA file, and in each server and client certificate file that contains it. Keep a copy.',
+				);
 	return [
-		manual(t('Put the new certificate into the CA files of all members and clients. Keep a copy of the old one.'), {
+		manual(replacement, {
 			members,
 			replaceFiles: ['--trusted-ca-file'],
 		}),

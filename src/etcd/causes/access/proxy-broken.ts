@@ -46,6 +46,7 @@ export default manualCause({
 								),
 					),
 				],
+				reliesOn: { silent: isGone ? [failed] : [] },
 				// Clients skip an old address in their list.
 				impact: isGone ? 'load' : 'workloads',
 				explains: findingsOfMember(findings, failed),

@@ -46,6 +46,7 @@ export default cause({
 						),
 					],
 					action: actionOf(lost, source, facts),
+					reliesOn: { silent: [{ memberId: lost.id, endpoint: '' }] },
 					impact: 'redundancy',
 					anchor: etcdFlagAnchor(['data-dir'], { memberName: lost.name }),
 					explains: findingsAbout(findings, [

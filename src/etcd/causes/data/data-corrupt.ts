@@ -8,7 +8,8 @@ import { t } from '../../../base/localize.ts';
 import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
 import type { Member } from '../../../model/facts.ts';
-import { currentMembers } from '../../analysis/cluster.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { currentMembers, ofCluster } from '../../analysis/cluster.ts';
 import { stepMember } from '../../analysis/votes.ts';
 import { keepOneMember } from '../../steps/keep-one-member.ts';
 import {
@@ -45,6 +46,8 @@ export default cause({
 		const ids = outvoted.flatMap(({ subject }) => (subject.kind === 'member' && subject.id ? [subject.id] : []));
 		const isRefused = seen.some(({ check }) => check === 'etcd/alarm-corrupt');
 		const contents = contentsInWords(respondingVoters(facts), facts).join(' ');
+		// etcd raises its alarm only within one cluster.
+		const reliesOn = { oneCluster: isRefused ? [] : answersOf(ofCluster(facts.statuses, facts.statuses)) };
 		if (ids.length === 0 && seen.length > 0) {
 			yield {
 				because: isRefused
@@ -53,6 +56,7 @@ export default cause({
 				evidence: [...seen.map(({ message }) => message), contents].filter(sentence => sentence !== ''),
 				action: findWrongMember(isRefused, facts),
 				impact: isRefused ? 'outage' : 'writes',
+				reliesOn,
 				anchor: etcdFlagAnchor(['data-dir']),
 				explains: isRefused ? exceptOthersDown(findings, []) : seen,
 			};
@@ -65,6 +69,7 @@ export default cause({
 				evidence: [...outvoted.map(({ message }) => message), contents],
 				action: replaceTogether(wrong, facts, isRefused),
 				impact: isRefused ? 'outage' : 'writes',
+				reliesOn,
 				anchor: etcdFlagAnchor(['data-dir']),
 				explains: isRefused ? exceptOthersDown(findings, members) : findingsAbout(findings, members),
 			};
@@ -85,6 +90,7 @@ export default cause({
 				action: actionOf(stepMember(who), isRefused, facts),
 				// Until then, clients of this member read and write other data.
 				impact: isRefused ? 'outage' : 'writes',
+				reliesOn,
 				anchor: etcdFlagAnchor(['data-dir'], who),
 				explains: isRefused ? exceptOthersDown(findings, [who]) : findingsAbout(findings, [who]),
 			};

@@ -44,6 +44,7 @@ export default manualCause({
 						{ members: blocked.map(stepMember), effect: 'restores' },
 					),
 				],
+				reliesOn: { silent: blocked, oneLife: blocked },
 				impact: blocked.length > statuses.length / 2 ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['data-dir'], first),
 				explains: findingsAbout(findings, blocked),

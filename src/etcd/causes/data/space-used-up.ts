@@ -2,6 +2,7 @@ import { newestOf, sampleValue } from '../../analysis/counters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { objectsByResource } from '../../analysis/load-by-resource.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
+import { readRunningFlags } from '../../analysis/process/running-flags.ts';
 import { atLeastAdvised } from '../../analysis/quota-proposal.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { fitsAfterDefragmentation, sizesOf, type Space } from '../../analysis/space.ts';
@@ -24,7 +25,7 @@ export default cause({
 	id: 'etcd/space-used-up',
 	title: 'Database fills its space quota',
 	needs: ['statuses', 'metrics', 'now'],
-	uses: ['apiServerMetrics', 'manifests', 'memberLists'],
+	uses: ['apiServerMetrics', 'manifests', 'memberLists', 'hosts'],
 	explains: [
 		'etcd/alarm-nospace',
 		'etcd/quota-near-limit',
@@ -81,7 +82,7 @@ function evidenceOf({ from, sizeBytes, inUseBytes }: Space): string {
 }
 
 type QuotaFacts = Pick<Facts, 'statuses' | 'metrics' | 'now'> &
-	Partial<Pick<Facts, 'apiServerMetrics' | 'manifests' | 'memberLists'>>;
+	Partial<Pick<Facts, 'apiServerMetrics' | 'manifests' | 'memberLists' | 'hosts'>>;
 
 /** Source: etcd's documentation advises against a larger quota. */
 const largestQuotaBytes = 8 * GiB;
@@ -121,7 +122,8 @@ function keepCompacting({ apiServerMetrics, manifests = [], ...facts }: QuotaFac
 	const compacts = manifests.some(
 		({ component, flags }) => component === 'kube-apiserver' || compactsAutomatically(flags),
 	);
-	if (compacts || apiServerMetrics) {
+	const isInEffect = answersOf(facts.statuses).some(each => compactsAutomatically(readRunningFlags(each, facts)));
+	if (compacts || isInEffect || apiServerMetrics) {
 		return [];
 	}
 	const step = restart(allVoters(facts), {

@@ -72,6 +72,7 @@ export default cause({
 					...chooseSide(alone, others[0], others, facts),
 					...returnToOthers(listed, alone, others[0], others, facts),
 				],
+				reliesOn: { silent: unlistedIn(facts) },
 				impact: 'writes',
 				anchor,
 			};

@@ -51,6 +51,7 @@ export default cause({
 				because: t('the new member {0} has never started', peerUrls.join(',')),
 				evidence: isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')],
 				action: isLost ? [starting, ...undoByForce(listed, others, facts)] : [starting, removal],
+				reliesOn: { silent: [{ memberId: id, endpoint: member.endpoint }] },
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster']),
 				explains: isDecisive

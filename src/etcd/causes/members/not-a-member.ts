@@ -40,6 +40,7 @@ export default cause({
 					manual(t('If the member was removed on purpose, remove its endpoint from your clients, and stop here.')),
 					...others.map(stepMember).flatMap(member => addAgain(member, facts)),
 				],
+				reliesOn: { silent: others },
 				impact: 'redundancy',
 				explains: findingsAbout(findings, others),
 			};

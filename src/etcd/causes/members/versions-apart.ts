@@ -34,6 +34,7 @@ export default manualCause({
 						{ members: odd.replies.map(stepMember), effect: 'interrupts' },
 					),
 				],
+				reliesOn: { oneCluster: [...odd.replies, ...usual.replies] },
 				impact: 'redundancy',
 				anchor: etcdImage(odd.replies[0]),
 				explains: findingsAbout(findings, odd.replies),

@@ -7,12 +7,12 @@ import type { Explanation } from '../../../model/cause.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
-import { loadSymptoms } from '../../../model/symptom-checks.ts';
+import { delaySymptoms, loadSymptoms } from '../../../model/symptom-checks.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { loadMessage, loadsOf, type Load } from '../../analysis/client-load.ts';
-import { sampleValue } from '../../analysis/counters.ts';
+import { increaseOf, sampleValue } from '../../analysis/counters.ts';
 import { requestsByResource } from '../../analysis/load-by-resource.ts';
-import { findingsAbout, isAtEndpoint, nameOf } from '../../analysis/names.ts';
+import { findingsAbout, findingsOfMember, isAtEndpoint, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
 import { findClient } from '../../steps/client-steps.ts';
 import clientLoad from '../../checks/performance/client-load.ts';
@@ -42,6 +42,34 @@ const consequences: Readonly<Record<string, readonly CheckId[]>> = {
 const needsNoMemory = ['watchRestarts', 'signIns', 'locks'];
 
 export const loadEffects = [...new Set([...loadSymptoms, ...Object.values(consequences).flat()])];
+
+/** A member suffers. Other consequences of a load only show its size. */
+const harms: readonly CheckId[] = [
+	...loadSymptoms,
+	...delaySymptoms,
+	'etcd/open-read-transactions',
+	'etcd/process-pauses',
+	'etcd/read-fails',
+	'etcd/requests-refused-by-overload',
+	'etcd/slow-watchers',
+];
+
+/** What else is found about a member whose CPU is used up. */
+export const starvedCauses = [
+	'etcd/member-pauses',
+	'etcd/member-starved',
+	'etcd/client-port-silent',
+	'etcd/leader-unstable',
+	'etcd/slow-network',
+];
+
+/** Half of the smallest usual CPU limit. A process that uses less is not held back by its own work. */
+const busyCores = 0.05;
+
+function findEffects({ kind, watch }: Load): string[] {
+	const isBusy = increaseOf(watch, 'process_cpu_seconds_total') / watch.seconds >= busyCores;
+	return [...(isBusy ? starvedCauses : []), ...(kind === 'writes' ? ['etcd/space-used-up'] : [])];
+}
 
 /** One explanation for the loads of one kind, the heaviest first. It folds `own` and what this kind of load can cause. */
 export function explainLoad(
@@ -74,22 +102,25 @@ export function explainLoad(
 	};
 }
 
-/** A client causes so much load that the load itself is the fault. */
+/** A client leaks or repeats what it should not, or sends so much that a member suffers. */
 export default manualCause({
 	id: 'etcd/client-overload',
 	title: 'A client overloads etcd',
 	needs: ['metrics'],
 	uses: ['apiServerMetrics'],
-	explains: ['etcd/client-load', ...loadEffects],
+	explains: [...new Set<CheckId>(['etcd/client-load', ...loadEffects, ...harms])],
 	*find(facts, findings) {
 		const ofLoads = findingsFrom(clientLoad, findings);
 		const findReport = ({ kind, isOfCluster, watch }: Load): Finding | undefined =>
 			ofLoads.find(each => each.data.kind === kind && (isOfCluster || isAtEndpoint(each, watch.reply)));
-		const reported = loadsOf(facts.metrics).filter(findReport);
+		const suffering = findings.filter(({ check, severity }) => harms.includes(check) && severity !== 'info');
+		const isFault = ({ isVolume, isOfCluster, watch }: Load): boolean =>
+			!isVolume || (isOfCluster ? suffering : findingsOfMember(suffering, watch.reply)).length > 0;
+		const reported = loadsOf(facts.metrics).filter(load => findReport(load) && isFault(load));
 		for (const [first, ...others] of Map.groupBy(reported, ({ kind }) => kind).values()) {
 			if (first) {
 				const own = [first, ...others].flatMap(load => findReport(load) ?? []);
-				yield explainLoad([first, ...others], own, findings, facts);
+				yield { ...explainLoad([first, ...others], own, findings, facts), leadsTo: findEffects(first) };
 			}
 		}
 	},

@@ -54,6 +54,7 @@ export default cause({
 				...(roundTrip ? [roundTrip.message] : []),
 			],
 			action: [{ ...checkNetwork(connected), members: connected.map(stepMember), effect: 'restores' }],
+			reliesOn: { oneLife: connected, oneCluster: connected },
 			impact: 'outage',
 			anchor: etcdFlagAnchor(['election-timeout', 'heartbeat-interval']),
 			explains: findingsAbout(findings, connected),

@@ -8,6 +8,7 @@ import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual } from '../../../model/action.ts';
 import { findClient } from '../../steps/client-steps.ts';
+import { starvedCauses } from './client-overload.ts';
 
 /** The number of watchers only grows: a client opens watches and never closes them. */
 export default manualCause({
@@ -51,6 +52,7 @@ export default manualCause({
 						),
 					],
 					impact: 'load',
+					leadsTo: starvedCauses,
 					anchor: etcdFlagAnchor(['listen-client-urls'], reply),
 					explains: findingsAbout(findings, [reply]),
 				};

@@ -6,7 +6,7 @@ import { subjectOf } from '../../../model/reply.ts';
 
 /**
  * One client can use up the memory, CPU, network or space of etcd: with large reads or writes, sign-ins, snapshots, or with
- * leases, streams, connections and lock requests that pile up.
+ * leases, streams, connections and lock requests that pile up. Many or large requests alone are info.
  */
 export default check({
 	id: 'etcd/client-load',
@@ -29,6 +29,7 @@ export default check({
 			yield {
 				message: loadMessage(load),
 				data: { kind: load.kind },
+				...(load.isVolume && { severity: 'info' }),
 				remedy: load.remedy,
 				subject: load.isOfCluster ? { kind: 'cluster' } : subjectOf(reply),
 				anchor: etcdFlagAnchor(['listen-client-urls'], reply),

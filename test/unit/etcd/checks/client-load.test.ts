@@ -59,6 +59,35 @@ describe('etcd/client-load', () => {
 		assert.equal(verdict(50, 20_000, 150 + 167), 'passed');
 	});
 
+	it('is info for volume alone, and a warning if large reads fill the memory', () => {
+		const severityOf = (memory: number) => {
+			const values = { etcd_network_client_grpc_sent_bytes_total: 1e9, process_resident_memory_bytes: memory };
+			return findingsIn(check, after(values, handled('OK', 10)))[0]?.severity;
+		};
+		assert.deepEqual([severityOf(3e8), severityOf(3e9)], ['info', 'warning']);
+	});
+
+	it('names the TTL of leases only if nearly all had it', () => {
+		const page = (short: number, long: number) =>
+			pageOf(
+				{
+					etcd_debugging_lease_granted_total: short + long,
+					etcd_debugging_lease_ttl_total_count: short + long,
+					etcd_debugging_lease_ttl_total_sum: short * 15 + long * 3600,
+				},
+				Object.entries({ 16: short, 2048: short, 4096: short + long, '+Inf': short + long }).map(([le, count]) =>
+					labelled('etcd_debugging_lease_ttl_total_bucket', { le }, count),
+				),
+			);
+		const describeLoad = (first, second) =>
+			findingsIn(check, watchedFacts(first, second)).map(({ severity, message }) => `${severity}: ${message}`)[0];
+		assert.match(describeLoad(page(9000, 54_000), page(10_000, 54_000)), /^info: .* 64000 leases that they do not/);
+		assert.match(
+			describeLoad(page(0, 63_000), page(0, 64_000)),
+			/^warning: .* 64000 leases with a TTL of about 60 min/,
+		);
+	});
+
 	it('names sign-ins that wait for the CPU, but not those that wait for the disk', () => {
 		const page = (done: number, pending: number) =>
 			pageOf({ process_cpu_seconds_total: done / 10, etcd_server_proposals_pending: pending }, [

@@ -1,0 +1,33 @@
+import { formatDuration } from '../../../base/duration.ts';
+import { t } from '../../../base/localize.ts';
+import type { Facts, From } from '../../../model/facts.ts';
+import { answersOf } from '../../../model/reply.ts';
+import { nameOf } from '../names.ts';
+import { findHostState } from '../process/running-flags.ts';
+
+/** The default heartbeat interval. */
+const lateMs = 100;
+
+/** A sound host delays a process only now and then. Quorum defaults. */
+const limits = { delays: 5, delayedShare: 0.15, waitPercent: 60, loadPerCore: 3 };
+
+/** A sentence that shows that a member waits for a CPU; undefined if nothing does. Such waits are part of every duration that it measures. */
+export function findCpuShortage(member: From, facts: Partial<Facts>): string | undefined {
+	const cpu = findHostState(member, facts)?.cpu;
+	// The load also counts tasks that wait for a disk.
+	if (cpu && cpu.load >= limits.loadPerCore * cpu.cores && (cpu.waitPercent ?? 100) >= limits.waitPercent) {
+		return t('The host of {0} has a load of {1}. CPU cores: {2}.', nameOf(member), cpu.load.toFixed(1), cpu.cores);
+	}
+	const pauses = answersOf(facts.pauses ?? []).find(({ endpoint }) => endpoint === member.endpoint)?.answer;
+	const delays = pauses?.silencesMs.filter(ms => ms >= lateMs + 1.5 * pauses.fastestMs) ?? [];
+	const totalMs = delays.reduce((sum, ms) => sum + ms, 0);
+	const isOften = delays.length >= Math.max(limits.delays, 3 * (pauses?.networkDelays ?? 0));
+	return pauses && isOften && totalMs >= limits.delayedShare * pauses.watchedMs
+		? t(
+				'{0} was late with {1} requests that need no disk and no peer, for {2} in all.',
+				nameOf(member),
+				delays.length,
+				formatDuration(totalMs),
+			)
+		: undefined;
+}
