@@ -429,6 +429,7 @@ export type CheckId =
 	| 'kubernetes/etcd-probe-kills'
 	| 'kubernetes/etcd-snapshot-failed'
 	| 'kubernetes/etcd-snapshot-token-differs'
+	| 'kubernetes/etcd-split'
 	| 'kubernetes/etcd-unsafe-flag'
 	| 'kubernetes/etcd-upgrade-trap'
 	| 'kubernetes/etcd-voter-state'

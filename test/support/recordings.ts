@@ -25,3 +25,8 @@ export function readAllRecordings(): Map<string, string> {
 	});
 	return new Map(entries.map(([name, value]) => [name, typeof value === 'string' ? value : JSON.stringify(value)]));
 }
+
+/** The text of each recording in a Brotli archive of the kubeadm lab. */
+export function readArchive(name: string): Record<string, string> {
+	return unpack(join(folder, `${name}.json.br`));
+}

@@ -3,7 +3,8 @@ import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { textOf, type KubeObject, type Listing, type PodLog } from '../../model/kubernetes.ts';
 import { nodeDownSymptoms, outageSymptoms } from '../../model/symptom-checks.ts';
-import { lookUp, type Lists, type Named } from './lookup.ts';
+import { findLastRenewal } from './leases.ts';
+import { findByName, lookUp, type Lists, type Named } from './lookup.ts';
 import { runsEtcd } from './nodes.ts';
 import { readyPodsOf } from './recovery.ts';
 
@@ -41,4 +42,14 @@ export function stoppedBy(lists: Lists, nodes: readonly KubeObject[], workloads:
 export function nodeOfLog({ namespace, pod }: PodLog, pods: Listing | undefined): string {
 	const found = pods?.objects.find(({ metadata }) => metadata.name === pod && metadata.namespace === namespace);
 	return (found && textOf(found, 'spec', 'nodeName')) ?? pod.replace(/^etcd-/, '');
+}
+
+export function findNodeLease({ leases }: Lists, node: string): KubeObject | undefined {
+	return leases && findByName(leases, 'kube-node-lease', node);
+}
+
+/** When the kubelet last renewed its lease, in milliseconds since 1970; 0 if that is not known. */
+export function findLastReport(lists: Lists, node: string): number {
+	const lease = findNodeLease(lists, node);
+	return findLastRenewal(lease ? [lease] : []);
 }

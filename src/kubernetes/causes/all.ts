@@ -25,5 +25,6 @@ export { default as podNetworkDown } from './pod-network-down.ts';
 export { default as podsFailAlike } from './pods-fail-alike.ts';
 export { default as podsRejected } from './pods-rejected.ts';
 export { default as providerLimit } from './provider-limit.ts';
+export { default as splitBrain } from './split-brain.ts';
 export { default as storageFails } from './storage-fails.ts';
 export { default as webhookDown } from './webhook-down.ts';

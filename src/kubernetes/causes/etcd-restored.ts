@@ -17,6 +17,7 @@ export default manualCause({
 				because: t('its cache is newer than etcd, which went back to an older revision'),
 				evidence: [found.message],
 				action: [manual(found.remedy)],
+				reliesOn: { noSplitBrain: true },
 				impact: 'api-server',
 			};
 		}

@@ -1,11 +1,10 @@
 import { conditionOf } from '../../model/kubernetes.ts';
 import { namesOf } from '../../base/name-list.ts';
 import { dependencyFacts, dependentChecks, dependentsOf, workloadsInWords } from '../analysis/dependents.ts';
-import { aboutNode, nodeOfLog, nodeSymptoms, stoppedBy } from '../analysis/node-symptoms.ts';
-import { isControlPlane, runsEtcd } from '../analysis/nodes.ts';
+import { aboutNode, findLastReport, nodeOfLog, nodeSymptoms, stoppedBy } from '../analysis/node-symptoms.ts';
+import { runsEtcd } from '../analysis/nodes.ts';
 import { acceptsWrites } from '../analysis/state.ts';
 import { manualCause } from '../../engine/cause.ts';
-import { isOfWholeCluster } from '../../engine/off-limits.ts';
 import { t } from '../../base/localize.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
 import { manual, onHost } from '../../model/action.ts';
@@ -46,11 +45,7 @@ export default manualCause({
 			const ready = group[0] && conditionOf(group[0], 'Ready');
 			const dependents = dependentsOf(facts, findings, group);
 			const workloads = stoppedBy(facts, group, dependents.workloads);
-			// A worker does not explain what is wrong with the control plane as a whole.
-			const isWorker = !group.some(node => isControlPlane(node) || runsEtcd(node));
-			const own = symptoms.filter(
-				finding => names.some(each => aboutNode(finding, each)) && !(isWorker && isOfWholeCluster(finding)),
-			);
+			const own = symptoms.filter(finding => names.some(each => aboutNode(finding, each)));
 			yield {
 				...(workloads.length > 0 && { effect: t('Pods of {0} are missing', workloadsInWords(workloads)) }),
 				because:
@@ -78,6 +73,8 @@ export default manualCause({
 				],
 				impact: workloads.length > 0 ? 'workloads' : 'redundancy',
 				isPointer: true,
+				reliesOn: { nodes: names, silentKubelets: names },
+				span: { since: Math.min(...names.map(each => findLastReport(facts, each))) },
 				explains: [...new Set([...own, ...dependents.findings])],
 			};
 		}

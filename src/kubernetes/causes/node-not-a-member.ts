@@ -35,6 +35,7 @@ export default cause({
 					: t('{0} have an etcd pod or data, but are no longer members', namesOf(names)),
 			evidence: [t('The member list contains only {0}.', namesOf(members.map(({ name, id }) => name || id)))],
 			action: rejoinHostSteps(former, first.installation, hostOfMember(listedMember(member)), facts.now ?? 0),
+			reliesOn: { noSplitBrain: true },
 			impact: 'redundancy',
 			explains: findings.filter(finding => !isOfWholeCluster(finding) && former.some(node => isAbout(finding, node))),
 			offLimits: {

@@ -50,6 +50,7 @@ export { default as etcdPodRestarted } from './etcd/etcd-pod-restarted.ts';
 export { default as etcdProbeKills } from './etcd/etcd-probe-kills.ts';
 export { default as etcdSnapshotFailed } from './etcd/etcd-snapshot-failed.ts';
 export { default as etcdSnapshotTokenDiffers } from './etcd/etcd-snapshot-token-differs.ts';
+export { default as etcdSplit } from './etcd/etcd-split.ts';
 export { default as etcdUnsafeFlag } from './etcd/etcd-unsafe-flag.ts';
 export { default as etcdUpgradeTrap } from './etcd/etcd-upgrade-trap.ts';
 export { default as etcdVoterState } from './etcd/etcd-voter-state.ts';

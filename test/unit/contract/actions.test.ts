@@ -25,6 +25,8 @@ const proved: readonly (string | undefined)[] = [
 	'host/component-fails',
 	// test/cluster/recovery.test.ts
 	'kubernetes/node-not-a-member',
+	// test/cluster/split-brain.test.ts
+	'kubernetes/split-brain',
 	// test/cluster/objects
 	...objectIncidents.map(({ cause }) => cause),
 ];
