@@ -22,9 +22,7 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly isQuote?: boolean;
 	/** Whether it is an effect of `other`, or the same. Then `other` explains its findings, too. */
 	readonly followsFrom?: (other: Candidate) => boolean;
-	/** Whether it is an effect of `other`, but keeps its own steps. Then `other` comes first, and is at least as urgent. */
-	readonly comesAfter?: (other: Candidate) => boolean;
-	/** IDs of causes that it leads to if they are about the same member or object. These come after it. */
+	/** IDs of causes that it leads to if they are about the same member or object. These come after it, and it is as urgent as they are. */
 	readonly leadsTo?: readonly string[];
 	readonly reliesOn?: Premises;
 	/** When the fault existed. It explains nothing that began before it, or after its end. */

@@ -13,7 +13,7 @@ export function foldCauses(
 	findings: readonly Finding[],
 	crashes: Crashes,
 ): Candidate[] {
-	return linkEffects(withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings), crashes);
+	return linkEffects(withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings));
 }
 
 export function layerHeight(layer: Layer = 'etcd'): number {
@@ -66,8 +66,7 @@ function isInTime(root: Candidate, effect: Candidate): boolean {
 }
 
 function leadsTo(root: Candidate, effect: Candidate): boolean {
-	const isNamed = root.proposed.leadsTo?.includes(effect.id) && sharesSubject(root, effect);
-	return root !== effect && (isNamed || effect.proposed.comesAfter?.(root) === true) && isInTime(root, effect);
+	return root.proposed.leadsTo?.includes(effect.id) === true && sharesSubject(root, effect) && isInTime(root, effect);
 }
 
 /** A cause with findings only about the whole cluster concerns every member. */
@@ -81,12 +80,10 @@ function sharesSubject(root: Candidate, effect: Candidate): boolean {
 }
 
 /** An effect that stays names its causes, and these get its impact if that is worse. */
-function linkEffects(candidates: readonly Candidate[], crashes: Crashes): Candidate[] {
-	const leading = candidates.filter(({ proposed }) => proposed.leadsTo);
-	const links = candidates.flatMap(effect => {
-		const findRoots = () => (effect.proposed.comesAfter ? candidates : leading).filter(root => leadsTo(root, effect));
-		return crashes.attempt(effect.id, findRoots, []).map(root => ({ root, effect }));
-	});
+function linkEffects(candidates: readonly Candidate[]): Candidate[] {
+	const links = candidates
+		.filter(({ proposed }) => proposed.leadsTo)
+		.flatMap(root => candidates.filter(effect => leadsTo(root, effect)).map(effect => ({ root, effect })));
 	return candidates.map(each => {
 		const after = [...new Set(links.filter(({ effect }) => effect === each).map(({ root }) => root.id))];
 		const effects = links.filter(({ root }) => root === each).map(({ effect }) => effect);

@@ -2,6 +2,7 @@ import type { Refutation } from '../../engine/candidate.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Facts, From } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
+import { findSeparateClusters } from '../../model/separate-clusters.ts';
 import { findHistory } from '../analysis/history/member-history.ts';
 import { findLinks, isBetween } from '../analysis/links/find-links.ts';
 import { findCpuShortage } from '../analysis/load/cpu.ts';
@@ -19,9 +20,11 @@ function hasRestarted(member: From, facts: Partial<Facts>): boolean {
 	return (findHistory(member, facts)?.endsSeen ?? 0) > 0;
 }
 
-function areOneCluster(members: readonly From[], { statuses = [] }: Partial<Facts>): boolean {
-	const own = answersOf(statuses).filter(reply => members.some(({ endpoint }) => endpoint === reply.endpoint));
-	return new Set(own.map(({ answer }) => answer.clusterId)).size <= 1;
+/** Separate clusters can have the same ID. */
+function areOneCluster(members: readonly From[], facts: Partial<Facts>): boolean {
+	const isMeant = (reply: From) => members.some(({ endpoint }) => endpoint === reply.endpoint);
+	const ids = answersOf(facts.statuses ?? []).flatMap(reply => (isMeant(reply) ? [reply.answer.clusterId] : []));
+	return new Set(ids).size <= 1 && findSeparateClusters(facts).filter(({ status }) => isMeant(status)).length <= 1;
 }
 
 /** Whether the members of each pair hear each other. */
@@ -35,7 +38,7 @@ const premiseIsFalse: Refutation = ({ proposed }, facts) => {
 	return (
 		silent.some(member => responds(member, facts)) ||
 		oneLife.some(member => hasRestarted(member, facts)) ||
-		!areOneCluster(oneCluster, facts) ||
+		(oneCluster.length > 1 && !areOneCluster(oneCluster, facts)) ||
 		(cut.length > 0 && areConnected(cut, facts)) ||
 		enoughCpu.some(member => findCpuShortage(member, facts) !== undefined)
 	);

@@ -34,7 +34,10 @@ export default manualCause({
 						{ members: odd.replies.map(stepMember), effect: 'interrupts' },
 					),
 				],
-				reliesOn: { oneCluster: [...odd.replies, ...usual.replies] },
+				reliesOn: {
+					oneCluster: [...odd.replies, ...usual.replies],
+					cut: odd.replies.flatMap(a => usual.replies.map(b => [a.answer.memberId, b.answer.memberId] as const)),
+				},
 				impact: 'redundancy',
 				anchor: etcdImage(odd.replies[0]),
 				explains: findingsAbout(findings, odd.replies),

@@ -60,6 +60,11 @@ describe('A cause is refuted', () => {
 		assert.ok(!isRefuted({ oneCluster: members }));
 		const foreign = answering(1, statusOf(1, { clusterId: 'abc' }));
 		assert.ok(isRefuted({ oneCluster: members }, { statuses: except(statuses, 1, foreign) }));
+		const twins = {
+			statuses: each(() => statusOf(0)),
+			memberLists: each(index => memberListOf({ members: [memberOf(index, { id: ids[0] })] })),
+		};
+		assert.ok(isRefuted({ oneCluster: members }, twins));
 	});
 
 	it('if members that it calls apart hear each other', () => {
