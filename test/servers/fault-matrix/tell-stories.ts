@@ -15,11 +15,12 @@ export function tellStories(stories: readonly Story[], secondTag?: Tag): void {
 			const tag = index > 0 && secondTag ? ` ${secondTag}` : '';
 			describe(`etcd ${version}, follower ${follower + 1}${tag}`, () => {
 				let cluster: Cluster | undefined;
+				let isSpent = false;
 
 				after(() => cluster?.close());
 				afterEach(async function () {
 					// After a failure, the state of the cluster is not known.
-					if (this.currentTest?.state !== 'passed') {
+					if (this.currentTest?.state !== 'passed' || isSpent) {
 						await cluster?.close();
 						cluster = undefined;
 					}
@@ -32,6 +33,7 @@ export function tellStories(stories: readonly Story[], secondTag?: Tag): void {
 						try {
 							const report = await assertReport(incident, cluster, happened);
 							await assertCure(report, cluster, happened, index === 0);
+							isSpent = await hasCountedRestarts(cluster);
 						} finally {
 							await happened.end?.();
 						}
@@ -40,6 +42,12 @@ export function tellStories(stories: readonly Story[], secondTag?: Tag): void {
 			});
 		}
 	}
+}
+
+/** With the restarts of the next incident, they would look like a crash loop. */
+async function hasCountedRestarts({ members }: Cluster): Promise<boolean> {
+	const pages = await Promise.all(members.map(member => member.get('/metrics')));
+	return pages.some(page => /^etcd_network_disconnected_peers_total\{.*\} (?!1$)/m.test(page?.body ?? ''));
 }
 
 function argumentsFor({ endpoints, tls }: Cluster, happened: Happened): string[] {
@@ -94,6 +102,7 @@ async function assertCure(report: JsonReport, cluster: Cluster, happened: Happen
 	while (left.length > 0) {
 		assert.ok(Date.now() < deadline, `The action did not cure: ${JSON.stringify(left)}`);
 		const { causes } = (await diagnose(args, undefined, happened.env)).report;
-		left = causes.filter(({ cause }) => cause !== 'etcd/member-restarted');
+		// These follow from the restarts of the incident and its steps, for half a minute.
+		left = causes.filter(({ cause }) => !['etcd/member-restarted', 'etcd/crash-loop'].includes(cause));
 	}
 }

@@ -29,6 +29,7 @@ export default manualCause({
 		const [name, names] = [nameOf(first.member), namesOf(members.map(nameOf))];
 		const isLost =
 			findings.some(({ check }) => check === 'etcd/quorum-lost') || looping.length === facts.statuses?.length;
+		const hasEnded = looping.some(({ endsSeen = 0 }) => endsSeen > 0);
 		const fix = t(
 			'Fix what ends {0}. If its log shows no error, check for an out-of-memory kill and a failed liveness probe. Keep its data, and do not restart other members meanwhile.',
 			names,
@@ -36,9 +37,15 @@ export default manualCause({
 		yield {
 			isPointer: true,
 			// If it ended while it was asked, its ports and connections show nothing else.
-			isFallback: !facts.presence || looping.every(({ endsSeen }) => endsSeen === 0),
+			isFallback: !facts.presence || !hasEnded,
 			because: looping.length === 1 ? t('{0} crashes repeatedly', name) : t('{0} crash repeatedly', names),
-			evidence: [...signs.map(({ message }) => message), ...looping.flatMap(describeEnds)],
+			evidence: [
+				...signs.map(({ message }) => message),
+				...looping.flatMap(describeEnds),
+				...(hasEnded
+					? []
+					: [t('If the restarts were planned, or their reason is fixed, diagnose again in 2 minutes.')]),
+			],
 			action: [
 				findReason(stepMember(first.member), facts.hosts),
 				manual(fix, { members: members.map(stepMember), effect: 'restores' }),

@@ -1,7 +1,8 @@
 import { check } from '../../../engine/check.ts';
-import { lacksLeader, watchOf, type Watch } from '../../analysis/counters.ts';
+import { increaseOf, lacksLeader, watchOf, type Watch } from '../../analysis/counters.ts';
 import { isLearner, isOfServer } from '../../analysis/failed-requests.ts';
 import { judgeFailures } from '../../analysis/failure-findings.ts';
+import { historyFacts, readHistories } from '../../analysis/history/member-history.ts';
 import { answersOf, labelOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -14,6 +15,7 @@ export default check({
 	severity: 'warning',
 	symptomOf: ['outage', 'waiting', 'load'],
 	needs: ['metrics'],
+	uses: historyFacts,
 	params: {
 		warnPercent: {
 			default: 1,
@@ -29,12 +31,15 @@ export default check({
 		},
 	},
 	*run(facts, limits) {
-		for (const { reply } of answersOf(facts.metrics)
-			.flatMap(each => watchOf(each) ?? [])
-			.filter(isExcused)) {
+		const watches = answersOf(facts.metrics).flatMap(each => watchOf(each) ?? []);
+		for (const { reply } of watches.filter(isExcused)) {
 			yield { notApplicable: t('{0} is a learner or has no leader, so it must reject requests.', labelOf(reply)) };
 		}
-		yield* judgeFailures(facts, limits, failure => isOfServer(failure) && !isExcused(failure.watch));
+		// While members were down, the others could lack a leader. That has ended with their return.
+		const isBack = readHistories(facts).some(({ state, wasDown }) => state === 'back' && wasDown);
+		const isOver = isBack && watches.some(watch => increaseOf(watch, 'etcd_server_leader_changes_seen_total') > 0);
+		const judged = isOver ? { ...limits, errorPercent: Infinity } : limits;
+		yield* judgeFailures(facts, judged, failure => isOfServer(failure) && !isExcused(failure.watch));
 	},
 });
 

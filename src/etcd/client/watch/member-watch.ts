@@ -33,6 +33,7 @@ export class MemberWatch {
 	readonly #signal: AbortSignal;
 	#confirm = (): void => undefined;
 	#hasPinged = false;
+	#servesPings = false;
 	#serverId: string | undefined;
 	#startReads = 0;
 
@@ -52,10 +53,11 @@ export class MemberWatch {
 		const { windowMs, budget } = this.#questions;
 		const at = Date.now();
 		const first = status.then(answer => this.#noteFirst(classifyContact(answer), at));
+		// The probe of the statuses reports an error of this request.
+		void Promise.allSettled([first]);
 		try {
-			const hasFailed = windowMs > 0 || (await first) !== 'responds';
-			await sleep(hasFailed ? Math.min(laterMs, budget.timeoutMs / 10) : 0, this.#signal);
-			if (hasFailed && (windowMs > 0 || !budget.signal.aborted)) {
+			if (windowMs > 0 || ((await first) !== 'responds' && !budget.signal.aborted)) {
+				await sleep(Math.min(laterMs, budget.timeoutMs / 10), this.#signal);
 				await this.#follow();
 			}
 		} finally {
@@ -84,7 +86,7 @@ export class MemberWatch {
 	/** etcd logs each connection that it rejects, so one that it rejects again is not repeated. */
 	async #follow(): Promise<void> {
 		let rejections = 0;
-		while (!this.#signal.aborted && (rejections < 2 || this.changedAt !== undefined)) {
+		while (!this.#signal.aborted && (rejections < 2 || this.#servesPings)) {
 			const { contact, isDirect } = await this.#useConnection();
 			rejections = contact === 'rejects' ? rejections + 1 : 0;
 			// If the process has ended, its port is closed now, but perhaps only for a moment.
@@ -133,8 +135,9 @@ export class MemberWatch {
 		if (contact === 'closed' && !isAnswered(answer)) {
 			this.refusal = answer.silence;
 		}
+		this.#servesPings ||= contact === 'responds';
 		// A port that serves only gRPC rejects each ping.
-		if (contact !== 'rejects' || this.contact !== 'responds' || this.changedAt !== undefined) {
+		if (contact !== 'rejects' || this.contact !== 'responds' || this.#servesPings) {
 			this.#note({ at: Date.now(), contact });
 		}
 		return contact;

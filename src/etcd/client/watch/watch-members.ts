@@ -2,7 +2,6 @@ import { sleep, waitAtMost } from '../../../base/node/wait.ts';
 import type { Facts, Probe, Reply, Status } from '../../../model/facts.ts';
 import { isAnswered } from '../../../model/reply.ts';
 import { classifyContact } from '../../analysis/history/sightings.ts';
-import { isDown } from '../../analysis/quorum.ts';
 import { reply } from '../ask.ts';
 import { calls } from '../calls.ts';
 import type { MemberClient } from '../member-client.ts';
@@ -42,10 +41,14 @@ export function watchMembers(
 			watches.map(({ endpoint, sightings }) => ({ endpoint, answer: { sightings, ...(until && { until }) } }));
 		const hasChanged = () => watches.some(({ changedAt }) => changedAt !== undefined);
 		const observe = async (): Promise<void> => {
-			const differs = windowMs > 0 && (await differsAtEnd(questions, first, windowEnd, signal));
-			const lastStart = windowEnd + budget.timeoutMs / 2;
 			let isConfirmed = false;
 			const confirmed = Promise.all(watches.map(each => each.confirmed)).then(() => (isConfirmed = true));
+			// Waiting does not help against a wrong name or certificate.
+			const isHopeless = Promise.all([Promise.all(first.statuses), confirmed]).then(
+				([statuses]) => statuses.every(isRejected) && !hasChanged(),
+			);
+			const differs = windowMs > 0 && (await differsAtEnd(questions, first, windowEnd, isHopeless, signal));
+			const lastStart = windowEnd + budget.timeoutMs / 2;
 			// A member that is on its way down or up gets some time, because a restart takes only seconds.
 			const isMoving = ({ changedAt, contact, sightings }: MemberWatch) =>
 				changedAt !== undefined && (contact !== 'responds' || Date.now() - (sightings.at(-1)?.at ?? 0) < joinMs);
@@ -58,7 +61,7 @@ export function watchMembers(
 			const isDue = (differs || hasChanged()) && leftMs > budget.timeoutMs / 3 && !signal.aborted;
 			const later = isDue ? await lookAgain(questions, leftMs, makeProbes) : undefined;
 			// Without a window, a request can still fail late, and is then repeated.
-			await waitAtMost(confirmed, later || windowMs > 0 ? 0 : leftMs, signal);
+			await waitAtMost(confirmed, later || windowMs > 0 ? 0 : Math.max(0, leftMs), signal);
 			await Promise.all(watches.map(watch => watch.settle()));
 			const unsteady = watches.filter(({ changedAt = 0 }) => changedAt >= (later ? lookedAt : askedAt));
 			if (later || unsteady.length > 0) {
@@ -83,6 +86,7 @@ async function differsAtEnd(
 	questions: EtcdQuestions,
 	first: FirstRequests,
 	windowEnd: number,
+	isHopeless: Promise<boolean>,
 	signal: AbortSignal,
 ): Promise<boolean> {
 	const before = new Map<number, Glance>();
@@ -90,13 +94,11 @@ async function differsAtEnd(
 		const status = await asking;
 		before.set(index, { status });
 		before.set(index, { status, read: await first.reads[index] });
-		return status;
 	});
 	const limitMs = Math.min(glanceMs, questions.windowMs / 2);
-	const waiting = sleep(windowEnd - limitMs - Date.now(), signal);
-	// Waiting does not help against a wrong name, certificate or password.
-	const isHopeless = Promise.all(settled).then(all => all.every(isLasting) || waiting.then(() => false));
-	if ((await Promise.race([isHopeless, waiting])) || signal.aborted || Date.now() >= windowEnd) {
+	const waiting = sleepUntil(windowEnd - limitMs, signal);
+	const givesUp = Promise.all([isHopeless, ...settled]).then(([isEnd]) => isEnd || waiting);
+	if ((await Promise.race([givesUp, waiting])) || signal.aborted || Date.now() >= windowEnd) {
 		return false;
 	}
 	// The answer to a request that is still pending will be as new as any.
@@ -109,8 +111,12 @@ async function differsAtEnd(
 			}),
 		),
 	);
-	await sleep(windowEnd - Date.now(), signal);
+	await sleepUntil(windowEnd, signal);
 	return changes.includes(true);
+}
+
+function sleepUntil(time: number, signal: AbortSignal): Promise<void> {
+	return sleep(Math.max(0, time - Date.now()), signal);
 }
 
 interface Glance {
@@ -142,6 +148,6 @@ function isRefusal(asked: Reply<unknown>): boolean {
 	);
 }
 
-function isLasting(status: Reply<Status>): boolean {
-	return !isAnswered(status) && (status.silence.stage === 'dns' || !isDown(status));
+function isRejected(status: Reply<Status>): boolean {
+	return !isAnswered(status) && (status.silence.stage === 'dns' || classifyContact(status) === 'rejects');
 }
