@@ -2,6 +2,8 @@ import { hasPeer, listsPeers, sampleValue, watchOf } from './counters.ts';
 import { alarmIn } from './alarms.ts';
 import { ofCluster } from './cluster.ts';
 import { readHistories } from './history/member-history.ts';
+import { findLinks } from './links/find-links.ts';
+import { countToleratedFailures } from './links/groups.ts';
 import { listedAs } from './votes.ts';
 import { isDown, votersOf, type Voter } from './quorum.ts';
 import type { ClusterState } from '../../model/cause.ts';
@@ -67,22 +69,8 @@ function stateOfKnown(facts: StateFacts): ClusterState {
 		members: voters.length,
 		healthy,
 		...(notQueried > 0 && { notQueried }),
-		...(isSure && { tolerates: toleratedFailures(healthyIds, quorumOf(voters.length), facts) }),
+		...(isSure && { tolerates: countToleratedFailures(healthyIds, quorumOf(voters.length), findLinks(facts)) }),
 	};
-}
-
-/** If only a voter and those to which it has no connection are left, they are a majority that can elect no leader. */
-function toleratedFailures(healthyIds: readonly string[], quorum: number, { metrics = [] }: StateFacts): number {
-	const watches = answersOf(metrics).flatMap(reply => watchOf(reply) ?? []);
-	const lacks = (own: string, other: string): boolean =>
-		watches.some(
-			({ reply, first, second }) =>
-				reply.memberId === own && [first, second].every(samples => listsPeers(samples) && !hasPeer(samples, other)),
-		);
-	const isSplit = healthyIds.some(
-		own => healthyIds.filter(other => other !== own && lacks(own, other) && lacks(other, own)).length >= quorum - 1,
-	);
-	return Math.max(0, healthyIds.length - quorum - (isSplit ? 1 : 0));
 }
 
 /** An unreachable member is known to be down if no peer has a connection to it. */

@@ -1,6 +1,6 @@
 import type { Facts, MetricsWindow, Sample } from '../../../model/facts.ts';
 import { answersOf, type Answered } from '../../../model/reply.ts';
-import { increasesOf, newestOf, samplesOf, totalOf, watchOf } from '../counters.ts';
+import { hasPeer, increasesOf, listsPeers, newestOf, samplesOf, totalOf, watchOf } from '../counters.ts';
 import { readStartTime } from './sightings.ts';
 
 export const disconnects = 'etcd_network_disconnected_peers_total';
@@ -33,6 +33,15 @@ export function countDropOuts(id: string | undefined, metrics: Facts['metrics'])
 export function countNewDropOuts(id: string | undefined, metrics: Facts['metrics']): number {
 	const watches = findPeers(id, metrics).flatMap(peer => watchOf(peer) ?? []);
 	return watches.length > 0 ? Math.min(...watches.map(watch => sumFor(id, increasesOf(watch, disconnects)))) : 0;
+}
+
+/** Whether a peer lacks its connection to the member, or has lost it in the window. */
+export function hasUnsteadyLink(id: string | undefined, metrics: Facts['metrics']): boolean {
+	return findPeers(id, metrics).some(peer => {
+		const watch = watchOf(peer);
+		const isInactive = listsPeers(newestOf(peer)) && !hasPeer(newestOf(peer), id ?? '');
+		return isInactive || (watch !== undefined && sumFor(id, increasesOf(watch, disconnects)) > 0);
+	});
 }
 
 /** The members of a new cluster start at about the same time. */

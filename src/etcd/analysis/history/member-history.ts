@@ -4,7 +4,7 @@ import { classifyHistory, type History, type Lives } from '../../../model/histor
 import { answersOf, isAnswered, isOmitted } from '../../../model/reply.ts';
 import { isPolled } from '../../../model/series.ts';
 import { hasPeer, newestOf } from '../counters.ts';
-import { countDropOuts, countNewDropOuts, findPeers, type DropOuts } from './drop-outs.ts';
+import { countDropOuts, countNewDropOuts, findPeers, hasUnsteadyLink, type DropOuts } from './drop-outs.ts';
 import { addSighting, classifyContact, findEnds, findOutages, readStartTime } from './sightings.ts';
 
 export interface MemberHistory extends History {
@@ -18,6 +18,9 @@ export interface MemberHistory extends History {
 	/** Also those of a process that has not ended. */
 	readonly dropOuts: DropOuts | undefined;
 }
+
+/** A process that has run for this long is connected to all peers that it can reach. Quorum default. */
+const connectMs = 3000;
 
 /** The facts that a history is read from, for `uses`. Each is optional. */
 export const historyFacts = ['now', 'statuses', 'memberLists', 'metrics', 'presence', 'clocks', 'series'] as const;
@@ -63,8 +66,11 @@ function readHistory(reply: Reply<unknown>, facts: HistoryFacts): MemberHistory 
 	const lastStart = findLastStart(sightings, offsetMs, seen.at(-1)?.at);
 	const dropOuts = countDropOuts(memberId, metrics);
 	const since = dropOuts?.since === undefined ? undefined : dropOuts.since - findClockOffset(dropOuts.peer, facts);
-	// A member that has run for longer than its peer has lost only its connections.
-	const counted = (lastStart ?? Infinity) > (since ?? -Infinity) ? (dropOuts?.count ?? 0) : 0;
+	// A member has lost only its connections if it has run for longer than its peer, or still loses them while it runs.
+	const hasOneLife = now === 'working' && seen.length === 0 && at - (lastStart ?? at) > connectMs;
+	const isOnlyLink =
+		(lastStart ?? Infinity) <= (since ?? -Infinity) || (hasOneLife && hasUnsteadyLink(memberId, metrics));
+	const counted = isOnlyLink ? 0 : (dropOuts?.count ?? 0);
 	// Its peers can see lives that are too short for a response.
 	const isUnseen = now === 'ended' && sightings.every(({ contact }) => contact !== 'responds');
 	const missed = isUnseen ? countNewDropOuts(memberId, metrics) : 0;

@@ -1,14 +1,21 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { historyFacts, readHistories, type MemberHistory } from '../../analysis/history/member-history.ts';
+import { hasPeer, listsPeers, newestOf } from '../../analysis/counters.ts';
+import {
+	historyFacts,
+	readHistories,
+	type HistoryFacts,
+	type MemberHistory,
+} from '../../analysis/history/member-history.ts';
 import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { namesOf } from '../../../base/name-list.ts';
-import { unqueriedDown } from '../../analysis/quorum.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import { t } from '../../../base/localize.ts';
 import type { CheckId } from '../../../model/check-ids.ts';
+import type { Finding } from '../../../model/finding.ts';
 import { settledMs } from '../../../model/history.ts';
+import { answersOf } from '../../../model/reply.ts';
 
 /** A start leaves these for some seconds. */
 const afterStart: readonly CheckId[] = [
@@ -34,17 +41,14 @@ export default cause({
 	id: 'etcd/member-restarted',
 	title: 'Member has just restarted',
 	needs: [],
-	uses: [...historyFacts, 'peerConnections'],
+	uses: historyFacts,
 	explains: outageSymptoms,
 	isFallback: true,
-	*find(facts, all) {
-		// A restart does not explain why there is no connection to a member that is down.
-		const down = unqueriedDown({ statuses: [], memberLists: [], ...facts });
-		const findings = all.filter(({ peerId }) => down.every(({ memberId }) => memberId !== peerId));
+	*find(facts, findings) {
 		const returns = findings.filter(
 			({ check, severity }) => check === 'etcd/member-was-down' && severity !== 'warning',
 		);
-		const ofStarts = findings.filter(({ check }) => afterStart.includes(check));
+		const ofStarts = findings.filter(each => afterStart.includes(each.check) && !isStillApart(each, facts));
 		const working = readHistories(facts).filter(({ now, state }) => now === 'working' && state !== 'crash-loop');
 		const back = working.filter(({ member }) => findingsOfMember(returns, member).length > 0);
 		const started = working.filter(
@@ -79,6 +83,12 @@ export default cause({
 		};
 	},
 });
+
+/** A member that responds has had the time to connect, so its start does not explain a connection that is still missing. */
+function isStillApart({ subject, peerId }: Finding, { metrics = [] }: HistoryFacts): boolean {
+	const page = answersOf(metrics).find(({ endpoint }) => subject.kind === 'member' && subject.endpoint === endpoint);
+	return page !== undefined && peerId !== undefined && listsPeers(newestOf(page)) && !hasPeer(newestOf(page), peerId);
+}
 
 function describeReturn(back: readonly MemberHistory[]): string {
 	const names = namesOf(back.map(({ member }) => nameOf(member)));

@@ -97,7 +97,7 @@ async function differsAtEnd(
 	});
 	const limitMs = Math.min(glanceMs, questions.windowMs / 2);
 	const waiting = sleepUntil(windowEnd - limitMs, signal);
-	const givesUp = Promise.all([isHopeless, ...settled]).then(([isEnd]) => isEnd || waiting);
+	const givesUp = Promise.all([isHopeless, ...settled]).then(async ([isEnd]) => isEnd || waiting);
 	if ((await Promise.race([givesUp, waiting])) || signal.aborted || Date.now() >= windowEnd) {
 		return false;
 	}

@@ -2,12 +2,13 @@ import assert from 'node:assert/strict';
 import { addReading } from '../../../../src/app/live/add-reading.ts';
 import { nothingHeld, readHeldFacts } from '../../../../src/app/live/held-facts.ts';
 import { noteWithdrawn, provedPart } from '../../../../src/engine/proved-part.ts';
+import { findingsOf } from '../../../../src/engine/report.ts';
 import { readHistories } from '../../../../src/etcd/analysis/history/member-history.ts';
 import { causes as rules } from '../../../../src/etcd/causes/index.ts';
 import { reviseFacts } from '../../../../src/etcd/client/watch/last-look.ts';
-import { each, endpoints, except, factsOf, metricsOf, silent } from '../../../support/facts.ts';
+import { answering, each, endpoints, except, factsOf, ids, metricsOf, silent } from '../../../support/facts.ts';
 import { at, endedLast, judge, seen, startedAt } from '../../../support/history-facts.ts';
-import { histogram, pageOf } from '../../../support/metrics-page.ts';
+import { histogram, labelled, pageOf } from '../../../support/metrics-page.ts';
 
 const day = 86_400;
 const old = startedAt([-day, -day, -day]);
@@ -48,6 +49,16 @@ describe('A member over time', () => {
 			causes.flatMap(({ steps }) => steps.map(({ kind }) => kind)),
 			['wait'],
 		);
+	});
+
+	it('does not explain by its start a connection that is still missing', () => {
+		const apart = pageOf({ process_start_time_seconds: at(-5) / 1000 }, [
+			labelled('etcd_network_active_peers', { Remote: ids[1] }, 1),
+			labelled('etcd_network_active_peers', { Remote: ids[2] }, 0),
+		]);
+		const { ids: causes, report } = judge({ metrics: except(old, 0, answering(0, metricsOf(apart, apart))) });
+		assert.ok(findingsOf(report).some(({ check }) => check === 'etcd/peer-inactive'));
+		assert.ok(!causes.includes('etcd/member-restarted'), causes.join());
 	});
 
 	it('is part of a rolling restart only if another member has just restarted', () => {

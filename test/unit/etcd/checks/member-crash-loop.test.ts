@@ -30,6 +30,15 @@ describe('etcd/member-crash-loop', () => {
 		isQuiet(check, factsOf({ metrics: startedAt([-600, -600, -4], [8, 8, 9]) }));
 	});
 
+	it('does not count connections that a member still loses while it runs', () => {
+		const later = startedAt([-60, -60, -4], [0, 0, 6]);
+		const metrics = startedAt([-60, -60, -4], [0, 0, 4]).map((reply, index) => ({
+			...reply,
+			answer: { ...reply.answer, second: later[index].answer.second },
+		}));
+		isQuiet(check, factsOf({ metrics }));
+	});
+
 	it('takes the clock of the host into account', () => {
 		const clocks = each(() => ({ offsetMs: 3_600_000, uncertaintyMs: 500 }));
 		isQuiet(check, factsOf({ clocks, metrics: startedAt([0, 0, 3000], [0, 0, 6]) }));
