@@ -4,7 +4,15 @@ import { defined, linesOf, numberOf } from './answers.ts';
 
 type Machine = Pick<
 	HostState,
-	'bootedAt' | 'memory' | 'oomKills' | 'swaps' | 'cgroupVersion' | 'addresses' | 'listeners' | 'isClockSynchronized'
+	| 'bootedAt'
+	| 'memory'
+	| 'cpu'
+	| 'oomKills'
+	| 'swaps'
+	| 'cgroupVersion'
+	| 'addresses'
+	| 'listeners'
+	| 'isClockSynchronized'
 >;
 
 export function bootOf(facts: HostFacts): number {
@@ -27,6 +35,7 @@ export function machineOf(facts: HostFacts): Machine {
 		bootedAt: boot || undefined,
 		memory:
 			total && available !== undefined ? { totalBytes: total * 1024, availableBytes: available * 1024 } : undefined,
+		cpu: readCpu(facts.get('cpu') ?? ''),
 		oomKills: linesOf(facts.get('kills')).flatMap(line => {
 			const [, seconds, program] = /^\[ *([\d.]+)\].*Killed process \d+ \(([^)]*)\)/.exec(line) ?? [];
 			const at = boot + Math.round(Number(seconds) * 1000);
@@ -40,6 +49,14 @@ export function machineOf(facts: HostFacts): Machine {
 		listeners: linesOf(facts.get('listeners')).flatMap(listenerOf),
 		isClockSynchronized: synchronized === undefined ? undefined : synchronized === 'yes',
 	});
+}
+
+function readCpu(text: string): HostState['cpu'] {
+	const [, cores, load] = /^([1-9]\d*)\n(\d+\.\d+) /.exec(text) ?? [];
+	const waitPercent = /^some avg10=(\d+\.\d+)/m.exec(text)?.[1];
+	return cores === undefined
+		? undefined
+		: { cores: Number(cores), load: Number(load), ...(waitPercent && { waitPercent: Number(waitPercent) }) };
 }
 
 function listenerOf(line: string): Listener[] {

@@ -64,6 +64,7 @@ survey)
 	date +%s.%N | put now
 	grep '^btime' /proc/stat | put boot
 	put memory </proc/meminfo
+	{ grep -c '^cpu[0-9]' /proc/stat; cat /proc/loadavg /proc/pressure/cpu; } | put cpu
 	put swaps </proc/swaps
 	cut -d ' ' -f 1-4 /proc/mounts | grep -v '^overlay /.' | put mounts
 	cat /proc/[0-9]*/stat | put processes
