@@ -12,6 +12,7 @@ import type { ComponentSpec, FactName, LiveProbes, Probes } from '../model/facts
 import { snapshotsKnownHere } from '../storage/inspect/snapshots/known-here.ts';
 import type { DiagnoseOptions, Host, Run } from './diagnosis.ts';
 import { judgeAsked, judgeLive } from './judge.ts';
+import { followUp } from './nodes/follow-up.ts';
 import { trackProgress } from './track-progress.ts';
 
 /** Queries a cluster and judges the answers. Throws `ExpectedError` if it could not start. */
@@ -54,10 +55,12 @@ export async function diagnoseCluster(
 			}),
 		};
 		const judging = { ...options, access: { ...options.access, etcd: connection } };
-		const asked = await askFor(probes, chosen, options, host, {
-			judgeEarly: soFar => judgeAsked(soFar, Object.values(secrets), connection, judging, takenAt, host.signal),
+		const here = followUp(endpoints, options, host.signal);
+		const asked = await askFor(here.watch(probes), chosen, options, host, {
+			judgeEarly: async soFar =>
+				judgeAsked(await here.add(soFar), Object.values(secrets), connection, judging, takenAt, host.signal),
 		});
-		return await judgeLive(asked, Object.values(secrets), connection, judging, takenAt, host.signal);
+		return await judgeLive(await here.add(asked), Object.values(secrets), connection, judging, takenAt, host.signal);
 	} finally {
 		open.close();
 	}

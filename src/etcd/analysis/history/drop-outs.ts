@@ -45,7 +45,7 @@ export function hasUnsteadyLink(id: string | undefined, metrics: Facts['metrics'
 }
 
 /** The members of a new cluster start at about the same time. */
-const togetherMs = 2000;
+export const togetherMs = 2000;
 
 function hasStartedAfter(page: Page, time: number | undefined): boolean {
 	return (readStartTime(newestOf(page)) ?? 0) > (time ?? Infinity) + togetherMs;

@@ -4,7 +4,7 @@ import { classifyHistory, type History, type Lives } from '../../../model/histor
 import { answersOf, isAnswered, isOmitted } from '../../../model/reply.ts';
 import { isPolled } from '../../../model/series.ts';
 import { hasPeer, newestOf } from '../counters.ts';
-import { countDropOuts, countNewDropOuts, findPeers, hasUnsteadyLink, type DropOuts } from './drop-outs.ts';
+import { countDropOuts, countNewDropOuts, findPeers, hasUnsteadyLink, togetherMs, type DropOuts } from './drop-outs.ts';
 import { addSighting, classifyContact, findEnds, findOutages, readStartTime } from './sightings.ts';
 
 export interface MemberHistory extends History {
@@ -69,7 +69,7 @@ function readHistory(reply: Reply<unknown>, facts: HistoryFacts): MemberHistory 
 	// A member has lost only its connections if it has run for longer than its peer, or still loses them while it runs.
 	const hasOneLife = now === 'working' && seen.length === 0 && at - (lastStart ?? at) > connectMs;
 	const isOnlyLink =
-		(lastStart ?? Infinity) <= (since ?? -Infinity) || (hasOneLife && hasUnsteadyLink(memberId, metrics));
+		(lastStart ?? Infinity) <= (since ?? -Infinity) + togetherMs || (hasOneLife && hasUnsteadyLink(memberId, metrics));
 	const counted = isOnlyLink ? 0 : (dropOuts?.count ?? 0);
 	// Its peers can see lives that are too short for a response.
 	const isUnseen = now === 'ended' && sightings.every(({ contact }) => contact !== 'responds');

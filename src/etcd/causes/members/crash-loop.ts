@@ -8,14 +8,14 @@ import { historyFacts, readHistories, type MemberHistory } from '../../analysis/
 import { exceptOthersDown, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { followingFrom, outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
-import { findReason } from '../../steps/host-steps.ts';
+import { findWhyDown } from '../../steps/host-steps.ts';
 
 /** The process of a member ends again and again. Only its host shows why. */
 export default manualCause({
 	id: 'etcd/crash-loop',
 	title: 'Member crashes repeatedly',
 	needs: [],
-	uses: [...historyFacts, 'hosts'],
+	uses: historyFacts,
 	explains: outageSymptoms,
 	isFallback: true,
 	*find(facts, findings) {
@@ -47,7 +47,7 @@ export default manualCause({
 					: [t('If the restarts were planned, or their reason is fixed, diagnose again in 2 minutes.')]),
 			],
 			action: [
-				findReason(stepMember(first.member), facts.hosts),
+				findWhyDown(members.map(stepMember)),
 				manual(fix, { members: members.map(stepMember), effect: 'restores' }),
 			],
 			// The requests of its clients fail at each end, also while the others have a quorum.
