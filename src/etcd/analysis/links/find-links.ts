@@ -79,7 +79,8 @@ function addSilentStreams(links: readonly Link[], views: readonly MemberView[]):
 	const isDoubtful = (view: MemberView, peer: MemberView): boolean => {
 		const between = links.filter(link => isBetween(link, view.member.id, peer.member.id));
 		const hasFault = between.some(link => isBroken(link) || link.smallRequests === 'fails');
-		const isDisturbed = peer.isStalled || peer.hasChangedLife || !peer.watch || view.disconnects.has(peer.member.id);
+		const isDisturbed =
+			peer.isStalled || peer.hasChangedLife || peer.isNew || !peer.watch || view.disconnects.has(peer.member.id);
 		return readActive(view, peer.member.id) !== false && (hasFault || isDisturbed);
 	};
 	const unexplained = new Map(

@@ -41,10 +41,11 @@ export function judgeLink(from: MemberView, to: MemberView, all: readonly Member
 		return { state: hasArrived ? 'heard' : 'unknown' };
 	}
 	const silence = hasArrived ? undefined : findSilence(from, to, all);
-	if (silence) {
+	const isSettled = !from.isNew && !to.isNew;
+	if (silence && (isSettled || to.watch)) {
 		return { state: 'not-heard', sign: silence };
 	}
-	const failure = from.status && to.status && (findBreaks(from, to, all) ?? findShortage(from, to, all));
+	const failure = isSettled && from.status && to.status && (findBreaks(from, to, all) ?? findShortage(from, to, all));
 	if (failure) {
 		return { state: 'failing', sign: failure };
 	}

@@ -31,8 +31,10 @@ export interface MemberView {
 	readonly watch: Watch | undefined;
 	/** Undefined if it changed in the window, or is not known. A candidate has no leader. */
 	readonly role: 'leader' | 'follower' | 'candidate' | undefined;
-	/** It has started or ended around the window, which also breaks connections. */
+	/** It has ended in the window or before, which also breaks connections. */
 	readonly hasChangedLife: boolean;
+	/** It started so shortly before the window that its peers may have connected only in it. */
+	readonly isNew: boolean;
 	/** Its process pauses or waits for its disk, so it can be silent over a sound connection. */
 	readonly isStalled: boolean;
 	readonly isPeerPortUp: boolean;
@@ -73,7 +75,7 @@ function readView(member: Member, history: MemberHistory | undefined, facts: Lin
 	const watch = page && watchOf(page);
 	const count = (name: string, label: string) =>
 		new Map((watch ? increasesOf(watch, name) : []).map(({ labels, value }) => [labels[label] ?? '', value]));
-	const isNew = page && now !== undefined && (uptimeMs(newestOf(page), now) ?? Infinity) < connectMs;
+	const isNew = page !== undefined && now !== undefined && (uptimeMs(newestOf(page), now) ?? Infinity) < connectMs;
 	const isClosed = !status && failedReplies(statuses).filter(isOwn).some(isPortClosed);
 	const hasEnded = isClosed || (history?.endsSeen ?? 0) > 0;
 	const clusterId = clusterIdOf({ statuses });
@@ -83,7 +85,8 @@ function readView(member: Member, history: MemberHistory | undefined, facts: Lin
 		page,
 		watch,
 		role: decideRole(status, watch),
-		hasChangedLife: hasEnded || (page?.answer.second !== undefined && (!watch || isNew === true)),
+		hasChangedLife: hasEnded || (page?.answer.second !== undefined && !watch),
+		isNew,
 		isStalled: page !== undefined && (isRaftStalled(page) || hasPaused(page, facts)),
 		isPeerPortUp: answersOf(peerConnections).some(peer => isOwn(peer) && peer.answer.clusterId === clusterId),
 		countsBytes:

@@ -22,7 +22,7 @@ import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { stepMember } from '../../analysis/votes.ts';
-import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
+import { diagnoseMembers, findWhyDown, recoverIfGone } from '../../steps/host-steps.ts';
 import { findWhetherRuns, makeNamesResolve } from '../../steps/name-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 import { quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
@@ -78,7 +78,7 @@ export default cause({
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
-				...(mayRun && !isLost ? [] : actionOf(down, isLost, facts.hosts, usesPeerTls(facts))),
+				...(mayRun && !isLost ? [] : actionOf(down, isLost, usesPeerTls(facts))),
 				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
 			],
 			reliesOn: { silent: down },
@@ -117,12 +117,7 @@ function unlessWaiting(down: readonly FailedReply[], facts: Pick<Facts, 'statuse
 	return [manual(text)];
 }
 
-function actionOf(
-	down: readonly FailedReply[],
-	isLost: boolean,
-	hosts: Facts['hosts'] | undefined,
-	hasTls: boolean,
-): Step[] {
+function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean): Step[] {
 	const members = down.map(stepMember);
 	const hanging = down.filter(({ silence }) => silence.stage === 'deadline').map(stepMember);
 	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
@@ -133,7 +128,7 @@ function actionOf(
 			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 		);
 		steps.push(
-			isUnresolved(ended) ? findWhetherRuns(ended) : findReason(stopped[0], hosts, isStopped(ended)),
+			isUnresolved(ended) ? findWhetherRuns(ended) : findWhyDown(stopped, isStopped(ended)),
 			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
 				warning: isLost ? warning : undefined,
 			}),
@@ -154,10 +149,10 @@ function actionOf(
 			: t(
 					'Check whether they can connect to each other: peer ports, and the end of a log. Do not restore a snapshot yet.',
 				);
-		steps.push({ ...readLog(hanging[0], text), members: hanging, effect: 'restores' });
+		steps.push({ ...diagnoseMembers(text, hanging), effect: 'restores' });
 	} else if (hanging[0]) {
 		steps.push(
-			readLog(hanging[0], t('Check CPU, memory and disk of {0}, and the end of its log.', hanging[0].name)),
+			diagnoseMembers(t('Check CPU, memory and disk of {0}, and the end of its log.', hanging[0].name), hanging),
 			restart(hanging),
 		);
 	}

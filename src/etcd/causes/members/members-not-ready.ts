@@ -12,15 +12,15 @@ import { nameOf } from '../../analysis/names.ts';
 import { describePeerPorts, usesPeerTls } from '../../analysis/peer-reach.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { stepMember } from '../../analysis/votes.ts';
-import { findReason, recoverIfGone } from '../../steps/host-steps.ts';
+import { diagnoseMembers, findWhyDown, recoverIfGone } from '../../steps/host-steps.ts';
 import { checkProxy, testLargePackets, testSmallRequest, warnOfRecovery } from '../../steps/link-steps.ts';
 import { compareAllHosts, type MemberFacts } from '../../steps/member-steps.ts';
 import { findWhetherRuns } from '../../steps/name-steps.ts';
-import { names, readLog, start } from '../../steps/steps.ts';
+import { names, start } from '../../steps/steps.ts';
 import { bootstrapAgain, correctPeerPorts } from '../../steps/waiting-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
 
-type Known = MemberFacts & Pick<Facts, 'peerConnections'> & Partial<Pick<Facts, 'hosts'>>;
+type Known = MemberFacts & Pick<Facts, 'peerConnections'>;
 
 /**
  * Members have started, and serve no client until they have quorum. Their peer ports show why they have none: members are
@@ -30,7 +30,7 @@ export default cause({
 	id: 'etcd/members-not-ready',
 	title: 'Members wait for quorum',
 	needs: ['statuses', 'peerConnections', 'now'],
-	uses: ['memberLists', 'versions', 'hosts'],
+	uses: ['memberLists', 'versions'],
 	explains: outageSymptoms,
 	*find(known) {
 		const facts = { memberLists: [], ...known };
@@ -121,13 +121,13 @@ function explainReason(found: Waiting, facts: Known): Explained {
 				flags: ['data-dir'],
 			};
 		case 'absent':
-			return explainAbsent(found, reason.absent, facts);
+			return explainAbsent(found, reason.absent);
 		case 'unreached':
 			return explainUnreached(found, reason.isMoved, facts);
 	}
 }
 
-function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply[], { hosts }: Known): Explained {
+function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply[]): Explained {
 	const members = absent.map(stepMember);
 	const state = describeNotRunning(absent);
 	const warning = t(
@@ -139,9 +139,7 @@ function explainAbsent({ waiting, isNew }: Waiting, absent: readonly FailedReply
 				? t('{0}, and {1} waits for quorum', state, nameAll(waiting))
 				: t('{0}, and {1} wait for quorum', state, nameAll(waiting)),
 		action: [
-			...(isUnresolved(absent)
-				? [findWhetherRuns(absent)]
-				: members.slice(0, 1).map(member => findReason(member, hosts, isStopped(absent)))),
+			...(isUnresolved(absent) ? [findWhetherRuns(absent)] : [findWhyDown(members, isStopped(absent))]),
 			...(isNew
 				? [start(members, t('Start {0} with the same --initial-cluster and --initial-cluster-token.', names(members)))]
 				: [start(members, t('Start {0} again with the existing data.', names(members)), { warning }), recoverIfGone()]),
@@ -180,7 +178,7 @@ function explainUnreached({ waiting, listed }: Waiting, isMoved: boolean, facts:
 		because: withUnresolved(because, peers, facts),
 		action: [
 			...(isMoved ? [manual(moved)] : []),
-			...(from ? [{ ...readLog(from, text), members, effect: 'restores' as const, warning }] : []),
+			{ ...diagnoseMembers(text, members), effect: 'restores', warning },
 			...lookUpPeers([...waiting, ...peers], facts),
 			...(path && target
 				? [testSmallRequest(path, nameAll([...waiting, target])), testLargePackets(path), checkProxy()]
