@@ -82,7 +82,8 @@ function findStarts(all: readonly Judged[], edits: readonly Judged[]): Judged[] 
 	const isEffect = ({ isOwn, node, at }: Judged): boolean =>
 		isOwn || [...edits, ...boots].some(each => each.node === node && each.at <= at + roundingMs);
 	const starts = all.filter(each => each.kind === 'start' && !isEffect(each));
-	return [...boots, ...(edits.some(({ isOwn }) => isOwn) ? [] : keepClosest(starts, recentStartMs))];
+	const close = keepClosest([...edits, ...starts], recentStartMs).filter(({ kind }) => kind === 'start');
+	return [...boots, ...(edits.some(({ isOwn }) => isOwn) ? [] : close)];
 }
 
 /** Newest first. */

@@ -51,13 +51,14 @@ function toLead<T>(kind: Lead['kind'], all: readonly T[], toItems: (each: T) => 
 	return all.length === 0 ? [] : [{ kind, items: all.slice(0, maxItems).flatMap(toItems), total: all.length }];
 }
 
-/** Those of the lowest part that has any. Of two sources that have the same log, the first counts. */
+/** Those of the lowest part that has any, from the first source that has them. */
 function findErrors(facts: Partial<Facts>, { parts }: Trouble, sources: readonly LeadSource[]): LoggedError[] {
 	for (const part of parts.slice(0, maxParts)) {
-		const all = sources.flatMap(source => source.readErrors?.(facts, part) ?? []);
-		const errors = all.filter((each, index) => all.findIndex(({ line }) => line === each.line) === index);
-		if (errors.length > 0) {
-			return errors.sort((a, b) => Number(a.isSymptom ?? false) - Number(b.isSymptom ?? false));
+		for (const source of sources) {
+			const errors = source.readErrors?.(facts, part) ?? [];
+			if (errors.length > 0) {
+				return errors.toSorted((a, b) => Number(a.isSymptom ?? false) - Number(b.isSymptom ?? false));
+			}
 		}
 	}
 	return [];

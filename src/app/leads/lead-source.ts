@@ -35,6 +35,8 @@ export interface LoggedError {
 	readonly line: string;
 	readonly count: number;
 	readonly first?: number | undefined;
+	/** Of a program whose earlier logs are gone. */
+	readonly restarts?: number | undefined;
 	/** Who logged it, which can be the kubelet of a pod. */
 	readonly component: string;
 	readonly node?: string | undefined;

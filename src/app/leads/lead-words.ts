@@ -9,15 +9,22 @@ import type { LoggedError, Setting } from './lead-source.ts';
 const maxErrorLength = 500;
 const maxValueLength = 200;
 
-export function toErrorItem({ line, count, first, component, node, source }: LoggedError, now: number): LeadItem {
+export function toErrorItem(
+	{ line, count, first, restarts = 0, component, node, source }: LoggedError,
+	now: number,
+): LeadItem {
 	const who = node === undefined ? component : t('{0} on {1}', component, node);
 	const error = wholeMessage(line, maxErrorLength);
 	const repeated = (): string =>
 		first === undefined
 			? t('{0} reported {1} times: {2}', who, count, error)
 			: t('{0} reported {1} times, first {2} ago: {3}', who, count, formatRoughly(now - first), error);
+	const once =
+		restarts > 0
+			? t('{0} has started {1} times, and last reported: {2}', who, restarts + 1, error)
+			: t('{0} last reported: {1}', who, error);
 	return {
-		text: count > 1 ? repeated() : t('{0} last reported: {1}', who, error),
+		text: count > 1 ? repeated() : once,
 		component,
 		...(node !== undefined && { nodes: [node] }),
 		...(first !== undefined && { at: Math.round(first) }),

@@ -38,6 +38,9 @@ function readComponent(one: HostComponent, machine: Machine): Content[] {
 	const ofFlags = listFlags(
 		supervisor === 'service' ? { ...readVariables(files), ...process?.flags, ...flags } : flags,
 	).map(([key, value]): Entry => [key, { value, ...place(placeOfFlag(one, state, key.slice(2))) }]);
+	const isComplete =
+		isRead(state, 'files') &&
+		(supervisor === 'static-pod' || process !== undefined || files.some(({ use }) => use === 'unit'));
 	const home = place(placeIn(one, state, 'command:', '_ARGS=', 'ExecStart='));
 	const ofFiles = [...Map.groupBy(files, ({ use }) => use)].flatMap(([use, alike]): Content[] => {
 		const entries = alike.flatMap(file => (use === 'unit' ? readUnit : readFields)(file, machine));
@@ -54,7 +57,7 @@ function readComponent(one: HostComponent, machine: Machine): Content[] {
 				]),
 	);
 	return [
-		{ component, kind: 'flags', settings: new Map(ofFlags), home, ...(!isRead(state, 'files') && { isPartial: true }) },
+		{ component, kind: 'flags', settings: new Map(ofFlags), home, ...(!isComplete && { isPartial: true }) },
 		...ofFiles,
 		{ component, kind: 'named files', settings: new Map(named), isPartial: true },
 	];

@@ -1,19 +1,18 @@
 import { filesOf, agentOf, componentIn, layerOf, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
 import { brokenOn } from '../../../host/analysis/condition.ts';
 import { explainLastRun } from '../../../host/analysis/last-log.ts';
-import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
+import { findOngoingErrors } from '../../../host/analysis/ongoing-errors.ts';
+
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { HostComponent } from '../../../model/host.ts';
 import type { Change, LeadSource, LoggedError, Part } from '../lead-source.ts';
 import { readHostSheets } from './host-sheets.ts';
 import { readKubeadmBaseline } from './kubeadm-baseline.ts';
+import { readLogErrors } from './log-errors.ts';
 
 /** Setting a node up or booting it writes files for this long. Quorum default. */
 const settlingMs = 60_000;
-
-/** The kubelet logs these whenever a container or the API server fails. */
-const followsFromOthers = /CrashLoopBackOff|mirror pod/;
 
 function findParts({ hosts = [] }: Partial<Facts>, findings: readonly Finding[]): Part[] {
 	return machinesOf(hosts).flatMap(({ name, state }) => {
@@ -21,7 +20,13 @@ function findParts({ hosts = [] }: Partial<Facts>, findings: readonly Finding[])
 			({ check, subject }) => check.startsWith('host/') && subject.kind === 'object' && subject.name === name,
 		);
 		const named = state.components.filter(({ component }) => own.some(({ data }) => data?.['component'] === component));
-		return [...brokenOn(state), ...named].map(one => ({
+		const broken = [...brokenOn(state), ...named];
+		// A component can pass its probe, and do no work.
+		const complaining =
+			own.length > 0 && broken.length === 0
+				? state.components.filter(one => findOngoingErrors(one, state).some(({ weight }) => weight !== 'other'))
+				: [];
+		return [...broken, ...complaining].map(one => ({
 			component: one.component,
 			node: name,
 			layer: layerOf(one),
@@ -35,13 +40,14 @@ function readErrors({ hosts = [] }: Partial<Facts>, { component, node, object }:
 	const machines = machinesOf(hosts).filter(({ name }) => node === undefined || name === node);
 	return machines.flatMap(machine => {
 		const [one, agent] = [componentIn(machine.state, component), agentOf(machine.state)];
-		const pod = one ? `/${component}-${machine.state.nodeName}` : object && `${object.namespace}/${object.name}`;
+		const ofObject = object?.kind === 'Pod' ? [`${object.namespace}/${object.name}`] : [];
+		const names = one ? [`/${component}-${machine.state.nodeName}`, ...one.manifests] : ofObject;
 		// Only the kubelet can say why a container does not start.
-		const ofAgent = agent && pod && agent !== one && !one?.process ? readRecurring(agent, machine) : [];
+		const ofAgent = agent && agent !== one && !one?.process && names.length > 0 ? readRecurring(agent, machine) : [];
 		const own = one ? readRecurring(one, machine) : [];
 		return [
 			...(one && own.length === 0 ? readLastError(one, machine) : own),
-			...ofAgent.filter(({ line }) => pod && line.includes(pod)),
+			...ofAgent.filter(({ line }) => names.some(name => line.includes(name))),
 		];
 	});
 }
@@ -52,23 +58,28 @@ function readRecurring({ component, log }: HostComponent, { name, state }: Machi
 	}
 	const reading = { program: component, now: state.now, writtenAt: log.writtenAt };
 	const lines = log.previous.length > 0 ? [...log.previous, ...log.lines] : log.lines;
-	return findRecurringErrors(lines, reading)
-		.filter(({ line }) => !followsFromOthers.test(line))
-		.map(({ line, count, first, reason }) => ({
-			line,
-			count,
-			first: first && first - state.clockOffsetMs,
-			component,
-			node: name,
-			source: log.source,
-			isSymptom: reason?.isSymptom || reason?.isOfClient,
-		}));
+	return readLogErrors(lines, reading).map(({ first, ...error }) => ({
+		...error,
+		first: first && first - state.clockOffsetMs,
+		component,
+		node: name,
+		source: log.source,
+	}));
 }
 
 function readLastError(one: HostComponent, { name, state }: Machine): LoggedError[] {
 	const { lastError, ending } = explainLastRun(one, state);
 	return one.log && lastError !== undefined && ending === 'error'
-		? [{ line: lastError, count: 1, component: one.component, node: name, source: one.log.source }]
+		? [
+				{
+					line: lastError,
+					count: 1,
+					restarts: one.log.attempt,
+					component: one.component,
+					node: name,
+					source: one.log.source,
+				},
+			]
 		: [];
 }
 

@@ -3,10 +3,10 @@ import { shellCommand } from '../../../base/shell/shell-command.ts';
 import { lastErrorIn } from '../../../kubernetes/analysis/backends.ts';
 import { isAuthorizationError } from '../../../kubernetes/causes/control-plane-down.ts';
 import { eventsOf } from '../../../kubernetes/events/events.ts';
-import { findRecurringErrors } from '../../../logs/recurring-errors.ts';
 import type { Facts } from '../../../model/facts.ts';
 import { objectLabel, type KubeObject, type ObjectReference } from '../../../model/kubernetes.ts';
 import type { LoggedError, Part } from '../lead-source.ts';
+import { readLogErrors } from './log-errors.ts';
 
 /** A component updates an event that it repeats at least every 5 minutes. */
 const presentMs = 600_000;
@@ -39,17 +39,9 @@ function readPodLogs(
 			...(previous ? ['--previous'] : []),
 		]);
 		const where = { component, node, source };
-		const recurring = findRecurringErrors(lines, { program: container, now });
+		const recurring = readLogErrors(lines, { program: container, now });
 		const line = recurring.length === 0 ? lastErrorIn(lines, container) : undefined;
-		return line === undefined
-			? recurring.map(({ line, count, first, reason }) => ({
-					...where,
-					line,
-					count,
-					first,
-					isSymptom: reason?.isSymptom || reason?.isOfClient,
-				}))
-			: [{ ...where, line, count: 1 }];
+		return line === undefined ? recurring.map(error => ({ ...where, ...error })) : [{ ...where, line, count: 1 }];
 	});
 }
 

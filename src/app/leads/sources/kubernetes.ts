@@ -31,6 +31,12 @@ import { listFlags, listPodFields } from './settings.ts';
 const maxFindings = 20;
 const maxPeers = 20;
 
+/** The findings of these checks are about what a component has not done. */
+const idleComponents: Readonly<Record<string, string>> = {
+	'kubernetes/pods-not-created': 'kube-controller-manager',
+	'kubernetes/pods-not-scheduled': 'kube-scheduler',
+};
+
 const indexByName = memoize((objects: readonly KubeObject[]) => Map.groupBy(objects, ({ metadata }) => metadata.name));
 
 function findParts(facts: Partial<Facts>, findings: readonly Finding[]): Part[] {
@@ -41,6 +47,10 @@ function findParts(facts: Partial<Facts>, findings: readonly Finding[]): Part[] 
 }
 
 function findPart(facts: Partial<Facts>, { check, subject }: Finding): Part | undefined {
+	const idle = idleComponents[check];
+	if (idle !== undefined) {
+		return { component: idle, layer: 'controllers' };
+	}
 	if (subject.kind !== 'object') {
 		return check.startsWith('kubernetes/api-server-')
 			? { component: 'kube-apiserver', layer: 'api-server' }
