@@ -3,6 +3,7 @@ import apiServerMissing from '../../src/kubernetes/checks/control-plane/api-serv
 import apiServerNotReady from '../../src/kubernetes/checks/control-plane/api-server-not-ready.ts';
 import apiServiceUnavailable from '../../src/kubernetes/checks/extensions/api-service-unavailable.ts';
 import controlPlaneNodeCount from '../../src/kubernetes/checks/control-plane/control-plane-node-count.ts';
+import controlPlaneNodeMissing from '../../src/kubernetes/checks/control-plane/control-plane-node-missing.ts';
 import controlPlanePodCrashing from '../../src/kubernetes/checks/control-plane/control-plane-pod-crashing.ts';
 import controlPlanePodMissing from '../../src/kubernetes/checks/control-plane/control-plane-pod-missing.ts';
 import controlPlanePodNotReady from '../../src/kubernetes/checks/control-plane/control-plane-pod-not-ready.ts';
@@ -65,8 +66,13 @@ function page(ok: boolean, ...failing: readonly string[]): VerboseHealth {
 }
 
 function identityLeases(...seconds: readonly number[]): KubeObject[] {
-	const labels = { 'apiserver.kubernetes.io/identity': 'kube-apiserver' };
-	return seconds.map((each, index) => leaseOf('kube-system', `apiserver-${index}`, each, {}, { labels }));
+	return seconds.map((each, index) => {
+		const labels = {
+			'apiserver.kubernetes.io/identity': 'kube-apiserver',
+			'kubernetes.io/hostname': `cp-${index + 1}`,
+		};
+		return leaseOf('kube-system', `apiserver-${index}`, each, {}, { labels });
+	});
 }
 
 const decodeErrors = [metric('apiserver_storage_decode_errors_total', 2, { group: '', resource: 'secrets' })];
@@ -272,7 +278,24 @@ export const controlPlaneScenes: readonly Scene[] = [
 		{
 			name: 'one lease is stale',
 			given: { nodes, leases: identityLeases(5, 6, 900) },
-			findings: [{ severity: 'warning', message: /2 of 3 API servers/ }],
+			findings: [{ severity: 'error', message: /2 of 3 API servers/ }],
+		},
+	),
+	scene(
+		controlPlaneNodeMissing,
+		[
+			{ nodes, pods, leases: identityLeases(5, 6, 7) },
+			{ nodes, pods, leases: identityLeases(5, 6, 7, 900) },
+			{
+				nodes: [controlPlaneNodeOf('cp-1.example.com')],
+				pods: controlPlaneOf('cp-1.example.com'),
+				leases: identityLeases(5),
+			},
+		],
+		{
+			name: 'the Node of a running API server was deleted',
+			given: { nodes, pods, leases: identityLeases(5, 6, 7, 8) },
+			findings: [{ severity: 'error', message: /An API server runs on cp-4/ }],
 		},
 	),
 	scene(leaderLost, [{ leases: [lease] }], {
@@ -326,14 +349,27 @@ export const controlPlaneScenes: readonly Scene[] = [
 					}),
 				],
 			},
-			...[crashing(), { ready: false, started: false }, { state: { waiting: { reason: 'ContainerCreating' } } }].map(
-				running => ({ pods: [staticPodOf('etcd', 'cp-1', { states: { Ready: 'False' }, running })] }),
-			),
+			{ pods: [staticPodOf('etcd', 'cp-1', { states: { Ready: 'False' }, running: crashing() })] },
+			...[{ ready: false, started: false }, { state: { waiting: { reason: 'ContainerCreating' } } }].map(running => ({
+				pods: [staticPodOf('etcd', 'cp-1', { status: { conditions: conditionsAs({ Ready: 'False' }, 0.5) }, running })],
+			})),
 		],
 		{
 			name: 'its node is lost',
 			given: { pods: [staticPodOf('etcd', 'cp-1', { states: { Ready: 'False' } })] },
 			findings: [{ severity: 'error', message: /etcd-cp-1 is not ready\.$/, anchor: 'etcd' }],
+		},
+		{
+			name: 'its first run has not started for an hour',
+			given: {
+				pods: [
+					staticPodOf('kube-apiserver', 'cp-1', {
+						states: { Ready: 'False' },
+						running: { ready: false, started: false },
+					}),
+				],
+			},
+			findings: [{ severity: 'error', message: /kube-apiserver-cp-1 is not ready\.$/, anchor: 'kube-apiserver' }],
 		},
 		{
 			name: 'its image is missing',
@@ -345,7 +381,7 @@ export const controlPlaneScenes: readonly Scene[] = [
 					}),
 				],
 			},
-			findings: [{ severity: 'warning', message: /ImagePullBackOff/, anchor: 'kube-scheduler' }],
+			findings: [{ severity: 'error', message: /ImagePullBackOff/, anchor: 'kube-scheduler' }],
 		},
 	),
 	scene(

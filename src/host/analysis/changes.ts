@@ -1,3 +1,4 @@
+import { booleanFlag } from '../../model/flags.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { certificateAt } from './certificates.ts';
 import { filesOf } from './machine.ts';
@@ -15,6 +16,9 @@ export interface ChangedFile {
 const reloadedFlag =
 	/^(?:tls-cert-file|(?:requestheader-)?client-ca-file|(?:peer-|proxy-client-)?cert-file|etcd-certfile|kubelet-client-certificate)$/;
 
+const readOnceFlag =
+	/^(?:(?:encryption-provider-)?config|(?:audit-policy|admission-control-config|service-account-(?:\w+-)?key)-file)$/;
+
 /** The times of files have whole seconds, and that of a process follows from the time of the boot. */
 const roundingMs = 2000;
 
@@ -31,8 +35,16 @@ export function listOwnFiles(one: HostComponent, state: HostState): ChangedFile[
 			? []
 			: [{ path, modifiedAt, isCredential: true, needsRestart: !reloadedFlag.test(namedBy) }];
 	});
+	const isReloaded = booleanFlag(one.flags, 'encryption-provider-config-automatic-reload') === true;
+	const others = one.paths.flatMap(({ namedBy, path }) => {
+		const stamp = readOnceFlag.test(namedBy) ? state.stamps?.find(each => each.path === path) : undefined;
+		const needsRestart = !(isReloaded && namedBy === 'encryption-provider-config');
+		return stamp && configs.every(each => each.path !== path)
+			? [{ path: stamp.path, modifiedAt: stamp.changedAt, isCredential: false, needsRestart }]
+			: [];
+	});
 	// A time in the future is that of a clock that was wrong.
-	return [...credentials, ...configs].filter(({ modifiedAt }) => modifiedAt <= state.now + roundingMs);
+	return [...credentials, ...configs, ...others].filter(({ modifiedAt }) => modifiedAt <= state.now + roundingMs);
 }
 
 /** The files whose former content the running process still uses, credentials first. */

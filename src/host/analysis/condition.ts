@@ -38,7 +38,8 @@ export const findHistory = memoize((one: HostComponent, state: HostState): Histo
 /** The kubelet gets the same reply, unless the manifest gives it credentials. */
 export function refusesProbe(one: HostComponent, state: HostState): boolean {
 	const { supervisor, health } = one;
-	const isRefused = health?.outcome === 'denied' && findRefusedStatus(health.detail) !== undefined;
+	const hasReplied = health?.outcome === 'denied' || health?.outcome === 'error';
+	const isRefused = hasReplied && findRefusedStatus(health.detail) !== undefined;
 	return isRefused && supervisor === 'static-pod' && !placeIn(one, state, 'httpHeaders');
 }
 

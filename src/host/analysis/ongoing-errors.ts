@@ -44,14 +44,21 @@ export function weighErrors(
 ): OngoingError[] {
 	const weights: readonly ErrorWeight[] = ['access', 'fault', 'other'];
 	return findRecurringErrors(lines, { ...collection, program: component, name: component })
-		.filter(error => !error.isFatal && (isDenied(error, component) || isOwn(error)))
+		.filter(error => !error.isFatal && (isDenied(error, component) || isOwn(error) || isRefusedDuty(error)))
 		.map(error => ({ ...error, weight: weigh(error, component, collection.now) }))
 		.sort((a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight));
 }
 
 function isOwn({ layer, reason }: RecurringError): boolean {
-	const isOptional = ['webhook', 'kubelet', 'registry'].includes(reason?.target ?? '');
+	const { target, isSymptom } = reason ?? {};
+	// A kubelet that does not respond has its own cause.
+	const isOptional = target === 'webhook' || target === 'registry' || (target === 'kubelet' && isSymptom);
 	return layer !== 'workloads' && layer !== 'admission' && !isOptional;
+}
+
+/** A webhook or a policy can also reject the lease or the node status. */
+function isRefusedDuty({ layer, line }: RecurringError): boolean {
+	return layer === 'admission' && isAboutDuty(line);
 }
 
 function weigh(error: RecurringError, component: string, now: number): ErrorWeight {
@@ -61,7 +68,7 @@ function weigh(error: RecurringError, component: string, now: number): ErrorWeig
 		return now - last <= presentMs ? 'access' : 'other';
 	}
 	const isKnown = reason !== undefined && !reason.isSymptom && (!reason.isInferred || reason.layer === 'host');
-	return isKnown && last - first >= lastingMs ? 'fault' : 'other';
+	return isKnown && isOwn(error) && last - first >= lastingMs ? 'fault' : 'other';
 }
 
 /** A server that does not respond is a fault of that server or of the path to it. */

@@ -4,17 +4,17 @@ import { manual } from '../../model/action.ts';
 import { booleanFlag, type Flags } from '../../model/flags.ts';
 
 /** The status with which a component has refused a probe, from an event of the kubelet or from the page of the component. */
-export function findRefusedStatus(text: string): 401 | 403 | undefined {
-	const status = /(?:statuscode: |"code": ?|HTTP\/\S+ )(40[13])\b/.exec(text)?.[1];
-	if (status === '401' || /^Unauthorized$/m.test(text)) {
-		return 401;
-	}
-	return status === undefined ? undefined : 403;
+export function findRefusedStatus(text: string): number | undefined {
+	const [, status] = /(?:statuscode: |"code": ?|HTTP\/\S+ |^(?=404 page not found))(40[134])\b/.exec(text) ?? [];
+	return status === undefined ? (/^Unauthorized$/m.test(text) ? 401 : undefined) : Number(status);
 }
 
 /** The kubelet sends its probes without credentials. It restarts a component that refuses them, however well that works. */
 export function explainRefusedProbe(line: string, component: string, flags: Flags): LogReason | undefined {
 	const status = findRefusedStatus(line);
+	if (status === undefined) {
+		return undefined;
+	}
 	const base = { id: 'kubelet/probe-refused', layer: 'setup', line } as const;
 	if (status === 401 && booleanFlag(flags, 'anonymous-auth') === false) {
 		const fix = t(
@@ -26,6 +26,11 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 		);
 		return { ...base, because, flag: 'anonymous-auth', steps: [manual(fix)] };
 	}
+	if (status === 404) {
+		const fix = t('Give the probes a path that this version of {0} has.', component);
+		const because = t('the probes of the kubelet ask for a path that {0} does not have', component);
+		return { ...base, because, path: 'httpGet:', steps: [manual(fix)] };
+	}
 	const flag = (
 		status === 401 ? ['authentication-config'] : ['authorization-always-allow-paths', 'authorization-mode']
 	).find(each => each in flags);
@@ -33,12 +38,6 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 		status === 401
 			? t('Allow anonymous requests to /livez, /readyz and /healthz.')
 			: t('Check that the probes use /livez, /readyz or /healthz, and that anonymous users may read these paths.');
-	return (
-		status && {
-			...base,
-			because: t('{0} refuses the probes of the kubelet with status {1}', component, status),
-			flag,
-			steps: [manual(fix)],
-		}
-	);
+	const because = t('{0} refuses the probes of the kubelet with status {1}', component, status);
+	return { ...base, because, flag, path: 'httpGet:', steps: [manual(fix)] };
 }

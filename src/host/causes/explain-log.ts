@@ -38,8 +38,8 @@ const settings: Readonly<Record<string, readonly string[]>> = {
 };
 
 function findPlace(reason: LogReason, one: HostComponent, { state }: Machine): Place | undefined {
-	const { id, flag, path, address, line } = reason;
-	const named = [...(settings[id.replace(/^.*\//, '')] ?? []), path, address].filter(text => text !== undefined);
+	const { id, flag, path, value, address, line } = reason;
+	const named = [...(settings[id.replace(/^.*\//, '')] ?? []), path, value, address].filter(text => text !== undefined);
 	// A pod also fails at a setting of the runtime or the kubelet.
 	const services = needsOf(one, state).filter(({ supervisor }) => supervisor === 'service');
 	const places = [one, ...services].flatMap(each => placeIn(each, state, ...named) ?? []);

@@ -15,15 +15,16 @@ import { accessFails, type Reason } from './explanation.ts';
 /** Of the kubelet about one pod. */
 const lastLines = 10;
 
-/** An API server that starts replies with 403 until it has read the roles. */
+/** An API server that starts replies with 403 until it has read the roles, and etcd adds its pages late. */
 export function explainProbe(one: HostComponent, machine: Machine, isStarting: boolean): Reason | undefined {
 	const { component, health: { detail = '' } = {}, flags } = one;
 	if (!one.process || !refusesProbe(one, machine.state)) {
 		return undefined;
 	}
-	const isForbidden = findRefusedStatus(detail) === 403;
+	const status = findRefusedStatus(detail);
+	const isForbidden = status === 403;
 	const lacksRbac = isForbidden && component === 'kube-apiserver' ? withoutRbac(machine) : undefined;
-	if (lacksRbac || (isStarting && isForbidden)) {
+	if (lacksRbac || (isStarting && status !== 401)) {
 		return lacksRbac;
 	}
 	const reason = explainRefusedProbe(detail, component, flags);

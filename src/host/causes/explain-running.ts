@@ -78,7 +78,10 @@ function explainIdle(
 	}
 	const known = error?.reason ?? (isUnready ? findStartError(one.log?.lines ?? [], one.component) : undefined);
 	if (known) {
-		const found = { ...explainAccess(known, one, machine), isSymptom: known.isSymptom };
+		const found = {
+			...explainAccess(known, one, machine),
+			isSymptom: known.isSymptom === true || known.target === 'webhook',
+		};
 		return error?.reason ? { ...found, evidence } : found;
 	}
 	if (!error) {

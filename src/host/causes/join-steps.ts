@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import type { Step } from '../../model/action.ts';
+import { refusesProbe } from '../analysis/condition.ts';
 import type { HostExplanation } from './explanation.ts';
 
 /** The steps for one fault of several hosts or components: host after host, and each step once. */
@@ -14,10 +15,13 @@ export function joinSteps(alike: readonly HostExplanation[]): Step[] {
 		});
 		// A restart comes after all edits that need it.
 		const ordered = own.length > 1 ? steps.toSorted((a, b) => Number(isRestart(a)) - Number(isRestart(b))) : steps;
-		// An API server that still serves is restarted by its steps.
-		const serves = own.some(({ components: [root] }) => root?.component === 'kube-apiserver' && root.process);
+		// Its steps restart an API server or a member that still serves.
+		const [root] = own.flatMap(({ components, machine: { state } }) =>
+			components.slice(0, 1).filter(one => one.health?.outcome === 'ok' || refusesProbe(one, state)),
+		);
+		const serves = root?.component === 'kube-apiserver' || root?.component === 'etcd';
 		const isOwn = steps.length > 0 && steps.every(({ host }) => host === name);
-		const text = t('Wait until the API server on {0} is ready, before you change the next node.', name);
+		const text = t('Wait until {0} on {1} is ready, before you change the next node.', root?.component ?? '', name);
 		return serves && isOwn && index < hosts.length - 1 ? [...ordered, { kind: 'wait', text } as const] : ordered;
 	});
 	return hosts.length > 1 ? joined.map(nameHost) : joined;

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
 import { namesOf } from '../../base/name-list.ts';
+import { kubeconfigOf } from '../analysis/certificates.ts';
 import { findOutdatedFiles } from '../analysis/changes.ts';
 import { hostCheck } from '../analysis/fault.ts';
 
@@ -19,9 +20,7 @@ export default hostCheck({
 			const files = findOutdatedFiles(one, state).filter(({ modifiedAt }) => state.now - modifiedAt > maintenanceMs);
 			if (files.length > 0) {
 				const paths = namesOf(files.map(({ path }) => path));
-				const isRenewed =
-					one.component !== 'kubelet' &&
-					files.some(({ path }) => path.endsWith('.conf') && !path.includes('/systemd/'));
+				const isRenewed = files.some(({ path }) => path === kubeconfigOf(one, state)?.path);
 				yield {
 					message: t(
 						'{0} on {1} started before {2} changed, and still uses the former content.',

@@ -32,6 +32,7 @@ export default manualCause({
 				action: [diagnoseHosts(t('Find the first part of the node that fails.'), [node])],
 				impact: 'redundancy',
 				isPointer: true,
+				reliesOn: { nodes: [node] },
 				explains: findings.filter(finding => aboutNode(finding, node)),
 			};
 		}

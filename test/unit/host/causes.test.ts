@@ -947,6 +947,16 @@ describe('A component of a host over time', () => {
 		assert.deepEqual([causes, findings], [[], ['warning host/restart-pending']]);
 	});
 
+	it('names a probe whose page does not exist', async () => {
+		const { summary } = await replay(state =>
+			Object.assign(found(part(state, 'etcd').health), { outcome: 'error', detail: '404 page not found' }),
+		);
+		assert.match(
+			summary,
+			/etcd on cp3 is not ready because the probes of the kubelet ask for a path that etcd does not have/,
+		);
+	});
+
 	it('does not say that it listens elsewhere than at the same address', async () => {
 		const { summary } = await replay(state => {
 			found(part(state, 'kube-scheduler').health).outcome = 'refused';
