@@ -32,7 +32,7 @@ works() {
 	(($(date -d "$renewed" +%s) >= $(stat -c %Y /run/services/kubelet.pid)))
 }
 
-all_ready() { k -n kube-system wait --for=condition=Ready --timeout=1s pod -l tier=control-plane; }
+all_ready() { [ "$(k -n kube-system get pod -l tier=control-plane --no-headers | grep -c ' 1/1 ')" = 12 ]; }
 leases_held() {
 	local name renewed
 	for name in kube-scheduler kube-controller-manager; do
