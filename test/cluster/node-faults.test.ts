@@ -17,7 +17,7 @@ async function assertNoCause(): Promise<void> {
 /** An error in the log of a running component counts for 30 s. */
 async function assertRepaired(): Promise<void> {
 	const { causes } = await reportFrom('node');
-	if (causes.some(({ cause }) => cause === 'host/api-access-fails')) await sleep(30_000);
+	if (causes.some(({ cause }) => ['host/api-access-fails', 'host/error-recurs'].includes(cause))) await sleep(30_000);
 	await assertNoCause();
 }
 

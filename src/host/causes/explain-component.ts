@@ -33,7 +33,7 @@ export function explainComponent(
 	const reason =
 		suspended(one, machine) ??
 		explainProbe(one, machine, isStarting) ??
-		(isPassing || log.reasons[0]?.isSymptom ? undefined : notRestarted(one, machine, lint)) ??
+		(isPassing ? undefined : notRestarted(one, machine, lint, log.reasons[0])) ??
 		explainStart(one, machine, log, lint?.errors ?? []) ??
 		listensElsewhere(one, machine) ??
 		(isPassing ? undefined : (explainByWarning(one, machine, lint, log, events) ?? unexplained(one, machine, log)));

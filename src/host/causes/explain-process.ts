@@ -1,10 +1,11 @@
 import { t } from '../../base/localize.ts';
 import { formatDuration } from '../../base/duration.ts';
+import type { LogReason } from '../../logs/explain.ts';
 import type { Step } from '../../model/action.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
-import type { HostComponent } from '../../model/host.ts';
+import type { HostComponent, HostState } from '../../model/host.ts';
 import { expiredOn, usersOf } from '../analysis/certificates.ts';
-import { findOutdatedFiles } from '../analysis/changes.ts';
+import { findOutdatedFiles, type ChangedFile } from '../analysis/changes.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { byHand, run, startAgain } from '../analysis/steps.ts';
 import { findErrorsOf } from './explain-file.ts';
@@ -60,11 +61,32 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 	};
 }
 
+/** Without an error that points to it, an older change is no reason for a failure that begins now. Quorum default. */
+const recentChangeMs = 3_600_000;
+
+/** Whether the former content of a file can lead to the error that a component logs. */
+function canExplain(file: ChangedFile, logged: LogReason | undefined, { kubeconfigs, now }: HostState): boolean {
+	if (!logged) {
+		return now - file.modifiedAt < recentChangeMs;
+	}
+	if (logged.isSymptom) {
+		const server = kubeconfigs.find(({ path }) => path === file.path)?.server;
+		return server !== undefined && logged.address !== undefined && !server.includes(logged.address);
+	}
+	const isOfCredentials = /unauthorized|anonymous|expired|unknown-authority|wrong-name|client-rejected/.test(logged.id);
+	return isOfCredentials ? file.isCredential : !file.isCredential && now - file.modifiedAt < recentChangeMs;
+}
+
 /** For a component that does no work. A restart is no cure if its present files are wrong, too. */
-export function notRestarted(one: HostComponent, machine: Machine, lint: FileErrors | undefined): Reason | undefined {
+export function notRestarted(
+	one: HostComponent,
+	machine: Machine,
+	lint: FileErrors | undefined,
+	logged: LogReason | undefined,
+): Reason | undefined {
 	const { component, process } = one;
 	const { name, state } = machine;
-	const [file] = findOutdatedFiles(one, state);
+	const file = findOutdatedFiles(one, state).find(each => canExplain(each, logged, state));
 	const isExpired = expiredOn(state).some(each => usersOf(each, state).includes(one));
 	// These contain a member of etcd, which may be needed for the quorum.
 	const hasVote = ['etcd', 'k3s', 'rke2'].includes(component);

@@ -67,7 +67,7 @@ function explainIdle(
 ): Reason | undefined {
 	const [error] = errors;
 	const evidence = error ? describeError(error, one, machine) : [];
-	const outdated = notRestarted(one, machine, lint);
+	const outdated = notRestarted(one, machine, lint, error?.reason);
 	if (outdated) {
 		return { ...outdated, evidence: [...(outdated.evidence ?? []), ...evidence] };
 	}

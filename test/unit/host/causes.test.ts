@@ -947,6 +947,25 @@ describe('A component of a host over time', () => {
 		assert.deepEqual([causes, findings], [[], ['warning host/restart-pending']]);
 	});
 
+	it('advises a restart after a renewal only for an error of the credentials', async () => {
+		const afterRenewal = (error: string): Promise<Result> =>
+			replay(state => {
+				certificate(state, 'scheduler.conf').modifiedAt = state.now - 10 * minute;
+				setLog(state, 'kube-scheduler', {
+					lines: logged(state, ...every(5, 60, 0, `E "Failed to watch" err="${error}"`)),
+				});
+			});
+		const rejected = await afterRenewal('failed to list *v1.Pod: Unauthorized');
+		assert.match(
+			rejected.summary,
+			/cannot do its work because kube-scheduler started before \S+scheduler\.conf was changed/,
+		);
+		const denied = await afterRenewal(
+			'pods is forbidden: User \\"system:kube-scheduler\\" cannot list resource \\"pods\\"',
+		);
+		assert.match(denied.summary, /because the API server denies a request of kube-scheduler/);
+	});
+
 	it('names a probe whose page does not exist', async () => {
 		const { summary } = await replay(state =>
 			Object.assign(found(part(state, 'etcd').health), { outcome: 'error', detail: '404 page not found' }),
