@@ -12,6 +12,8 @@ export interface Meaning {
 	/** Equal for errors that have the same meaning and values, in any language. */
 	readonly key: string;
 	readonly remedy: string;
+	/** For a host that was read. Default: `remedy`. */
+	readonly remedyOnHost?: string | undefined;
 	readonly layer?: Layer | undefined;
 	readonly isSymptom?: boolean | undefined;
 }
@@ -64,6 +66,9 @@ function fillMeaning(row: MeaningRow, values: readonly string[], target: Target 
 	return {
 		...fillReason(row, values),
 		remedy: steps.map(step => t(step.remedy, ...values)).join(' '),
+		remedyOnHost: (row.onHost ?? steps.filter(step => step !== onNode))
+			.map(step => t(step.remedy, ...values))
+			.join(' '),
 		layer: row.layer ?? server?.layer,
 		isSymptom: row.isUnanswered && target !== undefined,
 	};

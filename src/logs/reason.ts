@@ -19,6 +19,8 @@ export interface LogReason {
 	readonly because: string;
 	readonly line: string;
 	readonly steps: readonly Step[];
+	/** For a host that was read: without the advice to diagnose it. Default: `steps`. */
+	readonly stepsOnHost?: readonly Step[] | undefined;
 	readonly target?: Target | undefined;
 	/** The line shows only that the target did not respond, not why. */
 	readonly isSymptom?: boolean | undefined;
@@ -119,6 +121,7 @@ function reasonOfRule(
 	const meaning = {
 		...fillReason(rule, values),
 		remedy: t(rule.remedy, ...values),
+		remedyOnHost: rule.onHost?.map(step => t(step.remedy, ...values)).join(' '),
 		layer: rule.layer === 'workloads' && isAboutControlPlanePod(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
 	};
@@ -169,11 +172,12 @@ function nameActor(text: string, { target, address }: ErrorChain, writer: Writer
 
 function reasonOf(
 	id: string,
-	{ because, key, remedy, layer, isSymptom }: Meaning,
+	{ because, key, remedy, remedyOnHost = remedy, layer, isSymptom }: Meaning,
 	line: string,
 	program: string | undefined,
 ): KeyedReason {
-	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps: [manual(remedy)], isSymptom };
+	const [steps, stepsOnHost] = [[manual(remedy)], remedyOnHost === '' ? [] : [manual(remedyOnHost)]];
+	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps, stepsOnHost, isSymptom };
 }
 
 /** The layer of the configuration of a program. */

@@ -33,6 +33,8 @@ export interface MeaningRow {
 	readonly because: string;
 	/** Has the same placeholders. */
 	readonly remedy?: string;
+	/** Replaces a remedy that names `quorum diagnose` if the host was read. Empty: only its log is left. */
+	readonly onHost?: readonly { readonly remedy: string }[];
 	/** The error shows only that the server did not respond. Layer and further advice are those of the server. */
 	readonly isUnanswered?: true;
 }

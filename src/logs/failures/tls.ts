@@ -68,6 +68,12 @@ export const tlsFailures = [
 				because: 'the clock of {0} is wrong, or the certificate of {1} has expired',
 				remedy:
 					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.',
+				onHost: [
+					{
+						remedy:
+							'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.',
+					},
+				],
 			},
 			{ ...expired, when: isEtcd, remedy: remedies.certificateExpired },
 			{
@@ -75,7 +81,16 @@ export const tlsFailures = [
 				when: aimedAt(undefined),
 				remedy: 'Renew the certificate of that server. If it is new, check the clocks.',
 			},
-			{ ...expired, remedy: remedies.renewAll },
+			{
+				...expired,
+				remedy: remedies.renewAll,
+				onHost: [
+					{
+						remedy:
+							'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. If the certificate is new, check the clocks.',
+					},
+				],
+			},
 		],
 		ofPull: {
 			id: 'expired',

@@ -29,6 +29,7 @@ const corruptAlarm: Explanation = {
 	because: 'etcd has found that the data of its members differs',
 	remedy:
 		'Keep all data directories. Run `quorum diagnose` with the endpoints of all members: it shows which one differs.',
+	onHost: [{ remedy: 'Keep all data directories.' }],
 };
 
 const credentials: Explanation = {
@@ -80,6 +81,7 @@ const requestsFail: Explanation = {
 	because: 'etcd is too slow or has no leader ({1})',
 	remedy:
 		'Run `quorum diagnose` on a control plane node. It checks the quorum, the disk latency and the network between the members.',
+	onHost: [],
 };
 
 const storageUnavailable: Explanation = {
@@ -90,6 +92,7 @@ const storageUnavailable: Explanation = {
 	target: 'etcd',
 	because: '{0} gets no response from etcd',
 	remedy: remedies.diagnoseNode,
+	onHost: [],
 };
 
 /** What any client logs about etcd. Source: `api/v3rpc/rpctypes/error.go` of etcd 3.4 to 3.7, gRPC and the API server. */
@@ -114,6 +117,7 @@ export const etcdClientRules: readonly LogRule[] = [
 		target: 'etcd',
 		because: '{0} gets no response from etcd',
 		remedy: remedies.diagnoseNode,
+		onHost: [],
 	},
 	...about('etcd-unreachable', [
 		{

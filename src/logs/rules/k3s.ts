@@ -107,6 +107,12 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			because: '{0} keeps waiting for etcd',
 			remedy:
 				'With RKE2, read the log of the etcd pod in /var/log/pods, and agent/logs/kubelet.log in the data directory if there is none. `quorum diagnose` as root on this node looks for the reason.',
+			onHost: [
+				{
+					remedy:
+						'With RKE2, read the log of the etcd pod in /var/log/pods, and agent/logs/kubelet.log in the data directory if there is none.',
+				},
+			],
 		},
 		{ pattern: /^Starting (?:k3s|rke2) v\d/, topic: 'normal', name: 'Starting k3s v…', phase: 'start' },
 		{ pattern: /^(?:k3s|rke2) is up and running/, topic: 'normal', name: 'k3s is up and running', phase: 'ready' },

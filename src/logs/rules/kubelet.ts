@@ -216,6 +216,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					because: 'the container {1} exits again and again',
 					remedy:
 						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+					onHost: [],
 				},
 				{
 					id: 'kubelet-control-plane-restarts',
@@ -227,6 +228,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					because: 'the container {1} exits again and again',
 					remedy:
 						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+					onHost: [],
 				},
 			],
 		},
@@ -257,6 +259,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'api-server',
 			because: '{0} has not registered the node {1} with the API server',
 			remedy: remedies.diagnoseNode,
+			onHost: [],
 		},
 		{ pattern: 'Failed to run kubelet', topic: 'start-refused', ...withError },
 		{ pattern: 'Kubelet version', topic: 'normal', phase: 'start' },

@@ -101,6 +101,7 @@ export const programRules: readonly LogRule[] = [
 		because: 'a certificate of {0} does not belong to its private key',
 		remedy:
 			'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
+		onHost: [{ remedy: 'Restore the certificate and its key from the same backup, or issue a new pair.' }],
 	},
 	{
 		id: 'pem-invalid',
@@ -110,6 +111,7 @@ export const programRules: readonly LogRule[] = [
 		because: 'a certificate or key file of {0} is empty or damaged',
 		remedy:
 			'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
+		onHost: [{ remedy: 'Restore the certificate and its key from the same backup, or issue a new pair.' }],
 	},
 	{ ...oomKill, pattern: /killed by the OOM killer/i, ...outOfMemory },
 	{ ...oomKill, pattern: /out of memory: Killed/i, isLeading: true, ...outOfMemory },
@@ -132,6 +134,7 @@ export const programRules: readonly LogRule[] = [
 		because: '{0} exits with an error, and this output does not show which',
 		remedy:
 			'Inspect the output of `journalctl --no-pager -u UNIT`, which does not cut lines, or run `quorum diagnose` as root on this node.',
+		onHost: [],
 	},
 	{
 		id: 'unit-stopped',

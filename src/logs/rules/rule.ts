@@ -60,6 +60,8 @@ export interface Explanation {
 	readonly because: string;
 	/** Has the same placeholders. */
 	readonly remedy: string;
+	/** Replaces a remedy that names `quorum diagnose` if the host was read. Empty: only its log is left. */
+	readonly onHost?: readonly { readonly remedy: string }[];
 	readonly target?: Target;
 	/**
 	 * `symptom`: the target did not respond, and the line does not say why. `vague`: only names the step that failed, so
