@@ -20,6 +20,8 @@ export interface SshHostsOptions {
 	readonly diskSize?: string;
 	/** Password of all users, in addition to the key. */
 	readonly password?: string;
+	/** A network namespace for each host, with an address that this machine reaches; the host can then have its own name. Default: the machine's network. */
+	readonly networks?: Readonly<Record<string, { readonly namespace: string; readonly address: string }>>;
 }
 
 /**
@@ -30,14 +32,16 @@ export interface SshHostsOptions {
 export class TestHost {
 	readonly name: string;
 	readonly folder: string;
+	readonly address: string;
 	readonly port: number;
 	readonly #boot: () => ChildProcess;
 	#first: ChildProcess | undefined;
 	#ended: Promise<void> = Promise.resolve();
 
-	constructor(name: string, folder: string, port: number, boot: () => ChildProcess) {
+	constructor(name: string, folder: string, address: string, port: number, boot: () => ChildProcess) {
 		this.name = name;
 		this.folder = folder;
+		this.address = address;
 		this.port = port;
 		this.#boot = boot;
 	}
@@ -47,7 +51,7 @@ export class TestHost {
 		this.#first = first;
 		this.#ended = new Promise(resolve => first.once('close', () => resolve()));
 		for (let attempt = 0; attempt < 200; attempt++) {
-			if (await answers(this.port)) {
+			if (await answers(this.address, this.port)) {
 				return;
 			}
 			await new Promise(resolve => setTimeout(resolve, 50));
@@ -124,7 +128,7 @@ export async function startSshHosts(options: SshHostsOptions): Promise<SshHosts>
 	writeFileSync(join(dir, 'bashrc'), bashrc((proxy.address() as AddressInfo).port));
 	const all = new SshHosts(hosts, dir, proxy);
 	const known = hosts.map(
-		({ folder, port }) => `[127.0.0.1]:${port} ${readFileSync(join(folder, 'host_key.pub'), 'utf8')}`,
+		({ folder, address, port }) => `[${address}]:${port} ${readFileSync(join(folder, 'host_key.pub'), 'utf8')}`,
 	);
 	writeFileSync(all.knownHosts, known.join(''));
 	writeFileSync(all.configFile, hosts.map(host => configOf(host, all)).join('\n'));
@@ -142,8 +146,9 @@ async function startHost(
 	dir: string,
 	sshd: string,
 	passwordHash: string,
-	{ programs, commands = {}, diskSize = '' }: SshHostsOptions,
+	{ programs, commands = {}, diskSize = '', networks }: SshHostsOptions,
 ): Promise<TestHost> {
+	const { namespace, address = '127.0.0.1' } = networks?.[name] ?? {};
 	const folder = join(dir, name);
 	mkdirSync(join(folder, 'disk'), { recursive: true });
 	const port = await freePort();
@@ -153,13 +158,17 @@ async function startHost(
 	const bin = join(folder, 'bin');
 	mkdirSync(bin);
 	Object.entries(commands).forEach(([command, program]) => symlinkSync(program, join(bin, command)));
-	writeFileSync(join(folder, 'sshd_config'), sshdConfig(folder, port));
+	writeFileSync(join(folder, 'sshd_config'), sshdConfig(folder, address, port));
 	chmodSync(join(folder, 'password-hash'), 0o600);
 	const script = join(import.meta.dirname, 'host-namespace.sh');
 	const kubelet = join(import.meta.dirname, 'static-pod-runner.ts');
 	const own = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc', '--propagation', 'private'];
 	const args = [...own, 'sh', script, folder, diskSize, sshd, process.execPath, kubelet, cgroupOf(folder)];
-	return new TestHost(name, folder, port, () => start('unshare', args, { stdio: ['ignore', 'ignore', 'inherit'] }));
+	const [program, ...before] = namespace
+		? (['nsenter', `--net=/run/netns/${namespace}`, 'unshare', '--uts'] as const)
+		: (['unshare'] as const);
+	const boot = () => start(program, [...before, ...args], { stdio: ['ignore', 'ignore', 'inherit'] });
+	return new TestHost(name, folder, address, port, boot);
 }
 
 function cgroupOf(folder: string): string {
@@ -175,8 +184,8 @@ export http_proxy=http://127.0.0.1:${proxyPort} https_proxy=http://127.0.0.1:${p
 `;
 }
 
-function sshdConfig(folder: string, port: number): string {
-	return `ListenAddress 127.0.0.1
+function sshdConfig(folder: string, address: string, port: number): string {
+	return `ListenAddress ${address}
 Port ${port}
 HostKey ${join(folder, 'host_key')}
 AuthorizedKeysFile /etc/ssh/authorized_keys
@@ -190,9 +199,9 @@ LogLevel ERROR
 `;
 }
 
-function configOf({ name, port }: TestHost, { dir, knownHosts }: SshHosts): string {
-	return `Host ${name}
-	HostName 127.0.0.1
+function configOf({ name, address, port }: TestHost, { dir, knownHosts }: SshHosts): string {
+	return `Host ${name}${address === '127.0.0.1' ? '' : ` ${address}`}
+	HostName ${address}
 	Port ${port}
 	User ops
 	IdentityFile ${join(dir, 'key')}
@@ -202,9 +211,9 @@ function configOf({ name, port }: TestHost, { dir, knownHosts }: SshHosts): stri
 `;
 }
 
-function answers(port: number): Promise<boolean> {
+function answers(address: string, port: number): Promise<boolean> {
 	return new Promise(resolve => {
-		const socket = connect(port, '127.0.0.1');
+		const socket = connect(port, address);
 		const end = (isThere: boolean) => {
 			socket.destroy();
 			resolve(isThere);

@@ -40,10 +40,6 @@ export function findWhyDown(members: readonly StepMember[], isStopped = true): M
 	return diagnoseMembers(text, members);
 }
 
-export function findReason(member: StepMember, _hosts?: unknown, isStopped = true): ManualStep {
-	return findWhyDown([member], isStopped);
-}
-
 /** The last step without quorum, for members that cannot be started again. */
 export function recoverIfGone(): ManualStep {
 	const text = t(

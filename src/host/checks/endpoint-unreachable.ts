@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { namesOf } from '../../base/name-list.ts';
 import { adminKubeconfig, kubeconfigOf } from '../analysis/certificates.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { componentIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
@@ -24,7 +25,14 @@ const check = hostCheck({
 			if (fault) {
 				const users = state.components.filter(each => alike.some(own => own === kubeconfigOf(each, state)));
 				const evidence = [t('It is the server in {0}.', alike.map(({ path }) => path).join(', '))];
-				const effect = t('kubectl on {0} cannot reach the API server', machine.name);
+				const isAlike = (other: Machine): boolean =>
+					other.state.kubeconfigs.some(
+						each => each.server === alike[0]?.server && findEndpointFault(each, other, all)?.because === fault.because,
+					);
+				const effect = t(
+					'kubectl on {0} cannot reach the API server',
+					namesOf(all.filter(isAlike).map(({ name }) => name)),
+				);
 				yield {
 					...fault,
 					evidence: [...evidence, ...(fault.evidence ?? [])],

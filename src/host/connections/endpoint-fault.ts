@@ -1,5 +1,6 @@
 import { hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
+import { manual } from '../../model/action.ts';
 import { findConnectionFaults, listConnections, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { HostConnection, HostKubeconfig, HostState, Listener } from '../../model/host.ts';
 import { conditionOf, isOwnAddress } from '../analysis/condition.ts';
@@ -67,7 +68,7 @@ export function findEndpointFault(
 		message,
 		because: (tested && describeSilence(tested, all)) ?? t('{0} does not respond', server),
 		evidence: working.map(each => t('The API server on {0} works.', each.name)),
-		steps: [byHand(machine, text)],
+		steps: [manual(text)],
 	};
 }
 

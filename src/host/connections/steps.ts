@@ -6,7 +6,7 @@ import type { HostService } from '../../model/host.ts';
 import { pathOf } from '../analysis/certificates.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
 import { findAddress } from './targets.ts';
-import { listPorts, nameTarget, type Faults } from './words.ts';
+import { describePairs, listPorts, nameTarget, type Faults } from './words.ts';
 
 /** What cures faults of one kind. Each command only shows the present settings. */
 export function cureFaults(faults: Faults, all: readonly Machine[]): ManualStep[] {
@@ -40,12 +40,11 @@ export function cureFaults(faults: Faults, all: readonly Machine[]): ManualStep[
 		case 'rejected':
 		case 'dropped': {
 			const text = t(
-				'Allow TCP port {0} from {1} to {2}. The rule can be in the firewall of either host, or in a security group between them. If there is none, check the routes in both directions.',
+				'Allow TCP port {0} {1}. The rule can be in the firewall of either host, or in a security group between them. If there is none, check the routes in both directions.',
 				ports,
-				sources,
-				targets,
+				describePairs(faults),
 			);
-			return [onTarget(text, ['iptables-save'], ['nft', 'list', 'ruleset'])];
+			return [showOn(findSuspect(faults), text, [['iptables-save'], ['nft', 'list', 'ruleset']])];
 		}
 		case 'other-program': {
 			const text = t(
@@ -80,6 +79,13 @@ export function cureFaults(faults: Faults, all: readonly Machine[]): ManualStep[
 			return [onSource(text, ...showCertificate(connection.certificate))];
 		}
 	}
+}
+
+/** The host that the most of these connections have in common; a target goes first. A load balancer is no host. */
+function findSuspect(faults: Faults): string {
+	const ends = [...faults.flatMap(({ connection }) => connection.target ?? []), ...faults.map(({ from }) => from.name)];
+	const count = (name: string): number => ends.filter(each => each === name).length;
+	return ends.toSorted((a, b) => count(b) - count(a))[0] ?? '';
 }
 
 function showOn(host: string, text: string, commands: readonly string[][]): ManualStep {

@@ -82,7 +82,7 @@ export function describeFaults(faults: Faults): string {
 }
 
 /** Targets that the same hosts cannot reach are named together. */
-function describePairs(faults: Faults): string {
+export function describePairs(faults: Faults): string {
 	const byTarget = Map.groupBy(faults, ({ connection }) => nameTarget(connection));
 	const sources = [...byTarget].map(([target, own]) => ({ target, from: own.map(({ from }) => from.name) }));
 	const names = new Set(sources.flatMap(({ target, from }) => [target, ...from]));

@@ -8,6 +8,7 @@ import { readRemoteNode } from '../../../src/app/nodes/open-node.ts';
 import { runsMemberAt } from '../../../src/app/nodes/this-machine.ts';
 import { writeSteps } from '../../../src/engine/commands.ts';
 import { diagnoseHosts, diagnoseMembers } from '../../../src/etcd/steps/host-steps.ts';
+import { explainError } from '../../../src/logs/explain.ts';
 import { manual } from '../../../src/model/action.ts';
 import { parseDestination } from '../../../src/net/ssh/ssh-host.ts';
 import { freePort } from '../../support/ports.ts';
@@ -75,6 +76,21 @@ describe('The step that diagnoses hosts', () => {
 		assert.match(step.text, /^Others can have the data\. Run .* on each other control plane node\.$/);
 		assert.deepEqual(step.commands, undefined);
 	});
+});
+
+describe('The advice for a line of a log', () => {
+	for (const [component, line] of [
+		['kube-apiserver', 'tls: private key does not match public key'],
+		['kube-scheduler', 'Get "https://10.0.0.1:6443/api": dial tcp 10.0.0.1:6443: connect: connection refused'],
+		['kubelet', 'Get "https://10.0.0.1:6443/api": x509: certificate has expired'],
+		['kube-apiserver', 'etcdserver: request timed out'],
+	] as const) {
+		it(`names the diagnosis only if the host was not read: ${line}`, () => {
+			const { steps, stepsOnHost } = explainError(line, component) ?? {};
+			assert.match(JSON.stringify(steps), /quorum diagnose/);
+			assert.doesNotMatch(JSON.stringify(stepsOnHost), /quorum diagnose/);
+		});
+	}
 });
 
 describe('Reading a host', () => {

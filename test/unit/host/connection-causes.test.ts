@@ -70,8 +70,7 @@ describe('The report with tests between hosts', () => {
 		const recording = JSON.parse(healthy);
 		const { state } = recording.facts.hosts[0];
 		// The node of the lab was started a minute before.
-		state.components.forEach(({ process }) => process && (process.startedAt -= 86_400_000));
-		state.files.forEach(file => (file.modifiedAt -= 86_400_000));
+		state.now += 600_000;
 		change(state, recording.facts);
 		const folder = makeTempDir('connections');
 		writeFileSync(join(folder, 'recording.json'), JSON.stringify(recording));
@@ -116,7 +115,7 @@ describe('The report with tests between hosts', () => {
 	});
 
 	it('names a dead load balancer if one API server works', async () => {
-		const { causes } = await replay((state, facts) => {
+		const { causes, summary } = await replay((state, facts) => {
 			state.kubeconfigs.forEach(({ server, health }) => server.includes('10.77.0.1:') && (health.outcome = 'refused'));
 			state.connections = [endpoint('refused')];
 			const other = JSON.parse(JSON.stringify(state).replaceAll('cp3', 'cp2').replaceAll('10.77.0.13', '10.77.0.12'));
@@ -126,6 +125,7 @@ describe('The report with tests between hosts', () => {
 			});
 			facts.hosts.push({ name: 'cp2', destination: 'cp2', state: other });
 		});
+		assert.match(summary, /kubectl on cp2 and cp3 cannot reach the API server/);
 		assert.equal(causes[0].because, 'connections from cp2 and cp3 to 10.77.0.1 are refused at port 6443');
 	});
 
