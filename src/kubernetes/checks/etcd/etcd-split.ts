@@ -8,7 +8,8 @@ import { findSplitBrain } from '../../analysis/etcd/split-brain.ts';
 export default check({
 	id: 'kubernetes/etcd-split',
 	title: 'Control plane nodes use different etcd clusters',
-	remedy: 'Stop the API server of this node. Then decide whose data you need, and replace the other members.',
+	remedy:
+		'Stop the API server of this node. If the other nodes have all data that you need, run `quorum member replace NAME` for its member.',
 	severity: 'error',
 	needs: ['now'],
 	uses: ['hosts', 'pods', 'podLogs', 'statuses', 'memberLists'],
