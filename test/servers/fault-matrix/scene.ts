@@ -102,7 +102,8 @@ export const restartedWith =
 		await follower.stop();
 		follower.launch(flags);
 		await untilPeerIsLost(cluster, follower);
-		await settle(1000);
+		// A member that has just started has not had the time to connect.
+		await settle(2500);
 		// For the next start.
 		return { end: () => follower.removeFlags(flags.map(flag => flag.replace(/=.*/, ''))) };
 	};
