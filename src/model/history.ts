@@ -83,6 +83,6 @@ function isLooping(lives: Lives, at: number): boolean {
 	// The ends can have been closer together than this, so it extends the time only a little.
 	const meanLifeMs = (at - quietMs - (countedSince ?? -Infinity)) / ends;
 	return meanLifeMs < stableMs
-		? ends >= loopEnds && quietMs < Math.min(4 * settledMs, Math.max(settledMs, 2 * meanLifeMs))
+		? ends >= loopEnds && quietMs < Math.min(2 * settledMs, Math.max(settledMs, 2 * meanLifeMs))
 		: ends >= undatedLoopEnds && quietMs < settledMs;
 }

@@ -58,6 +58,12 @@ export function endedLast(metrics: Facts['metrics']): Partial<Facts> {
 	};
 }
 
+/** Facts of a run on endpoints, which has no pods. */
+export function endpointFacts(overrides: Partial<Facts>): Partial<Facts> {
+	const { pods: _pods, ...facts } = factsOf(overrides);
+	return facts;
+}
+
 /** The report of a run on endpoints, in short. */
 export function judge(overrides: Partial<Facts>) {
 	const { now, endpoints, statuses, statusesLater, memberLists, linearizableReads, peerConnections, metrics } =

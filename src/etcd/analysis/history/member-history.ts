@@ -25,7 +25,7 @@ const connectMs = 3000;
 /** The facts that a history is read from, for `uses`. Each is optional. */
 export const historyFacts = ['now', 'statuses', 'memberLists', 'metrics', 'presence', 'clocks', 'series'] as const;
 
-export type HistoryFacts = Partial<Pick<Facts, (typeof historyFacts)[number]>>;
+export type HistoryFacts = Partial<Pick<Facts, (typeof historyFacts)[number] | 'hosts' | 'pods'>>;
 
 /** One history for each member that was queried. Of several endpoints of a member, one that responds counts. */
 export function readHistories(facts: HistoryFacts): MemberHistory[] {
@@ -70,7 +70,9 @@ function readHistory(reply: Reply<unknown>, facts: HistoryFacts): MemberHistory 
 	const hasOneLife = now === 'working' && seen.length === 0 && at - (lastStart ?? at) > connectMs;
 	const isOnlyLink =
 		(lastStart ?? Infinity) <= (since ?? -Infinity) + togetherMs || (hasOneLife && hasUnsteadyLink(memberId, metrics));
-	const counted = isOnlyLink ? 0 : (dropOuts?.count ?? 0);
+	// A lost connection only suggests an end. The kubelet and systemd count the real ones.
+	const isCountedElsewhere = (facts.hosts ?? facts.pods) !== undefined && (!facts.presence || isPolled(facts));
+	const counted = isOnlyLink || isCountedElsewhere ? 0 : (dropOuts?.count ?? 0);
 	// Its peers can see lives that are too short for a response.
 	const isUnseen = now === 'ended' && sightings.every(({ contact }) => contact !== 'responds');
 	const missed = isUnseen ? countNewDropOuts(memberId, metrics) : 0;

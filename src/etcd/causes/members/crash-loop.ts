@@ -42,9 +42,7 @@ export default manualCause({
 			evidence: [
 				...signs.map(({ message }) => message),
 				...looping.flatMap(describeEnds),
-				...(hasEnded
-					? []
-					: [t('If the restarts were planned, or their reason is fixed, diagnose again in 2 minutes.')]),
+				...(hasEnded ? [] : [t('If the restarts were planned, or their reason is fixed, diagnose again in a minute.')]),
 			],
 			action: [
 				findWhyDown(members.map(stepMember)),

@@ -10,24 +10,24 @@ import {
 	onlyFinding,
 	statusOf,
 } from '../../../support/facts.ts';
-import { endedLast, seen, startedAt } from '../../../support/history-facts.ts';
+import { endedLast, endpointFacts, seen, startedAt } from '../../../support/history-facts.ts';
 
 const day = 86_400;
 
 describe('etcd/member-crash-loop', () => {
 	it('reads the lost connections that the peers counted before a recent start', () => {
-		const { message } = onlyFinding(check, factsOf({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
+		const { message } = onlyFinding(check, endpointFacts({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
 		assert.match(message, /^m2 \S+ has dropped out 6 times; it last started 14 s ago\.$/);
 	});
 
 	it('is quiet for an old loop, a rolling restart and a few restarts in a month', () => {
-		isQuiet(check, factsOf({ metrics: startedAt([-day, -day, -3600], [0, 0, 60]) }));
-		isQuiet(check, factsOf({ metrics: startedAt([-12, -8, -4], [1, 1, 1]) }));
-		isQuiet(check, factsOf({ metrics: startedAt([-30 * day, -30 * day, -4], [0, 0, 3]) }));
+		isQuiet(check, endpointFacts({ metrics: startedAt([-day, -day, -3600], [0, 0, 60]) }));
+		isQuiet(check, endpointFacts({ metrics: startedAt([-12, -8, -4], [1, 1, 1]) }));
+		isQuiet(check, endpointFacts({ metrics: startedAt([-30 * day, -30 * day, -4], [0, 0, 3]) }));
 	});
 
 	it('does not count what the peers also lost to members that kept running', () => {
-		isQuiet(check, factsOf({ metrics: startedAt([-600, -600, -4], [8, 8, 9]) }));
+		isQuiet(check, endpointFacts({ metrics: startedAt([-600, -600, -4], [8, 8, 9]) }));
 	});
 
 	it('does not count connections that a member still loses while it runs', () => {
@@ -36,13 +36,17 @@ describe('etcd/member-crash-loop', () => {
 			...reply,
 			answer: { ...reply.answer, second: later[index].answer.second },
 		}));
-		isQuiet(check, factsOf({ metrics }));
+		isQuiet(check, endpointFacts({ metrics }));
+	});
+
+	it('leaves earlier ends to the restart counts of pods', () => {
+		isQuiet(check, factsOf({ metrics: startedAt([-60, -60, -4], [0, 0, 6]) }));
 	});
 
 	it('takes the clock of the host into account', () => {
 		const clocks = each(() => ({ offsetMs: 3_600_000, uncertaintyMs: 500 }));
-		isQuiet(check, factsOf({ clocks, metrics: startedAt([0, 0, 3000], [0, 0, 6]) }));
-		onlyFinding(check, factsOf({ clocks, metrics: startedAt([3540, 3540, 3596], [0, 0, 6]) }));
+		isQuiet(check, endpointFacts({ clocks, metrics: startedAt([0, 0, 3000], [0, 0, 6]) }));
+		onlyFinding(check, endpointFacts({ clocks, metrics: startedAt([3540, 3540, 3596], [0, 0, 6]) }));
 	});
 
 	it('sees a member that opens its port and never responds', () => {
@@ -54,7 +58,10 @@ describe('etcd/member-crash-loop', () => {
 				[3.2, 'closed'],
 			],
 		});
-		assert.match(onlyFinding(check, factsOf({ ...endedLast(startedAt([-day, -day])), presence })).message, /2 times/);
+		assert.match(
+			onlyFinding(check, endpointFacts({ ...endedLast(startedAt([-day, -day])), presence })).message,
+			/2 times/,
+		);
 	});
 
 	it('does not take a port that a firewall closes for an end', () => {
@@ -63,12 +70,12 @@ describe('etcd/member-crash-loop', () => {
 			[time + 1, 'responds', -5],
 		]);
 		const presence = seen({ 2: [[0, 'responds', -5], ...flaps] });
-		isQuiet(check, factsOf({ presence, metrics: startedAt([-5, -5, -5]) }));
+		isQuiet(check, endpointFacts({ presence, metrics: startedAt([-5, -5, -5]) }));
 	});
 
 	it('counts the earlier lives of the only member by its term', () => {
 		const alone = raftTerm => ({
-			...factsOf({
+			...endpointFacts({
 				statuses: [answering(0, statusOf(0, { raftTerm }))],
 				memberLists: [answering(0, memberListOf({ members: [memberOf(0)] }))],
 				metrics: startedAt([6]).slice(0, 1),
