@@ -87,7 +87,7 @@ export function findStartError(lines: readonly string[], component: string): Log
 	return (digestOwnLog(lines, component).tail ?? [])
 		.filter(({ level, text }) => level !== 'info' && !isNoise(text))
 		.map(({ text }) => explainError(text, component))
-		.findLast(reason => reason?.target === 'api-server' && reason.id !== 'api-server/forbidden');
+		.findLast(reason => reason?.target === 'api-server' && !reason.isSymptom && reason.id !== 'api-server/forbidden');
 }
 
 /** Whether an error is about the lease or the node status, which show that a component works, and is no mere delay. */

@@ -13,12 +13,8 @@ import { componentFails, type Reason } from './explanation.ts';
 /** A reason in the log of a component, with the line of its files that it names. */
 export function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
 	const { needsReplacement } = reason;
-	const steps = reason.steps.map((step): Step => {
-		const text = withoutDiagnosis(step.text);
-		return text
-			? { ...step, text, host: step.host ?? machine.name }
-			: readLog(one, machine, t('Fix what the error says.'));
-	});
+	const own = (reason.stepsOnHost ?? reason.steps).map((step): Step => ({ ...step, host: step.host ?? machine.name }));
+	const steps = own.length > 0 ? own : [readLog(one, machine, t('Fix what the error says.'))];
 	return {
 		...componentFails(),
 		key: identifyReason(reason, one.component),
@@ -57,13 +53,6 @@ export function findNamedFlag(line: string, flags: HostComponent['flags']): stri
 		names.find(name => name.includes('-') && words.includes(` ${name.replaceAll('-', ' ')} `)) ??
 		names.find(name => isQuoted(flags[name]))
 	);
-}
-
-/** The advice for a pasted line can end with the command that is running now. */
-function withoutDiagnosis(text: string): string {
-	const sentences = text.split(/(?<=\. |。)/);
-	const at = sentences.findIndex(sentence => sentence.includes('`quorum diagnose`'));
-	return at < 0 ? text : sentences.slice(0, at).join('').trim();
 }
 
 /** An error that no rule knows, with the flag that it names. */

@@ -1,6 +1,10 @@
 import { t } from '../../base/localize.ts';
 import type { Step } from '../../model/action.ts';
+import { hostFileName } from '../../model/host.ts';
 import { refusesProbe } from '../analysis/condition.ts';
+import { locateOn } from '../analysis/locate.ts';
+import type { Machine } from '../analysis/machine.ts';
+import { byHand } from '../analysis/steps.ts';
 import type { HostExplanation } from './explanation.ts';
 
 /** The steps for one fault of several hosts or components: host after host, and each step once. */
@@ -44,4 +48,18 @@ export function listOtherPlaces([first, ...others]: readonly HostExplanation[]):
 		location && location.file !== first?.location?.file ? [`${location.file}:${location.line}`] : [],
 	);
 	return places.length > 0 ? [t('The same setting is in {0}.', [...new Set(places)].join(', '))] : [];
+}
+
+/** A standby fails only once it gets the lease, so the nodes that have not failed yet can have the same flag. */
+export function listSameFlags(alike: readonly HostExplanation[], all: readonly Machine[]): Step[] {
+	const [first] = alike;
+	const file = first?.machine.state.files.find(
+		({ path }) => hostFileName(first.machine, path) === first.location?.file,
+	);
+	const [flag] = /--[\w-]+=\S+/.exec(file?.text.split('\n')[(first?.location?.line ?? 0) - 1] ?? '') ?? [];
+	const others = all.filter(machine => alike.every(each => each.machine !== machine));
+	return others.flatMap(machine => {
+		const found = file && flag ? locateOn(machine, { path: file.path, text: flag }) : undefined;
+		return found ? [byHand(machine, t('Correct the same flag in {0}.', `${found.file}:${found.line}`))] : [];
+	});
 }

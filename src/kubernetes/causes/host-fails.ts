@@ -11,7 +11,7 @@ import { componentIn, machinesOf, type Machine } from '../../host/analysis/machi
 import { leaseHolders } from '../../host/analysis/runs.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/causes/explain-host.ts';
 import { hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
-import { joinSteps, listOtherPlaces } from '../../host/causes/join-steps.ts';
+import { joinSteps, listOtherPlaces, listSameFlags } from '../../host/causes/join-steps.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
 import { findHostEffect } from '../analysis/workloads/host-effects.ts';
@@ -121,7 +121,8 @@ function describeFault(
 	facts: Partial<Facts>,
 ): Pick<Proposed, 'evidence' | 'action' | 'impact' | 'effect' | 'layer'> {
 	const [first] = alike;
-	const { idle: _idle, ...effect } = findHostEffect(alike, all, facts);
+	const { idle, ...effect } = findHostEffect(alike, all, facts);
+	const others = idle.length > 0 ? listSameFlags(alike, machinesOf(facts.hosts ?? [])) : [];
 	// The log lines and the numbers of the other hosts say the same.
 	const evidence = alike.flatMap((each, index) =>
 		index === 0 || each.key === undefined ? each.evidence : each.evidence.slice(0, 1),
@@ -132,7 +133,7 @@ function describeFault(
 		evidence: [...new Set(evidence), ...listOtherPlaces(alike)],
 		action: first?.needsReplacement
 			? [...(first.beforeReplacement ?? []), ...replacement(first, facts)]
-			: joinSteps(alike),
+			: [...joinSteps(alike), ...others],
 	};
 }
 
