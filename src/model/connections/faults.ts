@@ -43,16 +43,18 @@ function proveFault(
 	all: readonly TestedConnection[],
 	hosts: readonly HostReply[],
 ): FaultKind | undefined {
-	const { outcome, isListening, url, service } = tested.connection;
+	const { outcome, isListening, url, address, service } = tested.connection;
 	if (outcome === 'works' || outcome === 'unknown' || isListening === false) {
 		return undefined;
 	}
-	const working = all.filter(({ connection }) => connection.url === url && connection.outcome === 'works');
+	// On another host, a loopback address is another machine.
+	const comparable = isLocal(address ?? hostOf(url)) ? all.filter(({ from }) => from === tested.from) : all;
+	const working = comparable.filter(({ connection }) => connection.url === url && connection.outcome === 'works');
 	if (hasOtherAddress(tested.connection, working, hosts)) {
 		return 'other-address';
 	}
 	const isUp = isListening === true || working.length > 0;
-	const witnesses = findWitnesses(tested, all);
+	const witnesses = findWitnesses(tested, comparable);
 	switch (outcome) {
 		case 'unresolved':
 			return isUp ? outcome : undefined;
@@ -87,7 +89,7 @@ function findWitnesses({ connection: { address } }: TestedConnection, all: reado
 
 /** Whether the name leads to none of the addresses at which other hosts reach it, or that its own host has. */
 function hasOtherAddress(
-	{ url, address, target, service }: HostConnection,
+	{ url, address, target, service, outcome }: HostConnection,
 	working: readonly TestedConnection[],
 	hosts: readonly HostReply[],
 ): boolean {
@@ -97,12 +99,17 @@ function hasOtherAddress(
 		return false;
 	}
 	const own = hosts.flatMap(host => ('state' in host && host.name === target ? host.state.addresses : []));
-	const right = [...working.map(({ connection }) => connection.address), ...own.filter(each => !isLocal(each))];
-	return right.length > 0 && !right.includes(address);
+	const reached = working.flatMap(({ connection }) => connection.address ?? []).filter(each => !isLocal(each));
+	// A public address, or one that accepts the connection, can be translated to the host.
+	const isDirect = privateAddress.test(address) && outcome !== 'no-response' && outcome !== 'closed';
+	const isKnown = reached.length > 0 || (isDirect && own.length > 0);
+	return isKnown && ![...reached, ...own.filter(each => !isLocal(each))].includes(address);
 }
 
+const privateAddress = /^(?:10\.|127\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|f[cd]|::1$)/;
+
 function isLocal(address: string): boolean {
-	return address === '::1' || address.startsWith('127.');
+	return address === 'localhost' || address === '::1' || address.startsWith('127.');
 }
 
 /** Whether the host trusts every API server at its own address. */

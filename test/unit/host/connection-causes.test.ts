@@ -29,7 +29,11 @@ const endpoint = outcome => ({
 describe('A connection that fails', () => {
 	const named = (outcome, address) => peer(outcome, { url: 'https://one.test:2380', address });
 	const direct = outcome => ({ ...endpoint(outcome), service: 'api-server', url: 'https://10.77.0.13:6443' });
+	const local = outcome => ({ ...endpoint(outcome), url: 'https://localhost:6443', address: '127.0.0.1' });
 	const cases = [
+		['proves nothing if another host reaches its own loopback address', [[local('refused')], [local('works')]], []],
+		['has an address that its host lacks', [[named('no-route', '10.9.9.9')], []], ['other-address']],
+		['proves nothing if its address can be translated', [[named('refused', '203.0.113.9')], []], []],
 		['proves nothing if its host may be off', [[peer('dropped'), client('dropped')]], []],
 		['proves nothing if its program may be down', [[peer('refused'), client('refused')]], []],
 		['proves nothing if its program is down', [[peer('dropped', { isListening: false }), client('works')]], []],
@@ -53,7 +57,10 @@ describe('A connection that fails', () => {
 	];
 	for (const [title, lists, expected] of cases) {
 		it(title, () => {
-			const hosts = lists.map((connections, index) => ({ name: `h${index}`, state: { addresses: [], connections } }));
+			const hosts = lists.map((connections, index) => ({
+				name: `cp${index}`,
+				state: { addresses: [`10.77.0.1${index}`], connections },
+			}));
 			assert.deepEqual(
 				findConnectionFaults(hosts).map(({ kind }) => kind),
 				expected,
