@@ -17,7 +17,7 @@ describe('The leads of a recording in a window @release', () => {
 		mkdirSync(workspace);
 		const recording = JSON.parse(readLeadRecordings()['environment']);
 		writeFileSync(join(workspace, 'three.recording.json'), JSON.stringify(recording));
-		// A model of a single node, with a flag that the error names.
+		// A model of a single node, with one more change.
 		const { pods: _pods, nodes: _nodes, hosts, ...facts } = recording.facts;
 		const { state } = hosts[2];
 		state.components.find(({ component }) => component === 'kube-apiserver').flags['secure-port'] = '6444';
@@ -65,6 +65,7 @@ describe('The leads of a recording in a window @release', () => {
 		await compare('one.recording.json', 'Compare with kubeadm');
 		await lineIn('original', '--secure-port=6443').waitFor();
 		await lineIn('modified', '--secure-port=6444').waitFor();
+		assert.equal(await lineIn('original', 'GOMEMLIMIT').count(), 0);
 		await window.screenshot('leads-baseline');
 	});
 });

@@ -6,6 +6,7 @@ import { explain } from '../../engine/explain.ts';
 import { findingKey } from '../../model/finding.ts';
 import { listCards } from '../../report/page/cards.ts';
 import type { App } from '../app.ts';
+import { isDiffTarget, showDiff } from '../nodes/lead-diff.ts';
 import { revealOnPage } from '../page/cluster-page.ts';
 import { finderOf } from './finding-location.ts';
 import { causeKey, findingFor } from './finding-place.ts';
@@ -14,10 +15,13 @@ import { FindingNode, type FindingReference } from '../tree/finding-node.ts';
 
 /**
  * Shows the line of a finding, given as a tree item, or as the keys of its cluster and itself. Default: the most urgent
- * one. A link can also give a file and a zero-based position. Without a file, it shows the card of the finding, whose link
- * leads to its object.
+ * one. A link can also give a file and a zero-based position, or two files to compare. Without a file, it shows the card of
+ * the finding, whose link leads to its object.
  */
 export async function showFinding(app: App, from?: unknown, ...more: readonly unknown[]): Promise<Uri | undefined> {
+	if (isDiffTarget(from)) {
+		return showDiff(from);
+	}
 	if (typeof from === 'string' && typeof more[0] !== 'string') {
 		const [line = 0, column = 0, endLine = line, endColumn = column] = more.map(Number);
 		return show(Uri.parse(from), new Range(line, column, endLine, endColumn));

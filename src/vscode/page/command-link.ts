@@ -20,7 +20,7 @@ export const pageCommands = {
 	copy: 'quorum.copyFinding',
 	show: 'quorum.showFinding',
 	check: 'quorum.showCheck',
-	diff: 'vscode.diff',
+
 	logs: 'quorum.showLogs',
 	previousLogs: 'quorum.showPreviousLogs',
 } as const;

@@ -82,6 +82,16 @@ describe('Leads', () => {
 		});
 	});
 
+	it('give the text of a file without what kubeadm does not set', () => {
+		const remove = (text: string, line: number, setting: string) =>
+			applyBaseline('f', text, [
+				{ kind: 'difference', items: [{ text: '', peers: [], location: { file: 'f', line }, setting }], total: 1 },
+			]);
+		assert.equal(remove('mounts:\n- path: /a\n  name: a\n- name: b\n', 3, 'volumeMounts a'), 'mounts:\n- name: b\n');
+		assert.equal(remove('list:\n- x\nport: 1\n', 1, 'list'), 'port: 1\n');
+		assert.equal(remove('ARGS="--a=1 --ab=2"', 1, '--a'), 'ARGS="--ab=2"');
+	});
+
 	it('give the text of a manifest as kubeadm would write it', () => {
 		const text = '  - command:\n    - etcd\n    - --a=1\n    - --b=2\n    - --c=3\n';
 		const item = (line: number, more) => ({ text: '', peers: [], location: { file: 'f', line }, ...more });
