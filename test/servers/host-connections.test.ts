@@ -71,6 +71,17 @@ describe('The connections between hosts with real etcd, systemd and sshd @releas
 		assert.doesNotMatch(recording, /PRIVATE KEY/);
 	});
 
+	// Before the restarts of the other tests, which leave findings of their own.
+	it('name a stale address as a risk while the open connections work', async () => {
+		await change('cp-1', `sed -i.saved '/cp-3/s/^[^ ]*/${address(9)}/' /etc/hosts`, 'mv /etc/hosts.saved /etc/hosts');
+		const { report } = await overSsh();
+		assert.deepEqual(report.causes, []);
+		assert.match(
+			verdictOf(report, 'host/peers-unreachable').findings?.[0]?.message ?? '',
+			new RegExp(`cp-1 resolves cp-3\\.test to the wrong address ${address(9)}`),
+		);
+	});
+
 	for (const [state, make, back] of [
 		['stopped', 'systemctl stop etcd', 'systemctl start etcd'],
 		['suspended', 'systemctl kill -s STOP etcd', 'systemctl kill -s CONT etcd'],
@@ -118,16 +129,6 @@ describe('The connections between hosts with real etcd, systemd and sshd @releas
 		await sleep(5000);
 		await restart();
 		await assertCause(/cannot resolve cp-1\.test, cp-2\.test and cp-3\.test/, /\/etc\/hosts/);
-	});
-
-	it('name a stale address as a risk while the open connections work', async () => {
-		await change('cp-1', `sed -i.saved '/cp-3/s/^[^ ]*/${address(9)}/' /etc/hosts`, 'mv /etc/hosts.saved /etc/hosts');
-		const { report } = await overSsh();
-		assert.deepEqual(report.causes, []);
-		assert.match(
-			verdictOf(report, 'host/peers-unreachable').findings?.[0]?.message ?? '',
-			new RegExp(`cp-1 resolves cp-3\\.test to the wrong address ${address(9)}`),
-		);
 	});
 
 	it('name a certificate that lacks the name, and their lines are no evidence', async () => {

@@ -11,10 +11,14 @@ import { brokenOn, withDependents } from '../../host/analysis/condition.ts';
 import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { cureFaults } from '../../host/connections/steps.ts';
 import { describeFaults, groupByKind, isOfNetwork, nameTarget, type Faults } from '../../host/connections/words.ts';
+import type { CheckId } from '../../model/check-ids.ts';
 import { findConnectionFaults, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { Finding } from '../../model/finding.ts';
-import { electionSymptoms, loadSymptoms, outageSymptoms } from '../../model/symptom-checks.ts';
+import { outageSymptoms } from '../../model/symptom-checks.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
+
+/** etcd counts a probe that fails as a slow round trip. */
+const symptoms: readonly CheckId[] = [...outageSymptoms, 'etcd/slow-peer-round-trip'];
 
 /**
  * A test from a host shows why a member cannot use the peer port of another one that runs: a firewall, a route, a name, the MTU or
@@ -38,10 +42,10 @@ export default manualCause({
 		const [{ kind }] = main;
 		const machines = machinesOf(facts.hosts);
 		const names = listNames(faults, machines);
-		const ofEtcd = findings.filter(each => outageSymptoms.includes(each.check) && isAbout(each, names));
+		const ofEtcd = findings.filter(each => symptoms.includes(each.check) && isAbout(each, names));
 		const cutOff = machines.filter(each => names.has(each.name) && findFailingEtcd(each).length > 0);
 		// Large packets are also lost on open connections.
-		if (kind !== 'only-small' && cutOff.length === 0 && !ofEtcd.some(isOfConnection)) {
+		if (kind !== 'only-small' && cutOff.length === 0 && !ofEtcd.some(({ check }) => ofConnections.includes(check))) {
 			return;
 		}
 		const own = findings.filter(({ check }) => check === 'host/peers-unreachable');
@@ -101,10 +105,16 @@ function isAbout({ subject, data }: Finding, names: ReadonlySet<string>): boolea
 	);
 }
 
-/** Load and elections have many other reasons. */
-function isOfConnection({ check, subject }: Finding): boolean {
-	return subject.kind === 'member' && !loadSymptoms.includes(check) && !electionSymptoms.includes(check);
-}
+/** Load, elections and earlier restarts have many other reasons. */
+const ofConnections: readonly CheckId[] = [
+	'etcd/member-lagging',
+	'etcd/member-unreachable',
+	'etcd/no-leader',
+	'etcd/peer-failures',
+	'etcd/peer-inactive',
+	'etcd/read-fails',
+	'etcd/snapshot-transfer-failing',
+];
 
 function isWithoutVote({ check, subject }: Finding, endpoint: string): boolean {
 	const isOut = check === 'etcd/member-unreachable' || check === 'etcd/no-leader';
