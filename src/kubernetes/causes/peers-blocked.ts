@@ -154,6 +154,7 @@ const ofSetup = [
 	'etcd/ca-expired',
 	'etcd/certificate-expired',
 	'etcd/peer-certificate',
+	'host/address-missing',
 	'host/certificate-expired',
 	'host/certificate-unusable',
 	'host/clock-wrong',
