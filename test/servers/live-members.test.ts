@@ -53,6 +53,8 @@ describe('The live state of a cluster', () => {
 		cluster = await startCluster({ size: 3, quotaBytes: 1_000_000 });
 		connection = { name: 'prod', endpoints: cluster.endpoints.slice(0, 1), discover: true };
 		poller = new MemberPoller(connection, {});
+		// The first commits of a new cluster change the size of its database.
+		await setTimeout(1000);
 		healthy = await diagnosisOf(connection);
 	});
 

@@ -66,7 +66,7 @@ describe('intermittent faults @release', function () {
 		});
 	}
 
-	it('the network of a follower is slow at times', async () => {
+	it('a network that is slow at times is neither a crash loop nor a slow disk', async () => {
 		const harms = on(intermittent(slowPeer(3000), 4000, 2000), 2);
 		const { causes, stdout } = await withHarms({}, harms, look);
 		assert.ok(!causes.includes('etcd/crash-loop') && !causes.includes('etcd/slow-disk'), stdout);

@@ -17,6 +17,7 @@ import { answersOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import { slowDiskSymptoms } from '../../../model/symptom-checks.ts';
+import { checkCpu, findWhatPauses } from '../../steps/disk-steps.ts';
 import { moveLeaderFrom, onHostOf } from '../../steps/slowness-steps.ts';
 
 const whileSlow: readonly CheckId[] = [
@@ -99,7 +100,7 @@ export default cause({
 				action: [
 					...(canMove ? moveLeaderFrom(replies, facts) : []),
 					...(isWeak ? [checkCpu(replies)] : []),
-					...(first.grade === 'stalls' ? [findStaller(replies, isShared)] : []),
+					...(first.grade === 'stalls' ? [findWhatPauses(replies, isShared)] : []),
 					repair(first, group, facts),
 				],
 				impact: isLost ? 'outage' : isSevere ? 'workloads' : 'load',
@@ -125,24 +126,6 @@ function isOutlier({ reply, sign, meanMs }: Disk, { metrics }: DiskFacts): boole
 function isSlowAtTimes({ grade, meanMs, sign }: Disk): boolean {
 	const isMild = grade === 'slow' && sign.check === 'etcd/slow-wal-fsync' && sign.severity !== 'error';
 	return isMild && meanMs > 0 && meanMs < usualMs;
-}
-
-function checkCpu(replies: readonly Answered<MetricsWindow>[]): Step {
-	const text = t(
-		'Only some syncs are slow, as also on a host that is short of CPU. If the CPU has no idle time (column id), fix that first.',
-	);
-	return onHostOf(replies, text, ['vmstat', '1', '3']);
-}
-
-function findStaller(replies: readonly Answered<MetricsWindow>[], isShared: boolean): Step {
-	const text = isShared
-		? t(
-				'Check the storage that the members share for what pauses it: snapshots, backups, a failover or a limit of IOPS. A restart of etcd does not help.',
-			)
-		: t(
-				'Check the volume of the data directory for what pauses it: I/O errors, snapshots, backups or a limit of IOPS. A restart of etcd does not help.',
-			);
-	return onHostOf(replies, text, ['dmesg', '--level=err,warn', '--ctime']);
 }
 
 function diskOf(reply: Answered<MetricsWindow>, facts: DiskFacts, findings: readonly Finding[]): Disk | undefined {
