@@ -59,6 +59,16 @@ function readComponent(one: HostComponent, machine: Machine): Content[] {
 	return [
 		{ component, kind: 'flags', settings: new Map(ofFlags), home, ...(!isComplete && { isPartial: true }) },
 		...ofFiles,
+		...(one.unit?.enabled
+			? [
+					{
+						component,
+						kind: 'unit state',
+						settings: new Map([[one.unit.name, { value: one.unit.enabled }]]),
+						isPartial: true,
+					} as const,
+				]
+			: []),
 		{ component, kind: 'named files', settings: new Map(named), isPartial: true },
 	];
 }

@@ -1,3 +1,4 @@
+import { memoize } from '../../../base/memoize.ts';
 import { isObject } from '../../../base/shapes.ts';
 import { renderControlPlanes } from '../../../config/kubeadm/render.ts';
 import type { RenderedComponent } from '../../../config/kubeadm/rendered.ts';
@@ -50,7 +51,10 @@ export function readKubeadmBaseline(facts: Partial<Facts>, { node, component, ki
 	}
 	const isPod =
 		machine?.state.components.every(each => each.component !== component || each.supervisor === 'static-pod') ?? true;
-	const pod = isPod && ['flags', 'manifest'].includes(kind) ? renderPod(facts, component) : undefined;
+	const pod =
+		isPod && ['flags', 'manifest'].includes(kind)
+			? renderPods(facts).find(({ name }) => name === component)
+			: undefined;
 	if (!pod) {
 		return undefined;
 	}
@@ -87,7 +91,7 @@ function readKnown(value: string): string | undefined {
 	return isMasked(text) || text.replaceAll(ownAlias, '').includes('<') ? undefined : text;
 }
 
-function renderPod(facts: Partial<Facts>, component: string): RenderedComponent | undefined {
+const renderPods = memoize((facts: Partial<Facts>): readonly RenderedComponent[] => {
 	const images = [
 		...machinesOf(facts.hosts ?? []).flatMap(({ state }) => state.components.map(({ image }) => image ?? '')),
 		...controlPlanePods(facts.pods?.objects ?? []).map(imageOf),
@@ -100,10 +104,8 @@ function renderPod(facts: Partial<Facts>, component: string): RenderedComponent 
 	// In this version, `extraArgs` is a map, as in the fields.
 	const config = { apiVersion: 'kubeadm.k8s.io/v1beta3', kind: 'ClusterConfiguration', ...nestFields(fields) };
 	const rendering = renderControlPlanes(parseFile({ path: 'kubeadm.json', text: JSON.stringify(config) }), {});
-	return 'controlPlanes' in rendering
-		? rendering.controlPlanes[0]?.components.find(({ name }) => name === component)
-		: undefined;
-}
+	return 'controlPlanes' in rendering ? (rendering.controlPlanes[0]?.components ?? []) : [];
+});
 
 /** `{ 'a.b': 1 }` becomes `{ a: { b: 1 } }`. */
 function nestFields(fields: Readonly<Record<string, string | undefined>>): Record<string, unknown> {

@@ -74,9 +74,13 @@ function findPart(facts: Partial<Facts>, { check, subject }: Finding): Part | un
 		return { component: name, layer: 'controllers' };
 	}
 	const object = { apiVersion, kind, ...(namespace !== undefined && { namespace }), name };
-	const pod =
-		kind === 'Pod' ? find(facts.pods?.objects)?.find(({ metadata }) => metadata.namespace === namespace) : undefined;
-	const component = pod && controlPlanePods(facts.pods?.objects ?? []).includes(pod) ? componentOf(pod) : undefined;
+	const findPod = (pods: readonly KubeObject[]) => find(pods)?.find(({ metadata }) => metadata.namespace === namespace);
+	const pods = kind === 'Pod' ? (facts.pods?.objects ?? []) : [];
+	const staticPod = controlPlanePods(pods).find(
+		({ metadata }) => metadata.name === name && metadata.namespace === namespace,
+	);
+	const pod = staticPod ?? findPod(pods);
+	const component = staticPod && componentOf(staticPod);
 	const node = pod && nodeNameOf(pod);
 	const layer = kind.endsWith('WebhookConfiguration')
 		? 'admission'
