@@ -85,7 +85,7 @@ function decideLevelOfFiles(report: Report, { explained, isUrgent, gap }: Judged
 	return gap === undefined && report.verdicts.some(({ verdict }) => verdict.kind === 'passed') ? 'healthy' : 'unknown';
 }
 
-/** 1 for a finding at or above `failOn` or an urgent cause, 2 for a run that proves too little, as while a component starts. */
+/** 1 for a finding at or above `failOn` or an urgent cause, 2 for a run that proves too little. */
 function decideExitCode(report: Report, { isUrgent, gap }: Judged, options: VerdictOptions): RunVerdict['exitCode'] {
 	const { source, failOn = 'error' } = options;
 	if (gap === 'unreached' || gap === 'crashed' || gap === 'nothing-known') {
@@ -96,9 +96,6 @@ function decideExitCode(report: Report, { isUrgent, gap }: Judged, options: Verd
 	}
 	if (isUrgent || hasFinding(report, failOn)) {
 		return 1;
-	}
-	if (report.kubernetes?.notReady) {
-		return 2;
 	}
 	// A recording or a file never has the data for all checks.
 	return gap === undefined || (gap === 'mostly-unknown' && source !== 'live') ? 0 : 2;
