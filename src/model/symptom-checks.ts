@@ -95,6 +95,7 @@ export const nodeDownSymptoms: readonly CheckId[] = [
 	'kubernetes/api-server-not-ready',
 	'kubernetes/container-restarts-often',
 	'kubernetes/container-waiting',
+	'kubernetes/control-plane-node-missing',
 	'kubernetes/control-plane-pod-crashing',
 	'kubernetes/control-plane-pod-missing',
 	'kubernetes/control-plane-pod-not-ready',
