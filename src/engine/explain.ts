@@ -1,6 +1,6 @@
 import { impacts, type ClusterState, type FoundCause, type KubernetesState } from '../model/cause.ts';
 import { findingKey, severities, type Finding, type Severity } from '../model/finding.ts';
-import { layerHeight } from './fold.ts';
+import { layerHeight } from '../model/layer.ts';
 import { findingsOf, type Report } from './report.ts';
 import { t } from '../base/localize.ts';
 import type { ActionStep } from '../model/action.ts';

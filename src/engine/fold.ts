@@ -1,6 +1,6 @@
 import type { Finding } from '../model/finding.ts';
 import { worstImpact } from '../model/impact.ts';
-import { layers, type Layer } from '../model/layer.ts';
+import { layerHeight } from '../model/layer.ts';
 import { nodeDownSymptoms, outageSymptoms } from '../model/symptom-checks.ts';
 import type { Candidate } from './candidate.ts';
 import type { Crashes } from './crashes.ts';
@@ -14,10 +14,6 @@ export function foldCauses(
 	crashes: Crashes,
 ): Candidate[] {
 	return linkEffects(withoutOffLimits(withoutEffects(withoutInferred(candidates), crashes), findings));
-}
-
-export function layerHeight(layer: Layer = 'etcd'): number {
-	return layers.indexOf(layer);
 }
 
 /** What was seen on a host replaces what the cluster infers about it. */

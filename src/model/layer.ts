@@ -11,3 +11,7 @@ export const layers = [
 	'workloads',
 ] as const;
 export type Layer = (typeof layers)[number];
+
+export function layerHeight(layer: Layer = 'etcd'): number {
+	return layers.indexOf(layer);
+}

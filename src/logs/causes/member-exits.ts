@@ -3,7 +3,7 @@ import { wholeMessage } from '../../base/whole-message.ts';
 import type { Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { findingsFrom } from '../../engine/check.ts';
-import { layerHeight } from '../../engine/fold.ts';
+import { layerHeight } from '../../model/layer.ts';
 import { manual, type ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
