@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { makeTempDir } from '../support/temp-dir.ts';
 import { followOnEachHost } from './follow-node-action.ts';
 import { allNodes, makeFault, onNode, removeFault } from './lab-node.ts';
@@ -47,6 +48,8 @@ describe('The diagnosis of components that run, over ssh and with only a kubecon
 				await followOnEachHost(fault, report);
 				await Promise.all(allNodes.map(node => onNode(node, "sleep 5; within 90 'works && all_ready && leases_held'")));
 				isRepaired = true;
+				// An error in the log of a running component counts for 30 s after its last line.
+				await sleep(30_000);
 				for (const after of await Promise.all(workSources.map(diagnose))) {
 					const causes = after.report.causes.filter(({ cause }) => !cause.startsWith('etcd/'));
 					assert.deepEqual(causes, [], after.report.summary);
