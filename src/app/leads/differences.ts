@@ -74,12 +74,17 @@ function readAlike(facts: Partial<Facts>, suspects: readonly string[], sources: 
 
 /** Whether an error has the name of the setting, or a part in which the values differ. */
 function isNamed({ sheet, key, own, expected }: Difference, { errors }: Signs): boolean {
-	const split = (value = ''): string[] => neutralize(value, sheet).split(/[\s,=]|\w+:\/\/|<node>/);
+	const split = (value = ''): string[] => neutralize(value, sheet).split(/[\s,=]|\w{1,10}:\/\/|<node>/);
 	const [here = [], usual = []] = [own, expected].map(each =>
 		each?.isDigest || isMasked(each?.value) ? [] : split(each?.value),
 	);
 	const values = [...here.filter(word => !usual.includes(word)), ...usual.filter(word => own && !here.includes(word))];
-	const name = key.startsWith('/') ? key.split(' ', 1).join('') : (/[\w-]*$/.exec(key.replace(/^--/, ''))?.[0] ?? '');
+	const name = key.startsWith('/')
+		? key.split(' ', 1).join('')
+		: (key
+				.replace(/^--/, '')
+				.split(/[^\w-]/)
+				.at(-1) ?? '');
 	// A plain word, such as `image` or `true`, is in many errors.
 	const words = [name, ...values].filter(word => word.length >= 4 && !/^[a-z]{1,9}$/.test(word));
 	return words.some(word => errors.some(error => error.toLowerCase().includes(word.toLowerCase())));

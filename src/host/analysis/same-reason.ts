@@ -6,5 +6,5 @@ export function identifyReason(
 	component: string,
 ): unknown {
 	// Each node uses its own address.
-	return target === 'api-server' ? [id] : [id, component, key.replace(/\d+\.\d+\.\d+\.\d+/g, '')];
+	return target === 'api-server' ? [id] : [id, component, key.replace(/\d{1,3}(?:\.\d{1,3}){3}/g, '')];
 }

@@ -56,7 +56,7 @@ export function listSameFlags(alike: readonly HostExplanation[], all: readonly M
 	const file = first?.machine.state.files.find(
 		({ path }) => hostFileName(first.machine, path) === first.location?.file,
 	);
-	const [flag] = /--[\w-]+=\S+/.exec(file?.text.split('\n')[(first?.location?.line ?? 0) - 1] ?? '') ?? [];
+	const [flag] = /--\w[\w-]{0,99}=\S+/.exec(file?.text.split('\n')[(first?.location?.line ?? 0) - 1] ?? '') ?? [];
 	const others = all.filter(machine => alike.every(each => each.machine !== machine));
 	return others.flatMap(machine => {
 		const found = file && flag ? locateOn(machine, { path: file.path, text: flag }) : undefined;
