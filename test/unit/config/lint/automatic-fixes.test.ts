@@ -44,7 +44,9 @@ function assertSameSettings(text: string, after: string, targets: Targets, about
 	for (const [path, value] of old) {
 		const isFlag = /^Exec|(?:ARGS|OPTS)\/|^Environment\/|\/(?:command|args|\w*[eE]xtraArgs|[\w-]+-arg)\//.test(path);
 		const index = isFlag && !now.has(path) ? added.findIndex(other => isSlip(path, other)) : -1;
-		const result = now.get(index < 0 ? path : (added.splice(index, 1)[0] ?? ''));
+		// An example has its command twice, so the corrected flag can be there already.
+		const twin = isFlag && !now.has(path) ? [...now.keys()].find(other => isSlip(path, other)) : undefined;
+		const result = now.get(index < 0 ? (twin ?? path) : (added.splice(index, 1)[0] ?? ''));
 		const isMigrated = path.endsWith('/apiVersion') && minor >= (readSince[result ?? ''] ?? Infinity);
 		const isObsolete = /\/(?:useHyperKubeImage|dns\/type)$/.test(path) && result === undefined;
 		assert.ok(result === value || isMigrated || isObsolete, `${path}: ${value} became ${result} in ${about}\n${text}`);
