@@ -92,10 +92,12 @@ export function* diagnosing(
 		...(isUnexplained && { isUnexplained }),
 		...(crashes.notes.size > 0 && { crashed: [...crashes.notes.keys()] }),
 	};
+	if (!leadFinder) {
+		return report;
+	}
 	yield;
 	// A bug in the leads must not cost the report, and is logged.
-	const hints =
-		leadFinder && new Crashes(secrets).attempt('leads', () => findHints(report, standing, checks, leadFinder), {});
+	const hints = new Crashes(secrets).attempt('leads', () => findHints(report, standing, checks, leadFinder), {});
 	return { ...report, ...hints };
 }
 

@@ -28,6 +28,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 	'the editor leaves it out': { 'backup/node/undelete-hints.ts': [''] },
 	'it is a command for the user to run on a host, or to undo a step of a runbook': {
 		'app/nodes/failed-hosts.ts': ['SSH to'],
+		'app/nodes/host-diagnoses.ts': ['SSH to', 'Run `quorum diagnose'],
 		'operations/maintenance/member-host-steps.ts': ['Stop this learner'],
 		'operations/maintenance/members.ts': ['Run `quorum member', 'A voter cannot'],
 		'operations/maintenance/renew-certificates.ts': ['The other certificates'],

@@ -38,6 +38,8 @@ export default check({
 		}
 		if (apart.length === 0 && !facts.statuses) {
 			yield { unknown: t('No member was queried.'), missing: ['statuses'] };
+		} else if (!facts.hosts && !facts.pods) {
+			yield { unknown: t('Neither hosts nor pods were read.'), missing: ['pods'] };
 		}
 	},
 });

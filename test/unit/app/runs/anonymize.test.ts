@@ -114,7 +114,10 @@ describe('an anonymized recording', () => {
 		const kinds = report.verdicts.filter(({ check }) => check.startsWith('kubernetes/')).map(({ verdict }) => verdict);
 		assert.ok(kinds.length > 0);
 		assert.ok(
-			kinds.every(({ kind, ...rest }) => kind === 'unknown' && /no Kubernetes objects/.test(JSON.stringify(rest))),
+			kinds.every(
+				({ kind, ...rest }) =>
+					kind === 'unknown' && /no Kubernetes objects|Neither hosts nor pods/.test(JSON.stringify(rest)),
+			),
 		);
 	});
 

@@ -113,7 +113,7 @@ describe('reading a recording', () => {
 	});
 
 	it('validates the format of every fact', () => {
-		assert.deepEqual(Object.keys(factShapes).sort(), [...Object.keys(factsOf()), 'hosts', 'series'].sort());
+		assert.deepEqual(Object.keys(factShapes).sort(), [...Object.keys(factsOf()), 'hosts', 'presence', 'series'].sort());
 	});
 
 	it('either rejects a damaged recording or can check it', () => {
