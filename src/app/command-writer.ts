@@ -6,6 +6,7 @@ import type { Call, Step, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import { answersOf, failedReplies } from '../model/reply.ts';
+import { nameVariables } from './nodes/flag-variables.ts';
 import { resolveDiagnoses } from './nodes/host-diagnoses.ts';
 import { placeOfCommands, type CommandHost, type CommandPlace } from './nodes/place-of-commands.ts';
 import { writerInSet } from './stateful-set/set-advice.ts';
@@ -33,7 +34,8 @@ type Flags = Readonly<Record<string, string | boolean | undefined>>;
 
 /** Writes commands that connect as the diagnosis did. If the cluster has etcd pods, etcdctl runs in one of them. */
 export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {}): CommandWriter {
-	const adapt = (steps: readonly Step[]): readonly Step[] => resolveDiagnoses(steps, facts, access.apiServer);
+	const adapt = (steps: readonly Step[]): readonly Step[] =>
+		resolveDiagnoses(steps, facts, access.apiServer).map(step => nameVariables(step, facts));
 	const set = facts.etcdAccess?.statefulSet;
 	if (set) {
 		return { ...writerInSet(connectionWriter(facts, access), set, facts, userFor(facts, access.etcd?.user)), adapt };

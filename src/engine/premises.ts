@@ -4,6 +4,8 @@ import type { From } from '../model/facts.ts';
 export interface Premises {
 	/** These members do not respond to clients, up to the end of the diagnosis. */
 	readonly silent?: readonly From[];
+	/** These members have no process. */
+	readonly stopped?: readonly From[];
 	/** The process of each of these members ran during the whole diagnosis, so its answers describe one state. */
 	readonly oneLife?: readonly From[];
 	/** The answers of these members can be compared, because they belong to one cluster. */

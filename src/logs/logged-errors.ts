@@ -55,7 +55,10 @@ export function findLoggedErrors(messages: readonly LogMessage[], reading: Readi
 		const own = message.level === 'fatal' ? alike.filter(each => each.message.level === 'fatal') : open;
 		const indexes = own.map(({ index }) => index);
 		const course = findCourse(messages, indexes, clock, match?.reason.isSymptom === true && !match.rule);
-		const reason = match && { ...match, reason: { ...match.reason, line: message.text } };
+		// After the line with the error, a panic repeats only its first words.
+		const before = own.at(-2)?.message.text;
+		const isCut = message.level === 'fatal' && before?.startsWith(`${message.text.replace(/^panic: /, '')}: `);
+		const reason = match && { ...match, reason: { ...match.reason, line: before && isCut ? before : message.text } };
 		return [{ ...course, match: reason, message, messages: open.map(each => each.message) }];
 	});
 }

@@ -176,10 +176,16 @@ function identifier(
 			(only?.id === byStatus && !other ? only : undefined) ??
 			members.find(m => (byStatus ? m.id === byStatus : m.clientUrls.some(url => sameUrl(url, from.endpoint)))) ??
 			members.find(({ name }) => name === formerName);
-		const memberId = byStatus ?? member?.id;
+		const memberId = byStatus ?? member?.id ?? findNewMemberAt(from.endpoint, members)?.id;
 		const memberName = from.memberName ?? member?.name ?? formerName ?? findNameAtPeerPorts(from.endpoint, peers);
 		return { ...from, ...(memberId !== undefined && { memberId }), ...(memberName !== undefined && { memberName }) };
 	};
+}
+
+/** A member that has never joined has no client URL in the list, so only its peer URL shows its endpoint. */
+function findNewMemberAt(url: string, members: readonly Member[]): Member | undefined {
+	const isHere = (peerUrl: string) => URL.parse(peerUrl)?.host === toPeerAddress(url);
+	return members.find(({ clientUrls, peerUrls }) => clientUrls.length === 0 && peerUrls.some(isHere));
 }
 
 /** The host and port at which the member with this URL listens for peers, if it has etcd's default ports 2379 and 2380. */

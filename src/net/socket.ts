@@ -1,6 +1,12 @@
 import { connect as connectTcp, isIP } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { checkServerIdentity, connect as connectTls, type SecureContext, type TLSSocket } from 'node:tls';
+import {
+	checkServerIdentity,
+	connect as connectTls,
+	type SecureContext,
+	type PeerCertificate,
+	type TLSSocket,
+} from 'node:tls';
 import { messageOf } from '../base/errors.ts';
 import type { Handshake } from '../model/facts.ts';
 import { t } from '../base/localize.ts';
@@ -108,15 +114,21 @@ async function secure(
 }
 
 function handshakeOf(socket: TLSSocket, serverName: string): Handshake {
-	const mismatch = checkServerIdentity(serverName, socket.getPeerCertificate());
+	const nameMismatch = describeNameMismatch(serverName, socket.getPeerCertificate());
 	return {
 		protocol: socket.getProtocol() ?? '',
 		serverName,
 		chain: chainOf(socket),
-		...(mismatch && { nameMismatch: mismatch.message }),
+		...(nameMismatch !== undefined && { nameMismatch }),
 		// Typed as an Error by @types/node; at run time it is OpenSSL's code as a string.
 		...(socket.authorized ? {} : { untrusted: String(socket.authorizationError) }),
 	};
+}
+
+/** For an address, Node.js lists only the addresses of the certificate, which can be none. */
+export function describeNameMismatch(serverName: string, certificate: PeerCertificate): string | undefined {
+	const message = checkServerIdentity(serverName, certificate)?.message;
+	return message?.endsWith(': ') ? message + (certificate.subjectaltname ?? t('it has no SAN')) : message;
 }
 
 function chainOf(socket: TLSSocket): Handshake['chain'] {

@@ -128,7 +128,10 @@ export function describeStateWithCause(cause: ExplainedCause, status: ClusterSta
 	if (impact === 'api-server') {
 		return [t('etcd works, but the API server does not because {0}.', because)];
 	}
-	const isAtLimit = impact === 'redundancy' && state.tolerates === 0;
+	// A crash loop also fails requests, so its impact is worse than the lost vote.
+	const hasCrashed =
+		state.healthy < state.members && cause.findings.some(({ check }) => check === 'etcd/member-crash-loop');
+	const isAtLimit = (impact === 'redundancy' || hasCrashed) && state.tolerates === 0;
 	if (status === 'works') {
 		return [
 			isAtLimit

@@ -7,6 +7,7 @@ import { findHistory } from '../analysis/history/member-history.ts';
 import { findLinks, isBetween } from '../analysis/links/find-links.ts';
 import { findCpuShortage } from '../analysis/load/cpu.ts';
 import { readRunningFlags } from '../analysis/process/running-flags.ts';
+import { isRunning } from '../analysis/process/running-member.ts';
 
 /** An endpoint that was queried can be silent although its member responds at another. */
 function responds(member: From, facts: Partial<Facts>): boolean {
@@ -34,9 +35,17 @@ function areConnected(pairs: readonly (readonly [string, string])[], facts: Part
 }
 
 const premiseIsFalse: Refutation = ({ proposed }, facts) => {
-	const { silent = [], oneLife = [], oneCluster = [], cut = [], enoughCpu = [] } = proposed.reliesOn ?? {};
+	const {
+		silent = [],
+		stopped = [],
+		oneLife = [],
+		oneCluster = [],
+		cut = [],
+		enoughCpu = [],
+	} = proposed.reliesOn ?? {};
 	return (
 		silent.some(member => responds(member, facts)) ||
+		stopped.some(member => isRunning(member, facts)) ||
 		oneLife.some(member => hasRestarted(member, facts)) ||
 		(oneCluster.length > 1 && !areOneCluster(oneCluster, facts)) ||
 		(cut.length > 0 && areConnected(cut, facts)) ||

@@ -3,9 +3,11 @@ import { sleep, waitAtMost } from '../../base/node/wait.ts';
 import { plain } from '../../base/plain.ts';
 import type { From, Member, PeerConnection, Reply } from '../../model/facts.ts';
 import { knownMembers, sameUrl } from '../../model/members.ts';
-import { answersOf, isAnswered } from '../../model/reply.ts';
+import { answersOf, failedReplies, isAnswered } from '../../model/reply.ts';
 import { secureContextOf, type Access } from '../../net/access.ts';
 import { PageReader, type Page } from '../../net/http.ts';
+import { mayBeEtcd } from '../analysis/process/running-member.ts';
+import { isPortClosed } from '../analysis/quorum.ts';
 import type { Budget } from './member-client.ts';
 import { parsePeerMembers, parsePeerVersion } from './peer-pages.ts';
 import { ProbeError } from '../../net/request-failure.ts';
@@ -67,6 +69,17 @@ export async function peerConnections(
 		peers.map(async from => (from.memberId === undefined ? explore(from) : [await askPeerPort(from, access, budget)])),
 	);
 	return [...new Set(replies.flat())];
+}
+
+/** Whether etcd runs although its client port is closed. The peer port is a guess, so only a response of etcd counts. */
+export async function askBehindClosedPorts(
+	lists: Lists,
+	access: Access,
+	budget: Budget,
+): Promise<Reply<PeerConnection>[]> {
+	const closed = failedReplies(lists).filter(isPortClosed);
+	const replies = await peerConnections(likelyPeers(closed.map(({ endpoint }) => endpoint)), access, budget);
+	return answersOf(replies).filter(({ answer }) => mayBeEtcd(answer));
 }
 
 function swapScheme(url: string): string {

@@ -1,5 +1,13 @@
 import { once } from '../../base/memoize.ts';
-import type { From, LiveProbes, MemberList, Reply, Status, TimedRead, VersionAnswer } from '../../model/facts.ts';
+import type {
+	PeerConnection,
+	LiveProbes,
+	MemberList,
+	Reply,
+	Status,
+	TimedRead,
+	VersionAnswer,
+} from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { t } from '../../base/localize.ts';
 import { patientTimeout } from '../../base/node/patient-timeout.ts';
@@ -22,7 +30,7 @@ import {
 	parseVersionPage,
 } from './front.ts';
 import type { MemberClient, Budget } from './member-client.ts';
-import { likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
+import { askBehindClosedPorts, likelyPeers, peerConnections, peersIn } from './peer-connections.ts';
 import { sampleAll } from './metrics.ts';
 import { watchPauses } from './pauses.ts';
 import { ProbeError } from '../../net/request-failure.ts';
@@ -94,7 +102,7 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 			const [known, memberLists] = await Promise.all([early(), gather(lists(), graceMs, budget.signal)]);
 			return tryAdvertisedUrls({ statuses: known, memberLists }, Promise.all(statuses()), access, budget);
 		}),
-		peerConnections: later(async () => peerConnections(await peersOf(lists(), questions), access, budget)),
+		peerConnections: later(async () => askPeers(lists(), questions)),
 		certificates: later(() => askAll(clients.filter(isSecure), handshakeOf)),
 		ownCertificates: async () => ownCertificatesOf(access),
 		clocks: later(() =>
@@ -114,10 +122,10 @@ export function etcdProbes(questions: EtcdQuestions): EtcdProbes {
 }
 
 /** Members that wait for their peers accept connections of clients, but send no member list. */
-async function peersOf(
+async function askPeers(
 	lists: readonly Promise<Reply<MemberList>>[],
-	{ clients, budget }: EtcdQuestions,
-): Promise<From[]> {
+	{ clients, access, budget }: EtcdQuestions,
+): Promise<Reply<PeerConnection>[]> {
 	const known: Reply<MemberList>[] = [];
 	const noted = lists.map(async list => {
 		const settled = await list;
@@ -127,9 +135,10 @@ async function peersOf(
 	// On a busy machine, half of the time limit can pass before this process has read a list.
 	const halfTime = AbortSignal.any([budget.signal, patientTimeout(budget.timeoutMs / 2)]);
 	await waitAtMost(gather(noted, graceMs, budget.signal), 2 * budget.timeoutMs, halfTime);
-	const peers = peersIn(known);
+	const listed = peersIn(known);
 	const waiting = clients.filter(({ endpoint }) => known.every(reply => reply.endpoint !== endpoint));
-	return peers.length > 0 ? peers : likelyPeers(waiting.map(({ endpoint }) => endpoint));
+	const peers = listed.length > 0 ? listed : likelyPeers(waiting.map(({ endpoint }) => endpoint));
+	return peers.length > 0 ? peerConnections(peers, access, budget) : askBehindClosedPorts(known, access, budget);
 }
 
 async function versionAt(client: MemberClient): Promise<VersionAnswer> {

@@ -47,7 +47,7 @@ export function listOtherPlaces([first, ...others]: readonly HostExplanation[]):
 	const places = others.flatMap(({ location }) =>
 		location && location.file !== first?.location?.file ? [`${location.file}:${location.line}`] : [],
 	);
-	return places.length > 0 ? [t('The same setting is in {0}.', [...new Set(places)].join(', '))] : [];
+	return places.length > 0 ? [t('On the other hosts, see {0}.', [...new Set(places)].join(', '))] : [];
 }
 
 /** A standby fails only once it gets the lease, so the nodes that have not failed yet can have the same flag. */

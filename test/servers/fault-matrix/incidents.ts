@@ -333,7 +333,7 @@ export const memberStories: readonly Story[] = [
 					});
 				},
 				cause: 'etcd/member-never-started',
-				says: /^Reads and writes fail because the new member http:\S+ has never started/,
+				says: /^Reads and writes fail because the new member http:\S+ has never joined/,
 				folds: ['etcd/quorum-lost', 'etcd/no-leader', 'etcd/read-fails', 'etcd/even-member-count'],
 			},
 		],

@@ -4,6 +4,8 @@ import { findHistory } from '../../analysis/history/member-history.ts';
 import { findDisconnected, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, nameOf } from '../../analysis/names.ts';
 import { usesPeerTls } from '../../analysis/peer-reach.ts';
+import { classifyRefusal, explainRefusal } from '../../analysis/process/explain-refusal.ts';
+import { findRunningMembers } from '../../analysis/process/running-member.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { isDown, isPortClosed } from '../../analysis/quorum.ts';
 import { manualCause } from '../../../engine/cause.ts';
@@ -23,17 +25,32 @@ export default manualCause({
 	id: 'etcd/client-port-silent',
 	title: 'Member runs, but does not serve clients',
 	needs: ['statuses', 'metrics'],
-	uses: linkFacts,
+	uses: [...linkFacts, 'now', 'hosts', 'presence'],
 	explains: outageSymptoms,
 	*find(facts, findings) {
 		const { statuses, metrics, peerConnections = [] } = facts;
+		const running = findRunningMembers(facts);
+		for (const [refusal, alike] of Map.groupBy(running, classifyRefusal)) {
+			const replies = alike.map(({ reply }) => reply);
+			yield {
+				...explainRefusal(refusal, alike),
+				impact: statuses.every(isDown) ? 'outage' : 'load',
+				reliesOn: { silent: replies },
+				anchor: etcdFlagAnchor(['listen-client-urls'], replies[0]),
+				explains: findingsAbout(findings, replies),
+			};
+		}
 		// Such a member waits for its peers, and its port is not the fault.
 		const disconnected = findDisconnected(facts);
 		const silent = failedReplies(statuses).filter(each => isDown(each) && each.silence.stage !== 'dns');
 		for (const reply of silent.filter(({ memberId }) => memberId !== undefined)) {
 			const name = nameOf(reply);
 			const { state, lastEnd = -Infinity, stoppedAt = -Infinity, at = 0 } = findHistory(reply, facts) ?? {};
-			if (state === 'crash-loop' || disconnected.has(reply.memberId ?? '')) {
+			if (
+				state === 'crash-loop' ||
+				disconnected.has(reply.memberId ?? '') ||
+				running.some(each => each.reply === reply)
+			) {
 				continue;
 			}
 			// Its peers can have received the data before it failed.

@@ -14,6 +14,7 @@ import {
 	titleDown,
 } from '../../analysis/links/describe-absence.ts';
 import { peerEvidence, usesPeerTls } from '../../analysis/peer-reach.ts';
+import { isRunning } from '../../analysis/process/running-member.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
 import { currentMembers } from '../../analysis/cluster.ts';
@@ -32,7 +33,7 @@ export default cause({
 	id: 'etcd/member-down',
 	title: 'Members do not respond',
 	needs: ['statuses'],
-	uses: [...linkFacts, 'endpoints', 'hosts'],
+	uses: [...linkFacts, 'endpoints', 'now', 'hosts', 'presence'],
 	explains: outageSymptoms,
 	isFallback: true,
 	*find(known, all, restored) {
@@ -41,7 +42,11 @@ export default cause({
 		const loops = all.filter(({ check }) => check === 'etcd/member-crash-loop');
 		const findings = all.filter(finding => !loops.includes(finding));
 		const queried = failedReplies(facts.statuses).filter(
-			reply => isDown(reply) && reply.silence.cause === undefined && findingsOfMember(loops, reply).length === 0,
+			reply =>
+				isDown(reply) &&
+				reply.silence.cause === undefined &&
+				findingsOfMember(loops, reply).length === 0 &&
+				!isRunning(reply, facts),
 		);
 		const silent = [...queried, ...unqueriedDown(facts)].filter(reply => !restored.has(stepMember(reply).id));
 		// A learner does not vote, so it is not the reason if voters are down.
@@ -59,6 +64,7 @@ export default cause({
 		const unheard = findUnheard(facts);
 		const isAbsent = (isLost && !isAll) || down.every(({ memberId = '' }) => unheard.has(memberId));
 		const mayRun = isUnresolved(down) && !isAbsent;
+		const dropOuts = down.flatMap(each => describeDropOuts(each, facts));
 		yield {
 			variant: { id: 'etcd/member-down', title: titleDown(down) },
 			because: withUnresolved(isAll ? describeAllDown(down) : describeSomeDown(down, isAbsent), hanging, facts),
@@ -66,7 +72,7 @@ export default cause({
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
 				),
-				...down.flatMap(each => describeDropOuts(each, facts)),
+				...dropOuts,
 				...(currentMembers(facts).length > 0
 					? peerEvidence(
 							down.filter(each => queried.includes(each) && !isPortClosed(each)),
@@ -78,7 +84,7 @@ export default cause({
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
-				...(mayRun && !isLost ? [] : actionOf(down, isLost, usesPeerTls(facts))),
+				...(mayRun && !isLost ? [] : actionOf(down, isLost, usesPeerTls(facts), dropOuts.length > 0)),
 				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
 			],
 			reliesOn: { silent: down },
@@ -117,7 +123,7 @@ function unlessWaiting(down: readonly FailedReply[], facts: Pick<Facts, 'statuse
 	return [manual(text)];
 }
 
-function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean): Step[] {
+function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean, mayCrash: boolean): Step[] {
 	const members = down.map(stepMember);
 	const hanging = down.filter(({ silence }) => silence.stage === 'deadline').map(stepMember);
 	const stopped = members.filter(({ id }) => hanging.every(each => each.id !== id));
@@ -127,11 +133,16 @@ function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean
 		const warning = t(
 			'Do not restore a snapshot yet, and start no member with an empty data directory: its vote can lose acknowledged writes.',
 		);
+		const names = allNamesOf(stopped.map(({ name }) => name));
+		const text = mayCrash
+			? t(
+					'A start does not cure a crash. After the fix, start {0} with the existing data, unless it starts by itself.',
+					names,
+				)
+			: t('Start {0} again with the existing data.', names);
 		steps.push(
 			isUnresolved(ended) ? findWhetherRuns(ended) : findWhyDown(stopped, isStopped(ended)),
-			start(stopped, t('Start {0} again with the existing data.', allNamesOf(stopped.map(({ name }) => name))), {
-				warning: isLost ? warning : undefined,
-			}),
+			start(stopped, text, { warning: isLost ? warning : undefined }),
 		);
 	}
 	if (hanging[0] && isLost && stopped.length > 0) {

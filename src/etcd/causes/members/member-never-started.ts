@@ -1,3 +1,4 @@
+import { hostOf, isLoopback } from '../../../base/hosts.ts';
 import { currentMembers, isStarted } from '../../analysis/cluster.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
@@ -6,19 +7,20 @@ import { cause } from '../../../engine/cause.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
 import type { Facts, Member } from '../../../model/facts.ts';
-import { exceptOthersDown } from '../../analysis/names.ts';
+import { exceptOthersDown, findingsOfMember } from '../../analysis/names.ts';
 import { listedMember } from '../../analysis/votes.ts';
+import { diagnoseMembers } from '../../steps/host-steps.ts';
 import { joinFlags } from '../../steps/member-steps.ts';
 import { etcdctl, quorum, respondingVoters, saveSnapshot, start } from '../../steps/steps.ts';
 import { failedReplies } from '../../../model/reply.ts';
 
 /**
- * A member was added, but has never started. A new voter counts for quorum at once, so a cluster of one stops until the
+ * A member was added, but has never joined. A new voter counts for quorum at once, so a cluster of one stops until the
  * second member runs.
  */
 export default cause({
 	id: 'etcd/member-never-started',
-	title: 'New member has not started',
+	title: 'New member has not joined',
 	needs: ['statuses', 'memberLists', 'now'],
 	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],
 	*find(facts, findings) {
@@ -28,9 +30,16 @@ export default cause({
 		// The list has no client URL of a new member, so the endpoint of no member can be its one.
 		const unlisted = failedReplies(facts.statuses).filter(({ memberId }) => memberId === undefined);
 		const own = unlisted.length <= added.length ? unlisted : [];
+		const loops = findings.filter(({ check }) => check === 'etcd/member-crash-loop');
 		for (const listed of added) {
 			const { id, peerUrls, isLearner } = listed;
-			const member = listedMember(listed);
+			const named = listedMember(listed);
+			const isRemote = !isLoopback(named.endpoint);
+			const member = isRemote ? { ...named, name: hostOf(named.endpoint) } : named;
+			const crashes = [{ memberId: id, endpoint: member.endpoint }, ...(added.length === 1 ? own : [])].flatMap(each =>
+				findingsOfMember(loops, each),
+			);
+			const isCrashing = crashes.length > 0;
 			const others = currentMembers(facts).filter(each => each.id !== id);
 			const starting = start(
 				[member],
@@ -39,6 +48,9 @@ export default cause({
 					: t('Replace NAME with its --name. Start the new member.'),
 				{ setFlags: joinFlags({ name: 'NAME', peerUrls }, others) },
 			);
+			const fix = isCrashing
+				? [diagnoseMembers(t('Find out why the new member ends at each start.'), [member]), starting]
+				: [starting, ...(isRemote ? [diagnoseMembers(t('If it ends at its start, find out why.'), [member])] : [])];
 			const voters = respondingVoters(facts);
 			const text = t('Only if the new member is not wanted, remove it instead.');
 			const removal = manual(text, {
@@ -48,9 +60,18 @@ export default cause({
 			// If more voters are missing, starting this one does not restore quorum.
 			const isDecisive = !isLearner && attendance.possible + added.length >= attendance.quorum;
 			yield {
-				because: t('the new member {0} has never started', peerUrls.join(',')),
-				evidence: isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')],
-				action: isLost ? [starting, ...undoByForce(listed, others, facts)] : [starting, removal],
+				variant: {
+					id: 'etcd/member-never-started',
+					title: isCrashing ? t('New member ends at each start') : t('New member has not joined'),
+				},
+				because: isCrashing
+					? t('the new member {0} ends at each start, and has never joined', peerUrls.join(','))
+					: t('the new member {0} has never joined', peerUrls.join(',')),
+				evidence: [
+					...crashes.map(({ message }) => message),
+					...(isLearner ? [] : [t('It has counted toward quorum since `etcdctl member add`.')]),
+				],
+				action: [...fix, ...(isLost ? undoByForce(listed, others, facts) : [removal])],
 				reliesOn: { silent: [{ memberId: id, endpoint: member.endpoint }] },
 				impact: isLearner ? 'load' : isLost && isDecisive ? 'outage' : 'redundancy',
 				anchor: etcdFlagAnchor(['initial-cluster']),

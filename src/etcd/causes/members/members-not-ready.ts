@@ -52,7 +52,11 @@ export default cause({
 			impact: 'outage',
 			anchor: etcdFlagAnchor(flags, found.waiting[0]),
 			isFallback: found.reason.kind === 'unreached',
-			reliesOn: { silent: found.waiting, oneLife: found.waiting },
+			reliesOn: {
+				silent: found.waiting,
+				oneLife: found.waiting,
+				stopped: found.reason.kind === 'absent' ? found.reason.absent : [],
+			},
 			followsFrom: ({ id }) => id === 'etcd/peer-certificate',
 		};
 	},

@@ -20,8 +20,8 @@ export default check({
 				const peers = member.peerUrls.join(', ');
 				yield {
 					message: member.isLearner
-						? t('Learner {0} ({1}) was added but never started.', member.id, peers)
-						: t('Voter {0} ({1}) was added but never started. It counts toward quorum.', member.id, peers),
+						? t('Learner {0} ({1}) was added but never joined.', member.id, peers)
+						: t('Voter {0} ({1}) was added but never joined. It counts toward quorum.', member.id, peers),
 					// Error if there may be no quorum without it.
 					severity: !member.isLearner && possible < quorum ? 'error' : 'warning',
 					subject: subjectOfMember(member),

@@ -258,7 +258,7 @@ describe('causes', () => {
 		};
 		assert.match(
 			headline(single),
-			/^Reads and writes fail because the new member http:\/\/10\.0\.0\.9:2380 has never started\.$/,
+			/^Reads and writes fail because the new member http:\/\/10\.0\.0\.9:2380 has never joined\.$/,
 		);
 		assert.match(
 			headline({
