@@ -41,6 +41,7 @@ export function findRecentChanges(
 	facts: Partial<Facts>,
 	trouble: Trouble,
 	sources: readonly LeadSource[],
+	canMatter: (change: Change) => boolean = () => true,
 ): ChangeGroup[] {
 	const { now = 0 } = facts;
 	const { parts, lowest, suspects, since = now } = trouble;
@@ -51,6 +52,7 @@ export function findRecentChanges(
 	const all = sources
 		.flatMap(source => source.listChanges(facts, parts))
 		.filter(({ at }) => at > 0 && at <= now + readingMs)
+		.filter(canMatter)
 		.map((each): Judged => ({ ...each, isOwn: isOfBroken(each), gapMs: since + roundingMs - each.at }));
 	const edits = all.filter(({ kind }) => kind !== 'start' && kind !== 'boot');
 	const close = keepClosest(edits, recentMs);

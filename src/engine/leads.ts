@@ -22,6 +22,7 @@ const failures: readonly CheckId[] = [
 	'etcd/member-unreachable',
 	'etcd/peer-inactive',
 	'host/component-down',
+	'host/error-recurs',
 	'kubernetes/api-server-missing',
 
 	'kubernetes/control-plane-pod-missing',

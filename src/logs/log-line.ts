@@ -40,7 +40,7 @@ const goForm = /^(\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d) (?:etcd\w*|raft\w*|wal): (.*
 /** Raft's own older format. */
 const raftForm = /^raft(\d{4})\/(\d\d)\/(\d\d) (\d\d:\d\d:\d\d) ([A-Z]+): (.*)$/s;
 /** klog: API server, kubelet, and other Kubernetes components. Has no year. */
-const klogForm = /(?:^|\s)([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ [\w.-]+:\d+\] (.*)$/s;
+const klogForm = /(?:^|\s)([IWEF])\d{4} \d\d:\d\d:\d\d\.\d+ +\d+ [\w.?-]+:\d+\] (.*)$/s;
 /** K3s or RKE2, if a log does not say which. */
 export const rancher = 'K3s/RKE2';
 const logrusForm = /^(?:[\w./-]+ ){0,3}time="?([^"\s]+)"? level=(\w+) msg=("(?:[^"\\]|\\.)*(?:"|\\?$)|\S+)(.*)$/s;

@@ -14,6 +14,8 @@ export interface RecurringError extends Omit<Course, 'recurs' | 'hasEnded'> {
 	readonly lineNumber: number;
 	/** The program ends with it. */
 	readonly isFatal: boolean;
+	/** The program logs it below the level of an error. */
+	readonly isMild: boolean;
 	/** That of the reason, or else of what the line is about. `workloads`: the program itself works. */
 	readonly layer: Layer;
 	/** Missing if neither a rule nor the last words of the error explain it. */
@@ -34,10 +36,11 @@ export function findRecurringErrors(
 			({ recurs, hasEnded, message }) => recurs && (!hasEnded || (message.level === 'fatal' && log.ending === 'error')),
 		)
 		.filter(({ message }) => groupsWith(log, [message]).every(group => recoveredAt(log, group) === undefined))
-		.map(({ count, first, last, periodMs, match, message: { text, level, lineNumber } }): RecurringError => {
+		.map(({ count, first, last, periodMs, match, message: { text, level, lineNumber, isRetried } }): RecurringError => {
 			const layer = match?.reason.layer ?? findErrorLayer(text, reading.program);
 			const isFatal = level === 'fatal';
-			return { count, first, last, periodMs, line: text, lineNumber, isFatal, layer, reason: match?.reason };
+			const isMild = level === 'info' || (level === 'warn' && !isRetried);
+			return { count, first, last, periodMs, line: text, lineNumber, isFatal, isMild, layer, reason: match?.reason };
 		})
 		.sort(
 			(a, b) =>

@@ -1,10 +1,11 @@
 import type { LeadFinder } from '../../engine/leads.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
+import { layerHeight } from '../../model/layer.ts';
 import type { Lead, LeadItem } from '../../model/shapes/lead-shape.ts';
 import { describeChange, findRecentChanges } from '../recent-changes.ts';
 import { findDifferences } from './differences.ts';
-import type { LeadSource, LoggedError } from './lead-source.ts';
+import type { Change, LeadSource, LoggedError } from './lead-source.ts';
 import { toChangeItem, toDifferenceItem, toErrorItem } from './lead-words.ts';
 import { findEarliest, findTrouble, type Trouble } from './trouble.ts';
 
@@ -21,12 +22,18 @@ export function createLeadFinder(facts: Partial<Facts>, sources: readonly LeadSo
 		listChanges: findings => {
 			const { now = 0 } = facts;
 			const trouble = findTrouble(facts, findings, sources);
-			return findRecentChanges(facts, trouble, sources)
+			return findRecentChanges(facts, trouble, sources, change => canHaveCaused(change, trouble))
 				.filter(({ at }) => at > (trouble.since ?? now) - evidenceMs)
 				.slice(0, maxItems)
 				.map(change => describeChange(change, now));
 		},
 	};
+}
+
+/** A change of a component can break that component and those above it. Everything needs an API server. */
+function canHaveCaused({ layer = 'host' }: Change, { parts }: Trouble): boolean {
+	const height = layerHeight(layer);
+	return height <= layerHeight('api-server') || parts.some(part => height <= layerHeight(part.layer));
 }
 
 /** The error that recurs, what differs, and what changed. A lead without facts is left out. */

@@ -89,6 +89,8 @@ export interface Change {
 	readonly at: number;
 	/** The programs that it configures, or that started. */
 	readonly components?: readonly string[];
+	/** The lowest layer of `components`; missing for a file of the whole machine. */
+	readonly layer?: Layer | undefined;
 	/** The client that changed an object. */
 	readonly by?: string | undefined;
 }

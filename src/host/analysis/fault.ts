@@ -18,6 +18,8 @@ export interface Fault {
 	readonly component?: HostComponent | undefined;
 	/** Completes the sentence "The API server is down because …". */
 	readonly because?: string | undefined;
+	/** Stands for `message` in the cause, if many faults say the same. */
+	readonly example?: string | undefined;
 	readonly evidence?: readonly string[] | undefined;
 	/** These cannot start with it. It is a cause only while one of them does not work. */
 	readonly breaks?: readonly HostComponent[] | undefined;
@@ -27,6 +29,8 @@ export interface Fault {
 	readonly effect?: string | undefined;
 	/** Further checks whose findings about this node follow from it. */
 	readonly explains?: readonly CheckId[] | undefined;
+	/** The nodes whose kubelet has no serving certificate. The cluster can show why. */
+	readonly withoutCertificate?: readonly string[] | undefined;
 	/** Of the cause; the default is the remedy of the check. */
 	readonly steps?: readonly Step[] | undefined;
 }

@@ -1,4 +1,6 @@
 import { t } from '../../base/localize.ts';
+import { formatDuration } from '../../base/duration.ts';
+import { wholeMessage } from '../../base/whole-message.ts';
 import { conditionOf } from './condition.ts';
 import type { Fault } from './fault.ts';
 import type { Machine } from './machine.ts';
@@ -11,5 +13,29 @@ export function reportOngoingErrors({ name, state }: Machine, weight: ErrorWeigh
 		return error?.reason && error.weight === weight
 			? [{ message: t('{0}: {1}.', name, error.reason.because), component }]
 			: [];
+	});
+}
+
+/** A finding can be the first line of a report. */
+const maxQuoteLength = 400;
+
+/** Quotes an error that goes on in a component which passes its probe, and has no error that weighs more. */
+export function quoteLastingErrors({ name, state }: Machine): Fault[] {
+	return state.components.flatMap(component => {
+		const errors = conditionOf(component, state) === 'works' ? findOngoingErrors(component, state) : [];
+		const error = errors.find(({ weight }) => weight !== 'other');
+		if (error?.weight !== 'lasting') {
+			return [];
+		}
+		const { count, first = state.now, line } = error;
+		const message = t(
+			'{0} on {1} has logged this error at least {2} times in {3}: {4}',
+			component.component,
+			name,
+			count,
+			formatDuration(state.now - first),
+			wholeMessage(line, maxQuoteLength),
+		);
+		return [{ message, component }];
 	});
 }

@@ -8,9 +8,10 @@ import { componentIn } from './machine.ts';
 
 /**
  * `access`: the API server does not accept the component, so it does no work. `fault`: a rule knows that something is
- * broken. `other`: it matters only if something else shows that the component does no work.
+ * broken. `lasting`: an error that goes on, whose effect is not known. `other`: it matters only if something else shows that
+ * the component does no work.
  */
-export type ErrorWeight = 'access' | 'fault' | 'other';
+export type ErrorWeight = 'access' | 'fault' | 'lasting' | 'other';
 
 export interface OngoingError extends RecurringError {
 	readonly weight: ErrorWeight;
@@ -42,11 +43,11 @@ export function weighErrors(
 	component: string,
 	collection: Collection & { readonly now: number; readonly since?: number },
 ): OngoingError[] {
-	const weights: readonly ErrorWeight[] = ['access', 'fault', 'other'];
+	const ranks: Readonly<Record<ErrorWeight, number>> = { access: 0, fault: 1, lasting: 2, other: 2 };
 	return findRecurringErrors(lines, { ...collection, program: component, name: component })
 		.filter(error => !error.isFatal && (isDenied(error, component) || isOwn(error) || isRefusedDuty(error)))
 		.map(error => ({ ...error, weight: weigh(error, component, collection.now) }))
-		.sort((a, b) => weights.indexOf(a.weight) - weights.indexOf(b.weight));
+		.sort((a, b) => ranks[a.weight] - ranks[b.weight]);
 }
 
 function isOwn({ layer, reason }: RecurringError): boolean {
@@ -68,7 +69,12 @@ function weigh(error: RecurringError, component: string, now: number): ErrorWeig
 		return now - last <= presentMs ? 'access' : 'other';
 	}
 	const isKnown = reason !== undefined && !reason.isSymptom && (!reason.isInferred || reason.layer === 'host');
-	return isKnown && isOwn(error) && last - first >= lastingMs ? 'fault' : 'other';
+	if (!isOwn(error) || last - first < lastingMs) {
+		return 'other';
+	}
+	// The probes and the tests of connections judge a server that does not respond.
+	const isOfOthers = reason?.isSymptom === true || reason?.isOfClient === true;
+	return isKnown ? 'fault' : error.isMild || isOfOthers ? 'other' : 'lasting';
 }
 
 /** A server that does not respond is a fault of that server or of the path to it. */

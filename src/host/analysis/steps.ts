@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { onHost, type Step } from '../../model/action.ts';
+import { onHost, type ManualStep, type Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
 import { agentOf, type Machine } from './machine.ts';
 
@@ -9,7 +9,7 @@ export function run({ name }: Machine, text: string, ...commands: readonly (read
 }
 
 /** A person's work on the host, with commands that help with it. */
-export function byHand({ name }: Machine, text: string, ...commands: readonly (readonly string[])[]): Step {
+export function byHand({ name }: Machine, text: string, ...commands: readonly (readonly string[])[]): ManualStep {
 	return { kind: 'manual', text, host: name, calls: commands.map(words => onHost(...words)) };
 }
 
@@ -42,7 +42,7 @@ export function startAgain(component: HostComponent, machine: Machine): Step[] {
 	return [run(machine, text, ...enabling(service), ['systemctl', 'restart', unit])];
 }
 
-export function readLog({ log, unit }: HostComponent, machine: Machine, text: string): Step {
+export function readLog({ log, unit }: HostComponent, machine: Machine, text: string): ManualStep {
 	if (log?.source.startsWith('/')) {
 		return byHand(machine, text, ['tail', '-n', '50', log.source]);
 	}

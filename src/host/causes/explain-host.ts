@@ -137,12 +137,13 @@ function explainFault({ check, fault, finding }: FoundFault, machine: Machine): 
 		machine,
 		layer: check.layer,
 		because,
-		evidence: [fault.message, ...(fault.evidence ?? [])],
+		evidence: [fault.example ?? fault.message, ...(fault.evidence ?? [])],
 		steps: isComplete ? steps : [...steps, ...restarts],
 		location: finding.location,
 		components: withDependents([...stopped, ...disables], state),
 		effect,
 		findings: [finding],
 		explains: fault.explains,
+		withoutCertificate: fault.withoutCertificate,
 	};
 }

@@ -131,6 +131,10 @@ function explainAccess(reason: LogReason, one: HostComponent, machine: Machine):
 	if (reason.target !== 'api-server' || reason.isSymptom) {
 		return found;
 	}
+	if (reason.id === 'kubelet-node-deleted') {
+		const explains = ['kubernetes/control-plane-node-count', 'kubernetes/etcd-member-without-node'] as const;
+		return { ...found, layer: 'api-server', explains };
+	}
 	const lacksRbac = reason.id === 'api-server/forbidden' ? withoutRbac(machine) : undefined;
 	return { ...found, ...accessFails(), layer: 'api-server', ...lacksRbac };
 }

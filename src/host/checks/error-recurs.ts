@@ -1,8 +1,8 @@
 import { brokenOn } from '../analysis/condition.ts';
 import { hostCheck } from '../analysis/fault.ts';
-import { reportOngoingErrors } from '../analysis/logged-faults.ts';
+import { quoteLastingErrors, reportOngoingErrors } from '../analysis/logged-faults.ts';
 
-/** A health check covers little of what a component does. A known error that it keeps logging shows what else fails. */
+/** A health check covers little of what a component does. An error that it keeps logging shows what else fails. */
 export default hostCheck({
 	id: 'host/error-recurs',
 	title: 'Component keeps logging an error',
@@ -10,6 +10,9 @@ export default hostCheck({
 	severity: 'warning',
 	layer: 'workloads',
 	reads: ['logs'],
-	// The other components log the effects of one that is broken.
-	faults: machine => (brokenOn(machine.state).length > 0 ? [] : reportOngoingErrors(machine, 'fault')),
+	// The other components log the effects of one that is broken, also those of other hosts.
+	faults: (machine, _params, all) => [
+		...(brokenOn(machine.state).length > 0 ? [] : reportOngoingErrors(machine, 'fault')),
+		...(all.some(({ state }) => brokenOn(state).length > 0) ? [] : quoteLastingErrors(machine)),
+	],
 });

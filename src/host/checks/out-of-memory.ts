@@ -40,7 +40,9 @@ export default hostCheck({
 				? t('Raise or remove the memory limit of {0}.', one.component)
 				: t('Add memory to the host, or stop other programs on it.');
 			yield {
-				message: t('The kernel killed {0} on {1} {2} ago because of missing memory.', one.component, name, ago),
+				message: kill.isOfCgroup
+					? t('The kernel killed {0} on {1} {2} ago at its memory limit.', one.component, name, ago)
+					: t('The kernel killed {0} on {1} {2} ago because of missing memory.', one.component, name, ago),
 				because: kill.isOfCgroup
 					? t('{0} exceeds its memory limit', one.component)
 					: t('the host is out of memory, and the kernel killed {0}', one.component),

@@ -7,6 +7,7 @@ import { conditionOf, isOwnAddress } from '../analysis/condition.ts';
 import type { Fault } from '../analysis/fault.ts';
 import { componentIn, isRead, podsOf, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
+import { explainClosed, followsFromTarget } from './closed.ts';
 import { cureFaults } from './steps.ts';
 import { findPort } from './targets.ts';
 import { describeFault, describeFaults, groupByKind, isOfNetwork } from './words.ts';
@@ -74,10 +75,12 @@ export function findEndpointFault(
 
 /** `host/api-access-fails` judges certificates: it sees those that the running components use. */
 function explainProved(tested: HostConnection, all: readonly Machine[]): Fault | undefined {
-	const faults = findConnectionFaults(all).filter(({ connection }) => connection.url === tested.url);
+	const faults = findConnectionFaults(all).filter(
+		fault => fault.connection.url === tested.url && !followsFromTarget(fault, all),
+	);
 	const own = faults.find(({ connection }) => connection === tested);
 	const [alike] = groupByKind(faults.filter(({ kind, connection }) => kind === own?.kind && connection.isNeeded));
-	if (!own || !alike || !(isOfNetwork(own.kind) || own.kind === 'other-program' || own.kind === 'no-tls')) {
+	if (!own || !alike || !(isOfNetwork(own.kind) || ['other-program', 'no-tls', 'closed'].includes(own.kind))) {
 		return undefined;
 	}
 	const reaching = listConnections(all).filter(
@@ -89,6 +92,7 @@ function explainProved(tested: HostConnection, all: readonly Machine[]): Fault |
 		evidence: reaching.map(({ from }) => t('{0} reaches it.', from.name)),
 		explains: ['host/api-access-fails'],
 		steps: cureFaults(alike, all),
+		...explainClosed(alike, all),
 	};
 }
 

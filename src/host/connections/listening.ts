@@ -3,7 +3,7 @@ import type { HostService, HostState, Listener } from '../../model/host.ts';
 import { componentIn } from '../analysis/machine.ts';
 import { findPort, type Target } from './targets.ts';
 
-const programs: Readonly<Record<HostService, string>> = {
+export const programs: Readonly<Record<HostService, string>> = {
 	'etcd-peer': 'etcd',
 	'etcd-client': 'etcd',
 	endpoint: 'kube-apiserver',

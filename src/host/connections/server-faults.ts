@@ -1,24 +1,32 @@
 import { t } from '../../base/localize.ts';
-import { namesOf } from '../../base/name-list.ts';
 import { findConnectionFaults, type ConnectionFault } from '../../model/connections/faults.ts';
 import type { Fault } from '../analysis/fault.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
+import { explainClosed, followsFromTarget, lacksCertificate, listTargets } from './closed.ts';
 import { cureFaults } from './steps.ts';
 import { describeFault, describeFaults, groupByKind, isOfNetwork, nameTarget, type Faults } from './words.ts';
 
+const maxQuoted = 3;
+
 /** The proved faults on the way from this host to etcd, to a kubelet, or to one API server. */
 export function* findServerFaults(machine: Machine, all: readonly Machine[]): Generator<Fault> {
-	const proved = findConnectionFaults(all);
+	const proved = findConnectionFaults(all).filter(fault => !followsFromTarget(fault, all));
 	for (const fault of proved.filter(({ from }) => from.name === machine.name)) {
 		const { service, isNeeded } = fault.connection;
 		const finding = { message: describeFault(fault), severity: 'warning' } as const;
 		const [alike] = groupByKind(
-			proved.filter(
-				({ kind, connection }) => kind === fault.kind && connection.service === service && connection.isNeeded,
-			),
+			proved
+				.filter(({ kind, connection }) => kind === fault.kind && connection.service === service && connection.isNeeded)
+				.filter(other => lacksCertificate(other) === lacksCertificate(fault)),
 		);
 		if (alike && isNeeded && (service === 'etcd-client' || service === 'kubelet')) {
-			const explained = { because: describeFaults(alike), steps: cureFaults(alike, all) };
+			const example = alike.length > maxQuoted ? describeFault(alike[0]) : undefined;
+			const explained = {
+				because: describeFaults(alike),
+				example,
+				steps: cureFaults(alike, all),
+				...explainClosed(alike, all),
+			};
 			yield { ...finding, ...explained, ...(service === 'kubelet' ? harmKubelets(alike) : harmApiServer(machine)) };
 		} else if (isOfKubeadm(fault)) {
 			yield finding;
@@ -33,8 +41,10 @@ function isOfKubeadm({ from, kind, connection: { service, isNeeded } }: Connecti
 }
 
 function harmKubelets(alike: Faults): Partial<Fault> {
-	const nodes = namesOf(alike.map(({ connection }) => nameTarget(connection)));
-	return { effect: t('kubectl logs and exec fail for pods on {0}', nodes) };
+	return {
+		effect: t('kubectl logs and exec fail for pods on {0}', listTargets(alike)),
+		explains: ['host/error-recurs'],
+	};
 }
 
 /** It works while it reaches one member. */

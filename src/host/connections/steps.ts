@@ -5,6 +5,8 @@ import { manual, onHost, type ManualStep } from '../../model/action.ts';
 import type { HostService } from '../../model/host.ts';
 import { pathOf } from '../analysis/certificates.ts';
 import { componentIn, type Machine } from '../analysis/machine.ts';
+import { readLog } from '../analysis/steps.ts';
+import { programs } from './listening.ts';
 import { findAddress } from './targets.ts';
 import { describePairs, listPorts, nameTarget, type Faults } from './words.ts';
 
@@ -53,6 +55,13 @@ export function cureFaults(faults: Faults, all: readonly Machine[]): ManualStep[
 			);
 			return [onSource(text, ['ip', 'route', 'get', address], ['ip', 'neighbor', 'show', address])];
 		}
+		case 'closed': {
+			const program = programs[connection.service];
+			const text = t('Look for the reason in the log of {0} on {1}, and check its TLS settings.', program, targets);
+			const machine = all.find(each => each.name === connection.target);
+			const server = machine && componentIn(machine.state, program);
+			return [server ? readLog(server, machine, text) : manual(text)];
+		}
 		case 'no-tls':
 			return [onTarget(t('Make port {0} of {1} use TLS, as its URL {2} says.', ports, targets, connection.url))];
 		case 'wrong-name': {
@@ -97,16 +106,15 @@ function showCertificate(path: string | undefined): string[][] {
 	return path === undefined || path.endsWith('.conf') ? [] : [['openssl', 'x509', '-noout', '-text', '-in', path]];
 }
 
-const serverFlags: Readonly<Record<HostService, readonly [component: string, flag: string]>> = {
-	'etcd-peer': ['etcd', 'peer-cert-file'],
-	'etcd-client': ['etcd', 'cert-file'],
-	endpoint: ['kube-apiserver', 'tls-cert-file'],
-	'api-server': ['kube-apiserver', 'tls-cert-file'],
-	kubelet: ['kubelet', 'tls-cert-file'],
+const serverFlags: Readonly<Record<HostService, string>> = {
+	'etcd-peer': 'peer-cert-file',
+	'etcd-client': 'cert-file',
+	endpoint: 'tls-cert-file',
+	'api-server': 'tls-cert-file',
+	kubelet: 'tls-cert-file',
 };
 
 function findServerCertificate([{ connection }]: Faults, all: readonly Machine[]): string | undefined {
 	const state = all.find(({ name }) => name === connection.target)?.state;
-	const [component, flag] = serverFlags[connection.service];
-	return state && pathOf(componentIn(state, component), flag);
+	return state && pathOf(componentIn(state, programs[connection.service]), serverFlags[connection.service]);
 }

@@ -10,7 +10,7 @@ export type Faults = readonly [ConnectionFault, ...ConnectionFault[]];
 /** The first can cause the later ones in the other direction: without a route back, a connection looks dropped. */
 const kinds: readonly FaultKind[] = [
 	...(['other-address', 'unresolved', 'no-route', 'only-small', 'other-program', 'no-tls'] as const),
-	...(['wrong-name', 'untrusted', 'certificate-refused', 'refused', 'rejected', 'dropped'] as const),
+	...(['wrong-name', 'untrusted', 'certificate-refused', 'refused', 'rejected', 'dropped', 'closed'] as const),
 ];
 
 /** The faults of each kind, the most telling kind first. */
@@ -64,6 +64,8 @@ export function describeFaults(faults: Faults): string {
 			return t('large packets are lost {0} at port {1}, while small ones pass (MTU)', pairs, ports);
 		case 'other-program':
 			return t('another program answers connections {0} at port {1}', pairs, ports);
+		case 'closed':
+			return t('the server accepts connections {0} at port {1}, but ends them with an error', pairs, ports);
 		case 'no-tls':
 			return t('connections {0} use TLS, but port {1} does not', pairs, ports);
 		case 'wrong-name':

@@ -16,6 +16,7 @@ import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
 import { findHostEffect } from '../analysis/workloads/host-effects.ts';
 import { isAboutLease } from '../analysis/workloads/instances.ts';
+import { adviseApproval, findPendingRequests } from '../analysis/workloads/serving-requests.ts';
 import type { Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -41,6 +42,7 @@ export default cause({
 		'nodes',
 		'leases',
 		'kubeEvents',
+		'certificateSigningRequests',
 	],
 	explains: nodeSymptoms,
 	explainsAny: true,
@@ -101,7 +103,14 @@ function propose(
 ): Proposed {
 	const { id, title, because, location, isSymptom = false, isQuote, stillWorks = false } = explanation;
 	const { idle } = findHostEffect([explanation], all, facts);
-	const effects = findings.filter(one => isAboutLease(one, idle) || followsFrom(one, explanation, facts));
+	const requests = new Set(
+		findPendingRequests(explanation.withoutCertificate ?? [], facts).map(({ metadata }) => metadata.name),
+	);
+	const isRequest = ({ check, subject }: Finding): boolean =>
+		check === 'kubernetes/signing-request-pending' && subject.kind === 'object' && requests.has(subject.name);
+	const effects = findings.filter(
+		one => isAboutLease(one, idle) || isRequest(one) || followsFrom(one, explanation, facts),
+	);
 	return {
 		variant: { id, title },
 		because,
@@ -127,13 +136,14 @@ function describeFault(
 	const evidence = alike.flatMap((each, index) =>
 		index === 0 || each.key === undefined ? each.evidence : each.evidence.slice(0, 1),
 	);
+	const approval = adviseApproval(findPendingRequests(first?.withoutCertificate ?? [], facts));
 	return {
 		...(first && { layer: first.layer }),
 		...effect,
-		evidence: [...new Set(evidence), ...listOtherPlaces(alike)],
+		evidence: [...(approval?.evidence ?? []), ...new Set(evidence), ...listOtherPlaces(alike)],
 		action: first?.needsReplacement
 			? [...(first.beforeReplacement ?? []), ...replacement(first, facts)]
-			: [...joinSteps(alike), ...others],
+			: (approval?.action ?? [...joinSteps(alike), ...others]),
 	};
 }
 

@@ -98,7 +98,8 @@ function* pluginFaults({ nodes, now }: ObjectFacts): Generator<NetworkFault> {
 			action: [
 				manual(
 					t(
-						'Install the network plugin, or restart its pod on these nodes. It writes its configuration to /etc/cni/net.d.',
+						'Install the network plugin, or restart its pod on {0}. It writes its configuration to /etc/cni/net.d.',
+						namesOf(names),
 					),
 					{
 						calls: [kubectl('get', 'daemonsets', '--all-namespaces')],

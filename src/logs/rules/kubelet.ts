@@ -150,6 +150,15 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 				'If the node was removed on purpose, stop here. Otherwise, restart the kubelet, and give the Node its labels and taints again.',
 		},
 		{
+			id: 'kubelet-no-serving-certificate',
+			pattern: /no serving certificate available for the kubelet/,
+			isRetried: true,
+			layer: 'kubelet',
+			because: '{0} has no serving certificate, which kubectl logs and exec need',
+			remedy:
+				'Look for a pending request of this node in `kubectl get csr`. Approve it only if its requestor, names and addresses are those of the node.',
+		},
+		{
 			id: 'kubelet-node-ip',
 			pattern: /(?:node IP|nodeIP): "([^"]*)" not found in the host's network interfaces/,
 			layer: 'host',

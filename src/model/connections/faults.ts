@@ -5,8 +5,7 @@ import type { ConnectionOutcome, HostConnection, HostName, HostReply, HostState 
  * `rejected`: a firewall replies in place of a program that listens. `other-address`: the name stands for another machine. `refused`
  * alone proves no fault, except at a load balancer.
  */
-export type FaultKind =
-	Exclude<ConnectionOutcome, 'works' | 'closed' | 'no-response' | 'unknown'> | 'rejected' | 'other-address';
+export type FaultKind = Exclude<ConnectionOutcome, 'works' | 'no-response' | 'unknown'> | 'rejected' | 'other-address';
 
 type ReadHost = HostName & { readonly state: HostState };
 
@@ -72,11 +71,29 @@ function proveFault(
 		case 'untrusted':
 			return service === 'endpoint' && trustsApiServer(tested, all) ? 'other-program' : outcome;
 		case 'closed':
+			return isTurnedAway(tested.connection, hosts) ? outcome : undefined;
 		case 'no-response':
 			return undefined;
 		default:
 			return outcome;
 	}
+}
+
+/** Whether the program itself ends a connection that a component needs, and that was made like those of the component. */
+function isTurnedAway(connection: HostConnection, hosts: readonly HostReply[]): boolean {
+	const { service, url, target, isNeeded, isListening, certificate, detail = '' } = connection;
+	const isAnonymous = url.startsWith('https:') && certificate === undefined;
+	// With this flag, the client port of etcd serves only gRPC.
+	const isOnlyGrpc =
+		service === 'etcd-client' &&
+		hosts.some(
+			host =>
+				'state' in host &&
+				host.name === target &&
+				host.state.components.some(({ flags }) => flags['listen-client-http-urls']),
+		);
+	// Only a program that listens sends an alert of TLS.
+	return isNeeded && !isAnonymous && !isOnlyGrpc && (isListening === true || detail.includes(' alert '));
 }
 
 /** The connections which show that the machine at this address is on. */

@@ -908,6 +908,12 @@ describe('A component of a host over time', () => {
 			assert.deepEqual(findings, ['warning host/error-recurs']);
 		});
 
+		it('names a serving certificate that is missing, which the kubelet logs as information', async () => {
+			const line =
+				'I "http: TLS handshake error from 10.77.0.13:53480: no serving certificate available for the kubelet"';
+			assert.match((await withErrors(60, 0, line)).summary, /because kubelet has no serving certificate/);
+		});
+
 		it('needs nothing once it has ended', async () => assertQuiet(await withErrors(400, 300)));
 
 		it('needs nothing for the error of an application', async () =>
@@ -937,7 +943,12 @@ describe('A component of a host over time', () => {
 			assert.equal(causes.length, 1);
 		});
 
-		it('is no cause while the lease is held', async () => assertQuiet(await withLease(false)));
+		it('is no cause, but a warning with leads, while the lease is held', async () => {
+			const { causes, findings, summary, text } = await withLease(false);
+			assert.deepEqual([causes, findings], [[], ['warning host/error-recurs']]);
+			assert.match(summary, /kube-scheduler on cp3 has logged this error at least \d+ times in .*"control" not found/);
+			assert.equal(JSON.parse(text).leads[0].kind, 'error');
+		});
 	});
 
 	it('warns of a renewed kubeconfig that a working scheduler has not read', async () => {

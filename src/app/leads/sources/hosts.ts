@@ -6,6 +6,7 @@ import { findOngoingErrors } from '../../../host/analysis/ongoing-errors.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Finding } from '../../../model/finding.ts';
 import type { HostComponent } from '../../../model/host.ts';
+import { layers } from '../../../model/layer.ts';
 import type { Change, LeadSource, LoggedError, Part } from '../lead-source.ts';
 import { readHostSheets } from './host-sheets.ts';
 import { readKubeadmBaseline } from './kubeadm-baseline.ts';
@@ -105,10 +106,23 @@ function listChanges(machine: Machine): Change[] {
 	const changes: Change[] = [
 		...[...times]
 			.filter(([path, at]) => !isRoutine(path, at))
-			.map(([name, at]): Change => ({ kind: 'file', name, node, at, components: findUsers(name) })),
+			.map(([name, at]): Change => {
+				const users = findUsers(name);
+				const layer = layers.find(each => users.some(component => layerOf({ component }) === each));
+				return { kind: 'file', name, node, at, components: users, layer };
+			}),
 		...components.flatMap(({ component, process, log, unit }): Change[] =>
 			process && !log?.attempt && !unit?.restarts && process.startedAt > setUpAt
-				? [{ kind: 'start', name: component, node, at: process.startedAt, components: [component] }]
+				? [
+						{
+							kind: 'start',
+							name: component,
+							node,
+							at: process.startedAt,
+							components: [component],
+							layer: layerOf({ component }),
+						},
+					]
 				: [],
 		),
 		...(bootedAt !== undefined && bootedAt > setUpAt ? [{ kind: 'boot', name: '', node, at: bootedAt } as const] : []),

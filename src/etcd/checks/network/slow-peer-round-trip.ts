@@ -4,7 +4,14 @@ import { newestOf, sinceStartWords } from '../../analysis/counters.ts';
 import { formatDuration } from '../../../base/duration.ts';
 import type { Facts, From, Member, MetricsWindow } from '../../../model/facts.ts';
 import type { Outcome } from '../../../model/finding.ts';
-import { countAbove, countOf, histogramsOf, quantileOf, type Histogram } from '../../analysis/histogram.ts';
+import {
+	countAbove,
+	countBeyond,
+	countOf,
+	histogramsOf,
+	quantileOf,
+	type Histogram,
+} from '../../analysis/histogram.ts';
 import { boundsWords, fewestSamples, isSlower, latencyOf } from '../../analysis/latency.ts';
 import { livePeersOf } from '../../analysis/peers.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
@@ -112,7 +119,7 @@ function* judge(
 	heartbeatMs: number | undefined,
 ): Generator<Outcome> {
 	const latency = latencyOf(reply, histogram, span);
-	const isSlow = latency ? isSlower(latency, limitMs) : isAllSlow(histogram, limitMs);
+	const isSlow = latency ? isSlower(latency, limitMs) && !isOutlier(histogram, limitMs) : isAllSlow(histogram, limitMs);
 	const p99 = quantileOf(histogram, 0.99);
 	if (isSlow && p99 && !latency) {
 		yield {
@@ -145,6 +152,15 @@ function* judge(
 			anchor: etcdFlagAnchor(['heartbeat-interval', 'election-timeout', 'initial-advertise-peer-urls'], reply),
 		};
 	}
+}
+
+/** Below this, the 99th percentile is the slowest measurement, which can be from the start of the cluster. */
+const manySamples = 100;
+
+/** Whether some of a few dozen measurements are slow, but less than a third. */
+function isOutlier(histogram: Histogram, limitMs: number): boolean {
+	const count = countOf(histogram);
+	return count < manySamples && 3 * countBeyond(histogram, limitMs / 1000) < count;
 }
 
 /**

@@ -35,6 +35,12 @@ describe('etcd/slow-peer-round-trip', () => {
 		assert.match(finding?.message ?? '', /m1.*to m2.*between 205 ms and 410 ms.*measurements since.*process started/);
 	});
 
+	it('needs a third of a few dozen measurements to be slow', () => {
+		assert.deepEqual(findingsIn(check, facts({ 0.0016: 22, 0.4096: 4 })), []);
+		assert.equal(findingsIn(check, facts({ 0.0016: 16, 0.4096: 10 })).length, 1);
+		assert.equal(findingsIn(check, facts({ 0.0016: 96, 0.4096: 4 })).length, 1);
+	});
+
 	it('is unknown with few measurements if some are short', () => {
 		assert.equal(verdictOf(check, facts({ 0.0016: 10, 0.4096: 9 })).kind, 'unknown');
 		assert.equal(verdictOf(check, facts({})).kind, 'unknown');
