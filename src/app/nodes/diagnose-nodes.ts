@@ -62,14 +62,15 @@ export async function diagnoseNodes(
 	const isOutage = early.some(({ state }) => hasComponentDown(state));
 	const skipsWindow = !options.isWindowChosen && (isOutage || early.length < pending.length);
 	const leftMs = early.some(({ state }) => hasWaited(state)) ? timeoutMs * (1 - shareOfHost) + extraMs : timeoutMs;
-	const limits = { timeoutMs: Math.min(timeoutMs, Math.round(leftMs)), windowMs: skipsWindow ? 0 : options.windowMs };
+	const windowMs = options.isWindowChosen ? options.windowMs : shortenWindow(options, Date.now() - takenAt);
+	const limits = { timeoutMs: Math.min(timeoutMs, Math.round(leftMs)), windowMs: skipsWindow ? 0 : windowMs };
 	const secrets = choice.kind === 'ssh' ? choice.hosts.flatMap(login => Object.values(login.secrets ?? {})) : [];
 	const notes = foreign.map(each =>
 		t('{0} has other CAs than the first host, so its cluster was not queried.', each.name),
 	);
 	const reading = Promise.all(pending);
 	const cluster = openParts(nodes, { ...options, ...limits }, isOutage, host);
-	const testing = testReadNodes(pending, cluster.listed, limits.timeoutMs + options.windowMs / 2, host.signal);
+	const testing = testReadNodes(pending, cluster.listed, limits.timeoutMs + windowMs / 2, host.signal);
 	const judgeWith = async (judge: typeof judgeLive, asked: Collected): Promise<Run> => {
 		const hosts = (await reading).map(({ reply }) => reply).map(await testing);
 		const name = hosts.map(each => each.name).join(', ');
@@ -89,6 +90,12 @@ export async function diagnoseNodes(
 	]);
 	const run = await judgeWith(judgeLive, asked);
 	return { ...run, skipVerify: false };
+}
+
+/** Hosts that take more than half a timeout to read do so at the cost of the window, of which half remains. */
+export function shortenWindow({ windowMs, timeoutMs }: DiagnoseOptions, elapsedMs: number): number {
+	const lateMs = Math.max(0, elapsedMs - timeoutMs / 2);
+	return Math.max(windowMs / 2, windowMs - Math.ceil(lateMs / 1000) * 1000);
 }
 
 /** A host is late if its own components hang, and then its connections matter most. */
