@@ -2,7 +2,7 @@ import { t } from '../base/localize.ts';
 import { allNamesOf } from '../base/name-list.ts';
 import { dataDirWords } from '../etcd/steps/member-folders.ts';
 import { stampOf } from '../etcd/steps/steps.ts';
-import { kubectl, manual, onHost, type Step } from '../model/action.ts';
+import { kubectl, manual, onHost, type ManualStep, type Step } from '../model/action.ts';
 
 /** A host that had a member of etcd, and is not in the member list any more. */
 export interface FormerHost {
@@ -67,7 +67,7 @@ function resetNode({ name, dataDir }: FormerHost, now: number): Step[] {
 }
 
 /** kubeadm finds the members by the pods of etcd, so the old nodes are deleted first. */
-function joinNodes(hosts: readonly FormerHost[], memberHost: string): Step[] {
+export function joinNodes(hosts: readonly FormerHost[], memberHost: string): ManualStep[] {
 	const names = hosts.map(({ name }) => name);
 	const key = 'key=$(kubeadm init phase upload-certs --upload-certs | tail -n 1)';
 	return [

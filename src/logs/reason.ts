@@ -28,6 +28,8 @@ export interface LogReason {
 	readonly isOfClient?: boolean | undefined;
 	/** No rule knows the message: the reason follows from its last words, and the address or path in it. */
 	readonly isInferred?: boolean | undefined;
+	/** The steps also start the program. */
+	readonly includesStart?: boolean | undefined;
 	/** The cure is to remove the etcd member and add it again. */
 	readonly needsReplacement?: boolean | undefined;
 	/** The flag without dashes and the file that the line names. */
@@ -130,6 +132,7 @@ function reasonOfRule(
 		target: rule.target,
 		isOfClient: rule.isOfClient,
 		needsReplacement: rule.needsReplacement,
+		includesStart: rule.includesStart,
 		flag: (found.groups?.['flag'] ?? (rule.needsEnd && /^--[a-z][\w-]+/.exec(found[0])?.[0]))?.replace(/^-+/, ''),
 		value: found.groups?.['value'],
 		path: found.groups?.['path'] ?? pathIn(found.input),

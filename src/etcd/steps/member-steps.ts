@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { manual, onHost, type Step, type StepMember, type Word } from '../../model/action.ts';
+import { manual, onHost, type ManualStep, type Step, type StepMember, type Word } from '../../model/action.ts';
 import type { Facts, Member } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { currentMembers } from '../analysis/cluster.ts';
@@ -211,7 +211,7 @@ export function hasOnlyHigherRevision(member: StepMember, facts: MemberFacts): b
 }
 
 /** If the responses do not show which member has the data. */
-export function compareAllHosts(): Step {
+export function compareAllHosts(): ManualStep {
 	return manual(
 		t(
 			'Stop all clients, and remove no member and no data yet. Compare the data directories of all members with `quorum recover assess --hosts hosts.json` or `quorum inspect PATH`, and recover from the one that has the data.',

@@ -51,7 +51,7 @@ export function readLog({ log, unit }: HostComponent, machine: Machine, text: st
 		: byHand(machine, text);
 }
 
-export function findFormerData(machine: Machine): Step {
+export function findFormerData(machine: Machine): ManualStep {
 	const text = t(
 		'Look for the former data, and delete nothing. If its disk is not mounted or its path has changed, correct that, and skip the next steps.',
 	);

@@ -23,7 +23,8 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		evidence: [wholeMessage(reason.line)],
 		location: locateOn(machine, findPlace(reason, one, machine)),
 		needsReplacement,
-		steps: needsReplacement || reason.isSymptom ? steps : [...steps, ...startAgain(one, machine)],
+		steps:
+			needsReplacement || reason.isSymptom || reason.includesStart ? steps : [...steps, ...startAgain(one, machine)],
 	};
 }
 

@@ -18,6 +18,7 @@ export { default as kubeletStopped } from './kubelet-stopped.ts';
 export { default as noNodeFits } from './no-node-fits.ts';
 export { default as nodeNotAMember } from './node-not-a-member.ts';
 export { default as nodeUnfit } from './node-unfit.ts';
+export { default as nodeWiped } from './node-wiped.ts';
 export { default as objectMissing } from './object-missing.ts';
 export { default as objectsUnreadable } from './objects-unreadable.ts';
 export { default as peersBlocked } from './peers-blocked.ts';

@@ -17,6 +17,7 @@ import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
 import { findHostEffect } from '../analysis/workloads/host-effects.ts';
 import { isAboutLease } from '../analysis/workloads/instances.ts';
 import { adviseApproval, findPendingRequests } from '../analysis/workloads/serving-requests.ts';
+import { findWipedNodes } from '../analysis/workloads/wiped-nodes.ts';
 import type { Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
@@ -48,11 +49,14 @@ export default cause({
 	explainsAny: true,
 	*find(facts, findings, _restored, settings) {
 		const machines = machinesOf(facts.hosts);
-		const explanations = machines.flatMap(machine =>
-			explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors, one =>
-				viewFromCluster(one, machine, facts, findings),
-			),
-		);
+		const wiped = findWipedNodes(facts).map(({ machine }) => machine.name);
+		const explanations = machines
+			.filter(({ name }) => !wiped.includes(name))
+			.flatMap(machine =>
+				explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors, one =>
+					viewFromCluster(one, machine, facts, findings),
+				),
+			);
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
 		const mayFollow = explanations.every(({ isSymptom, machine }) => !isSymptom || runsEtcd(machine));
 		for (const [key, alike] of Map.groupBy(explanations, identify)) {

@@ -7,6 +7,7 @@ const all = [...Object.values(kubernetes), ...Object.values(clusterApi)].flat();
 /** Causes found from Kubernetes facts. */
 export const clusterCauses: readonly Cause[] = inOrder(all, [
 	'kubernetes/node-not-a-member',
+	'host/node-wiped',
 	'host/component-fails',
 	'kubernetes/access-expired',
 	'kubernetes/api-server-silent',

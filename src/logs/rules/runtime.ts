@@ -9,8 +9,9 @@ export const runtimeDatabasePanic: Explanation = {
 	components: ['containerd'],
 	needsComponent: true,
 	layer: 'runtime',
-	because: 'the stored state of containerd is damaged',
+	because: 'containerd crashes on its damaged metadata database',
 	remedy: remedies.runtimeState,
+	includesStart: true,
 };
 
 /** Source: messages of containerd 1.4 to 2.1, runc, and the clients of the CRI. */
@@ -53,6 +54,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			because: 'the stored state of containerd is damaged',
 			remedy: remedies.runtimeState,
+			includesStart: true,
 		},
 		{
 			id: 'runtime-without-cri',

@@ -1,4 +1,4 @@
-// Recordings of the kubeadm lab in which every component passes its probe. A test that changes one is a model.
+// Recordings of the kubeadm lab, with all three hosts. A test that changes one is a model.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
@@ -6,7 +6,7 @@ import { replay } from '../../../src/app/runs/replay.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
 import { toJson } from '../../../src/report/json.ts';
 
-describe('Nodes whose components run', () => {
+describe('Reports of three nodes', () => {
 	let recordings;
 	before(() => {
 		recordings = JSON.parse(brotliDecompressSync(readFileSync('test/recordings/lab/running.json.br')).toString());
@@ -69,6 +69,37 @@ describe('Nodes whose components run', () => {
 		const { summary, causes } = judge('kubelet-port');
 		assert.match(summary, /a firewall rejects connections/);
 		assert.doesNotMatch(causes[0].evidence.join(), /kube-scheduler/);
+	});
+
+	it('have one cause for a node that was wiped, which removes its member before the join', () => {
+		const { summary, causes } = judge('wiped');
+		assert.match(summary, /cp3 cannot work as a node because it has lost its Kubernetes files/);
+		assert.equal(causes.length, 1);
+		assert.match(causes[0].action, /delete nothing.*member remove 211a83bff28b0a82.*kubeadm join/s);
+	});
+
+	it('remove no member of a wiped node without quorum', () => {
+		const { causes } = judge('wiped', facts => {
+			for (const reply of [...facts.statuses, ...facts.linearizableReads].filter(each => each.memberName === 'cp2')) {
+				delete reply.answer;
+				reply.silence = { stage: 'tcp', message: 'The TCP connection failed: connect ECONNREFUSED' };
+			}
+		});
+		const { action } = causes.find(({ cause }) => cause === 'host/node-wiped');
+		assert.doesNotMatch(action, /member remove|kubeadm join/);
+	});
+
+	it('do not take a node for wiped that has the data of etcd', () => {
+		const { causes } = judge('wiped', ({ hosts }) => {
+			hosts[2].state.etcdData = { path: '/var/lib/etcd', exists: true, walFiles: 1, databaseBytes: 20_480 };
+		});
+		assert.equal(causes[0].cause, 'host/file-missing');
+	});
+
+	it('name the database of containerd, and do not promise that containers stay', () => {
+		const { summary, causes } = judge('runtime-database');
+		assert.match(summary, /containerd crashes on its damaged metadata database/);
+		assert.doesNotMatch(causes[0].action, /not affected/);
 	});
 
 	it('do not advise removing the member of a Node that was deleted', () => {
