@@ -135,7 +135,7 @@ function copyKeys(key: SharedKey, { machine, component, files }: KeyHolder, majo
 			: [
 					byHand(
 						machine,
-						t('Issue the certificates that the other CA has signed again, for example with `kubeadm certs renew`.'),
+						t('Issue the certificates that the other CA has signed again, for example with `kubeadm certs renew all`.'),
 					),
 				]),
 		byHand(

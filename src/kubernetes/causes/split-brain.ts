@@ -75,7 +75,7 @@ export default cause({
 				...serving.map(node => stopApiServer(node, rest)),
 				manual(
 					t(
-						'Decide whose data you need. To keep that of {0}, skip the next steps: save a snapshot of both sides, and restore that of {0} on all members with `quorum recover`.',
+						'Decide whose data you need. To keep that of {0}, skip the next steps: save a snapshot of both sides, and restore that of {0} on all members with `quorum snapshot restore FILE --hosts hosts.json`.',
 						where,
 					),
 				),
