@@ -202,6 +202,8 @@ describe('A window with locked and unlocked connections', function () {
 	it('goes from the finding of a workspace connection to its end: copy, typed name, figure, new diagnosis', async () => {
 		await fragment(cluster ?? assert.fail());
 		await choose('Quorum: Diagnose etcd', 'team');
+		// Until then, the page of another connection to these members has the same buttons.
+		await window.page.locator('.tab.active', { hasText: 'team' }).waitFor({ timeout: 60_000 });
 		const defragment = await defragmentButton(2);
 		await defragment.dblclick();
 		await buttonOfPlan(window, 'Copy Connection and Unlock');
