@@ -5,7 +5,7 @@ import { answersOf } from '../../model/reply.ts';
 import { findSeparateClusters } from '../../model/separate-clusters.ts';
 import { findHistory } from '../analysis/history/member-history.ts';
 import { findLinks, isBetween } from '../analysis/links/find-links.ts';
-import { findCpuShortage } from '../analysis/load/cpu.ts';
+import { findCpuShortage, isMeasuredUnderLoad } from '../analysis/load/cpu.ts';
 import { readRunningFlags } from '../analysis/process/running-flags.ts';
 import { isRunning } from '../analysis/process/running-member.ts';
 
@@ -49,7 +49,7 @@ const premiseIsFalse: Refutation = ({ proposed }, facts) => {
 		oneLife.some(member => hasRestarted(member, facts)) ||
 		(oneCluster.length > 1 && !areOneCluster(oneCluster, facts)) ||
 		(cut.length > 0 && areConnected(cut, facts)) ||
-		enoughCpu.some(member => findCpuShortage(member, facts) !== undefined)
+		enoughCpu.some(member => isMeasuredUnderLoad(facts) || findCpuShortage(member, facts) !== undefined)
 	);
 };
 

@@ -84,6 +84,9 @@ describe('A cause is refuted', () => {
 		assert.ok(onHost({ cores: 2, load: 14, waitPercent: 90 }));
 		assert.ok(!onHost({ cores: 16, load: 14, waitPercent: 90 }));
 		assert.ok(!onHost({ cores: 2, load: 14, waitPercent: 3 }), 'Those tasks wait for a disk.');
+		const askedFrom = cpu => isRefuted({ enoughCpu: [{ endpoint: endpoints[0] }] }, { hosts: [hostOf({}, { cpu })] });
+		assert.ok(askedFrom({ cores: 2, load: 14, waitPercent: 90 }), 'The requests to other members start there, too.');
+		assert.ok(!askedFrom({ cores: 16, load: 14, waitPercent: 90 }));
 	});
 
 	it('if its cure sets a flag to the value that is in effect', () => {
