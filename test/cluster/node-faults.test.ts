@@ -80,6 +80,7 @@ describe('The diagnosis of a kubeadm node, on it and over ssh', function () {
 				await saveNodeRecording(fault.name, fault, await assertDiagnosed(fault));
 				await followAction(fault, await reportFrom('node'));
 				await Promise.all(nodesOf(fault).map(untilNodeWorks));
+				if (fault.isOnAllNodes) await onNode('cp3', "within 120 'all_ready && leases_held'");
 				isRepaired = true;
 				await assertRepaired();
 			} finally {
