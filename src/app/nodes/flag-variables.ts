@@ -8,7 +8,8 @@ import { variableOfFlag } from '../../model/flags.ts';
 export function nameVariables(step: Step, facts: Partial<Facts>): Step {
 	const { members = [], setFlags = [], byHand } = step;
 	const settings = setFlags.map(flag => flag.replace(/^--([\w-]+)/, (_whole, name: string) => variableOfFlag(name)));
-	const paths = machinesOf(facts.hosts ?? []).flatMap(({ state }) => {
+	const hosts = settings.length > 0 ? (facts.hosts ?? []) : [];
+	const paths = machinesOf(hosts).flatMap(({ state }) => {
 		const etcd = componentIn(state, 'etcd');
 		const isChanged = etcd !== undefined && members.some(({ name }) => name === etcd.flags['name']);
 		const place = isChanged && placeIn(etcd, state, ...settings.map(setting => `${setting.split('=')[0]}=`));
