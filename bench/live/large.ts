@@ -7,8 +7,8 @@ import { Activity, ownNode, ownPod, perHour } from './activity.ts';
 import type { MeasuredWindow } from './measured-window.ts';
 import { makeCrashingPod, makeLease, makeNode, makePod, makeRunningCluster } from './running-cluster.ts';
 
-/** Longer than the watches of nodes and pods last, and than the time after which unchanged facts are judged again. */
-const idleSeconds = 45;
+/** Unchanged facts are judged again each minute, so a shorter time would have that work by chance. */
+const idleSeconds = 120;
 const memorySamples = 4;
 const controlPlanes = ['cp-1', 'cp-2', 'cp-3'];
 
