@@ -7,6 +7,7 @@ import tseslint from 'typescript-eslint';
 const layers = [
 	{ name: 'base', packages: ['yaml', 'tar-stream', 'yauzl', 'xz-decompress', 'lossless-json'], node: ['base/node'] },
 	{ name: 'model', packages: [], node: [] },
+	{ name: 'procedures', packages: [], node: [] },
 	{ name: 'engine', packages: [], node: [] },
 	{ name: 'net', packages: ['socks'], node: ['net'] },
 	{

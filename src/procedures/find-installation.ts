@@ -1,0 +1,45 @@
+import type { Facts } from '../model/facts.ts';
+import type { HostState } from '../model/host.ts';
+import { defaultRancher, unknownInstallation, type Installation } from './installation.ts';
+
+export function installationOfHost({ distribution, components, lacksShell }: HostState): Installation {
+	const service = components.find(({ component }) => component === distribution);
+	const unit = service?.unit?.name.replace(/\.service$/, '');
+	if (lacksShell) {
+		return { kind: 'talos' };
+	}
+	switch (distribution) {
+		case 'kubeadm':
+			return { kind: 'kubeadm' };
+		case 'etcd':
+			return { kind: 'unit', unit: unit ?? 'etcd' };
+		case 'k3s':
+		case 'rke2': {
+			const usual = defaultRancher(distribution);
+			return { ...usual, unit: unit ?? usual.unit, dataDir: service?.flags['data-dir'] ?? usual.dataDir };
+		}
+		case 'none':
+			return unknownInstallation;
+	}
+}
+
+/** That of the named host if it was read; otherwise what the API server or the other hosts show. */
+export function installationOf({ etcdAccess, hosts = [] }: Partial<Facts>, hostName?: string): Installation {
+	if (etcdAccess?.statefulSet) {
+		return { kind: 'statefulSet', set: etcdAccess.statefulSet };
+	}
+	const distribution = etcdAccess?.distribution;
+	// A node of these looks like one of kubeadm.
+	if (distribution === 'talos' || distribution === 'openshift') {
+		return { kind: distribution };
+	}
+	const read = hosts.filter(host => 'state' in host).filter(({ state }) => state.distribution !== 'none');
+	const host = read.find(({ name }) => name === hostName) ?? read.find(({ state }) => state.etcdData) ?? read[0];
+	if (host) {
+		return installationOfHost(host.state);
+	}
+	if (distribution === 'k3s' || distribution === 'rke2') {
+		return defaultRancher(distribution);
+	}
+	return distribution === 'kubeadm' ? { kind: 'kubeadm' } : unknownInstallation;
+}

@@ -1,0 +1,30 @@
+import type { StatefulSetEtcd } from '../model/kubernetes.ts';
+
+/** K3s and RKE2, which have the same server. */
+export interface Rancher {
+	readonly kind: 'rancher';
+	readonly program: 'k3s' | 'rke2';
+	/** The service of a server or an agent, without `.service`. */
+	readonly unit: string;
+	readonly dataDir: string;
+}
+
+/** How a host or a cluster was installed. It decides which tools and paths advice can name. */
+export type Installation =
+	| { readonly kind: 'kubeadm' }
+	/** etcd as a service of systemd. */
+	| { readonly kind: 'unit'; readonly unit: string }
+	| Rancher
+	| { readonly kind: 'talos' }
+	| { readonly kind: 'openshift' }
+	| { readonly kind: 'statefulSet'; readonly set: StatefulSetEtcd }
+	/** Advice is neutral, or says to which installation it applies. */
+	| { readonly kind: 'unknown' };
+
+export const unknownInstallation: Installation = { kind: 'unknown' };
+
+/** A server with the default settings. */
+export function defaultRancher(program: Rancher['program']): Rancher {
+	const unit = program === 'k3s' ? 'k3s' : 'rke2-server';
+	return { kind: 'rancher', program, unit, dataDir: `/var/lib/rancher/${program}` };
+}
