@@ -37,6 +37,9 @@ boot() {
 		for group in $(cgroups); do
 			mkdir -p "$group/quorum-$1"
 			[[ $group != */cpuset* ]] || for f in cpus mems; do cat "$group/cpuset.$f" >"$group/quorum-$1/cpuset.$f"; done
+			# A machine has cores of its own. With the default share, each diagnosis that a test starts can stall etcd.
+			[ ! -f "$group/quorum-$1/cpu.shares" ] || echo 51200 >"$group/quorum-$1/cpu.shares"
+			[ ! -f "$group/quorum-$1/cpu.weight" ] || echo 5000 >"$group/quorum-$1/cpu.weight"
 			echo $BASHPID >"$group/quorum-$1/cgroup.procs"
 		done
 		exec setsid nsenter --net="/run/netns/quorum-$1" \
