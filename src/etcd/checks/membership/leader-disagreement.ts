@@ -59,8 +59,9 @@ function hasLeader({ answer }: Answered<Status>): boolean {
 	return answer.leaderId !== '0';
 }
 
+/** The same leader in two terms was elected again between the answers. */
 function disagree(replies: readonly Answered<Status>[]): boolean {
-	return new Set(replies.filter(hasLeader).map(({ answer }) => `${answer.leaderId} ${answer.raftTerm}`)).size > 1;
+	return new Set(replies.filter(hasLeader).map(({ answer }) => answer.leaderId)).size > 1;
 }
 
 function leaderWords({ endpoint, memberName, answer }: Answered<Status>): string {

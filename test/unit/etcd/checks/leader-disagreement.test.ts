@@ -35,6 +35,11 @@ describe('etcd/leader-disagreement', () => {
 		isQuiet(check, factsOf({ statuses: torn, statusesLater: each(i => statusOf(i)) }));
 	});
 
+	it('passes if the leader was elected again between the answers', () => {
+		const statuses = each(i => statusOf(i, { raftTerm: i === 2 ? 3 : 2 }));
+		isQuiet(check, factsOf({ statuses, statusesLater: statuses }));
+	});
+
 	it('reports a warning with one sample of saved data', () => {
 		assert.equal(onlyFinding(check, factsOf({ statuses: torn })).severity, 'warning');
 	});
