@@ -81,16 +81,19 @@ export function mainCauseOf({ causes, state }: Pick<Explained, 'causes' | 'state
 function byUrgency(causes: readonly ExplainedCause[], state: ClusterState | undefined): ExplainedCause[] {
 	const isFailing = state?.reads === 'fail' || state?.writes === 'fail';
 	const isFound = !isFailing && causes.some(each => isOnHost(each) && !each.isFallback);
-	const rankOf = (each: ExplainedCause): number =>
-		isOfApplications(each) && (each.impact === 'workloads' || each.impact === 'load')
-			? impacts.indexOf(each.impact === 'load' ? 'load' : 'redundancy') +
-				(each.stopsWorkload ? 0.25 : 0.5) +
-				(isFound ? impacts.length : 0)
-			: impacts.indexOf(each.impact) + (isFound && each.isFallback ? impacts.length : 0);
-	const ranks = new Map(causes.map(each => [each, rankOf(each)]));
-	return rootsFirst(
-		causes.toSorted((a, b) => (ranks.get(a) ?? 0) - (ranks.get(b) ?? 0) || layerHeight(a.layer) - layerHeight(b.layer)),
-	);
+	const rankOf = (each: ExplainedCause): readonly number[] => {
+		const isApplication = isOfApplications(each) && (each.impact === 'workloads' || each.impact === 'load');
+		return [
+			Number(isFound && (isApplication || each.isFallback)),
+			impacts.indexOf(isApplication && each.impact === 'workloads' ? 'redundancy' : each.impact),
+			Number(isApplication),
+			Number(isApplication && !each.stopsWorkload),
+			layerHeight(each.layer),
+		];
+	};
+	const ranked = causes.map(cause => ({ cause, rank: rankOf(cause) }));
+	ranked.sort((a, b) => a.rank.map((value, index) => value - (b.rank[index] ?? 0)).find(Boolean) ?? 0);
+	return rootsFirst(ranked.map(({ cause }) => cause));
 }
 
 /** Keeps the order, except that a cause moves before the first of its effects. */
