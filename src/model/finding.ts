@@ -1,5 +1,6 @@
 import type { FactName } from './facts.ts';
 import type { Finding, Problem, ProblemData } from './shapes/finding-shape.ts';
+import type { Location } from './shapes/place-shape.ts';
 
 export type * from './shapes/finding-shape.ts';
 export type * from './shapes/place-shape.ts';
@@ -23,4 +24,8 @@ export type Outcome<Data extends ProblemData = ProblemData> = Problem<Data> | Un
 /** Identifies a finding in its report. In a run of an earlier release, the causes refer to findings by their message. */
 export function findingKey({ key, check, message, notApplied }: Finding): string {
 	return key ?? `${check} ${notApplied?.message ?? message}`;
+}
+
+export function locateLine({ file, line }: Pick<Location, 'file' | 'line'>): Location {
+	return { file, line, column: 1, endLine: line, endColumn: 1 };
 }

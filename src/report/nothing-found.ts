@@ -7,7 +7,7 @@ export function nothingFound(
 	report: Pick<Report, 'verdicts' | 'crashed' | 'isUnexplained' | 'uncheckedFiles' | 'saved'>,
 ): string {
 	const unknown = report.verdicts.filter(({ verdict }) => verdict.kind === 'unknown').length;
-	if (report.crashed) {
+	if (report.crashed || (report.saved && report.uncheckedFiles)) {
 		return t('Could not check everything.');
 	}
 	if (report.uncheckedFiles) {

@@ -22,6 +22,13 @@ export interface SavedObject {
 	readonly detail: 'whole' | 'described' | 'row';
 }
 
+const details: readonly SavedObject['detail'][] = ['row', 'described', 'whole'];
+
+/** Positive if `a` shows more of its object. */
+export function compareDetail(a: Pick<SavedObject, 'detail'>, b: Pick<SavedObject, 'detail'>): number {
+	return details.indexOf(a.detail) - details.indexOf(b.detail);
+}
+
 /** All objects of a kind were saved, so one that is not among them did not exist. */
 export interface SavedListing {
 	/** Empty for the core group. */

@@ -12,6 +12,7 @@ import { withLogLocations } from '../../saved/evidence/locate-in-logs.ts';
 import { findCutOutputs, tolerateDamage } from '../../saved/evidence/unread-texts.ts';
 import type { OpenSaved } from '../../saved/node/open-saved.ts';
 import { collectingObjectFacts } from '../../saved/objects/object-facts.ts';
+import { describeUnjudged } from '../../saved/objects/unjudged-objects.ts';
 import type { Saved } from '../../saved/saved.ts';
 import type { Host } from '../diagnosis.ts';
 import { judgeAsked, type Judging } from '../judge.ts';
@@ -58,7 +59,8 @@ export async function diagnoseSaved(
 			incidents: findIncidents(facts),
 		},
 	};
-	const reasons = [...new Set([...saved.skipped, ...unread, ...(await findCutOutputs(saved, signal))])];
+	const cut = await findCutOutputs(saved, signal);
+	const reasons = [...new Set([...saved.skipped, ...unread, ...cut, ...describeUnjudged(saved)])];
 	const unchecked = reasons.length > 0 && { uncheckedFiles: [...(report.uncheckedFiles ?? []), ...reasons] };
 	return { ...run, report: { ...withSkipped(report, shorten(reasons)), ...unchecked }, skipVerify: false };
 }
@@ -109,5 +111,5 @@ function describeAssumption({ savedObjects }: Partial<Facts>, report: Report): s
 
 function shorten(reasons: readonly string[]): readonly string[] {
 	const more = reasons.length - maxSkipped;
-	return more > 1 ? [...reasons.slice(0, maxSkipped), t('{0} more files were not read.', more)] : reasons;
+	return more > 1 ? [...reasons.slice(0, maxSkipped), t('{0} more files or parts were not checked.', more)] : reasons;
 }

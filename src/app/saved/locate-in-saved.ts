@@ -1,8 +1,6 @@
 import type { Report } from '../../engine/report.ts';
-import { findingKey, type Finding, type Location } from '../../model/finding.ts';
-import type { Saved } from '../../saved/saved.ts';
-
-const details = ['row', 'described', 'whole'];
+import { findingKey, locateLine, type Finding, type Location } from '../../model/finding.ts';
+import { compareDetail, type Saved } from '../../saved/saved.ts';
 
 /** Gives findings about objects the line where the object begins, or else its first pod, and a cause that of its first finding. */
 export function withObjectLocations(report: Report, { objects }: Saved): Report {
@@ -10,7 +8,7 @@ export function withObjectLocations(report: Report, { objects }: Saved): Report 
 	// Of several forms of an object, the last one remains.
 	const origins = new Map(
 		objects
-			.toSorted((a, b) => details.indexOf(a.detail) - details.indexOf(b.detail))
+			.toSorted(compareDetail)
 			.map(each => {
 				const { kind, metadata } = each.brief ?? each.object;
 				return [keyOf(kind, metadata.namespace, metadata.name), each.origin] as const;
@@ -26,7 +24,7 @@ export function withObjectLocations(report: Report, { objects }: Saved): Report 
 		if (!origin || finding.location) {
 			return finding;
 		}
-		const location = { ...origin, column: 1, endLine: origin.line, endColumn: 1 };
+		const location = locateLine(origin);
 		locations.set(findingKey(finding), location);
 		return { ...finding, location };
 	};

@@ -1,8 +1,9 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { SavedSummary } from '../../engine/report-shape.ts';
+import { isReady } from '../../kubernetes/analysis/nodes.ts';
 import type { Facts } from '../../model/facts.ts';
-import { conditionOf, itemsOf, numberOf, textOf, type KubeObject, type Listing } from '../../model/kubernetes.ts';
+import { itemsOf, numberOf, textOf, type KubeObject, type Listing } from '../../model/kubernetes.ts';
 import type { Layout } from '../../saved/layouts/layout.ts';
 import type { Saved } from '../../saved/saved.ts';
 
@@ -30,10 +31,6 @@ export function summarizeSaved(
 			...findLackingHost(facts, saved, collects.host),
 		],
 	};
-}
-
-function isReady(object: KubeObject): boolean {
-	return conditionOf(object, 'Ready')?.status === 'True';
 }
 
 function countReady(objects: readonly KubeObject[]): SavedSummary['nodes'] {

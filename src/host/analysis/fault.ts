@@ -3,7 +3,7 @@ import { shellCommand } from '../../base/shell/shell-command.ts';
 import { check, type Check, type CheckWith } from '../../engine/check.ts';
 import type { Step } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
-import type { Outcome, Severity } from '../../model/finding.ts';
+import { locateLine, type Outcome, type Severity } from '../../model/finding.ts';
 import type { Episode, HostComponent, HostPart } from '../../model/host.ts';
 import type { Layer } from '../../model/layer.ts';
 import { locateOn } from './locate.ts';
@@ -63,7 +63,7 @@ export function hostCheck<P extends string = never>({ reads, layer, faults, ...r
 				for (const [index, fault] of [...faults(machine, params, machines)].entries()) {
 					const { message, severity = rule.severity, component, place, origin } = fault;
 					const location = origin
-						? { ...origin, column: 1, endLine: origin.line, endColumn: 1 }
+						? locateLine(origin)
 						: locateOn(machine, place);
 					const data = { index, ...(component && { component: component.component }) };
 					yield { message, severity, subject: nodeSubject(machine), data, ...(location && { location }) };

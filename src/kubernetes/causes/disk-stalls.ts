@@ -11,7 +11,7 @@ import { describeStalls } from '../../host/checks/disk-stalls.ts';
 import { episodeGapMs } from '../../logs/time/episodes.ts';
 import { manual } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
-import type { Finding } from '../../model/finding.ts';
+import { locateLine, type Finding } from '../../model/finding.ts';
 import { isLost } from '../analysis/endings.ts';
 import { nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { readStatusesAmong } from '../analysis/node-restarts.ts';
@@ -71,7 +71,7 @@ export default manualCause({
 			action: [manual(t('Find out what else uses the disk, and move etcd to an SSD of its own.'))],
 			impact: hit.length > 0 ? 'workloads' : 'load',
 			layer: 'host',
-			location: origin && { ...origin, column: 1, endLine: origin.line, endColumn: 1 },
+			location: origin && locateLine(origin),
 			// Metrics say more about the same disk.
 			followsFrom: ({ id }) => id === 'etcd/slow-disk',
 			explains: [

@@ -6,7 +6,7 @@ import { standardInput } from '../../logs/log-name.ts';
 import { reasonsOf } from '../../logs/log-reasons.ts';
 import type { FoundCause } from '../../model/cause.ts';
 import type { Facts } from '../../model/facts.ts';
-import { findingKey, type Finding } from '../../model/finding.ts';
+import { findingKey, locateLine, type Finding } from '../../model/finding.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import type { Origin } from '../saved.ts';
 
@@ -78,7 +78,7 @@ export function withReasonLocations(report: Report, logs: readonly LogDigest[]):
 }
 
 function placedAt(cause: FoundCause, origin: Origin | undefined): FoundCause {
-	return origin ? { ...cause, location: { ...origin, column: 1, endLine: origin.line, endColumn: 1 } } : cause;
+	return origin ? { ...cause, location: locateLine(origin) } : cause;
 }
 
 /** A long quote lacks its middle. */

@@ -1,9 +1,7 @@
 import { eventOf } from '../../kubernetes/events/events.ts';
 import { textOf, type KubeObject } from '../../model/kubernetes.ts';
-import type { SavedObject } from '../saved.ts';
+import { compareDetail, type SavedObject } from '../saved.ts';
 import { groupOf } from './kinds.ts';
-
-const details: readonly SavedObject['detail'][] = ['row', 'described', 'whole'];
 
 export function briefOf(saved: SavedObject): KubeObject {
 	return saved.brief ?? saved.object;
@@ -25,10 +23,6 @@ export function joinObjects(all: readonly SavedObject[]): SavedObject[] {
 		best.delete(identifyEvent(object));
 	}
 	return [...best.values()];
-}
-
-function compareDetail(a: SavedObject, b: SavedObject): number {
-	return details.indexOf(a.detail) - details.indexOf(b.detail);
 }
 
 /** Equal without resource versions: then the copy that was printed later wins. */

@@ -59,7 +59,7 @@ function withoutBulk(text: string, type: DefaultType): string {
 	const isRead = !kind || !apiVersion || kind === 'Event' || findFactNames(groupOf(apiVersion), kind).length > 0;
 	return isRead && kind !== 'Secret' && kind !== 'ConfigMap'
 		? text
-		: dropBlocks(text, new RegExp(`^(${indent})(?!apiVersion:|kind:|metadata:|type:)\\w+:`, 'gm'));
+		: dropBlocks(text, new RegExp(`^(${indent})(?!apiVersion:|kind:|metadata:|type:|status:)\\w+:`, 'gm'));
 }
 
 function toObject(fields: Fields, type: DefaultType): KubeObject | undefined {

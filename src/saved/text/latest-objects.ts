@@ -1,12 +1,11 @@
 import { isObject } from '../../base/shapes.ts';
 import { keyOf } from '../../kubernetes/analysis/lookup.ts';
+import { isReady } from '../../kubernetes/analysis/nodes.ts';
 import { conditionOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { groupOf } from '../objects/kinds.ts';
-import type { SavedListing } from '../saved.ts';
+import { compareDetail, type SavedListing } from '../saved.ts';
 import type { Draft } from './draft.ts';
 import type { PlacedAnswer } from './place-answers.ts';
-
-const details: readonly Draft['detail'][] = ['row', 'described', 'whole'];
 
 /** Each object once, in its last state. An object that a later listing lacks was deleted. */
 export function latestObjects(answers: readonly PlacedAnswer[]): Draft[] {
@@ -53,7 +52,7 @@ function dropDeleted(known: Map<string, Draft>, { kind, namespace }: SavedListin
 
 /** The later output wins. An earlier one adds what the later one cannot show, unless the state has changed. */
 function merge(earlier: Draft, later: Draft): Draft {
-	const gain = details.indexOf(later.detail) - details.indexOf(earlier.detail);
+	const gain = compareDetail(later, earlier);
 	const [before, after] = [earlier.object, later.object];
 	if (later.saved) {
 		return later;
@@ -85,7 +84,6 @@ function merge(earlier: Draft, later: Draft): Draft {
 }
 
 function hasChanged(before: KubeObject, after: KubeObject): boolean {
-	const isReady = (object: KubeObject): boolean => conditionOf(object, 'Ready')?.status === 'True';
 	const phases = [before, after].flatMap(object => textOf(object, 'status', 'phase') ?? []);
 	if (after.kind !== 'Pod') {
 		return isReady(before) !== isReady(after) || new Set(phases).size > 1;

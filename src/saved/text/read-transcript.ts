@@ -1,3 +1,4 @@
+import { t } from '../../base/localize.ts';
 import { shownLines, type CopiedLine } from '../../logs/copied-text.ts';
 import { joinSaved, type Origin, type Saved, type SavedObject } from '../saved.ts';
 import { dateAnswers } from './collection-time.ts';
@@ -13,6 +14,7 @@ import { readTexts, takeUnitStatuses, textOfLines } from './read-texts.ts';
 import { splitParts, type Part } from './split-parts.ts';
 import { withDates } from './times.ts';
 import { findUnreadLines } from './unread-lines.ts';
+import { findUnreadOutput } from './unread-output.ts';
 
 /** What the path of a file says about it. */
 export interface TranscriptHint {
@@ -61,6 +63,15 @@ export function readTranscript(lines: readonly string[], origin: Origin, hint: T
 			objects: drafts.map(draft => draft.saved ?? savedObjectOf(draft, origin, now)),
 			listings: answers.flatMap(({ listings }) => listings),
 			collectedAt: drafts.some(({ saved }) => !saved) ? now : undefined,
+			skipped: answers
+				.flatMap(findUnreadOutput)
+				.map(({ number }) =>
+					t(
+						'{0}:{1}: this output was not read. Save these objects with `-o yaml`.',
+						origin.file,
+						origin.line + number - 1,
+					),
+				),
 			logs:
 				unread.length > 0
 					? [{ ...textOfLines(unread, origin), owner: hint.node === undefined ? {} : { node: hint.node } }]

@@ -1,6 +1,6 @@
 import { check } from '../../../engine/check.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
-import { isOlder } from '../../analysis/time.ts';
+import { ageOf } from '../../analysis/time.ts';
 import { conditionOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
 
@@ -24,10 +24,12 @@ export default check({
 	*run({ jobs, now }, { days }) {
 		for (const job of jobs.objects) {
 			const failed = conditionOf(job, 'Failed');
-			if (failed?.status === 'True' && !isOlder(now, failed.lastTransitionTime, days * 86_400_000)) {
-				yield problemWith(job, t('{0} failed: {1} {2}', called(job), failed.reason, failed.message), {
-					condition: failed,
-				});
+			// A table shows neither the time nor the reason.
+			if (failed?.status === 'True' && (ageOf(now, failed.lastTransitionTime) ?? 0) <= days * 86_400_000) {
+				const message = failed.reason
+					? t('{0} failed: {1} {2}', called(job), failed.reason, failed.message)
+					: t('{0} failed.', called(job));
+				yield problemWith(job, message, { condition: failed });
 			}
 		}
 	},

@@ -48,6 +48,49 @@ describe('a pasted table of kubectl', () => {
 		assert.deepEqual(more, []);
 	});
 
+	it('is no all-clear while an output that can show a fault was not read', async () => {
+		const unread = async (...lines: readonly string[]) =>
+			(await explained('$ kubectl get nodes', ...nodes, ...lines)).uncheckedFiles?.[0];
+		const certificates = ['$ kubectl get certificates', 'NAME   READY   SECRET    AGE', 'api    True    api-tls   3d'];
+		const custom = ['$ kubectl get pods -o custom-columns=POD:.metadata.name,IS:.status.phase', 'POD    IS', 'db-0   Failed'];
+		const unknownRow = ['$ kubectl get pods -A', ...pods, 'shop          web-1       ?       Strange            0             3h'];
+		assert.match((await unread(...certificates, 'web    False   web-tls   3d')) ?? '', /^paste:5: this output was not read/);
+		assert.match((await unread('', 'NAME   SYNC STATUS', 'shop   OutOfSync')) ?? '', /^paste:5: /);
+		assert.match((await unread(...custom)) ?? '', /^paste:5: /);
+		assert.match((await unread('$ kubectl get pod db-0 -o jsonpath={.status.phase}', 'Failed')) ?? '', /^paste:5: /);
+		assert.match((await unread(...unknownRow)) ?? '', /^paste:8: /);
+		for (const lines of [
+			certificates,
+			['$ kubectl get crd', 'NAME                 CREATED AT', 'widgets.example.com  2026-01-01T00:00:00Z'],
+			['$ kubectl get pods -o name', 'pod/db-0'],
+			['$ kubectl get pods -A', ...pods, 'As you see, all of them run.'],
+		]) {
+			assert.equal(await unread(...lines), undefined, lines.join('\n'));
+		}
+	});
+
+	it('names an object that reports a fault, if no check reads its kind', async () => {
+		const certificate = (status: string) => [
+			'$ kubectl get nodes',
+			...nodes,
+			'$ kubectl get certificate web -o yaml',
+			'apiVersion: cert-manager.io/v1',
+			'kind: Certificate',
+			'metadata: { name: web, namespace: shop, uid: u1 }',
+			`spec: { commonName: ${'a'.repeat(3000)} }`,
+			`status: { conditions: [{ type: Ready, status: "${status}" }] }`,
+		];
+		const { uncheckedFiles = [] } = await explained(...certificate('False'));
+		assert.match(uncheckedFiles.join(), /^paste:5: Certificate\/shop\/web reports a fault/);
+		assert.equal((await explained(...certificate('True'))).uncheckedFiles, undefined);
+	});
+
+	it('reports a Job that has failed', async () => {
+		const jobs = ['NAME      STATUS   COMPLETIONS   DURATION   AGE', 'migrate   Failed   0/1           2h         2h'];
+		const messages = findingsOf(await explained(...jobs)).map(({ message }) => message);
+		assert.deepEqual(messages, ['Job/migrate failed.']);
+	});
+
 	it('is read without its header, and by the last row of an object', async () => {
 		const [pending, running] = ['web-1   0/1   Pending   0   9m', 'web-1   1/1   Running   0   10m'];
 		assert.match((await causesOf(pending)).join(), /the pod web-1 \(0\/1 Pending\).*kubectl describe pod\/web-1/s);
