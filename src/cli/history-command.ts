@@ -1,6 +1,7 @@
 import { Command } from 'commander';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { encryptionOption } from './encryption-option.ts';
 import { notify, printLines } from './print.ts';
 import { terminalHost } from './terminal.ts';
@@ -30,6 +31,7 @@ export function historyCommand(exit: (code: number) => void): Command {
 				}
 				const { withBackup } = await import('../backup/node/open-backup.ts');
 				const { signal } = terminalHost();
+				stopGrowingYoungHeap();
 				await withBackup(
 					path,
 					signal,

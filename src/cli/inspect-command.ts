@@ -6,6 +6,7 @@ import { defaultSettings } from '../engine/check.ts';
 import { ExpectedError } from '../base/errors.ts';
 import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { version } from './product.ts';
 import { terminalHost } from './terminal.ts';
 import { isReaderGone, notify, showStatus, write } from './print.ts';
@@ -139,11 +140,6 @@ async function judgeFromTerminal(paths: readonly string[], flags: InspectFlags):
 }
 
 const longInputBytes = 8 * MiB;
-
-/** On a long input, V8 grows the space for short-lived objects to 128 MiB, which a node in trouble may not have. */
-function stopGrowingYoungHeap(): void {
-	process.getBuiltinModule('node:v8').setFlagsFromString('--semi-space-growth-factor=1');
-}
 
 /** 0 if the files are valid, 1 if they are damaged. */
 async function inspectFromTerminal(

@@ -5,6 +5,7 @@ import { Command } from 'commander';
 import type { Serving } from '../backup/node/serve-clusters.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { shellCommand } from '../base/shell/shell-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { replaceFile } from '../base/node/write-file.ts';
@@ -55,6 +56,7 @@ async function startBundle(path: string, flags: ServeFlags, signal: AbortSignal)
 
 async function startBackup(path: string, { at, ...reading }: ServeFlags, signal: AbortSignal): Promise<Started> {
 	const { serveBackup } = await import('../backup/node/serve-backup.ts');
+	stopGrowingYoungHeap();
 	const served = await serveBackup(path, at, signal, reading);
 	const contexts = served.moments.map(({ name, revision, writtenAt, errorSeconds }) =>
 		errorSeconds === undefined

@@ -2,6 +2,7 @@ import { Command } from 'commander';
 import type { Deletions } from '../backup/node/undelete.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
+import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { shellCommand } from '../base/shell/shell-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { encryptionOption } from './encryption-option.ts';
@@ -65,6 +66,7 @@ export function undeleteCommand(exit: (code: number) => void): Command {
 				await (flags.yaml || name !== undefined ? printManifests(deletions, flags) : printList(deletions));
 				return 0;
 			};
+			stopGrowingYoungHeap();
 			exit(await withBackup(path, host.signal, undelete, flags).finally(() => host.done()));
 		},
 	);

@@ -7,12 +7,10 @@ export function withObjectLocations(report: Report, { objects }: Saved): Report 
 	const keyOf = (...parts: readonly (string | undefined)[]): string => parts.join('/');
 	// Of several forms of an object, the last one remains.
 	const origins = new Map(
-		objects
-			.toSorted(compareDetail)
-			.map(each => {
-				const { kind, metadata } = each.brief ?? each.object;
-				return [keyOf(kind, metadata.namespace, metadata.name), each.origin] as const;
-			}),
+		objects.toSorted(compareDetail).map(each => {
+			const { kind, metadata } = each.brief ?? each.object;
+			return [keyOf(kind, metadata.namespace, metadata.name), each.origin] as const;
+		}),
 	);
 	const locations = new Map<string, Location>();
 	const placed = (finding: Finding): Finding => {

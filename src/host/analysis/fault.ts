@@ -62,9 +62,7 @@ export function hostCheck<P extends string = never>({ reads, layer, faults, ...r
 				yield* unread.map(({ reason }) => ({ unknown: unreadInWords(machine, reason) }));
 				for (const [index, fault] of [...faults(machine, params, machines)].entries()) {
 					const { message, severity = rule.severity, component, place, origin } = fault;
-					const location = origin
-						? locateLine(origin)
-						: locateOn(machine, place);
+					const location = origin ? locateLine(origin) : locateOn(machine, place);
 					const data = { index, ...(component && { component: component.component }) };
 					yield { message, severity, subject: nodeSubject(machine), data, ...(location && { location }) };
 				}

@@ -52,9 +52,20 @@ describe('a pasted table of kubectl', () => {
 		const unread = async (...lines: readonly string[]) =>
 			(await explained('$ kubectl get nodes', ...nodes, ...lines)).uncheckedFiles?.[0];
 		const certificates = ['$ kubectl get certificates', 'NAME   READY   SECRET    AGE', 'api    True    api-tls   3d'];
-		const custom = ['$ kubectl get pods -o custom-columns=POD:.metadata.name,IS:.status.phase', 'POD    IS', 'db-0   Failed'];
-		const unknownRow = ['$ kubectl get pods -A', ...pods, 'shop          web-1       ?       Strange            0             3h'];
-		assert.match((await unread(...certificates, 'web    False   web-tls   3d')) ?? '', /^paste:5: this output was not read/);
+		const custom = [
+			'$ kubectl get pods -o custom-columns=POD:.metadata.name,IS:.status.phase',
+			'POD    IS',
+			'db-0   Failed',
+		];
+		const unknownRow = [
+			'$ kubectl get pods -A',
+			...pods,
+			'shop          web-1       ?       Strange            0             3h',
+		];
+		assert.match(
+			(await unread(...certificates, 'web    False   web-tls   3d')) ?? '',
+			/^paste:5: this output was not read/,
+		);
 		assert.match((await unread('', 'NAME   SYNC STATUS', 'shop   OutOfSync')) ?? '', /^paste:5: /);
 		assert.match((await unread(...custom)) ?? '', /^paste:5: /);
 		assert.match((await unread('$ kubectl get pod db-0 -o jsonpath={.status.phase}', 'Failed')) ?? '', /^paste:5: /);
