@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
-import type { ActionStep, Call, Step, Word } from '../model/action.ts';
+import type { ActionStep, Call, Step } from '../model/action.ts';
+import { commandOf } from '../procedures/in-words.ts';
 
 /** Adds what a connection needs to the commands of Quorum and etcdctl. */
 export interface CommandWriter {
@@ -21,17 +21,7 @@ interface Written {
 	readonly host?: string | undefined;
 }
 
-/** Quotes words for a POSIX shell. */
-export function commandOf(words: readonly Word[]): string {
-	const quoted = (part = '') => (part === '' ? '' : shellCommand([part]));
-	return words
-		.map(word =>
-			typeof word === 'string'
-				? shellCommand([word])
-				: `${quoted(word.before)}"\${${word.variable}:?}"${quoted(word.after)}`,
-		)
-		.join(' ');
-}
+export { commandOf };
 
 /** For facts without a connection, such as logs. */
 const withoutConnection: CommandWriter = {

@@ -1,0 +1,40 @@
+import { t } from '../base/localize.ts';
+import { manual, onHost, type ManualStep } from '../model/action.ts';
+import { procedure } from './procedure.ts';
+import { askVendor, openShiftChapter, talosRecovery } from './vendor.ts';
+
+function assess(): ManualStep[] {
+	const text = t(
+		'List the hosts of all members in hosts.json, as in `{0}`. This command changes nothing, and shows the ways to recover.',
+		'[{"host": "HOST-1"}, {"host": "HOST-2"}]',
+	);
+	return [manual(text, { calls: [onHost('quorum', 'recover', 'assess', '--hosts', 'hosts.json')] })];
+}
+
+function losesWrites(): string {
+	return t('Writes that only the other members have are no longer in the cluster.');
+}
+
+/** Builds the cluster again from the member with the newest data. The caller says when that is needed. Always one step. */
+export const recover = procedure<[], ManualStep[]>({
+	kubeadm: assess,
+	unit: assess,
+	rancher: assess,
+	unknown: assess,
+	talos: () => [
+		manual(
+			t(
+				'Copy the database of each control plane node with `talosctl --nodes=NODE copy /var/lib/etcd FOLDER`, and compare the copies with `quorum inspect FOLDER`. Then recover from the one that has the data, as {0} describes.',
+				talosRecovery,
+			),
+			{ warning: losesWrites() },
+		),
+	],
+	openshift: () => [
+		manual(
+			`${t('Recover on the one node that has the newest data: with quorum-restore.sh if your version has it, otherwise from a backup.')} ${openShiftChapter('Disaster recovery')}`,
+			{ warning: losesWrites() },
+		),
+	],
+	statefulSet: askVendor,
+});

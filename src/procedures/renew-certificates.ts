@@ -1,0 +1,59 @@
+import { t } from '../base/localize.ts';
+import { manual, onHost, type ManualStep } from '../model/action.ts';
+import { procedure } from './procedure.ts';
+import { reboot, restartService } from './restart.ts';
+import type { Target } from './target.ts';
+import { openShiftChapter, productOf } from './vendor.ts';
+
+function issueAgain(): string {
+	return t('Issue the certificate again, for the same names and from the same CA.');
+}
+
+/** Renews the certificates of a node. Only on K3s, RKE2 and Talos does this include a restart, which is how they renew. */
+export const renewCertificates = procedure<[Target], ManualStep[]>({
+	kubeadm: () => [manual(t('Renew the certificates.'), { calls: [onHost('quorum', 'certs', 'renew')] })],
+	unit: () => [manual(issueAgain())],
+	rancher(rancher, target) {
+		const step = restartService(rancher, target);
+		const text = t(
+			'{0} renews certificates at its start, if they have expired or expire within 90 days: do the servers one at a time, then the agents.',
+			productOf(rancher),
+		);
+		return [{ ...step, text: `${text} ${step.text}` }, ...renewKubeconfig(rancher)];
+	},
+	talos(_talos, target) {
+		const step = reboot(target);
+		const text = t('Talos renews its certificates by itself, and at each boot. Check the clock of the node first.');
+		return [{ ...step, text: `${text} ${step.text}` }];
+	},
+	openshift: () => [
+		manual(
+			`${t('The operators of OpenShift renew its certificates.')} ${openShiftChapter('Recovering from expired control plane certificates')}`,
+		),
+	],
+	statefulSet: () => [
+		manual(`${issueAgain()} ${t('Put it into the Secret that the pods mount, or let its issuer do that.')}`),
+	],
+	unknown: () => [manual(`${issueAgain()} ${t('With kubeadm, run `quorum certs renew` on the node.')}`)],
+});
+
+function copyAgain(path: string): ManualStep[] {
+	return [
+		manual(t('Copies of {0} are not renewed. Copy it again from a control plane node, and keep your `server`.', path)),
+	];
+}
+
+function askIssuer(): ManualStep[] {
+	return [manual(t('Get a new kubeconfig or client certificate from where you got this one.'))];
+}
+
+/** Replaces a kubeconfig whose client certificate has expired. */
+export const renewKubeconfig = procedure<[], ManualStep[]>({
+	kubeadm: () => copyAgain('/etc/kubernetes/admin.conf'),
+	rancher: ({ program }) => copyAgain(`/etc/rancher/${program}/${program}.yaml`),
+	talos: () => [manual(t('Get a new kubeconfig.'), { calls: [onHost('talosctl', '--nodes=NODE', 'kubeconfig')] })],
+	openshift: () => [manual(t('Get a new kubeconfig.'), { calls: [onHost('oc', 'login')] })],
+	unit: askIssuer,
+	statefulSet: askIssuer,
+	unknown: askIssuer,
+});

@@ -1,0 +1,48 @@
+import { t } from '../base/localize.ts';
+import { manual, type ManualStep } from '../model/action.ts';
+import type { Installation, Rancher } from './installation.ts';
+import { noPlanText } from './stateful-set.ts';
+
+export const talosRecovery =
+	'https://docs.siderolabs.com/talos/v1.13/build-and-extend-talos/cluster-operations-and-maintenance/disaster-recovery';
+export const openShiftManual = 'https://docs.redhat.com/en/documentation/openshift_container_platform';
+
+/** An installation that starts etcd, and adds its members, by itself. */
+export type Managed = Extract<Installation, { kind: 'rancher' | 'talos' | 'openshift' | 'statefulSet' }>;
+
+export function isManaged(installation: Installation): installation is Managed {
+	return installation.kind !== 'kubeadm' && installation.kind !== 'unit' && installation.kind !== 'unknown';
+}
+
+export function productOf({ program }: Rancher): string {
+	return program === 'k3s' ? 'K3s' : 'RKE2';
+}
+
+export function configFileOf({ program }: Rancher): string {
+	return `/etc/rancher/${program}/config.yaml`;
+}
+
+/** For what Quorum has no steps for. */
+export function askVendor(installation: Managed): ManualStep[] {
+	const say = (product: string, page: string) =>
+		t(
+			'{0} manages etcd itself, and Quorum has no steps for this there. Keep the data of all members, and follow {1}.',
+			product,
+			page,
+		);
+	switch (installation.kind) {
+		case 'rancher':
+			return [manual(say(productOf(installation), `https://docs.${installation.program}.io`))];
+		case 'talos':
+			return [manual(say('Talos', talosRecovery))];
+		case 'openshift':
+			return [manual(say('OpenShift', openShiftManual))];
+		case 'statefulSet':
+			return [manual(noPlanText())];
+	}
+}
+
+/** The steps of OpenShift differ between its versions. `title` is that of a chapter, which is not translated. */
+export function openShiftChapter(title: string): string {
+	return t('Follow "{0}" in the documentation of your OpenShift version: {1}.', title, openShiftManual);
+}
