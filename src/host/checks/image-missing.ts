@@ -55,7 +55,8 @@ function missing(
 		message: t('The image {0} is not on {1}.', image, name),
 		because: pull?.because ?? t('the image {0} is not on the node', image),
 		evidence: pull ? [wholeMessage(pull.line)] : [],
-		place: owner && placeIn(owner, state, image),
+		// Of the files of containerd, the last one wins.
+		place: owner && placeIn(owner, { ...state, files: state.files.toReversed() }, image),
 		// Otherwise, the pull may be in progress, or was never tried.
 		breaks: pods.filter(pod => pull !== undefined || (agentOf(state)?.process && conditionOf(pod, state) === 'down')),
 		steps: [byHand(machine, text), ...(pull?.steps ?? [])],

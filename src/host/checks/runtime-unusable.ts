@@ -24,8 +24,10 @@ export default hostCheck({
 			return;
 		}
 		if (service && runtime.cri === 'missing') {
-			const place = placeIn(service, state, 'disabled_plugins');
-			const isDisabled = state.files.some(({ text }) => /^ *disabled_plugins *= *\[[^\]]{0,500}cri["']/m.test(text));
+			// The lists of all files that containerd imports add up.
+			const disabling = state.files.filter(({ text }) => /^ *disabled_plugins *= *\[[^\]]{0,500}cri["']/m.test(text));
+			const place = placeIn(service, { ...state, files: disabling }, 'disabled_plugins');
+			const isDisabled = disabling.length > 0;
 			const logged = explainLastRun(service, state).reasons.find(({ id }) => id === 'runtime-cri-not-loaded');
 			const quoted =
 				logged?.line
