@@ -207,3 +207,8 @@ export function sameUrl(a: string, b: string): boolean {
 	const plain = (url: string) => url.toLowerCase().replace(/(?<!\/)\/+$/, '');
 	return plain(a) === plain(b);
 }
+
+/** K3s and RKE2 append a suffix to the name of the node. */
+export function nodeOfMember(name: string): string {
+	return name.replace(/-[0-9a-f]{8}$/, '');
+}

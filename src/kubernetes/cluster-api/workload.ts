@@ -1,3 +1,4 @@
+import { nodeOfMember } from '../../model/members.ts';
 import { formatBytes } from '../../base/bytes.ts';
 import type { ClusterApiRow, TreeOptions, Workload } from './row.ts';
 import { isControlPlaneMachine, nodeNameOfMachine } from './objects.ts';
@@ -58,9 +59,7 @@ function memberRows(nodeName: string, { memberLists = [], statuses = [] }: Workl
 		return [];
 	}
 	// K3s and RKE2 append eight hexadecimal digits to the node name.
-	const member = list.answer.members.find(
-		({ name }) => name === nodeName || name.replace(/-[0-9a-f]{8}$/, '') === nodeName,
-	);
+	const member = list.answer.members.find(({ name }) => name === nodeName || nodeOfMember(name) === nodeName);
 	if (member === undefined) {
 		return [{ label: t('etcd member'), status: t('not found'), tone: 'bad', children: [] }];
 	}

@@ -4,7 +4,7 @@ import { componentIn, machinesOf, type Machine } from '../../../host/analysis/ma
 import type { FormerHost, Installation } from '../../../host/rejoin-steps.ts';
 import type { Facts, Member } from '../../../model/facts.ts';
 import { itemsOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
-import { sameUrl } from '../../../model/members.ts';
+import { nodeOfMember, sameUrl } from '../../../model/members.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { etcdPodsIn, type EtcdPod } from './etcd-pods.ts';
 
@@ -52,8 +52,7 @@ export function membershipOf(facts: Partial<Facts>): Membership {
 }
 
 function belongsTo({ name, peerUrls, clientUrls }: Member, node: EtcdNode): boolean {
-	// K3s and RKE2 append a suffix to the name of the node.
-	const names = [name, name.replace(/-[0-9a-f]{8}$/, ''), ...[...peerUrls, ...clientUrls].map(hostOf)];
+	const names = [name, nodeOfMember(name), ...[...peerUrls, ...clientUrls].map(hostOf)];
 	return (
 		names.some(each => node.aliases.includes(each)) ||
 		peerUrls.some(url => node.peerUrls.some(own => sameUrl(own, url)))
