@@ -1,85 +1,103 @@
-import { goBoolean } from '../../base/formats/go-values.ts';
-import { flagValues } from '../../config/parse/command-line.ts';
-import type { HostComponent, HostState } from '../../model/host.ts';
+import { flagsInEtcdConfig } from '../../config/parse/command-line.ts';
+import type { Flags } from '../../model/flags.ts';
+import type { HostComponent, HostState, RancherState } from '../../model/host.ts';
+import { isRancherSettingOn, rancherSetting } from '../../model/rancher.ts';
+import { yamlObjectOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
+import { flagValue, isKnownFlag } from '../mask/listed.ts';
 import { filesIn } from '../static-pods.ts';
-import { serviceOf } from '../systemd-unit.ts';
-import { foundAt } from './answers.ts';
+import { defined, foundAt } from './answers.ts';
 import { staticPodsOf } from './components.ts';
 import { socketOf, type NodePart } from './layout.ts';
-import { nonEmptyText, type NodeFiles } from './node-files.ts';
+import type { NodeFiles } from './node-files.ts';
+import { readRancherSettings } from './rancher-settings.ts';
 import { runtimeAt } from './runtime.ts';
 import { readSqlite } from './sqlite.ts';
+import { readStoredMembers } from './stored-members.ts';
 
 /** A node of K3s or RKE2. */
 export function readRancherNode(
 	facts: HostFacts,
 	files: NodeFiles,
-	rancher: HostComponent,
+	service: HostComponent,
 	hostname: string,
 ): NodePart {
-	const name = rancher.component;
-	const settings = readSettings(facts, files, rancher);
-	const { setting, isOn } = settings;
-	const root = setting('data-dir') ?? `/var/lib/rancher/${name}`;
-	const nodeName = setting('node-name') ?? hostname.toLowerCase();
-	const builtIn = isOn('docker') ? 'cri-dockerd' : 'containerd';
-	const socket = socketOf(setting('container-runtime-endpoint') ?? `/run/k3s/${builtIn}/${builtIn}.sock`);
-	const agent = isOn('disable-agent') ? {} : { nodeName, runtime: runtimeAt(facts, socket, undefined) };
+	const name = service.component;
+	const given = readRancherSettings(facts, files, service);
+	const root = rancherSetting(given, 'data-dir')?.replace(/\/$/, '') ?? `/var/lib/rancher/${name}`;
+	const nodeName = rancherSetting(given, 'node-name') ?? hostname.toLowerCase();
+	const builtIn = isRancherSettingOn(given, 'docker') ? 'cri-dockerd' : 'containerd';
+	const socket = socketOf(rancherSetting(given, 'container-runtime-endpoint') ?? `/run/k3s/${builtIn}/${builtIn}.sock`);
+	const hasAgent = !isRancherSettingOn(given, 'disable-agent');
 	const manifestFolder = name === 'rke2' ? `${root}/agent/pod-manifests` : undefined;
 	const manifests = manifestFolder === undefined ? [] : filesIn(facts, manifestFolder);
 	manifests.forEach(({ subject, text }) => files.keep(subject, 'manifest', text));
 	const pods = manifestFolder === undefined ? [] : staticPodsOf(facts, manifests, nodeName, false);
-	const store = readDatastore(facts, name, `${root}/server/db`, settings);
+	const folder = `${root}/server/db`;
+	const { usesEtcd, nextStart, ...store } = given.role === 'server' ? readDatastore(facts, name, folder, given) : none;
+	const rancher = { ...given, ...defined({ nextStart }), ...(usesEtcd && readEtcd(facts, folder)) };
+	const setup = {
+		...(hasAgent && { nodeName, runtime: runtimeAt(facts, socket, undefined) }),
+		...store,
+		...defined({ manifestFolder }),
+		rancher,
+	};
 	return {
-		setup: { ...agent, ...store, ...(manifestFolder !== undefined && { manifestFolder }) },
-		components: [{ ...rancher, flags: { 'data-dir': root, ...rancher.flags } }, ...pods],
+		setup,
+		components: [{ ...service, flags: { ...service.flags, 'data-dir': root } }, ...pods],
 		folders: [root, '/var/lib/kubelet'],
-		dataDir: store.datastore === 'etcd' ? `${root}/server/db/etcd` : undefined,
+		dataDir: usesEtcd ? `${folder}/etcd` : undefined,
 	};
 }
+
+interface Datastore extends Pick<HostState, 'datastore' | 'sqlite'> {
+	/** It has a member of etcd, or starts one. */
+	readonly usesEtcd: boolean;
+	readonly nextStart?: RancherState['nextStart'] | undefined;
+}
+
+const none: Datastore = { usesEtcd: false };
 
 /** In the order in which a server chooses (K3s: pkg/cluster/managed.go). A `state.db` can be left from earlier settings. */
 function readDatastore(
 	facts: HostFacts,
 	name: string,
 	folder: string,
-	{ setting, isOn }: RancherSettings,
-): Pick<HostState, 'datastore' | 'sqlite'> {
-	const member = foundAt(facts, `${folder}/etcd/member`);
-	if (member === 'folder') {
-		return { datastore: 'etcd' };
+	given: Pick<RancherState, 'settings'>,
+): Datastore {
+	const wal = foundAt(facts, `${folder}/etcd/member/wal`);
+	const joins = rancherSetting(given, 'server') !== undefined;
+	const isDisabled = isRancherSettingOn(given, 'disable-etcd');
+	if (joins && isDisabled) {
+		return none;
 	}
-	if (member === 'nothing' && setting('datastore-endpoint') !== undefined) {
-		return { datastore: 'external' };
+	if (wal === 'folder') {
+		return { datastore: 'etcd', usesEtcd: true, nextStart: 'resumes' };
 	}
-	const startsEtcd = name === 'rke2' ? !isOn('disable-etcd') : isOn('cluster-init');
-	const joins = (setting('server') ?? setting('url')) !== undefined;
-	const sqlite = startsEtcd || joins ? undefined : readSqlite(facts, `${folder}/state.db`);
-	return sqlite ? { datastore: 'sqlite', sqlite } : {};
+	if (rancherSetting(given, 'datastore-endpoint') !== undefined) {
+		return wal === 'nothing' ? { datastore: 'external', usesEtcd: false } : none;
+	}
+	const file = foundAt(facts, `${folder}/state.db`);
+	const isEmpty = wal === 'nothing' && (file === 'nothing' || file === 'empty-file');
+	const alone = file === 'file' ? 'resumes' : isEmpty ? 'starts-empty' : undefined;
+	const nextStart = wal !== 'nothing' ? undefined : joins ? 'joins' : alone;
+	if (joins || (name === 'rke2' ? !isDisabled : isRancherSettingOn(given, 'cluster-init'))) {
+		return { usesEtcd: true, nextStart };
+	}
+	const sqlite = readSqlite(facts, `${folder}/state.db`);
+	return { ...(sqlite && { datastore: 'sqlite', sqlite }), usesEtcd: false, nextStart };
 }
 
-interface RancherSettings {
-	setting(key: string): string | undefined;
-	isOn(key: string): boolean;
+function readEtcd(facts: HostFacts, folder: string): Pick<RancherState, 'etcd' | 'members' | 'wasReset'> {
+	const config = yamlObjectOf(facts.ask('config', `${folder}/etcd/config`));
+	return defined({
+		etcd: config && listedFlags(flagsInEtcdConfig(config)),
+		members: readStoredMembers(facts, `${folder}/etcd/member/snap/db`),
+		wasReset: ['file', 'empty-file'].includes(foundAt(facts, `${folder}/reset-flag`)) || undefined,
+	});
 }
 
-/** A flag goes before the configuration files, and these before a variable. */
-function readSettings(facts: HostFacts, files: NodeFiles, { component, flags, unit }: HostComponent): RancherSettings {
-	const configFile = flags['config'] ?? `/etc/rancher/${component}/config.yaml`;
-	const dropIns = filesIn(facts, `${configFile}.d`).filter(({ subject }) => /\.ya?ml$/i.test(subject));
-	const config = files.readSettings(configFile, dropIns, 'distribution-config');
-	const unitName = unit?.name ?? '';
-	const { variables = {}, args = [] } = serviceOf(facts, unitName, facts.get('service', unitName) ?? '') ?? {};
-	const setting = (key: string): string | undefined =>
-		flags[key] ?? config.text(key) ?? nonEmptyText(variables[`${component}_${key}`.toUpperCase().replaceAll('-', '_')]);
-	const isOn = (key: string): boolean => {
-		// There is no table of these flags, so a bare one would take the next word as its value.
-		const inUnit = flagValues(
-			component,
-			args.map(word => (word === `--${key}` ? `${word}=true` : word)),
-		);
-		return goBoolean(inUnit[key] ?? flags[key] ?? String(config.field(key) ?? setting(key))) === true;
-	};
-	return { setting, isOn };
+function listedFlags(flags: Flags): Flags {
+	const known = Object.entries(flags).filter(([flag]) => isKnownFlag('etcd', flag));
+	return Object.fromEntries(known.map(([flag, value]) => [flag, flagValue('etcd', flag, value)]));
 }

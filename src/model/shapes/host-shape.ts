@@ -3,6 +3,7 @@ import { flag, moment, number, text, texts, textsByName, type Infer } from '../.
 import { isObject } from '../../base/shapes.ts';
 import { component, health, savedLine } from './host-component-shape.ts';
 import { hostConnection } from './host-connection-shape.ts';
+import { rancherShape } from './host-rancher-shape.ts';
 import { sqliteShape } from '../disk-facts.ts';
 import { certificate } from '../values.ts';
 
@@ -196,6 +197,7 @@ const state = v.object({
 	/** Of a server of K3s or RKE2 that has data. `external`: `datastore-endpoint` names it. */
 	datastore: v.exactOptional(v.picklist(['etcd', 'sqlite', 'external'])),
 	sqlite: v.exactOptional(sqliteShape),
+	rancher: v.exactOptional(rancherShape),
 	/** Missing if none was tested. */
 	connections: v.exactOptional(v.array(hostConnection)),
 	/** Only if the whole logs were read. */

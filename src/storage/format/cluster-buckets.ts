@@ -17,15 +17,20 @@ export interface StoredMember {
 
 export function* membersOf(database: Database): Generator<StoredMember> {
 	for (const { key, value } of database.entries('members')) {
-		const fields = parseObject(decoder.decode(value));
-		yield {
-			id: decoder.decode(key),
-			name: typeof fields['name'] === 'string' ? fields['name'] : '',
-			peerUrls: textsOf(fields['peerURLs']),
-			clientUrls: textsOf(fields['clientURLs']),
-			isLearner: fields['isLearner'] === true,
-		};
+		yield parseStoredMember(decoder.decode(key), decoder.decode(value));
 	}
+}
+
+/** From a key and a value of the bucket `members`. */
+export function parseStoredMember(id: string, value: string): StoredMember {
+	const fields = parseObject(value);
+	return {
+		id,
+		name: typeof fields['name'] === 'string' ? fields['name'] : '',
+		peerUrls: textsOf(fields['peerURLs']),
+		clientUrls: textsOf(fields['clientURLs']),
+		isLearner: fields['isLearner'] === true,
+	};
 }
 
 /** IDs of removed members, which can never rejoin. */

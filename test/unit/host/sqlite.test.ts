@@ -66,7 +66,7 @@ function judge(state: HostState) {
 		const external = await readK3sHost(dir, '--datastore-endpoint=mysql://db');
 		assert.deepEqual([external.datastore, judge(external).ofSqlite], ['external', ['notApplicable']]);
 		assert.equal((await readK3sHost(dir, '--cluster-init')).datastore, undefined);
-		mkdirSync(join(dir, 'server/db/etcd/member'), { recursive: true });
+		mkdirSync(join(dir, 'server/db/etcd/member/wal'), { recursive: true });
 		const migrated = await readK3sHost(dir);
 		assert.deepEqual([migrated.datastore, judge(migrated).ofEtcd], ['etcd', ['unknown']]);
 	});
