@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { reply } from '../../src/etcd/client/ask.ts';
 import { calls } from '../../src/etcd/client/calls.ts';
 import { MemberClient } from '../../src/etcd/client/member-client.ts';
 import { leaderScript } from '../../src/host/leader.ts';
+import { HostSession } from '../../src/net/ssh/session.ts';
 import { Tunnel } from '../../src/net/ssh/tunnel.ts';
 import { startCluster } from '../support/etcd-cluster.ts';
 import { makePki } from '../support/pki.ts';
@@ -13,7 +14,7 @@ import { startSshHosts } from '../support/ssh-hosts.ts';
 
 describe('A host with the certificates of an intermediate CA', function () {
 	this.timeout(60_000);
-	let hosts, cluster, tunnel, sharing, pki, foreign;
+	let hosts, cluster, tunnel, session, pki, foreign;
 
 	before(async () => {
 		hosts = await startSshHosts({ names: ['cp-1'], programs: {} });
@@ -21,12 +22,12 @@ describe('A host with the certificates of an intermediate CA', function () {
 		({ pki } = cluster);
 		foreign = await makePki(join(pki.dir, 'foreign'), { hasRoot: true });
 		// Short enough for a socket.
-		sharing = mkdtempSync('/tmp/quorum-');
-		tunnel = new Tunnel({ name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: true }, { sharing });
+		session = new HostSession({ name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: false });
+		tunnel = new Tunnel(session);
 	});
 	after(async () => {
 		await Promise.all([hosts?.close(), cluster?.close()]);
-		rmSync(sharing, { recursive: true });
+		session.close();
 	});
 
 	/** The replies to a client with these files, and to one with a kubeconfig that contains them. */

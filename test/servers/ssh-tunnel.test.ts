@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { calls } from '../../src/etcd/client/calls.ts';
 import { reply } from '../../src/etcd/client/ask.ts';
 import { MemberClient } from '../../src/etcd/client/member-client.ts';
+import { HostSession } from '../../src/net/ssh/session.ts';
 import type { RemoteIdentity } from '../../src/net/ssh/tunnel-script.ts';
 import { Tunnel } from '../../src/net/ssh/tunnel.ts';
 import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
@@ -13,7 +14,7 @@ describe('Tunnel', () => {
 	let hosts: SshHosts;
 	let cluster: Cluster;
 	let tunnel: Tunnel;
-	let sharing: string;
+	let session: HostSession;
 
 	before(async () => {
 		[hosts, cluster] = await Promise.all([
@@ -43,14 +44,12 @@ describe('Tunnel', () => {
 		for (const [name, text] of Object.entries(texts)) {
 			await hosts.run('cp-1', `cat >/root/${name}`, text);
 		}
-		// Short enough for a socket.
-		sharing = mkdtempSync('/tmp/quorum-');
-		const host = { name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: true };
-		tunnel = new Tunnel(host, { sharing });
+		session = new HostSession({ name: 'cp-1', destination: 'cp-1', configFile: hosts.configFile, sudo: false });
+		tunnel = new Tunnel(session);
 	});
 	after(async () => {
 		await Promise.all([hosts.close(), cluster.close()]);
-		rmSync(sharing, { recursive: true });
+		session.close();
 	});
 
 	async function status(identity: RemoteIdentity, url = cluster.member(0).clientUrl, serverName?: string) {
@@ -68,11 +67,12 @@ describe('Tunnel', () => {
 		assert.ok(tunnel.roundTripMs > 0);
 	});
 
-	it('opens more connections than sshd allows for one login', async () => {
+	it('opens more connections in one login than sshd allows sessions', async () => {
 		assert.deepEqual(
 			new Set(await Promise.all(Array.from({ length: 14 }, () => status(files)))),
 			new Set(['answered']),
 		);
+		assert.equal(hosts.host('cp-1').loginsOf('ops'), 1);
 	});
 
 	it('tells a closed port and rejected certificates from its own failure', async () => {

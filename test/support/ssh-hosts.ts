@@ -74,6 +74,12 @@ export class TestHost {
 		return ['nsenter', `--mount=${namespaces}/mnt`, `--pid=${namespaces}/pid_for_children`];
 	}
 
+	/** How often sshd has accepted this user. */
+	loginsOf(user: string): number {
+		const lines = readFileSync(join(this.folder, 'sshd.log'), 'utf8').split('\n');
+		return lines.filter(line => line.startsWith('Accepted ') && line.includes(` for ${user} `)).length;
+	}
+
 	etcdLog(): string {
 		return readFileSync(join(this.folder, 'etcd.log'), 'utf8');
 	}
@@ -195,7 +201,7 @@ StrictModes no
 UsePAM no
 PidFile none
 SetEnv PATH=${join(folder, 'bin')}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-LogLevel ERROR
+LogLevel INFO
 `;
 }
 

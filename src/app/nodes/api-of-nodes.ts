@@ -19,7 +19,7 @@ import { adminOfHost } from './cluster-of-host.ts';
 import type { NodeProbes } from './etcd-of-nodes.ts';
 import { readCertificates, type OpenNode } from './open-node.ts';
 
-/** Each one is an ssh session, of which sshd allows 10 for a login. */
+/** Each one takes several processes on the node. */
 const tunnelConnections = 4;
 const handshakeMs = 3000;
 

@@ -24,6 +24,7 @@ import { openEtcd, type NodeProbes } from './etcd-of-nodes.ts';
 import {
 	readLocalNode,
 	readRemoteNode,
+	sessionFor,
 	shareOfHost,
 	type OpenNode,
 	type ReadNode,
@@ -51,12 +52,29 @@ export async function diagnoseNodes(
 	host: KubernetesHost,
 ): Promise<KubernetesRun> {
 	chooseChecks(options.only);
+	const logins = choice.kind === 'ssh' ? choice.hosts.map(login => ({ login, session: sessionFor(login) })) : [];
+	const remote = logins.map(
+		({ login, session }): NodeReader =>
+			(limitMs, signal) =>
+				readRemoteNode(login, session, limitMs, signal),
+	);
+	try {
+		return await diagnoseWith(choice.kind === 'local' ? [readLocalNode] : remote, choice, options, host);
+	} finally {
+		logins.forEach(({ session }) => session.close());
+	}
+}
+
+type NodeReader = (timeoutMs: number, signal: AbortSignal) => Promise<ReadNode>;
+
+async function diagnoseWith(
+	readers: readonly NodeReader[],
+	choice: NodeChoice,
+	options: NodeOptions,
+	host: KubernetesHost,
+): Promise<KubernetesRun> {
 	const takenAt = Date.now();
 	const { timeoutMs } = options;
-	const readers =
-		choice.kind === 'local'
-			? [readLocalNode]
-			: choice.hosts.map(login => (limitMs: number, signal: AbortSignal) => readRemoteNode(login, limitMs, signal));
 	const pending = readers.map(read => read(timeoutMs, host.signal));
 	host.progress(0, pending.length, t('Reading the hosts'));
 	const early = await firstNodes(pending, host.signal);
@@ -100,7 +118,7 @@ export async function diagnoseNodes(
 
 /** What a host showed before a member ended or started is outdated, and so are the tests of its connections. */
 async function readAgain(
-	readers: readonly ((timeoutMs: number, signal: AbortSignal) => Promise<ReadNode>)[],
+	readers: readonly NodeReader[],
 	earlier: Promise<readonly ReadNode[]>,
 	limitMs: number,
 	runSignal: AbortSignal,

@@ -6,10 +6,11 @@ import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { stateFolder } from '../../base/node/state-folder.ts';
 import { readHostState } from '../../host/node/read-state.ts';
-import { localShell, lookMs, type HostShell } from '../../host/node/shell.ts';
+import { localShell, sessionShell, type HostShell } from '../../host/node/shell.ts';
 import type { HostReply, HostState } from '../../model/host.ts';
+import { HostSession } from '../../net/ssh/session.ts';
 import { destinationOf, type HostSecrets, type SshHost } from '../../net/ssh/ssh-host.ts';
-import { runOnHost, UnreachableError } from '../../net/ssh/ssh.ts';
+import { UnreachableError } from '../../net/ssh/ssh.ts';
 import { kubeconfigField } from '../../net/ssh/tunnel-script.ts';
 import { Tunnel } from '../../net/ssh/tunnel.ts';
 
@@ -43,34 +44,28 @@ export async function readLocalNode(timeoutMs: number, signal: AbortSignal): Pro
 	return { reply: { name, state }, node: { name, state } };
 }
 
+/** The one login of a diagnosis to a host. It begins with the first read. The caller closes it. */
+export function sessionFor({ ssh, secrets }: SshLogin): HostSession {
+	return new HostSession(ssh, secrets, join(stateFolder(), 'ssh'));
+}
+
 /** Reads as root if the login or `sudo` allows it, otherwise as the user. A host that cannot be read is a reply, too. */
 export async function readRemoteNode(
-	{ ssh, secrets, unit }: SshLogin,
+	{ ssh, unit }: SshLogin,
+	session: HostSession,
 	timeoutMs: number,
 	signal: AbortSignal,
 ): Promise<ReadNode> {
 	const destination = destinationOf(ssh);
-	const login = { secrets, signal, sharing: join(stateFolder(), 'ssh') };
 	const inTime = AbortSignal.timeout(timeoutMs);
 	let isLoggedIn = false;
 	try {
-		const trial = { ...login, signal: AbortSignal.any([signal, inTime]) };
-		const { code } = await runOnHost({ ...ssh, sudo: false }, ['sh', '-c', canSudo], trial);
+		await session.logIn(AbortSignal.any([signal, inTime]));
 		isLoggedIn = true;
-		const host = { ...ssh, sudo: code === 0 };
-		const shell: HostShell = {
-			name: ssh.name,
-			run(argv, { timeoutMs: limitMs = lookMs, ...options } = {}) {
-				return runOnHost(host, argv, {
-					...login,
-					...options,
-					signal: AbortSignal.any([signal, AbortSignal.timeout(limitMs)]),
-				});
-			},
-		};
+		const shell = sessionShell(session, signal);
 		const state = await readHostState(shell, { timeoutMs: Math.round(timeoutMs * shareOfHost), unit });
 		const name = isIP(ssh.name) === 0 ? ssh.name : (state.nodeName ?? state.hostname);
-		const tunnel = new Tunnel({ ...host, name }, login);
+		const tunnel = new Tunnel(session, name);
 		return { reply: { name, destination, state }, node: { name, state, remote: { shell, tunnel } } };
 	} catch (error) {
 		if (!(error instanceof ExpectedError)) {
@@ -101,8 +96,6 @@ function describeLateLogin(name: string, seconds: number): string {
 		),
 	});
 }
-
-const canSudo = '[ "$(id -u)" != 0 ] && sudo -n true';
 
 /** The certificates in a file of a remote host, or in a field of its kubeconfig, without any key that is next to them. */
 export async function readCertificates(

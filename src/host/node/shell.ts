@@ -4,6 +4,8 @@ import { text } from 'node:stream/consumers';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { startProgram } from '../../base/node/start-program.ts';
+import { extraPath } from '../../net/ssh/frame.ts';
+import type { HostSession } from '../../net/ssh/session.ts';
 import type { HostSecrets, SshHost } from '../../net/ssh/ssh-host.ts';
 import { runOnHost, succeedOnHost, type Ran } from '../../net/ssh/ssh.ts';
 
@@ -42,12 +44,21 @@ export async function openRootShell(given: SshHost, login: Login): Promise<HostS
 	};
 }
 
+/** A shell that needs no further login. It is for reading: every command has a time limit. */
+export function sessionShell(session: HostSession, signal: AbortSignal): HostShell {
+	return {
+		name: session.host.name,
+		run: (argv, { timeoutMs = lookMs, into } = {}) => session.run(argv, within(signal, timeoutMs), into),
+	};
+}
+
 /** A shell on this machine, with the rights of this process. */
 export function localShell(name: string, signal: AbortSignal): HostShell {
 	return {
 		name,
 		async run([program = '', ...args], { timeoutMs, into } = {}) {
 			const child = startProgram(program, args, {
+				env: { ...process.env, PATH: `${process.env['PATH'] ?? '/usr/bin:/bin'}:${extraPath}` },
 				stdio: ['ignore', 'pipe', 'pipe'],
 				signal: within(signal, timeoutMs),
 			});

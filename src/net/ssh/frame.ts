@@ -4,12 +4,23 @@ import { shellCommand } from '../../base/shell/shell-command.ts';
 /** Bytes that are kept of the text around a command's output. */
 const maxOutside = 4096;
 
-/**
- * Requests of Quorum go to the host itself or to its peers, which a proxy does not reach. The markers are printed in two
- * parts, so that a shell that echoes its command line does not print them.
- */
+/** Where installers put programs. sudo often leaves these out. They follow the PATH of the host, so its own programs win. */
+export const extraPath = [
+	'/usr/local/sbin',
+	'/usr/local/bin',
+	'/usr/sbin',
+	'/sbin',
+	'/opt/bin',
+	'/var/lib/rancher/rke2/bin',
+	'/var/lib/rancher/k3s/data/current/bin',
+].join(':');
+
+/** Precedes all that runs on a host. Requests of Quorum go to the host itself or to its peers, which a proxy does not reach. */
+export const setEnvironment = `unset http_proxy https_proxy all_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY; export PATH="$PATH:${extraPath}"`;
+
+/** The markers are printed in two parts, so that a shell that echoes its command line does not print them. */
 const wrapper = [
-	'unset http_proxy https_proxy all_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY',
+	setEnvironment,
 	'id=$1',
 	'shift',
 	'printf %s-begin "$id"',
@@ -27,15 +38,21 @@ export function framed(argv: readonly string[]): { argv: string[]; stdout: Frame
 }
 
 /**
- * A command line that means the same in every login shell. Between single quotes, csh does not keep line breaks and `!`, and
- * fish does not keep backslashes, so these travel as octal escapes.
+ * The only command line that sshd gets, because Dropbear allows 9,000 bytes. It means the same in every login shell. It runs the
+ * first line of its input, unless that is incomplete. `read` takes no more than that line, so the command gets the rest.
  */
-export function loginCommand(argv: readonly string[]): string {
-	const escaped = `exec ${shellCommand(argv)}`.replace(
-		/[\n!'\\]/g,
-		character => `\\0${character.charCodeAt(0).toString(8).padStart(3, '0')}`,
-	);
-	return shellCommand(['sh', '-c', 'eval "$(printf %b "$1")"', 'sh', escaped]);
+export const loginCommand = `sh -c 'IFS= read -r line && eval "$(printf %b "$line")"'`;
+
+/** The line of input with which `loginCommand` runs this command. */
+export function commandLine(argv: readonly string[]): string {
+	return `${escapeBytes(Buffer.from(`exec ${shellCommand(argv)}`))}\n`;
+}
+
+/** Printable ASCII without quotes, which `printf %b` turns into these bytes. */
+export function escapeBytes(bytes: Buffer): string {
+	return bytes
+		.toString('latin1')
+		.replace(/[^ -~]|['\\]/g, character => `\\0${character.charCodeAt(0).toString(8).padStart(3, '0')}`);
 }
 
 /** Separates the output of a command from what other programs print before and after it. */

@@ -1,5 +1,3 @@
-import { once } from 'node:events';
-import { mkdir } from 'node:fs/promises';
 import { Readable, type Writable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ExpectedError, messageOf } from '../../base/errors.ts';
@@ -10,7 +8,8 @@ import { detailsOf } from '../../base/node/errors.ts';
 import { streamFile } from '../../base/node/read-file.ts';
 import { startProgram } from '../../base/node/start-program.ts';
 import { answerPrompts, type Prompts } from './askpass.ts';
-import { framed, loginCommand, type Frame } from './frame.ts';
+import { commandLine, framed, loginCommand } from './frame.ts';
+import { sshArguments } from './ssh-options.ts';
 
 export interface Ran {
 	readonly code: number;
@@ -39,7 +38,7 @@ export class UnreachableError extends ExpectedError {}
 /** Exit code of `ssh` itself. */
 const sshFailed = 255;
 /** Limit for output that is read as text. */
-const maxBytes = 64 * 1024 * 1024;
+export const maxBytes = 64 * 1024 * 1024;
 
 /**
  * Runs one command with the system's `ssh` and its configuration. Rejects unknown and changed host keys. Throws
@@ -53,9 +52,9 @@ export async function runOnHost(host: SshHost, argv: readonly string[], run: Ssh
 		const frame = framed(argv);
 		const child = await startOnHost(host, frame.argv, run, prompts);
 		const input = feed(child.stdin, run);
-		const ended = new Promise<number>((resolve, reject) => {
+		const ended = new Promise<number | null>((resolve, reject) => {
 			child.once('error', reject);
-			child.once('close', code => resolve(code ?? sshFailed));
+			child.once('close', resolve);
 		});
 		const inside = Readable.from(frame.stdout.inside(child.stdout));
 		const output = run.into ? run.into(inside).then(() => '') : textOf(inside);
@@ -66,11 +65,9 @@ export async function runOnHost(host: SshHost, argv: readonly string[], run: Ssh
 			return { code, stdout, stderr };
 		}
 		if (frame.stdout.hasBegun) {
-			throw new ExpectedError(
-				t('{0}: the connection was lost while the command ran. {1}', host.name, lastLineOf(stderr)),
-			);
+			throw connectionLost(host, stderr);
 		}
-		throw exit === sshFailed ? sshFailure(host, frame.stderr.before) : notRun(host, frame.stdout, frame.stderr);
+		throw loginFailure(host, exit, frame.stdout.before, frame.stderr.before);
 	} catch (error) {
 		throw inWords(error, host);
 	} finally {
@@ -85,16 +82,16 @@ export async function startOnHost(
 	{ sharing, signal }: Pick<SshRun, 'sharing' | 'signal'>,
 	prompts: Prompts,
 ): Promise<SshProcess> {
-	const options = [
-		...(await sharingOptions(sharing)),
-		...(await sessionOptions(signal)),
-		...optionsOf(host, prompts.isAnswering),
-	];
-	return startProgram('ssh', [...options, loginCommand(commandOf(host, argv))], {
+	const options = await sshArguments(host, prompts.isAnswering, sharing, signal);
+	const child = startProgram('ssh', [...options, loginCommand], {
 		env: { ...process.env, ...prompts.env },
 		stdio: ['pipe', 'pipe', 'pipe'],
 		signal,
 	});
+	// If ssh does not read its input, its exit tells why.
+	child.stdin.on('error', () => child.stdin.destroy());
+	child.stdin.write(commandLine(commandOf(host, argv)));
+	return child;
 }
 
 /** A command may exit without reading all input, but an unreadable input file is an error. */
@@ -121,79 +118,28 @@ export function outputOf(name: string, { code, stdout, stderr }: Ran): string {
 	return stdout;
 }
 
-function optionsOf(host: SshHost, isAnswering: boolean): string[] {
-	const options = {
-		BatchMode: isAnswering ? 'no' : 'yes',
-		StrictHostKeyChecking: 'yes',
-		NumberOfPasswordPrompts: '1',
-		ConnectTimeout: '10',
-		ServerAliveInterval: '5',
-		ServerAliveCountMax: '3',
-		ForwardAgent: 'no',
-		ForwardX11: 'no',
-		ClearAllForwardings: 'yes',
-		PermitLocalCommand: 'no',
-		LogLevel: 'ERROR',
-	};
-	return [
-		...(host.configFile === undefined ? [] : ['-F', host.configFile]),
-		...Object.entries(options).map(([name, value]) => `-o${name}=${value}`),
-		...(host.port === undefined ? [] : ['-p', String(host.port)]),
-		...(host.user === undefined ? [] : ['-l', host.user]),
-		...(host.identityFile === undefined ? [] : ['-i', host.identityFile]),
-		...['-T', '--', host.destination],
-	];
-}
-
-/** Output of `ssh -V`. */
-let sshVersion: string | undefined;
-
-/** Overrides settings for interactive use. `ssh` rejects options that are newer than itself. Source: its release notes. */
-async function sessionOptions(signal: AbortSignal): Promise<string[]> {
-	if (sshVersion === undefined) {
-		const child = startProgram('ssh', ['-V'], { stdio: ['ignore', 'ignore', 'pipe'], signal });
-		[sshVersion] = await Promise.all([textOf(child.stderr), once(child, 'close')]);
-	}
-	const [, major = 0, minor = 0] = /OpenSSH\D+(\d+)\.(\d+)/.exec(sshVersion)?.map(Number) ?? [];
-	const release = major * 100 + minor;
-	return [
-		...(release >= 706 ? ['-oRemoteCommand=none'] : []),
-		...(release >= 807 ? ['-oSessionType=default', '-oStdinNull=no', '-oForkAfterAuthentication=no'] : []),
-	];
-}
-
-/** The maximum length of a socket path on Linux and macOS; `%C` expands to 40 characters, and ssh appends 17 temporarily. */
-const longestSocketPath = 103;
-
-/** Keeps a connection open for some seconds after a command, because a plan runs many. */
-async function sharingOptions(folder: string | undefined): Promise<string[]> {
-	const tooLong = folder === undefined || Buffer.byteLength(`${folder}/`) + 40 + 17 > longestSocketPath;
-	// Versions of ssh differ in how these characters are escaped.
-	if (tooLong || /["\\$]/.test(folder) || process.platform === 'win32') {
-		return [];
-	}
-	await mkdir(folder, { recursive: true, mode: 0o700 });
-	return ['-oControlMaster=auto', `-oControlPath="${folder.replaceAll('%', '%%')}/%C"`, '-oControlPersist=15'];
-}
-
 function commandOf({ sudo }: SshHost, argv: readonly string[]): readonly string[] {
 	return sudo ? ['sudo', '-n', '--', ...argv] : argv;
 }
 
-async function textOf(stream: AsyncIterable<Buffer>): Promise<string> {
+export async function textOf(stream: AsyncIterable<Buffer>): Promise<string> {
 	const chunks: Buffer[] = [];
 	let bytes = 0;
 	for await (const chunk of stream) {
 		chunks.push(chunk);
 		bytes += chunk.length;
 		if (bytes > maxBytes) {
-			throw new ExpectedError(t('The command printed more than {0} bytes.', maxBytes));
+			throw tooMuchOutput();
 		}
 	}
 	return Buffer.concat(chunks).toString('utf8');
 }
 
-function inWords(error: unknown, { name }: SshHost): unknown {
+export function tooMuchOutput(): ExpectedError {
+	return new ExpectedError(t('The command printed more than {0} bytes.', maxBytes));
+}
+
+export function inWords(error: unknown, { name }: SshHost): unknown {
 	if (!(error instanceof Error) || error instanceof ExpectedError) {
 		return error;
 	}
@@ -209,13 +155,22 @@ function lastLineOf(text: string): string {
 	return wholeMessage(text.trim().split('\n').at(-1)?.trim() ?? '');
 }
 
+export function connectionLost({ name }: SshHost, stderr: string): ExpectedError {
+	return new ExpectedError(t('{0}: the connection was lost while the command ran. {1}', name, lastLineOf(stderr)));
+}
+
+/** Why `ssh` ended before its command began. `exit` is null after a signal. */
+export function loginFailure(host: SshHost, exit: number | null, stdout: string, stderr: string): ExpectedError {
+	return (exit ?? sshFailed) === sshFailed ? sshFailure(host, stderr) : notRun(host, stdout, stderr);
+}
+
 /** The login succeeded, but sudo refused, or the account runs no commands. */
-function notRun({ name }: SshHost, stdout: Frame, stderr: Frame): ExpectedError {
+function notRun({ name }: SshHost, stdout: string, stderr: string): ExpectedError {
 	const refusal = /^.*\bsudo(?:ers)?\b.*$/gm;
-	const sudo = stderr.before.match(refusal)?.at(-1);
+	const sudo = stderr.match(refusal)?.at(-1);
 	return new ExpectedError(
 		sudo === undefined
-			? t('{0}: the login did not run the command: {1}', name, lastLineOf(stderr.before) || lastLineOf(stdout.before))
+			? t('{0}: the login did not run the command: {1}', name, lastLineOf(stderr) || lastLineOf(stdout))
 			: t('{0}: permission denied. Log in as root, or allow sudo without a password. {1}', name, lastLineOf(sudo)),
 	);
 }

@@ -25,17 +25,17 @@ field() {
 export const connectedMark = 'SSL_connect:';
 
 /**
- * Prints its marker, waits for a line and confirms it, which measures a round trip. Then it joins its standard streams to a
- * TCP or TLS connection. `timeout` ends a client whose server hangs, because that client does not notice the end of its input.
+ * Joins its standard streams to a TCP or TLS connection. `timeout` ends a client whose server hangs, because that client does not
+ * notice the end of its input. `dd` passes on each part at once; the `cat` of BusyBox holds it back.
  * `openssl` sends only the first certificate of a file, so it gets the others as the chain.
  */
 const script = String.raw`${kubeconfigField}
 export LC_ALL=C
-printf %s-begin "$1"; read -r _; printf .
-kind=$2 host=$3 port=$4 kubeconfig=$5 certificate=$6
-shift 6
+kind=$1 host=$2 port=$3 kubeconfig=$4 certificate=$5
+shift 5
 limit=; command -v timeout >/dev/null && limit='timeout 120'
-[ "$kind" != tcp ] || exec $limit bash -c 'exec 3<>"/dev/tcp/$1/$2" 4<&0 || exit; echo "$3" >&2; cat <&3 & a=$!; cat <&4 >&3 & b=$!; wait -n; kill $a $b 2>/dev/null' bash "$host" "$port" ${connectedMark}
+[ "$kind" != tcp ] || exec $limit bash --norc -c 'exec 3<>"/dev/tcp/$1/$2" 4<&0 || exit; echo "$3" >&2; exec 2>/dev/null
+	dd bs=65536 <&3 & a=$!; dd bs=65536 <&4 >&3 & b=$!; wait -n; kill $a $b' bash "$host" "$port" ${connectedMark}
 chain=$(if [ "$kind" = files ]; then cat -- "$certificate"; else field "$kubeconfig" client-certificate; fi 2>/dev/null |
 	awk '/^-----BEGIN/ { on = /BEGIN CERTIFICATE/ && count++ } on')
 [ -z "$chain" ] || { exec 3< <(printf '%s\n' "$chain"); set -- "$@" -cert_chain /dev/fd/3; }
@@ -45,13 +45,12 @@ exec $limit openssl s_client "$@" -CAfile <(field "$kubeconfig" certificate-auth
 
 /** The command that connects from a host. It writes no file, and the private key goes only to `openssl` on that host. */
 export function tunnelCommand(
-	id: string,
 	host: string,
 	port: number,
 	identity: RemoteIdentity,
 	tls: TlsRequest | undefined,
 ): string[] {
-	const start = ['bash', '-c', script, 'bash', id];
+	const start = ['bash', '--norc', '-c', script, 'bash'];
 	if (tls === undefined) {
 		return [...start, 'tcp', host, String(port), '', ''];
 	}

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { commandWriter } from '../../../src/app/command-writer.ts';
-import { readRemoteNode } from '../../../src/app/nodes/open-node.ts';
+import { readRemoteNode, sessionFor } from '../../../src/app/nodes/open-node.ts';
 import { runsMemberAt } from '../../../src/app/nodes/this-machine.ts';
 import { writeSteps } from '../../../src/engine/commands.ts';
 import { diagnoseHosts, diagnoseMembers } from '../../../src/etcd/steps/host-steps.ts';
@@ -109,7 +109,8 @@ describe('Reading a host', () => {
 		const config = join(makeTempDir('login'), 'config');
 		writeFileSync(config, '');
 		const ssh = parseDestination(`127.0.0.1:${port}`, config);
-		const { reply } = await readRemoteNode({ ssh }, 300, new AbortController().signal).finally(() => silent.close());
+		const reading = readRemoteNode({ ssh }, sessionFor({ ssh }), 300, new AbortController().signal);
+		const { reply } = await reading.finally(() => silent.close());
 		assert.match(reply.failure.message, /SSH login .* did not complete within 0\.3 s\. .*`--timeout 30s`/);
 	});
 });
