@@ -7,7 +7,7 @@ import { diagnose, type JsonReport } from '../support/command-line.ts';
 import { freePort } from '../support/ports.ts';
 import { startStaticPodCluster, type StaticPodCluster } from '../support/static-pod-cluster.ts';
 
-describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox', function () {
+describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', function () {
 	this.timeout(90_000);
 	let cluster: StaticPodCluster;
 	let dropbearConfig: string;
@@ -39,7 +39,10 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox', function () {
 	after(() => cluster.close());
 
 	it('logs in once without connection sharing', () => {
-		assert.deepEqual([usual.members.map(({ reachable }) => reachable), cluster.host('cp-1').loginsOf('ops')], [[true], 1]);
+		assert.deepEqual(
+			[usual.members.map(({ reachable }) => reachable), cluster.host('cp-1').loginsOf('ops')],
+			[[true], 1],
+		);
 	});
 
 	it('has the same results with Dropbear, in one login', async () => {
