@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { factsOf, type Check } from '../src/engine/check.ts';
+import { setTranslations } from '../src/base/localize.ts';
 import { fileOfCheck } from './check-files.ts';
 import { configExamples } from './examples.ts';
 import { catalogOf } from './words.ts';
-import { rollingRestart } from '../src/engine/remedy.ts';
+import { describeRemedy } from '../src/engine/remedy.ts';
 
 /** The comments above the checks in Chinese. They are not in the catalog, which VS Code reads at each activation. */
 export const reasonsPath = 'scripts/check-reasons.zh-cn.json';
@@ -27,10 +28,11 @@ const labels = {
 
 interface Language {
 	readonly labels: typeof labels;
+	readonly texts: Readonly<Record<string, string>>;
 	say(text: string): string;
 }
 
-export const english: Language = { labels, say: text => text };
+export const english: Language = { labels, texts: {}, say: text => text };
 
 export function chinese(): Language {
 	const texts: Record<string, string> = { ...catalogOf(), ...JSON.parse(readFileSync(reasonsPath, 'utf8')) };
@@ -50,8 +52,19 @@ export function chinese(): Language {
 			bad: '*错误示例：*',
 			good: '*正确示例：*',
 		},
+		texts,
 		say: text => texts[text] ?? text,
 	};
+}
+
+/** A remedy can be composed, so it translates itself. */
+function remedyIn({ texts }: Language, check: Check): string {
+	setTranslations(texts);
+	try {
+		return describeRemedy(check);
+	} finally {
+		setTranslations({});
+	}
 }
 
 /** The documentation of all checks, which Explain opens. */
@@ -75,7 +88,7 @@ async function sectionOf(check: Check, language: Language): Promise<string> {
 	return [
 		`## ${check.id}`,
 		`**${say(check.title)}${labels.stop}** ${say(why)}`,
-		`${labels.remedy} ${say(check.remedy)}${check.needsRestart ? ` ${say(rollingRestart)}` : ''}`,
+		`${labels.remedy} ${remedyIn(language, check)}`,
 		about.join(' '),
 		...(params.length > 0 ? [[labels.parameters, '|---|---|---|---|---|', ...params].join('\n')] : []),
 		...exampleOf(check.id, language),

@@ -86,6 +86,8 @@ function visit(node: ts.Node, found: Found): void {
 			visitTranslation(node, found);
 		} else if (node.expression.text === 'sentences') {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(table => visitTable(table, found));
+		} else if (remedyMakers.includes(node.expression.text)) {
+			remedyTexts(node).forEach(({ text }) => found.key(text));
 		} else if (['cause', 'manualCause', 'check', 'configCheck', 'hostCheck'].includes(node.expression.text)) {
 			node.arguments.filter(ts.isObjectLiteralExpression).forEach(value => visitCheck(value, found));
 		}
@@ -98,6 +100,20 @@ function visit(node: ts.Node, found: Found): void {
 		found.problem(bare, `not through t(): ${bare.getText()}`);
 	}
 	ts.forEachChild(node, child => visit(child, found));
+}
+
+const remedyMakers = ['byInstallation', 'composed'];
+
+/** The parts or variants of a remedy that are plain texts. */
+function remedyTexts(call: ts.CallExpression): ts.StringLiteralLike[] {
+	return call.arguments
+		.flatMap(each =>
+			ts.isObjectLiteralExpression(each)
+				? each.properties.filter(ts.isPropertyAssignment).map(({ initializer }) => initializer)
+				: each,
+		)
+		.filter(ts.isStringLiteralLike)
+		.filter(({ text }) => text !== '');
 }
 
 /** The sentences of a row in a table of `src/logs`, or of a rule with an ID anywhere. */
@@ -139,7 +155,7 @@ function isOfCheck(node: ts.Expression): boolean {
 	return ts.isPropertyAccessExpression(node) && wordsOfCheck.has(node.name.text);
 }
 
-const wordsOfCheck = new Set(['title', 'remedy', 'description', 'source', 'because', 'findingRemedy']);
+const wordsOfCheck = new Set(['title', 'remedy', 'description', 'source', 'because']);
 
 /** A table of `sentences`: every value is one. */
 function visitTable(table: ts.ObjectLiteralExpression, found: Found): void {
@@ -161,7 +177,7 @@ function visitCheck(value: ts.ObjectLiteralExpression, found: Found): void {
 		} else if (wordsOfCheck.has(name.getText())) {
 			if (ts.isStringLiteralLike(initializer)) {
 				found.key(initializer.text);
-			} else {
+			} else if (name.getText() !== 'remedy' || ts.isTemplateExpression(initializer) || ts.isBinaryExpression(initializer)) {
 				found.problem(initializer, `the words of a check are literals: ${property.getText()}`);
 			}
 		}

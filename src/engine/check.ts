@@ -3,6 +3,8 @@ import type { FactName, Facts, ListFact } from '../model/facts.ts';
 import type { Finding, Outcome, ProblemData, Severity } from '../model/finding.ts';
 import { idsOf } from '../model/former-check-ids.ts';
 import type { Symptom } from '../model/symptom.ts';
+import type { Installation } from '../procedures/installation.ts';
+import type { Remedy } from '../procedures/remedy.ts';
 
 /** A threshold that the user can set. */
 export interface Param {
@@ -27,7 +29,7 @@ export interface Check<
 	readonly id: CheckId;
 	readonly title: string;
 	/** What the user should do about it, in one sentence. */
-	readonly remedy: string;
+	readonly remedy: Remedy;
 	/** The remedy takes effect after a restart of the members. `describeRemedy` adds how to do that safely. */
 	readonly needsRestart?: true;
 	readonly severity: Severity;
@@ -55,11 +57,13 @@ export interface Check<
 	/**
 	 * Yields problems, and what it could not see; nothing if all is well. Pure: no I/O, no clock, no exceptions. The
 	 * verdict is failed if there is any problem, else unknown if anything is unknown, else not applicable if that was
-	 * yielded. If it reads very many objects, it yields `pause` between them to let other work run.
+	 * yielded. If it reads very many objects, it yields `pause` between them to let other work run. `at` is
+	 * only for the remedies that it yields.
 	 */
 	run(
 		facts: Pick<Facts, Need | Help> & Partial<Pick<Facts, Use>>,
 		params: Readonly<Record<P, number>>,
+		at: Installation,
 	): Iterable<Outcome<Data> | typeof pause>;
 }
 

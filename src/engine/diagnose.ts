@@ -1,4 +1,5 @@
 import { atOnce } from '../base/at-once.ts';
+import { installationOf } from '../procedures/find-installation.ts';
 import { factsOf, isEnabled, paramsOf, pause, severityIn, type Check, type CheckSettings } from './check.ts';
 import { withAnchorsOfCauses } from './anchor-findings.ts';
 import type { Refutation } from './candidate.ts';
@@ -160,24 +161,27 @@ function* judging(
 	const outcomes: Outcome[] = unsaved.length > 0 ? [{ unknown: explain(unsaved), missing: unsaved }] : [];
 	const empty = Object.fromEntries(helps.map(name => [name, []]));
 	// Safe because every fact of `needs` is present.
-	for (const outcome of check.run({ ...empty, ...facts } as Facts, paramsOf(check, settings))) {
+	for (const outcome of check.run({ ...empty, ...facts } as Facts, paramsOf(check, settings), installationOf(all))) {
 		if (outcome !== pause) {
 			outcomes.push(outcome);
 		}
 		yield;
 	}
-	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), hasOneVoter(facts)), limits);
+	const isAlone = hasOneVoter(facts);
+	const advise = ({ subject }: Problem): string =>
+		describeRemedy(check, installationOf(all, 'name' in subject ? subject.name : undefined), isAlone);
+	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), advise), limits);
 }
 
 function verdictOf(
 	check: Check,
 	outcomes: readonly Outcome[],
 	override: Severity | 'off' | undefined,
-	isAlone: boolean,
+	advise: (problem: Problem) => string,
 ): Verdict {
 	const unknowns = outcomes.filter(outcome => 'unknown' in outcome);
 	const problems = outcomes.filter(outcome => 'message' in outcome);
-	const findings = withKeys(problems.map(problem => findingOf(check, problem, override, isAlone))).sort(
+	const findings = withKeys(problems.map(problem => findingOf(check, problem, override, advise))).sort(
 		(a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity),
 	);
 	const reason = [...new Set(unknowns.map(outcome => outcome.unknown))].join(' ');
@@ -191,7 +195,7 @@ function verdictOf(
 	return notApplicable ? { kind: 'notApplicable', reason: notApplicable.notApplicable } : { kind: 'passed' };
 }
 
-function findingOf(check: Check, problem: Problem, override: Severity | 'off' | undefined, isAlone: boolean): Finding {
+function findingOf(check: Check, problem: Problem, override: Severity | 'off' | undefined, advise: (problem: Problem) => string): Finding {
 	const severity = override && override !== 'off' ? override : (problem.severity ?? check.severity);
 	return {
 		...problem,
@@ -199,6 +203,6 @@ function findingOf(check: Check, problem: Problem, override: Severity | 'off' | 
 		title: t(check.title),
 		...(check.isHygiene && { isHygiene: true }),
 		severity,
-		remedy: problem.remedy ?? describeRemedy(check, isAlone),
+		remedy: problem.remedy ?? advise(problem),
 	};
 }

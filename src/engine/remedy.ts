@@ -1,17 +1,17 @@
 import { t } from '../base/localize.ts';
 import type { Facts } from '../model/facts.ts';
 import { answersOf } from '../model/reply.ts';
+import { unknownInstallation, type Installation } from '../procedures/installation.ts';
+import { renderRemedy } from '../procedures/remedy.ts';
 import type { Check } from './check.ts';
 
-/** For the pages of checks, which translate it themselves. */
-export const rollingRestart = 'Restart one member at a time, and only while the cluster tolerates a failure.';
-
 /** The remedy of a check, with the safe way to restart if it needs that. A single voter never tolerates a failure. */
-export function describeRemedy(check: Pick<Check, 'remedy' | 'needsRestart'>, isAlone = false): string {
+export function describeRemedy(check: Pick<Check, 'remedy' | 'needsRestart'>, at: Installation = unknownInstallation, isAlone = false): string {
 	const restart = isAlone
 		? t('Then restart the member in a planned outage: it is the only voter.')
 		: t('Restart one member at a time, and only while the cluster tolerates a failure.');
-	return check.needsRestart ? `${t(check.remedy)} ${restart}` : t(check.remedy);
+	const remedy = renderRemedy(check.remedy, at);
+	return check.needsRestart ? `${remedy} ${restart}` : remedy;
 }
 
 export function hasOneVoter({ memberLists = [] }: Partial<Facts>): boolean {

@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import type { Layer } from '../model/layer.ts';
+import { composed, renderRemedy, type Remedy } from '../procedures/remedy.ts';
 import type { ErrorChain } from './error-chain.ts';
 import type { MeaningRow } from './failures/failure.ts';
 import { findFailure } from './failures/index.ts';
@@ -11,9 +12,9 @@ export interface Meaning {
 	readonly because: string;
 	/** Equal for errors that have the same meaning and values, in any language. */
 	readonly key: string;
-	readonly remedy: string;
+	readonly remedy: Remedy;
 	/** For a host that was read. Default: `remedy`. */
-	readonly remedyOnHost?: string | undefined;
+	readonly remedyOnHost?: Remedy | undefined;
 	readonly layer?: Layer | undefined;
 	readonly isSymptom?: boolean | undefined;
 }
@@ -21,7 +22,7 @@ export interface Meaning {
 /** What to do if a server does not respond. */
 interface Server {
 	readonly layer?: Layer;
-	readonly steps: readonly { readonly remedy: string }[];
+	readonly steps: readonly { readonly remedy: Remedy }[];
 }
 
 const onNode = { remedy: remedies.diagnoseNode };
@@ -65,13 +66,16 @@ function fillMeaning(row: MeaningRow, values: readonly string[], target: Target 
 	const steps = [...(row.remedy === undefined ? [] : [{ remedy: row.remedy }]), ...(server?.steps ?? [])];
 	return {
 		...fillReason(row, values),
-		remedy: steps.map(step => t(step.remedy, ...values)).join(' '),
-		remedyOnHost: (row.onHost ?? steps.filter(step => step !== onNode))
-			.map(step => t(step.remedy, ...values))
-			.join(' '),
+		remedy: fillRemedy(steps, values),
+		remedyOnHost: fillRemedy(row.onHost ?? steps.filter(step => step !== onNode), values),
 		layer: row.layer ?? server?.layer,
 		isSymptom: row.isUnanswered && target !== undefined,
 	};
+}
+
+/** The remedies of these rows as one, with the values of a message. */
+export function fillRemedy(rows: readonly { readonly remedy: Remedy }[], values: readonly string[]): Remedy {
+	return at => renderRemedy(composed(...rows.map(({ remedy }) => remedy)), at, ...values);
 }
 
 /** The sentence of a row with its values, and its key. */

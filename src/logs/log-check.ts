@@ -2,6 +2,8 @@ import { check, type Check } from '../engine/check.ts';
 import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import type { Problem, Severity, Unknown } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import type { Installation } from '../procedures/installation.ts';
+import { renderRemedy } from '../procedures/remedy.ts';
 import { describeGroup } from './describe-group.ts';
 import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
@@ -22,9 +24,9 @@ export function topicCheck(topic: Topic): Check {
 		remedy,
 		severity,
 		needs: ['logs'],
-		*run({ logs }) {
+		*run({ logs }, _params, at) {
 			const read = yield* readable(logs);
-			const problems = read.flatMap(log => log.groups.flatMap(group => findProblem(topic, log, group) ?? []));
+			const problems = read.flatMap(log => log.groups.flatMap(group => findProblem(topic, log, group, at) ?? []));
 			yield* problems;
 			if (problems.length === 0 && !isOfAnyProgram && read.length > 0 && !read.some(isOfEtcd)) {
 				yield read.some(({ program }) => program === undefined)
@@ -39,7 +41,7 @@ function isOfEtcd({ program, tail = [] }: LogDigest): boolean {
 	return withEtcd.has(program) || tail.some(message => withEtcd.has(message.program));
 }
 
-function findProblem(topic: Topic, log: LogDigest, group: LogGroup): Problem | undefined {
+function findProblem(topic: Topic, log: LogDigest, group: LogGroup, at: Installation): Problem | undefined {
 	const rule = ruleNamed(group.line);
 	if (!rule || findTopic(rule.topic) !== topic || !isReported(log, rule, group, topic.severity)) {
 		return undefined;
@@ -70,7 +72,7 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup): Problem | u
 			remedy: t('Nothing to repair now.'),
 		};
 	}
-	const remedy = topic.remedyFor?.(log) ?? remedyOfReason(log, group) ?? (rule.findingRemedy && t(rule.findingRemedy));
+	const remedy = topic.remedyFor?.(log, at) ?? remedyOfReason(log, group, at) ?? (rule.findingRemedy && renderRemedy(rule.findingRemedy, at));
 	return { ...problem, severity, ...(remedy !== undefined && { remedy }) };
 }
 
@@ -95,9 +97,9 @@ function isReported(
 }
 
 /** The remedy of a check is for any program, or for etcd; that of a reason is for the program that wrote the line. */
-function remedyOfReason(log: LogDigest, group: LogGroup): string | undefined {
+function remedyOfReason(log: LogDigest, group: LogGroup, at: Installation): string | undefined {
 	const found = reasonsOf(log).find(({ messages }) => groupsWith(log, messages.slice(-1)).includes(group));
-	return log.program === 'etcd' ? undefined : found?.reason.steps[0]?.text;
+	return log.program === 'etcd' ? undefined : found?.reason.steps(at)[0]?.text;
 }
 
 function hasReason(log: LogDigest, group: LogGroup): boolean {

@@ -1,5 +1,8 @@
 import { severities, type Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
+import { installationOfDistribution } from '../procedures/find-installation.ts';
+import { distributionIn } from '../procedures/installation-signs.ts';
+import { renderRemedy } from '../procedures/remedy.ts';
 import { parseLogLine } from './log-line.ts';
 import { nameOfRule, recognizeLogLine, type CountingRule } from './rules/lookup.ts';
 import { findTopic } from './rules/topics.ts';
@@ -17,10 +20,14 @@ export interface LogMark {
 
 /** Each is a row below the problem in the editor. Quorum default. */
 const maxRepeats = 3;
+/** The first lines show the installation. */
+const maxSignLines = 1000;
 
 /** One mark for each check, at its most severe kind of line, with the count of all its lines. */
 export function logMarks(text: string): LogMark[] {
-	const seen = text.split('\n').flatMap((line, at) => {
+	const lines = text.split('\n');
+	const installation = installationOfDistribution(distributionIn(lines.slice(0, maxSignLines)));
+	const seen = lines.flatMap((line, at) => {
 		const row = rowOf(line);
 		const check = findTopic(row?.topic);
 		return row && check ? [{ row, check, severity: row.severity ?? check.severity, line: at }] : [];
@@ -33,7 +40,7 @@ export function logMarks(text: string): LogMark[] {
 		);
 		const times = alike.length === 1 ? t('once in this log') : t('{0} times in this log', alike.length);
 		const others = alike.map(each => each.line).filter(each => each !== line);
-		const message = `${t(check.title)} (${times}).\n${t(row.findingRemedy ?? check.remedy)}`;
+		const message = `${t(check.title)} (${times}).\n${renderRemedy(row.findingRemedy ?? check.remedy, installation)}`;
 		return { line, repeats: others.slice(-maxRepeats), check: check.id, severity, message };
 	});
 }

@@ -1,6 +1,7 @@
 import { isLineOfProbe } from '../model/connections/probe-lines.ts';
-import type { LogDigest } from '../model/log-facts.ts';
+import type { LogDigest, ShownDistribution } from '../model/log-facts.ts';
 import { withoutTerminalCodes } from '../base/shell/terminal-codes.ts';
+import { distributionIn } from '../procedures/installation-signs.ts';
 import { readTimeField, withoutPrefix } from './line-prefix.ts';
 import type { LogLine } from './log-line.ts';
 import { ProgramRuns, stateOfUnit, type RunState } from './program-runs.ts';
@@ -22,6 +23,9 @@ const maxRoutine = 200;
 const exitMs = 1000;
 /** An info line of klog with a constant message, or a long constant beginning. */
 const klogInfo = /^[^"]{0,200}?\bI\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] ("[^"\\]{1,200}"|"[^"\\]{40,200}\\)/;
+
+/** These programs prove their installation. */
+const installers = ['kubeadm', 'k3s', 'rke2'] as const;
 
 /** A line with its place among the messages. */
 interface KeptLine {
@@ -50,6 +54,7 @@ export class LogTally {
 	#last: number | undefined;
 	/** By the content of the lines. */
 	#program: string | undefined;
+	#distribution: ShownDistribution | undefined;
 
 	constructor(recognize: Recognize) {
 		this.#reader = new LineReader(recognize);
@@ -68,6 +73,9 @@ export class LogTally {
 		const lines = this.#waiting.splice(0, this.#waiting.length - left);
 		if (this.#lines === 0 || (left === 0 && this.#program === undefined)) {
 			this.#program = programOfLines(lines.map(({ text }) => withoutPrefix(withoutTerminalCodes(text)).message));
+		}
+		if (this.#lines === 0 || left === 0) {
+			this.#distribution ??= distributionIn(lines.map(({ text }) => text));
 		}
 		for (const { text, number } of lines) {
 			this.#lines = number;
@@ -169,6 +177,7 @@ export class LogTally {
 		this.#readWaiting(0);
 		const main = this.#runs.main();
 		const program = main || (this.#program ?? programInPath(document));
+		const distribution = installers.find(each => each === program) ?? this.#distribution;
 		const state = this.#runs.stateOf(main);
 		const { recognized, foreign } = this.#reader;
 		return withRepeatedExits({
@@ -177,6 +186,7 @@ export class LogTally {
 			// Blank lines do not make a text known.
 			foreign: recognized === 0 ? this.#lines : Math.min(foreign, this.#lines - 1),
 			...(program !== undefined && { program }),
+			...(distribution && { distribution }),
 			...(state === 'running' ? { isRunning: true } : state && state !== 'starting' && { ending: state }),
 			...(this.#first !== undefined && { first: this.#first }),
 			...(this.#last !== undefined && { last: this.#last }),

@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
-import type { Meaning } from './chain-reasons.ts';
+import { byInstallation, composed, type Remedy } from '../procedures/remedy.ts';
+import { fillRemedy, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain } from './error-chain.ts';
 import type { PullRule } from './failures/failure.ts';
 import { failures, findFailure } from './failures/index.ts';
@@ -62,7 +63,7 @@ export function explainPull(text: string): PullFailure | undefined {
 		return undefined;
 	}
 	const { rule, server } = reason;
-	const [why, remedy] = [t(rule.because, server), t(rule.remedy, server)];
+	const [why, remedy] = [t(rule.because, server), fillRemedy([rule], [server])];
 	const named = { id: rule.id, image, key: `${rule.id} ${image} ${server}` };
 	if (/sandbox image|(?:Create|Run)PodSandbox|\/pause(?:-\w+)?[:@]/.test(text)) {
 		return {
@@ -84,15 +85,24 @@ export function explainPull(text: string): PullFailure | undefined {
 }
 
 /** `remedy` is that for the image of a container. */
-export function adviseOnSandbox(rule: PullRule | undefined, remedy: string): string {
-	const login = t(
-		'Check the name of the image. If it is private, allow anonymous pulls of it, or give the container runtime its own credentials for this registry.',
-	);
-	const place = t(
-		'No pod can start without this image. It is set in /etc/containerd/config.toml, as sandbox_image or in pinned_images, and pull secrets do not apply to it.',
-	);
-	return `${rule?.fault === 'login' ? login : remedy} ${place}`;
+export function adviseOnSandbox(rule: PullRule | undefined, remedy: Remedy): Remedy {
+	return composed(rule?.fault === 'login' ? sandboxLogin : remedy, sandboxSetting);
 }
+
+const sandboxLogin = composed(
+	'Check the name of the image. If it is private, allow anonymous pulls of it, or give the container runtime its own credentials for this registry.',
+);
+
+const sandboxSetting = byInstallation({
+	usual:
+		'No pod can start without this image. It is set in /etc/containerd/config.toml, as sandbox_image or in pinned_images, and pull secrets do not apply to it.',
+	rancher:
+		'No pod can start without this image. It is set as `pause-image`. Pull secrets do not apply to it, but the mirrors and logins in registries.yaml do.',
+	talos:
+		'No pod can start without this image. Pull secrets do not apply to it, but the mirrors and logins in the machine configuration do.',
+	openshift:
+		'No pod can start without this image. It is part of the release, and is pulled with the Secret pull-secret in openshift-config.',
+});
 
 /** The image that a text about a failed pull names first. */
 export function pulledImageIn(text: string): string | undefined {

@@ -1,8 +1,10 @@
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
-import { manual, type Step } from '../model/action.ts';
+import { manual, type ManualStep } from '../model/action.ts';
 import type { Layer } from '../model/layer.ts';
-import { chainMeaning, fillReason, type Meaning } from './chain-reasons.ts';
+import type { Installation } from '../procedures/installation.ts';
+import { renderRemedy, type Remedy } from '../procedures/remedy.ts';
+import { chainMeaning, fillReason, fillRemedy, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { findChainLayer, isAboutControlPlanePod, isOfRuntime } from './error-layer.ts';
 import { explainPull } from './pull-reasons.ts';
@@ -18,9 +20,9 @@ export interface LogReason {
 	/** Completes the sentence "It is down because …". */
 	readonly because: string;
 	readonly line: string;
-	readonly steps: readonly Step[];
+	readonly steps: (at: Installation) => ManualStep[];
 	/** For a host that was read: without the advice to diagnose it. Default: `steps`. */
-	readonly stepsOnHost?: readonly Step[] | undefined;
+	readonly stepsOnHost?: (at: Installation) => ManualStep[];
 	readonly target?: Target | undefined;
 	/** The line shows only that the target did not respond, not why. */
 	readonly isSymptom?: boolean | undefined;
@@ -125,8 +127,8 @@ function reasonOfRule(
 	const values = [name, ...groups, '', ''];
 	const meaning = {
 		...fillReason(rule, values),
-		remedy: t(rule.remedy, ...values),
-		remedyOnHost: rule.onHost?.map(step => t(step.remedy, ...values)).join(' '),
+		remedy: fillRemedy([rule], values),
+		remedyOnHost: rule.onHost && fillRemedy(rule.onHost, values),
 		layer: rule.layer === 'workloads' && isAboutControlPlanePod(found.input) ? 'setup' : rule.layer,
 		isSymptom: rule.kind !== undefined,
 	};
@@ -182,8 +184,15 @@ function reasonOf(
 	line: string,
 	program: string | undefined,
 ): KeyedReason {
-	const [steps, stepsOnHost] = [[manual(remedy)], remedyOnHost === '' ? [] : [manual(remedyOnHost)]];
+	const [steps, stepsOnHost] = [stepsOf(remedy), stepsOf(remedyOnHost)];
 	return { id, layer: layer ?? ownLayerOf(program), because, key, line, steps, stepsOnHost, isSymptom };
+}
+
+function stepsOf(remedy: Remedy): LogReason['steps'] {
+	return at => {
+		const text = renderRemedy(remedy, at);
+		return text === '' ? [] : [manual(text)];
+	};
 }
 
 /** The layer of the configuration of a program. */

@@ -1,6 +1,9 @@
 import type { Facts } from '../model/facts.ts';
 import type { HostState } from '../model/host.ts';
+import type { ShownDistribution } from '../model/log-facts.ts';
+import type { Distribution } from '../model/kubernetes.ts';
 import { defaultRancher, unknownInstallation, type Installation } from './installation.ts';
+import { distributionIn } from './installation-signs.ts';
 
 export function installationOfHost({ distribution, components, lacksShell }: HostState): Installation {
 	const service = components.find(({ component }) => component === distribution);
@@ -23,8 +26,8 @@ export function installationOfHost({ distribution, components, lacksShell }: Hos
 	}
 }
 
-/** That of the named host if it was read; otherwise what the API server or the other hosts show. */
-export function installationOf({ etcdAccess, hosts = [] }: Partial<Facts>, hostName?: string): Installation {
+/** That of the named host if it was read; otherwise what the API server, the other hosts or the files show. */
+export function installationOf({ etcdAccess, hosts = [], logs = [], disks = [] }: Partial<Facts>, hostName?: string): Installation {
 	if (etcdAccess?.statefulSet) {
 		return { kind: 'statefulSet', set: etcdAccess.statefulSet };
 	}
@@ -38,8 +41,28 @@ export function installationOf({ etcdAccess, hosts = [] }: Partial<Facts>, hostN
 	if (host) {
 		return installationOfHost(host.state);
 	}
+	return installationOfDistribution(
+		distribution === undefined || distribution === 'unknown' ? distributionOfFiles(logs, disks) : distribution,
+	);
+}
+
+/** With its default settings. */
+export function installationOfDistribution(distribution: Distribution | ShownDistribution | undefined): Installation {
 	if (distribution === 'k3s' || distribution === 'rke2') {
 		return defaultRancher(distribution);
 	}
-	return distribution === 'kubeadm' ? { kind: 'kubeadm' } : unknownInstallation;
+	if (distribution === 'kubeadm' || distribution === 'talos' || distribution === 'openshift') {
+		return { kind: distribution };
+	}
+	return distribution === 'etcd' ? { kind: 'unit', unit: 'etcd' } : unknownInstallation;
+}
+
+/** What most logs show; otherwise, where the files are. */
+function distributionOfFiles(logs: Facts['logs'], disks: Facts['disks']): ShownDistribution | undefined {
+	const shown = Map.groupBy(
+		logs.flatMap(({ distribution }) => distribution ?? []),
+		name => name,
+	);
+	const [most] = [...shown.values()].sort((a, b) => b.length - a.length);
+	return most?.[0] ?? distributionIn([...disks, ...logs].map(({ document }) => document));
 }

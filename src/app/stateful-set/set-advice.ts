@@ -17,6 +17,7 @@ import type { StatefulSetEtcd, StatefulSetMember } from '../../model/kubernetes.
 import { sameUrl } from '../../model/members.ts';
 import { variableOfFlag } from '../../model/flags.ts';
 import { describeRemedy, hasOneVoter } from '../../engine/remedy.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 
 /** A cause of etcd whose action has only steps that work in a StatefulSet. */
 export function causeInSet(cause: Cause, set: StatefulSetEtcd): Cause {
@@ -122,7 +123,7 @@ export function checkInSet(check: Check, facts: Partial<Facts>, writer: CommandW
 		);
 	};
 	const problemInSet = ({ anchor: _anchor, proposal: _proposal, ...problem }: Problem): Problem => {
-		const { severity = check.severity, remedy = describeRemedy(check, hasOneVoter(facts)) } = problem;
+		const { severity = check.severity, remedy = describeRemedy(check, installationOf(facts), hasOneVoter(facts)) } = problem;
 		return {
 			...problem,
 			severity: severity === 'error' && chartDefaults.includes(check.id) ? 'warning' : severity,

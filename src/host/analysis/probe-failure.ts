@@ -24,12 +24,12 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 			'--anonymous-auth is false: the probes of the kubelet get status 401, so it restarts {0}',
 			component,
 		);
-		return { ...base, because, flag: 'anonymous-auth', steps: [manual(fix)] };
+		return { ...base, because, flag: 'anonymous-auth', steps: () => [manual(fix)] };
 	}
 	if (status === 404) {
 		const fix = t('Give the probes a path that this version of {0} has.', component);
 		const because = t('the probes of the kubelet ask for a path that {0} does not have', component);
-		return { ...base, because, path: 'httpGet:', steps: [manual(fix)] };
+		return { ...base, because, path: 'httpGet:', steps: () => [manual(fix)] };
 	}
 	const flag = (
 		status === 401 ? ['authentication-config'] : ['authorization-always-allow-paths', 'authorization-mode']
@@ -39,5 +39,5 @@ export function explainRefusedProbe(line: string, component: string, flags: Flag
 			? t('Allow anonymous requests to /livez, /readyz and /healthz.')
 			: t('Check that the probes use /livez, /readyz or /healthz, and that anonymous users may read these paths.');
 	const because = t('{0} refuses the probes of the kubelet with status {1}', component, status);
-	return { ...base, because, flag, path: 'httpGet:', steps: [manual(fix)] };
+	return { ...base, because, flag, path: 'httpGet:', steps: () => [manual(fix)] };
 }

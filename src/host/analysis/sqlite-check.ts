@@ -25,10 +25,10 @@ export function sqliteCheck<P extends string>(
 	});
 	return {
 		...judged,
-		run(facts, values) {
+		run(facts, values, at) {
 			const hosts = facts.hosts.filter(mayHaveSqlite);
 			return hosts.length > 0
-				? judged.run({ ...facts, hosts }, values)
+				? judged.run({ ...facts, hosts }, values, at)
 				: [{ notApplicable: t('No SQLite database found.') }];
 		},
 	};

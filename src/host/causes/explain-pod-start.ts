@@ -41,14 +41,14 @@ function verdictIn(lines: readonly string[], { component, log }: HostComponent):
 			? t('Check the resource requests in the manifest. The node does not have that much.')
 			: t('Fix what the error says.');
 		const because = t('the kubelet does not admit the pod of {0}: {1}', component, error);
-		return { ...base, because, path: isTooLarge ? 'requests:' : undefined, steps: [manual(text)] };
+		return { ...base, because, path: isTooLarge ? 'requests:' : undefined, steps: () => [manual(text)] };
 	}
 	if (waiting.test(line) || verdicts.filter(each => errorIn(each) === error).length < (isDelayed ? 1 : attempts)) {
 		return undefined;
 	}
 	const because = t('the kubelet cannot start the pod of {0}: {1}', component, error);
 	const path = /(?<![\w.-])\/[\w./-]+|(?<=exec: ")[^"]+/.exec(error)?.[0];
-	return { ...base, because, path, steps: [manual(t('Fix what the error says.'))] };
+	return { ...base, because, path, steps: () => [manual(t('Fix what the error says.'))] };
 }
 
 /** The last links of the error in a line, without the IDs that differ between attempts. */

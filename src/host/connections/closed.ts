@@ -9,6 +9,7 @@ import type { Fault } from '../analysis/fault.ts';
 import { locateOn } from '../analysis/locate.ts';
 import { componentIn, machinesOf, placeIn, type Machine } from '../analysis/machine.ts';
 import { findOngoingErrors, type OngoingError } from '../analysis/ongoing-errors.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 import { programs } from './listening.ts';
 import { nameTarget, type Faults } from './words.ts';
 
@@ -47,7 +48,7 @@ export function explainClosed(faults: Faults, all: readonly Machine[]): Partial<
 	const [error] = faults.flatMap(each => findHandshakeError(each, all) ?? []);
 	const evidence = error ? [wholeMessage(error.line)] : [];
 	if (!lacksCertificate(first)) {
-		return error?.reason ? { because: error.reason.because, evidence, steps: error.reason.steps } : {};
+		return error?.reason ? { because: error.reason.because, evidence, steps: error.reason.steps(installationOf({ hosts: all })) } : {};
 	}
 	const settings = faults.flatMap(each => locateBootstrap(findTarget(each, all)) ?? []);
 	const text = t(

@@ -7,8 +7,8 @@ import type { HostCheck } from '../analysis/fault.ts';
 export function withUntested(services: readonly HostService[], check: HostCheck): HostCheck {
 	return {
 		...check,
-		*run(facts, params) {
-			yield* check.run(facts, params);
+		*run(facts, params, at) {
+			yield* check.run(facts, params, at);
 			for (const { from, connection } of listConnections(facts.hosts)) {
 				const { service, isNeeded, outcome, url, detail = '' } = connection;
 				if (services.includes(service) && isNeeded && outcome === 'unknown') {

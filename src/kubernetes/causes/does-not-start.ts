@@ -22,6 +22,7 @@ import { findStoppedComponents, type StoppedComponent } from '../analysis/stoppe
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { findIdlePods, quoteEnd } from '../analysis/workloads/idle-pods.ts';
 import { proposeForPods, type PodFailure } from '../steps/control-plane-pods.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 
 const manifestRefused = (): Variant => ({
 	id: 'config/manifest-refused',
@@ -119,7 +120,7 @@ function explainMember(
 		because: reason.because,
 		evidence: [t('Log of {0}: {1}', pod, wholeMessage(reason.line))],
 		impact: impactOf(stopped, facts),
-		action: replacement(reason, member, facts) ?? withVote(reason.steps.map(asManual), stopped, facts),
+		action: replacement(reason, member, facts) ?? withVote(reason.steps(installationOf(facts)), stopped, facts),
 		anchor: { kind: 'flag', component, flags: ['data-dir'], member },
 		explains: findings.filter(finding => nodeSymptoms.includes(finding.check) && aboutNode(finding, node)),
 	};

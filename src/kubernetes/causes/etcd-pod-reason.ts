@@ -8,14 +8,7 @@ import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernete
 import { endWords } from '../analysis/endings.ts';
 import { isRunning, type DownPod } from '../analysis/etcd/etcd-pod-states.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
-import {
-	applicablePart,
-	describeStep,
-	editStep,
-	kubectlIn,
-	logStep,
-	noPlanText,
-} from '../analysis/etcd/stateful-set-advice.ts';
+import { describeStep, editStep, kubectlIn, logStep, noPlanText } from '../analysis/etcd/stateful-set-advice.ts';
 import { eventsOf } from '../events/events.ts';
 
 /** Why one pod does not work. */
@@ -90,7 +83,7 @@ function reasonOfWaiting(down: DownPod, name: string, set: StatefulSetEtcd, fact
 	const error =
 		down.container?.waiting?.message || lastWarning(facts, pod?.metadata.uid, reason => reason !== 'FailedScheduling');
 	const known = error ? explainError(error, 'kubelet') : undefined;
-	const remedy = known && applicablePart(known.steps.map(({ text }) => text).join(' '));
+	const remedy = known && known.steps({ kind: 'statefulSet', set })[0]?.text;
 	return {
 		because: error ? t('{0} cannot start: {1}', name, known?.because ?? clause(error)) : t('{0} is starting', name),
 		evidence: [message],
@@ -181,7 +174,7 @@ function reasonWithoutRule(
 const recoveryReasons = ['etcd-member-removed', 'etcd-cluster-id-mismatch'];
 
 function correct({ steps, layer }: LogReason, set: StatefulSetEtcd, readLog: ManualStep): ManualStep[] {
-	const remedy = applicablePart(steps.map(({ text }) => text).join(' '));
+	const remedy = steps({ kind: 'statefulSet', set })[0]?.text;
 	if (layer === 'setup') {
 		return [editStep(set, remedy ?? t('Correct what the log names.'))];
 	}

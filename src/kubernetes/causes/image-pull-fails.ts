@@ -13,6 +13,8 @@ import { componentOf, containerStatusesOf, controlPlanePods, nodeNameOf } from '
 import { findMissingSecrets, withoutOtherContainers } from '../analysis/workloads/pull-findings.ts';
 import { eventsOf } from '../events/events.ts';
 import { pullSteps, type PullGroup } from '../steps/image-pull-steps.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import type { Installation } from '../../procedures/installation.ts';
 
 /** Pods wait for an image that cannot be pulled. There is one cause for each registry and reason. */
 export default manualCause({
@@ -34,7 +36,7 @@ export default manualCause({
 		const others = pulls.filter(({ pod }) => !components.has(pod));
 		for (const group of groupsOf(others, isMissing)) {
 			const follow = dependentsOf(facts, ofWorkloads, group.pulls.flatMap(brokenBy));
-			const explanation = explain(group, facts, running);
+			const explanation = explain(group, facts, running, installationOf(facts));
 			yield {
 				...explanation,
 				effect: effectOf(group, follow.workloads, facts),
@@ -52,7 +54,7 @@ export default manualCause({
 			const isAbout = (finding: Finding): boolean =>
 				(finding.subject.kind === 'object' && names.has(finding.subject.name)) ||
 				(nodeSymptoms.includes(finding.check) && members.some(node => aboutNode(finding, node)));
-			const explanation = explain(group, facts, running);
+			const explanation = explain(group, facts, running, installationOf(facts));
 			yield {
 				...explanation,
 				because: t('{0} cannot start: {1}', few([...names]), explanation.because),
@@ -132,7 +134,7 @@ function nodesByImage({ pods }: Lists): ReadonlyMap<string, ReadonlySet<string>>
 	return nodes;
 }
 
-function explain(group: PullGroup, lists: Lists, running: ReturnType<typeof nodesByImage>): Explanation<ManualStep> {
+function explain(group: PullGroup, lists: Lists, running: ReturnType<typeof nodesByImage>, at: Installation): Explanation<ManualStep> {
 	const { pulls, registry, reason, secrets, lacksSecrets } = group;
 	const [first] = pulls;
 	const images = [...new Set(pulls.map(({ image }) => image))];
@@ -194,7 +196,7 @@ function explain(group: PullGroup, lists: Lists, running: ReturnType<typeof node
 			? t('{0} cannot be pulled on {1}: {2}', what, nodes, why)
 			: t('{0} cannot be pulled: {1}', what, why),
 		evidence,
-		action: pullSteps(group, lists),
+		action: pullSteps(group, lists, at),
 		impact: 'workloads',
 		layer: first.container ? 'workloads' : 'runtime',
 	};

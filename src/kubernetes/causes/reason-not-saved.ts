@@ -14,6 +14,8 @@ import { keyOf, type Lists } from '../analysis/lookup.ts';
 import { hasRecovered } from '../analysis/recovery.ts';
 import { eventsOf, type KubeEvent } from '../events/events.ts';
 import { onObject, shortName } from '../steps/object-steps.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import type { Installation } from '../../procedures/installation.ts';
 
 const ofPods: readonly CheckId[] = [
 	'kubernetes/pod-not-healthy',
@@ -65,7 +67,7 @@ export default manualCause({
 		yield* ofNodes(nodes, otherError).map(each => ({ ...each, explains: explain(nodes) }));
 		const failing = findFailing(facts, findings).filter(({ reason }) => reason ?? !showsWhy);
 		for (const own of Map.groupBy(failing, ({ reason }) => reason?.because).values()) {
-			yield* ofFailing(own, otherError).map(each => ({ ...each, explains: explain(own.map(({ pod }) => pod)) }));
+			yield* ofFailing(own, otherError, installationOf(facts)).map(each => ({ ...each, explains: explain(own.map(({ pod }) => pod)) }));
 		}
 	},
 });
@@ -141,7 +143,7 @@ function ofNodes(nodes: readonly KubeObject[], error: string | undefined): Omit<
 	}));
 }
 
-function ofFailing(failing: readonly Failing[], error: string | undefined): Omit<Proposed<ManualStep>, 'explains'>[] {
+function ofFailing(failing: readonly Failing[], error: string | undefined, at: Installation): Omit<Proposed<ManualStep>, 'explains'>[] {
 	const all = failing.toSorted((a, b) => Number(!a.warning) - Number(!b.warning));
 	const list = listOf(all.map(({ pod, finding }) => `${shortName(pod)} (${String(finding.data?.['state'])})`));
 	return all.slice(0, 1).map(({ pod, reason, warning }) => {
@@ -152,7 +154,7 @@ function ofFailing(failing: readonly Failing[], error: string | undefined): Omit
 				...scope,
 				because: reason.because,
 				evidence,
-				action: reason.steps.filter((step): step is ManualStep => step.kind === 'manual'),
+				action: reason.steps(at),
 			};
 		}
 		const hasRestarted = textOf(pod, 'status', 'printed', 'restarts') !== '0';

@@ -12,6 +12,8 @@ import { nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { flagAnchor } from '../analysis/problem.ts';
 import { quoteId, type IdlePod } from '../analysis/workloads/idle-pods.ts';
 import { describeIdleControllers, failsEverywhere, isAboutLease } from '../analysis/workloads/instances.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import type { Installation } from '../../procedures/installation.ts';
 
 export interface PodFailure extends IdlePod {
 	readonly variant: Variant;
@@ -42,7 +44,7 @@ export function proposeForPods(
 				(nodeSymptoms.includes(finding.check) && finding.subject.kind === 'object' && finding.subject.name === pod) ||
 				(idle.includes(component) && isAboutLease(finding, [component]));
 			// A pod that has only just started has no finding yet, but needs the same steps.
-			const describe = (): Described => describeFailures(alike, idle);
+			const describe = (): Described => describeFailures(alike, idle, installationOf(facts));
 			const isUnready = component === 'kube-apiserver' && idle.includes(component);
 			return {
 				variant,
@@ -58,7 +60,7 @@ export function proposeForPods(
 	);
 }
 
-function describeFailures(alike: readonly PodFailure[], idle: readonly string[]): Described {
+function describeFailures(alike: readonly PodFailure[], idle: readonly string[], at: Installation): Described {
 	const stopped = idle.filter(name => alike.some(({ component }) => component === name));
 	const nodes = [...new Set(alike.map(({ node }) => node))];
 	const fixes = new Map(
@@ -66,7 +68,7 @@ function describeFailures(alike: readonly PodFailure[], idle: readonly string[])
 			alike
 				.filter(({ node }) => node === host)
 				.flatMap(({ reason }) =>
-					reason.steps.map((step): [string, ManualStep] => [`${host} ${step.text}`, { host, ...step, kind: 'manual' }]),
+					reason.steps(at).map((step): [string, ManualStep] => [`${host} ${step.text}`, { host, ...step }]),
 				),
 		),
 	);

@@ -5,6 +5,8 @@ import { textOf } from '../../model/kubernetes.ts';
 import { imageAnchor, type FailedPull } from '../analysis/workloads/failed-pulls.ts';
 import { keyOf, lookUp, namedOf, topWorkload, type Lists, type Named } from '../analysis/lookup.ts';
 import { isMirror, nodeNameOf } from '../analysis/pods.ts';
+import { renderRemedy } from '../../procedures/remedy.ts';
+import type { Installation } from '../../procedures/installation.ts';
 
 /** Pulls that fail for one reason at one registry. */
 export interface PullGroup {
@@ -21,16 +23,16 @@ export interface PullGroup {
 const rolledOut = /^(?:Deployment|DaemonSet|StatefulSet)$/;
 const newSecret = 'registry-login';
 
-export function pullSteps(group: PullGroup, lists: Lists): ManualStep[] {
+export function pullSteps(group: PullGroup, lists: Lists, at: Installation): ManualStep[] {
 	const { reason, pulls } = group;
 	const retry = manual(t('Wait for the next attempt of the kubelet, which takes at most 5 minutes.'));
 	const remedy = reason
-		? t(reason.rule.remedy, reason.server)
+		? renderRemedy(reason.rule.remedy, at, reason.server)
 		: t('Read the end of the message. The log of the container runtime on the node has more.');
 	if (!pulls[0].container) {
 		return [
 			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists) : []),
-			manual(adviseOnSandbox(reason?.rule, remedy)),
+			manual(renderRemedy(adviseOnSandbox(reason?.rule, () => remedy), at)),
 		];
 	}
 	if (reason?.rule.fault === 'image') {

@@ -4,7 +4,7 @@ import type { Proposed } from '../../engine/candidate.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { findingsFrom } from '../../engine/check.ts';
 import { layerHeight } from '../../model/layer.ts';
-import { manual, type ManualStep } from '../../model/action.ts';
+import type { ManualStep } from '../../model/action.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
@@ -13,6 +13,7 @@ import { logChecks } from '../checks/index.ts';
 import type { FoundReason } from '../find-reasons.ts';
 import { nameOfLog } from '../log-name.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 import { findTitle } from './cause-title.ts';
 import { findingsAbout, findingsIn, isAboutPeers, symptoms } from './log-findings.ts';
 
@@ -38,7 +39,10 @@ export default manualCause({
 	title: 'Log shows what failed',
 	needs: ['logs'],
 	explains: [...logChecks.map(({ id }) => id), 'kubernetes/pod-not-healthy'],
-	*find({ logs }, findings) {
+	uses: ['etcdAccess', 'hosts', 'disks'],
+	*find(facts, findings) {
+		const { logs } = facts;
+		const at = installationOf(facts);
 		const all = logs
 			.flatMap(log => reasonsOf(log).map(each => ({ ...each, log })))
 			.filter(each => !isUnreachablePeer(each));
@@ -55,7 +59,7 @@ export default manualCause({
 				},
 				because: each.isUncertain ? t('most likely, {0}', because) : because,
 				evidence: [`${source}${wholeMessage(line, each.log.program === undefined ? maxForeignLength : undefined)}`],
-				action: steps.map(({ text }) => manual(text)),
+				action: steps(at),
 				impact: 'redundancy',
 				layer,
 				isSymptom,

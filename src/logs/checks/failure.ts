@@ -12,7 +12,7 @@ export default check({
 	remedy: 'Follow the action of the cause that explains this line.',
 	severity: 'error',
 	needs: ['logs'],
-	*run({ logs }) {
+	*run({ logs }, _params, at) {
 		for (const log of yield* readable(logs)) {
 			for (const { reason, messages } of reasonsOf(log)) {
 				if (!groupsWith(log, messages).some(group => isReportedElsewhere(log, group))) {
@@ -20,7 +20,7 @@ export default check({
 						message: t('{0}: “{1}”', nameOfLog(log.document), wholeMessage(reason.line)),
 						data: { reason: reason.id },
 						subject: { kind: 'file', document: log.document },
-						remedy: reason.steps.map(({ text }) => text).join(' '),
+						remedy: reason.steps(at).map(({ text }) => text).join(' '),
 					};
 				}
 			}

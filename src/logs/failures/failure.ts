@@ -1,5 +1,6 @@
 import type { Layer } from '../../model/layer.ts';
 import type { Target } from '../rules/rule.ts';
+import type { Remedy } from '../../procedures/remedy.ts';
 
 /** A low-level error, and what it means in each context. */
 export interface FailureRow {
@@ -32,9 +33,9 @@ export interface MeaningRow {
 	/** `{0}` is the program, `{1}` the server, `{2}` the words of the error, `{3}` the path and `{4}` the address. */
 	readonly because: string;
 	/** Has the same placeholders. */
-	readonly remedy?: string;
+	readonly remedy?: Remedy;
 	/** Replaces a remedy that names `quorum diagnose` if the host was read. Empty: only its log is left. */
-	readonly onHost?: readonly { readonly remedy: string }[];
+	readonly onHost?: readonly { readonly remedy: Remedy }[];
 	/** The error shows only that the server did not respond. Layer and further advice are those of the server. */
 	readonly isUnanswered?: true;
 }
@@ -49,7 +50,7 @@ export interface PullRule {
 	/** In a `FailureRow`, further words with this meaning. */
 	readonly pattern?: RegExp;
 	readonly because: string;
-	readonly remedy: string;
+	readonly remedy: Remedy;
 }
 
 /** Why the API server cannot call a webhook or an aggregated API. `{0}` is the words of the error. */

@@ -1,6 +1,7 @@
 import type { Severity } from '../../model/finding.ts';
 import type { Layer } from '../../model/layer.ts';
 import type { KnownLine } from '../tally/line-reader.ts';
+import type { Remedy } from '../../procedures/remedy.ts';
 import type { LogTopic } from './topics.ts';
 
 /** What an operation was aimed at. */
@@ -25,7 +26,7 @@ export interface Counting {
 	/** Overrides the severity of the check. */
 	readonly severity?: Severity;
 	/** One of `remedies`, which overrides that of the check. */
-	readonly findingRemedy?: string;
+	readonly findingRemedy?: Remedy;
 	/** Minimum number of occurrences to report. */
 	readonly often?: number;
 	/** Fields that identify the subject. */
@@ -59,9 +60,9 @@ export interface Explanation {
 	/** Completes "It is down because …". `{0}` is the program; the groups that matched follow. */
 	readonly because: string;
 	/** Has the same placeholders. */
-	readonly remedy: string;
+	readonly remedy: Remedy;
 	/** Replaces a remedy that names `quorum diagnose` if the host was read. Empty: only its log is left. */
-	readonly onHost?: readonly { readonly remedy: string }[];
+	readonly onHost?: readonly { readonly remedy: Remedy }[];
 	readonly target?: Target;
 	/**
 	 * `symptom`: the target did not respond, and the line does not say why. `vague`: only names the step that failed, so

@@ -1,6 +1,8 @@
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Severity } from '../../model/finding.ts';
 import type { LogDigest, LogGroup } from '../../model/log-facts.ts';
+import type { Installation } from '../../procedures/installation.ts';
+import type { Remedy } from '../../procedures/remedy.ts';
 
 /** A check that reports the lines of all rules with its `topic`. The comment above a row says why it matters. */
 export interface Topic {
@@ -10,10 +12,10 @@ export interface Topic {
 	readonly because?: string;
 	/** As a cause, it needs action now even if it is only a warning. */
 	readonly isUrgent?: true;
-	readonly remedy: string;
+	readonly remedy: Remedy;
 	readonly severity: Severity;
 	/** Replaces `remedy` if the log shows more. */
-	readonly remedyFor?: (log: LogDigest) => string | undefined;
+	readonly remedyFor?: (log: LogDigest, at: Installation) => string | undefined;
 	/** The log shows that these lines do not matter here. */
 	readonly isHarmless?: (log: LogDigest, group: LogGroup) => boolean;
 	/** Otherwise, only a log of etcd can pass the check. */

@@ -11,6 +11,7 @@ import { explainError } from '../../../src/logs/explain.ts';
 import { remedies } from '../../../src/logs/rules/remedies.ts';
 import { commandsInSentence } from '../../support/printed-commands.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
+import { unknownInstallation } from '../../../src/procedures/installation.ts';
 import { kubeadmOf } from './oracle.ts';
 
 const configWith = (name: string) => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -73,7 +74,7 @@ describe('Remedies that are followed with the real kubeadm', () => {
 
 	it('give the kubelet of another node its own identity and the endpoint of the cluster', () => {
 		const reason = explainError('bootstrap-kubelet.conf: no such file or directory', 'kubelet');
-		const { clusters, users } = parse(follow(reason?.steps[0]?.text ?? '')) as {
+		const { clusters, users } = parse(follow(reason?.steps(unknownInstallation)[0]?.text ?? '')) as {
 			clusters: { cluster: { server: string } }[];
 			users: { user: Record<string, string> }[];
 		};

@@ -13,6 +13,7 @@ import { manual } from '../../../src/model/action.ts';
 import { parseDestination } from '../../../src/net/ssh/ssh-host.ts';
 import { freePort } from '../../support/ports.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
+import { unknownInstallation } from '../../../src/procedures/installation.ts';
 
 const member = (last: number) => ({ id: `${last}`, name: `m${last}`, endpoint: `https://10.0.0.${last}:2379` });
 const read = (last: number) => {
@@ -87,8 +88,8 @@ describe('The advice for a line of a log', () => {
 	] as const) {
 		it(`names the diagnosis only if the host was not read: ${line}`, () => {
 			const { steps, stepsOnHost } = explainError(line, component) ?? {};
-			assert.match(JSON.stringify(steps), /quorum diagnose/);
-			assert.doesNotMatch(JSON.stringify(stepsOnHost), /quorum diagnose/);
+			assert.match(JSON.stringify(steps?.(unknownInstallation)), /quorum diagnose/);
+			assert.doesNotMatch(JSON.stringify(stepsOnHost?.(unknownInstallation)), /quorum diagnose/);
 		});
 	}
 });

@@ -7,6 +7,7 @@ import { reasonsOf } from '../../../src/logs/log-reasons.ts';
 import { pullRules } from '../../../src/logs/pull-reasons.ts';
 import { matchMessage } from '../../../src/logs/reason.ts';
 import { allRules, isExplaining } from '../../../src/logs/rules/lookup.ts';
+import { unknownInstallation } from '../../../src/procedures/installation.ts';
 
 const folder = join(import.meta.dirname, '../../fixtures/log-rules');
 const examples = readdirSync(folder)
@@ -39,7 +40,7 @@ describe('The rules for logs', () => {
 		it(`${id} explains: ${lines[0]?.slice(0, 60)}`, () => {
 			const reason = matchMessage(lines[0] ?? '', { program, isMixed: program === 'kubeadm' }, lines)?.reason;
 			assert.equal(reason?.id, id);
-			assert.doesNotMatch(`${reason.because} ${reason.steps[0]?.text}`, /\{\d\}| {2}|: $/);
+			assert.doesNotMatch(`${reason.because} ${reason.steps(unknownInstallation)[0]?.text}`, /\{\d\}| {2}|: $/);
 		});
 	}
 
@@ -246,7 +247,7 @@ describe('The sentence for an error', () => {
 		it(`names the fault in: ${text}`, () => {
 			const reason = explainError(text, program);
 			assert.match(reason?.because ?? '', because);
-			assert.match(reason?.steps[0]?.text ?? '', remedy);
+			assert.match(reason?.steps(unknownInstallation)[0]?.text ?? '', remedy);
 		});
 	}
 

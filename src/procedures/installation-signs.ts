@@ -1,0 +1,33 @@
+import type { ShownDistribution } from '../model/log-facts.ts';
+
+/**
+ * Programs, paths and versions that only one installation has. RKE2 also has `/run/k3s` and modules with the suffix `-k3s1`, and
+ * Talos and OpenShift also have `/etc/kubernetes`, so these show nothing.
+ */
+const signs: readonly (readonly [ShownDistribution, RegExp])[] = [
+	['rke2', /\brke2(?:\[\d+\]:|-(?:server|agent)\b| (?:server|agent|v\d|is up))|(?:rancher\/|\/v1-)rke2\b|\d\+rke2r\d/],
+	[
+		'k3s',
+		/\bk3s(?:\[\d+\]:|\.service|-agent\b| (?:server|agent|kubectl|v\d|is up))|(?:(?:lib|etc)\/rancher\/|\/v1-)k3s\b|\d\+k3s\d/,
+	],
+	[
+		'talos',
+		/\[talos\] |\btalosctl |\/system\/secrets\/|\bTalos \(v\d|^\d{1,3}(?:\.\d{1,3}){3}: (?:\{"(?:level|ts)"|(?:kern|user): )/,
+	],
+	[
+		'openshift',
+		/\b(?:bootkube\.sh|approve-csr\.sh|kubenswrapper)\[|\/static-pod-(?:resources|certs)\/|\/opt\/openshift\/|\bopenshift-(?:etcd|kube-apiserver|machine-config-operator|install|release-dev)\b|\/\/api-int\.|[$#] oc /,
+	],
+	['kubeadm', /\bkubeadm(?:-flags\.env|\.conf| (?:init|join|upgrade|certs) )|\/etc\/kubernetes\/pki\/(?:etcd\/|apiserver)/],
+	['etcd', /\betcd\.service\b/],
+];
+
+const longestText = 2000;
+
+/** The distribution that most of these lines or paths show. */
+export function distributionIn(texts: readonly string[]): ShownDistribution | undefined {
+	const heads = texts.map(text => text.slice(0, longestText));
+	const counts = signs.map(([name, sign]) => ({ name, count: heads.filter(text => sign.test(text)).length }));
+	const [most] = counts.sort((a, b) => b.count - a.count);
+	return most?.count ? most.name : undefined;
+}

@@ -1,0 +1,32 @@
+import { t } from '../base/localize.ts';
+import type { Installation } from './installation.ts';
+
+type Render<At extends Installation = Installation> = (at: At, ...values: readonly string[]) => string;
+
+/** What to do about a finding. A text is for every installation, and is translated when it is rendered. */
+export type Remedy = string | Render;
+
+type Variants = { readonly usual: Remedy } & {
+	readonly [K in Installation['kind']]?: string | Render<Extract<Installation, { kind: K }>>;
+};
+
+/** `values` are for the placeholders of its texts. */
+export function renderRemedy(remedy: Remedy, at: Installation, ...values: readonly string[]): string {
+	const words = { remedy };
+	return typeof words.remedy === 'string' ? t(words.remedy, ...values) : words.remedy(at, ...values);
+}
+
+/** A remedy that some installations need in other words. `usual` is for the rest. An empty text is for one that has no such part. */
+export function byInstallation(variants: Variants): Remedy {
+	// Safe because the variant is that of the same kind.
+	return (at, ...values) => renderRemedy((variants[at.kind] ?? variants.usual) as Remedy, at, ...values);
+}
+
+/** One remedy of several, each of whole sentences. */
+export function composed(...parts: readonly Remedy[]): Remedy {
+	return (at, ...values) =>
+		parts
+			.map(part => renderRemedy(part, at, ...values))
+			.filter(text => text !== '')
+			.join(' ');
+}
