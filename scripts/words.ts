@@ -102,7 +102,8 @@ function visit(node: ts.Node, found: Found): void {
 	ts.forEachChild(node, child => visit(child, found));
 }
 
-const remedyMakers = ['byInstallation', 'composed'];
+/** Their arguments are remedies. */
+export const remedyMakers = ['byInstallation', 'composed', 'unlessManaged', 'withKubeadm', 'onNode', 'inManifest'];
 
 /** The parts or variants of a remedy that are plain texts. */
 function remedyTexts(call: ts.CallExpression): ts.StringLiteralLike[] {

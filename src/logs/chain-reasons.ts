@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
 import type { Layer } from '../model/layer.ts';
-import { composed, renderRemedy, type Remedy } from '../procedures/remedy.ts';
+import { composed, renderRemedy, type Remedy, unlessManaged } from '../procedures/remedy.ts';
+import { howToRead } from '../procedures/node-remedies.ts';
 import type { ErrorChain } from './error-chain.ts';
 import type { MeaningRow } from './failures/failure.ts';
 import { findFailure } from './failures/index.ts';
@@ -40,7 +41,7 @@ const servers: Readonly<Partial<Record<Target, Server>>> = {
 	},
 	kubelet: {
 		layer: 'kubelet',
-		steps: [{ remedy: 'Check that the kubelet is running, and read `journalctl -u kubelet`.' }, onNode],
+		steps: [{ remedy: unlessManaged('Check that the kubelet is running, and read `journalctl -u kubelet`.', composed('Check that the kubelet is running.', howToRead('kubelet'))) }, onNode],
 	},
 	runtime: { layer: 'runtime', steps: [{ remedy: remedies.startRuntime }] },
 };

@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import type { Installation } from './installation.ts';
+import { isManaged } from './vendor.ts';
 
 type Render<At extends Installation = Installation> = (at: At, ...values: readonly string[]) => string;
 
@@ -22,11 +23,23 @@ export function byInstallation(variants: Variants): Remedy {
 	return (at, ...values) => renderRemedy((variants[at.kind] ?? variants.usual) as Remedy, at, ...values);
 }
 
-/** One remedy of several, each of whole sentences. */
+/** `usual` is for hosts that the user has set up, or may have. */
+export function unlessManaged(usual: Remedy, managed: Remedy): Remedy {
+	return (at, ...values) => renderRemedy(isManaged(at) ? managed : usual, at, ...values);
+}
+
+/** `remedy` is also for an unknown installation, so it must say that it is for kubeadm. */
+export function withKubeadm(remedy: Remedy, otherwise: Remedy): Remedy {
+	return byInstallation({ usual: otherwise, kubeadm: remedy, unknown: remedy });
+}
+
+/** Goes before advice that does not say itself that it is for kubeadm. */
+export const ifKubeadm = byInstallation({ usual: '', unknown: 'With kubeadm:' });
+
+/** One remedy of several, each of whole sentences. A part that says the same as an earlier one is left out. */
 export function composed(...parts: readonly Remedy[]): Remedy {
-	return (at, ...values) =>
-		parts
-			.map(part => renderRemedy(part, at, ...values))
-			.filter(text => text !== '')
-			.join(' ');
+	return (at, ...values) => {
+		const texts = new Set(parts.map(part => renderRemedy(part, at, ...values)));
+		return [...texts].filter(text => text !== '').join(' ');
+	};
 }

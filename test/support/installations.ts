@@ -49,22 +49,23 @@ const table: readonly { readonly words: RegExp; readonly on: readonly Installati
 		},
 		{ words: /\btalosctl\b/, on: ['talos'], named: /Talos/ },
 		{ words: /`oc |\bopenshift-install\b/, on: ['openshift'], named: /OpenShift/ },
-		{ words: /\b(?:systemctl|journalctl|systemd|timedatectl|ExecStart|LimitNOFILE)\b|--ssh\b|\bas root\b/, on: withShell },
+		{ words: /\b(?:systemctl|journalctl|systemd|timedatectl|ExecStart|LimitNOFILE)\b|--ssh\b|diagnose` as root/, on: withShell },
 		{
 			words:
-				/`(?:modprobe|sysctl|swapoff|iostat|lslocks|df|du|ss|ip|uname|dmesg|chown|mv|cp|free|findmnt)\b|\/etc\/(?:sysctl\.d|modules-load\.d|fstab)/,
-			on: withShell,
+				/`(?:modprobe|sysctl|swapoff|iostat|lslocks|df|du|ss|ip|uname|dmesg|chown|mv|cp|ps|free|findmnt)\b|\/etc\/(?:sysctl\.d|modules-load\.d|fstab)/,
+			// The node of a pod can have these.
+			on: [...withShell, 'statefulSet'],
 		},
 		// K3s links crictl. That of RKE2 is not on the PATH, and needs the address of its socket.
-		{ words: /`crictl\b/, on: ['kubeadm', 'k3s', 'openshift', 'unknown'] },
-		{ words: /\/etc\/containerd|\/var\/lib\/containerd|`containerd /, on: ['kubeadm', 'unknown'] },
+		{ words: /`crictl\b/, on: ['kubeadm', 'unit', 'k3s', 'openshift', 'unknown'] },
+		{ words: /(?<!agent)\/etc\/containerd|\/var\/lib\/containerd|`containerd /, on: ['kubeadm', 'unit', 'unknown'] },
 		{
 			words: /(?:systemctl|journalctl) [\w =-]*\bcontainerd\b|\b[Rr]estart containerd|\bStop kubelet and containerd/,
-			on: ['kubeadm', 'unknown'],
+			on: ['kubeadm', 'unit', 'unknown'],
 		},
 		{
 			words: /(?:systemctl|journalctl) [\w =-]*\bkubelet\b|\b[Rr]estart kubelet/,
-			on: ['kubeadm', 'openshift', 'unknown'],
+			on: ['kubeadm', 'unit', 'openshift', 'unknown'],
 		},
 		{ words: /(?:systemctl|journalctl) [\w =-]*\betcd\b/, on: ['unit'], named: /systemd/ },
 		{ words: /\bquorum member (?:replace|add)\b/, on: ['kubeadm', 'unit', 'unknown'] },

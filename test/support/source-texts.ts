@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 import { longTimeout } from '../../src/operations/etcdctl.ts';
+import { remedyMakers } from '../../scripts/words.ts';
 
 /** Stands for one word that is known only when the product runs. */
 export const oneWord = '{0}';
@@ -18,6 +19,8 @@ export interface SourceText {
 	readonly text: string;
 	/** Whether it is translated, so that users read it as a sentence. */
 	readonly isSentence: boolean;
+	/** It is part of a remedy that depends on the installation, so it is judged when that is rendered. */
+	readonly isVariant?: boolean;
 }
 
 export interface SourceTexts {
@@ -44,7 +47,7 @@ export function textsIn(path: string, code: string): SourceTexts {
 	const visit = (node: ts.Node) => {
 		const text = textOf(node);
 		if (text?.includes(' ')) {
-			found.texts.push({ place: placeOf(node), text, isSentence: isSentence(node) });
+			found.texts.push({ place: placeOf(node), text, isSentence: isSentence(node), isVariant: isVariant(node) });
 		}
 		const words = listOf(node);
 		if (words) {
@@ -85,6 +88,11 @@ function isSentence({ parent }: ts.Node): boolean {
 			(/^(title|remedy|description|source)$/.test(parent.name.getText()) ||
 				isCallOf(parent.parent.parent, 'sentences')))
 	);
+}
+
+function isVariant(node: ts.Node): boolean {
+	const makes = (each: ts.Node) => ts.isCallExpression(each) && remedyMakers.includes(each.expression.getText());
+	return ts.findAncestor(node, makes) !== undefined;
 }
 
 function listOf(node: ts.Node): string[] | undefined {

@@ -3,6 +3,8 @@ import type { LogDigest } from '../../model/log-facts.ts';
 import { t } from '../../base/localize.ts';
 import { readable } from '../log-check.ts';
 import { nameOfLog } from '../log-name.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { replaceWrongSide } from '../../procedures/member-remedies.ts';
 
 /**
  * Since 3.5.9, each member logs a hash of its data with every compaction. Different hashes at the same revision show
@@ -12,7 +14,7 @@ export default check({
 	id: 'log/compaction-hashes-differ',
 	title: 'Members have different hashes for the same revision',
 	remedy:
-		'Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time.',
+		composed('Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide),
 	severity: 'error',
 	needs: ['logs'],
 	*run({ logs }) {

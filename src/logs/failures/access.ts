@@ -1,3 +1,6 @@
+import { byInstallation, unlessManaged, withKubeadm, composed } from '../../procedures/remedy.ts';
+import { howToRenew, howToGetKubeconfig } from '../../procedures/certificate-remedies.ts';
+import { runtimeSettings } from '../../procedures/node-remedies.ts';
 import { aimedAt, isRemote, type FailureRow } from './failure.ts';
 import { runtimeSilent } from './network.ts';
 
@@ -15,7 +18,7 @@ export const accessFailures = [
 			{
 				because: '{0} cannot run the program {3}: {2}',
 				remedy:
-					'Install the program and make it executable, or correct the setting that names it. For containerd, that is BinaryName in /etc/containerd/config.toml.',
+					unlessManaged('Install the program and make it executable, or correct the setting that names it. For containerd, that is BinaryName in /etc/containerd/config.toml.', composed('Install the program and make it executable, or correct the setting that names it.', runtimeSettings)),
 			},
 		],
 	},
@@ -58,7 +61,7 @@ export const accessFailures = [
 				layer: 'setup',
 				because: '{1} does not accept the credentials of {0}',
 				remedy:
-					'The client certificate or token has expired, or is from another cluster. With kubeadm, run `kubeadm certs check-expiration`. After a renewal, restart the component, or copy the new admin.conf to ~/.kube/config.',
+					withKubeadm('The client certificate or token has expired, or is from another cluster. With kubeadm, run `kubeadm certs check-expiration`. After a renewal, restart the component, or copy the new admin.conf to ~/.kube/config.', composed('The client certificate or token has expired, or is from another cluster.', byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew }))),
 			},
 		],
 	},

@@ -1,4 +1,7 @@
 import { remedies } from '../rules/remedies.ts';
+import { byInstallation, unlessManaged, withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
+import { howToGetKubeconfig, renewExpired, howToNameApiServer, etcdCredentials } from '../../procedures/certificate-remedies.ts';
+import { kubeletSettings, registrySettings } from '../../procedures/node-remedies.ts';
 import { aimedAt, type FailureRow, type MeaningRow } from './failure.ts';
 
 const isEtcd = aimedAt('etcd', 'etcd-peer');
@@ -6,6 +9,7 @@ const expired = { layer: 'setup', because: 'the certificate of {1} has expired' 
 const rejected = { layer: 'setup', because: '{1} rejects the client certificate of {0}' } as const;
 const untrusted = { layer: 'setup', because: '{0} does not trust the CA of {1}' } as const;
 const renew = { remedy: 'Issue a new certificate for its server, and restart its pods if they do not reload it.' };
+const clocksFirst = composed('First compare the clocks of both hosts. The rest applies only if they are right.', renewExpired);
 
 const wrongNames: readonly MeaningRow[] = [
 	{
@@ -25,7 +29,7 @@ export const tlsFailures = [
 				layer: 'host',
 				because: 'the certificate of {1} is not valid yet, according to the clock of {0}',
 				remedy:
-					'Compare the clocks of both hosts with `timedatectl`, and synchronize them. A new certificate does not help.',
+					byInstallation({ usual: 'Compare the clocks of both hosts with `timedatectl`, and synchronize them. A new certificate does not help.', talos: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.', statefulSet: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.' }),
 			},
 		],
 		ofPull: {
@@ -43,7 +47,7 @@ export const tlsFailures = [
 				...rejected,
 				when: isEtcd,
 				remedy:
-					'Use a client certificate that the CA of etcd issued and that has not expired. With kubeadm, `kubeadm certs renew apiserver-etcd-client` issues that of the API server. The log of etcd names the reason.',
+					withKubeadm('Use a client certificate that the CA of etcd issued and that has not expired. With kubeadm, `kubeadm certs renew apiserver-etcd-client` issues that of the API server. The log of etcd names the reason.', composed('Use a client certificate that the CA of etcd issued and that has not expired. The log of etcd names the reason.', etcdCredentials)),
 			},
 			{
 				...rejected,
@@ -67,11 +71,11 @@ export const tlsFailures = [
 				layer: 'setup',
 				because: 'the clock of {0} is wrong, or the certificate of {1} has expired',
 				remedy:
-					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.',
+					withKubeadm('First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.', clocksFirst),
 				onHost: [
 					{
 						remedy:
-							'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.',
+							withKubeadm('First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.', clocksFirst),
 					},
 				],
 			},
@@ -87,7 +91,7 @@ export const tlsFailures = [
 				onHost: [
 					{
 						remedy:
-							'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. If the certificate is new, check the clocks.',
+							withKubeadm(composed(ifKubeadm, 'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. If the certificate is new, check the clocks.'), renewExpired),
 					},
 				],
 			},
@@ -112,13 +116,13 @@ export const tlsFailures = [
 				...wrongName,
 				when: aimedAt('kubelet'),
 				remedy:
-					'The kubelet uses a self-signed certificate. Set serverTLSBootstrap: true in KubeletConfiguration, restart kubelet, and approve its CertificateSigningRequest.',
+					unlessManaged('The kubelet uses a self-signed certificate. Set serverTLSBootstrap: true in KubeletConfiguration, restart kubelet, and approve its CertificateSigningRequest.', composed('The certificate of the kubelet lacks this address. Check the addresses of its Node, and look for a pending request in `kubectl get csr`. If the certificate is self-signed, set serverTLSBootstrap: true in KubeletConfiguration.', kubeletSettings)),
 			},
 			{
 				...wrongName,
 				when: aimedAt('api-server'),
 				remedy:
-					'Connect to an address that is in the certificate. Or, with kubeadm, add this one to apiServer.certSANs in the configuration FILE of the cluster. Then, on one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`.',
+					withKubeadm('Connect to an address that is in the certificate. Or, with kubeadm, add this one to apiServer.certSANs in the configuration FILE of the cluster. Then, on one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`.', composed('Connect to an address that is in the certificate, or change the certificate.', howToNameApiServer)),
 			},
 			{ ...wrongName, remedy: remedies.certificateNames },
 		]),
@@ -139,13 +143,13 @@ export const tlsFailures = [
 				// A component must not get the rights of an administrator.
 				when: ({ target }, program) => target === 'api-server' && /^kube(?:let|-)/.test(program),
 				remedy:
-					'Compare the CA in its kubeconfig with /etc/kubernetes/pki/ca.crt, here and on another node, and restore the one that differs. Do not create a new CA. Also check NO_PROXY.',
+					withKubeadm(composed(ifKubeadm, 'Compare the CA in its kubeconfig with /etc/kubernetes/pki/ca.crt, here and on another node, and restore the one that differs. Do not create a new CA. Also check NO_PROXY.'), 'Compare the CA in its kubeconfig with that on another node: this node may be from another or an earlier cluster. Do not create a new CA. Also check NO_PROXY.'),
 			},
 			{
 				...untrusted,
 				when: aimedAt('api-server'),
 				remedy:
-					'The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, such as /etc/kubernetes/admin.conf, and check KUBECONFIG and NO_PROXY.',
+					composed('The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, and check KUBECONFIG and NO_PROXY.', withKubeadm('With kubeadm, that is /etc/kubernetes/admin.conf.', howToGetKubeconfig)),
 			},
 			{ ...untrusted, remedy: remedies.certificateAuthority },
 		],
@@ -154,7 +158,7 @@ export const tlsFailures = [
 			fault: 'connection',
 			because: 'the node does not trust the CA of {0}',
 			remedy:
-				'Add the CA to the trust store of the node and restart containerd, or name it in /etc/containerd/certs.d/{0}/hosts.toml, which needs config_path in config.toml.',
+				unlessManaged('Add the CA to the trust store of the node and restart containerd, or name it in /etc/containerd/certs.d/{0}/hosts.toml, which needs config_path in config.toml.', composed('Give the container runtime the CA of {0}.', registrySettings)),
 		},
 		ofCall: {
 			because: 'its caBundle does not contain the CA of its certificate',
@@ -175,7 +179,7 @@ export const tlsFailures = [
 			id: 'wrong-scheme',
 			fault: 'connection',
 			because: '{0} does not use TLS',
-			remedy: 'Enable TLS on the registry, or give its http:// URL in /etc/containerd/certs.d/{0}/hosts.toml.',
+			remedy: unlessManaged('Enable TLS on the registry, or give its http:// URL in /etc/containerd/certs.d/{0}/hosts.toml.', composed('Enable TLS on the registry, or allow the container runtime to use HTTP for it.', registrySettings)),
 		},
 	},
 ] as const satisfies readonly FailureRow[];

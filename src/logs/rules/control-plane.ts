@@ -1,3 +1,5 @@
+import { withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
+import { renewExpired } from '../../procedures/certificate-remedies.ts';
 import { often } from './counting.ts';
 import { inK3s } from './k3s.ts';
 import { remedies } from './remedies.ts';
@@ -82,7 +84,7 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			layer: 'setup',
 			isRetried: true,
 			because: 'a client of the API server uses an expired certificate',
-			remedy: 'Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.',
+			remedy: withKubeadm(composed(ifKubeadm, 'Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.'), renewExpired),
 			variants: [
 				{
 					...inK3s,

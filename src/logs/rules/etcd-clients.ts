@@ -1,3 +1,5 @@
+import { byInstallation, composed } from '../../procedures/remedy.ts';
+import { howToReplace, freeSpaceInSet } from '../../procedures/member-remedies.ts';
 import { about, ofDowngrade, often } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Explanation, LogRule } from './rule.ts';
@@ -18,7 +20,7 @@ const quotaExceeded: Explanation = {
 	target: 'etcd',
 	because: 'the database of etcd has exceeded its space quota',
 	remedy:
-		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
+		byInstallation({ usual: 'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.', statefulSet: freeSpaceInSet }),
 };
 
 const corruptAlarm: Explanation = {
@@ -198,7 +200,7 @@ export const etcdClientRules: readonly LogRule[] = [
 			layer: 'etcd',
 			target: 'etcd',
 			because: 'etcd already has a member with this peer URL',
-			remedy: 'Check `etcdctl member list`. If that member has lost its data, run `quorum member replace NAME`.',
+			remedy: composed('Check `etcdctl member list`. If that member has lost its data, replace it.', howToReplace),
 		},
 		answer('given member URLs are invalid'),
 		answer('member not found'),

@@ -1,6 +1,8 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace, howToRejoin, replaceOrRecover, replaceWrongSide } from '../../procedures/member-remedies.ts';
 import type { Topic } from './topic.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */
@@ -13,7 +15,7 @@ export const etcdDataTopics = [
 		title: 'Raft state of a member is inconsistent',
 		because: 'the Raft state of {0} is inconsistent',
 		remedy:
-			'Do not restart the member with these files, and keep them. If the other members have quorum, run `quorum member replace NAME`. Otherwise, run `quorum recover assess --hosts hosts.json`.',
+			composed('Do not restart the member with these files.', replaceOrRecover),
 		severity: 'error',
 	},
 	/** A member without its WAL does not know which entries it acknowledged, so etcd does not start. */
@@ -22,7 +24,7 @@ export const etcdDataTopics = [
 		title: 'WAL could not be read',
 		because: '{0} cannot read its WAL',
 		remedy:
-			'If the other members have quorum, run `quorum member replace NAME`. Do not delete WAL files. After a repair, check the disk.',
+			composed('Do not delete WAL files. After a repair, check the disk.', 'If the other members have quorum, replace this member.', howToReplace),
 		severity: 'error',
 	},
 	/** A member cannot start from a damaged snapshot, or from one that does not match its database. */
@@ -31,7 +33,7 @@ export const etcdDataTopics = [
 		title: 'Snapshot could not be read',
 		because: '{0} cannot read its snapshot',
 		remedy:
-			'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
+			replaceOrRecover,
 		severity: 'error',
 	},
 	/** A member stops if it cannot open its database or read a page of it. */
@@ -40,7 +42,7 @@ export const etcdDataTopics = [
 		title: 'Database could not be opened or defragmented',
 		because: '{0} cannot open or defragment its database',
 		remedy:
-			'Make sure that no other etcd process uses the data directory. If none does, check the disk, and run `quorum member replace NAME`.',
+			composed('Make sure that no other etcd process uses the data directory. If none does, check the disk, and replace the member.', howToReplace),
 		severity: 'error',
 	},
 	/** etcd exits if it cannot write to its WAL. */
@@ -88,7 +90,7 @@ export const etcdDataTopics = [
 		title: 'Members have different data',
 		because: 'the members of etcd have different data',
 		remedy:
-			'Stop writes if possible. Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. Do not disarm the alarm first.',
+			composed('Stop writes if you can.', 'Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide, 'Do not disarm the alarm before that.'),
 		severity: 'error',
 	},
 	/** Members that were not compared can be corrupt. */
@@ -106,7 +108,7 @@ export const etcdDataTopics = [
 		because: '{0} was started with --force-new-cluster',
 		isUrgent: true,
 		remedy:
-			'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, add them with `quorum member add NAME PEER-URL`.',
+			composed('Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, let each other member join again.', howToRejoin),
 		// K3s and RKE2 set the flag themselves: for a reset, and for a temporary etcd on a copy of the data.
 		isHarmless: ({ program = '' }, { line }) => /k3s|rke2/i.test(program) && !line.includes('has been reset'),
 		severity: 'warning',

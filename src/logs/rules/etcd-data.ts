@@ -1,3 +1,5 @@
+import { byInstallation, unlessManaged, composed } from '../../procedures/remedy.ts';
+import { howToReplace, replaceOrRecover } from '../../procedures/member-remedies.ts';
 import { about, withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
@@ -16,7 +18,7 @@ const dataDamaged: Explanation = {
 	layer: 'etcd',
 	needsReplacement: true,
 	because: 'the data directory of {0} is damaged',
-	remedy: remedies.replaceMember,
+	remedy: replaceOrRecover,
 };
 
 const dataLocked: Explanation = {
@@ -24,7 +26,7 @@ const dataLocked: Explanation = {
 	layer: 'etcd',
 	because: 'another process has locked the data directory of {0}',
 	remedy:
-		'Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.',
+		byInstallation({ usual: unlessManaged('Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.', 'Find the other process with `lslocks`. It can be left from an earlier start.'), talos: 'Find the other process with `talosctl --nodes=NODE processes`.', statefulSet: 'Check whether another pod or container uses the same volume.' }),
 };
 
 const databaseAwaited: Explanation = {
@@ -66,7 +68,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 						needsReplacement: true,
 						because: '{0} was started with old data',
 						remedy:
-							'If the other members have quorum, run `quorum member replace NAME` for {0}. Its plan moves the data directory aside.',
+							composed('If the other members have quorum, replace {0}.', howToReplace),
 					},
 				],
 			},
@@ -84,7 +86,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			needsReplacement: true,
 			because: 'the data of {0} differs from the data of its peers',
 			remedy:
-				'Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, run `quorum member replace NAME` for {0}.',
+				composed('Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, replace {0}.', howToReplace),
 		},
 		...about('wal-damaged', [
 			{ pattern: 'failed to read WAL, cannot be repaired', ...withError, ...dataDamaged },
@@ -100,7 +102,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			{
 				pattern: 'failed to recover v3 backend from snapshot',
 				fields: ['error'],
-				findingRemedy: remedies.replaceMember,
+				findingRemedy: replaceOrRecover,
 				...dataDamaged,
 			},
 			{ pattern: 'failed to find [SNAPSHOT-INDEX].snap.db', fields: ['snapshot-file-path'] },

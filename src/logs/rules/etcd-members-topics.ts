@@ -1,3 +1,5 @@
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace, keepAndRejoin } from '../../procedures/member-remedies.ts';
 import { leaderKnown, type Topic } from './topic.ts';
 
 const peerActive = ['peer became active', 'peer … became active (3.4)'];
@@ -79,7 +81,7 @@ export const etcdMemberTopics = [
 		title: 'Removed member is still running',
 		because: 'a member that was removed from the cluster still runs',
 		remedy:
-			'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`. To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
+			keepAndRejoin,
 		severity: 'error',
 	},
 	/** Members that were bootstrapped separately, or that reuse the address of a former member, cannot join each other. */
@@ -127,7 +129,7 @@ export const etcdMemberTopics = [
 		title: 'Membership change was rejected',
 		because: 'etcd refuses to change its members',
 		remedy:
-			'Start the members that are down, then try again. For a member that is lost, run `quorum member replace NAME` before you add others.',
+			composed('Start the members that are down, then try again. Replace a member that is lost before you add others.', howToReplace),
 		severity: 'warning',
 	},
 ] as const satisfies readonly Topic[];

@@ -1,3 +1,5 @@
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace, keepAndRejoin } from '../../procedures/member-remedies.ts';
 import { about, ofPeer, often, withError } from './counting.ts';
 import { inK3s, serverRemoved } from './k3s.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
@@ -7,7 +9,7 @@ const memberRemoved: Explanation & Pick<LogRule, 'variants'> = {
 	layer: 'etcd',
 	because: '{0} was removed from the cluster',
 	remedy:
-		'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`. To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
+		keepAndRejoin,
 	variants: [{ ...serverRemoved, ...inK3s }],
 };
 
@@ -102,7 +104,7 @@ export const etcdMemberRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			because: '{0} and one of its peers belong to different clusters',
 			remedy:
-				'Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, run `quorum member replace NAME`.',
+				composed('Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, replace that member.', howToReplace),
 			variants: about('clusters-mixed', [
 				{ pattern: 'request cluster ID mismatch', fields: ['remote-peer-id', 'remote-peer-cluster-id'] },
 				{ pattern: 'request sent was ignored by remote peer due to cluster ID mismatch', ...ofPeer },

@@ -1,3 +1,4 @@
+import { byInstallation } from '../../procedures/remedy.ts';
 import { about, often, withError } from './counting.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 
@@ -8,7 +9,7 @@ const diskSlow: Explanation = {
 	layer: 'etcd',
 	because: 'the disk of {0} needs more than a second for an fsync of the WAL',
 	remedy:
-		'Check the disk latency with `iostat -x 1`. Give etcd an SSD that it does not share with other busy programs.',
+		byInstallation({ usual: 'Check the disk latency with `iostat -x 1`. Give etcd an SSD that it does not share with other busy programs.', talos: 'Check the disk latency in the metrics of etcd. Give etcd an SSD that it does not share with other busy programs.' }),
 };
 
 /** Requests that are slow or fail, and the health of a member. */

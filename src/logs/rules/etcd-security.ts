@@ -1,3 +1,5 @@
+import { withKubeadm, composed } from '../../procedures/remedy.ts';
+import { renewExpired, etcdCredentials } from '../../procedures/certificate-remedies.ts';
 import { about, often } from './counting.ts';
 import { inK3s } from './k3s.ts';
 import { remedies } from './remedies.ts';
@@ -28,7 +30,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 								layer: 'setup',
 								because: '{0} rejects clients with an expired certificate',
 								remedy:
-									'Renew the client certificates, such as apiserver-etcd-client.crt of kubeadm: `kubeadm certs renew all`.',
+									withKubeadm('Renew the client certificates, such as apiserver-etcd-client.crt of kubeadm: `kubeadm certs renew all`.', renewExpired),
 							},
 						],
 					},
@@ -86,7 +88,7 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					isRetried: true,
 					because: '{0} rejects a certificate that is from another CA',
 					remedy:
-						'Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
+						withKubeadm('Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.', composed('Give the client in the log line a certificate from the CA of etcd.', etcdCredentials)),
 				},
 				{
 					id: 'etcd-own-certificate-rejected',

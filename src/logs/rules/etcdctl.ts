@@ -1,3 +1,6 @@
+import { unlessManaged, withKubeadm, composed } from '../../procedures/remedy.ts';
+import { howToRecover } from '../../procedures/member-remedies.ts';
+import { etcdCredentials } from '../../procedures/certificate-remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
 
 /** Source: output of etcdctl and etcdutl 3.4 to 3.7. */
@@ -13,7 +16,7 @@ export const etcdctlRules: readonly LogRule[] = rulesOf(
 			target: 'etcd',
 			because: 'etcd closed the connection of {0}, which usually means that TLS options are missing',
 			remedy:
-				'Use an https:// endpoint with --cacert, --cert and --key. With kubeadm, these are ca.crt, healthcheck-client.crt and healthcheck-client.key in /etc/kubernetes/pki/etcd. This output does not show that etcd is unhealthy.',
+				withKubeadm('Use an https:// endpoint with --cacert, --cert and --key. With kubeadm, these are ca.crt, healthcheck-client.crt and healthcheck-client.key in /etc/kubernetes/pki/etcd. This output does not show that etcd is unhealthy.', composed('Use an https:// endpoint with --cacert, --cert and --key. This output does not show that etcd is unhealthy.', etcdCredentials)),
 		},
 		{
 			id: 'etcdctl-v2-api',
@@ -29,7 +32,7 @@ export const etcdctlRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: 'the folder {1} for the restored data already contains files',
 			remedy:
-				'Restore into a new folder, and keep the old one until the cluster works. `quorum recover assess --hosts hosts.json` shows whether a restore is needed.',
+				unlessManaged('Restore into a new folder, and keep the old one until the cluster works. `quorum recover assess --hosts hosts.json` shows whether a restore is needed.', composed('Restore into a new folder, and keep the old one until the cluster works.', howToRecover)),
 		},
 		{
 			id: 'etcdctl-snapshot-incomplete',

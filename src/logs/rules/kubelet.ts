@@ -1,3 +1,5 @@
+import { byInstallation, unlessManaged, withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
+import { howToRead, onNode, kubeletSettings } from '../../procedures/node-remedies.ts';
 import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
@@ -19,7 +21,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			id: 'kubelet-cgroup-driver',
 			pattern: /kubelet cgroup driver: "(\w+)" is different from docker cgroup driver: "(\w+)"/,
 			because: '{0} uses the cgroup driver {1}, and the container runtime uses {2}',
-			remedy: 'Set cgroupDriver in KubeletConfiguration to the driver of the container runtime.',
+			remedy: composed('Set cgroupDriver in KubeletConfiguration to the driver of the container runtime.', kubeletSettings),
 		},
 		{
 			id: 'kubelet-cgroup-v1',
@@ -27,7 +29,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			layer: 'host',
 			because: 'this host uses cgroup v1, which {0} does not support',
 			remedy:
-				'Start the host with cgroup v2. As a temporary solution, set failCgroupV1: false in KubeletConfiguration.',
+				composed('Start the host with cgroup v2. As a temporary solution, set failCgroupV1: false in KubeletConfiguration.', kubeletSettings),
 		},
 		{
 			id: 'kubelet-cgroup-missing',
@@ -44,7 +46,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			layer: 'host',
 			because: '{0} requires the kernel setting {1} to be {2}',
 			remedy:
-				'Set all kernel settings that the line names in /etc/sysctl.d, and run `sysctl --system`. protectKernelDefaults forbids the kubelet to set them.',
+				byInstallation({ usual: 'Set all kernel settings that the line names in /etc/sysctl.d, and run `sysctl --system`. protectKernelDefaults forbids the kubelet to set them.', talos: 'Remove the settings that the line names from machine.sysctls in the machine configuration, or give them the expected values.' }),
 		},
 		{
 			id: 'kubelet-in-container',
@@ -61,7 +63,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: '{0} has no {1}: this node was not initialized or joined',
 			remedy:
-				'On a new node, run `kubeadm init` or `kubeadm join`, which creates the file. If this node was in a cluster, copy the file from another node instead. Do not run `kubeadm reset`: it deletes the etcd data and the certificates of this node.',
+				withKubeadm(composed(ifKubeadm, 'On a new node, run `kubeadm init` or `kubeadm join`, which creates the file. If this node was in a cluster, copy the file from another node instead. Do not run `kubeadm reset`: it deletes the etcd data and the certificates of this node.'), composed('The program that set up this node writes the file. Find out why it has not.', onNode(''))),
 		},
 		{
 			id: 'kubelet-certificate-expired',
@@ -101,7 +103,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			id: 'kubelet-reserves-too-much',
 			pattern: /invalid Node Allocatable configuration\. Resource "([\w-]+)"/,
 			because: '{0} reserves more {1} than this node has',
-			remedy: 'Lower kubeReserved, systemReserved or evictionHard in KubeletConfiguration.',
+			remedy: composed('Lower kubeReserved, systemReserved or evictionHard in KubeletConfiguration.', kubeletSettings),
 		},
 		{
 			id: 'kubelet-checkpoint',
@@ -109,7 +111,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: 'the checkpoint {1} is damaged, or does not match the configuration of {0}',
 			remedy:
-				'If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, move the checkpoint file aside, and restart kubelet.',
+				unlessManaged('If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, move the checkpoint file aside, and restart kubelet.', composed('If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, and move the checkpoint file aside before the kubelet starts again.', kubeletSettings)),
 		},
 		{
 			id: 'kubelet-manifest-invalid',
@@ -171,7 +173,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: '{0} cannot create pods without {1}',
 			remedy:
-				'Start systemd-resolved, or set resolvConf in KubeletConfiguration to a file that lists the DNS servers of this node.',
+				unlessManaged('Start systemd-resolved, or set resolvConf in KubeletConfiguration to a file that lists the DNS servers of this node.', composed('Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.', kubeletSettings)),
 		},
 		{
 			id: 'kubelet-name-changed',
@@ -188,7 +190,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			isRetried: true,
 			because: 'the node is low on disk space, so {0} evicts pods',
 			remedy:
-				'Check `df -h` and `df -i` for /var/lib/kubelet and the folder of the container runtime, and free space. Do not delete files in the data directory of etcd.',
+				byInstallation({ usual: 'Check `df -h` and `df -i` for /var/lib/kubelet and the folder of the container runtime, and free space. Do not delete files in the data directory of etcd.', talos: 'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.' }),
 		},
 		{
 			pattern: /PLEG is not healthy: pleg was last seen/,
@@ -200,7 +202,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'runtime',
 			kind: 'symptom',
 			because: 'the container runtime does not list its containers in time (PLEG is not healthy)',
-			remedy: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+			remedy: byInstallation({ usual: unlessManaged('Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.', composed('Check the load of the node, and whether its container runtime responds.', howToRead('containerd'))), openshift: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.' }),
 		},
 		{
 			pattern: /container runtime is down/,
@@ -224,7 +226,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					isRetried: true,
 					because: 'the container {1} exits again and again',
 					remedy:
-						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+						onNode('Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.'),
 					onHost: [],
 				},
 				{
@@ -236,7 +238,7 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					isRetried: true,
 					because: 'the container {1} exits again and again',
 					remedy:
-						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+						onNode('Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.'),
 					onHost: [],
 				},
 			],

@@ -1,3 +1,5 @@
+import { byInstallation } from '../../procedures/remedy.ts';
+import { onNode } from '../../procedures/node-remedies.ts';
 import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
@@ -133,7 +135,7 @@ export const programRules: readonly LogRule[] = [
 		kind: 'vague',
 		because: '{0} exits with an error, and this output does not show which',
 		remedy:
-			'Inspect the output of `journalctl --no-pager -u UNIT`, which does not cut lines, or run `quorum diagnose` as root on this node.',
+			onNode('Inspect the output of `journalctl --no-pager -u UNIT`, which does not cut lines, or run `quorum diagnose` as root on this node.'),
 		onHost: [],
 	},
 	{
@@ -150,7 +152,7 @@ export const programRules: readonly LogRule[] = [
 		pattern: /exec format error/,
 		because: 'a program is damaged, or built for another CPU architecture',
 		remedy:
-			'Compare the architecture of the image or program with `uname -m`. If it is the same, pull or install it again.',
+			byInstallation({ usual: 'Compare the architecture of the image or program with `uname -m`. If it is the same, pull or install it again.', talos: 'Compare the architecture of the image with that of the node. If it is the same, pull it again.' }),
 	},
 ];
 
@@ -162,5 +164,5 @@ export const inotifyRule: LogRule = {
 	layer: 'host',
 	because: '{0} has reached a limit of inotify',
 	remedy:
-		'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node, and keep them in /etc/sysctl.d. The disk is not full.',
+		byInstallation({ usual: 'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node, and keep them in /etc/sysctl.d. The disk is not full.', talos: 'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances in machine.sysctls of the machine configuration. The disk is not full.' }),
 };

@@ -1,4 +1,6 @@
 import type { PullRule } from '../failures/failure.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { kubeletSettings } from '../../procedures/node-remedies.ts';
 
 /** Reasons why no pull is tried. Source: containerd 1.6 to 2, CRI-O, Docker and the kubelet. */
 export const unsentPullRules: readonly PullRule[] = [
@@ -85,7 +87,7 @@ export const refusedPullRules: readonly PullRule[] = [
 		fault: 'node',
 		pattern: /pull QPS exceeded/,
 		because: 'the kubelet limits the rate of pulls',
-		remedy: 'The kubelet tries again. If this continues, raise registryPullQPS in KubeletConfiguration.',
+		remedy: composed('The kubelet tries again. If this continues, raise registryPullQPS in KubeletConfiguration.', kubeletSettings),
 	},
 	{
 		id: 'platform',

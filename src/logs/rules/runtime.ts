@@ -1,3 +1,5 @@
+import { byInstallation, unlessManaged, withKubeadm, composed } from '../../procedures/remedy.ts';
+import { howToRead, kubeletSettings, runtimeSettings } from '../../procedures/node-remedies.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 
@@ -25,7 +27,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load, because both {1} and config_path are set',
 			remedy:
-				'In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.',
+				unlessManaged('In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.', composed('Remove registry.{1} from the settings of containerd.', runtimeSettings)),
 		},
 		{
 			id: 'runtime-cri-not-loaded',
@@ -35,7 +37,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load: {1}',
 			remedy:
-				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',
+				unlessManaged('Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.', composed('Correct this setting of the container runtime.', runtimeSettings)),
 		},
 		{
 			id: 'runtime-config-invalid',
@@ -45,7 +47,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			target: 'file',
 			because: 'containerd cannot use its configuration: {1}',
 			remedy:
-				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',
+				unlessManaged('Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.', composed('Correct this setting of the container runtime.', runtimeSettings)),
 		},
 		{
 			id: 'runtime-state-damaged',
@@ -64,7 +66,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			target: 'runtime',
 			because: 'the container runtime does not provide the CRI version that {0} needs',
 			remedy:
-				'Remove "cri" from disabled_plugins in /etc/containerd/config.toml, or upgrade the container runtime, and restart it.',
+				unlessManaged('Remove "cri" from disabled_plugins in /etc/containerd/config.toml, or upgrade the container runtime, and restart it.', composed('Check that the endpoint is that of the container runtime of this installation, and why its CRI plugin has not loaded.', howToRead('containerd'))),
 		},
 		{
 			id: 'runtime-docker-down',
@@ -74,7 +76,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			target: 'runtime',
 			kind: 'symptom',
 			because: 'the container runtime does not respond to {0} at {1}',
-			remedy: 'Check `systemctl status docker`, and start it.',
+			remedy: byInstallation({ usual: 'Check `systemctl status docker`, and start it.', talos: 'This installation does not use Docker. Remove the setting that selects it.', statefulSet: 'Start Docker on the node.' }),
 		},
 		{
 			id: 'runtime-endpoint-missing',
@@ -123,7 +125,7 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'workloads',
 			because: 'containerd has no runtime {1}',
 			remedy:
-				'Add the runtime to /etc/containerd/config.toml and restart containerd, or correct the RuntimeClass of the pod.',
+				unlessManaged('Add the runtime to /etc/containerd/config.toml and restart containerd, or correct the RuntimeClass of the pod.', composed('Add the runtime to the settings of the container runtime, or correct the RuntimeClass of the pod.', runtimeSettings)),
 		},
 		{
 			id: 'runtime-sandbox-restarts',
@@ -164,7 +166,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			layer: 'workloads',
 			because: 'the bridge cni0 has an address from an earlier pod network, not {1}',
 			remedy:
-				'Drain the node, and run `ip link delete cni0`. The plugin creates the bridge again. Pods on it lose their network until they are created again.',
+				byInstallation({ usual: 'Drain the node, and run `ip link delete cni0`. The plugin creates the bridge again. Pods on it lose their network until they are created again.', talos: 'Drain the node, and reboot it. The plugin then creates the bridge again.' }),
 		},
 		{
 			id: 'cni-addresses-exhausted',
@@ -181,7 +183,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			layer: 'controllers',
 			because: 'the node has no pod CIDR within the network of Flannel',
 			remedy:
-				'Set --allocate-node-cidrs=true and --cluster-cidr of kube-controller-manager, and the same network in the ConfigMap kube-flannel-cfg. For a new cluster, give kubeadm --pod-network-cidr.',
+				composed('Set --allocate-node-cidrs=true and --cluster-cidr of kube-controller-manager, and the same network in the ConfigMap kube-flannel-cfg.', withKubeadm('With kubeadm, give a new cluster --pod-network-cidr.', '')),
 		},
 		{
 			id: 'flannel-netfilter',
@@ -246,7 +248,7 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			layer: 'workloads',
 			because: 'CoreDNS forwards queries to itself',
 			remedy:
-				'Set resolvConf in KubeletConfiguration to a file with the real DNS servers, such as /run/systemd/resolve/resolv.conf. Then restart kubelet and the CoreDNS pods.',
+				unlessManaged('Set resolvConf in KubeletConfiguration to a file with the real DNS servers, such as /run/systemd/resolve/resolv.conf. Then restart kubelet and the CoreDNS pods.', composed('Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.', kubeletSettings, 'Then restart the CoreDNS pods.')),
 		},
 	],
 );

@@ -1,6 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
+import { replaceOrRecover } from '../../procedures/member-remedies.ts';
 
 /**
  * etcd writes an entry to the WAL before it applies it to the database. If the database is ahead, it belongs to another
@@ -10,7 +11,7 @@ export default check({
 	id: 'disk/database-ahead-of-wal',
 	title: 'Database is ahead of the WAL',
 	remedy:
-		'If the other members have quorum, run `quorum member replace NAME`. Otherwise, keep these files, and run `quorum recover assess --hosts hosts.json`.',
+		replaceOrRecover,
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

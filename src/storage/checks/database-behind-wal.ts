@@ -1,13 +1,15 @@
 import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace } from '../../procedures/member-remedies.ts';
 
 /** At startup, etcd replays the WAL into the database. If entries between them are missing, it panics. */
 export default check({
 	id: 'disk/database-behind-wal',
 	title: 'Database is too old for its WAL',
 	remedy:
-		'If the other members have quorum, run `quorum member replace NAME`. A manually restored database does not match this WAL.',
+		composed('A manually restored database does not match this WAL.', 'If the other members have quorum, replace this member.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

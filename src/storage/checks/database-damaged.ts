@@ -2,13 +2,15 @@ import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, etcdDisksOf } from '../analysis/disks.ts';
 import { damageProblems } from '../analysis/disk-damages.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { replaceOrRecover } from '../../procedures/member-remedies.ts';
 
 /** etcd panics when it accesses a damaged page, which can be days later. */
 export default check({
 	id: 'disk/database-damaged',
 	title: 'Database file is corrupt',
 	remedy:
-		'Do not start a cluster from it, and keep the file. If the other members have quorum, run `quorum member replace NAME`. Otherwise, run `quorum recover assess --hosts hosts.json`.',
+		composed('Do not start a cluster from it.', replaceOrRecover),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

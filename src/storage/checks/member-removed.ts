@@ -2,13 +2,15 @@ import { check } from '../../engine/check.ts';
 import { membershipOf } from '../analysis/disk-comparison.ts';
 import { diskLabel, diskSubject, withBoth } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToRejoin } from '../../procedures/member-remedies.ts';
 
 /** The other members reject it permanently, and --force-new-cluster fails because it has no voter. */
 export default check({
 	id: 'disk/member-removed',
 	title: 'Member is not in its own member list',
 	remedy:
-		'Do not recover from these files. Move them aside, then add the node again with `quorum member add NAME PEER-URL`.',
+		composed('Do not recover from these files.', howToRejoin),
 	// Source: etcd issue 13848, "removed all voters"
 	severity: 'error',
 	needs: ['disks'],

@@ -1,13 +1,15 @@
 import { check } from '../../engine/check.ts';
 import { damageProblems } from '../analysis/disk-damages.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace } from '../../procedures/member-remedies.ts';
 
 /** etcd up to 3.6 starts from the newest valid `.snap` file. An older one needs WAL files that may have been deleted. */
 export default check({
 	id: 'disk/snap-damaged',
 	title: 'Raft snapshot file is corrupt',
 	remedy:
-		'If the member does not start, run `quorum member replace NAME`. etcd itself renames the corrupt file to .broken.',
+		composed('etcd itself renames the corrupt file to .broken. If the member does not start, replace it.', howToReplace),
 	severity: 'warning',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -2,6 +2,8 @@ import { check } from '../../engine/check.ts';
 import { damageProblems } from '../analysis/disk-damages.ts';
 import { diskLabel, diskSubject } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace } from '../../procedures/member-remedies.ts';
 
 /**
  * etcd does not start from a WAL with a checksum mismatch or a missing file. A partially written last record is normal
@@ -10,7 +12,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/wal-damaged',
 	title: 'WAL is corrupt',
-	remedy: 'If the other members have quorum, run `quorum member replace NAME`. Never delete WAL files by hand.',
+	remedy: composed('Never delete WAL files by hand.', 'If the other members have quorum, replace this member.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -1,13 +1,15 @@
 import { check } from '../../engine/check.ts';
 import { diskLabel, diskSubject, withLog } from '../analysis/disks.ts';
 import { t } from '../../base/localize.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { howToReplace } from '../../procedures/member-remedies.ts';
 
 /** etcd cannot replay a WAL with missing entries and panics. */
 export default check({
 	id: 'disk/wal-gap',
 	title: 'WAL entries are missing',
 	remedy:
-		'If the other members have quorum, run `quorum member replace NAME`. If this is the last member, look for the missing WAL file first.',
+		composed('If this is the last member, look for the missing WAL file first.', 'If the other members have quorum, replace this member.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

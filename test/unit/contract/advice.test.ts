@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { allChecks } from '../../../src/app/checks-for.ts';
 import { describeRemedy } from '../../../src/engine/remedy.ts';
+import { renderRemedy } from '../../../src/procedures/remedy.ts';
+import { installations } from '../../support/installations.ts';
+import { allRemedies } from '../../support/remedies.ts';
 import { commandsOf, type PrintedCommand } from '../../support/printed-commands.ts';
 import { readSourceTexts, textsIn, unquoted, type SourceTexts } from '../../support/source-texts.ts';
 
@@ -11,7 +14,20 @@ type Rule = (texts: SourceTexts) => string[];
 const asked = (verbs: string, object = '') =>
 	new RegExp(`(?:^|[.:,] |\\b(?:and|or|then|Or|Then) )(?:${verbs})\\b${object}`, 'i');
 
-const wholeRemedies = new Map(allChecks.map(check => [check.remedy, describeRemedy(check)]));
+const wholeRemedies = new Map<unknown, string>(allChecks.map(check => [check.remedy, describeRemedy(check)]));
+
+/** The texts of the product, with each remedy as it reads on every installation instead of its parts. */
+function readAdvice(): SourceTexts {
+	const { texts, lists } = readSourceTexts();
+	const rendered = allRemedies.flatMap(({ id, remedy, on }) =>
+		[...new Set(on.map(name => renderRemedy(remedy, installations[name])))].map(text => ({
+			place: `src/logs/ ${id}`,
+			text,
+			isSentence: true,
+		})),
+	);
+	return { texts: [...texts.filter(({ isVariant }) => !isVariant), ...rendered], lists };
+}
 
 /** A sentence that matches `advice` must also match `needs`. Titles have no full stop. */
 function sentences(advice: RegExp, needs = /(?!)/, where = /./): Rule {
@@ -138,7 +154,7 @@ describe('Advice that is followed literally', () => {
 			for (const text of wrong) {
 				assert.equal(find(textsIn('src/etcd/checks/a.ts', `t('${text}', path)`)).length, 1, text);
 			}
-			assert.deepEqual(find(readSourceTexts()), []);
+			assert.deepEqual(find(readAdvice()), []);
 		}).timeout(60_000);
 	}
 });

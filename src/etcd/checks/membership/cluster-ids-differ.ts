@@ -4,13 +4,15 @@ import { clusterIdOf } from '../../../model/members.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { findSeparateClusters } from '../../../model/separate-clusters.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** An endpoint belongs to another cluster, or a member created its own instead of joining. Clients read different data. */
 export default check({
 	id: 'etcd/cluster-ids-differ',
 	title: 'Endpoints belong to different clusters',
 	remedy:
-		'Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, run `quorum member replace NAME`.',
+		composed('Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, replace the member.', howToReplace),
 	severity: 'error',
 	needs: ['statuses'],
 	uses: ['memberLists', 'metrics', 'hashes'],

@@ -3,12 +3,14 @@ import { check } from '../../../engine/check.ts';
 import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
 import { quorumOf } from '../../../model/members.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToGrow, howToRemove } from '../../../procedures/member-remedies.ts';
 
 /** Four voters tolerate one failure, the same as three. Two tolerate none. */
 export default check({
 	id: 'etcd/even-member-count',
 	title: 'Cluster has an even number of voters',
-	remedy: 'Add a voter with `quorum member add NAME PEER-URL`, or remove one with `quorum member remove ID`.',
+	remedy: composed('Add a voter, or remove one.', howToGrow, howToRemove),
 	// Source: etcd's FAQ, "Why an odd number of cluster members?".
 	severity: 'warning',
 	isHygiene: true,

@@ -2,21 +2,25 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { isStarted, knownCurrentMembers, labelOfMember, subjectOfMember } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation, composed, renderRemedy, unlessManaged } from '../../../procedures/remedy.ts';
+import { howToRemove } from '../../../procedures/member-remedies.ts';
 
 /** etcd's default for --name. */
 const defaultName = 'default';
+
+const sameName = composed('Give each member a unique name. If one of them is left from a restore, save a snapshot, and remove that member.', howToRemove);
 
 /** Commands and logs identify members by name. With duplicate names, the wrong member can be removed. */
 export default check({
 	id: 'etcd/member-name-ambiguous',
 	title: 'Member name is duplicated or the default',
-	remedy: 'Set a unique --name for each member, and use the same name in --initial-cluster.',
+	remedy: byInstallation({ usual: unlessManaged('Set a unique --name for each member, and use the same name in --initial-cluster.', 'This installation names each member after its node, so give each node a unique name.'), statefulSet: 'Set a unique --name for each member, and use the same name in --initial-cluster.' }),
 	needsRestart: true,
 	// Source: etcd's log "it isn't recommended to use default name" and its panic "two member with same name found".
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],
-	*run(facts) {
+	*run(facts, _params, at) {
 		const members = (yield* knownCurrentMembers(facts)).filter(isStarted);
 		if (members.length === 1) {
 			yield { notApplicable: t('A single member does not need a unique name.') };
@@ -27,9 +31,7 @@ export default check({
 				const ids = [first, ...others].map(({ id }) => id).join(', ');
 				yield {
 					message: t('Members {0} have the same name, "{1}".', ids, name),
-					remedy: t(
-						'Set a unique --name. If one of them is left from a restore, save a snapshot, and review the plan of `quorum member remove ID` for it.',
-					),
+					remedy: renderRemedy(sameName, at),
 					severity: 'error',
 					subject: { kind: 'cluster' },
 					anchor: etcdFlagAnchor(['name', 'initial-cluster'], { memberName: name }),

@@ -4,13 +4,15 @@ import { ofCluster } from '../../analysis/cluster.ts';
 import { attendanceOf, isDown, isEndedByElection, votersOf } from '../../analysis/quorum.ts';
 import { answersOf, failedReplies } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToRecover } from '../../../procedures/member-remedies.ts';
 
 /** Without a majority of voters, etcd serves no writes and no linearizable reads, and Kubernetes cannot change anything. */
 export default check({
 	id: 'etcd/quorum-lost',
 	title: 'Cluster has lost quorum',
 	remedy:
-		'Start the failed members again with their data. If that is not possible, `quorum recover assess --hosts hosts.json` shows the ways to recover and what each loses.',
+		composed('Start the failed members again with their data. Only if that is not possible, recover the cluster.', howToRecover),
 	severity: 'error',
 	symptomOf: ['outage'],
 	needs: ['memberLists'],

@@ -2,13 +2,15 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToGrow } from '../../../procedures/member-remedies.ts';
 
 /** A single member is fine for tests. For important data it is a risk: its disk has the only copy. */
 export default check({
 	id: 'etcd/single-member',
 	title: 'Cluster has a single voter',
 	remedy:
-		'For production, add two members on separate hosts with `quorum member add NAME PEER-URL`, and take snapshots.',
+		composed('For production, add two members on separate hosts, and take snapshots.', howToGrow),
 	// Source: the failure-tolerance table of etcd's FAQ.
 	severity: 'info',
 	isHygiene: true,

@@ -2,13 +2,15 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToRemove } from '../../../procedures/member-remedies.ts';
 
 /** Every write waits for a majority. More than five voters make writes slower and improve safety only slightly. */
 export default check({
 	id: 'etcd/too-many-members',
 	title: 'Cluster has too many voters',
 	remedy:
-		'Remove voters one at a time with `quorum member remove ID`. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
+		composed('Remove voters one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.', howToRemove),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['memberLists'],

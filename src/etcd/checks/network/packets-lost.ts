@@ -3,6 +3,7 @@ import { hasCleanPath } from '../../analysis/pauses.ts';
 import { t } from '../../../base/localize.ts';
 import { check } from '../../../engine/check.ts';
 import { answered, answersOf, labelOf, subjectOf } from '../../../model/reply.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /**
  * Each lost packet delays a request by 200 ms or more, and etcd does not count them. Quorum repeats a late request over a
@@ -11,7 +12,7 @@ import { answered, answersOf, labelOf, subjectOf } from '../../../model/reply.ts
 export default check({
 	id: 'etcd/packets-lost',
 	title: 'Network path to a member loses packets',
-	remedy: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).',
+	remedy: byInstallation({ usual: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).', talos: 'Check the network interface of its host and the path to it for packet loss and congestion.' }),
 	severity: 'warning',
 	needs: ['pauses'],
 	uses: ['peerConnections'],

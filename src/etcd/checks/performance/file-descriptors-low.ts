@@ -4,12 +4,13 @@ import { newestOf, sampleValue } from '../../analysis/counters.ts';
 import type { Sample } from '../../../model/facts.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** Without free file descriptors, etcd cannot accept clients or open WAL files: it exits or hangs. */
 export default check({
 	id: 'etcd/file-descriptors-low',
 	title: 'Member is running out of file descriptors',
-	remedy: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
+	remedy: byInstallation({ usual: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.', talos: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.', statefulSet: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.' }),
 	needsRestart: true,
 	severity: 'warning',
 	needs: ['metrics'],

@@ -3,12 +3,13 @@ import { check } from '../../../engine/check.ts';
 import { toldTwice, watched, windowWords } from '../../analysis/counters.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** Followers that receive no heartbeat within the election timeout start an election. Late heartbeats are an early sign. */
 export default check({
 	id: 'etcd/heartbeats-late',
 	title: 'Leader heartbeats are late',
-	remedy: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.',
+	remedy: byInstallation({ usual: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.', statefulSet: 'Check disk latency and CPU usage on the node of the leader, and the CPU limit of its pod.' }),
 	// Source: etcd's raft.go. Only the leader sends heartbeats, so these counters do not change on other members.
 	severity: 'warning',
 	symptomOf: ['outage', 'delay'],

@@ -2,13 +2,15 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { compared } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** Members with different users and roles give different permissions. Requests fail with "revision of auth store is old". */
 export default check({
 	id: 'etcd/auth-revision-differs',
 	title: 'Authentication state differs between members',
 	remedy:
-		'Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, run `quorum member replace NAME`.',
+		composed('Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, replace it.', howToReplace),
 	severity: 'error',
 	needs: ['authentication'],
 	helps: ['statuses', 'memberLists'],

@@ -5,13 +5,15 @@ import { hostOf, isNamed } from '../../../base/hosts.ts';
 import { knownMembers } from '../../../model/members.ts';
 import { answered, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { withKubeadm } from '../../../procedures/remedy.ts';
+import { howToNameMember } from '../../../procedures/certificate-remedies.ts';
 
 /** Clients that verify names reject this member. Without this verification, any certificate of the CA is accepted. */
 export default check({
 	id: 'etcd/certificate-names-mismatch',
 	title: "Server certificate has no SAN for the member's address",
 	remedy:
-		'Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member. With kubeadm, add them to its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE`.',
+		withKubeadm('Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member. With kubeadm, add them to its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE`.', howToNameMember),
 	severity: 'error',
 	needs: ['certificates'],
 	helps: ['memberLists'],

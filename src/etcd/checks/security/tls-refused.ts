@@ -3,6 +3,9 @@ import { check } from '../../../engine/check.ts';
 import { isDown } from '../../analysis/quorum.ts';
 import { labelOf, failedReplies, subjectOf, omitted } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import type { Installation } from '../../../procedures/installation.ts';
+import { renderRemedy, withKubeadm, composed } from '../../../procedures/remedy.ts';
+import { etcdCredentials } from '../../../procedures/certificate-remedies.ts';
 
 /** The server responds, but the TLS handshake fails. The member can be healthy. */
 export default check({
@@ -12,14 +15,14 @@ export default check({
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['statuses'],
-	*run({ statuses }) {
+	*run({ statuses }, _params, at) {
 		yield* omitted(statuses, 'statuses');
 		for (const silent of failedReplies(statuses)) {
 			if (silent.silence.stage === 'tls') {
 				yield {
 					message: t('The TLS connection to {0} fails: {1}', labelOf(silent), silent.silence.message),
 					subject: subjectOf(silent),
-					...remedyOf(silent.silence.message),
+					...remedyOf(silent.silence.message, at),
 					anchor: etcdFlagAnchor(['cert-file', 'trusted-ca-file', 'listen-client-urls'], silent),
 				};
 			} else if (isDown(silent)) {
@@ -29,20 +32,20 @@ export default check({
 	},
 });
 
+const setAuthority = withKubeadm(
+	'Set the CA certificate of this etcd (`--cacert`). On a kubeadm control plane it is /etc/kubernetes/pki/etcd/ca.crt.',
+	composed('Set the CA certificate of this etcd (`--cacert`).', etcdCredentials),
+);
+
+const setCertificate = withKubeadm(
+	'Set a client certificate and its key (`--cert`, `--key`). On a kubeadm control plane: healthcheck-client.crt and .key in /etc/kubernetes/pki/etcd.',
+	composed('Set a client certificate and its key (`--cert`, `--key`).', etcdCredentials),
+);
+
 /** The codes of OpenSSL for a certificate of an unknown CA, and for a server that wants a client certificate. */
-function remedyOf(message: string): { readonly remedy?: string } {
+function remedyOf(message: string, at: Installation): { readonly remedy?: string } {
 	if (/UNABLE_TO_(VERIFY_LEAF_SIGNATURE|GET_ISSUER_CERT)|SELF_SIGNED_CERT/.test(message)) {
-		return {
-			remedy: t(
-				'Set the CA certificate of this etcd (`--cacert`). On a kubeadm control plane it is /etc/kubernetes/pki/etcd/ca.crt.',
-			),
-		};
+		return { remedy: renderRemedy(setAuthority, at) };
 	}
-	return /certificate required/i.test(message)
-		? {
-				remedy: t(
-					'Set a client certificate and its key (`--cert`, `--key`). On a kubeadm control plane: healthcheck-client.crt and .key in /etc/kubernetes/pki/etcd.',
-				),
-			}
-		: {};
+	return /certificate required/i.test(message) ? { remedy: renderRemedy(setCertificate, at) } : {};
 }

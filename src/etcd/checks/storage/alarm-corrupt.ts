@@ -3,13 +3,15 @@ import { etcdImage } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation, composed } from '../../../procedures/remedy.ts';
+import { replaceWrongSide } from '../../../procedures/member-remedies.ts';
 
 /** etcd detected that members have different data. It rejects all requests for keys until the alarm is disarmed. */
 export default check({
 	id: 'etcd/alarm-corrupt',
 	title: 'CORRUPT alarm is active',
 	remedy:
-		'Compare the members at one revision with `quorum diagnose --deep`. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.',
+		composed('Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide, byInstallation({ usual: 'When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.', statefulSet: 'Disarm the alarm only when all hashes match.' })),
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],

@@ -6,6 +6,8 @@ import type { DataHash, Facts } from '../../../model/facts.ts';
 import type { Outcome } from '../../../model/finding.ts';
 import { answered, labelOf, failedReplies, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { replaceWrongSide } from '../../../procedures/member-remedies.ts';
 
 type Hashed = Answered<DataHash>;
 
@@ -17,7 +19,7 @@ export default check({
 	id: 'etcd/data-differs',
 	title: 'Members have different data',
 	remedy:
-		'Stop writes if you can. Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time. Do not disarm the alarm before that.',
+		composed('Stop writes if you can.', replaceWrongSide, 'Do not disarm the alarm before that.'),
 	severity: 'error',
 	needs: ['hashes'],
 	helps: ['statuses', 'memberLists'],

@@ -4,13 +4,15 @@ import { check } from '../../../engine/check.ts';
 import { ofCluster } from '../../analysis/cluster.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
+import { defragmentInSet } from '../../../procedures/member-remedies.ts';
 
 /** etcd uses the free pages for new data. Only defragmentation makes the file, and so the size that counts for the quota, smaller. */
 export default check({
 	id: 'etcd/database-fragmented',
 	title: 'Database is mostly free space',
 	remedy:
-		'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.',
+		byInstallation({ usual: 'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.', statefulSet: defragmentInSet }),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

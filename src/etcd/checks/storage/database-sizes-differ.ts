@@ -5,6 +5,8 @@ import { compared } from '../../analysis/cluster.ts';
 import type { Status } from '../../../model/facts.ts';
 import { labelOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation, composed } from '../../../procedures/remedy.ts';
+import { defragmentInSet } from '../../../procedures/member-remedies.ts';
 
 /** A member that is further behind has less data for that reason. Source: DefaultSnapshotCatchUpEntries of etcd. */
 const caughtUpEntries = 5000;
@@ -17,7 +19,7 @@ export default check({
 	id: 'etcd/database-sizes-differ',
 	title: 'Database sizes differ between members',
 	remedy:
-		'Compare the members at one revision with `quorum diagnose --deep`. If the hashes match, run `quorum defrag NAME` for the larger database.',
+		byInstallation({ usual: 'Compare the members at one revision with `quorum diagnose --deep`. If the hashes match, run `quorum defrag NAME` for the larger database.', statefulSet: composed('Compare the members at one revision with `quorum diagnose --deep`.', 'If the hashes match, the larger database is only fragmented.', defragmentInSet) }),
 	severity: 'info',
 	needs: ['statuses'],
 	helps: ['memberLists'],

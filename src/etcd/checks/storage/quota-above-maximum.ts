@@ -7,13 +7,14 @@ import { loweredQuotaOf } from '../../analysis/quota-proposal.ts';
 import type { Facts } from '../../../model/facts.ts';
 import type { Problem } from '../../../model/finding.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** A very large database is slow to start, to send to a new member, and to defragment, which blocks the member. */
 export default check({
 	id: 'etcd/quota-above-maximum',
 	title: 'Space quota is above the recommended maximum',
 	remedy:
-		'Keep the database small: delete keys that are not needed, run `quorum compact`, or split the data across several clusters. Compaction permanently deletes older values of keys.',
+		byInstallation({ usual: 'Keep the database small: delete keys that are not needed, run `quorum compact`, or split the data across several clusters. Compaction permanently deletes older values of keys.', statefulSet: 'Keep the database small: delete keys that are not needed, compact the history, or split the data across several clusters. Compaction permanently deletes older values of keys.' }),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

@@ -10,13 +10,17 @@ import { answered, answersOf, labelOf, subjectOf } from '../../../model/reply.ts
 import { raisedQuotaOf } from '../../analysis/quota-proposal.ts';
 import { t } from '../../../base/localize.ts';
 import { quotaOf } from '../../../model/members.ts';
+import { renderRemedy, byInstallation, composed } from '../../../procedures/remedy.ts';
+import { defragmentInSet } from '../../../procedures/member-remedies.ts';
+
+const defragment = byInstallation({ usual: 'Run `quorum defrag NAME` for this member, which frees {0}.', statefulSet: defragmentInSet });
 
 /** A database that reaches its quota raises the NOSPACE alarm, and the whole cluster rejects writes. */
 export default check({
 	id: 'etcd/quota-near-limit',
 	title: 'Database size is close to its quota',
 	remedy:
-		'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
+		byInstallation({ usual: 'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.', statefulSet: composed('Delete keys that are not needed, and compact the history. Compaction permanently deletes older values of keys.', defragmentInSet, 'Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.') }),
 	severity: 'warning',
 	needs: [],
 	helps: ['statuses', 'metrics'],
@@ -34,7 +38,7 @@ export default check({
 			source: 'etcd mixin alert etcdDatabaseQuotaLowSpace',
 		},
 	},
-	*run(facts, { warnPercent, errorPercent }) {
+	*run(facts, { warnPercent, errorPercent }, at) {
 		// Before 3.6, the status has no quota. A database that is clearly larger than the default has another one.
 		for (const reply of answersOf(facts.statuses).filter(each => quotaOf(each, facts.metrics) === undefined)) {
 			const percent = Math.floor((reply.answer.dbSizeBytes / (2 * GiB)) * 100);
@@ -63,10 +67,7 @@ export default check({
 					),
 					...(fitsAfterDefragmentation(dbSizeInUseBytes, quota)
 						? {
-								remedy: t(
-									'Run `quorum defrag NAME` for this member, which frees {0}.',
-									formatBytes(dbSizeBytes - dbSizeInUseBytes),
-								),
+								remedy: renderRemedy(defragment, at, formatBytes(dbSizeBytes - dbSizeInUseBytes)),
 							}
 						: facts.statuses.length > 0 && raisedQuotaOf(facts, quota)),
 					severity: percent > errorPercent ? 'error' : 'warning',

@@ -5,6 +5,8 @@ import type { Status } from '../../../model/facts.ts';
 import { answersOf, labelOf, subjectOf, type Answered } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { unconfirmed } from '../../analysis/unconfirmed.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { replaceWrongSide } from '../../../procedures/member-remedies.ts';
 
 /**
  * The revision is determined by the applied entries. Members with the same applied index and different revisions have
@@ -15,7 +17,7 @@ export default check({
 	id: 'etcd/revision-diverges',
 	title: 'Members have different revisions at the same raft index',
 	remedy:
-		'Compare the members at one revision with `quorum diagnose --deep`. If they differ, save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data. Then run `quorum member replace NAME` for the members with the wrong data, one at a time.',
+		composed('Compare the members at one revision with `quorum diagnose --deep`.', 'The rest applies only if they differ.', replaceWrongSide),
 	// Source: etcd issues 13766 and 12535.
 	severity: 'error',
 	needs: ['statuses'],

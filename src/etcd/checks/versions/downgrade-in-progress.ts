@@ -4,13 +4,14 @@ import { ofCluster } from '../../analysis/cluster.ts';
 import { answered } from '../../../model/reply.ts';
 import { parseVersion } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** While a downgrade is enabled, members should be replaced by older ones. Until it ends, it blocks upgrades. */
 export default check({
 	id: 'etcd/downgrade-in-progress',
 	title: 'Downgrade is in progress',
 	remedy:
-		'To cancel it, run `quorum downgrade cancel`. To finish it, restart the members with the target version one at a time, the leader last, and only while the cluster tolerates a failure.',
+		byInstallation({ usual: 'To cancel it, run `quorum downgrade cancel`. To finish it, restart the members with the target version one at a time, the leader last, and only while the cluster tolerates a failure.', statefulSet: 'To cancel it, run `etcdctl downgrade cancel` in a pod. To finish it, restart the members with the target version one at a time, and only while the cluster tolerates a failure.' }),
 	severity: 'info',
 	needs: ['statuses'],
 	*run({ statuses }) {

@@ -2,13 +2,15 @@ import { check } from '../../../engine/check.ts';
 import { expiryOf } from '../../analysis/certificates.ts';
 import { flagAnchor } from '../../analysis/problem.ts';
 import { t } from '../../../base/localize.ts';
+import { withKubeadm, ifKubeadm, composed } from '../../../procedures/remedy.ts';
+import { howToRenew } from '../../../procedures/certificate-remedies.ts';
 
 /** After it expires, no client can connect to the API server, including the control plane itself. */
 export default check({
 	id: 'kubernetes/api-server-certificate-expires',
 	title: 'API server certificate is expired or expires soon',
 	remedy:
-		'On one control plane node at a time, run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.',
+		withKubeadm(composed(ifKubeadm, 'On one control plane node at a time, run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.'), howToRenew),
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

@@ -1,13 +1,15 @@
 import { check } from '../../../engine/check.ts';
 import { flagAnchor } from '../../analysis/problem.ts';
 import { t } from '../../../base/localize.ts';
+import { withKubeadm, ifKubeadm, composed } from '../../../procedures/remedy.ts';
+import { howToNameApiServer } from '../../../procedures/certificate-remedies.ts';
 
 /** Clients that verify the certificate reject the connection. */
 export default check({
 	id: 'kubernetes/api-server-certificate-mismatch',
 	title: 'API server certificate fails verification',
 	remedy:
-		'Add the name to apiServer.certSANs in the kubeadm configuration FILE. On one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`. A renewal keeps the old names.',
+		withKubeadm(composed(ifKubeadm, 'Add the name to apiServer.certSANs in the kubeadm configuration FILE. On one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`. A renewal keeps the old names.'), howToNameApiServer),
 	severity: 'error',
 	needs: ['kubernetesCertificates'],
 	*run({ kubernetesCertificates: { handshake, server } }) {

@@ -1,13 +1,15 @@
 import { check } from '../../../engine/check.ts';
 import { expiryOf } from '../../analysis/certificates.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation, withKubeadm, ifKubeadm, composed } from '../../../procedures/remedy.ts';
+import { howToRenew, howToGetKubeconfig } from '../../../procedures/certificate-remedies.ts';
 
 /** After it expires, this kubeconfig no longer works. */
 export default check({
 	id: 'kubernetes/client-certificate-expires',
 	title: 'Client certificate in kubeconfig expires soon or is invalid',
 	remedy:
-		'On a control plane node, create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user --client-name NAME --org GROUP --config FILE`. Then copy it to your kubeconfig.',
+		withKubeadm(composed(ifKubeadm, 'On a control plane node, create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user --client-name NAME --org GROUP --config FILE`. Then copy it to your kubeconfig.'), byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew })),
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

@@ -4,12 +4,14 @@ import { componentOf, controlPlanePods, nodeNameOf, staticComponents } from '../
 import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { withKubeadm, ifKubeadm, composed } from '../../../procedures/remedy.ts';
+import { howToRead } from '../../../procedures/node-remedies.ts';
 
 /** A missing or invalid manifest has no other symptom in the API than the missing pod. */
 export default check({
 	id: 'kubernetes/control-plane-pod-missing',
 	title: 'Control plane component is missing on a node',
-	remedy: 'Check /etc/kubernetes/manifests and the kubelet log on that node.',
+	remedy: withKubeadm(composed(ifKubeadm, 'Check /etc/kubernetes/manifests and the kubelet log on that node.'), howToRead('kubelet')),
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['nodes', 'pods'],

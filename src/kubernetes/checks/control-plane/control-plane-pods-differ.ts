@@ -5,13 +5,14 @@ import { type KubeObject, textOf } from '../../../model/kubernetes.ts';
 import { seenPods } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
 import { isMaskedByCollector } from '../../../base/masks.ts';
+import { inManifest } from '../../../procedures/node-remedies.ts';
 
 /** With different versions or flags, the result of a request depends on the node that handles it. */
 export default check({
 	id: 'kubernetes/control-plane-pods-differ',
 	title: 'Control plane component differs between nodes',
 	remedy:
-		'Finish the upgrade, or align the manifests of all nodes. Change one node at a time, and only while the cluster tolerates a failure.',
+		inManifest('Finish the upgrade, or align the manifests of all nodes. Change one node at a time, and only while the cluster tolerates a failure.', 'Finish the upgrade, or align the settings of all nodes.'),
 	severity: 'warning',
 	needs: ['pods'],
 	acceptsPartial: 'kube-system',

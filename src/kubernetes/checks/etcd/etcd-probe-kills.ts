@@ -5,13 +5,14 @@ import { textOf } from '../../../model/kubernetes.ts';
 import { seenPods } from '../../analysis/seen-pods.ts';
 import { compareVersions } from '../../../base/version.ts';
 import { t } from '../../../base/localize.ts';
+import { inManifest } from '../../../procedures/node-remedies.ts';
 
 /** `/health` fails without a leader or with an alarm. A liveness probe on it restarts healthy members. */
 export default check({
 	id: 'kubernetes/etcd-probe-kills',
 	title: 'etcd liveness probe restarts healthy members',
 	remedy:
-		'Use /livez for the liveness probe and /readyz for the readiness probe, as kubeadm 1.31 does. Change one node at a time, and only while the cluster tolerates a failure.',
+		inManifest('Use /livez for the liveness probe and /readyz for the readiness probe. Change one node at a time, and only while the cluster tolerates a failure.', 'Upgrade to a version whose liveness probe uses /livez.'),
 	severity: 'warning',
 	needs: ['pods'],
 	acceptsPartial: true,

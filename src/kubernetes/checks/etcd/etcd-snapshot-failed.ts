@@ -5,13 +5,14 @@ import { installed, problemWith } from '../../analysis/problem.ts';
 import { provenNow } from '../../analysis/time.ts';
 import { fieldOf, type KubeObject, textOf } from '../../../model/kubernetes.ts';
 import { t } from '../../../base/localize.ts';
+import { byInstallation } from '../../../procedures/remedy.ts';
 
 /** A recovery loses everything written since the last successful snapshot. */
 export default check({
 	id: 'kubernetes/etcd-snapshot-failed',
 	title: 'K3s or RKE2 snapshots are failing or too old',
 	remedy:
-		'Check the error, for example disk space or access to S3. Then run `rke2 etcd-snapshot save` or `k3s etcd-snapshot save`.',
+		byInstallation({ usual: 'Check the error, for example disk space or access to S3. Then save a snapshot with K3s or RKE2.', rancher: ({ program }) => t('Check the error, for example disk space or access to S3. Then run `{0}`.', `${program} etcd-snapshot save`) }),
 	severity: 'warning',
 	needs: ['etcdSnapshotFiles', 'now'],
 	uses: ['nodes', 'savedObjects'],

@@ -3,13 +3,15 @@ import { namesOf } from '../../../base/name-list.ts';
 import { check } from '../../../engine/check.ts';
 import { nodeSubject } from '../../../host/analysis/machine.ts';
 import { findSplitBrain } from '../../analysis/etcd/split-brain.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** After a restore on only one node, its API server shows other objects than the rest, and its writes do not reach them. */
 export default check({
 	id: 'kubernetes/etcd-split',
 	title: 'Control plane nodes use different etcd clusters',
 	remedy:
-		'Stop the API server of this node. If the other nodes have all data that you need, run `quorum member replace NAME` for its member.',
+		composed('Stop the API server of this node. If the other nodes have all data that you need, replace its member.', howToReplace),
 	severity: 'error',
 	needs: ['now'],
 	uses: ['hosts', 'pods', 'podLogs', 'statuses', 'memberLists'],

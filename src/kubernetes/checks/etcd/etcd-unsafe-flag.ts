@@ -4,6 +4,7 @@ import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import { podsWithFlags } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
 import { booleanFlag } from '../../../model/flags.ts';
+import { inManifest } from '../../../procedures/node-remedies.ts';
 
 const unsafe: readonly string[] = ['unsafe-no-fsync', 'force-new-cluster'];
 
@@ -12,7 +13,7 @@ export default check({
 	id: 'kubernetes/etcd-unsafe-flag',
 	title: 'etcd runs with an unsafe flag',
 	remedy:
-		'Remove the flag from the manifest on the node. Change one node at a time, and only while the cluster tolerates a failure.',
+		inManifest('Remove the flag from the manifest on the node. Change one node at a time, and only while the cluster tolerates a failure.', 'Remove the flag.'),
 	severity: 'error',
 	needs: ['pods'],
 	acceptsPartial: true,

@@ -1,0 +1,70 @@
+import { t } from '../base/localize.ts';
+import { inWords } from './in-words.ts';
+import { recover } from './recover.ts';
+import { byInstallation, composed, unlessManaged } from './remedy.ts';
+import { addMember, replaceMember } from './replace-member.ts';
+import { noPlanText } from './stateful-set.ts';
+import { anyTarget } from './target.ts';
+
+// A remedy first says what to do, and under which condition. These parts follow, and say how.
+
+export const howToReplace = byInstallation({
+	usual: unlessManaged('To replace a member, run `quorum member replace NAME`. Its plan moves the data directory aside.', at =>
+		t('To replace the member NAME: {0}', inWords(replaceMember(at, anyTarget()))),
+	),
+	statefulSet: noPlanText,
+});
+
+/** For a member that was removed. */
+export const howToRejoin = byInstallation({
+	usual: unlessManaged(
+		'To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
+		at => t('To use the member NAME again: {0}', inWords(addMember(at, anyTarget()))),
+	),
+	statefulSet: noPlanText,
+});
+
+export const howToGrow = byInstallation({
+	usual: unlessManaged(
+		'To add a member, run `quorum member add NAME PEER-URL`.',
+		'To add a member, join another control plane node, which adds its member by itself.',
+	),
+	statefulSet: noPlanText,
+});
+
+export const howToRemove = byInstallation({
+	usual: 'To remove a member, run `quorum member remove ID`.',
+	statefulSet: noPlanText,
+});
+
+export const howToRecover = byInstallation({
+	usual: at => t('To recover the cluster: {0}', inWords(recover(at))),
+	statefulSet: noPlanText,
+});
+
+/** For a member whose files are damaged. */
+export const replaceOrRecover = composed(
+	'Keep these files. If the other members have quorum, replace this member. Only if they do not, recover the cluster.',
+	howToReplace,
+	howToRecover,
+);
+
+/** For members with different data. */
+export const replaceWrongSide = composed(
+	byInstallation({
+		usual: 'Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data.',
+		statefulSet: 'Save a snapshot of each side: the majority may be the side that lost data.',
+	}),
+	'Then replace the members with the wrong data, one at a time.',
+	howToReplace,
+);
+
+/** What the plan for the alarm NOSPACE does. */
+export const freeSpaceInSet = composed(
+	'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.',
+);
+
+/** What the plan for a defragmentation does. */
+export const defragmentInSet = composed('Use etcdctl in the pods to defragment one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.');
+
+export const keepAndRejoin = composed('Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.', howToRejoin);
