@@ -103,7 +103,7 @@ function visit(node: ts.Node, found: Found): void {
 }
 
 /** Their arguments are remedies. */
-export const remedyMakers = ['byInstallation', 'composed', 'unlessManaged', 'withKubeadm', 'onNode', 'inManifest'];
+export const remedyMakers = ['byInstallation', 'composed', 'unlessManaged', 'withKubeadm', 'onNode', 'inManifest', 'freeSpace', 'promote'];
 
 /** The parts or variants of a remedy that are plain texts. */
 function remedyTexts(call: ts.CallExpression): ts.StringLiteralLike[] {

@@ -12,6 +12,9 @@ const ports: Readonly<Record<string, Target>> = {
 	2382: 'etcd',
 	2380: 'etcd-peer',
 	6443: 'api-server',
+	// KubePrism of Talos, the supervisor of RKE2, and MicroK8s.
+	7445: 'api-server',
+	9345: 'api-server',
 	16443: 'api-server',
 	10248: 'kubelet',
 	10250: 'kubelet',

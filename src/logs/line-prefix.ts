@@ -21,9 +21,16 @@ const ofJournal =
 /** A line of the journal that was copied without its time and host. */
 const ofProcess = /^(etcd|kubelet|kube-[a-z-]{1,30}|k3s|rke2|containerd|crio|systemd)\[\d+\]: /;
 
+/** `talosctl dmesg`: facility, level and time. */
+const ofTalos = /^(kern|user|daemon): {1,8}[a-z]{3,7}: \[([\dT:.-]{19,32}Z)\]: /;
+
 export function withoutPrefix(line: string): Unprefixed {
 	const viewer = ofViewer.exec(line);
 	const own = viewer ? line.slice(viewer[0].length) : line;
+	const talos = ofTalos.exec(own);
+	if (talos) {
+		return { message: own.slice(talos[0].length), unit: talos[1] === 'kern' ? 'kernel' : undefined, stamp: talos[2] };
+	}
 	const bare = ofProcess.exec(own);
 	if (bare) {
 		return { message: own.slice(bare[0].length), unit: bare[1] };

@@ -260,7 +260,7 @@ function ofGo(line: string): LogLine | undefined {
 	return lineOf(kind === 'panic' ? 'panic' : 'fatal', undefined, msg, {});
 }
 
-/** Takes level and message from the beginning of a line that is truncated or too long. */
+/** Takes level, message and error from the beginning of a line that is truncated or too long. */
 function ofCut(line: string): LogLine | undefined {
 	const head = line.slice(0, 4096);
 	const level = /"level":"(\w+)"/.exec(head)?.[1] ?? '';
@@ -270,7 +270,8 @@ function ofCut(line: string): LogLine | undefined {
 		return undefined;
 	}
 	const time = /"ts":"([^"]*)"/.exec(head)?.[1];
-	return lineOf(known, timeOf(time), textIn(msg), {});
+	const error = /"error":("(?:[^"\\]|\\.)*")/.exec(head)?.[1];
+	return lineOf(known, timeOf(time), textIn(msg), error === undefined ? {} : { error: textIn(error) });
 }
 
 function lineOf(level: LogLevel, time: number | undefined, msg: string, fields: LogLine['fields']): LogLine {

@@ -12,7 +12,7 @@ const signs: readonly (readonly [ShownDistribution, RegExp])[] = [
 	],
 	[
 		'talos',
-		/\[talos\] |\btalosctl |\/system\/secrets\/|\bTalos \(v\d|^\d{1,3}(?:\.\d{1,3}){3}: (?:\{"(?:level|ts)"|(?:kern|user): )/,
+		/\[talos\] |\btalosctl |\/system\/secrets\/|\bTalos \(v\d|^NODE +SERVICE +STATE +HEALTH|^\d{1,3}(?:\.\d{1,3}){3}: (?:\{"(?:level|ts)"|(?:kern|user): )/,
 	],
 	[
 		'openshift',

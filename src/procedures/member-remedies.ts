@@ -1,7 +1,7 @@
 import { t } from '../base/localize.ts';
 import { inWords } from './in-words.ts';
 import { recover } from './recover.ts';
-import { byInstallation, composed, unlessManaged } from './remedy.ts';
+import { byInstallation, composed, unlessManaged, type Remedy } from './remedy.ts';
 import { addMember, replaceMember } from './replace-member.ts';
 import { noPlanText } from './stateful-set.ts';
 import { anyTarget } from './target.ts';
@@ -59,12 +59,21 @@ export const replaceWrongSide = composed(
 	howToReplace,
 );
 
-/** What the plan for the alarm NOSPACE does. */
-export const freeSpaceInSet = composed(
-	'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.',
-);
+/** For the alarm NOSPACE. The plan needs a direct connection to etcd. */
+export function freeSpace(byPlan: Remedy): Remedy {
+	return byInstallation({ usual: byPlan, statefulSet: 'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.', talos: 'Save a snapshot with `talosctl --nodes=NODE etcd snapshot FILE`. Run `talosctl --nodes=NODE etcd defrag` on one node at a time, and then `talosctl --nodes=NODE etcd alarm disarm`. If all data is in use, first raise quota-backend-bytes in cluster.etcd.extraArgs.' });
+}
 
 /** What the plan for a defragmentation does. */
 export const defragmentInSet = composed('Use etcdctl in the pods to defragment one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.');
 
 export const keepAndRejoin = composed('Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.', howToRejoin);
+
+/** For advice to promote a learner. */
+export function promote(byPlan: Remedy): Remedy {
+	const bySelf = composed('This installation promotes a learner when it has caught up. If it does not, read its log, and check its network.');
+	return byInstallation({
+		usual: unlessManaged(byPlan, bySelf),
+		statefulSet: composed('Promote it once it is in sync, or remove it.', howToRemove),
+	});
+}

@@ -68,7 +68,7 @@ const table: readonly { readonly words: RegExp; readonly on: readonly Installati
 			on: ['kubeadm', 'unit', 'openshift', 'unknown'],
 		},
 		{ words: /(?:systemctl|journalctl) [\w =-]*\betcd\b/, on: ['unit'], named: /systemd/ },
-		{ words: /\bquorum member (?:replace|add)\b/, on: ['kubeadm', 'unit', 'unknown'] },
+		{ words: /\bquorum member (?:replace|add|promote)\b/, on: ['kubeadm', 'unit', 'unknown'] },
 		{ words: /\bquorum (?:recover|snapshot restore)\b/, on: ['kubeadm', 'unit', 'k3s', 'rke2', 'unknown'] },
 		{
 			words: /\bquorum (?:member remove|alarm|defrag|compact|snapshot save|downgrade|move-leader)\b/,

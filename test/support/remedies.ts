@@ -40,6 +40,9 @@ function scopeOfRule({ components }: LogRule): readonly InstallationName[] {
 	if (components?.every(each => each === 'kubeadm' || each === 'capi')) {
 		return ['kubeadm'];
 	}
+	if (components?.[0] === 'machined') {
+		return ['talos'];
+	}
 	if (components?.[0] === 'k3s') {
 		return ranchers;
 	}

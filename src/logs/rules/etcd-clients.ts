@@ -1,5 +1,5 @@
-import { byInstallation, composed } from '../../procedures/remedy.ts';
-import { howToReplace, freeSpaceInSet } from '../../procedures/member-remedies.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { freeSpace, howToReplace } from '../../procedures/member-remedies.ts';
 import { about, ofDowngrade, often } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Explanation, LogRule } from './rule.ts';
@@ -20,7 +20,7 @@ const quotaExceeded: Explanation = {
 	target: 'etcd',
 	because: 'the database of etcd has exceeded its space quota',
 	remedy:
-		byInstallation({ usual: 'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.', statefulSet: freeSpaceInSet }),
+		freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.'),
 };
 
 const corruptAlarm: Explanation = {

@@ -2,7 +2,7 @@ import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { composed } from '../../procedures/remedy.ts';
-import { howToReplace, howToRejoin, replaceOrRecover, replaceWrongSide } from '../../procedures/member-remedies.ts';
+import { freeSpace, howToRejoin, howToReplace, replaceOrRecover, replaceWrongSide } from '../../procedures/member-remedies.ts';
 import type { Topic } from './topic.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */
@@ -61,7 +61,7 @@ export const etcdDataTopics = [
 		title: 'Space quota was exceeded',
 		because: 'etcd rejects writes because of its space quota or another alarm',
 		remedy:
-			'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
+			freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.'),
 		severity: 'error',
 		remedyFor: explainFullDatabase,
 		endedBy: ['alarm disarmed'],

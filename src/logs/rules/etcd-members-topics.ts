@@ -1,5 +1,5 @@
 import { composed } from '../../procedures/remedy.ts';
-import { howToReplace, keepAndRejoin } from '../../procedures/member-remedies.ts';
+import { howToReplace, keepAndRejoin, promote } from '../../procedures/member-remedies.ts';
 import { leaderKnown, type Topic } from './topic.ts';
 
 const peerActive = ['peer became active', 'peer … became active (3.4)'];
@@ -120,7 +120,7 @@ export const etcdMemberTopics = [
 		id: 'log/learner-not-ready',
 		title: 'Learner is not ready to be promoted',
 		remedy:
-			'Wait until the learner has caught up, then run `quorum member promote NAME`. If it does not catch up, check its network.',
+			promote('Wait until the learner has caught up, then run `quorum member promote NAME`. If it does not catch up, check its network.'),
 		severity: 'info',
 	},
 	/** The change would leave the cluster without a quorum. */

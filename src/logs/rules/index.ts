@@ -19,6 +19,7 @@ import type { LogRule } from './rule.ts';
 import { networkRules, runtimeRules } from './runtime.ts';
 import { settingRules } from './settings.ts';
 import { systemErrorRules } from './system-errors.ts';
+import { talosRules } from './talos.ts';
 
 /**
  * Every known message, in the order in which they are tried. Source for etcd: the code of 3.4.45, 3.5.33, 3.6.14 and
@@ -26,6 +27,7 @@ import { systemErrorRules } from './system-errors.ts';
  */
 export const logRules: readonly LogRule[] = [
 	...k3sRules,
+	...talosRules,
 	...etcdRequestRules,
 	...etcdVersionRules,
 	...etcdDataRules,

@@ -4,6 +4,14 @@ import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
 
+const anonymous = {
+	id: 'kubelet-anonymous',
+			isRetried: true,
+			target: 'api-server',
+			because: 'the API server does not accept the credentials of {0}',
+			remedy: remedies.kubeletCertificate,
+} as const;
+
 const untilRestart = { inError: true, fields: ['error'], isOverWhenReady: true } as const;
 
 /** Source: messages of the kubelet 1.13 to 1.37. */
@@ -243,14 +251,8 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 				},
 			],
 		},
-		{
-			id: 'kubelet-anonymous',
-			pattern: /Unable to register node.{0,300}(?:User "system:anonymous"|Unauthorized)/,
-			isRetried: true,
-			target: 'api-server',
-			because: 'the API server does not accept the credentials of {0}',
-			remedy: remedies.kubeletCertificate,
-		},
+		{ ...anonymous,pattern: /Unable to register node.{0,300}(?:User "system:anonymous"|Unauthorized)/, },
+		{ ...anonymous, pattern: /is forbidden: User "system:anonymous"/, needsComponent: true },
 		{
 			id: 'kubelet-node-refused',
 			pattern: /Unable to register node.{0,400}? is (?:invalid|forbidden): (?!User )(.*?)(?: node="[^"]*")?$/,

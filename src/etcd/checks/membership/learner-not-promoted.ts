@@ -4,14 +4,13 @@ import { isStarted, knownCurrentMembers, labelOfMember, ofCluster, subjectOfMemb
 import type { Facts } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { byInstallation, composed } from '../../../procedures/remedy.ts';
-import { howToRemove } from '../../../procedures/member-remedies.ts';
+import { promote } from '../../../procedures/member-remedies.ts';
 
 /** A learner has no vote and serves few requests, so it does not improve failure tolerance. */
 export default check({
 	id: 'etcd/learner-not-promoted',
 	title: 'Learner has not been promoted',
-	remedy: byInstallation({ usual: 'Run `quorum member promote NAME` once it is in sync, or remove it with `quorum member remove ID`.', statefulSet: composed('Promote it once it is in sync, or remove it.', howToRemove) }),
+	remedy: promote('Run `quorum member promote NAME` once it is in sync, or remove it with `quorum member remove ID`.'),
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

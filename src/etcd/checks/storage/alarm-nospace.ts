@@ -3,15 +3,14 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { byInstallation } from '../../../procedures/remedy.ts';
-import { freeSpaceInSet } from '../../../procedures/member-remedies.ts';
+import { freeSpace } from '../../../procedures/member-remedies.ts';
 
 /** If one member has no space, the whole cluster rejects writes and allows only reads and deletions. */
 export default check({
 	id: 'etcd/alarm-nospace',
 	title: 'NOSPACE alarm is active',
 	remedy:
-		byInstallation({ usual: 'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.', statefulSet: freeSpaceInSet }),
+		freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.'),
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],
