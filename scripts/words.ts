@@ -103,7 +103,16 @@ function visit(node: ts.Node, found: Found): void {
 }
 
 /** Their arguments are remedies. */
-export const remedyMakers = ['byInstallation', 'composed', 'unlessManaged', 'withKubeadm', 'onNode', 'inManifest', 'freeSpace', 'promote'];
+export const remedyMakers = [
+	'byInstallation',
+	'composed',
+	'unlessManaged',
+	'withKubeadm',
+	'onNode',
+	'inManifest',
+	'freeSpace',
+	'promote',
+];
 
 /** The parts or variants of a remedy that are plain texts. */
 function remedyTexts(call: ts.CallExpression): ts.StringLiteralLike[] {
@@ -178,7 +187,11 @@ function visitCheck(value: ts.ObjectLiteralExpression, found: Found): void {
 		} else if (wordsOfCheck.has(name.getText())) {
 			if (ts.isStringLiteralLike(initializer)) {
 				found.key(initializer.text);
-			} else if (name.getText() !== 'remedy' || ts.isTemplateExpression(initializer) || ts.isBinaryExpression(initializer)) {
+			} else if (
+				name.getText() !== 'remedy' ||
+				ts.isTemplateExpression(initializer) ||
+				ts.isBinaryExpression(initializer)
+			) {
 				found.problem(initializer, `the words of a check are literals: ${property.getText()}`);
 			}
 		}

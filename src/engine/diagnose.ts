@@ -195,7 +195,12 @@ function verdictOf(
 	return notApplicable ? { kind: 'notApplicable', reason: notApplicable.notApplicable } : { kind: 'passed' };
 }
 
-function findingOf(check: Check, problem: Problem, override: Severity | 'off' | undefined, advise: (problem: Problem) => string): Finding {
+function findingOf(
+	check: Check,
+	problem: Problem,
+	override: Severity | 'off' | undefined,
+	advise: (problem: Problem) => string,
+): Finding {
 	const severity = override && override !== 'off' ? override : (problem.severity ?? check.severity);
 	return {
 		...problem,

@@ -6,7 +6,11 @@ import { renderRemedy } from '../procedures/remedy.ts';
 import type { Check } from './check.ts';
 
 /** The remedy of a check, with the safe way to restart if it needs that. A single voter never tolerates a failure. */
-export function describeRemedy(check: Pick<Check, 'remedy' | 'needsRestart'>, at: Installation = unknownInstallation, isAlone = false): string {
+export function describeRemedy(
+	check: Pick<Check, 'remedy' | 'needsRestart'>,
+	at: Installation = unknownInstallation,
+	isAlone = false,
+): string {
 	const restart = isAlone
 		? t('Then restart the member in a planned outage: it is the only voter.')
 		: t('Restart one member at a time, and only while the cluster tolerates a failure.');

@@ -41,7 +41,15 @@ const servers: Readonly<Partial<Record<Target, Server>>> = {
 	},
 	kubelet: {
 		layer: 'kubelet',
-		steps: [{ remedy: unlessManaged('Check that the kubelet is running, and read `journalctl -u kubelet`.', composed('Check that the kubelet is running.', howToRead('kubelet'))) }, onNode],
+		steps: [
+			{
+				remedy: unlessManaged(
+					'Check that the kubelet is running, and read `journalctl -u kubelet`.',
+					composed('Check that the kubelet is running.', howToRead('kubelet')),
+				),
+			},
+			onNode,
+		],
 	},
 	runtime: { layer: 'runtime', steps: [{ remedy: remedies.startRuntime }] },
 };

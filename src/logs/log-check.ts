@@ -72,7 +72,10 @@ function findProblem(topic: Topic, log: LogDigest, group: LogGroup, at: Installa
 			remedy: t('Nothing to repair now.'),
 		};
 	}
-	const remedy = topic.remedyFor?.(log, at) ?? remedyOfReason(log, group, at) ?? (rule.findingRemedy && renderRemedy(rule.findingRemedy, at));
+	const remedy =
+		topic.remedyFor?.(log, at) ??
+		remedyOfReason(log, group, at) ??
+		(rule.findingRemedy && renderRemedy(rule.findingRemedy, at));
 	return { ...problem, severity, ...(remedy !== undefined && { remedy }) };
 }
 

@@ -100,7 +100,8 @@ const sandboxSetting = byInstallation({
 		'No pod can start without this image. It is set as `pause-image`. Pull secrets do not apply to it, but the mirrors and logins in registries.yaml do.',
 	talos:
 		'No pod can start without this image. Pull secrets do not apply to it, but the mirrors and logins in the machine configuration do.',
-	statefulSet: 'No pod can start without this image. It is a setting of the container runtime, and pull secrets do not apply to it.',
+	statefulSet:
+		'No pod can start without this image. It is a setting of the container runtime, and pull secrets do not apply to it.',
 	openshift:
 		'No pod can start without this image. It is part of the release, and is pulled with the Secret pull-secret in openshift-config.',
 });

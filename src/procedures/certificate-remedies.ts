@@ -8,12 +8,12 @@ import { configFileOf } from './vendor.ts';
 // The parts of remedies about certificates, for installations other than kubeadm.
 
 export const howToRenew = composed(
+	at => inWords(renewCertificates(at, anyTarget('kube-apiserver'))),
 	byInstallation({
 		usual: '',
 		rancher: 'With several servers, restart one that works only while the cluster tolerates a failure.',
 		talos: 'With several control plane nodes, reboot one that works only while the cluster tolerates a failure.',
 	}),
-	at => inWords(renewCertificates(at, anyTarget('kube-apiserver'))),
 );
 
 export const howToGetKubeconfig: Remedy = at => inWords(renewKubeconfig(at));
@@ -21,7 +21,8 @@ export const howToGetKubeconfig: Remedy = at => inWords(renewKubeconfig(at));
 export const renewExpired = composed(
 	byInstallation({
 		usual: '',
-		openshift: 'If the cluster is still being installed, its Ignition files are too old: their certificates last 24 hours. Create them again in an empty folder with `openshift-install`, and install the nodes again. The rest is for a cluster that has worked.',
+		openshift:
+			'If the cluster is still being installed, its Ignition files are too old: their certificates last 24 hours. Create them again in an empty folder with `openshift-install`, and install the nodes again. The rest is for a cluster that has worked.',
 	}),
 	howToRenew,
 	'If the certificate is new, check the clocks.',
@@ -41,15 +42,19 @@ export const howToNameApiServer = byInstallation({
 			'Add the name to `tls-san` in {0}. Restart one server at a time, and only while the cluster tolerates a failure.',
 			configFileOf(rancher),
 		),
-	talos: 'Add the name to cluster.apiServer.certSANs with `talosctl --nodes=NODE edit machineconfig`, on one control plane node at a time.',
-	openshift: 'For another name, add a certificate to spec.servingCerts.namedCertificates of the APIServer object. Never do so for the internal name api-int.',
+	talos:
+		'Add the name to cluster.apiServer.certSANs with `talosctl --nodes=NODE edit machineconfig`, on one control plane node at a time.',
+	openshift:
+		'For another name, add a certificate to spec.servingCerts.namedCertificates of the APIServer object. Never do so for the internal name api-int.',
 });
 
 /** Makes the certificates of a member valid for its address. */
 export const howToNameMember = byInstallation({
 	usual: issueWithName,
-	rancher: 'The certificates of etcd are issued for `node-ip`. Connect to that address. If the address of a server has changed, restore the old one: etcd knows a server by its address.',
-	talos: 'Talos issues the certificates of etcd for the addresses of the node. Compare these with cluster.etcd.advertisedSubnets and listenSubnets in the machine configuration.',
+	rancher:
+		'The certificates of etcd are issued for `node-ip`. Connect to that address. If the address of a server has changed, restore the old one: etcd knows a server by its address.',
+	talos:
+		'Talos issues the certificates of etcd for the addresses of the node. Compare these with cluster.etcd.advertisedSubnets and listenSubnets in the machine configuration.',
 	openshift: ofOperators,
 });
 

@@ -27,7 +27,10 @@ export function installationOfHost({ distribution, components, lacksShell }: Hos
 }
 
 /** That of the named host if it was read; otherwise what the API server, the other hosts or the files show. */
-export function installationOf({ etcdAccess, hosts = [], logs = [], disks = [] }: Partial<Facts>, hostName?: string): Installation {
+export function installationOf(
+	{ etcdAccess, hosts = [], logs = [], disks = [] }: Partial<Facts>,
+	hostName?: string,
+): Installation {
 	if (etcdAccess?.statefulSet) {
 		return { kind: 'statefulSet', set: etcdAccess.statefulSet };
 	}

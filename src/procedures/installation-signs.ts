@@ -18,7 +18,10 @@ const signs: readonly (readonly [ShownDistribution, RegExp])[] = [
 		'openshift',
 		/\b(?:bootkube\.sh|approve-csr\.sh|kubenswrapper)\[|\/static-pod-(?:resources|certs)\/|\/opt\/openshift\/|\bopenshift-(?:etcd|kube-apiserver|machine-config-operator|install|release-dev)\b|\/\/api-int\.|[$#] oc /,
 	],
-	['kubeadm', /\bkubeadm(?:-flags\.env|\.conf| (?:init|join|upgrade|certs) )|\/etc\/kubernetes\/pki\/(?:etcd\/|apiserver)/],
+	[
+		'kubeadm',
+		/\bkubeadm(?:-flags\.env|\.conf| (?:init|join|upgrade|certs) )|\/etc\/kubernetes\/pki\/(?:etcd\/|apiserver)/,
+	],
 	['etcd', /\betcd\.service\b/],
 ];
 

@@ -9,8 +9,9 @@ import { anyTarget } from './target.ts';
 // A remedy first says what to do, and under which condition. These parts follow, and say how.
 
 export const howToReplace = byInstallation({
-	usual: unlessManaged('To replace a member, run `quorum member replace NAME`. Its plan moves the data directory aside.', at =>
-		t('To replace the member NAME: {0}', inWords(replaceMember(at, anyTarget()))),
+	usual: unlessManaged(
+		'To replace a member, run `quorum member replace NAME`. Its plan moves the data directory aside.',
+		at => t('To replace the member NAME: {0}', inWords(replaceMember(at, anyTarget()))),
 	),
 	statefulSet: noPlanText,
 });
@@ -52,7 +53,8 @@ export const replaceOrRecover = composed(
 /** For members with different data. */
 export const replaceWrongSide = composed(
 	byInstallation({
-		usual: 'Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data.',
+		usual:
+			'Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data.',
 		statefulSet: 'Save a snapshot of each side: the majority may be the side that lost data.',
 	}),
 	'Then replace the members with the wrong data, one at a time.',
@@ -61,17 +63,30 @@ export const replaceWrongSide = composed(
 
 /** For the alarm NOSPACE. The plan needs a direct connection to etcd. */
 export function freeSpace(byPlan: Remedy): Remedy {
-	return byInstallation({ usual: byPlan, statefulSet: 'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.', talos: 'Save a snapshot with `talosctl --nodes=NODE etcd snapshot FILE`. Run `talosctl --nodes=NODE etcd defrag` on one node at a time, and then `talosctl --nodes=NODE etcd alarm disarm`. If all data is in use, first raise quota-backend-bytes in cluster.etcd.extraArgs.' });
+	return byInstallation({
+		usual: byPlan,
+		statefulSet:
+			'Save a snapshot. Then use etcdctl in the pods to compact, to defragment one member at a time, and to disarm the alarm. Compaction permanently deletes older values of keys.',
+		talos:
+			'Save a snapshot with `talosctl --nodes=NODE etcd snapshot FILE`. Run `talosctl --nodes=NODE etcd defrag` on one node at a time, and then `talosctl --nodes=NODE etcd alarm disarm`. If all data is in use, first raise quota-backend-bytes in cluster.etcd.extraArgs.',
+	});
 }
 
 /** What the plan for a defragmentation does. */
-export const defragmentInSet = composed('Use etcdctl in the pods to defragment one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.');
+export const defragmentInSet = composed(
+	'Use etcdctl in the pods to defragment one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.',
+);
 
-export const keepAndRejoin = composed('Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.', howToRejoin);
+export const keepAndRejoin = composed(
+	'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.',
+	howToRejoin,
+);
 
 /** For advice to promote a learner. */
 export function promote(byPlan: Remedy): Remedy {
-	const bySelf = composed('This installation promotes a learner when it has caught up. If it does not, read its log, and check its network.');
+	const bySelf = composed(
+		'This installation promotes a learner when it has caught up. If it does not, read its log, and check its network.',
+	);
 	return byInstallation({
 		usual: unlessManaged(byPlan, bySelf),
 		statefulSet: composed('Promote it once it is in sync, or remove it.', howToRemove),

@@ -36,14 +36,18 @@ export const runtimeSettings = byInstallation({
 			'The service writes config.toml at each start, from registries.yaml and from a template in {0}/agent/etc/containerd, if there is one. Change these.',
 			dataDir,
 		),
-	talos: 'On Talos, it is configured by the registries and by /etc/cri/conf.d/20-customization.part in the machine configuration.',
+	talos:
+		'On Talos, it is configured by the registries and by /etc/cri/conf.d/20-customization.part in the machine configuration.',
 	openshift: 'On OpenShift, ContainerRuntimeConfig and MachineConfig objects configure CRI-O.',
 });
 
 export const registrySettings = byInstallation({
 	usual: '',
 	rancher: ({ program }) =>
-		t('Registries are set in /etc/rancher/{0}/registries.yaml on each node, which is read at the next start of the service.', program),
+		t(
+			'Registries are set in /etc/rancher/{0}/registries.yaml on each node, which is read at the next start of the service.',
+			program,
+		),
 	talos: 'On Talos, registries are set in the machine configuration.',
 	openshift: 'On OpenShift, registries are set in the object image.config.openshift.io/cluster.',
 });

@@ -49,7 +49,10 @@ const table: readonly { readonly words: RegExp; readonly on: readonly Installati
 		},
 		{ words: /\btalosctl\b/, on: ['talos'], named: /Talos/ },
 		{ words: /`oc |\bopenshift-install\b/, on: ['openshift'], named: /OpenShift/ },
-		{ words: /\b(?:systemctl|journalctl|systemd|timedatectl|ExecStart|LimitNOFILE)\b|--ssh\b|diagnose` as root/, on: withShell },
+		{
+			words: /\b(?:systemctl|journalctl|systemd|timedatectl|ExecStart|LimitNOFILE)\b|--ssh\b|diagnose` as root/,
+			on: withShell,
+		},
 		{
 			words:
 				/`(?:modprobe|sysctl|swapoff|iostat|lslocks|df|du|ss|ip|uname|dmesg|chown|mv|cp|ps|free|findmnt)\b|\/etc\/(?:sysctl\.d|modules-load\.d|fstab)/,

@@ -123,7 +123,8 @@ export function checkInSet(check: Check, facts: Partial<Facts>, writer: CommandW
 		);
 	};
 	const problemInSet = ({ anchor: _anchor, proposal: _proposal, ...problem }: Problem): Problem => {
-		const { severity = check.severity, remedy = describeRemedy(check, installationOf(facts), hasOneVoter(facts)) } = problem;
+		const { severity = check.severity, remedy = describeRemedy(check, installationOf(facts), hasOneVoter(facts)) } =
+			problem;
 		return {
 			...problem,
 			severity: severity === 'error' && chartDefaults.includes(check.id) ? 'warning' : severity,

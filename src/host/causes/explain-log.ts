@@ -14,7 +14,10 @@ import { componentFails, type Reason } from './explanation.ts';
 /** A reason in the log of a component, with the line of its files that it names. */
 export function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
 	const { needsReplacement } = reason;
-	const own = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state)).map((step): Step => ({ ...step, host: step.host ?? machine.name }));
+	const own = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state)).map((step): Step => ({
+		...step,
+		host: step.host ?? machine.name,
+	}));
 	const steps =
 		own.length > 0
 			? [...own, ...changeOwner(reason, one, machine)]

@@ -7,6 +7,7 @@ import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { explainLastRun } from '../analysis/last-log.ts';
 import { agentOf, componentIn, placeIn, podsOf, runtimes, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
+import { installationOfHost } from '../../procedures/find-installation.ts';
 
 /** The kubelet deletes unused images when the disk fills. A pod does not start if its image or the sandbox image then cannot be pulled. */
 export default hostCheck({
@@ -59,7 +60,7 @@ function missing(
 		place: owner && placeIn(owner, { ...state, files: state.files.toReversed() }, image),
 		// Otherwise, the pull may be in progress, or was never tried.
 		breaks: pods.filter(pod => pull !== undefined || (agentOf(state)?.process && conditionOf(pod, state) === 'down')),
-		steps: [byHand(machine, text), ...(pull?.steps ?? [])],
+		steps: [byHand(machine, text), ...(pull?.steps(installationOfHost(state)) ?? [])],
 	};
 }
 

@@ -48,7 +48,9 @@ export function explainClosed(faults: Faults, all: readonly Machine[]): Partial<
 	const [error] = faults.flatMap(each => findHandshakeError(each, all) ?? []);
 	const evidence = error ? [wholeMessage(error.line)] : [];
 	if (!lacksCertificate(first)) {
-		return error?.reason ? { because: error.reason.because, evidence, steps: error.reason.steps(installationOf({ hosts: all })) } : {};
+		return error?.reason
+			? { because: error.reason.because, evidence, steps: error.reason.steps(installationOf({ hosts: all })) }
+			: {};
 	}
 	const settings = faults.flatMap(each => locateBootstrap(findTarget(each, all)) ?? []);
 	const text = t(

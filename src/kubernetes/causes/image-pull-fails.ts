@@ -134,7 +134,12 @@ function nodesByImage({ pods }: Lists): ReadonlyMap<string, ReadonlySet<string>>
 	return nodes;
 }
 
-function explain(group: PullGroup, lists: Lists, running: ReturnType<typeof nodesByImage>, at: Installation): Explanation<ManualStep> {
+function explain(
+	group: PullGroup,
+	lists: Lists,
+	running: ReturnType<typeof nodesByImage>,
+	at: Installation,
+): Explanation<ManualStep> {
 	const { pulls, registry, reason, secrets, lacksSecrets } = group;
 	const [first] = pulls;
 	const images = [...new Set(pulls.map(({ image }) => image))];

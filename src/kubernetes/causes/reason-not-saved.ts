@@ -67,7 +67,10 @@ export default manualCause({
 		yield* ofNodes(nodes, otherError).map(each => ({ ...each, explains: explain(nodes) }));
 		const failing = findFailing(facts, findings).filter(({ reason }) => reason ?? !showsWhy);
 		for (const own of Map.groupBy(failing, ({ reason }) => reason?.because).values()) {
-			yield* ofFailing(own, otherError, installationOf(facts)).map(each => ({ ...each, explains: explain(own.map(({ pod }) => pod)) }));
+			yield* ofFailing(own, otherError, installationOf(facts)).map(each => ({
+				...each,
+				explains: explain(own.map(({ pod }) => pod)),
+			}));
 		}
 	},
 });
@@ -143,7 +146,11 @@ function ofNodes(nodes: readonly KubeObject[], error: string | undefined): Omit<
 	}));
 }
 
-function ofFailing(failing: readonly Failing[], error: string | undefined, at: Installation): Omit<Proposed<ManualStep>, 'explains'>[] {
+function ofFailing(
+	failing: readonly Failing[],
+	error: string | undefined,
+	at: Installation,
+): Omit<Proposed<ManualStep>, 'explains'>[] {
 	const all = failing.toSorted((a, b) => Number(!a.warning) - Number(!b.warning));
 	const list = listOf(all.map(({ pod, finding }) => `${shortName(pod)} (${String(finding.data?.['state'])})`));
 	return all.slice(0, 1).map(({ pod, reason, warning }) => {

@@ -32,7 +32,12 @@ export function pullSteps(group: PullGroup, lists: Lists, at: Installation): Man
 	if (!pulls[0].container) {
 		return [
 			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists) : []),
-			manual(renderRemedy(adviseOnSandbox(reason?.rule, () => remedy), at)),
+			manual(
+				renderRemedy(
+					adviseOnSandbox(reason?.rule, () => remedy),
+					at,
+				),
+			),
 		];
 	}
 	if (reason?.rule.fault === 'image') {

@@ -13,8 +13,7 @@ import { replaceWrongSide } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'log/compaction-hashes-differ',
 	title: 'Members have different hashes for the same revision',
-	remedy:
-		composed('Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide),
+	remedy: composed('Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide),
 	severity: 'error',
 	needs: ['logs'],
 	*run({ logs }) {

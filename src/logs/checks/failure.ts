@@ -20,7 +20,10 @@ export default check({
 						message: t('{0}: “{1}”', nameOfLog(log.document), wholeMessage(reason.line)),
 						data: { reason: reason.id },
 						subject: { kind: 'file', document: log.document },
-						remedy: reason.steps(at).map(({ text }) => text).join(' '),
+						remedy: reason
+							.steps(at)
+							.map(({ text }) => text)
+							.join(' '),
 					};
 				}
 			}

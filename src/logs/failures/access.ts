@@ -17,8 +17,13 @@ export const accessFailures = [
 		meanings: [
 			{
 				because: '{0} cannot run the program {3}: {2}',
-				remedy:
-					unlessManaged('Install the program and make it executable, or correct the setting that names it. For containerd, that is BinaryName in /etc/containerd/config.toml.', composed('Install the program and make it executable, or correct the setting that names it.', runtimeSettings)),
+				remedy: unlessManaged(
+					'Install the program and make it executable, or correct the setting that names it. For containerd, that is BinaryName in /etc/containerd/config.toml.',
+					composed(
+						'Install the program and make it executable, or correct the setting that names it.',
+						runtimeSettings,
+					),
+				),
 			},
 		],
 	},
@@ -60,8 +65,13 @@ export const accessFailures = [
 				when: ({ target, address }) => target !== undefined || address !== undefined,
 				layer: 'setup',
 				because: '{1} does not accept the credentials of {0}',
-				remedy:
-					withKubeadm('The client certificate or token has expired, or is from another cluster. With kubeadm, run `kubeadm certs check-expiration`. After a renewal, restart the component, or copy the new admin.conf to ~/.kube/config.', composed('The client certificate or token has expired, or is from another cluster.', byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew }))),
+				remedy: withKubeadm(
+					'The client certificate or token has expired, or is from another cluster. With kubeadm, run `kubeadm certs check-expiration`. After a renewal, restart the component, or copy the new admin.conf to ~/.kube/config.',
+					composed(
+						'The client certificate or token has expired, or is from another cluster.',
+						byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew }),
+					),
+				),
 			},
 		],
 	},

@@ -16,12 +16,18 @@ export const hostFailures = [
 			{
 				layer: 'setup',
 				because: '{0} cannot listen on {4}, because another process uses it',
-				remedy: byInstallation({ usual: 'Check which process uses {4} (`ss -ltnp`).', talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).' }),
+				remedy: byInstallation({
+					usual: 'Check which process uses {4} (`ss -ltnp`).',
+					talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).',
+				}),
 			},
 			{
 				layer: 'setup',
 				because: '{0} cannot listen on its port, because another process uses it',
-				remedy: byInstallation({ usual: 'Check which process uses its port (`ss -ltnp`).', talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).' }),
+				remedy: byInstallation({
+					usual: 'Check which process uses its port (`ss -ltnp`).',
+					talos: 'Check which process uses the port (`talosctl --nodes=NODE netstat --listening --programs`).',
+				}),
 			},
 		],
 	},
@@ -35,8 +41,12 @@ export const hostFailures = [
 			],
 			{
 				layer: 'host',
-				remedy:
-					byInstallation({ usual: 'Compare it with `ip address`. If the address of the host changed, restore the old one: certificates and the other members depend on it. Otherwise, correct the listen address.', talos: 'Compare it with `talosctl --nodes=NODE get addresses`. If the address of the node changed, restore the old one: certificates and the other members depend on it.' }),
+				remedy: byInstallation({
+					usual:
+						'Compare it with `ip address`. If the address of the host changed, restore the old one: certificates and the other members depend on it. Otherwise, correct the listen address.',
+					talos:
+						'Compare it with `talosctl --nodes=NODE get addresses`. If the address of the node changed, restore the old one: certificates and the other members depend on it.',
+				}),
 			},
 		),
 	},
@@ -47,8 +57,12 @@ export const hostFailures = [
 			[{ because: '{0} cannot write {3}, because the disk is full' }, { because: 'the disk of {0} is full' }],
 			{
 				layer: 'host',
-				remedy:
-					byInstallation({ usual: 'Check `df -h` and `df -i`, and free space on that file system, for example old logs and unused images. Do not delete files in the data directory of etcd.', talos: 'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.' }),
+				remedy: byInstallation({
+					usual:
+						'Check `df -h` and `df -i`, and free space on that file system, for example old logs and unused images. Do not delete files in the data directory of etcd.',
+					talos:
+						'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.',
+				}),
 			},
 		),
 		ofPull: {
@@ -63,8 +77,12 @@ export const hostFailures = [
 		pattern: /read-only file system/,
 		meanings: worded(fileUnusable, {
 			layer: 'host',
-			remedy:
-				byInstallation({ usual: 'In a pod, check that a volume without readOnly is mounted there. On the host, read `dmesg`: the kernel makes a file system read-only after disk errors.', talos: 'In a pod, check that a volume without readOnly is mounted there. Talos can write only below /var. There, read `talosctl --nodes=NODE dmesg` for disk errors.' }),
+			remedy: byInstallation({
+				usual:
+					'In a pod, check that a volume without readOnly is mounted there. On the host, read `dmesg`: the kernel makes a file system read-only after disk errors.',
+				talos:
+					'In a pod, check that a volume without readOnly is mounted there. Talos can write only below /var. There, read `talosctl --nodes=NODE dmesg` for disk errors.',
+			}),
 		}),
 	},
 	{
@@ -72,8 +90,12 @@ export const hostFailures = [
 		pattern: /input\/output error|structure needs cleaning/,
 		meanings: worded(fileUnusable, {
 			layer: 'host',
-			remedy:
-				byInstallation({ usual: 'Read `dmesg` for errors of the disk or the file system. Copy the data to another disk before you repair it.', talos: 'Read `talosctl --nodes=NODE dmesg` for errors of the disk or the file system. Copy the data to another disk before you repair it.' }),
+			remedy: byInstallation({
+				usual:
+					'Read `dmesg` for errors of the disk or the file system. Copy the data to another disk before you repair it.',
+				talos:
+					'Read `talosctl --nodes=NODE dmesg` for errors of the disk or the file system. Copy the data to another disk before you repair it.',
+			}),
 		}),
 	},
 	{
@@ -83,7 +105,12 @@ export const hostFailures = [
 			{
 				layer: 'host',
 				because: '{0} has too many open files',
-				remedy: byInstallation({ usual: 'Raise LimitNOFILE of its unit, or of the container runtime. Also check fs.inotify.max_user_instances.', talos: 'Find what opens so many files. Also check fs.inotify.max_user_instances.', statefulSet: 'Find what opens so many files. Also check fs.inotify.max_user_instances.' }),
+				remedy: byInstallation({
+					usual:
+						'Raise LimitNOFILE of its unit, or of the container runtime. Also check fs.inotify.max_user_instances.',
+					talos: 'Find what opens so many files. Also check fs.inotify.max_user_instances.',
+					statefulSet: 'Find what opens so many files. Also check fs.inotify.max_user_instances.',
+				}),
 			},
 		],
 	},
@@ -94,7 +121,11 @@ export const hostFailures = [
 			{
 				layer: 'host',
 				because: '{0} cannot allocate memory',
-				remedy: byInstallation({ usual: 'Check `free -m`, the memory limit of the unit or pod, and `dmesg`.', talos: 'Check `talosctl --nodes=NODE memory`, the memory limit of the pod, and `talosctl --nodes=NODE dmesg`.' }),
+				remedy: byInstallation({
+					usual: 'Check `free -m`, the memory limit of the unit or pod, and `dmesg`.',
+					talos:
+						'Check `talosctl --nodes=NODE memory`, the memory limit of the pod, and `talosctl --nodes=NODE dmesg`.',
+				}),
 			},
 		],
 	},
@@ -106,8 +137,12 @@ export const hostFailures = [
 			{
 				layer: 'host',
 				because: '{0} cannot start a process or thread, because a limit on their number is reached',
-				remedy:
-					byInstallation({ usual: 'Find the process with the most threads (`ps -eo nlwp,pid,comm --sort=-nlwp`). Compare the total with kernel.pid_max, kernel.threads-max and TasksMax of the unit.', talos: 'Find the process with the most threads (`talosctl --nodes=NODE processes`). Compare the total with kernel.pid_max and kernel.threads-max.' }),
+				remedy: byInstallation({
+					usual:
+						'Find the process with the most threads (`ps -eo nlwp,pid,comm --sort=-nlwp`). Compare the total with kernel.pid_max, kernel.threads-max and TasksMax of the unit.',
+					talos:
+						'Find the process with the most threads (`talosctl --nodes=NODE processes`). Compare the total with kernel.pid_max and kernel.threads-max.',
+				}),
 			},
 		],
 	},

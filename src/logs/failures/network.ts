@@ -25,8 +25,14 @@ const registryUnreachable: PullRule = {
 	pattern:
 		/dial tcp \S+ (?:i\/o timeout|connect: connection timed out)|TLS handshake timeout|while waiting for connection/,
 	because: 'the node cannot reach the registry {0}',
-	remedy:
-		unlessManaged('Check that the registry runs, and the network path from the node. Behind a proxy, set HTTPS_PROXY in the systemd unit of the container runtime. Without access, use a mirror of the registry.', composed('Check that the registry runs, and the network path from the node. Without access, use a mirror of the registry.', 'Check HTTPS_PROXY and NO_PROXY of the container runtime.', proxySettings)),
+	remedy: unlessManaged(
+		'Check that the registry runs, and the network path from the node. Behind a proxy, set HTTPS_PROXY in the systemd unit of the container runtime. Without access, use a mirror of the registry.',
+		composed(
+			'Check that the registry runs, and the network path from the node. Without access, use a mirror of the registry.',
+			'Check HTTPS_PROXY and NO_PROXY of the container runtime.',
+			proxySettings,
+		),
+	),
 };
 
 const callTimesOut: CallMeaning = {
@@ -58,7 +64,10 @@ export const proxy = {
 		// Go reports a refused CONNECT as the bare text of its status.
 		pattern: /(?:Get|Head|Post) \S+: (?:Forbidden|Service Unavailable|Bad Gateway|Gateway Time-?out)/,
 		because: 'the proxy of the container runtime fails for {0}',
-		remedy: unlessManaged('Check HTTPS_PROXY and NO_PROXY in the systemd unit of the container runtime.', composed('Check HTTPS_PROXY and NO_PROXY of the container runtime.', proxySettings)),
+		remedy: unlessManaged(
+			'Check HTTPS_PROXY and NO_PROXY in the systemd unit of the container runtime.',
+			composed('Check HTTPS_PROXY and NO_PROXY of the container runtime.', proxySettings),
+		),
 	},
 } as const satisfies FailureRow;
 
@@ -70,7 +79,10 @@ export const unknownHost = {
 			when: isRemote,
 			layer: 'host',
 			because: '{0} cannot resolve the name of {1}',
-			remedy: byInstallation({ usual: 'Check the name, the DNS servers in /etc/resolv.conf, and /etc/hosts on this host.', talos: 'Check the name, and the DNS servers in `talosctl --nodes=NODE get resolvers`.' }),
+			remedy: byInstallation({
+				usual: 'Check the name, the DNS servers in /etc/resolv.conf, and /etc/hosts on this host.',
+				talos: 'Check the name, and the DNS servers in `talosctl --nodes=NODE get resolvers`.',
+			}),
 		},
 	],
 	ofPull: {

@@ -1,6 +1,11 @@
 import { remedies } from '../rules/remedies.ts';
 import { byInstallation, unlessManaged, withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
-import { howToGetKubeconfig, renewExpired, howToNameApiServer, etcdCredentials } from '../../procedures/certificate-remedies.ts';
+import {
+	howToGetKubeconfig,
+	renewExpired,
+	howToNameApiServer,
+	etcdCredentials,
+} from '../../procedures/certificate-remedies.ts';
 import { kubeletSettings, registrySettings } from '../../procedures/node-remedies.ts';
 import { aimedAt, type FailureRow, type MeaningRow } from './failure.ts';
 
@@ -9,7 +14,10 @@ const expired = { layer: 'setup', because: 'the certificate of {1} has expired' 
 const rejected = { layer: 'setup', because: '{1} rejects the client certificate of {0}' } as const;
 const untrusted = { layer: 'setup', because: '{0} does not trust the CA of {1}' } as const;
 const renew = { remedy: 'Issue a new certificate for its server, and restart its pods if they do not reload it.' };
-const clocksFirst = composed('First compare the clocks of both hosts. The rest applies only if they are right.', renewExpired);
+const clocksFirst = composed(
+	'First compare the clocks of both hosts. The rest applies only if they are right.',
+	renewExpired,
+);
 
 const wrongNames: readonly MeaningRow[] = [
 	{
@@ -28,8 +36,12 @@ export const tlsFailures = [
 			{
 				layer: 'host',
 				because: 'the certificate of {1} is not valid yet, according to the clock of {0}',
-				remedy:
-					byInstallation({ usual: 'Compare the clocks of both hosts with `timedatectl`, and synchronize them. A new certificate does not help.', talos: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.', statefulSet: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.' }),
+				remedy: byInstallation({
+					usual:
+						'Compare the clocks of both hosts with `timedatectl`, and synchronize them. A new certificate does not help.',
+					talos: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.',
+					statefulSet: 'Compare the clocks of both hosts, and synchronize them. A new certificate does not help.',
+				}),
 			},
 		],
 		ofPull: {
@@ -46,8 +58,13 @@ export const tlsFailures = [
 			{
 				...rejected,
 				when: isEtcd,
-				remedy:
-					withKubeadm('Use a client certificate that the CA of etcd issued and that has not expired. With kubeadm, `kubeadm certs renew apiserver-etcd-client` issues that of the API server. The log of etcd names the reason.', composed('Use a client certificate that the CA of etcd issued and that has not expired. The log of etcd names the reason.', etcdCredentials)),
+				remedy: withKubeadm(
+					'Use a client certificate that the CA of etcd issued and that has not expired. With kubeadm, `kubeadm certs renew apiserver-etcd-client` issues that of the API server. The log of etcd names the reason.',
+					composed(
+						'Use a client certificate that the CA of etcd issued and that has not expired. The log of etcd names the reason.',
+						etcdCredentials,
+					),
+				),
 			},
 			{
 				...rejected,
@@ -70,12 +87,16 @@ export const tlsFailures = [
 				when: ({ words }) => words.endsWith('not yet valid'),
 				layer: 'setup',
 				because: 'the clock of {0} is wrong, or the certificate of {1} has expired',
-				remedy:
-					withKubeadm('First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.', clocksFirst),
+				remedy: withKubeadm(
+					'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them. `quorum diagnose` on the node prints the plan.',
+					clocksFirst,
+				),
 				onHost: [
 					{
-						remedy:
-							withKubeadm('First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.', clocksFirst),
+						remedy: withKubeadm(
+							'First compare the clocks of both hosts with `timedatectl`. Only if they are right, check the dates of the certificate, and renew it if it has expired. With kubeadm, `kubeadm certs check-expiration` shows them.',
+							clocksFirst,
+						),
 					},
 				],
 			},
@@ -90,8 +111,13 @@ export const tlsFailures = [
 				remedy: remedies.renewAll,
 				onHost: [
 					{
-						remedy:
-							withKubeadm(composed(ifKubeadm, 'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. If the certificate is new, check the clocks.'), renewExpired),
+						remedy: withKubeadm(
+							composed(
+								ifKubeadm,
+								'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. If the certificate is new, check the clocks.',
+							),
+							renewExpired,
+						),
 					},
 				],
 			},
@@ -115,14 +141,21 @@ export const tlsFailures = [
 			{
 				...wrongName,
 				when: aimedAt('kubelet'),
-				remedy:
-					unlessManaged('The kubelet uses a self-signed certificate. Set serverTLSBootstrap: true in KubeletConfiguration, restart kubelet, and approve its CertificateSigningRequest.', composed('The certificate of the kubelet lacks this address. Check the addresses of its Node, and look for a pending request in `kubectl get csr`. If the certificate is self-signed, set serverTLSBootstrap: true in KubeletConfiguration.', kubeletSettings)),
+				remedy: unlessManaged(
+					'The kubelet uses a self-signed certificate. Set serverTLSBootstrap: true in KubeletConfiguration, restart kubelet, and approve its CertificateSigningRequest.',
+					composed(
+						'The certificate of the kubelet lacks this address. Check the addresses of its Node, and look for a pending request in `kubectl get csr`. If the certificate is self-signed, set serverTLSBootstrap: true in KubeletConfiguration.',
+						kubeletSettings,
+					),
+				),
 			},
 			{
 				...wrongName,
 				when: aimedAt('api-server'),
-				remedy:
-					withKubeadm('Connect to an address that is in the certificate. Or, with kubeadm, add this one to apiServer.certSANs in the configuration FILE of the cluster. Then, on one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`.', composed('Connect to an address that is in the certificate, or change the certificate.', howToNameApiServer)),
+				remedy: withKubeadm(
+					'Connect to an address that is in the certificate. Or, with kubeadm, add this one to apiServer.certSANs in the configuration FILE of the cluster. Then, on one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`.',
+					composed('Connect to an address that is in the certificate, or change the certificate.', howToNameApiServer),
+				),
 			},
 			{ ...wrongName, remedy: remedies.certificateNames },
 		]),
@@ -142,14 +175,21 @@ export const tlsFailures = [
 				...untrusted,
 				// A component must not get the rights of an administrator.
 				when: ({ target }, program) => target === 'api-server' && /^kube(?:let|-)/.test(program),
-				remedy:
-					withKubeadm(composed(ifKubeadm, 'Compare the CA in its kubeconfig with /etc/kubernetes/pki/ca.crt, here and on another node, and restore the one that differs. Do not create a new CA. Also check NO_PROXY.'), 'Compare the CA in its kubeconfig with that on another node: this node may be from another or an earlier cluster. Do not create a new CA. Also check NO_PROXY.'),
+				remedy: withKubeadm(
+					composed(
+						ifKubeadm,
+						'Compare the CA in its kubeconfig with /etc/kubernetes/pki/ca.crt, here and on another node, and restore the one that differs. Do not create a new CA. Also check NO_PROXY.',
+					),
+					'Compare the CA in its kubeconfig with that on another node: this node may be from another or an earlier cluster. Do not create a new CA. Also check NO_PROXY.',
+				),
 			},
 			{
 				...untrusted,
 				when: aimedAt('api-server'),
-				remedy:
-					composed('The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, and check KUBECONFIG and NO_PROXY.', withKubeadm('With kubeadm, that is /etc/kubernetes/admin.conf.', howToGetKubeconfig)),
+				remedy: composed(
+					'The kubeconfig is from another or an earlier cluster, or a proxy intercepts the connection. Use a current kubeconfig, and check KUBECONFIG and NO_PROXY.',
+					withKubeadm('With kubeadm, that is /etc/kubernetes/admin.conf.', howToGetKubeconfig),
+				),
 			},
 			{ ...untrusted, remedy: remedies.certificateAuthority },
 		],
@@ -157,8 +197,10 @@ export const tlsFailures = [
 			id: 'unknown-authority',
 			fault: 'connection',
 			because: 'the node does not trust the CA of {0}',
-			remedy:
-				unlessManaged('Add the CA to the trust store of the node and restart containerd, or name it in /etc/containerd/certs.d/{0}/hosts.toml, which needs config_path in config.toml.', composed('Give the container runtime the CA of {0}.', registrySettings)),
+			remedy: unlessManaged(
+				'Add the CA to the trust store of the node and restart containerd, or name it in /etc/containerd/certs.d/{0}/hosts.toml, which needs config_path in config.toml.',
+				composed('Give the container runtime the CA of {0}.', registrySettings),
+			),
 		},
 		ofCall: {
 			because: 'its caBundle does not contain the CA of its certificate',
@@ -179,7 +221,10 @@ export const tlsFailures = [
 			id: 'wrong-scheme',
 			fault: 'connection',
 			because: '{0} does not use TLS',
-			remedy: unlessManaged('Enable TLS on the registry, or give its http:// URL in /etc/containerd/certs.d/{0}/hosts.toml.', composed('Enable TLS on the registry, or allow the container runtime to use HTTP for it.', registrySettings)),
+			remedy: unlessManaged(
+				'Enable TLS on the registry, or give its http:// URL in /etc/containerd/certs.d/{0}/hosts.toml.',
+				composed('Enable TLS on the registry, or allow the container runtime to use HTTP for it.', registrySettings),
+			),
 		},
 	},
 ] as const satisfies readonly FailureRow[];

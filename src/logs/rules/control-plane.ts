@@ -84,7 +84,10 @@ export const controlPlaneRules: readonly LogRule[] = rulesOf(
 			layer: 'setup',
 			isRetried: true,
 			because: 'a client of the API server uses an expired certificate',
-			remedy: withKubeadm(composed(ifKubeadm, 'Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.'), renewExpired),
+			remedy: withKubeadm(
+				composed(ifKubeadm, 'Run `kubeadm certs check-expiration`, and check the client certificates of the kubelets.'),
+				renewExpired,
+			),
 			variants: [
 				{
 					...inK3s,

@@ -19,8 +19,9 @@ const quotaExceeded: Explanation = {
 	layer: 'etcd',
 	target: 'etcd',
 	because: 'the database of etcd has exceeded its space quota',
-	remedy:
-		freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.'),
+	remedy: freeSpace(
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
+	),
 };
 
 const corruptAlarm: Explanation = {

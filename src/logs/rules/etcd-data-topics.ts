@@ -2,7 +2,13 @@ import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
 import { composed } from '../../procedures/remedy.ts';
-import { freeSpace, howToRejoin, howToReplace, replaceOrRecover, replaceWrongSide } from '../../procedures/member-remedies.ts';
+import {
+	freeSpace,
+	howToRejoin,
+	howToReplace,
+	replaceOrRecover,
+	replaceWrongSide,
+} from '../../procedures/member-remedies.ts';
 import type { Topic } from './topic.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */
@@ -14,8 +20,7 @@ export const etcdDataTopics = [
 		id: 'log/raft-broken',
 		title: 'Raft state of a member is inconsistent',
 		because: 'the Raft state of {0} is inconsistent',
-		remedy:
-			composed('Do not restart the member with these files.', replaceOrRecover),
+		remedy: composed('Do not restart the member with these files.', replaceOrRecover),
 		severity: 'error',
 	},
 	/** A member without its WAL does not know which entries it acknowledged, so etcd does not start. */
@@ -23,8 +28,11 @@ export const etcdDataTopics = [
 		id: 'log/wal-damaged',
 		title: 'WAL could not be read',
 		because: '{0} cannot read its WAL',
-		remedy:
-			composed('Do not delete WAL files. After a repair, check the disk.', 'If the other members have quorum, replace this member.', howToReplace),
+		remedy: composed(
+			'Do not delete WAL files. After a repair, check the disk.',
+			'If the other members have quorum, replace this member.',
+			howToReplace,
+		),
 		severity: 'error',
 	},
 	/** A member cannot start from a damaged snapshot, or from one that does not match its database. */
@@ -32,8 +40,7 @@ export const etcdDataTopics = [
 		id: 'log/snapshot-damaged',
 		title: 'Snapshot could not be read',
 		because: '{0} cannot read its snapshot',
-		remedy:
-			replaceOrRecover,
+		remedy: replaceOrRecover,
 		severity: 'error',
 	},
 	/** A member stops if it cannot open its database or read a page of it. */
@@ -41,8 +48,10 @@ export const etcdDataTopics = [
 		id: 'log/database-failing',
 		title: 'Database could not be opened or defragmented',
 		because: '{0} cannot open or defragment its database',
-		remedy:
-			composed('Make sure that no other etcd process uses the data directory. If none does, check the disk, and replace the member.', howToReplace),
+		remedy: composed(
+			'Make sure that no other etcd process uses the data directory. If none does, check the disk, and replace the member.',
+			howToReplace,
+		),
 		severity: 'error',
 	},
 	/** etcd exits if it cannot write to its WAL. */
@@ -60,8 +69,9 @@ export const etcdDataTopics = [
 		id: 'log/space-exhausted',
 		title: 'Space quota was exceeded',
 		because: 'etcd rejects writes because of its space quota or another alarm',
-		remedy:
-			freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.'),
+		remedy: freeSpace(
+			'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys. If all data is needed, add `--quota SIZE`.',
+		),
 		severity: 'error',
 		remedyFor: explainFullDatabase,
 		endedBy: ['alarm disarmed'],
@@ -89,8 +99,12 @@ export const etcdDataTopics = [
 		id: 'log/data-corrupt',
 		title: 'Members have different data',
 		because: 'the members of etcd have different data',
-		remedy:
-			composed('Stop writes if you can.', 'Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide, 'Do not disarm the alarm before that.'),
+		remedy: composed(
+			'Stop writes if you can.',
+			'Compare the members at one revision with `quorum diagnose --deep`.',
+			replaceWrongSide,
+			'Do not disarm the alarm before that.',
+		),
 		severity: 'error',
 	},
 	/** Members that were not compared can be corrupt. */
@@ -107,8 +121,10 @@ export const etcdDataTopics = [
 		title: 'etcd was started with --force-new-cluster',
 		because: '{0} was started with --force-new-cluster',
 		isUrgent: true,
-		remedy:
-			composed('Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, let each other member join again.', howToRejoin),
+		remedy: composed(
+			'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, let each other member join again.',
+			howToRejoin,
+		),
 		// K3s and RKE2 set the flag themselves: for a reset, and for a temporary etcd on a copy of the data.
 		isHarmless: ({ program = '' }, { line }) => /k3s|rke2/i.test(program) && !line.includes('has been reset'),
 		severity: 'warning',

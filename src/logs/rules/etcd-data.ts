@@ -25,8 +25,14 @@ const dataLocked: Explanation = {
 	id: 'etcd-data-locked',
 	layer: 'etcd',
 	because: 'another process has locked the data directory of {0}',
-	remedy:
-		byInstallation({ usual: unlessManaged('Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.', 'Find the other process with `lslocks`. It can be left from an earlier start.'), talos: 'Find the other process with `talosctl --nodes=NODE processes`.', statefulSet: 'Check whether another pod or container uses the same volume.' }),
+	remedy: byInstallation({
+		usual: unlessManaged(
+			'Find the other process with `lslocks`. A copy of the manifest in the manifest folder, or a systemd unit, can start a second one.',
+			'Find the other process with `lslocks`. It can be left from an earlier start.',
+		),
+		talos: 'Find the other process with `talosctl --nodes=NODE processes`.',
+		statefulSet: 'Check whether another pod or container uses the same volume.',
+	}),
 };
 
 const databaseAwaited: Explanation = {
@@ -67,8 +73,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 						layer: 'etcd',
 						needsReplacement: true,
 						because: '{0} was started with old data',
-						remedy:
-							composed('If the other members have quorum, replace {0}.', howToReplace),
+						remedy: composed('If the other members have quorum, replace {0}.', howToReplace),
 					},
 				],
 			},
@@ -85,8 +90,10 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			needsReplacement: true,
 			because: 'the data of {0} differs from the data of its peers',
-			remedy:
-				composed('Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, replace {0}.', howToReplace),
+			remedy: composed(
+				'Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, replace {0}.',
+				howToReplace,
+			),
 		},
 		...about('wal-damaged', [
 			{ pattern: 'failed to read WAL, cannot be repaired', ...withError, ...dataDamaged },

@@ -80,8 +80,7 @@ export const etcdMemberTopics = [
 		id: 'log/removed-member-running',
 		title: 'Removed member is still running',
 		because: 'a member that was removed from the cluster still runs',
-		remedy:
-			keepAndRejoin,
+		remedy: keepAndRejoin,
 		severity: 'error',
 	},
 	/** Members that were bootstrapped separately, or that reuse the address of a former member, cannot join each other. */
@@ -119,8 +118,9 @@ export const etcdMemberTopics = [
 	{
 		id: 'log/learner-not-ready',
 		title: 'Learner is not ready to be promoted',
-		remedy:
-			promote('Wait until the learner has caught up, then run `quorum member promote NAME`. If it does not catch up, check its network.'),
+		remedy: promote(
+			'Wait until the learner has caught up, then run `quorum member promote NAME`. If it does not catch up, check its network.',
+		),
 		severity: 'info',
 	},
 	/** The change would leave the cluster without a quorum. */
@@ -128,8 +128,10 @@ export const etcdMemberTopics = [
 		id: 'log/reconfiguration-refused',
 		title: 'Membership change was rejected',
 		because: 'etcd refuses to change its members',
-		remedy:
-			composed('Start the members that are down, then try again. Replace a member that is lost before you add others.', howToReplace),
+		remedy: composed(
+			'Start the members that are down, then try again. Replace a member that is lost before you add others.',
+			howToReplace,
+		),
 		severity: 'warning',
 	},
 ] as const satisfies readonly Topic[];

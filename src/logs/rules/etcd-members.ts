@@ -8,8 +8,7 @@ const memberRemoved: Explanation & Pick<LogRule, 'variants'> = {
 	id: 'etcd-member-removed',
 	layer: 'etcd',
 	because: '{0} was removed from the cluster',
-	remedy:
-		keepAndRejoin,
+	remedy: keepAndRejoin,
 	variants: [{ ...serverRemoved, ...inK3s }],
 };
 
@@ -103,8 +102,10 @@ export const etcdMemberRules: readonly LogRule[] = rulesOf(
 			pattern: /cluster ID mismatch/,
 			layer: 'etcd',
 			because: '{0} and one of its peers belong to different clusters',
-			remedy:
-				composed('Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, replace that member.', howToReplace),
+			remedy: composed(
+				'Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, replace that member.',
+				howToReplace,
+			),
 			variants: about('clusters-mixed', [
 				{ pattern: 'request cluster ID mismatch', fields: ['remote-peer-id', 'remote-peer-cluster-id'] },
 				{ pattern: 'request sent was ignored by remote peer due to cluster ID mismatch', ...ofPeer },

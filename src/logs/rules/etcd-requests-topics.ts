@@ -60,7 +60,10 @@ export const etcdRequestTopics = [
 		id: 'log/file-descriptors',
 		title: 'File descriptor limit is too low or almost reached',
 		because: '{0} has too few free file descriptors',
-		remedy: byInstallation({ usual: 'Raise LimitNOFILE of the systemd service or the limit of the container.', talos: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.' }),
+		remedy: byInstallation({
+			usual: 'Raise LimitNOFILE of the systemd service or the limit of the container.',
+			talos: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.',
+		}),
 		severity: 'warning',
 		isOfAnyProgram: true,
 	},

@@ -8,8 +8,12 @@ const diskSlow: Explanation = {
 	isRetried: true,
 	layer: 'etcd',
 	because: 'the disk of {0} needs more than a second for an fsync of the WAL',
-	remedy:
-		byInstallation({ usual: 'Check the disk latency with `iostat -x 1`. Give etcd an SSD that it does not share with other busy programs.', talos: 'Check the disk latency in the metrics of etcd. Give etcd an SSD that it does not share with other busy programs.' }),
+	remedy: byInstallation({
+		usual:
+			'Check the disk latency with `iostat -x 1`. Give etcd an SSD that it does not share with other busy programs.',
+		talos:
+			'Check the disk latency in the metrics of etcd. Give etcd an SSD that it does not share with other busy programs.',
+	}),
 };
 
 /** Requests that are slow or fail, and the health of a member. */

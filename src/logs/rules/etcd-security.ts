@@ -29,8 +29,10 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 								pattern: /certificate has expired(?!.{0,80} is before)/,
 								layer: 'setup',
 								because: '{0} rejects clients with an expired certificate',
-								remedy:
-									withKubeadm('Renew the client certificates, such as apiserver-etcd-client.crt of kubeadm: `kubeadm certs renew all`.', renewExpired),
+								remedy: withKubeadm(
+									'Renew the client certificates, such as apiserver-etcd-client.crt of kubeadm: `kubeadm certs renew all`.',
+									renewExpired,
+								),
 							},
 						],
 					},
@@ -87,8 +89,10 @@ export const etcdSecurityRules: readonly LogRule[] = rulesOf(
 					layer: 'setup',
 					isRetried: true,
 					because: '{0} rejects a certificate that is from another CA',
-					remedy:
-						withKubeadm('Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.', composed('Give the client in the log line a certificate from the CA of etcd.', etcdCredentials)),
+					remedy: withKubeadm(
+						'Give the client in the log line a certificate from the CA of etcd. With kubeadm, pki/etcd/ca.crt must have issued apiserver-etcd-client.crt and all certificates in pki/etcd.',
+						composed('Give the client in the log line a certificate from the CA of etcd.', etcdCredentials),
+					),
 				},
 				{
 					id: 'etcd-own-certificate-rejected',

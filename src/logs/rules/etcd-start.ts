@@ -6,7 +6,14 @@ import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 const initialCluster: Explanation = {
 	id: 'etcd-initial-cluster',
 	because: '--initial-cluster of {0} does not match the cluster',
-	remedy: byInstallation({ usual: unlessManaged('Set --initial-cluster, --name and --initial-advertise-peer-urls of {0} as `etcdctl member list` shows them.', 'This installation derives the member list from the names and addresses of its nodes. Compare these with the members of the cluster. If the address or name of this node has changed, restore the old one.'), statefulSet: 'Set --initial-cluster, --name and --initial-advertise-peer-urls of {0} as `etcdctl member list` shows them.' }),
+	remedy: byInstallation({
+		usual: unlessManaged(
+			'Set --initial-cluster, --name and --initial-advertise-peer-urls of {0} as `etcdctl member list` shows them.',
+			'This installation derives the member list from the names and addresses of its nodes. Compare these with the members of the cluster. If the address or name of this node has changed, restore the old one.',
+		),
+		statefulSet:
+			'Set --initial-cluster, --name and --initial-advertise-peer-urls of {0} as `etcdctl member list` shows them.',
+	}),
 };
 
 const architecture: Explanation = {
@@ -61,8 +68,10 @@ export const etcdStartRules: readonly LogRule[] = rulesOf(
 				isLeading: true,
 				id: 'etcd-variable-and-flag',
 				because: 'a setting of {0} is given both as a flag and as a variable {1}',
-				remedy:
-					unlessManaged('Remove either the flag or the variable {1}. With systemd, compare ExecStart with the EnvironmentFile: etcd reads ETCD_* variables by itself.', 'Remove either the flag or the variable {1}: etcd reads ETCD_* variables by itself.'),
+				remedy: unlessManaged(
+					'Remove either the flag or the variable {1}. With systemd, compare ExecStart with the EnvironmentFile: etcd reads ETCD_* variables by itself.',
+					'Remove either the flag or the variable {1}: etcd reads ETCD_* variables by itself.',
+				),
 				variants: [
 					{
 						pattern:
@@ -112,8 +121,10 @@ export const etcdStartRules: readonly LogRule[] = rulesOf(
 			kind: 'vague',
 			layer: 'runtime',
 			because: '{0} was stopped from outside soon after its start, without an error of its own',
-			remedy:
-				unlessManaged('If this repeats in a static pod, the kubelet stops it: read the log of the kubelet. Usually, containerd and the kubelet use different cgroup drivers. Then set SystemdCgroup = true in /etc/containerd/config.toml, and restart containerd.', composed('If this repeats, find out what stops it: a failed probe, or a changed pod.', howToRead('kubelet'))),
+			remedy: unlessManaged(
+				'If this repeats in a static pod, the kubelet stops it: read the log of the kubelet. Usually, containerd and the kubelet use different cgroup drivers. Then set SystemdCgroup = true in /etc/containerd/config.toml, and restart containerd.',
+				composed('If this repeats, find out what stops it: a failed probe, or a changed pod.', howToRead('kubelet')),
+			),
 		},
 		...about('flags-deprecated', [
 			{

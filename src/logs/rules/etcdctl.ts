@@ -15,8 +15,13 @@ export const etcdctlRules: readonly LogRule[] = rulesOf(
 			layer: 'setup',
 			target: 'etcd',
 			because: 'etcd closed the connection of {0}, which usually means that TLS options are missing',
-			remedy:
-				withKubeadm('Use an https:// endpoint with --cacert, --cert and --key. With kubeadm, these are ca.crt, healthcheck-client.crt and healthcheck-client.key in /etc/kubernetes/pki/etcd. This output does not show that etcd is unhealthy.', composed('Use an https:// endpoint with --cacert, --cert and --key. This output does not show that etcd is unhealthy.', etcdCredentials)),
+			remedy: withKubeadm(
+				'Use an https:// endpoint with --cacert, --cert and --key. With kubeadm, these are ca.crt, healthcheck-client.crt and healthcheck-client.key in /etc/kubernetes/pki/etcd. This output does not show that etcd is unhealthy.',
+				composed(
+					'Use an https:// endpoint with --cacert, --cert and --key. This output does not show that etcd is unhealthy.',
+					etcdCredentials,
+				),
+			),
 		},
 		{
 			id: 'etcdctl-v2-api',
@@ -31,8 +36,10 @@ export const etcdctlRules: readonly LogRule[] = rulesOf(
 			pattern: /data-dir "(?<path>[^"]+)" (?:not empty or could not be read|exists)/,
 			target: 'file',
 			because: 'the folder {1} for the restored data already contains files',
-			remedy:
-				unlessManaged('Restore into a new folder, and keep the old one until the cluster works. `quorum recover assess --hosts hosts.json` shows whether a restore is needed.', composed('Restore into a new folder, and keep the old one until the cluster works.', howToRecover)),
+			remedy: unlessManaged(
+				'Restore into a new folder, and keep the old one until the cluster works. `quorum recover assess --hosts hosts.json` shows whether a restore is needed.',
+				composed('Restore into a new folder, and keep the old one until the cluster works.', howToRecover),
+			),
 		},
 		{
 			id: 'etcdctl-snapshot-incomplete',

@@ -13,8 +13,19 @@ export const kubectlRules: readonly LogRule[] = rulesOf(
 			pattern:
 				/connection to the server (?:localhost|127\.0\.0\.1):8080 was refused|"?http:\/\/(?:localhost|127\.0\.0\.1):8080\/(?:api|version|openapi)|no configuration has been provided|current-context is not set/,
 			because: '{0} has no kubeconfig or no current context, so it does not know the address of the cluster',
-			remedy:
-				withKubeadm('Set KUBECONFIG, or choose a context. On a control plane node of kubeadm, copy /etc/kubernetes/admin.conf to ~/.kube/config. Worker nodes have no such file, and sudo uses the home folder of root.', composed('Set KUBECONFIG, or choose a context. sudo uses the home folder of root.', byInstallation({ usual: '', talos: howToGetKubeconfig, openshift: howToGetKubeconfig, rancher: ({ program }) => t('The kubeconfig of a server is /etc/rancher/{0}/{0}.yaml. Agents have no such file.', program) }))),
+			remedy: withKubeadm(
+				'Set KUBECONFIG, or choose a context. On a control plane node of kubeadm, copy /etc/kubernetes/admin.conf to ~/.kube/config. Worker nodes have no such file, and sudo uses the home folder of root.',
+				composed(
+					'Set KUBECONFIG, or choose a context. sudo uses the home folder of root.',
+					byInstallation({
+						usual: '',
+						talos: howToGetKubeconfig,
+						openshift: howToGetKubeconfig,
+						rancher: ({ program }) =>
+							t('The kubeconfig of a server is /etc/rancher/{0}/{0}.yaml. Agents have no such file.', program),
+					}),
+				),
+			),
 		},
 		{
 			id: 'kubectl-kubeconfig-denied',

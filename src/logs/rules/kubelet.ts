@@ -6,10 +6,10 @@ import { rulesOf, type LogRule } from './rule.ts';
 
 const anonymous = {
 	id: 'kubelet-anonymous',
-			isRetried: true,
-			target: 'api-server',
-			because: 'the API server does not accept the credentials of {0}',
-			remedy: remedies.kubeletCertificate,
+	isRetried: true,
+	target: 'api-server',
+	because: 'the API server does not accept the credentials of {0}',
+	remedy: remedies.kubeletCertificate,
 } as const;
 
 const untilRestart = { inError: true, fields: ['error'], isOverWhenReady: true } as const;
@@ -29,15 +29,20 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			id: 'kubelet-cgroup-driver',
 			pattern: /kubelet cgroup driver: "(\w+)" is different from docker cgroup driver: "(\w+)"/,
 			because: '{0} uses the cgroup driver {1}, and the container runtime uses {2}',
-			remedy: composed('Set cgroupDriver in KubeletConfiguration to the driver of the container runtime.', kubeletSettings),
+			remedy: composed(
+				'Set cgroupDriver in KubeletConfiguration to the driver of the container runtime.',
+				kubeletSettings,
+			),
 		},
 		{
 			id: 'kubelet-cgroup-v1',
 			pattern: /not run on a host using cgroup v1|\[ERROR SystemVerification\].{0,40}cgroups? v1 support/,
 			layer: 'host',
 			because: 'this host uses cgroup v1, which {0} does not support',
-			remedy:
-				composed('Start the host with cgroup v2. As a temporary solution, set failCgroupV1: false in KubeletConfiguration.', kubeletSettings),
+			remedy: composed(
+				'Start the host with cgroup v2. As a temporary solution, set failCgroupV1: false in KubeletConfiguration.',
+				kubeletSettings,
+			),
 		},
 		{
 			id: 'kubelet-cgroup-missing',
@@ -53,8 +58,12 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /invalid kernel flag: ([\w/.]+), expected value: (-?\d+)/,
 			layer: 'host',
 			because: '{0} requires the kernel setting {1} to be {2}',
-			remedy:
-				byInstallation({ usual: 'Set all kernel settings that the line names in /etc/sysctl.d, and run `sysctl --system`. protectKernelDefaults forbids the kubelet to set them.', talos: 'Remove the settings that the line names from machine.sysctls in the machine configuration, or give them the expected values.' }),
+			remedy: byInstallation({
+				usual:
+					'Set all kernel settings that the line names in /etc/sysctl.d, and run `sysctl --system`. protectKernelDefaults forbids the kubelet to set them.',
+				talos:
+					'Remove the settings that the line names from machine.sysctls in the machine configuration, or give them the expected values.',
+			}),
 		},
 		{
 			id: 'kubelet-in-container',
@@ -70,8 +79,13 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /open (?<path>\/var\/lib\/kubelet\/config\.yaml): no such file/,
 			target: 'file',
 			because: '{0} has no {1}: this node was not initialized or joined',
-			remedy:
-				withKubeadm(composed(ifKubeadm, 'On a new node, run `kubeadm init` or `kubeadm join`, which creates the file. If this node was in a cluster, copy the file from another node instead. Do not run `kubeadm reset`: it deletes the etcd data and the certificates of this node.'), composed('The program that set up this node writes the file. Find out why it has not.', onNode(''))),
+			remedy: withKubeadm(
+				composed(
+					ifKubeadm,
+					'On a new node, run `kubeadm init` or `kubeadm join`, which creates the file. If this node was in a cluster, copy the file from another node instead. Do not run `kubeadm reset`: it deletes the etcd data and the certificates of this node.',
+				),
+				composed('The program that set up this node writes the file. Find out why it has not.', onNode('')),
+			),
 		},
 		{
 			id: 'kubelet-certificate-expired',
@@ -118,8 +132,13 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /could not restore state from checkpoint.{0,600}?checkpoint file "(?<path>[^"]+)"/s,
 			target: 'file',
 			because: 'the checkpoint {1} is damaged, or does not match the configuration of {0}',
-			remedy:
-				unlessManaged('If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, move the checkpoint file aside, and restart kubelet.', composed('If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, and move the checkpoint file aside before the kubelet starts again.', kubeletSettings)),
+			remedy: unlessManaged(
+				'If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, move the checkpoint file aside, and restart kubelet.',
+				composed(
+					'If the policy of the CPU or memory manager was changed by mistake, restore it. Otherwise, drain the node, and move the checkpoint file aside before the kubelet starts again.',
+					kubeletSettings,
+				),
+			),
 		},
 		{
 			id: 'kubelet-manifest-invalid',
@@ -180,8 +199,13 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			pattern: /open (?<path>\/run\/systemd\/resolve\/resolv\.conf): no such file/,
 			target: 'file',
 			because: '{0} cannot create pods without {1}',
-			remedy:
-				unlessManaged('Start systemd-resolved, or set resolvConf in KubeletConfiguration to a file that lists the DNS servers of this node.', composed('Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.', kubeletSettings)),
+			remedy: unlessManaged(
+				'Start systemd-resolved, or set resolvConf in KubeletConfiguration to a file that lists the DNS servers of this node.',
+				composed(
+					'Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.',
+					kubeletSettings,
+				),
+			),
 		},
 		{
 			id: 'kubelet-name-changed',
@@ -197,8 +221,12 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			layer: 'host',
 			isRetried: true,
 			because: 'the node is low on disk space, so {0} evicts pods',
-			remedy:
-				byInstallation({ usual: 'Check `df -h` and `df -i` for /var/lib/kubelet and the folder of the container runtime, and free space. Do not delete files in the data directory of etcd.', talos: 'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.' }),
+			remedy: byInstallation({
+				usual:
+					'Check `df -h` and `df -i` for /var/lib/kubelet and the folder of the container runtime, and free space. Do not delete files in the data directory of etcd.',
+				talos:
+					'Check `talosctl --nodes=NODE mounts` and `talosctl --nodes=NODE usage /var`, and free space, for example unused images and volumes. Do not delete files in the data directory of etcd.',
+			}),
 		},
 		{
 			pattern: /PLEG is not healthy: pleg was last seen/,
@@ -210,7 +238,14 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 			target: 'runtime',
 			kind: 'symptom',
 			because: 'the container runtime does not list its containers in time (PLEG is not healthy)',
-			remedy: byInstallation({ usual: unlessManaged('Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.', composed('Check the load of the node, and whether its container runtime responds.', howToRead('containerd'))), openshift: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.' }),
+			remedy: byInstallation({
+				usual: unlessManaged(
+					'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+					composed('Check the load of the node, and whether its container runtime responds.', howToRead('containerd')),
+				),
+				openshift:
+					'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+			}),
 		},
 		{
 			pattern: /container runtime is down/,
@@ -233,8 +268,9 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					kind: 'symptom',
 					isRetried: true,
 					because: 'the container {1} exits again and again',
-					remedy:
-						onNode('Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.'),
+					remedy: onNode(
+						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+					),
 					onHost: [],
 				},
 				{
@@ -245,13 +281,14 @@ export const kubeletRules: readonly LogRule[] = rulesOf(
 					kind: 'symptom',
 					isRetried: true,
 					because: 'the container {1} exits again and again',
-					remedy:
-						onNode('Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.'),
+					remedy: onNode(
+						'Its own log has the reason: run `quorum inspect /var/log/pods` or `quorum diagnose` as root on this node.',
+					),
 					onHost: [],
 				},
 			],
 		},
-		{ ...anonymous,pattern: /Unable to register node.{0,300}(?:User "system:anonymous"|Unauthorized)/, },
+		{ ...anonymous, pattern: /Unable to register node.{0,300}(?:User "system:anonymous"|Unauthorized)/ },
 		{ ...anonymous, pattern: /is forbidden: User "system:anonymous"/, needsComponent: true },
 		{
 			id: 'kubelet-node-refused',

@@ -30,8 +30,13 @@ export const programTopics = [
 		id: 'log/api-server-unreachable',
 		title: 'Component could not connect to the API server',
 		because: '{0} cannot connect to the API server',
-		remedy:
-			unlessManaged('Check that kube-apiserver is running on the address in the log line: `crictl ps -a --name kube-apiserver`, then its log. Then check the load balancer.', composed('Check that the API server is running on the address in the log line, then the load balancer.', howToRead('kube-apiserver'))),
+		remedy: unlessManaged(
+			'Check that kube-apiserver is running on the address in the log line: `crictl ps -a --name kube-apiserver`, then its log. Then check the load balancer.',
+			composed(
+				'Check that the API server is running on the address in the log line, then the load balancer.',
+				howToRead('kube-apiserver'),
+			),
+		),
 		severity: 'error',
 		isRepeated: true,
 		isOfAnyProgram: true,
@@ -71,7 +76,13 @@ export const programTopics = [
 		id: 'log/runtime-unhealthy',
 		title: 'Container runtime does not respond to the kubelet',
 		because: 'the container runtime does not respond to {0}',
-		remedy: byInstallation({ usual: unlessManaged('Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.', composed('Check the load of the node, and whether its container runtime responds.', howToRead('containerd'))), openshift: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.' }),
+		remedy: byInstallation({
+			usual: unlessManaged(
+				'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+				composed('Check the load of the node, and whether its container runtime responds.', howToRead('containerd')),
+			),
+			openshift: 'Check whether `crictl ps` responds, then the log of the container runtime and the load of the node.',
+		}),
 		severity: 'error',
 		isRepeated: true,
 		isOfAnyProgram: true,
@@ -81,7 +92,10 @@ export const programTopics = [
 		id: 'log/container-restarting',
 		title: 'Control plane container restarts repeatedly',
 		because: 'a container of the control plane exits again and again',
-		remedy: unlessManaged('Read the log of the last attempt: `crictl ps -a --name NAME`, then `crictl logs CONTAINER-ID`.', 'Read the log of the last attempt: `kubectl logs POD --previous`, or the files of that pod in /var/log/pods on the node.'),
+		remedy: unlessManaged(
+			'Read the log of the last attempt: `crictl ps -a --name NAME`, then `crictl logs CONTAINER-ID`.',
+			'Read the log of the last attempt: `kubectl logs POD --previous`, or the files of that pod in /var/log/pods on the node.',
+		),
 		severity: 'error',
 		isRepeated: true,
 		isOfAnyProgram: true,

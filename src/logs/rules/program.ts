@@ -134,8 +134,9 @@ export const programRules: readonly LogRule[] = [
 		pattern: /Active: (?:failed|activating \(auto-restart\))/,
 		kind: 'vague',
 		because: '{0} exits with an error, and this output does not show which',
-		remedy:
-			onNode('Inspect the output of `journalctl --no-pager -u UNIT`, which does not cut lines, or run `quorum diagnose` as root on this node.'),
+		remedy: onNode(
+			'Inspect the output of `journalctl --no-pager -u UNIT`, which does not cut lines, or run `quorum diagnose` as root on this node.',
+		),
 		onHost: [],
 	},
 	{
@@ -151,8 +152,11 @@ export const programRules: readonly LogRule[] = [
 		id: 'wrong-architecture',
 		pattern: /exec format error/,
 		because: 'a program is damaged, or built for another CPU architecture',
-		remedy:
-			byInstallation({ usual: 'Compare the architecture of the image or program with `uname -m`. If it is the same, pull or install it again.', talos: 'Compare the architecture of the image with that of the node. If it is the same, pull it again.' }),
+		remedy: byInstallation({
+			usual:
+				'Compare the architecture of the image or program with `uname -m`. If it is the same, pull or install it again.',
+			talos: 'Compare the architecture of the image with that of the node. If it is the same, pull it again.',
+		}),
 	},
 ];
 
@@ -163,6 +167,10 @@ export const inotifyRule: LogRule = {
 		/inotify_(?:add_watch|init).{0,400}(?:no space left on device|too many open files)|(?:fsnotify watcher|inotify).{0,80}too many open files/,
 	layer: 'host',
 	because: '{0} has reached a limit of inotify',
-	remedy:
-		byInstallation({ usual: 'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node, and keep them in /etc/sysctl.d. The disk is not full.', talos: 'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances in machine.sysctls of the machine configuration. The disk is not full.' }),
+	remedy: byInstallation({
+		usual:
+			'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances on this node, and keep them in /etc/sysctl.d. The disk is not full.',
+		talos:
+			'Raise fs.inotify.max_user_watches and fs.inotify.max_user_instances in machine.sysctls of the machine configuration. The disk is not full.',
+	}),
 };

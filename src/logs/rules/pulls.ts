@@ -87,7 +87,10 @@ export const refusedPullRules: readonly PullRule[] = [
 		fault: 'node',
 		pattern: /pull QPS exceeded/,
 		because: 'the kubelet limits the rate of pulls',
-		remedy: composed('The kubelet tries again. If this continues, raise registryPullQPS in KubeletConfiguration.', kubeletSettings),
+		remedy: composed(
+			'The kubelet tries again. If this continues, raise registryPullQPS in KubeletConfiguration.',
+			kubeletSettings,
+		),
 	},
 	{
 		id: 'platform',

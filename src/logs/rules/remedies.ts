@@ -27,17 +27,95 @@ const everywhere = sentences({
 /** Remedies that several rules share. */
 export const remedies = {
 	...everywhere,
-	downgrade: byInstallation({ usual: 'Downgrade by one minor version: run `quorum downgrade validate VERSION`, then `etcdctl downgrade enable VERSION`, and wait for the storage version. Then restart the members with the older etcd one at a time, and only while the cluster tolerates a failure.', statefulSet: 'Downgrade by one minor version: run `etcdctl downgrade enable VERSION` in a pod, and wait for the storage version. Then restart the members with the older etcd one at a time, and only while the cluster tolerates a failure.' }),
-	certificateNames: withKubeadm('Issue a new certificate that is valid for this address. With kubeadm, add the address to the SANs in its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-peer --config FILE` on that node (or the phase etcd-server or apiserver). It is loaded without a restart.', howToNameMember),
-	certificateExpired: withKubeadm('Renew the certificates. With kubeadm: `kubeadm certs renew all`. etcd loads them without a restart. Restart the other static pods on one node at a time. If the certificate is new, check the clocks.', renewExpired),
-	executable: byInstallation({ usual: 'Check that the program in ExecStart exists, can be executed, and is for this architecture.', talos: 'Check that the program exists, can be executed, and is for this architecture.', statefulSet: 'Check that the program exists, can be executed, and is for this architecture.' }),
-	runtimeState: unlessManaged('Stop kubelet and containerd, move /var/lib/containerd aside, and start both. All containers of this node are created again, and all images are pulled again: check first that the node can pull them. The data of etcd is not in this folder.', composed('The state of the container runtime on this node is damaged. Rebuild it as the vendor describes, and keep the data of etcd.', byInstallation({ usual: '', rancher: ({ dataDir }) => t('It is in {0}/agent/containerd. All images are pulled again: check first that the node can pull them.', dataDir) }))),
-	lostData: composed('If the other members have quorum, replace {0}.', 'If a majority has lost its data, start no member with an empty data directory: its vote can lose acknowledged writes.', howToReplace),
-	diagnoseNode: onNode('Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.'),
-	swap: composed(byInstallation({ usual: 'Run `swapoff -a` and remove swap from /etc/fstab, or set failSwapOn: false in KubeletConfiguration.', talos: 'Remove the swap volume, or set failSwapOn: false in KubeletConfiguration.' }), kubeletSettings),
-	cgroupDriver: unlessManaged('Use the same cgroup driver in the kubelet and the container runtime. On a host with systemd, set SystemdCgroup = true in /etc/containerd/config.toml and cgroupDriver: systemd in KubeletConfiguration, and restart both.', composed('Use the same cgroup driver in the kubelet and the container runtime: remove the setting that overrides it in one of them.', runtimeSettings)),
-	startRuntime: byInstallation({ usual: unlessManaged('Check `systemctl status containerd` (or crio, or cri-docker), and start it. If it runs, check that this is its socket, and read its log with `journalctl -u containerd`.', composed('Check that the container runtime is running, and that this is its socket.', howToRead('containerd'))), openshift: 'Check `systemctl status crio`, and read its log with `journalctl -u crio`.' }),
-	kubeletCertificate: withKubeadm(composed(byInstallation({ usual: '', unknown: 'Look for a pending request of this node in `kubectl get csr`. Approve it only if its requestor, names and addresses are those of the node.' }), ifKubeadm, 'On a control plane node, run `kubeadm kubeconfig user --org system:nodes --client-name system:node:NODE --config FILE`, with the name of this node and the kubeadm configuration of the cluster. On this node, move /etc/kubernetes/kubelet.conf and /var/lib/kubelet/pki/kubelet-client* aside, save the output as kubelet.conf, and restart kubelet. When kubelet-client-current.pem exists again, set it as client-certificate and client-key in kubelet.conf, so that it is rotated.'), byInstallation({ usual: renewExpired, openshift: 'Look for pending requests of this node in `oc get csr`. Approve one with `oc adm certificate approve NAME` only if its requestor and names are those of the node.' })),
-	renewAll: withKubeadm(composed(ifKubeadm, 'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. `quorum diagnose` on the node prints the whole plan. If the certificate is new, check the clocks.'), renewExpired),
-	kernelNetwork: byInstallation({ usual: 'Run `modprobe br_netfilter`, and set net.ipv4.ip_forward and net.bridge.bridge-nf-call-iptables to 1. Keep the settings in /etc/modules-load.d and /etc/sysctl.d, and run `sysctl --system`.', talos: 'Add br_netfilter to machine.kernel.modules, and set net.ipv4.ip_forward and net.bridge.bridge-nf-call-iptables to 1 in machine.sysctls.' }),
+	downgrade: byInstallation({
+		usual:
+			'Downgrade by one minor version: run `quorum downgrade validate VERSION`, then `etcdctl downgrade enable VERSION`, and wait for the storage version. Then restart the members with the older etcd one at a time, and only while the cluster tolerates a failure.',
+		statefulSet:
+			'Downgrade by one minor version: run `etcdctl downgrade enable VERSION` in a pod, and wait for the storage version. Then restart the members with the older etcd one at a time, and only while the cluster tolerates a failure.',
+	}),
+	certificateNames: withKubeadm(
+		'Issue a new certificate that is valid for this address. With kubeadm, add the address to the SANs in its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-peer --config FILE` on that node (or the phase etcd-server or apiserver). It is loaded without a restart.',
+		howToNameMember,
+	),
+	certificateExpired: withKubeadm(
+		'Renew the certificates. With kubeadm: `kubeadm certs renew all`. etcd loads them without a restart. Restart the other static pods on one node at a time. If the certificate is new, check the clocks.',
+		renewExpired,
+	),
+	executable: byInstallation({
+		usual: 'Check that the program in ExecStart exists, can be executed, and is for this architecture.',
+		talos: 'Check that the program exists, can be executed, and is for this architecture.',
+		statefulSet: 'Check that the program exists, can be executed, and is for this architecture.',
+	}),
+	runtimeState: unlessManaged(
+		'Stop kubelet and containerd, move /var/lib/containerd aside, and start both. All containers of this node are created again, and all images are pulled again: check first that the node can pull them. The data of etcd is not in this folder.',
+		composed(
+			'The state of the container runtime on this node is damaged. Rebuild it as the vendor describes, and keep the data of etcd.',
+			byInstallation({
+				usual: '',
+				rancher: ({ dataDir }) =>
+					t(
+						'It is in {0}/agent/containerd. All images are pulled again: check first that the node can pull them.',
+						dataDir,
+					),
+			}),
+		),
+	),
+	lostData: composed(
+		'If the other members have quorum, replace {0}.',
+		'If a majority has lost its data, start no member with an empty data directory: its vote can lose acknowledged writes.',
+		howToReplace,
+	),
+	diagnoseNode: onNode(
+		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.',
+	),
+	swap: composed(
+		byInstallation({
+			usual: 'Run `swapoff -a` and remove swap from /etc/fstab, or set failSwapOn: false in KubeletConfiguration.',
+			talos: 'Remove the swap volume, or set failSwapOn: false in KubeletConfiguration.',
+		}),
+		kubeletSettings,
+	),
+	cgroupDriver: unlessManaged(
+		'Use the same cgroup driver in the kubelet and the container runtime. On a host with systemd, set SystemdCgroup = true in /etc/containerd/config.toml and cgroupDriver: systemd in KubeletConfiguration, and restart both.',
+		composed(
+			'Use the same cgroup driver in the kubelet and the container runtime: remove the setting that overrides it in one of them.',
+			runtimeSettings,
+		),
+	),
+	startRuntime: byInstallation({
+		usual: unlessManaged(
+			'Check `systemctl status containerd` (or crio, or cri-docker), and start it. If it runs, check that this is its socket, and read its log with `journalctl -u containerd`.',
+			composed('Check that the container runtime is running, and that this is its socket.', howToRead('containerd')),
+		),
+		openshift: 'Check `systemctl status crio`, and read its log with `journalctl -u crio`.',
+	}),
+	kubeletCertificate: withKubeadm(
+		composed(
+			byInstallation({
+				usual: '',
+				unknown:
+					'Look for a pending request of this node in `kubectl get csr`. Approve it only if its requestor, names and addresses are those of the node.',
+			}),
+			ifKubeadm,
+			'On a control plane node, run `kubeadm kubeconfig user --org system:nodes --client-name system:node:NODE --config FILE`, with the name of this node and the kubeadm configuration of the cluster. On this node, move /etc/kubernetes/kubelet.conf and /var/lib/kubelet/pki/kubelet-client* aside, save the output as kubelet.conf, and restart kubelet. When kubelet-client-current.pem exists again, set it as client-certificate and client-key in kubelet.conf, so that it is rotated.',
+		),
+		byInstallation({
+			usual: renewExpired,
+			openshift:
+				'Look for pending requests of this node in `oc get csr`. Approve one with `oc adm certificate approve NAME` only if its requestor and names are those of the node.',
+		}),
+	),
+	renewAll: withKubeadm(
+		composed(
+			ifKubeadm,
+			'On each control plane node, run `kubeadm certs check-expiration`. Back up /etc/kubernetes, run `kubeadm certs renew all`, and restart the static pods on one node at a time. Then copy the new admin.conf to ~/.kube/config. `quorum diagnose` on the node prints the whole plan. If the certificate is new, check the clocks.',
+		),
+		renewExpired,
+	),
+	kernelNetwork: byInstallation({
+		usual:
+			'Run `modprobe br_netfilter`, and set net.ipv4.ip_forward and net.bridge.bridge-nf-call-iptables to 1. Keep the settings in /etc/modules-load.d and /etc/sysctl.d, and run `sysctl --system`.',
+		talos:
+			'Add br_netfilter to machine.kernel.modules, and set net.ipv4.ip_forward and net.bridge.bridge-nf-call-iptables to 1 in machine.sysctls.',
+	}),
 };

@@ -26,8 +26,10 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load, because both {1} and config_path are set',
-			remedy:
-				unlessManaged('In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.', composed('Remove registry.{1} from the settings of containerd.', runtimeSettings)),
+			remedy: unlessManaged(
+				'In /etc/containerd/config.toml, remove registry.{1}, and put these settings in hosts.toml files below config_path. Then restart containerd.',
+				composed('Remove registry.{1} from the settings of containerd.', runtimeSettings),
+			),
 		},
 		{
 			id: 'runtime-cri-not-loaded',
@@ -36,8 +38,10 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			outlastsStart: 'once',
 			because: 'the CRI plugin of containerd does not load: {1}',
-			remedy:
-				unlessManaged('Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.', composed('Correct this setting of the container runtime.', runtimeSettings)),
+			remedy: unlessManaged(
+				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',
+				composed('Correct this setting of the container runtime.', runtimeSettings),
+			),
 		},
 		{
 			id: 'runtime-config-invalid',
@@ -46,8 +50,10 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			target: 'file',
 			because: 'containerd cannot use its configuration: {1}',
-			remedy:
-				unlessManaged('Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.', composed('Correct this setting of the container runtime.', runtimeSettings)),
+			remedy: unlessManaged(
+				'Correct this setting in /etc/containerd/config.toml, and restart containerd. `containerd config default` prints a valid file for this version.',
+				composed('Correct this setting of the container runtime.', runtimeSettings),
+			),
 		},
 		{
 			id: 'runtime-state-damaged',
@@ -65,8 +71,13 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			layer: 'runtime',
 			target: 'runtime',
 			because: 'the container runtime does not provide the CRI version that {0} needs',
-			remedy:
-				unlessManaged('Remove "cri" from disabled_plugins in /etc/containerd/config.toml, or upgrade the container runtime, and restart it.', composed('Check that the endpoint is that of the container runtime of this installation, and why its CRI plugin has not loaded.', howToRead('containerd'))),
+			remedy: unlessManaged(
+				'Remove "cri" from disabled_plugins in /etc/containerd/config.toml, or upgrade the container runtime, and restart it.',
+				composed(
+					'Check that the endpoint is that of the container runtime of this installation, and why its CRI plugin has not loaded.',
+					howToRead('containerd'),
+				),
+			),
 		},
 		{
 			id: 'runtime-docker-down',
@@ -76,7 +87,11 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			target: 'runtime',
 			kind: 'symptom',
 			because: 'the container runtime does not respond to {0} at {1}',
-			remedy: byInstallation({ usual: 'Check `systemctl status docker`, and start it.', talos: 'This installation does not use Docker. Remove the setting that selects it.', statefulSet: 'Start Docker on the node.' }),
+			remedy: byInstallation({
+				usual: 'Check `systemctl status docker`, and start it.',
+				talos: 'This installation does not use Docker. Remove the setting that selects it.',
+				statefulSet: 'Start Docker on the node.',
+			}),
 		},
 		{
 			id: 'runtime-endpoint-missing',
@@ -124,8 +139,13 @@ export const runtimeRules: readonly LogRule[] = rulesOf(
 			pattern: /no runtime for "([^"]+)" is configured/,
 			layer: 'workloads',
 			because: 'containerd has no runtime {1}',
-			remedy:
-				unlessManaged('Add the runtime to /etc/containerd/config.toml and restart containerd, or correct the RuntimeClass of the pod.', composed('Add the runtime to the settings of the container runtime, or correct the RuntimeClass of the pod.', runtimeSettings)),
+			remedy: unlessManaged(
+				'Add the runtime to /etc/containerd/config.toml and restart containerd, or correct the RuntimeClass of the pod.',
+				composed(
+					'Add the runtime to the settings of the container runtime, or correct the RuntimeClass of the pod.',
+					runtimeSettings,
+				),
+			),
 		},
 		{
 			id: 'runtime-sandbox-restarts',
@@ -165,8 +185,11 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			pattern: /"?cni0"? already has an IP address different from ([\d./]+)/,
 			layer: 'workloads',
 			because: 'the bridge cni0 has an address from an earlier pod network, not {1}',
-			remedy:
-				byInstallation({ usual: 'Drain the node, and run `ip link delete cni0`. The plugin creates the bridge again. Pods on it lose their network until they are created again.', talos: 'Drain the node, and reboot it. The plugin then creates the bridge again.' }),
+			remedy: byInstallation({
+				usual:
+					'Drain the node, and run `ip link delete cni0`. The plugin creates the bridge again. Pods on it lose their network until they are created again.',
+				talos: 'Drain the node, and reboot it. The plugin then creates the bridge again.',
+			}),
 		},
 		{
 			id: 'cni-addresses-exhausted',
@@ -182,8 +205,10 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			pattern: /node "[^"]+" pod cidr not assigned|subnet "[^"]+" specified in the flannel net config doesn't contain/,
 			layer: 'controllers',
 			because: 'the node has no pod CIDR within the network of Flannel',
-			remedy:
-				composed('Set --allocate-node-cidrs=true and --cluster-cidr of kube-controller-manager, and the same network in the ConfigMap kube-flannel-cfg.', withKubeadm('With kubeadm, give a new cluster --pod-network-cidr.', '')),
+			remedy: composed(
+				'Set --allocate-node-cidrs=true and --cluster-cidr of kube-controller-manager, and the same network in the ConfigMap kube-flannel-cfg.',
+				withKubeadm('With kubeadm, give a new cluster --pod-network-cidr.', ''),
+			),
 		},
 		{
 			id: 'flannel-netfilter',
@@ -247,8 +272,14 @@ export const networkRules: readonly LogRule[] = rulesOf(
 			pattern: /plugin\/loop: Loop \(.{0,80}\) detected/,
 			layer: 'workloads',
 			because: 'CoreDNS forwards queries to itself',
-			remedy:
-				unlessManaged('Set resolvConf in KubeletConfiguration to a file with the real DNS servers, such as /run/systemd/resolve/resolv.conf. Then restart kubelet and the CoreDNS pods.', composed('Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.', kubeletSettings, 'Then restart the CoreDNS pods.')),
+			remedy: unlessManaged(
+				'Set resolvConf in KubeletConfiguration to a file with the real DNS servers, such as /run/systemd/resolve/resolv.conf. Then restart kubelet and the CoreDNS pods.',
+				composed(
+					'Set resolvConf in KubeletConfiguration to a file that lists the real DNS servers of this node.',
+					kubeletSettings,
+					'Then restart the CoreDNS pods.',
+				),
+			),
 		},
 	],
 );

@@ -10,8 +10,7 @@ import { replaceOrRecover } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/database-ahead-of-wal',
 	title: 'Database is ahead of the WAL',
-	remedy:
-		replaceOrRecover,
+	remedy: replaceOrRecover,
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

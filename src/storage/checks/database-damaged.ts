@@ -9,8 +9,7 @@ import { replaceOrRecover } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/database-damaged',
 	title: 'Database file is corrupt',
-	remedy:
-		composed('Do not start a cluster from it.', replaceOrRecover),
+	remedy: composed('Do not start a cluster from it.', replaceOrRecover),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

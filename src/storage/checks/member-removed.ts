@@ -9,8 +9,7 @@ import { howToRejoin } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/member-removed',
 	title: 'Member is not in its own member list',
-	remedy:
-		composed('Do not recover from these files.', howToRejoin),
+	remedy: composed('Do not recover from these files.', howToRejoin),
 	// Source: etcd issue 13848, "removed all voters"
 	severity: 'error',
 	needs: ['disks'],

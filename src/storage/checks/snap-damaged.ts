@@ -8,8 +8,10 @@ import { howToReplace } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/snap-damaged',
 	title: 'Raft snapshot file is corrupt',
-	remedy:
-		composed('etcd itself renames the corrupt file to .broken. If the member does not start, replace it.', howToReplace),
+	remedy: composed(
+		'etcd itself renames the corrupt file to .broken. If the member does not start, replace it.',
+		howToReplace,
+	),
 	severity: 'warning',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -12,7 +12,11 @@ import { howToReplace } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/wal-damaged',
 	title: 'WAL is corrupt',
-	remedy: composed('Never delete WAL files by hand.', 'If the other members have quorum, replace this member.', howToReplace),
+	remedy: composed(
+		'Never delete WAL files by hand.',
+		'If the other members have quorum, replace this member.',
+		howToReplace,
+	),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

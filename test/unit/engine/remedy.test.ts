@@ -14,7 +14,10 @@ const rollingRestart = 'Restart one member at a time, and only while the cluster
 
 describe('A remedy that needs a restart', () => {
 	it('restarts several voters one at a time', () => {
-		assert.equal(remedyWith(memberOf(0), memberOf(1), memberOf(2)), `${renderRemedy(check.remedy, unknownInstallation)} ${rollingRestart}`);
+		assert.equal(
+			remedyWith(memberOf(0), memberOf(1), memberOf(2)),
+			`${renderRemedy(check.remedy, unknownInstallation)} ${rollingRestart}`,
+		);
 		assert.equal(describeRemedy(check), `${renderRemedy(check.remedy, unknownInstallation)} ${rollingRestart}`);
 	});
 

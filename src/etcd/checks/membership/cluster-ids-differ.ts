@@ -11,8 +11,10 @@ import { howToReplace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/cluster-ids-differ',
 	title: 'Endpoints belong to different clusters',
-	remedy:
-		composed('Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, replace the member.', howToReplace),
+	remedy: composed(
+		'Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, replace the member.',
+		howToReplace,
+	),
 	severity: 'error',
 	needs: ['statuses'],
 	uses: ['memberLists', 'metrics', 'hashes'],

@@ -4,13 +4,15 @@ import { knownCurrentMembers } from '../../analysis/cluster.ts';
 import { newestOf, samplesOf, sinceStartWords, totalOf } from '../../analysis/counters.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { promote } from '../../../procedures/member-remedies.ts';
 
 /** A learner does not count for quorum: until it is promoted, the cluster does not tolerate more failures. */
 export default check({
 	id: 'etcd/learner-promotion-failing',
 	title: 'Learner promotion failed',
-	remedy:
+	remedy: promote(
 		'Wait until the learner has caught up with the leader, then run `quorum member promote NAME`. If it does not catch up, check its disk and network.',
+	),
 	// Source: the counter etcd_server_learner_promote_failures, which is absent until the first failure.
 	severity: 'warning',
 	needs: ['metrics', 'now'],

@@ -12,8 +12,10 @@ import { howToReplace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/member-lists-differ',
 	title: 'Members have different member lists',
-	remedy:
-		composed('Wait until a lagging member has caught up. If the difference remains, replace the member whose list is wrong.', howToReplace),
+	remedy: composed(
+		'Wait until a lagging member has caught up. If the difference remains, replace the member whose list is wrong.',
+		howToReplace,
+	),
 	severity: 'error',
 	needs: ['memberLists'],
 	helps: ['statuses'],

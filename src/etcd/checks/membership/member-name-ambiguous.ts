@@ -8,13 +8,22 @@ import { howToRemove } from '../../../procedures/member-remedies.ts';
 /** etcd's default for --name. */
 const defaultName = 'default';
 
-const sameName = composed('Give each member a unique name. If one of them is left from a restore, save a snapshot, and remove that member.', howToRemove);
+const sameName = composed(
+	'Give each member a unique name. If one of them is left from a restore, save a snapshot, and remove that member.',
+	howToRemove,
+);
 
 /** Commands and logs identify members by name. With duplicate names, the wrong member can be removed. */
 export default check({
 	id: 'etcd/member-name-ambiguous',
 	title: 'Member name is duplicated or the default',
-	remedy: byInstallation({ usual: unlessManaged('Set a unique --name for each member, and use the same name in --initial-cluster.', 'This installation names each member after its node, so give each node a unique name.'), statefulSet: 'Set a unique --name for each member, and use the same name in --initial-cluster.' }),
+	remedy: byInstallation({
+		usual: unlessManaged(
+			'Set a unique --name for each member, and use the same name in --initial-cluster.',
+			'This installation names each member after its node, so give each node a unique name.',
+		),
+		statefulSet: 'Set a unique --name for each member, and use the same name in --initial-cluster.',
+	}),
 	needsRestart: true,
 	// Source: etcd's log "it isn't recommended to use default name" and its panic "two member with same name found".
 	severity: 'warning',

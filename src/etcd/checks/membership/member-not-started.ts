@@ -10,8 +10,19 @@ import { howToRemove } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/member-not-started',
 	title: 'Member was added but never started',
-	remedy:
-		byInstallation({ usual: unlessManaged('Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it with `quorum member remove ID`.', composed('Read the log of its node: this installation starts its members by itself. If the node is gone, remove the member.', howToRemove)), statefulSet: composed('Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it.', howToRemove) }),
+	remedy: byInstallation({
+		usual: unlessManaged(
+			'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it with `quorum member remove ID`.',
+			composed(
+				'Read the log of its node: this installation starts its members by itself. If the node is gone, remove the member.',
+				howToRemove,
+			),
+		),
+		statefulSet: composed(
+			'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it.',
+			howToRemove,
+		),
+	}),
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

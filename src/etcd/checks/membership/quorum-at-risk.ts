@@ -10,8 +10,10 @@ import { howToReplace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/quorum-at-risk',
 	title: 'One more failure loses quorum',
-	remedy:
-		composed('Start the missing voter again, or replace it, before any maintenance on the other members.', howToReplace),
+	remedy: composed(
+		'Start the missing voter again, or replace it, before any maintenance on the other members.',
+		howToReplace,
+	),
 	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.
 	severity: 'warning',
 	symptomOf: ['outage'],

@@ -11,8 +11,10 @@ import { howToRecover } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/quorum-lost',
 	title: 'Cluster has lost quorum',
-	remedy:
-		composed('Start the failed members again with their data. Only if that is not possible, recover the cluster.', howToRecover),
+	remedy: composed(
+		'Start the failed members again with their data. Only if that is not possible, recover the cluster.',
+		howToRecover,
+	),
 	severity: 'error',
 	symptomOf: ['outage'],
 	needs: ['memberLists'],

@@ -9,8 +9,7 @@ import { howToGrow } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/single-member',
 	title: 'Cluster has a single voter',
-	remedy:
-		composed('For production, add two members on separate hosts, and take snapshots.', howToGrow),
+	remedy: composed('For production, add two members on separate hosts, and take snapshots.', howToGrow),
 	// Source: the failure-tolerance table of etcd's FAQ.
 	severity: 'info',
 	isHygiene: true,

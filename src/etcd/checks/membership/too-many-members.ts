@@ -9,8 +9,10 @@ import { howToRemove } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/too-many-members',
 	title: 'Cluster has too many voters',
-	remedy:
-		composed('Remove voters one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.', howToRemove),
+	remedy: composed(
+		'Remove voters one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
+		howToRemove,
+	),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['memberLists'],

@@ -12,7 +12,10 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'etcd/packets-lost',
 	title: 'Network path to a member loses packets',
-	remedy: byInstallation({ usual: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).', talos: 'Check the network interface of its host and the path to it for packet loss and congestion.' }),
+	remedy: byInstallation({
+		usual: 'Check the network interface of its host and the path to it for packet loss and congestion (`ss -ti`).',
+		talos: 'Check the network interface of its host and the path to it for packet loss and congestion.',
+	}),
 	severity: 'warning',
 	needs: ['pauses'],
 	uses: ['peerConnections'],

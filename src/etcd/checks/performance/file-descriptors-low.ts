@@ -10,7 +10,12 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'etcd/file-descriptors-low',
 	title: 'Member is running out of file descriptors',
-	remedy: byInstallation({ usual: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.', talos: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.', statefulSet: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.' }),
+	remedy: byInstallation({
+		usual: 'Raise the limit (LimitNOFILE in the systemd unit), and find the clients that keep opening connections.',
+		talos: 'Find the clients that keep opening connections. If they are needed, raise the limit of the container.',
+		statefulSet:
+			'Find the clients that keep opening connections. If they are needed, raise the limit of the container.',
+	}),
 	needsRestart: true,
 	severity: 'warning',
 	needs: ['metrics'],

@@ -9,7 +9,10 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'etcd/heartbeats-late',
 	title: 'Leader heartbeats are late',
-	remedy: byInstallation({ usual: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.', statefulSet: 'Check disk latency and CPU usage on the node of the leader, and the CPU limit of its pod.' }),
+	remedy: byInstallation({
+		usual: 'Check disk latency and CPU usage on the leader’s host. To gain time, run `quorum move-leader`.',
+		statefulSet: 'Check disk latency and CPU usage on the node of the leader, and the CPU limit of its pod.',
+	}),
 	// Source: etcd's raft.go. Only the leader sends heartbeats, so these counters do not change on other members.
 	severity: 'warning',
 	symptomOf: ['outage', 'delay'],

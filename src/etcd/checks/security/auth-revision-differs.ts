@@ -9,8 +9,10 @@ import { howToReplace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/auth-revision-differs',
 	title: 'Authentication state differs between members',
-	remedy:
-		composed('Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, replace it.', howToReplace),
+	remedy: composed(
+		'Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, replace it.',
+		howToReplace,
+	),
 	severity: 'error',
 	needs: ['authentication'],
 	helps: ['statuses', 'memberLists'],

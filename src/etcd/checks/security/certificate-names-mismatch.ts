@@ -12,8 +12,10 @@ import { howToNameMember } from '../../../procedures/certificate-remedies.ts';
 export default check({
 	id: 'etcd/certificate-names-mismatch',
 	title: "Server certificate has no SAN for the member's address",
-	remedy:
-		withKubeadm('Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member. With kubeadm, add them to its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE`.', howToNameMember),
+	remedy: withKubeadm(
+		'Reissue the server certificate. Its SANs must include every name and address that clients use to reach the member. With kubeadm, add them to its configuration FILE, move the certificate and its key aside, and run `kubeadm init phase certs etcd-server --config FILE`.',
+		howToNameMember,
+	),
 	severity: 'error',
 	needs: ['certificates'],
 	helps: ['memberLists'],

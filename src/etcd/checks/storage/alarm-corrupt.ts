@@ -10,8 +10,14 @@ import { replaceWrongSide } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/alarm-corrupt',
 	title: 'CORRUPT alarm is active',
-	remedy:
-		composed('Compare the members at one revision with `quorum diagnose --deep`.', replaceWrongSide, byInstallation({ usual: 'When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.', statefulSet: 'Disarm the alarm only when all hashes match.' })),
+	remedy: composed(
+		'Compare the members at one revision with `quorum diagnose --deep`.',
+		replaceWrongSide,
+		byInstallation({
+			usual: 'When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.',
+			statefulSet: 'Disarm the alarm only when all hashes match.',
+		}),
+	),
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],

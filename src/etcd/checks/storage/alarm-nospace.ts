@@ -9,8 +9,9 @@ import { freeSpace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/alarm-nospace',
 	title: 'NOSPACE alarm is active',
-	remedy:
-		freeSpace('Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.'),
+	remedy: freeSpace(
+		'Run `quorum alarm resolve`. It saves a snapshot, compacts if necessary, defragments and disarms the alarm. Compaction permanently deletes older values of keys.',
+	),
 	severity: 'error',
 	needs: [],
 	helps: ['alarms', 'statuses', 'memberLists'],

@@ -11,8 +11,11 @@ import { defragmentInSet } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/database-fragmented',
 	title: 'Database is mostly free space',
-	remedy:
-		byInstallation({ usual: 'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.', statefulSet: defragmentInSet }),
+	remedy: byInstallation({
+		usual:
+			'Run `quorum defrag`. It defragments one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.',
+		statefulSet: defragmentInSet,
+	}),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

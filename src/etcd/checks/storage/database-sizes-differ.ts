@@ -18,8 +18,15 @@ const caughtUpEntries = 5000;
 export default check({
 	id: 'etcd/database-sizes-differ',
 	title: 'Database sizes differ between members',
-	remedy:
-		byInstallation({ usual: 'Compare the members at one revision with `quorum diagnose --deep`. If the hashes match, run `quorum defrag NAME` for the larger database.', statefulSet: composed('Compare the members at one revision with `quorum diagnose --deep`.', 'If the hashes match, the larger database is only fragmented.', defragmentInSet) }),
+	remedy: byInstallation({
+		usual:
+			'Compare the members at one revision with `quorum diagnose --deep`. If the hashes match, run `quorum defrag NAME` for the larger database.',
+		statefulSet: composed(
+			'Compare the members at one revision with `quorum diagnose --deep`.',
+			'If the hashes match, the larger database is only fragmented.',
+			defragmentInSet,
+		),
+	}),
 	severity: 'info',
 	needs: ['statuses'],
 	helps: ['memberLists'],

@@ -13,8 +13,12 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'etcd/quota-above-maximum',
 	title: 'Space quota is above the recommended maximum',
-	remedy:
-		byInstallation({ usual: 'Keep the database small: delete keys that are not needed, run `quorum compact`, or split the data across several clusters. Compaction permanently deletes older values of keys.', statefulSet: 'Keep the database small: delete keys that are not needed, compact the history, or split the data across several clusters. Compaction permanently deletes older values of keys.' }),
+	remedy: byInstallation({
+		usual:
+			'Keep the database small: delete keys that are not needed, run `quorum compact`, or split the data across several clusters. Compaction permanently deletes older values of keys.',
+		statefulSet:
+			'Keep the database small: delete keys that are not needed, compact the history, or split the data across several clusters. Compaction permanently deletes older values of keys.',
+	}),
 	severity: 'warning',
 	isHygiene: true,
 	needs: ['statuses'],

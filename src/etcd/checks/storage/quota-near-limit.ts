@@ -13,14 +13,24 @@ import { quotaOf } from '../../../model/members.ts';
 import { renderRemedy, byInstallation, composed } from '../../../procedures/remedy.ts';
 import { defragmentInSet } from '../../../procedures/member-remedies.ts';
 
-const defragment = byInstallation({ usual: 'Run `quorum defrag NAME` for this member, which frees {0}.', statefulSet: defragmentInSet });
+const defragment = byInstallation({
+	usual: 'Run `quorum defrag NAME` for this member, which frees {0}.',
+	statefulSet: defragmentInSet,
+});
 
 /** A database that reaches its quota raises the NOSPACE alarm, and the whole cluster rejects writes. */
 export default check({
 	id: 'etcd/quota-near-limit',
 	title: 'Database size is close to its quota',
-	remedy:
-		byInstallation({ usual: 'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.', statefulSet: composed('Delete keys that are not needed, and compact the history. Compaction permanently deletes older values of keys.', defragmentInSet, 'Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.') }),
+	remedy: byInstallation({
+		usual:
+			'Delete keys that are not needed, then run `quorum compact` and `quorum defrag`. Compaction permanently deletes older values of keys. Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
+		statefulSet: composed(
+			'Delete keys that are not needed, and compact the history. Compaction permanently deletes older values of keys.',
+			defragmentInSet,
+			'Or raise --quota-backend-bytes on one member at a time, and only while the cluster tolerates a failure.',
+		),
+	}),
 	severity: 'warning',
 	needs: [],
 	helps: ['statuses', 'metrics'],

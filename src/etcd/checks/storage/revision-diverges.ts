@@ -16,8 +16,11 @@ import { replaceWrongSide } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/revision-diverges',
 	title: 'Members have different revisions at the same raft index',
-	remedy:
-		composed('Compare the members at one revision with `quorum diagnose --deep`.', 'The rest applies only if they differ.', replaceWrongSide),
+	remedy: composed(
+		'Compare the members at one revision with `quorum diagnose --deep`.',
+		'The rest applies only if they differ.',
+		replaceWrongSide,
+	),
 	// Source: etcd issues 13766 and 12535.
 	severity: 'error',
 	needs: ['statuses'],

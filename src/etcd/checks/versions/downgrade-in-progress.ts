@@ -10,8 +10,12 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'etcd/downgrade-in-progress',
 	title: 'Downgrade is in progress',
-	remedy:
-		byInstallation({ usual: 'To cancel it, run `quorum downgrade cancel`. To finish it, restart the members with the target version one at a time, the leader last, and only while the cluster tolerates a failure.', statefulSet: 'To cancel it, run `etcdctl downgrade cancel` in a pod. To finish it, restart the members with the target version one at a time, and only while the cluster tolerates a failure.' }),
+	remedy: byInstallation({
+		usual:
+			'To cancel it, run `quorum downgrade cancel`. To finish it, restart the members with the target version one at a time, the leader last, and only while the cluster tolerates a failure.',
+		statefulSet:
+			'To cancel it, run `etcdctl downgrade cancel` in a pod. To finish it, restart the members with the target version one at a time, and only while the cluster tolerates a failure.',
+	}),
 	severity: 'info',
 	needs: ['statuses'],
 	*run({ statuses }) {

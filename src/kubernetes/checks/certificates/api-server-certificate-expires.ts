@@ -9,8 +9,13 @@ import { howToRenew } from '../../../procedures/certificate-remedies.ts';
 export default check({
 	id: 'kubernetes/api-server-certificate-expires',
 	title: 'API server certificate is expired or expires soon',
-	remedy:
-		withKubeadm(composed(ifKubeadm, 'On one control plane node at a time, run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.'), howToRenew),
+	remedy: withKubeadm(
+		composed(
+			ifKubeadm,
+			'On one control plane node at a time, run `kubeadm certs renew apiserver`, then restart the kube-apiserver static pod.',
+		),
+		howToRenew,
+	),
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

@@ -8,8 +8,13 @@ import { howToNameApiServer } from '../../../procedures/certificate-remedies.ts'
 export default check({
 	id: 'kubernetes/api-server-certificate-mismatch',
 	title: 'API server certificate fails verification',
-	remedy:
-		withKubeadm(composed(ifKubeadm, 'Add the name to apiServer.certSANs in the kubeadm configuration FILE. On one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`. A renewal keeps the old names.'), howToNameApiServer),
+	remedy: withKubeadm(
+		composed(
+			ifKubeadm,
+			'Add the name to apiServer.certSANs in the kubeadm configuration FILE. On one control plane node at a time, move apiserver.crt and apiserver.key aside, and run `kubeadm init phase certs apiserver --config FILE`. A renewal keeps the old names.',
+		),
+		howToNameApiServer,
+	),
 	severity: 'error',
 	needs: ['kubernetesCertificates'],
 	*run({ kubernetesCertificates: { handshake, server } }) {

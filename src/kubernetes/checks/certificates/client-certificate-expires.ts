@@ -8,8 +8,13 @@ import { howToRenew, howToGetKubeconfig } from '../../../procedures/certificate-
 export default check({
 	id: 'kubernetes/client-certificate-expires',
 	title: 'Client certificate in kubeconfig expires soon or is invalid',
-	remedy:
-		withKubeadm(composed(ifKubeadm, 'On a control plane node, create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user --client-name NAME --org GROUP --config FILE`. Then copy it to your kubeconfig.'), byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew })),
+	remedy: withKubeadm(
+		composed(
+			ifKubeadm,
+			'On a control plane node, create a new one with `kubeadm certs renew admin.conf` or `kubeadm kubeconfig user --client-name NAME --org GROUP --config FILE`. Then copy it to your kubeconfig.',
+		),
+		byInstallation({ usual: howToGetKubeconfig, rancher: howToRenew }),
+	),
 	severity: 'warning',
 	needs: ['kubernetesCertificates', 'now'],
 	params: {

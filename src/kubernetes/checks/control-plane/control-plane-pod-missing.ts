@@ -11,7 +11,10 @@ import { howToRead } from '../../../procedures/node-remedies.ts';
 export default check({
 	id: 'kubernetes/control-plane-pod-missing',
 	title: 'Control plane component is missing on a node',
-	remedy: withKubeadm(composed(ifKubeadm, 'Check /etc/kubernetes/manifests and the kubelet log on that node.'), howToRead('kubelet')),
+	remedy: withKubeadm(
+		composed(ifKubeadm, 'Check /etc/kubernetes/manifests and the kubelet log on that node.'),
+		howToRead('kubelet'),
+	),
 	severity: 'error',
 	symptomOf: ['nodeDown'],
 	needs: ['nodes', 'pods'],

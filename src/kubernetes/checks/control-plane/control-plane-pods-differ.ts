@@ -11,8 +11,10 @@ import { inManifest } from '../../../procedures/node-remedies.ts';
 export default check({
 	id: 'kubernetes/control-plane-pods-differ',
 	title: 'Control plane component differs between nodes',
-	remedy:
-		inManifest('Finish the upgrade, or align the manifests of all nodes. Change one node at a time, and only while the cluster tolerates a failure.', 'Finish the upgrade, or align the settings of all nodes.'),
+	remedy: inManifest(
+		'Finish the upgrade, or align the manifests of all nodes. Change one node at a time, and only while the cluster tolerates a failure.',
+		'Finish the upgrade, or align the settings of all nodes.',
+	),
 	severity: 'warning',
 	needs: ['pods'],
 	acceptsPartial: 'kube-system',

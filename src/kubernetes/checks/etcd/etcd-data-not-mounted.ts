@@ -10,8 +10,10 @@ import { unlessManaged } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'kubernetes/etcd-data-not-mounted',
 	title: 'etcd data directory is not on a host volume',
-	remedy:
-		unlessManaged('Run `quorum snapshot save` first: the data of this member is lost when its manifest changes. Then mount the data directory from the host while you run `quorum member replace NAME`, one member at a time. If it is the only member, restore the snapshot instead.', 'Run `quorum snapshot save` first: the data of this member is lost when its pod is replaced. Then undo the setting that moved its data directory out of its volume.'),
+	remedy: unlessManaged(
+		'Run `quorum snapshot save` first: the data of this member is lost when its manifest changes. Then mount the data directory from the host while you run `quorum member replace NAME`, one member at a time. If it is the only member, restore the snapshot instead.',
+		'Run `quorum snapshot save` first: the data of this member is lost when its pod is replaced. Then undo the setting that moved its data directory out of its volume.',
+	),
 	severity: 'error',
 	needs: ['pods'],
 	acceptsPartial: 'kube-system',

@@ -11,8 +11,10 @@ import { inManifest } from '../../../procedures/node-remedies.ts';
 export default check({
 	id: 'kubernetes/etcd-probe-kills',
 	title: 'etcd liveness probe restarts healthy members',
-	remedy:
-		inManifest('Use /livez for the liveness probe and /readyz for the readiness probe. Change one node at a time, and only while the cluster tolerates a failure.', 'Upgrade to a version whose liveness probe uses /livez.'),
+	remedy: inManifest(
+		'Use /livez for the liveness probe and /readyz for the readiness probe. Change one node at a time, and only while the cluster tolerates a failure.',
+		'Upgrade to a version whose liveness probe uses /livez.',
+	),
 	severity: 'warning',
 	needs: ['pods'],
 	acceptsPartial: true,

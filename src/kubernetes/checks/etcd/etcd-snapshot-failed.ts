@@ -11,8 +11,11 @@ import { byInstallation } from '../../../procedures/remedy.ts';
 export default check({
 	id: 'kubernetes/etcd-snapshot-failed',
 	title: 'K3s or RKE2 snapshots are failing or too old',
-	remedy:
-		byInstallation({ usual: 'Check the error, for example disk space or access to S3. Then save a snapshot with K3s or RKE2.', rancher: ({ program }) => t('Check the error, for example disk space or access to S3. Then run `{0}`.', `${program} etcd-snapshot save`) }),
+	remedy: byInstallation({
+		usual: 'Check the error, for example disk space or access to S3. Then save a snapshot with K3s or RKE2.',
+		rancher: ({ program }) =>
+			t('Check the error, for example disk space or access to S3. Then run `{0}`.', `${program} etcd-snapshot save`),
+	}),
 	severity: 'warning',
 	needs: ['etcdSnapshotFiles', 'now'],
 	uses: ['nodes', 'savedObjects'],

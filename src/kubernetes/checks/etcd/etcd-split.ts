@@ -10,8 +10,10 @@ import { howToReplace } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'kubernetes/etcd-split',
 	title: 'Control plane nodes use different etcd clusters',
-	remedy:
-		composed('Stop the API server of this node. If the other nodes have all data that you need, replace its member.', howToReplace),
+	remedy: composed(
+		'Stop the API server of this node. If the other nodes have all data that you need, replace its member.',
+		howToReplace,
+	),
 	severity: 'error',
 	needs: ['now'],
 	uses: ['hosts', 'pods', 'podLogs', 'statuses', 'memberLists'],

@@ -12,8 +12,10 @@ const unsafe: readonly string[] = ['unsafe-no-fsync', 'force-new-cluster'];
 export default check({
 	id: 'kubernetes/etcd-unsafe-flag',
 	title: 'etcd runs with an unsafe flag',
-	remedy:
-		inManifest('Remove the flag from the manifest on the node. Change one node at a time, and only while the cluster tolerates a failure.', 'Remove the flag.'),
+	remedy: inManifest(
+		'Remove the flag from the manifest on the node. Change one node at a time, and only while the cluster tolerates a failure.',
+		'Remove the flag.',
+	),
 	severity: 'error',
 	needs: ['pods'],
 	acceptsPartial: true,
