@@ -1,9 +1,12 @@
 import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { programOf } from '../base/shell/shell-words.ts';
+import { embeddedEtcdOf, type EmbeddedEtcd } from './embedded-etcd.ts';
 import { isMember, setupOf, variablesIn, type EtcdSetup } from './etcd-setup.ts';
 import type { HostFacts } from './host-facts.ts';
 import { absolutePath, isInside } from './paths.ts';
+import { linesOf } from './state/answers.ts';
+import { rancherEtcdFolders, type Layout } from './state/layout.ts';
 import { filesIn, livePodsOf, movedPodsOf, podOf, type EtcdPod } from './static-pods.ts';
 import { defaultUnit, etcdUnitsOf, type EtcdUnit } from './systemd-unit.ts';
 
@@ -38,9 +41,11 @@ export type FoundEtcd = {
 	| { readonly supervisor: 'k3s' | 'rke2' | 'none' }
 );
 
+/** Those of containers, too. */
 export function processesOf(facts: HostFacts): EtcdProcess[] {
-	return facts.all('process').flatMap(({ subject, text }) => {
-		const argv = text.split('\0').filter(word => word !== '');
+	const pids = linesOf(facts.get('processes')).flatMap(line => /^(\d+) \((?:etcd|k3s-server)\) /.exec(line)?.[1] ?? []);
+	return pids.flatMap(subject => {
+		const argv = (facts.ask('member', subject) ?? '').split('\0').filter(word => word !== '');
 		const args = argv.slice(1);
 		const variables = variablesIn(facts.get('variables', subject)?.split('\n') ?? []);
 		const setup = setupOf(facts, { args, variables, directory: facts.get('directory', subject)?.trim() });
@@ -50,25 +55,25 @@ export function processesOf(facts: HostFacts): EtcdProcess[] {
 	});
 }
 
-export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): FoundEtcd {
+/** `folder`: that of the kubelet's manifests. */
+export function findEtcd(facts: HostFacts, layout: Layout, folder: string, hints: EtcdHints): FoundEtcd {
 	const processes = processesOf(facts);
-	const live = isInside(folder, '/var/lib/rancher') ? [] : livePodsOf(facts, folder);
-	const rancher = (['rke2', 'k3s'] as const).find(name => facts.get(name) !== undefined);
-	if (rancher && live.length === 0 && hints.unit === undefined) {
-		return embeddedEtcd(facts, rancher, processes);
+	const store = embeddedEtcdOf(facts, layout);
+	const embedded = store === 'other' ? undefined : store;
+	const isGenerated = ['/var/lib/rancher', ...(embedded ? [embedded.root] : [])].some(root => isInside(folder, root));
+	const live = isGenerated ? [] : livePodsOf(facts, folder);
+	const isNamed = hints.dataDir !== undefined && absolutePath(hints.dataDir) === embedded?.dataDir;
+	if (embedded && hints.unit === undefined && (isNamed || (!embedded.isAssumed && live.length === 0))) {
+		return foundEmbedded(facts, embedded, processes);
 	}
 	const [setup, ...others] = candidatesOf(facts, folder, live, processes, hints);
-	if (setup && others.length > 0) {
-		const names = [setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path));
-		return notFound(
-			forFrontEnd({
-				commandLine: t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')),
-				editor: t(
-					'Several etcd are set up: {0}. Select one with "unit" or "data_dir" in a hosts file.',
-					names.join(', '),
-				),
-			}),
-		);
+	const isChosen = [hints.unit, hints.dataDir, hints.manifestBackup].some(hint => hint !== undefined);
+	const rivals = isChosen || store === 'other' ? [] : rivalsOf(facts, setup, embedded);
+	if (setup && others.length + rivals.length > 0) {
+		return several([...[setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path)), ...rivals]);
+	}
+	if (!setup && embedded && !isChosen) {
+		return foundEmbedded(facts, embedded, processes);
 	}
 	if (!setup) {
 		return hints.unit === undefined
@@ -98,6 +103,18 @@ export function findEtcd(facts: HostFacts, folder: string, hints: EtcdHints): Fo
 	};
 }
 
+/** Beside the data of K3s or RKE2, either can be left from a former installation, unless only `setup` is in use. */
+function rivalsOf(
+	facts: HostFacts,
+	setup: EtcdPod | EtcdUnit | undefined,
+	embedded: EmbeddedEtcd | undefined,
+): string[] {
+	if (embedded && !embedded.isAssumed) {
+		return [embedded.dataDir];
+	}
+	return rancherEtcdFolders(facts).flatMap(({ path }) => (setup && isInUse(setup) ? [] : path));
+}
+
 /** The setups that can be the cluster's etcd. Each rule narrows them down, unless none would remain. */
 function candidatesOf(
 	facts: HostFacts,
@@ -108,7 +125,7 @@ function candidatesOf(
 ): (EtcdPod | EtcdUnit)[] {
 	const units = etcdUnitsOf(facts, unit);
 	if (unit !== undefined) {
-		return units.filter(each => each.unit === unit);
+		return units;
 	}
 	const named = manifestBackup && podOf(facts, manifestBackup, facts.ask('file', manifestBackup) ?? '', folder);
 	const moved = named ? [named] : live.some(({ name }) => name === 'etcd') ? [] : movedPodsOf(facts, folder);
@@ -118,7 +135,6 @@ function candidatesOf(
 		const copies = narrow(all, ({ manifest }) => manifest.isLive);
 		return narrow(narrow(copies, isOpen), isWanted).slice(0, 1);
 	});
-	const isInUse = (each: EtcdPod | EtcdUnit) => ('unit' in each ? each.mainPid > 0 : each.manifest.isLive);
 	const rules: ((each: EtcdPod | EtcdUnit) => boolean)[] = [
 		isWanted,
 		each => !('unit' in each) && named !== undefined && named !== '' && each.name === named.name,
@@ -133,6 +149,10 @@ function candidatesOf(
 	const isContested = new Set(left.filter(isInUse).map(each => 'unit' in each)).size > 1;
 	const isOneMember = left.every(each => each.dataDir === left[0]?.dataDir);
 	return isOneMember && !isContested ? narrow(left, isInUse).slice(0, 1) : left;
+}
+
+function isInUse(setup: EtcdPod | EtcdUnit): boolean {
+	return 'unit' in setup ? setup.mainPid > 0 : setup.manifest.isLive;
 }
 
 function narrow<T>(all: readonly T[], keep: (each: T) => boolean): T[] {
@@ -215,12 +235,16 @@ function verified<T extends EtcdSetup>(facts: HostFacts, setup: T, process: Etcd
 	return { ...setup, unclear };
 }
 
-function embeddedEtcd(facts: HostFacts, name: 'k3s' | 'rke2', processes: readonly EtcdProcess[]): FoundEtcd {
-	const dataDir = `/var/lib/rancher/${name}/server/db/etcd`;
+function foundEmbedded(
+	facts: HostFacts,
+	{ program, dataDir, isAssumed }: EmbeddedEtcd,
+	processes: readonly EtcdProcess[],
+): FoundEtcd {
 	const generated = setupOf(facts, { args: [`--config-file=${dataDir}/config`], variables: {} });
-	const setup = generated.unclear === undefined ? generated : { flags: { 'data-dir': dataDir }, dataDir };
+	const bare = { flags: { 'data-dir': dataDir }, dataDir, ...(isAssumed && { isDataDirAssumed: true }) };
+	const setup = generated.unclear === undefined ? generated : bare;
 	const server = processes.find(({ argv }) => programOf(argv[0]).startsWith('k3s'));
-	return { supervisor: name, setup, process: processOf(facts, setup, processes) ?? server };
+	return { supervisor: program, setup, process: processOf(facts, setup, processes) ?? server };
 }
 
 /** Only a process on a directory of the host counts: any pod on a node can run an etcd. */
@@ -238,6 +262,18 @@ function withoutSupervisor(facts: HostFacts, processes: readonly EtcdProcess[], 
 			),
 			editor: t(
 				'It is not known where etcd keeps its data. Name it with "backedup_manifest", "unit" or "data_dir" in a hosts file.',
+			),
+		}),
+	);
+}
+
+function several(names: readonly string[]): FoundEtcd {
+	return notFound(
+		forFrontEnd({
+			commandLine: t('Several etcd are set up: {0}. Set "unit" or "data_dir" in the hosts file.', names.join(', ')),
+			editor: t(
+				'Several etcd are set up: {0}. Select one with "unit" or "data_dir" in a hosts file.',
+				names.join(', '),
 			),
 		}),
 	);

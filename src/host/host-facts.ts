@@ -9,11 +9,16 @@ export interface Entry {
 /** Defines `put NAME`, which prints its input as one line for `HostFacts`. */
 export const putFunction = `put() { printf '%s\\t' "$1"; base64 | tr -d '\\n'; echo; }`;
 
-/** What `answerScript` can add about a path. */
-export type Question = 'file' | 'environment' | 'config' | 'folder' | 'moved' | 'inode' | 'version';
+/** What only `exactAnswerScript` can add. */
+export type PlanQuestion = 'member' | 'inode' | 'entries' | 'moved' | 'version' | 'tool' | 'log' | 'api';
 
 /** What `stateAnswerScript` can add. */
 export type StateQuestion =
+	| 'file'
+	| 'environment'
+	| 'config'
+	| 'folder'
+	| 'members'
 	| 'survey'
 	| 'stamps'
 	| 'digests'
@@ -42,7 +47,7 @@ export type StateQuestion =
  * what it needs, and the collector repeats it until no question is open.
  */
 export class HostFacts {
-	/** Questions without an answer, as arguments of `answerScript`. */
+	/** Questions without an answer, as arguments of `stateScript`. */
 	readonly open = new Set<string>();
 	readonly #entries: readonly Entry[];
 
@@ -62,7 +67,7 @@ export class HostFacts {
 	}
 
 	/** Undefined if the host has no such thing, or was not asked yet. */
-	ask(question: Question | StateQuestion, path: string): string | undefined {
+	ask(question: PlanQuestion | StateQuestion, path: string): string | undefined {
 		if (this.get('asked', `${question} ${path}`) === undefined) {
 			this.open.add(`${question} ${path}`);
 		}

@@ -2,10 +2,14 @@ import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
 import { withoutSecretsIn } from '../base/secrets.ts';
 import { explainLog } from '../logs/explain.ts';
+import type { HostState } from '../model/host.ts';
 import type { EtcdSetup } from './etcd-setup.ts';
 import { findEtcd, processesOf, type EtcdHints, type FoundEtcd } from './find-etcd.ts';
-import { HostFacts } from './host-facts.ts';
-import { filesIn, staticPodPathOf } from './static-pods.ts';
+import type { HostFacts } from './host-facts.ts';
+import { readKubeletSettings } from './state/kubelet.ts';
+import { detectLayout, distributionOf } from './state/layout.ts';
+import { NodeFiles } from './state/node-files.ts';
+import { filesIn, keptManifests, manifestFolder as usualFolder } from './static-pods.ts';
 
 /** Read-only facts about etcd on a host. `flags` are those of the running process, else of the manifest or unit. */
 export interface HostLook extends Omit<EtcdSetup, 'forcesNewCluster'> {
@@ -33,21 +37,21 @@ export interface HostLook extends Omit<EtcdSetup, 'forcesNewCluster'> {
 	readonly hasApiServer: boolean;
 	/** The line at the end of its log that says why etcd has exited, if it is a known reason. */
 	readonly exit?: { readonly because: string; readonly line: string } | undefined;
+	/** Also on a node without etcd. Undefined for kubeadm and for etcd alone. */
+	readonly distribution?: ReturnType<typeof distributionOf>;
+	/** Only with K3s and RKE2, whose steps depend on their settings. It is masked, and has no logs, probes or disks. */
+	readonly state?: HostState | undefined;
 }
 
-/** From the output of `lookScript` and `answerScript`. */
-export function readLook(output: string, hints: EtcdHints = {}): HostLook {
-	return lookOf(new HostFacts(output), hints);
-}
-
+/** From the answers of `exactAnswerScript`. */
 export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
-	const manifestFolder = staticPodPathOf(facts);
-	const found = findEtcd(facts, manifestFolder, hints);
+	const layout = detectLayout(facts, hints.unit);
+	const { manifestFolder = usualFolder } = readKubeletSettings(facts, new NodeFiles(facts), layout.kubelet);
+	const found = findEtcd(facts, layout, manifestFolder, hints);
 	const { supervisor, setup, process } = found;
 	const hostname = facts.get('hostname')?.trim() ?? '';
-	const log = facts.get('log', found.supervisor === 'systemd' ? found.setup.unit : supervisor) ?? '';
-	const [exit] = explainLog(fatalLinesIn(log), 'etcd', hostname).reasons;
-	const [failed] = facts.all('failed');
+	const [exit] = explainLog(fatalLinesIn(logOf(facts, found)), 'etcd', hostname).reasons;
+	const [failed] = facts.all('denied');
 	const forcedBy = placesThatForce(found);
 	// The configuration file of a process in a container cannot be found by its path.
 	const isOwn =
@@ -55,6 +59,7 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 	return {
 		hostname,
 		supervisor,
+		distribution: distributionOf(facts, layout),
 		process: process && { pid: process.pid, argv: process.argv },
 		otherProcesses: processesOf(facts).flatMap(({ pid }) => (pid === process?.pid ? [] : [pid])),
 		flags: process && isOwn ? process.flags : setup.flags,
@@ -68,9 +73,9 @@ export function lookOf(facts: HostFacts, hints: EtcdHints): HostLook {
 		manifestFolder,
 		...supervisorFactsOf(facts, found),
 		...(forcedBy.length > 0 && { forcedBy }),
-		tools: Object.fromEntries(facts.all('tool').map(({ subject, text }) => [subject, versionIn(text) ?? ''])),
+		tools: toolsOf(facts),
 		hasApiServer:
-			facts.get('apiserver') !== undefined ||
+			Boolean(facts.ask('entries', `${keptManifests}/stopped`)) ||
 			filesIn(facts, manifestFolder).some(
 				({ subject, text }) => subject.endsWith('/kube-apiserver.yaml') || /image"?:.*kube-apiserver/.test(text),
 			),
@@ -87,8 +92,23 @@ function supervisorFactsOf(facts: HostFacts, found: FoundEtcd): Partial<HostLook
 		return {};
 	}
 	const { unit, execStart, program } = found.setup;
-	const version = execStart === undefined ? undefined : (facts.ask('version', program) ?? facts.get('version', ''));
+	const version = execStart === undefined ? undefined : facts.ask('version', program);
 	return { unit, execStart, version: versionIn(version ?? '') };
+}
+
+function toolsOf(facts: HostFacts): HostLook['tools'] {
+	const tools = ['etcdutl', 'etcdctl', 'ctr'].flatMap(name => {
+		const output = facts.ask('tool', name);
+		return output === undefined ? [] : [[name, versionIn(output) ?? ''] as const];
+	});
+	return Object.fromEntries(tools);
+}
+
+function logOf(facts: HostFacts, found: FoundEtcd): string {
+	if (found.supervisor === 'systemd') {
+		return facts.ask('log', found.setup.unit) ?? '';
+	}
+	return found.supervisor === 'static-pod' ? (facts.ask('log', 'static-pod') ?? '') : '';
 }
 
 function placesThatForce(found: FoundEtcd): string[] {

@@ -1,6 +1,8 @@
 import { t } from '../base/localize.ts';
 import { manual, onHost, type Call, type Step } from '../model/action.ts';
 import type { HostCertificate } from '../model/host.ts';
+import { installationOfHost } from '../procedures/find-installation.ts';
+import { renewCertificates } from '../procedures/renew-certificates.ts';
 import type { Machine } from './analysis/machine.ts';
 import * as scripts from './renewal-scripts.ts';
 
@@ -15,8 +17,9 @@ export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[
 	}
 	const steps = affected.flatMap(host => {
 		const { distribution } = host.state;
-		if (distribution === 'k3s' || distribution === 'rke2') {
-			return [manual(rancherAdvice(distribution), { host: placeOf(host) })];
+		const installation = installationOfHost(host.state);
+		if (installation.kind === 'rancher' || installation.kind === 'talos') {
+			return renewCertificates(installation, { component: 'kubelet', name: host.name, host: placeOf(host) });
 		}
 		const others = expired(host).filter(({ path }) => distribution !== 'kubeadm' || !isRenewable(path));
 		return others.map(({ path }) =>
@@ -25,7 +28,7 @@ export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[
 			}),
 		);
 	});
-	const nodes = hosts.filter(({ state }) => state.distribution === 'kubeadm');
+	const nodes = hosts.filter(({ state }) => installationOfHost(state).kind === 'kubeadm');
 	const planes = nodes.filter(host => expired(host).some(({ path }) => isOfKubeadm(path)));
 	const kubelets = nodes.filter(host => expired(host).some(({ path }) => isOfKubelet(path)));
 	const signer = nodes.find(hasAuthorityKey);
@@ -126,13 +129,6 @@ export function expiredAuthorityAdvice(path: string): string {
 	return t(
 		'The CA {0} has expired, and a renewal of the certificates does not help. Check the clock, then follow https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/.',
 		path,
-	);
-}
-
-export function rancherAdvice(program: 'k3s' | 'rke2'): string {
-	return t(
-		'Restart the service of {0}, which renews expired certificates: one server at a time, then the agents. To renew them earlier, run `{0} certificate rotate` while the service is stopped.',
-		program,
 	);
 }
 

@@ -2,12 +2,16 @@ import * as v from 'valibot';
 import { forFrontEnd } from '../base/front-end.ts';
 import { t } from '../base/localize.ts';
 import { programOf } from '../base/shell/shell-words.ts';
-import { containerStart, flagValues } from '../config/parse/command-line.ts';
+import { containerStart } from '../config/parse/command-line.ts';
 import { isMember, setupOf, yamlObjectOf, type EtcdSetup } from './etcd-setup.ts';
 import type { Entry, HostFacts } from './host-facts.ts';
-import { keptManifests, manifestFolder } from './look-scripts.ts';
 import { absolutePath, folderOf, isInside } from './paths.ts';
-import { serviceOf } from './systemd-unit.ts';
+
+/** The kubelet's manifest folder with kubeadm. */
+export const manifestFolder = '/etc/kubernetes/manifests';
+
+/** Plans move manifests to a subfolder of this one. */
+export const keptManifests = '/etc/kubernetes/quorum-recovery';
 
 /** A manifest that starts etcd. */
 export interface EtcdPod extends EtcdSetup {
@@ -44,23 +48,6 @@ const podSchema = v.object({
 		),
 	}),
 });
-
-/** The `staticPodPath` of the running kubelet, else of its unit, else that of kubeadm. Its flag overrides its files. */
-export function staticPodPathOf(facts: HostFacts): string {
-	const args =
-		facts.get('kubelet')?.split('\0').slice(1) ??
-		serviceOf(facts, 'kubelet.service', facts.get('unit', 'kubelet.service') ?? '')?.args;
-	const flags = flagValues('kubelet', args ?? []);
-	const { config = '/var/lib/kubelet/config.yaml', 'config-dir': dropIns, 'pod-manifest-path': given } = flags;
-	const texts = [
-		facts.ask('config', config),
-		...(dropIns === undefined ? [] : filesIn(facts, absolutePath(dropIns)))
-			.filter(({ subject }) => subject.endsWith('.conf'))
-			.map(({ text }) => text),
-	];
-	const path = texts.map(text => yamlObjectOf(text)?.['staticPodPath']).findLast(each => typeof each === 'string');
-	return absolutePath(given || path || manifestFolder, folderOf(config));
-}
 
 /** The files that the kubelet reads: all without a leading dot, whatever their extension, but none in subfolders. */
 export function filesIn(facts: HostFacts, folder: string): Entry[] {

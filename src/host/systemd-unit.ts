@@ -27,22 +27,30 @@ interface Service extends Invocation {
 	readonly environmentFiles: readonly string[];
 }
 
-/** Units with a script count only under the default name, or if the user named them. */
+/** The units that start a member. One with a script counts only under the default name, or if the user named it. */
+export function memberUnitsOf(facts: HostFacts, named: string | undefined): string[] {
+	const given = named === undefined ? undefined : `${named.replace(/\.service$/, '')}.service`;
+	const units = given === undefined ? [defaultUnit, ...(facts.get('units')?.match(/.+/g) ?? [])] : [given];
+	return [...new Set(units)].filter(unit => {
+		const text = facts.ask('service', unit);
+		const { args = [], program } = serviceOf(facts, unit, text ?? '') ?? {};
+		return isMember(args) && (unit === (given ?? defaultUnit) ? text : programOf(program) === 'etcd');
+	});
+}
+
 export function etcdUnitsOf(facts: HostFacts, named: string | undefined): EtcdUnit[] {
-	const entries = facts.all('unit').filter(({ subject }) => subject !== 'kubelet.service');
-	const units = entries.flatMap(({ subject, text }): EtcdUnit[] => {
-		const unit = subject || defaultUnit;
-		const service = serviceOf(facts, unit, text);
-		const isEtcd = programOf(service?.program) === 'etcd';
-		if (!service || !isMember(service.args) || !(isEtcd || [defaultUnit, named].includes(unit))) {
+	const units = memberUnitsOf(facts, named).flatMap((unit): EtcdUnit[] => {
+		const service = serviceOf(facts, unit, facts.get('service', unit) ?? '');
+		if (!service) {
 			return [];
 		}
+		const isEtcd = programOf(service.program) === 'etcd';
 		const setup = setupOf(facts, isEtcd ? service : { ...service, args: [] });
 		const own = {
 			unit,
 			execStart: isEtcd ? service.line : undefined,
 			program: service.program,
-			mainPid: Number(/^MainPID=(\d+)/.exec(facts.get('main', unit) ?? '')?.[1] ?? 0),
+			mainPid: Number(/^MainPID=(\d+)/m.exec(facts.get('state', unit) ?? '')?.[1] ?? 0),
 		};
 		if (service.hasOwnPaths) {
 			return [{ ...own, flags: setup.flags, unclear: t('{0} changes the paths that etcd sees.', unit) }];
@@ -50,11 +58,8 @@ export function etcdUnitsOf(facts: HostFacts, named: string | undefined): EtcdUn
 		return [isEtcd && !service.isIncomplete ? { ...setup, ...own } : { ...setup, ...own, isDataDirAssumed: true }];
 	});
 	// An alias has the same files as its unit.
-	const textOf = ({ unit }: EtcdUnit) => `${/@.*/.exec(unit)?.[0]} ${facts.get('unit', unit)}`;
-	const isFirst = ({ unit }: EtcdUnit) => Number(unit === (named ?? defaultUnit));
-	return units
-		.toSorted((a, b) => isFirst(b) - isFirst(a))
-		.filter((unit, index, all) => all.findIndex(other => textOf(other) === textOf(unit)) === index);
+	const textOf = ({ unit }: EtcdUnit) => `${/@.*/.exec(unit)?.[0]} ${facts.get('service', unit)}`;
+	return units.filter((unit, index) => units.findIndex(other => textOf(other) === textOf(unit)) === index);
 }
 
 /**

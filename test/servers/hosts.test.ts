@@ -4,11 +4,13 @@ import { join } from 'node:path';
 import { lookAtData, lookAtHost, probeLeader } from '../../src/host/node/collect.ts';
 import { copyMember } from '../../src/host/node/copy-member.ts';
 import { localShell, openRootShell, type HostShell } from '../../src/host/node/shell.ts';
+import { identityOf, printIdentity } from '../../src/operations/certificates/survey.ts';
 import { dataStateOf } from '../../src/operations/recovery/assessment.ts';
 import { parseHostsFile, withLost } from '../../src/operations/recovery/hosts-file.ts';
 import { surveyText } from '../../src/operations/recovery/survey-text.ts';
 import { assessMember } from '../../src/operations/run/recover/assess.ts';
 import { survey } from '../../src/operations/run/recover/recover.ts';
+import { surveyNode } from '../../src/operations/run/survey-certificates.ts';
 import { withSnapshotMembers } from '../../src/operations/run/recover/snapshot-members.ts';
 import { etcdBinaries } from '../support/etcd-binaries.ts';
 import { quorum } from '../support/command-line.ts';
@@ -223,6 +225,36 @@ describe('An untidy host with systemd', function () {
 		assert.deepEqual(unknown.ways, ['read-hosts']);
 		assert.match(unknown.text, /Set "data_dir"/);
 		assert.equal((await surveyOf(cluster, [{ host: 'cp-1', data_dir: '/var/lib/main' }])).ways[0], 'start');
+	});
+
+	it('is read for a renewal, also with kubeadm outside the PATH of sudo', async () => {
+		await cluster.hosts.run(
+			'cp-1',
+			`set -e; cd /etc/kubernetes; mkdir -p pki /var/lib/kubelet/pki /var/lib/rancher/rke2/bin
+			issue() { openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj $1 -out $2 -keyout $3; }
+			issue /CN=kubernetes pki/ca.crt pki/ca.key; issue /CN=proxy pki/front-proxy-ca.crt /dev/null
+			pem=/var/lib/kubelet/pki/kubelet-client-current.pem; issue /O=system:nodes/CN=system:node:one $pem /dev/null
+			echo "    client-certificate: $pem" >kubelet.conf; echo '    server: https://api:6443' >admin.conf
+			systemctl stop kubelet; cat >manifests/kube-apiserver.yaml
+			ln -s /bin/false /var/lib/rancher/rke2/bin/kubeadm; ln -s /bin/false /var/lib/rancher/rke2/bin/kubectl`,
+			`metadata: { name: kube-apiserver }
+spec:
+  containers:
+  - command:
+    - kube-apiserver
+    - --secure-port=${await freePort()}
+    - --etcd-servers=https://a:2379,https://b:2379
+`,
+		);
+		const shell = await shellOf(cluster, 'cp-1');
+		const node = await surveyNode(shell.host, shell);
+		assert.equal(identityOf(node), (await cluster.hosts.run('cp-1', printIdentity)).trim());
+		assert.deepEqual(
+			[node.role, node.missingTools, node.authorities.map(({ pair }) => pair), node.nodeName, node.isReady],
+			['control-plane', [], ['matches', 'missing'], 'one', false],
+		);
+		assert.match(node.kubelet?.subject ?? '', /system:node:one/);
+		assert.match(node.urls.join(' '), /^https:..127.0.0.1:\d+ https:..api:6443 https:..a:2379 https:..b:2379$/);
 	});
 });
 

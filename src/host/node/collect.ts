@@ -1,6 +1,3 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import { wholeMessage } from '../../base/whole-message.ts';
 import { dataScript, readData, walFolderOf, type HostData, type MemberFolders } from '../data-directory.ts';
 import type { EtcdHints } from '../find-etcd.ts';
 import { HostFacts } from '../host-facts.ts';
@@ -13,25 +10,20 @@ import {
 	tlsFilesOf,
 	type MemberState,
 } from '../leader.ts';
-import { answerScript, lookScript } from '../look-scripts.ts';
 import { lookOf, type HostLook } from '../look.ts';
-import { lookMs, type HostShell } from './shell.ts';
-
-/** More than the longest chain of files that name each other: unit, environment, kubelet, manifest, configuration, database. */
-const maxRounds = 10;
+import { askHost, forPlan, runScript } from './ask-host.ts';
+import { readHostState } from './read-state.ts';
+import type { HostShell } from './shell.ts';
 
 /** Collects facts about etcd on the host. Read-only. */
 export async function lookAtHost(shell: HostShell, hints: EtcdHints): Promise<HostLook> {
-	let output = await runScript(shell, lookScript, hints.unit === undefined ? [] : [hints.unit]);
-	for (let round = 0; round < maxRounds; round++) {
-		const facts = new HostFacts(output);
-		const look = lookOf(facts, hints);
-		if (facts.open.size === 0 && look.hostname !== '') {
-			return look;
-		}
-		output += await runScript(shell, answerScript, [...facts.open]);
+	const look = await askHost(shell, forPlan, facts => lookOf(facts, hints));
+	if (look.distribution !== 'k3s' && look.distribution !== 'rke2') {
+		return look;
 	}
-	throw new ExpectedError(t('{0}: could not determine how etcd is started.', shell.name));
+	// Their settings have tokens, so they are read like those of a diagnosis.
+	const state = await readHostState(shell, { timeoutMs: forPlan.timeoutMs, isForPlan: true });
+	return { ...look, state };
 }
 
 /** Whether the running etcd has a leader and therefore a quorum; undefined if it could not be queried. */
@@ -74,19 +66,4 @@ export async function lookAtData(
 		await runScript(shell, dataScript, [folders.dataDir, walFolderOf(folders), ...certificates]),
 		folders,
 	);
-}
-
-/** Returns the output; throws if the script fails. */
-export async function runScript(
-	shell: HostShell,
-	script: string,
-	args: readonly string[],
-	timeoutMs = lookMs,
-): Promise<string> {
-	const { code, stdout, stderr } = await shell.run(['sh', '-c', script, 'sh', ...args], { timeoutMs });
-	if (code !== 0) {
-		const reason = wholeMessage(stderr.trim().split('\n').at(-1) ?? '');
-		throw new ExpectedError(t('{0}: the command exited with code {1}: {2}', shell.name, code, reason));
-	}
-	return stdout;
 }

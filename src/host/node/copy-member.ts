@@ -7,7 +7,8 @@ import { writeOwnFile } from '../../base/node/write-file.ts';
 import { plain } from '../../base/plain.ts';
 import { wholeMessage } from '../../base/whole-message.ts';
 import { walFolderOf, type HostData, type MemberFolders } from '../data-directory.ts';
-import { lookAtData, runScript } from './collect.ts';
+import { runScript } from './ask-host.ts';
+import { lookAtData } from './collect.ts';
 import type { HostShell } from './shell.ts';
 
 /** A running etcd truncates and deletes files. */

@@ -1,25 +1,17 @@
 import { randomBytes } from 'node:crypto';
 import { lstat, readdir } from 'node:fs/promises';
 import { isIP } from 'node:net';
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
 import type { HostState } from '../../model/host.ts';
-import { HostFacts } from '../host-facts.ts';
+import type { HostFacts } from '../host-facts.ts';
 import { maskState } from '../mask/mask-state.ts';
 import { linesOf } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
 import { readNode } from '../state/node.ts';
-import { stateAnswerScript, stateScript } from '../state/scripts.ts';
 import { readStamps } from '../state/stamps.ts';
 import { unreadOf } from '../state/unread.ts';
-import { runScript } from './collect.ts';
+import { askHost, type Purpose } from './ask-host.ts';
 import { credentialsOf } from './read-credentials.ts';
-import { lookMs, type HostShell } from './shell.ts';
-
-const maxRounds = 10;
-
-/** Questions that can wait for another program. They are asked together and last, so their limits do not add up. */
-const slow = /^(?:health|cri|resolve|disk|clock|stamps|digests|keys|kernel) /;
+import type { HostShell } from './shell.ts';
 
 /** For the digests of files. It lasts as long as this process, so that hosts can be compared. */
 const salt = randomBytes(16).toString('hex');
@@ -27,37 +19,13 @@ const salt = randomBytes(16).toString('hex');
 /** Reads the state of a host. Read-only. */
 export async function readHostState(
 	shell: HostShell,
-	{ timeoutMs, unit }: { readonly timeoutMs: number; readonly unit?: string | undefined },
+	{ unit, ...purpose }: Omit<Purpose, 'isExact'> & { readonly unit?: string | undefined },
 ): Promise<HostState> {
-	const seconds = Math.max(1, Math.ceil(timeoutMs / 1000));
-	const ask = (questions: readonly string[]): Promise<string> =>
-		runScript(shell, stateScript, [stateAnswerScript, String(seconds), ...questions], timeoutMs + lookMs);
-	const before = Date.now();
-	let output = await ask(['survey host']);
-	const after = Date.now();
-	const now = Math.round(Number.parseFloat(new HostFacts(output).get('now') ?? '') * 1000);
-	// The host read its clock at some moment of the call, so only a time outside of it proves an offset.
-	const clockOffsetMs = now - Math.min(after, Math.max(before, now));
-	let hasRetried = false;
-	for (let round = 0; round < maxRounds && !Number.isNaN(now); round++) {
-		const facts = new HostFacts(output);
-		const state = stateOf(facts, unit);
-		// A name with a line break cannot be answered in a line.
-		const open = [...facts.open].filter(question => !/[\0\n\r\u2028\u2029]/.test(question));
-		if (open.length === 0) {
-			return maskState({ ...state, now, clockOffsetMs });
-		}
-		const quick = open.filter(question => !slow.test(question));
-		let answers = await ask(quick.length > 0 ? quick : open);
-		// On a busy host, the questions of a round delay each other. The first answer to a question counts.
-		const late = quick.length > 0 && !hasRetried ? new HostFacts(answers).all('late') : [];
-		if (late.length > 0) {
-			hasRetried = true;
-			answers = `${await ask(late.map(({ subject }) => subject))}\n${answers.replace(/^late .*$/gm, '')}`;
-		}
-		output += answers;
-	}
-	throw new ExpectedError(t('{0}: could not read the state of the host.', shell.name));
+	const read = askHost(shell, { ...purpose, isExact: false }, (facts, clock) => ({
+		...stateOf(facts, unit),
+		...clock,
+	}));
+	return maskState(await read);
 }
 
 function stateOf(facts: HostFacts, unit: string | undefined): Omit<HostState, 'now' | 'clockOffsetMs'> {

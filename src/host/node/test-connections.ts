@@ -16,7 +16,7 @@ import { HostFacts } from '../host-facts.ts';
 import { defined } from '../state/answers.ts';
 import { machineOf } from '../state/machine.ts';
 import { stateScript } from '../state/scripts.ts';
-import { runScript } from './collect.ts';
+import { runScript } from './ask-host.ts';
 import type { HostShell } from './shell.ts';
 
 export interface Tester {

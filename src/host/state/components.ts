@@ -4,10 +4,10 @@ import { programOf } from '../../base/shell/shell-words.ts';
 import { flagsInContainer, flagValues } from '../../config/parse/command-line.ts';
 import type { Flags } from '../../model/flags.ts';
 import type { HostComponent, HostLog, HostProcess, NamedPath, UnitState } from '../../model/host.ts';
-import { isMember, setupOf, yamlObjectOf } from '../etcd-setup.ts';
+import { setupOf, yamlObjectOf } from '../etcd-setup.ts';
 import type { Entry, HostFacts } from '../host-facts.ts';
 import { absolutePath, hostPathOf, type Mount } from '../paths.ts';
-import { defaultUnit, serviceOf } from '../systemd-unit.ts';
+import { memberUnitsOf, serviceOf } from '../systemd-unit.ts';
 import { defined, fieldsOf, foundAt, healthAt, linesOf, logOf, numberOf } from './answers.ts';
 import { addressesOf, bootOf } from './machine.ts';
 
@@ -53,16 +53,9 @@ export function isInUse(unit: Pick<UnitState, 'active' | 'enabled'> | undefined)
 	return unit !== undefined && (unit.active !== 'inactive' || unit.enabled === 'enabled');
 }
 
-/** The unit of an etcd member: the first one in use. As in a recovery, a script counts only under the default name, or if the user named it. */
+/** The unit of an etcd member: the first one in use. */
 export function etcdServiceOf(facts: HostFacts, named: string | undefined): HostComponent | undefined {
-	const given = named === undefined ? undefined : `${named.replace(/\.service$/, '')}.service`;
-	const units = given === undefined ? new Set([defaultUnit, ...linesOf(facts.get('units'))]) : [given];
-	const members = [...units].filter(unit => {
-		const { args = [], program } = serviceOf(facts, unit, facts.ask('service', unit) ?? '') ?? {};
-		return (
-			isMember(args) && (unit === (given ?? defaultUnit) ? facts.get('service', unit) : programOf(program) === 'etcd')
-		);
-	});
+	const members = memberUnitsOf(facts, named);
 	const inUse = members.find(unit => {
 		const { Active: active = 'unknown', Enabled: enabled = '' } = stateOf(facts, unit);
 		return isInUse({ active, enabled });

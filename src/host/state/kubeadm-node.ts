@@ -1,16 +1,14 @@
 import { goNumber } from '../../base/formats/go-values.ts';
-import { flagValues } from '../../config/parse/command-line.ts';
 import { containerdSettingsOf } from '../../config/parse/kinds/containerd.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { setupOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
-import { manifestFolder as usualFolder } from '../look-scripts.ts';
-import { absolutePath, folderOf } from '../paths.ts';
-import { filesIn, podOf } from '../static-pods.ts';
+import { filesIn, manifestFolder as usualFolder, podOf } from '../static-pods.ts';
 import { defined, healthAt } from './answers.ts';
 import { isInUse, serviceNamed, staticPodsOf } from './components.ts';
+import { readKubeletSettings, type KubeletSettings } from './kubelet.ts';
 import { socketOf, type NodePart } from './layout.ts';
-import type { NodeFiles, Settings } from './node-files.ts';
+import type { NodeFiles } from './node-files.ts';
 import { runtimeAt } from './runtime.ts';
 
 const runtimeSockets: Readonly<Record<string, string>> = {
@@ -33,10 +31,8 @@ export function readKubeadmNode(
 	hostname: string,
 ): NodePart {
 	const settings = readKubeletSettings(facts, files, kubelet);
-	const { configFile, config, flag } = settings;
+	const { manifestFolder, flag } = settings;
 	const nodeName = (flag('hostname-override') ?? hostname).toLowerCase();
-	const given = flag('pod-manifest-path') ?? config.text('staticPodPath');
-	const manifestFolder = given === undefined ? undefined : absolutePath(given, folderOf(configFile));
 	const live = manifestFolder === undefined ? [] : filesIn(facts, manifestFolder);
 	const usual = filesIn(facts, usualFolder);
 	const manifests = live.length > 0 ? live : usual;
@@ -53,26 +49,6 @@ export function readKubeadmNode(
 		folders: ['/etc/kubernetes', flag('root-dir') ?? '/var/lib/kubelet', root],
 		dataDir: etcdPod && readDataDir(facts, files, etcdPod),
 	};
-}
-
-interface KubeletSettings {
-	readonly configFile: string;
-	readonly config: Settings;
-	flag(name: string): string | undefined;
-}
-
-function readKubeletSettings(facts: HostFacts, files: NodeFiles, kubelet: HostComponent): KubeletSettings {
-	const flags = { ...kubelet.flags, ...kubelet.process?.flags };
-	const configFile = flags['config'] ?? '/var/lib/kubelet/config.yaml';
-	const dropIns = flags['config-dir']
-		? filesIn(facts, absolutePath(flags['config-dir'])).filter(({ subject }) => subject.endsWith('.conf'))
-		: [];
-	const config = files.readSettings(configFile, dropIns, 'kubelet-config');
-	const extra = ['/var/lib/kubelet/kubeadm-flags.env', '/etc/default/kubelet', '/etc/sysconfig/kubelet']
-		.map(path => files.read(path, 'kubelet-flags'))
-		.join('\n');
-	const inFiles = flagValues('kubelet', extra.replace(/#.*|^[ \t]*(?:export[ \t]+)?\w+=|["']/gm, ' ').split(/\s+/));
-	return { configFile, config, flag: name => flags[name] ?? inFiles[name] };
 }
 
 interface Runtime {

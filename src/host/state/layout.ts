@@ -13,7 +13,9 @@ export interface Layout {
 
 /** What the reader of one layout finds. */
 export interface NodePart {
-	readonly setup: Partial<Pick<HostState, 'nodeName' | 'runtime' | 'manifestFolder' | 'datastore' | 'sqlite'>>;
+	readonly setup: Partial<
+		Pick<HostState, 'nodeName' | 'runtime' | 'manifestFolder' | 'datastore' | 'sqlite' | 'rancher'>
+	>;
 	readonly components: readonly HostComponent[];
 	/** Those whose disks matter. */
 	readonly folders: readonly string[];
@@ -40,7 +42,32 @@ export function detectLayout(facts: HostFacts, namedUnit: string | undefined): L
 		ranchers.find(({ process }) => process) ??
 		(kubelet?.unit && kubelet.process ? undefined : ranchers.find(({ unit }) => isInUse(unit))) ??
 		(kubelet?.unit && (isSetUp || kubelet.process) ? undefined : ranchers[0]);
-	return { rancher, kubelet, etcd };
+	return { rancher: rancher ?? (kubelet || etcd ? undefined : rancherWithoutUnit(facts)), kubelet, etcd };
+}
+
+/** Undefined for kubeadm and for etcd alone. A node of OpenShift has the kubelet.conf of kubeadm, so its daemon tells them apart. */
+export function distributionOf(facts: HostFacts, { rancher }: Layout): 'k3s' | 'rke2' | 'openshift' | undefined {
+	if (rancher) {
+		return programOfRancher(rancher);
+	}
+	return foundAt(facts, '/etc/machine-config-daemon') === 'folder' ? 'openshift' : undefined;
+}
+
+export function programOfRancher({ component }: HostComponent): 'k3s' | 'rke2' {
+	return component === 'k3s' ? 'k3s' : 'rke2';
+}
+
+/** The data directories of etcd that K3s or RKE2 have in their default place, whatever runs now. */
+export function rancherEtcdFolders(facts: HostFacts): { readonly program: 'k3s' | 'rke2'; readonly path: string }[] {
+	return (['rke2', 'k3s'] as const)
+		.map(program => ({ program, path: `/var/lib/rancher/${program}/server/db/etcd` }))
+		.filter(({ path }) => foundAt(facts, path) === 'folder');
+}
+
+/** A stopped server on a host without systemd has only its data. */
+function rancherWithoutUnit(facts: HostFacts): HostComponent | undefined {
+	const [folder] = rancherEtcdFolders(facts);
+	return folder && { component: folder.program, supervisor: 'service', manifests: [], flags: {}, paths: [] };
 }
 
 export function socketOf(endpoint: string): string {

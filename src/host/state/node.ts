@@ -5,7 +5,7 @@ import { serviceOf } from '../systemd-unit.ts';
 import { defined, fieldsOf, numberOf } from './answers.ts';
 import { isInUse, isStrayEtcd } from './components.ts';
 import { readKubeadmNode } from './kubeadm-node.ts';
-import { detectLayout, type Layout, type NodePart } from './layout.ts';
+import { detectLayout, programOfRancher, type Layout, type NodePart } from './layout.ts';
 import { disksOf } from './machine.ts';
 import { NodeFiles } from './node-files.ts';
 import { readRancherNode } from './rancher-node.ts';
@@ -21,6 +21,7 @@ type NodeSetup = Pick<
 	| 'etcdData'
 	| 'datastore'
 	| 'sqlite'
+	| 'rancher'
 	| 'disks'
 >;
 
@@ -97,7 +98,7 @@ function nameDistribution(
 	etcdUnit: HostComponent | undefined,
 ): HostState['distribution'] {
 	if (rancher) {
-		return rancher.component === 'k3s' ? 'k3s' : 'rke2';
+		return programOfRancher(rancher);
 	}
 	if (kubelet) {
 		return 'kubeadm';

@@ -1,7 +1,12 @@
 import { putFunction } from '../host-facts.ts';
-import { listEtcdUnits } from '../look-scripts.ts';
+import { planCases } from './plan-cases.ts';
 import { sqliteCase } from './sqlite.ts';
 import { stampCases } from './stamps.ts';
+import { membersCase } from './stored-members.ts';
+
+/** Prints the names or paths of units that may start etcd. */
+const listEtcdUnits = `systemctl list-units --all --plain --no-legend '*etcd*.service' | cut -d ' ' -f 1
+grep -lsE '^ExecStart=[^ ]*/etcd( |$)' /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service`;
 
 /** Keeps the lines of a text, without private keys and logins in URLs. */
 const filter = String.raw`
@@ -14,10 +19,11 @@ key > 0 { key = /-----END / ? 0 : key - 1; match($0, /^[ \t]*/); print substr($0
  * Answers one question. Arguments: the seconds that a client may wait, the kind of question, and its subject. Read-only.
  * A kubelet without an API server repeats some lines ten times a second, so only the last ten of each kind are kept.
  */
-export const stateAnswerScript = String.raw`
+const answerScript = (isExact: boolean): string => String.raw`
 ${putFunction}
-limit=$1; kind=$2; p=$3; q="$2 $3"
+exact=${isExact ? 'yes' : ''}; limit=$1; kind=$2; p=$3; q="$2 $3"
 clean() { awk '${filter}'; }
+settings() { if [ -n "$exact" ]; then cat; else clean; fi; }
 has() { command -v "$1" >/dev/null; }
 say() { printf '%s\n' "$2" | put "$1"; }
 denied() { put "denied $1" </dev/null; }
@@ -32,7 +38,8 @@ readable() {
 }
 file() {
 	readable "$2" && [ -f "$2" ] || return 0
-	head -c 1048576 "$2" | clean | put "$1 $2"
+	[ -z "$exact" ] || head -c 1048576 "$2" >/dev/null || { denied "$2"; return; }
+	head -c 1048576 "$2" | settings | put "$1 $2"
 	stat -L -c %Y "$2" | put "modified $2"
 }
 blocks() { head -c 1048576 | tr -d '\r' | awk '/^-----BEGIN/ { on = /^-----BEGIN CERTIFICATE-----$/ } on && /^(-----.*-----|[A-Za-z0-9+\/=]+)$/; /^-----END/ { on = 0 }'; }
@@ -60,40 +67,44 @@ unitfiles() {
 case $kind in
 ${stampCases}
 ${sqliteCase}
+${membersCase}
+${isExact ? planCases : ''}
 survey)
 	uname -n | put hostname
 	id -u | put user
 	date +%s.%N | put now
 	grep '^btime' /proc/stat | put boot
-	put memory </proc/meminfo
-	{ grep -c '^cpu[0-9]' /proc/stat; cat /proc/loadavg /proc/pressure/cpu; } | put cpu
-	put swaps </proc/swaps
-	cut -d ' ' -f 1-4 /proc/mounts | grep -v '^overlay /.' | put mounts
 	cat /proc/[0-9]*/stat | put processes
 	has systemctl && {
 		${listEtcdUnits}
 		ls /etc/systemd/system/k3s*.service
-	} | sed 's,.*/,,' | grep -v '@\.service$' | sort -u | head -n 20 | put units
+	} | sed 's,.*/,,' | grep -v '@\.service$' | sort -u | if [ -n "$exact" ]; then cat; else head -n 20; fi | put units
+	[ "$p" = host ] || exit 0
+	put memory </proc/meminfo
+	{ grep -c '^cpu[0-9]' /proc/stat; cat /proc/loadavg /proc/pressure/cpu; } | put cpu
+	put swaps </proc/swaps
+	cut -d ' ' -f 1-4 /proc/mounts | grep -v '^overlay /.' | put mounts
 	out=$(ip -o addr) && say addresses "$out"
 	out=$(ss -ltnp) && say listeners "$out"
 	out=$(dmesg) && printf '%s\n' "$out" | grep 'Killed process' | tail -n 100 | put kills ;;
 service)
 	has systemctl || exit 0
-	unit=$(systemctl cat -- "$p") || { silent && unit=$(unitfiles); } || exit 0
-	printf '%s\n' "$unit" | clean | put "$q"
+	unit=$(systemctl cat -- "$p") || { [ -z "$exact" ] && silent && unit=$(unitfiles); } || exit 0
+	printf '%s\n' "$unit" | settings | put "$q"
 	{
 		echo "Active=$(systemctl is-active -- "$p")"
 		echo "Enabled=$(systemctl is-enabled -- "$p")"
 		systemctl show -p Result -p ExecMainStatus -p NRestarts -p MainPID -- "$p"
 	} | put "state $p" ;;
 process)
-	tr '\0' '\n' <"/proc/$p/cmdline" | clean | put "$q"
+	tr '\0' '\n' <"/proc/$p/cmdline" | settings | put "$q"
 	[ ! -e "/proc/$p/ns/net" ] || [ "/proc/$p/ns/net" -ef /proc/self/ns/net ] || say "nested $p" yes ;;
 pod) grep -lF "pod$p" /proc/[0-9]*/cgroup | cut -d / -f 3 | put "$q" ;;
 folder)
 	readable "$p" || exit 0
+	[ -z "$exact" ] || [ ! -d "$p" ] || ls "$p" >/dev/null || denied "$p"
 	if [ -d "$p" ]; then for f in "$p"/*; do file file "$f"; done; else file file "$p"; fi ;;
-config | environment) file "$kind" "$p" ;;
+config | environment | file) file "$kind" "$p" ;;
 found)
 	if [ -d "$p" ]; then r=folder; elif [ -f "$p" ]; then r=empty-file; [ ! -s "$p" ] || r=file
 	elif [ -e "$p" ]; then r=other; elif hidden "$p"; then r=unknown; else r=nothing; fi
@@ -128,9 +139,12 @@ podlog)
 	tail -n 300 "$f" | ending 300 | put "lines $f"
 	tail -n 300 "$d/$((n - 1)).log" | ending 300 | put "previous $f" ;;
 journal)
-	out=$(journalctl -q -u "$p" -n 6000 -o short-iso-precise --no-pager); f="journalctl -u $p"
+	case $p in
+	/*) out= path=$p ;;
+	*) out=$(journalctl -q -u "$p" -n 6000 -o short-iso-precise --no-pager) f="journalctl -u $p" path=/var/log/$p.log ;;
+	esac
 	if [ -z "$out" ]; then
-		f=/var/log/$p.log
+		f=$path
 		readable "$f" || exit 0
 		out=$(tail -n 6000 "$f")
 		stat -L -c %Y "$f" | put "modified $f"
@@ -169,12 +183,20 @@ esac
 exit 0
 `;
 
+export const stateAnswerScript = answerScript(false);
+
+/**
+ * For plans: files, units and flags stay unchanged, and a file is `denied` after any error. Only systemd itself is asked for a
+ * unit, because its files do not show what is loaded.
+ */
+export const exactAnswerScript = answerScript(true);
+
 /**
  * Answers questions in parallel, each with a time limit. Arguments: `stateAnswerScript`, the limit in seconds, and the questions.
  * Each step of the pipeline passes on the earlier answers before its own, so lines do not mix and no file is needed.
  */
 export const stateScript = String.raw`
-export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin:/var/lib/rancher/rke2/bin"
+export LC_ALL=C
 command -v timeout >/dev/null || { echo 'timeout: not found' >&2; exit 127; }
 script=$1; limit=$2; shift 2
 all() {

@@ -1,6 +1,6 @@
 import type { Member } from '../../model/facts.ts';
 import { parseStoredMember } from '../../storage/format/cluster-buckets.ts';
-import type { HostFacts, StateQuestion } from '../host-facts.ts';
+import type { HostFacts } from '../host-facts.ts';
 import { linesOf } from './answers.ts';
 
 /**
@@ -49,7 +49,7 @@ export const membersCase = String.raw`members)
 
 /** The member list in a database of etcd. Undefined if it could not be read completely. */
 export function readStoredMembers(facts: HostFacts, database: string): Member[] | undefined {
-	const lines = linesOf(facts.ask('members' as StateQuestion, database));
+	const lines = linesOf(facts.ask('members', database));
 	const members = lines.slice(0, -1).map(line => {
 		const [id = '', value = ''] = line.split(/ (.*)/);
 		return parseStoredMember(id, value);

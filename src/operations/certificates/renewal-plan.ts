@@ -8,27 +8,34 @@ import type { Plan, SshCondition, Step } from '../plan.ts';
 import { sh, type HostScript } from '../recovery/host-script.ts';
 import { restartKubelet } from '../recovery/kubelet-scripts.ts';
 import { allOf, inPart, namesOf, startMs } from '../recovery/step-parts.ts';
-import { clusterOf, demandRenewable, factOf, isControlPlane, printIdentity, type SurveyedNode } from './survey.ts';
+import { demandRenewable } from './obstacles.ts';
+import {
+	clusterOf,
+	identityOf,
+	isControlPlane,
+	needsKubeletRenewal,
+	printIdentity,
+	type SurveyedNode,
+} from './survey.ts';
 
 /** Undefined if there is nothing to renew. Throws `ExpectedError` if a node does not allow a renewal. */
 export function renewalPlan(nodes: readonly SurveyedNode[], isKubeletOnly: boolean, now: number): Plan | undefined {
 	demandRenewable(nodes);
 	const id = planId(now, 'renew-certificates');
-	const isReady = (node: SurveyedNode): boolean => factOf(node, 'ready') !== undefined;
 	// An API server that works is restarted after those that do not.
 	const planes = (isKubeletOnly ? [] : nodes.filter(isControlPlane)).toSorted(
-		(a, b) => Number(isReady(a)) - Number(isReady(b)),
+		(a, b) => Number(a.isReady) - Number(b.isReady),
 	);
-	const kubelets = nodes.filter(node => factOf(node, 'kubelet') !== undefined);
+	const kubelets = nodes.filter(needsKubeletRenewal);
 	const changed = [...new Set([...planes, ...kubelets])];
 	const signer = nodes.find(isControlPlane);
 	if (!signer || changed.length === 0) {
 		return undefined;
 	}
 	const backup = scripts.backupFile(id);
-	const down = planes.filter(node => !isReady(node) && !kubelets.includes(node));
-	const urls = [...new Set(nodes.flatMap(({ facts }) => facts.get('url') ?? []))];
-	const createdAt = nodes.map(node => factOf(node, 'created')).find(Boolean);
+	const down = planes.filter(node => !node.isReady && !kubelets.includes(node));
+	const urls = [...new Set(nodes.flatMap(node => node.urls))];
+	const createdAt = nodes.map(node => node.createdAt).find(Boolean);
 	return {
 		id,
 		title: t('Renew the certificates of {0}', namesOf(changed.map(({ host }) => host))),
@@ -66,8 +73,8 @@ function notesOn(planes: readonly SurveyedNode[]): string[] {
 	if (planes.length === 1) {
 		notes.push(t('If this is the only API server, the API is unavailable while it restarts. Workloads keep running.'));
 	}
-	for (const { host, facts } of planes) {
-		for (const file of facts.get('uses-admin') ?? []) {
+	for (const { host, usersOfAdmin } of planes) {
+		for (const file of usersOfAdmin) {
 			notes.push(t('{0} on {1} uses admin.conf. Restart its pod after the renewal.', file, host.name));
 		}
 	}
@@ -83,7 +90,7 @@ function stepOn(node: SurveyedNode, id: string, title: string, script: HostScrip
 		title,
 		action: { kind: 'ssh', host: name, ...script },
 		command: `# ${name}\n${shellCommandOf(script)}`,
-		precheck: { ...isSame, expect: factOf(node, 'identity') ?? '', holds: t('{0} is the host of the plan.', name) },
+		precheck: { ...isSame, expect: identityOf(node), holds: t('{0} is the host of the plan.', name) },
 		canRepeat: true,
 		timeoutMs: startMs,
 	};
@@ -112,7 +119,7 @@ function renew(node: SurveyedNode, backup: string): Step {
 }
 
 function renewKubelet(node: SurveyedNode, signer: SurveyedNode): Step {
-	const nodeName = factOf(node, 'kubelet') ?? '';
+	const nodeName = node.nodeName ?? '';
 	const title = t("Renew the kubelet's client certificate on {0}", node.host.name);
 	const isValid = condition(
 		node,

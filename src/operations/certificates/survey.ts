@@ -1,153 +1,135 @@
-import { ExpectedError } from '../../base/errors.ts';
-import { t } from '../../base/localize.ts';
-import { expiredAuthorityAdvice, rancherAdvice, workerAdvice } from '../../host/renewal.ts';
-import { apiAddress, apiIsReady, kubeletCertificate, readCertificate } from '../../host/renewal-scripts.ts';
+import type { HostFacts } from '../../host/host-facts.ts';
+import { kubeletCertificate } from '../../host/renewal-scripts.ts';
+import { foundAt } from '../../host/state/answers.ts';
+import { staticPodsOf } from '../../host/state/components.ts';
+import { detectLayout, distributionOf } from '../../host/state/layout.ts';
+import { filesIn, manifestFolder } from '../../host/static-pods.ts';
+import type { HostCertificate, HostState } from '../../model/host.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import { sh } from '../recovery/host-script.ts';
+import { defaultRancher, type Installation } from '../../procedures/installation.ts';
 
 /** What a renewal needs to know about a node. */
-export interface SurveyedNode {
+export interface SurveyedNode extends Survey, Pick<HostState, 'now' | 'clockOffsetMs'> {
 	readonly host: SshHost;
-	/** Its clock minus that of this machine. */
-	readonly clockOffsetMs: number;
-	/** The values of `surveyScript` by name. */
-	readonly facts: ReadonlyMap<string, readonly string[]>;
 }
 
-/** Prints the host name and the fingerprint of the cluster's CA. */
-export const printIdentity =
-	'echo "$(uname -n) $(openssl x509 -in /etc/kubernetes/pki/ca.crt -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f)"';
+interface Survey {
+	readonly hostname: string;
+	readonly isRoot: boolean;
+	/** One that renews its certificates itself. */
+	readonly installation?: Installation | undefined;
+	readonly role: 'control-plane' | 'no-manifest' | 'worker' | 'none';
+	readonly missingTools: readonly string[];
+	/** The CAs that the node uses, that of the cluster first. A missing file has no `certificate`. */
+	readonly authorities: readonly Pick<HostCertificate, 'path' | 'certificate' | 'pair' | 'fingerprint'>[];
+	readonly server: HostCertificate['certificate'];
+	/** That of kubelet.conf. */
+	readonly kubelet: HostCertificate['certificate'];
+	/** The name in the kubelet's current certificate. */
+	readonly nodeName: string | undefined;
+	readonly isReady: boolean;
+	/** When the namespace kube-system was created. */
+	readonly createdAt: string | undefined;
+	/** Those of etcd and of the API server. They come from files, so they are also known while these are down. */
+	readonly urls: readonly string[];
+	/** The manifests that name admin.conf. */
+	readonly usersOfAdmin: readonly string[];
+}
 
-/** Prints when the namespace kube-system was created. */
-const printCreationTime = `${apiAddress}
-kubectl --kubeconfig=admin.conf --server="https://$api" --tls-server-name=kubernetes --request-timeout=5s get namespace kube-system -o 'jsonpath={.metadata.creationTimestamp}' 2>/dev/null`;
+const pki = '/etc/kubernetes/pki';
 
-/** Prints the URLs of etcd and of the API server from files, so also while they are down. */
-const printUrls = `${apiAddress}
-echo "https://$api"; sed -n 's/^ *server: *//p' admin.conf
-flag kube-apiserver etcd-servers; flag etcd advertise-client-urls; flag etcd initial-advertise-peer-urls`;
+export function readSurvey(
+	facts: HostFacts,
+	{ certificates, kubeconfigs }: Pick<HostState, 'certificates' | 'kubeconfigs'>,
+): Survey {
+	const installation = findOtherInstallation(facts);
+	const role = installation ? 'none' : roleOf(facts);
+	const isPlane = role === 'control-plane';
+	const manifests = isPlane ? filesIn(facts, manifestFolder) : [];
+	const [api, etcd] = ['kube-apiserver', 'etcd'].map(name => {
+		const own = manifests.filter(({ subject }) => subject === `${manifestFolder}/${name}.yaml`);
+		return staticPodsOf(facts, own, '', false)[0]?.flags;
+	});
+	const fileAt = (path: string | undefined) => certificates.find(each => each.path === path);
+	const kubeconfig = (name: string) => kubeconfigs.find(({ path }) => path === `/etc/kubernetes/${name}.conf`);
+	const tools = ['openssl', 'tar', 'systemctl', ...(isPlane ? ['kubeadm', 'kubectl'] : [])];
+	const authorities = ['ca', ...(isPlane ? ['front-proxy-ca'] : []), ...(etcd ? ['etcd/ca'] : [])];
+	const urls = [
+		isPlane ? facts.ask('api', 'own')?.trim() : undefined,
+		isPlane ? kubeconfig('admin')?.server : undefined,
+		api?.['etcd-servers'],
+		etcd?.['advertise-client-urls'],
+		etcd?.['initial-advertise-peer-urls'],
+	];
+	return {
+		hostname: facts.get('hostname')?.trim() ?? '',
+		isRoot: facts.get('user')?.trim() === '0',
+		installation,
+		role,
+		missingTools: tools.filter(name => facts.ask('tool', name) === undefined),
+		authorities: authorities
+			.map(name => `${pki}/${name}.crt`)
+			.map(path => fileAt(path) ?? { path, pair: 'unknown' as const }),
+		server: fileAt(`${pki}/apiserver.crt`)?.certificate,
+		kubelet: fileAt(kubeconfig('kubelet')?.clientCertificate)?.certificate,
+		nodeName: /CN=system:node:([^,]+)/.exec(fileAt(kubeletCertificate)?.certificate?.subject ?? '')?.[1],
+		isReady: facts.get('ready') !== undefined,
+		createdAt: facts.get('ready')?.trim() || undefined,
+		urls: urls.flatMap(list => list?.split(',') ?? []),
+		usersOfAdmin: manifests.filter(({ text }) => text.includes('admin.conf')).map(({ subject }) => subject),
+	};
+}
 
-/** Only reads. Prints lines of `name=value`. */
-export const surveyScript = sh(`
-echo "now=$(date +%s)"
-echo "user=$(id -u)"
-for d in k3s rke2; do [ ! -d /var/lib/rancher/$d/agent ] || echo "rancher=$d"; done
-cd /etc/kubernetes 2>/dev/null && [ -e kubelet.conf ] || exit 0
-${readCertificate}
-echo "identity=$(${printIdentity})"
-tools="openssl tar systemctl" authorities=pki/ca
-if [ -e manifests/kube-apiserver.yaml ]; then
-	echo "role=control-plane"
-	tools="$tools kubeadm kubectl timeout" authorities="pki/ca pki/front-proxy-ca"
-	[ ! -e manifests/etcd.yaml ] || authorities="$authorities pki/etcd/ca"
-	for a in $authorities; do
-		key=$(openssl pkey -in $a.key -passin pass: -pubout 2>/dev/null)
-		[ -n "$key" ] && [ "$key" = "$(openssl x509 -in $a.crt -noout -pubkey)" ] || echo "no-key=$PWD/$a.key"
-	done
-	(${apiIsReady}) >/dev/null 2>&1 && echo "ready=yes" && echo "created=$(${printCreationTime})"
-	(${printUrls}) 2>/dev/null | tr , '\\n' | sed 's/^/url=/'
-	grep -ls 'admin\\.conf' manifests/* | sed "s#^#uses-admin=$PWD/#"
-elif [ -e pki/apiserver.crt ]; then echo "role=no-manifest"
-else echo "role=worker"; fi
-for tool in $tools; do command -v $tool >/dev/null || echo "no-tool=$tool"; done
-for a in $authorities; do
-	openssl x509 -in $a.crt -noout -checkend 0 >/dev/null 2>&1 || echo "expired-ca=$PWD/$a.crt"
-done
-for c in pki/ca.crt pki/apiserver.crt kubelet.conf; do pem $c | openssl x509 -noout -startdate 2>/dev/null; done
-if ! pem kubelet.conf | openssl x509 -noout -checkend 0 >/dev/null 2>&1; then
-	echo "kubelet=$(openssl x509 -in ${kubeletCertificate} -noout -subject -nameopt RFC2253 | sed -n 's/.*CN=system:node:\\([^,]*\\).*/\\1/p')"
-fi
-`);
-
-/** `askedAt`: the time on this machine when the script started. */
-export function parseSurvey(host: SshHost, output: string, askedAt: number): SurveyedNode {
-	const facts = new Map<string, string[]>();
-	for (const line of output.split('\n')) {
-		const [name = '', ...value] = line.split('=');
-		facts.set(name, [...(facts.get(name) ?? []), value.join('=')]);
+function findOtherInstallation(facts: HostFacts): Installation | undefined {
+	const layout = detectLayout(facts, undefined);
+	const distribution = distributionOf(facts, layout);
+	if (distribution === undefined || distribution === 'openshift') {
+		return distribution && { kind: distribution };
 	}
-	return { host, facts, clockOffsetMs: Number(facts.get('now')?.[0]) * 1000 - askedAt };
+	const usual = defaultRancher(distribution);
+	return { ...usual, unit: layout.rancher?.unit?.name.replace(/\.service$/, '') ?? usual.unit };
 }
 
-export function factOf({ facts }: SurveyedNode, name: string): string | undefined {
-	return facts.get(name)?.[0];
+function roleOf(facts: HostFacts): Survey['role'] {
+	const [isNode, hasManifest, hasCertificate] = [
+		'/etc/kubernetes/kubelet.conf',
+		`${manifestFolder}/kube-apiserver.yaml`,
+		`${pki}/apiserver.crt`,
+	].map(path => foundAt(facts, path) !== 'nothing');
+	if (!isNode) {
+		return 'none';
+	}
+	if (hasManifest) {
+		return 'control-plane';
+	}
+	return hasCertificate ? 'no-manifest' : 'worker';
 }
 
-export function isControlPlane(node: SurveyedNode): boolean {
-	return factOf(node, 'role') === 'control-plane';
+export function isControlPlane({ role }: SurveyedNode): boolean {
+	return role === 'control-plane';
+}
+
+/** A certificate that cannot be read counts as expired. */
+export function hasExpired({ now }: SurveyedNode, certificate: HostCertificate['certificate']): boolean {
+	return certificate === undefined || Date.parse(certificate.notAfter) <= now;
+}
+
+export function needsKubeletRenewal(node: SurveyedNode): boolean {
+	return hasExpired(node, node.kubelet);
+}
+
+/** Prints the host name and the fingerprint of the cluster's CA, like `identityOf`. */
+export const printIdentity = `echo "$(uname -n) $(openssl x509 -in ${pki}/ca.crt -noout -fingerprint -sha256 | cut -d= -f2 | tr -d : | tr A-F a-f)"`;
+
+export function identityOf(node: SurveyedNode): string {
+	return `${node.hostname} ${fingerprintOf(node)}`;
 }
 
 /** The start of the fingerprint of the CA, because the ID of etcd is not known while it is down. */
 export function clusterOf(node: SurveyedNode): string {
-	return factOf(node, 'identity')?.split(' ')[1]?.slice(0, 16) ?? '';
+	return fingerprintOf(node).slice(0, 16);
 }
 
-/** kubeadm dates a certificate back by this time. Source: `CertificateBackdate` in its constants. */
-const maxOffsetMs = 5 * 60_000;
-
-/** Throws `ExpectedError` with what to do if a renewal would fail or do harm. */
-export function demandRenewable(nodes: readonly SurveyedNode[]): void {
-	for (const node of nodes) {
-		const obstacle = obstacleOn(node) ?? obstacleAmong(node, nodes);
-		if (obstacle !== undefined) {
-			throw new ExpectedError(`${node.host.name}: ${obstacle} ${t('No changes were made.')}`);
-		}
-	}
-}
-
-function obstacleOn(node: SurveyedNode): string | undefined {
-	const [role, rancher, tool, key, authority] = ['role', 'rancher', 'no-tool', 'no-key', 'expired-ca'].map(name =>
-		factOf(node, name),
-	);
-	const now = Number(factOf(node, 'now')) * 1000;
-	if (role === undefined && (rancher === 'k3s' || rancher === 'rke2')) {
-		return rancherAdvice(rancher);
-	}
-	if (factOf(node, 'user') !== '0') {
-		return t('Run this command as root on a node, or name the nodes with --ssh.');
-	}
-	if (role === undefined) {
-		return t('This is not a node of kubeadm: /etc/kubernetes/kubelet.conf is missing. Name the nodes with --ssh.');
-	}
-	if (role === 'no-manifest') {
-		return t('/etc/kubernetes/manifests/kube-apiserver.yaml is missing. Restore it first.');
-	}
-	if (tool !== undefined) {
-		return t('{0} was not found. Install it, or add it to the PATH of root.', tool);
-	}
-	if (clusterOf(node) === '') {
-		return t('/etc/kubernetes/pki/ca.crt cannot be read. Copy it from another node.');
-	}
-	if (Math.abs(node.clockOffsetMs) > maxOffsetMs) {
-		const minutes = Math.round(Math.abs(node.clockOffsetMs) / 60_000);
-		return t('Its clock differs from that of this machine by {0} min. Correct the wrong clock first.', minutes);
-	}
-	if (node.facts.get('notBefore')?.some(date => Date.parse(date) > now + maxOffsetMs)) {
-		return t('Its clock is earlier than the start of its certificates. Correct the clock first.');
-	}
-	if (authority !== undefined) {
-		return expiredAuthorityAdvice(authority);
-	}
-	if (key !== undefined) {
-		return t(
-			'{0} is missing or does not belong to its CA. Copy it from another control-plane node, or have your external CA issue the certificates.',
-			key,
-		);
-	}
-	return factOf(node, 'kubelet') === ''
-		? t('{0} is missing or invalid. Restore it, or join the node again.', kubeletCertificate)
-		: undefined;
-}
-
-function obstacleAmong(node: SurveyedNode, nodes: readonly SurveyedNode[]): string | undefined {
-	const [first = node] = nodes;
-	if (clusterOf(node) !== clusterOf(first)) {
-		return t('It has another CA than {0}. Name the nodes of one cluster.', first.host.name);
-	}
-	if (nodes.some(other => other !== node && other.host.name === node.host.name)) {
-		return t('This host is named twice.');
-	}
-	return factOf(node, 'kubelet') !== undefined && !nodes.some(isControlPlane)
-		? workerAdvice(node.host.name)
-		: undefined;
+function fingerprintOf({ authorities: [authority] }: SurveyedNode): string {
+	return authority?.fingerprint?.replaceAll(':', '').toLowerCase() ?? '';
 }

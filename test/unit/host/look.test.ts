@@ -1,12 +1,7 @@
 import assert from 'node:assert/strict';
 import type { EtcdHints } from '../../../src/host/find-etcd.ts';
 import { leaderArguments } from '../../../src/host/leader.ts';
-import { readLook } from '../../../src/host/look.ts';
-
-function lookOf(entries: Readonly<Record<string, string>>, hints: EtcdHints = {}) {
-	const lines = Object.entries({ hostname: 'node-1\n', ...entries });
-	return readLook(lines.map(([name, text]) => `${name}\t${Buffer.from(text).toString('base64')}\n`).join(''), hints);
-}
+import { lookWith as lookOf } from '../../support/host-answers.ts';
 
 const unitOf = (...lines: string[]) => `# /lib/systemd/system/etcd.service\n[Service]\n${lines.join('\n')}\n`;
 const peers = '--initial-advertise-peer-urls=https://10.0.0.1:2380';
@@ -63,7 +58,7 @@ describe('The data directory of a unit', () => {
 	] as const;
 	for (const [name, lines, expected] of cases) {
 		it(`follows ${name}`, () => {
-			const look = lookOf({ ...file, 'config /c': 'data-dir: /config', 'unit etcd.service': unitOf(...lines) });
+			const look = lookOf({ ...file, 'config /c': 'data-dir: /config', 'service etcd.service': unitOf(...lines) });
 			assert.deepEqual([look.dataDir, look.isDataDirAssumed, look.unclear], [expected, undefined, undefined]);
 		});
 	}
@@ -75,14 +70,14 @@ describe('The data directory of a unit', () => {
 			['/w/a.etcd', 'WorkingDirectory=/w', 'ExecStart=/bin/etcd --name=a'],
 			['/x', 'Environment=ETCD_DATA_DIR=/x', 'ExecStart=/bin/sh -c "exec etcd"'],
 		]) {
-			const look = lookOf({ 'unit etcd.service': unitOf(...lines) });
+			const look = lookOf({ 'service etcd.service': unitOf(...lines) });
 			assert.deepEqual([look.dataDir, look.isDataDirAssumed], [expected, true], lines.join());
 		}
 	});
 
 	it('has the variables and specifiers of Debian, and the version of its program', () => {
 		const look = lookOf({
-			'unit etcd.service': debian,
+			'service etcd.service': debian,
 			'environment /etc/default/etcd': `ETCD_DATA_DIR="/srv/etcd/"\nETCD_ADVERTISE_CLIENT_URLS='https://a:2379'\n`,
 			'version /usr/bin/etcd': 'etcd Version: 3.5.16\n',
 		});
@@ -99,7 +94,7 @@ describe('The data directory of a unit', () => {
 			`\n# /etc/systemd/system/etcd.service.d/${name}.conf\n[Service]\nExecStart=\nExecStart=${start}\n`;
 		const unit =
 			debian + dropIn('override', '/opt/etcd \\\n  --name=x') + dropIn('zz-quorum-join', '/opt/etcd --name=y');
-		assert.equal(lookOf({ 'unit etcd.service': unit }).execStart, '/opt/etcd --name=x');
+		assert.equal(lookOf({ 'service etcd.service': unit }).execStart, '/opt/etcd --name=x');
 	});
 });
 
@@ -131,8 +126,8 @@ describe('The paths of a static pod', () => {
 	it('are in the folder of the kubelet flag, which overrides its configuration', () => {
 		const files = { 'config /k.yaml': 'staticPodPath: pods', 'file /pods/a': podOf({}), 'file /flag/b': podOf({}) };
 		const manifestsWith = (args: string) =>
-			lookOf({ ...files, kubelet: `kubelet\0--config=/k.yaml\0${args}` }).liveManifests;
-		assert.deepEqual([manifestsWith(''), manifestsWith('--pod-manifest-path=/flag/\0')], [['/pods/a'], ['/flag/b']]);
+			lookOf({ ...files, 'process 9': `kubelet\n--config=/k.yaml\n${args}` }).liveManifests;
+		assert.deepEqual([manifestsWith(''), manifestsWith('--pod-manifest-path=/flag/')], [['/pods/a'], ['/flag/b']]);
 	});
 });
 
@@ -140,7 +135,7 @@ describe('Among several etcd on a host', () => {
 	const own = (dir: string) => unitOf(`ExecStart=/bin/etcd --name=${dir} --data-dir=/${dir} ${peers}`);
 
 	it('a pod with the same path in its container is not the member', () => {
-		const process = { 'process 7': 'etcd\0--name=shop\0--data-dir=/var/lib/etcd\0', 'database 7': '1:9' };
+		const process = { 'member 7': 'etcd\0--name=shop\0--data-dir=/var/lib/etcd\0', 'database 7': '1:9' };
 		const look = lookOf({ ...process, [live]: podOf({}), 'inode /var/lib/etcd/member/snap/db': '1:2' });
 		assert.deepEqual([look.process, look.otherProcesses, look.flags['name']], [undefined, [7], 'etcd']);
 		assert.equal(lookOf(process).process, undefined);
@@ -161,17 +156,20 @@ describe('Among several etcd on a host', () => {
 	});
 
 	it('a running unit and a live manifest for one directory are not understood', () => {
-		const both = { [live]: podOf({}), 'unit etcd.service': own('var/lib/etcd') };
+		const both = { [live]: podOf({}), 'service etcd.service': own('var/lib/etcd') };
 		assert.equal(lookOf(both).supervisor, 'static-pod');
-		assert.match(lookOf({ ...both, 'main etcd.service': 'MainPID=7' }).unclear ?? '', /Several etcd/);
+		assert.match(lookOf({ ...both, 'state etcd.service': 'MainPID=7' }).unclear ?? '', /Several etcd/);
 	});
 
 	it('the unit of an unused package is ignored', () => {
-		assert.equal(lookOf({ 'unit etcd.service': debian, 'moved /root/etcd.yaml': podOf({}) }).supervisor, 'static-pod');
+		assert.equal(
+			lookOf({ 'service etcd.service': debian, 'moved /root/etcd.yaml': podOf({}) }).supervisor,
+			'static-pod',
+		);
 	});
 
 	it('the user decides if nothing else does', () => {
-		const units = { 'unit etcd-a.service': own('a'), 'unit etcd-b.service': own('b') };
+		const units = { 'service etcd-a.service': own('a'), 'service etcd-b.service': own('b') };
 		assert.match(lookOf(units).unclear ?? '', /Several etcd are set up: etcd-a.service, etcd-b.service/);
 		assert.equal(lookOf(units, { unit: 'etcd-b.service' }).dataDir, '/b');
 		assert.equal(lookOf(units, { dataDir: '/a' }).unit, 'etcd-a.service');
@@ -179,8 +177,12 @@ describe('Among several etcd on a host', () => {
 
 	it('that of RKE2 is not taken for a static pod', () => {
 		const folder = '/var/lib/rancher/rke2/agent/pod-manifests';
-		const kubelet = `kubelet\0--pod-manifest-path=${folder}\0`;
-		assert.equal(lookOf({ rke2: 'yes', kubelet, [`file ${folder}/etcd.yaml`]: podOf({}) }).supervisor, 'rke2');
+		const kubelet = { 'process 9': `kubelet\n--pod-manifest-path=${folder}` };
+		const server = {
+			'service rke2-server.service': unitOf('ExecStart=rke2 server'),
+			'found /var/lib/rancher/rke2/server/db/etcd': 'folder',
+		};
+		assert.equal(lookOf({ ...server, ...kubelet, [`file ${folder}/etcd.yaml`]: podOf({}) }).supervisor, 'rke2');
 	});
 });
 
@@ -212,13 +214,13 @@ describe('A host is not understood', () => {
 		['with an unknown variable', { [live]: podOf({ args: ['--data-dir=/var/lib/etcd/$(POD)'] }) }, /variable/],
 		['with copies that disagree', { [live]: podOf({}), [`${live}~`]: podOf({ hostPath: '/b' }) }, /reads both/],
 		['with an invalid manifest', { [live]: 'etcd: [', 'moved /root/etcd.yaml': podOf({}) }, /is invalid/],
-		['with an unreadable file', { [live]: podOf({}), 'failed /etc/x': '' }, /Cannot read \/etc\/x/],
+		['with an unreadable file', { [live]: podOf({}), 'denied /etc/x': '' }, /Cannot read \/etc\/x/],
 		[
 			'without its configuration file',
-			{ 'unit etcd.service': unitOf('ExecStart=etcd --config-file=/c') },
+			{ 'service etcd.service': unitOf('ExecStart=etcd --config-file=/c') },
 			/\/c of etcd/,
 		],
-		['with a unit in its own root', { 'unit etcd.service': unitOf('RootDirectory=/r', 'ExecStart=etcd') }, /paths/],
+		['with a unit in its own root', { 'service etcd.service': unitOf('RootDirectory=/r', 'ExecStart=etcd') }, /paths/],
 		['if the user contradicts it', { [live]: podOf({}) }, /\/var\/lib\/etcd, not \/b/, { dataDir: '/b' }],
 	];
 	for (const [name, entries, reason, hints] of cases) {

@@ -16,7 +16,7 @@ function certificate(path: string, pair: HostCertificate['pair'] = 'matches'): H
 function stepsFor(expired: Record<string, string[]>, distribution: HostState['distribution'] = 'kubeadm'): Step[] {
 	const hosts = Object.keys(expired).map(name => {
 		const certificates = [certificate(authority, name === 'worker' ? 'missing' : 'matches')];
-		const state: Partial<HostState> = { hostname: name, now: 0, distribution, certificates };
+		const state: Partial<HostState> = { hostname: name, now: 0, distribution, certificates, components: [] };
 		return { name, destination: `root@${name}`, state: state as HostState };
 	});
 	return renewalSteps(hosts, ({ name }) => (expired[name] ?? []).map(path => certificate(path)));
@@ -44,11 +44,11 @@ describe('renewalSteps', () => {
 	for (const [name, steps, text] of [
 		['an expired CA', stepsFor({ a: [authority, kubelet] }), /manual-rotation/],
 		['a worker alone', stepsFor({ worker: [kubelet] }), /does not have the key/],
-		['RKE2', stepsFor({ a: ['/x.crt'] }, 'rke2'), /rke2 certificate rotate/],
+		['RKE2', stepsFor({ a: ['/x.crt'] }, 'rke2'), /RKE2 renews certificates at its start/],
 		['a file that kubeadm does not renew', stepsFor({ a: ['/x.crt'] }), /Replace \/x.crt/],
 	] as const) {
 		it(`offers no plan for ${name}`, () => {
-			assert.equal(steps.map(({ kind }) => kind).join(), 'manual');
+			assert.deepEqual(new Set(steps.map(({ kind }) => kind)), new Set(['manual']));
 			assert.match(steps[0]?.text ?? '', text);
 		});
 	}

@@ -3,7 +3,7 @@ import { createPublicKey } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { HostFacts } from '../../../src/host/host-facts.ts';
-import { runScript } from '../../../src/host/node/collect.ts';
+import { runScript } from '../../../src/host/node/ask-host.ts';
 import { localShell } from '../../../src/host/node/shell.ts';
 import { stateAnswerScript, stateScript } from '../../../src/host/state/scripts.ts';
 import { readStamps } from '../../../src/host/state/stamps.ts';

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { HostFacts } from '../../../src/host/host-facts.ts';
-import { runScript } from '../../../src/host/node/collect.ts';
+import { runScript } from '../../../src/host/node/ask-host.ts';
 import { localShell } from '../../../src/host/node/shell.ts';
 import { healthAt } from '../../../src/host/state/answers.ts';
 import { staticPodsOf } from '../../../src/host/state/components.ts';

@@ -1,18 +1,17 @@
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
-import { readLook } from '../../../src/host/look.ts';
 import { supervisedOf } from '../../../src/operations/recovery/supervised-of.ts';
+import { lookWith } from '../../support/host-answers.ts';
 
 const folder = '/etc/kubernetes/manifests';
 
 /** The scripts for a host that gives these answers, or the reason why there are none. */
 function scriptsFor(answers: Readonly<Record<string, string>>) {
-	const output = Object.entries(answers).map(([name, text]) => `${name}\t${btoa(text)}\n`);
-	return supervisedOf('a', readLook(output.join('')), 'p');
+	return supervisedOf('a', lookWith(answers), 'p');
 }
 
 function unit(flags = '', lines = '') {
-	return { 'unit etcd.service': `[Service]\n${lines}\nExecStart=/usr/bin/etcd --name=a --data-dir=/d ${flags}\n` };
+	return { 'service etcd.service': `[Service]\n${lines}\nExecStart=/usr/bin/etcd --name=a --data-dir=/d ${flags}\n` };
 }
 
 function manifest(words: string[] = [], env = '') {
@@ -52,7 +51,7 @@ describe('A recovery never starts etcd with force-new-cluster of the host', () =
 	});
 
 	it('refuses a unit that got it after etcd started', () => {
-		const running = { 'process 7': 'etcd\0--name=a\0--data-dir=/d\0', 'main etcd.service': 'MainPID=7' };
+		const running = { 'member 7': 'etcd\0--name=a\0--data-dir=/d\0', 'state etcd.service': 'MainPID=7' };
 		assert.match(String(scriptsFor({ ...unit('--force-new-cluster'), ...running })), refused);
 	});
 

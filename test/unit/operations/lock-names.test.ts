@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readdirSync } from 'node:fs';
 import { renewalPlan } from '../../../src/operations/certificates/renewal-plan.ts';
-import { parseSurvey, surveyScript } from '../../../src/operations/certificates/survey.ts';
+import type { SurveyedNode } from '../../../src/operations/certificates/survey.ts';
 import { compactPlan } from '../../../src/operations/maintenance/compact.ts';
 import type { Plan } from '../../../src/operations/plan.ts';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
@@ -14,6 +12,7 @@ import { planOf as planRecovery } from '../../../src/operations/run/recover/reco
 import { stateOf } from '../../support/cluster-state.ts';
 import { databaseOf, diskOf, membersOf } from '../../support/disks.ts';
 import { planOf, stepOf, unlocked, yesHost } from '../../support/plans.ts';
+import { surveyedNode } from '../../support/surveyed-node.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
 const [ours, theirs] = ['192.0.2', '198.51.100'];
@@ -47,9 +46,9 @@ function recovery(network: string): Promise<Plan> {
 }
 
 /** Of one node, which is named differently than in the recovery. */
-function renewal(lines: readonly string[], destination = 'cp2'): Plan {
-	const output = ['now=0', 'user=0', 'identity=cp2 abab', 'role=control-plane', ...lines].join('\n');
-	const plan = renewalPlan([parseSurvey({ name: 'cp2', destination, sudo: false }, output, 0)], false, 0);
+function renewal(changes: Partial<SurveyedNode>, destination = 'cp2'): Plan {
+	const node = surveyedNode('cp2', { ...changes, host: { name: 'cp2', destination, sudo: false } });
+	const plan = renewalPlan([node], false, 0);
 	assert.ok(plan);
 	return plan;
 }
@@ -90,20 +89,20 @@ async function assertExclusion(expected: boolean, a: Plan, b: Plan): Promise<voi
 }
 
 describe('Plans of one cluster exclude each other', () => {
-	const peer = `url=https://${ours}.2:2380`;
+	const peer = { urls: [`https://${ours}.2:2380`] };
 
 	it('a renewal and a recovery, by the address of a member or by a host', async () => {
-		await assertExclusion(true, renewal([peer]), await recovery(ours));
-		await assertExclusion(true, renewal([], `${ours}.1`), await recovery(ours));
+		await assertExclusion(true, renewal(peer), await recovery(ours));
+		await assertExclusion(true, renewal({}, `${ours}.1`), await recovery(ours));
 	});
 
 	it('a renewal and a maintenance plan, while the API server is down', () =>
-		assertExclusion(true, renewal([peer]), maintenance(ours)));
+		assertExclusion(true, renewal(peer), maintenance(ours)));
 
 	it('a plan at the API server and the others', async () => {
 		await assertExclusion(true, atApiServer({ createdAt }), maintenance(ours, { createdAt }));
-		await assertExclusion(true, atApiServer({ createdAt }), renewal([`created=${createdAt}`]));
-		await assertExclusion(true, atApiServer({ urls: ['https://api:6443/'] }), renewal(['url=https://api:6443']));
+		await assertExclusion(true, atApiServer({ createdAt }), renewal({ createdAt }));
+		await assertExclusion(true, atApiServer({ urls: ['https://api:6443/'] }), renewal({ urls: ['https://api:6443'] }));
 	});
 
 	it('a restore and a plan for the cluster that it starts', () =>
@@ -114,33 +113,11 @@ describe('Plans of one cluster exclude each other', () => {
 	});
 
 	it('but not those of other clusters, even with the same loopback URL or proxy', async () => {
-		await assertExclusion(false, renewal([peer]), await recovery(theirs));
+		await assertExclusion(false, renewal(peer), await recovery(theirs));
 		await assertExclusion(false, maintenance(ours), await recovery(theirs));
 		const local = 'https://127.0.0.1:2379';
-		await assertExclusion(false, renewal([`url=${local}`]), atApiServer({ urls: [local] }));
+		await assertExclusion(false, renewal({ urls: [local] }), atApiServer({ urls: [local] }));
 		const proxied = (id: string) => atApiServer({ id, urls: [`https://proxy/k8s/clusters/${id.repeat(300)}`] });
 		await assertExclusion(false, proxied('a'), proxied('b'));
-	});
-});
-
-(process.platform === 'linux' ? describe : describe.skip)('The survey of a renewal', () => {
-	it('reads the URLs of the cluster from its files', () => {
-		const dir = makeTempDir('survey');
-		mkdirSync(join(dir, 'manifests'));
-		const files = {
-			'kubelet.conf': '',
-			'admin.conf': 'clusters:\n- cluster:\n    server: https://api:6443\n',
-			'manifests/kube-apiserver.yaml': '- --advertise-address=cp1\n- --etcd-servers=https://a:2379,https://b:2379\n',
-			'manifests/etcd.yaml':
-				'- --advertise-client-urls=https://c:2379\n- --initial-advertise-peer-urls=https://c:2380\n',
-		};
-		Object.entries(files).forEach(([name, text]) => writeFileSync(join(dir, name), text));
-		// A double of kubectl while the API server is down.
-		const script = `kubectl() { return 1; }\n${surveyScript.argv[2]?.replaceAll('/etc/kubernetes', dir)}`;
-		const { stdout } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
-		assert.deepEqual(
-			parseSurvey({ name: 'a', destination: 'a', sudo: false }, stdout, 0).facts.get('url'),
-			['cp1:6443', 'api:6443', 'a:2379', 'b:2379', 'c:2379', 'c:2380'].map(address => `https://${address}`),
-		);
 	});
 });

@@ -7,16 +7,12 @@ import { actHostOf, type ActHost } from '../../../src/operations/recovery/act-ho
 import type { Decision } from '../../../src/operations/recovery/decide.ts';
 import type { Plan } from '../../../src/operations/plan.ts';
 import { planSummary } from '../../../src/operations/plan-summary.ts';
-import { readLook, type HostLook } from '../../../src/operations/recovery/look.ts';
+import type { HostLook } from '../../../src/operations/recovery/look.ts';
 import { recoveryPlan, type PlanOrder } from '../../../src/operations/recovery/recovery-plan.ts';
 import { restoreRankOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
 import { runbook } from '../../../src/operations/runbook.ts';
+import { lookWith as lookOf } from '../../support/host-answers.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
-
-function lookOf(entries: Readonly<Record<string, string>>): HostLook {
-	const lines = Object.entries({ hostname: 'node-1\n', ...entries });
-	return readLook(lines.map(([name, text]) => `${name}\t${Buffer.from(text).toString('base64')}\n`).join(''));
-}
 
 const debianUnit = `# /lib/systemd/system/etcd.service
 [Unit]
@@ -35,9 +31,9 @@ ETCD_INITIAL_ADVERTISE_PEER_URLS=https://10.0.0.1:2380
 ETCD_ADVERTISE_CLIENT_URLS='https://10.0.0.1:2379'
 `;
 const debian = {
-	unit: debianUnit,
+	'service etcd.service': debianUnit,
 	'environment /etc/default/etcd': debianVariables,
-	version: 'etcd Version: 3.5.16\n',
+	'version /usr/bin/etcd': 'etcd Version: 3.5.16\n',
 };
 
 function assessed(name: string, look: HostLook): Assessed {
@@ -68,20 +64,25 @@ const file = { path: '/s.db', bytes: 1, sha256: 'ab', revision: 1, keys: 1, hasT
 
 describe('A host that a plan changes', () => {
 	it('has no unit with a script, and no WAL among its other files', () => {
-		const refusal = (unit: string) => actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan');
+		const refusal = (unit: string) =>
+			actHostOf(assessed('cp-1', lookOf({ ...debian, 'service etcd.service': unit })), 'plan');
 		assert.match(String(refusal(debianUnit.replace('/usr/bin/etcd', "/bin/sh -c 'exec etcd'"))), /script/);
 		assert.match(String(refusal(debianUnit.replace('$DAEMON_ARGS', '--wal-dir=/srv/etcd'))), /cannot be moved aside/);
 	});
 
 	it('has no unit that would force a new cluster at each start', () => {
 		const unit = debianUnit.replace('$DAEMON_ARGS', '--force-new-cluster');
-		assert.match(String(actHostOf(assessed('cp-1', lookOf({ ...debian, unit })), 'plan')), /Remove that setting/);
+		assert.match(
+			String(actHostOf(assessed('cp-1', lookOf({ ...debian, 'service etcd.service': unit })), 'plan')),
+			/Remove that setting/,
+		);
 	});
 
 	it('gets other settings through its configuration file, unless that is JSON', () => {
 		const settings = { name: 'a', 'data-dir': '/d', 'initial-advertise-peer-urls': 'p', 'advertise-client-urls': 'c' };
 		const unit = debianUnit.replace('$DAEMON_ARGS', '--config-file=/etcd.yml');
-		const refusal = (text: string) => hostOf(lookOf({ ...debian, unit, 'config /etcd.yml': text })).runs.ignoresFlags;
+		const refusal = (text: string) =>
+			hostOf(lookOf({ ...debian, 'service etcd.service': unit, 'config /etcd.yml': text })).runs.ignoresFlags;
 		assert.equal(
 			refusal(
 				Object.entries(settings)
@@ -134,7 +135,13 @@ function idsOf(plan: Plan | string): string[] {
 
 describe('A recovery of kubeadm nodes', () => {
 	const nodes = ['cp1', 'cp2', 'cp3'].map(name =>
-		assessed(name, lookOf({ apiserver: 'yes', 'file /etc/kubernetes/manifests/etcd.yaml': manifest(name) })),
+		assessed(
+			name,
+			lookOf({
+				'entries /etc/kubernetes/quorum-recovery/stopped': 'kube-apiserver.yaml',
+				'file /etc/kubernetes/manifests/etcd.yaml': manifest(name),
+			}),
+		),
 	);
 	const start = { kind: 'start', reasons: [], losses: [] } as const;
 	const usable = (name: string): Decision => ({
@@ -301,7 +308,9 @@ describe('A recovery of kubeadm nodes', () => {
 });
 
 describe('A recovery of K3s', () => {
-	const hosts = ['s1', 's2'].map(name => assessed(name, lookOf({ k3s: 'yes' })));
+	const hosts = ['s1', 's2'].map(name =>
+		assessed(name, lookOf({ 'found /var/lib/rancher/k3s/server/db/etcd': 'folder' })),
+	);
 	const planFor = (kind: 'force-new-cluster' | 'restore-snapshot', file?: RestorableFile) =>
 		recoveryPlan({ kind, from: 's2', reasons: [], losses: [] }, decision, hosts, { ...order, ...(file && { file }) });
 

@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
 import { hostname } from 'node:os';
 import { renewalPlan } from '../../../src/operations/certificates/renewal-plan.ts';
-import { parseSurvey, type SurveyedNode } from '../../../src/operations/certificates/survey.ts';
+import type { SurveyedNode } from '../../../src/operations/certificates/survey.ts';
 import { executePlan } from '../../../src/operations/run/execute-plan.ts';
 import type { PlanHost } from '../../../src/operations/run/plan-host.ts';
+import { defaultRancher } from '../../../src/procedures/installation.ts';
+import { authority, now, surveyedNode as node, valid } from '../../support/surveyed-node.ts';
 import { makeTempDir } from '../../support/temp-dir.ts';
 
-const now = Date.parse('2027-01-01T00:00:00Z');
-
-/** The output of the survey on a sound control-plane node, with other values. */
-function node(name: string, changes: Readonly<Record<string, string | undefined>> = {}): SurveyedNode {
-	const sound = { now: String(now / 1000), user: '0', identity: `${name} ${'ab'.repeat(32)}`, role: 'control-plane' };
-	const lines = Object.entries<string | undefined>({ ...sound, ...changes }).flatMap(([fact, value]) =>
-		value === undefined ? [] : [`${fact}=${value}`],
-	);
-	return parseSurvey({ name, destination: name, sudo: false }, lines.join('\n'), now);
-}
+const expired = { ...valid, notAfter: '2026-12-31T00:00:00Z' };
 
 function stepsOf(nodes: readonly SurveyedNode[], isKubeletOnly = false): string | undefined {
 	return renewalPlan(nodes, isKubeletOnly, now)
@@ -25,19 +18,19 @@ function stepsOf(nodes: readonly SurveyedNode[], isKubeletOnly = false): string 
 
 describe('The plan that renews the certificates of kubeadm', () => {
 	for (const [obstacle, changes, message] of [
-		['another user than root', { user: '1000' }, /as root/],
-		['a host without kubeadm', { role: undefined }, /not a node of kubeadm/],
-		['K3s', { role: undefined, rancher: 'k3s' }, /k3s certificate rotate/],
+		['another user than root', { isRoot: false }, /as root/],
+		['a host without kubeadm', { role: 'none' }, /not a node of kubeadm/],
+		['K3s', { installation: defaultRancher('k3s') }, /K3s renews.*systemctl restart/],
 		['a missing manifest', { role: 'no-manifest' }, /kube-apiserver.yaml is missing/],
-		['a missing program', { 'no-tool': 'kubeadm' }, /kubeadm was not found/],
-		['an unreadable CA', { identity: 'b' }, /ca.crt cannot be read/],
-		['an expired CA', { 'expired-ca': '/pki/ca.crt' }, /CA \/pki\/ca.crt has expired/],
-		['an external CA', { 'no-key': '/pki/ca.key' }, /ca.key is missing/],
-		['a clock that is ahead', { now: String(now / 1000 + 3600) }, /by 60 min/],
-		['a clock that is behind', { now: String(now / 1000 - 3600) }, /by 60 min/],
-		['a clock that was set back', { notBefore: 'Jun  1 00:00:00 2027 GMT' }, /earlier than the start/],
-		['a kubelet without a certificate', { kubelet: '' }, /current.pem is missing/],
-		['a node of another cluster', { identity: 'b cdcd' }, /another CA than a/],
+		['a missing program', { missingTools: ['kubeadm'] }, /kubeadm was not found/],
+		['an unreadable CA', { authorities: [{ path: '/pki/ca.crt', pair: 'unknown' }] }, /ca.crt cannot be read/],
+		['an expired CA', { authorities: [{ ...authority, certificate: expired }] }, /CA \/pki\/ca.crt has expired/],
+		['an external CA', { authorities: [{ ...authority, pair: 'missing' }] }, /ca.key is missing/],
+		['a clock that is ahead', { clockOffsetMs: 3_600_000 }, /by 60 min/],
+		['a clock that is behind', { clockOffsetMs: -3_600_000 }, /by 60 min/],
+		['a clock that was set back', { server: { ...valid, notBefore: '2027-06-01' } }, /earlier than the start/],
+		['a kubelet without a certificate', { kubelet: undefined, nodeName: undefined }, /current.pem is missing/],
+		['a node of another cluster', { authorities: [{ ...authority, fingerprint: 'CD:CD' }] }, /another CA than a/],
 	] as const) {
 		it(`is refused for ${obstacle}`, () => {
 			assert.throws(() => stepsOf([node('a'), node('b', changes)]), message);
@@ -69,13 +62,13 @@ describe('The plan that renews the certificates of kubeadm', () => {
 
 	it('renews all nodes before it restarts one, and restarts an API server that works last', () => {
 		assert.equal(
-			stepsOf([node('a', { ready: 'yes' }), node('b', { kubelet: 'b' })]),
+			stepsOf([node('a', { isReady: true }), node('b', { kubelet: expired })]),
 			'back-up-b back-up-a renew-b renew-a kubelet-b restart-b restart-a verify-b verify-a',
 		);
 	});
 
 	it('leaves the control plane alone for the kubelet of a worker, and needs a node with the CA', () => {
-		const worker = node('w', { role: 'worker', kubelet: 'w' });
+		const worker = node('w', { role: 'worker', kubelet: expired });
 		assert.equal(stepsOf([node('a'), worker], true), 'back-up-w kubelet-w');
 		assert.equal(stepsOf([node('a')], true), undefined);
 		assert.throws(() => stepsOf([worker]), /does not have the key of the CA/);
