@@ -4,7 +4,7 @@ import type { ClusterApiRow, Tone } from '../kubernetes/cluster-api/row.ts';
 import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { t } from '../base/localize.ts';
-import { choiceOf, kubernetesHost, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
 import { print } from './print.ts';
 import { version } from './product.ts';
 import { uninterrupted } from './terminal.ts';
@@ -68,10 +68,11 @@ function isSevere({ tone, children, causes = [] }: ClusterApiRow, grave: readonl
 async function describeFromTerminal(name: string, flags: DescribeFlags): Promise<number> {
 	const { describeCluster, treeFormats } = await import('../app/kubernetes/describe-cluster.ts');
 	const { namespace, machineSets = false, echo = false, ungrouped = false, workload, format, timeout } = flags;
+	const choice = choiceOf(await withKubeconfig(flags));
 	const host = kubernetesHost();
 	const which = { name, ...(namespace !== undefined && { namespace }) };
 	const options = { machineSets, echo, ungrouped, ...(workload && { workload }) };
-	const described = await uninterrupted(host, () => describeCluster(choiceOf(flags), which, options, timeout, host));
+	const described = await uninterrupted(host, () => describeCluster(choice, which, options, timeout, host));
 	await print(treeFormats[format](described, version), flags.output);
 	return described.rows.some(row => isSevere(row, tones[flags.failOn])) ? 1 : 0;
 }

@@ -2,6 +2,7 @@ import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { alsoInEtcdctl, ofEndpoints, variableOf } from './etcdctl-flags.ts';
 import type { Flags } from './flags.ts';
+import { withKubeconfig } from './kubernetes-flags.ts';
 import { notify } from './print.ts';
 
 /** Distinguishes options from defaults and environment variables. */
@@ -37,7 +38,10 @@ const defaultEndpoint = '127.0.0.1:2379';
 /** Like `checkSource`. If no option names a source, chooses one and says which. */
 export async function chooseSource(flags: Flags, isTyped: IsTyped): Promise<ChosenSource> {
 	if (findKind(isTyped) !== undefined || isTyped('readSecrets')) {
-		return checkSource(flags, isTyped);
+		const chosen = checkSource(flags, isTyped);
+		return chosen.kind === 'kubernetes' || chosen.kind === 'statefulSet'
+			? { ...chosen, flags: await withKubeconfig(flags) }
+			: chosen;
 	}
 	if ((flags.endpoints ?? flags.discoverySrv) !== undefined) {
 		const variable = variableOf(flags.discoverySrv === undefined ? 'endpoints' : 'discoverySrv');
@@ -52,7 +56,7 @@ export async function chooseSource(flags: Flags, isTyped: IsTyped): Promise<Chos
 		return checkSource(flags, isTyped);
 	}
 	const { defaultFlags } = await import('./default-source.ts');
-	const chosen = await defaultFlags(isTyped('route'));
+	const chosen = await defaultFlags(isTyped('route'), flags.timeout);
 	return checkSource({ ...flags, ...chosen }, option => option in chosen || isTyped(option));
 }
 

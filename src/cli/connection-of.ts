@@ -6,10 +6,12 @@ import { readText } from '../base/node/read-file.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
 import { askPassword } from './ask-password.ts';
 import { variableOf } from './etcdctl-flags.ts';
-import type { ConnectionFlags } from './flags.ts';
+import type { ConnectionFlags, Flags } from './flags.ts';
 import { notify } from './print.ts';
 
-export type ThroughFlags = ConnectionFlags & Pick<Connection, 'through'>;
+export type ThroughFlags = ConnectionFlags & Pick<Connection, 'through' | 'installation'>;
+
+export type EnterFlags = Omit<ThroughFlags, 'through'> & Partial<Pick<Flags, 'kubeconfig' | 'context' | 'route'>>;
 
 interface Entered {
 	readonly connection: Connection;
@@ -91,6 +93,7 @@ export function accessFlags(flags: ThroughFlags): Partial<Connection> {
 	const serverName = flags.serverName ?? (insecureDiscovery ? undefined : discoverySrv);
 	return {
 		...(flags.through && { through: flags.through }),
+		...(flags.installation && { installation: flags.installation }),
 		...(flags.cacert !== undefined && { caFile: flags.cacert }),
 		...(flags.cert !== undefined && { certFile: flags.cert }),
 		...(flags.key !== undefined && { keyFile: flags.key }),

@@ -1,17 +1,19 @@
 import type { Connection } from '../etcd/connection/connection.ts';
 import type { Secrets } from '../connect/connect.ts';
-import { connectionOf } from './connection-of.ts';
-import type { ConnectionFlags, Flags } from './flags.ts';
+import { connectionOf, type EnterFlags } from './connection-of.ts';
+import type { ConnectionFlags } from './flags.ts';
 
-type EnterFlags = ConnectionFlags & Pick<Flags, 'kubeconfig' | 'context'> & Partial<Pick<Flags, 'route'>>;
+/** If no option and no variable names a cluster, and this machine is a node, adds the options for its etcd. */
+export async function withSource<F extends EnterFlags>(flags: F): Promise<F> {
+	const { endpoints, discoverySrv, connection, kubeconfig, context } = flags;
+	return (endpoints ?? discoverySrv ?? connection ?? kubeconfig ?? context) === undefined
+		? (await import('./default-source.ts')).withEtcdOfNode(flags)
+		: flags;
+}
 
 /** The connection for these options, and its secrets. With a kubeconfig, it leads to the members in the etcd pods. */
-export async function enterOf({
-	kubeconfig,
-	context,
-	route,
-	...flags
-}: EnterFlags): Promise<{ connection: Connection; secrets: Secrets }> {
+export async function enterOf(given: EnterFlags): Promise<{ connection: Connection; secrets: Secrets }> {
+	const { kubeconfig, context, route, ...flags } = await withSource(given);
 	if (kubeconfig === undefined && context === undefined) {
 		return connectionOf(flags);
 	}

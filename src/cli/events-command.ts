@@ -5,7 +5,7 @@ import { eventGroupings, type EventGrouping } from '../kubernetes/events/groups.
 import { eventCategories } from '../kubernetes/events/reasons.ts';
 import { severities, type Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { choiceOf, kubernetesHost, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
 import { version } from './product.ts';
 import { uninterrupted } from './terminal.ts';
 import { print } from './print.ts';
@@ -52,7 +52,7 @@ export function eventsCommand(exit: (code: number) => void): Command {
 				.choices(['error', 'warning', 'never'])
 				.default('never'),
 		)
-		.action(async (flags: EventFlags) => exit(await showEvents(flags)));
+		.action(async (flags: EventFlags) => exit(await showEvents(await withKubeconfig(flags))));
 }
 
 async function showEvents(flags: EventFlags): Promise<number> {

@@ -24,6 +24,11 @@ export function withKubernetesFlags(command: Command): Command {
 		);
 }
 
+/** On a node on which kubectl has no kubeconfig, adds that of the node. */
+export async function withKubeconfig<F extends KubernetesFlags>(flags: F): Promise<F> {
+	return flags.kubeconfig === undefined ? (await import('./default-source.ts')).withKubeconfigOfNode(flags) : flags;
+}
+
 export function choiceOf({ kubeconfig, context }: KubernetesFlags): ClusterChoice {
 	return { ...(kubeconfig !== undefined && { file: kubeconfig }), ...(context !== undefined && { context }) };
 }

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import { t } from '../base/localize.ts';
 import { wholeNumber } from './flags.ts';
-import { choiceOf, kubernetesHost, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
 import { notify, printLines } from './print.ts';
 
 interface LogFlags extends KubernetesFlags {
@@ -15,7 +15,7 @@ export function logsCommand(exit: (code: number) => void): Command {
 		.option('--tail <number>', t('earlier lines to show for each pod'), wholeNumber, 10);
 	return withKubernetesFlags(command).action(async (components: readonly string[], flags: LogFlags) => {
 		const { followLogs } = await import('../app/kubernetes/follow-logs.ts');
-		await followLogs(choiceOf(flags), { components, tail: flags.tail }, flags.timeout, {
+		await followLogs(choiceOf(await withKubeconfig(flags)), { components, tail: flags.tail }, flags.timeout, {
 			...kubernetesHost(),
 			onLines: lines => void printLines(lines.map(({ time, pod, text }) => `${time} ${pod} ${text}`)),
 			onProblem: (pod, reason) => notify(t('{0}: {1}', pod, reason)),

@@ -1,4 +1,6 @@
 import type { Alarm, Member, Status } from '../model/facts.ts';
+import { nodeOfMember } from '../model/members.ts';
+import type { Installation } from '../procedures/installation.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import type { ClusterIdentity } from '../storage/analysis/cluster-identity.ts';
@@ -17,6 +19,8 @@ export interface ClusterState {
 	readonly version?: string;
 	/** When Kubernetes created its first namespace; undefined if it is not readable. */
 	readonly createdAt?: string;
+	/** Decides the steps on hosts, and who may add members. Missing means unknown. */
+	readonly installation?: Installation;
 	/** Sorted by name. */
 	readonly members: readonly MemberState[];
 	readonly alarms: readonly Alarm[];
@@ -108,9 +112,11 @@ export function hasQuorum(state: ClusterState): boolean {
 	return spareVotes(tally(state)) >= 0 && leaderOf(state) !== undefined;
 }
 
-/** Finds a member by name, ID, or endpoint. Throws if there is none, or if several have the name. */
+/** Finds a member by name, ID or endpoint, or else by the node in its name. Throws if there is none, or if several have the name. */
 export function memberNamed({ members }: ClusterState, wanted: string): MemberState {
-	const found = members.filter(({ name, id, endpoint }) => [name, id, endpoint].includes(wanted));
+	const exact = members.filter(({ name, id, endpoint }) => [name, id, endpoint].includes(wanted));
+	const hasSuffixes = members.every(({ name }) => name === '' || nodeOfMember(name) !== name);
+	const found = exact.length === 0 && hasSuffixes ? members.filter(({ name }) => nodeOfMember(name) === wanted) : exact;
 	const [member] = found;
 	if (!member || found.length > 1) {
 		const known = members.map(nameWithId).join(', ');

@@ -93,8 +93,8 @@ async function follow(keys: LiveKeys, key: string, isPrefix: boolean): Promise<v
 	});
 }
 
-function edit(flags: OperationFlags, change: KeyEdit): Promise<number> {
-	return operate(flags, async state => {
+function edit(given: OperationFlags, change: KeyEdit): Promise<number> {
+	return operate(given, async (state, flags) => {
 		if (state.exec) {
 			throw new CertificateRequired(t('Quorum does not change keys with etcdctl in the pods. No changes were made.'));
 		}

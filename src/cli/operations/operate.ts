@@ -9,7 +9,8 @@ import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { withoutVariables } from '../connection-of.ts';
-import { enterOf, enterWithoutEndpoints } from '../enter.ts';
+import { enterOf, enterWithoutEndpoints, withSource } from '../enter.ts';
+import { withKubeconfig } from '../kubernetes-flags.ts';
 import { terminalHost } from '../terminal.ts';
 import type { OperationFlags } from './flags.ts';
 import { withNextStep } from './next-step.ts';
@@ -20,12 +21,13 @@ export type Entered = Awaited<ReturnType<typeof enterOf>>;
 
 /** Plans and executes. Exit codes: 0 completed or dry run; 1 stopped midway, can be resumed; 2 not started. */
 export async function operate(
-	flags: OperationFlags,
-	planOf: (state: ClusterState) => Plan | Promise<Plan>,
+	given: OperationFlags,
+	planOf: (state: ClusterState, flags: OperationFlags) => Plan | Promise<Plan>,
 ): Promise<number> {
 	try {
+		const flags = await withSource(given);
 		const entered = await enterOf(flags);
-		return await runPlan(await planOf(await lookAt(entered, flags)), runnerOf(entered, flags), flags);
+		return await runPlan(await planOf(await lookAt(entered, flags), flags), runnerOf(entered, flags), flags);
 	} catch (error) {
 		return withNextStep(error);
 	}
@@ -77,7 +79,7 @@ export async function resume(flags: OperationFlags & { readonly hosts?: string }
 	const { resumePlan } = await import('../../operations/run/execute-plan.ts');
 	const { plan } = await journalOf(id);
 	if (isForApiServer(plan) || (plan.execContext !== undefined && flags.connection === undefined)) {
-		const runner = runnerOf(contextOf(flags, plan), flags);
+		const runner = runnerOf(contextOf(await withKubeconfig(flags), plan), flags);
 		return withTerminalHost(flags, plan, host => resumePlan(id, runner, host)).catch(withNextStep);
 	}
 	const named = flags.connection ?? (plan.cluster.name === '' ? undefined : plan.cluster.name);

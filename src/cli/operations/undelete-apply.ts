@@ -1,7 +1,7 @@
 import type { Deletions } from '../../backup/node/undelete.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { choiceOf, kubernetesHost, type KubernetesFlags } from '../kubernetes-flags.ts';
+import { choiceOf, kubernetesHost, withKubeconfig, type KubernetesFlags } from '../kubernetes-flags.ts';
 import { notify, showStatus } from '../print.ts';
 import type { OperationFlags } from './flags.ts';
 import { operateOnApiServer } from './operate.ts';
@@ -13,7 +13,8 @@ export interface ApplyFlags extends KubernetesFlags, OperationFlags {
 }
 
 /** Restores deleted objects to a cluster. Returns the exit code of a plan. */
-export async function applyDeletions(deletions: Deletions, flags: ApplyFlags): Promise<number> {
+export async function applyDeletions(deletions: Deletions, given: ApplyFlags): Promise<number> {
+	const flags = await withKubeconfig(given);
 	const { prepareUndelete } = await import('../../operations/run/kubernetes/prepare-undelete.ts');
 	const host = kubernetesHost();
 	const prepared = await prepareUndelete(deletions, choiceOf(flags), {

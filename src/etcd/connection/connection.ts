@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import type { Installation } from '../../procedures/installation.ts';
 import type { StoredConnection } from './connection-shape.ts';
 
 /** A saved connection to one cluster: paths, never file contents. Passwords and passphrases are stored elsewhere. */
@@ -7,6 +8,8 @@ export interface Connection extends StoredConnection, CommandLineFields {
 	readonly through?: { readonly file?: string | undefined; readonly context?: string };
 	/** With `through`: a plan runs etcdctl in the etcd pods instead, and needs no certificate. Never read from a file. */
 	readonly usesExec?: boolean;
+	/** Of the node on which the endpoints were found. Never read from a file. */
+	readonly installation?: Installation;
 	/** With `discover`, these client URLs are asked if no endpoint responds. Never read from a file of connections. */
 	readonly lastKnown?: {
 		readonly clusterId: string;

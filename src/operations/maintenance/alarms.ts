@@ -2,6 +2,8 @@ import { formatBytes } from '../../base/bytes.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { fitsAfterDefragmentation } from '../../etcd/analysis/space.ts';
 import type { Alarm } from '../../model/facts.ts';
+import { applyFlags, setFlags } from '../../procedures/set-flags.ts';
+import { isManaged } from '../../procedures/vendor.ts';
 import { t } from '../../base/localize.ts';
 import {
 	assertQuorum,
@@ -13,6 +15,7 @@ import {
 } from '../cluster-state.ts';
 import { knownAlarms } from '../known-alarms.ts';
 import type { Plan, Step } from '../plan.ts';
+import { installationIn, instructionsOf, targetOf } from './by-installation.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
 import { disarmSteps, othersNote } from './disarm-steps.ts';
@@ -144,7 +147,6 @@ export function quotaStep(
 	quotaBytes: number,
 	{ placeOf }: Pick<NospaceOptions, 'placeOf'>,
 ): Step {
-	const place = placeOf(member);
 	const inForce =
 		member.quotaBytes === undefined ? undefined : ofMember(member, { name: 'quota-at-least', bytes: quotaBytes });
 	const isHealthy = ofMember(member, { name: 'healthy', despite: ['NOSPACE'] });
@@ -155,17 +157,8 @@ export function quotaStep(
 		action: {
 			kind: 'manual',
 			instructions: [
-				place === undefined
-					? t(
-							'On the host of {0}, set {1} in the etcd configuration. With kubeadm, this is /etc/kubernetes/manifests/etcd.yaml.',
-							nameOrId(member),
-							flag,
-						)
-					: t('Set {1} in {2}, and copy the file to the host of {0}.', nameOrId(member), flag, place),
-				t(
-					'The change takes effect when etcd restarts; a static pod restarts automatically. Wait until {0} is healthy before you change the next member.',
-					nameOrId(member),
-				),
+				...quotaInstructions(state, member, flag, placeOf(member)),
+				t('Wait until {0} is healthy before you change the next member.', nameOrId(member)),
 				t('All members must have the same space quota.'),
 				...(inForce
 					? []
@@ -185,4 +178,24 @@ export function quotaStep(
 		canRepeat: true,
 		timeoutMs: settleMs,
 	};
+}
+
+/** An installation that manages etcd overwrites its files, so `place` does not help there. */
+function quotaInstructions(state: ClusterState, member: LiveMember, flag: string, place: string | undefined): string[] {
+	const [installation, name] = [installationIn(state), nameOrId(member)];
+	if (isManaged(installation) || (installation.kind !== 'unknown' && place === undefined)) {
+		return instructionsOf(setFlags(installation, targetOf(state, member), { setFlags: [flag] }));
+	}
+	return [
+		place === undefined
+			? t(
+					'On the host of {0}, set {1} in the etcd configuration. With kubeadm, this is /etc/kubernetes/manifests/etcd.yaml.',
+					name,
+					flag,
+				)
+			: t('Set {1} in {2}, and copy the file to the host of {0}.', name, flag, place),
+		...(installation.kind === 'unknown'
+			? [t('The change takes effect when etcd restarts; a static pod restarts automatically.')]
+			: instructionsOf(applyFlags(installation, targetOf(state, member)))),
+	];
 }

@@ -1,8 +1,20 @@
 import { documentOf } from '../../report/markdown-text.ts';
+import { stepsInMarkdown } from '../../report/markdown-steps.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
+import { writeSteps } from '../../engine/commands.ts';
+import { manual, onHost, type Step } from '../../model/action.ts';
+import { defaultRancher, type Rancher } from '../../procedures/installation.ts';
+import { joinCluster, leaveCluster } from '../../procedures/join-cluster.ts';
+import { recover } from '../../procedures/recover.ts';
+import { renewCertificates } from '../../procedures/renew-certificates.ts';
+import { replaceMember } from '../../procedures/replace-member.ts';
+import { restore, saveSnapshot } from '../../procedures/restore.ts';
+import { setFlags } from '../../procedures/set-flags.ts';
+import { anyTarget } from '../../procedures/target.ts';
+import { configFileOf, type Managed } from '../../procedures/vendor.ts';
 
-export const distributions = ['k3s', 'rke2', 'cluster-api', 'vks'] as const;
+export const distributions = ['k3s', 'rke2', 'talos', 'openshift', 'cluster-api', 'vks'] as const;
 export type Distribution = (typeof distributions)[number];
 
 interface Advice {
@@ -13,61 +25,68 @@ interface Advice {
 
 /** For distributions that manage etcd themselves: the commands to use instead of a plan, and the reason. */
 export function guidance(distribution: Distribution): string {
-	const advice = distribution === 'vks' ? vks() : distribution === 'cluster-api' ? clusterApi() : rancher(distribution);
-	return documentOf([
-		[`# ${t('etcd maintenance with {0}', distribution)}`],
-		...advice.flatMap(({ title, command, reason }) => [
-			[`## ${title}`],
-			['```sh', ...command.split('\n'), '```'],
-			[reason],
-		]),
-	]);
+	return documentOf([[`# ${t('etcd maintenance with {0}', distribution)}`], ...sectionsOf(distribution)]);
 }
 
-function rancher(name: 'k3s' | 'rke2'): Advice[] {
-	const service = `${name}-server`.replace('k3s-server', 'k3s');
+function sectionsOf(distribution: Distribution): string[][] {
+	switch (distribution) {
+		case 'k3s':
+		case 'rke2':
+			return proceduresOf(defaultRancher(distribution));
+		case 'talos':
+		case 'openshift':
+			return proceduresOf({ kind: distribution });
+		case 'cluster-api':
+		case 'vks':
+			return (distribution === 'vks' ? vks() : clusterApi()).flatMap(({ title, command, reason }) => [
+				[`## ${title}`],
+				['```sh', ...command.split('\n'), '```'],
+				[reason],
+			]);
+	}
+}
+
+function proceduresOf(installation: Managed): string[][] {
+	const target = anyTarget();
+	const section = (title: string, steps: readonly Step[], ...notes: readonly string[]): string[][] => [
+		[`## ${title}`],
+		...notes.map(note => [note]),
+		stepsInMarkdown(writeSteps(steps)),
+	];
+	const oneAtATime = t('Change one node at a time, and a healthy one only while the cluster tolerates a failure.');
+	const quota = { setFlags: ['--quota-backend-bytes=8589934592'] };
 	return [
-		{
-			title: t('Save a snapshot'),
-			command: `${name} etcd-snapshot save --name manual\n${name} etcd-snapshot ls`,
-			reason: t(
-				'The snapshot does not contain the server token, and cannot be restored on a new host without it. Keep a copy of {0} in a safe place outside the cluster.',
-				`/var/lib/rancher/${name}/server/token`,
-			),
-		},
-		{
-			title: t('Schedule and retention'),
-			command: `# /etc/rancher/${name}/config.yaml\netcd-snapshot-schedule-cron: "0 */6 * * *"\netcd-snapshot-retention: 12`,
-			reason: t('The server takes snapshots automatically, every 12 hours by default.'),
-		},
-		{
-			title: t('Defragment and disarm the NOSPACE alarm'),
-			command: `systemctl restart ${service}`,
-			reason: t(
-				'The server defragments its member and disarms alarms when it starts. Restart one server at a time, and only while the cluster tolerates a failure.',
-			),
-		},
-		{
-			title: t('Raise the space quota'),
-			command: `# /etc/rancher/${name}/config.yaml\netcd-arg:\n  - quota-backend-bytes=8589934592`,
-			reason: t(
-				'The server overwrites the etcd configuration at each start. Changes in that file are lost. Restart one server at a time, and only while the cluster tolerates a failure.',
-			),
-		},
-		{
-			title: t('Remove or replace a member'),
-			command: 'kubectl delete node NODE',
-			reason: t(
-				'The server removes the member of a deleted node, and a new server adds itself when it joins. A member that you remove by hand comes back. Delete one node at a time, and a healthy one only while the cluster tolerates a failure.',
-			),
-		},
-		{
-			title: t('Recover from quorum loss'),
-			command: 'quorum recover run --hosts hosts.json --dry-run',
-			reason: t(
-				'This compares the data of the servers, and prints the commands that reset the cluster to the best one, with what would be lost. hosts.json says how to connect to each server.',
-			),
-		},
+		[t('NAME is the name of the node to change, and NODE is its address.')],
+		...section(
+			t('Save a snapshot'),
+			saveSnapshot(installation, target),
+			...(installation.kind === 'rancher' ? snapshotNotes(installation) : []),
+		),
+		...section(t('Defragment and disarm the NOSPACE alarm'), [
+			manual(t('On a node, this finds etcd by itself; elsewhere, add a connection. If it must compact, older values of all keys are deleted.'), {
+				calls: [onHost('quorum', 'alarm', 'resolve', '--unlock')],
+			}),
+		]),
+		...section(t('Raise the space quota'), setFlags(installation, target, quota), oneAtATime),
+		...section(t('Add a member'), joinCluster(installation)),
+		...section(t('Remove a member that runs'), leaveCluster(installation, target), oneAtATime),
+		...section(t('Replace a member'), replaceMember(installation, target), oneAtATime),
+		...section(t('Renew certificates'), renewCertificates(installation, target), oneAtATime),
+		...section(t('Recover from quorum loss'), recover(installation)),
+		...section(t('Restore a snapshot'), restore(installation, 'FILE')),
+	];
+}
+
+function snapshotNotes(rancher: Rancher): string[] {
+	return [
+		t(
+			'The snapshot does not contain the server token, and cannot be restored on a new host without it. Keep a copy of {0} in a safe place outside the cluster.',
+			`${rancher.dataDir}/server/token`,
+		),
+		t(
+			'Each server also saves one every 12 hours, and keeps five. `etcd-snapshot-schedule-cron` and `etcd-snapshot-retention` in {0} change that.',
+			configFileOf(rancher),
+		),
 	];
 }
 

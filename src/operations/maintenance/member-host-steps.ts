@@ -1,8 +1,11 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { dataDirWords } from '../../etcd/steps/member-folders.ts';
+import type { Installation } from '../../procedures/installation.ts';
+import { start, stop } from '../../procedures/restart.ts';
 import { nameOrId, type ClusterState, type MemberState } from '../cluster-state.ts';
 import type { Step } from '../plan.ts';
+import { installationIn, instructionsOf, targetOf } from './by-installation.ts';
 import { callMs, clusterCondition } from './parts.ts';
 
 /** Minimum progress for promotion. Source: etcd, `readyPercentThreshold`. */
@@ -10,17 +13,15 @@ export const readyRatio = 0.9;
 /** Allows for a large database and a slow network. */
 const catchUpMs = 1_800_000;
 
-export function moveDataAsideStep(member: MemberState): Step {
+export function moveDataAsideStep(state: ClusterState, member: MemberState): Step {
+	const installation = installationIn(state);
 	return {
 		id: 'empty',
 		title: t('Stop the old member and move its data aside'),
 		action: {
 			kind: 'manual',
 			instructions: [
-				t(
-					'On the host of {0}, stop etcd. To stop a static pod, move its manifest out of /etc/kubernetes/manifests.',
-					nameOrId(member),
-				),
+				...instructionsOf(stop(installation, targetOf(state, member))),
 				t('In its data directory, move the member folder aside. Do not delete it.') +
 					dataDirWords(nameOrId(member), undefined).hint,
 				t('If the host is lost, skip this step.'),
@@ -28,7 +29,9 @@ export function moveDataAsideStep(member: MemberState): Step {
 		},
 		// A member that is started without its data can form a new, empty cluster. etcd locks its database while it runs.
 		command: [
-			'test ! -e /etc/kubernetes/manifests/etcd.yaml &&',
+			installation.kind === 'unit'
+				? `! ${shellCommand(['systemctl', 'is-active', '--quiet', installation.unit])} &&`
+				: 'test ! -e /etc/kubernetes/manifests/etcd.yaml &&',
 			'flock -n "${DATA_DIR:?}/member/snap/db" mv "$DATA_DIR/member" "$DATA_DIR/member-$(date -u +%Y%m%dT%H%M%SZ)" ||',
 			shellCommand(['echo', t('Not moved. Stop etcd first, and check the path of its data directory.')]),
 		].join('\n'),
@@ -49,6 +52,7 @@ export function startStep(state: ClusterState, name: string, peerUrl: string, ot
 		`--initial-cluster=${initial}`,
 		'--initial-cluster-state=existing',
 	];
+	const installation = installationIn(state);
 	const hasStarted = clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: 0 });
 	return {
 		id: 'start',
@@ -61,17 +65,39 @@ export function startStep(state: ClusterState, name: string, peerUrl: string, ot
 					name,
 				),
 				t('Set {0} and the other flags as on the other members. Then start etcd.', shellCommand(flags)),
-				t(
-					'With kubeadm, add the flags to the manifest, then move it into /etc/kubernetes/manifests from a folder on the same file system.',
-				),
+				...startInstructions(installation, name),
 			],
 		},
 		// The shell refuses the command without the flags that only the user knows.
-		command: `${shellCommand(['etcd', ...flags])} \${OTHER_FLAGS:?${t('set it to the flags for the data directory, the listen and client URLs, and TLS')}}`,
+		command:
+			installation.kind === 'unit' || installation.kind === 'statefulSet'
+				? ''
+				: `${shellCommand(['etcd', ...flags])} \${OTHER_FLAGS:?${t('set it to the flags for the data directory, the listen and client URLs, and TLS')}}`,
 		doneWhen: hasStarted,
 		postcheck: clusterCondition(state, { name: 'caught-up', member: { peerUrl }, ratio: readyRatio }),
 		undo: t('Stop this learner, then run `quorum member remove ID`.'),
 		canRepeat: true,
 		timeoutMs: catchUpMs,
 	};
+}
+
+/** The other installations add their members by themselves. */
+function startInstructions(installation: Installation, name: string): string[] {
+	switch (installation.kind) {
+		case 'unit':
+			return instructionsOf(start(installation, { component: 'etcd', name }));
+		case 'statefulSet':
+			return [
+				t(
+					'Its host is a pod of the StatefulSet {0}. Only this pod needs these flags, and it starts when the StatefulSet has enough replicas. If its chart or operator adds members, use that instead of this plan.',
+					installation.set.name,
+				),
+			];
+		default:
+			return [
+				t(
+					'With kubeadm, add the flags to the manifest, then move it into /etc/kubernetes/manifests from a folder on the same file system.',
+				),
+			];
+	}
 }

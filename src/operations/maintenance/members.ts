@@ -2,6 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { afterPromotion, afterRemoval, spareVotes, whileInterrupted, type Tally } from '../../etcd/analysis/quorum.ts';
 import type { Member } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
+import { isManaged } from '../../procedures/vendor.ts';
 import { t } from '../../base/localize.ts';
 import {
 	assertQuorum,
@@ -21,6 +22,7 @@ import {
 import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { tallyInWords, toleranceInWords } from '../tally-in-words.ts';
+import { assertMayAdd, assertMayRemove, findWayBack, installationIn, refuseReplacing } from './by-installation.ts';
 import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import {
@@ -36,6 +38,7 @@ import { memberToAsk, snapshotSteps } from './snapshot.ts';
 
 export function addMemberPlan(state: ClusterState, name: string, peerUrl: string): Plan {
 	assertQuorum(state);
+	assertMayAdd(state);
 	demandPeerUrl(peerUrl);
 	refuseSecondLearner(state);
 	const known = state.members.find(member => member.name === name || hasPeerUrl(member, peerUrl));
@@ -155,17 +158,36 @@ export function updateMemberPlan(state: ClusterState, wanted: string, peerUrls: 
 
 export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 	const member = memberNamed(state, wanted);
+	const steps = removeSteps(state, member);
+	assertMayRemove(state, member);
+	const wayBack = findWayBack(state, member);
 	return planFor(state, 'member-remove', {
 		title: t('Remove member {0}', nameOrId(member)),
-		notes: removalNotes(state, member),
-		steps: removeSteps(state, member),
+		notes: [
+			...removalNotes(state, member),
+			...(wayBack === undefined ? [] : [t('If its node does not return, also delete its Node in Kubernetes.')]),
+		],
+		steps,
 		losses: [
-			t(
-				'{0} cannot rejoin with its data. Move its data directory aside before you start a member there.',
-				nameOrId(member),
-			),
+			wayBack === undefined
+				? t(
+						'{0} cannot rejoin with its data. Move its data directory aside before you start a member there.',
+						nameOrId(member),
+					)
+				: `${t('{0} cannot rejoin with its data.', nameOrId(member))} ${wayBack}`,
 		],
 	});
+}
+
+/** Where the installation replaces members, throws its procedure, but only if the cluster keeps its quorum during it. */
+export function assertMayReplace(state: ClusterState, member: MemberState): void {
+	const installation = installationIn(state);
+	if (isManaged(installation)) {
+		assertQuorum(state);
+		// The procedures stop the member before they remove it.
+		refuseLosingQuorum(state, member, whileInterrupted(tally(state), member.id));
+		refuseReplacing(state, installation, member, memberToAsk(without(state, member), undefined));
+	}
 }
 
 export interface ReplaceOptions {
@@ -179,6 +201,7 @@ export interface ReplaceOptions {
 /** Replaces a failed member: saves a snapshot, removes the member, adds a learner, and promotes it. */
 export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions): Plan {
 	const member = memberNamed(state, options.member);
+	assertMayReplace(state, member);
 	const name = options.name ?? member.name;
 	const peerUrl = options.peerUrl ?? member.peerUrls[0] ?? '';
 	demandPeerUrl(peerUrl);
@@ -213,7 +236,7 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 		steps: [
 			...snapshotSteps(state, memberToAsk(without(state, member), undefined), options.snapshotPath),
 			...removeSteps(state, member),
-			moveDataAsideStep(member),
+			moveDataAsideStep(state, member),
 			...addSteps(without(state, member), name, peerUrl, others),
 		],
 		losses: [
@@ -253,7 +276,7 @@ function removeSteps(state: ClusterState, member: MemberState): Step[] {
 		doneWhen: isGone,
 		precheck: clusterCondition(without(state, member), { name: 'quorum-without', memberId: member.id }),
 		postcheck: { kind: 'all', conditions: [isGone, healthy(without(state, member))] },
-		undo: t('Move its data directory aside, and add it again as a new member.'),
+		undo: findWayBack(state, member) ?? t('Move its data directory aside, and add it again as a new member.'),
 		canRepeat: false,
 		timeoutMs: settleMs,
 	};

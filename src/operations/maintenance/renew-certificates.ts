@@ -1,8 +1,10 @@
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
-import { memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
+import { renewCertificates } from '../../procedures/renew-certificates.ts';
+import { isLive, memberNamed, nameOrId, type ClusterState } from '../cluster-state.ts';
 import type { Plan } from '../plan.ts';
-import { healthy, planFor, settleMs } from './parts.ts';
+import { installationIn, instructionsOf, targetOf } from './by-installation.ts';
+import { beforeInterruption, healthy, needsEveryVoter, planFor, settleMs } from './parts.ts';
 
 /** The certificates that kubeadm issues from the CA of etcd on each node, all on the same day. */
 const certificates = ['etcd-server', 'etcd-peer', 'etcd-healthcheck-client', 'apiserver-etcd-client'];
@@ -14,7 +16,12 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 	const target = memberNamed(state, member);
 	const name = nameOrId(target);
 	const title = t('Renew the certificates of {0}', name);
-	const instructions = [
+	const installation = installationIn(state);
+	const steps = renewCertificates(installation, targetOf(state, target));
+	const isGuided = installation.kind !== 'kubeadm' && installation.kind !== 'unknown';
+	// These renew with a restart.
+	const isRestart = installation.kind === 'rancher' || installation.kind === 'talos';
+	const instructions = isGuided ? instructionsOf(steps) : [
 		t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
 		t(
 			'With kubeadm, run the command. Otherwise, issue server and peer certificates with the same names from the same CA, and replace the files.',
@@ -25,16 +32,19 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 	];
 	return planFor(state, 'renew-certificates', {
 		title,
-		notes: [t('etcd uses the new certificates for new connections without a restart. The CA does not change.')],
+		notes: isRestart
+			? needsEveryVoter(state) ? [t('The cluster tolerates no failure, so it is not available while {0} restarts.', name)] : []
+			: [t('etcd uses the new certificates for new connections without a restart. The CA does not change.')],
 		steps: [
 			{
 				id: 'renew',
 				title,
 				action: { kind: 'manual', instructions },
-				command: renewCommand,
+				command: isGuided ? '' : renewCommand,
+				...(isRestart && isLive(target) && { precheck: { kind: 'all', conditions: beforeInterruption(state, target) } }),
 				// With an expired certificate, it is not among the members that responded.
 				postcheck: { ...healthy(state), ...(target.endpoint && !target.isLearner && { endpoints: [target.endpoint] }) },
-				undo: t('Restore the files from the copy.'),
+				...(!isGuided && { undo: t('Restore the files from the copy.') }),
 				canRepeat: true,
 				timeoutMs: settleMs,
 			},

@@ -1,5 +1,6 @@
 import { calls } from '../../etcd/client/calls.ts';
 import { seeCluster } from './etcd/cluster-state.ts';
+import { refineInstallation } from './etcd/installation.ts';
 import type { MemberReader, MemberWork } from './etcd/member-reader.ts';
 import { MemberClient, type Budget } from '../../etcd/client/member-client.ts';
 import type { Access } from '../../net/access.ts';
@@ -44,7 +45,9 @@ async function readStateNow(
 	return withClients(connection, secrets, timeoutMs, signal, async (clients, open, exec) => {
 		const seen = await seeCluster(clients, open);
 		const { name, isProduction = false } = connection;
-		return { ...seen, name, isProduction, takenAt, etcdctlFlags: etcdctlFlagsOf(connection), ...(exec && { exec }) };
+		const installation = refineInstallation(seen.installation, connection);
+		const etcdctlFlags = etcdctlFlagsOf(connection);
+		return { ...seen, name, isProduction, takenAt, installation, etcdctlFlags, ...(exec && { exec }) };
 	});
 }
 

@@ -93,6 +93,7 @@ async function pick<T extends string>(texts: readonly T[]): Promise<T | undefine
 
 export async function addMember(state: ClusterState): Promise<Plan | undefined> {
 	const { addMemberPlan } = await import('../../operations/maintenance/members.ts');
+	(await import('../../operations/maintenance/by-installation.ts')).assertMayAdd(state);
 	const title = t('Add a member');
 	const name = await askText({
 		title,

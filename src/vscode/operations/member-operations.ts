@@ -29,7 +29,9 @@ async function update(state: ClusterState, id: string): Promise<Plan | undefined
 
 /** Uses the same host unless the user enters another peer URL. */
 export async function replace(state: ClusterState, id: string): Promise<Plan | undefined> {
-	const [before = ''] = memberNamed(state, id).peerUrls;
+	const member = memberNamed(state, id);
+	(await plans()).assertMayReplace(state, member);
+	const [before = ''] = member.peerUrls;
 	const peerUrl = await askPeerUrl(t('Replace this member'), before);
 	const { newSnapshotPath } = await import('../../operations/run/maintenance.ts');
 	return peerUrl

@@ -52,16 +52,18 @@ describe('Commands for distributions that manage etcd', () => {
 			const sections = text.split('\n## ').slice(1);
 			assert.ok(sections.length >= 5);
 			assert.ok(
-				sections.every(section => /```sh\n.+\n```\n\n\S.+/s.test(section)),
+				sections.every(section => /^1\. \S.+|```sh\n.+\n```\n\n\S.+/ms.test(section)),
 				text,
 			);
 		});
 	}
 
 	it('contain the service and the file of each', () => {
-		assert.match(guidance('k3s'), /systemctl restart k3s\n/);
-		assert.match(guidance('rke2'), /systemctl restart rke2-server\n/);
+		assert.match(guidance('k3s'), /systemctl restart --no-block k3s\n/);
+		assert.match(guidance('rke2'), /systemctl restart --no-block rke2-server\n/);
 		assert.match(guidance('rke2'), /\/etc\/rancher\/rke2\/config\.yaml/);
+		assert.match(guidance('talos'), /talosctl --nodes=NODE etcd snapshot/);
+		assert.doesNotMatch(guidance('talos') + guidance('openshift'), /systemctl|kubeadm|quorum member/);
 	});
 });
 

@@ -4,14 +4,16 @@ import { ExpectedError } from '../../../base/errors.ts';
 import type { Alarm, Member, MemberList, Status } from '../../../model/facts.ts';
 import { sameUrl } from '../../../model/members.ts';
 import { t } from '../../../base/localize.ts';
+import { unknownInstallation, type Installation } from '../../../procedures/installation.ts';
 import type { MemberState } from '../../cluster-state.ts';
 import { calls } from '../../../etcd/client/calls.ts';
 import { parseVersionPage } from '../../../etcd/client/front.ts';
 import type { MemberReader } from './member-reader.ts';
-import { createdAtOf } from '../../../storage/format/cluster-created.ts';
+import { createdAtOf, firstNamespaceKey } from '../../../storage/format/cluster-created.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
 import { compareVersions, minorOf, parseVersion } from '../../../base/version.ts';
 import { hasStaleLeader } from './count-votes.ts';
+import { readInstallation, readValue } from './installation.ts';
 import { ifServed, readQuota } from './optional-pages.ts';
 
 export interface SeenCluster {
@@ -20,6 +22,7 @@ export interface SeenCluster {
 	readonly members: readonly MemberState[];
 	readonly alarms: readonly Alarm[];
 	readonly createdAt?: string;
+	readonly installation: Installation;
 }
 
 /** A member's response at one endpoint. */
@@ -41,42 +44,35 @@ export async function seeCluster(
 	open: (url: string) => MemberReader,
 ): Promise<SeenCluster> {
 	// In parallel, because a member that does not respond uses the whole time limit.
-	const [outcomes, lists] = await Promise.all([
+	const asking = given.map(client => client.call(calls.memberList));
+	const [outcomes, lists, installation, namespace] = await Promise.all([
 		Promise.all(given.map(look)),
-		Promise.allSettled(given.map(client => client.call(calls.memberList))),
+		Promise.allSettled(asking),
+		// `memberListIn` reports why no list came.
+		Promise.any(asking).then(
+			({ members }) => readInstallation(given, members),
+			() => unknownInstallation,
+		),
+		readValue(given, firstNamespaceKey),
 	]);
+	const createdAt = namespace && createdAtOf(namespace);
 	const answered = outcomes.filter(each => 'status' in each);
 	const list = memberListIn(lists, outcomes);
 	demandOneCluster(answered, list);
 	const missing = list.members.filter(member => !answered.some(({ status }) => status.memberId === member.id));
 	const others = await Promise.all(missing.map(member => lookAt(member, list, outcomes, open)));
 	const all = [...answered, ...others.filter(each => each !== undefined)];
-	const [members, createdAt] = await Promise.all([
-		Promise.all(list.members.map(member => stateOf(member, all))),
-		creationOf(given),
-	]);
+	const members = await Promise.all(list.members.map(member => stateOf(member, all)));
 	members.sort((a, b) => a.name.localeCompare(b.name));
 	const [version = oldestVersion(members)] = all.flatMap(each => ('status' in each && each.clusterVersion) || []);
 	return {
 		id: list.clusterId,
 		members,
 		alarms: alarmsOf(members),
+		installation,
 		...(version !== undefined && { version }),
 		...(createdAt !== undefined && { createdAt }),
 	};
-}
-
-/** From the first member that answers; the user may lack the permission. */
-async function creationOf(clients: readonly MemberReader[]): Promise<string | undefined> {
-	try {
-		const { value } = await Promise.any(clients.map(client => client.call(calls.firstNamespace)));
-		return value && createdAtOf(value);
-	} catch (error) {
-		if (error instanceof AggregateError && error.errors.every(reason => reason instanceof ProbeError)) {
-			return undefined;
-		}
-		throw error;
-	}
 }
 
 /** A member that answers Status is alive. Its HTTP pages only add details, and can be on another port. */

@@ -128,11 +128,11 @@ function findQuery(call: Call<unknown>): Query {
 	}
 }
 
-/** Plans read single keys, and use the value of only one. */
+/** Plans read single keys, mostly without their values. */
 function rangeQuery(call: Call<unknown>): Query {
 	const request = new Message(call.request);
 	const args = ['get', request.text(1), `--rev=${request.int(4)}`, `--consistency=${request.bool(7) ? 's' : 'l'}`];
-	if (call !== calls.firstNamespace) {
+	if (request.bool(8)) {
 		return { args: [...args, '--keys-only'], read: () => undefined };
 	}
 	return {
