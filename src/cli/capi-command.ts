@@ -4,7 +4,13 @@ import type { ClusterApiRow, Tone } from '../kubernetes/cluster-api/row.ts';
 import { etcdRoutes } from '../kubernetes/analysis/etcd/etcd-routes.ts';
 import type { EtcdRoute } from '../model/kubernetes.ts';
 import { t } from '../base/localize.ts';
-import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import {
+	choiceOf,
+	kubernetesHost,
+	withKubeconfig,
+	withKubernetesFlags,
+	type KubernetesFlags,
+} from './kubernetes-flags.ts';
 import { print } from './print.ts';
 import { version } from './product.ts';
 import { uninterrupted } from './terminal.ts';

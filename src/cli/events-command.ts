@@ -5,7 +5,13 @@ import { eventGroupings, type EventGrouping } from '../kubernetes/events/groups.
 import { eventCategories } from '../kubernetes/events/reasons.ts';
 import { severities, type Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
-import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import {
+	choiceOf,
+	kubernetesHost,
+	withKubeconfig,
+	withKubernetesFlags,
+	type KubernetesFlags,
+} from './kubernetes-flags.ts';
 import { version } from './product.ts';
 import { uninterrupted } from './terminal.ts';
 import { print } from './print.ts';

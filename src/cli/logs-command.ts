@@ -1,7 +1,13 @@
 import { Command } from 'commander';
 import { t } from '../base/localize.ts';
 import { wholeNumber } from './flags.ts';
-import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from './kubernetes-flags.ts';
+import {
+	choiceOf,
+	kubernetesHost,
+	withKubeconfig,
+	withKubernetesFlags,
+	type KubernetesFlags,
+} from './kubernetes-flags.ts';
 import { notify, printLines } from './print.ts';
 
 interface LogFlags extends KubernetesFlags {

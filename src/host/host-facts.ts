@@ -36,6 +36,7 @@ export type StateQuestion =
 	| 'journal'
 	| 'data'
 	| 'sqlite'
+	| 'glob'
 	| 'disk'
 	| 'health'
 	| 'cri'

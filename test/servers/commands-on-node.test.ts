@@ -76,7 +76,10 @@ contexts:
 - {name: default, context: {cluster: default}}
 `;
 		await servers.hosts.run('s2', `cat >${path}`, text);
-		assert.match(await quorum('events', 'HOME=/run'), /^Using the cluster of this machine \(s2\): .*k3s\.yaml[^]*127\.0\.0\.1:1/);
+		assert.match(
+			await quorum('events', 'HOME=/run'),
+			/^Using the cluster of this machine \(s2\): .*k3s\.yaml[^]*127\.0\.0\.1:1/,
+		);
 		assert.match(await quorum('events', 'KUBECONFIG=/run/none'), /^quorum: No kubeconfig found/);
 	});
 });

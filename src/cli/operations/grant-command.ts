@@ -1,7 +1,13 @@
 import { Command } from 'commander';
 import { t } from '../../base/localize.ts';
 import { readDocument } from '../../base/node/read-file.ts';
-import { choiceOf, kubernetesHost, withKubeconfig, withKubernetesFlags, type KubernetesFlags } from '../kubernetes-flags.ts';
+import {
+	choiceOf,
+	kubernetesHost,
+	withKubeconfig,
+	withKubernetesFlags,
+	type KubernetesFlags,
+} from '../kubernetes-flags.ts';
 import { withApprovalFlags, type OperationFlags } from './flags.ts';
 import { operateOnApiServer } from './operate.ts';
 

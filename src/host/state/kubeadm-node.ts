@@ -1,11 +1,11 @@
 import { goNumber } from '../../base/formats/go-values.ts';
-import { containerdSettingsOf } from '../../config/parse/kinds/containerd.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { setupOf } from '../etcd-setup.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { filesIn, manifestFolder as usualFolder, podOf } from '../static-pods.ts';
 import { defined, healthAt } from './answers.ts';
 import { isInUse, serviceNamed, staticPodsOf } from './components.ts';
+import { readContainerd } from './containerd.ts';
 import { readKubeletSettings, type KubeletSettings } from './kubelet.ts';
 import { socketOf, type NodePart } from './layout.ts';
 import type { NodeFiles } from './node-files.ts';
@@ -64,15 +64,14 @@ function readRuntime(facts: HostFacts, files: NodeFiles, kubelet: KubeletSetting
 	);
 	const socket = findSocket(services, kubelet);
 	const service = services[socket.includes('crio') ? 1 : /docker[^/]*$/.test(socket) ? 2 : 0];
-	const toml =
+	const settings =
 		service?.component === 'containerd'
-			? files.read(service.flags['config'] ?? '/etc/containerd/config.toml', 'runtime-config')
+			? readContainerd(facts, files, service.flags['config'] ?? '/etc/containerd/config.toml')
 			: undefined;
-	const settings = toml === undefined ? undefined : containerdSettingsOf(toml);
 	return {
 		service,
-		runtime: runtimeAt(facts, socket, settings?.sandboxImage?.value),
-		root: settings?.root?.value ?? runtimeRoots[service?.component ?? ''] ?? '/var/lib/containerd',
+		runtime: runtimeAt(facts, socket, settings?.sandboxImage),
+		root: settings?.root ?? runtimeRoots[service?.component ?? ''] ?? '/var/lib/containerd',
 	};
 }
 

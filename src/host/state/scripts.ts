@@ -1,5 +1,6 @@
 import { putFunction } from '../host-facts.ts';
 import { planCases } from './plan-cases.ts';
+import { globCase } from './containerd.ts';
 import { sqliteCase } from './sqlite.ts';
 import { stampCases } from './stamps.ts';
 import { membersCase } from './stored-members.ts';
@@ -67,6 +68,7 @@ unitfiles() {
 case $kind in
 ${stampCases}
 ${sqliteCase}
+${globCase}
 ${membersCase}
 ${isExact ? planCases : ''}
 survey)

@@ -9,6 +9,7 @@ const partOfQuestion: Readonly<Record<string, HostPart>> = {
 	pod: 'processes',
 	folder: 'files',
 	config: 'files',
+	glob: 'files',
 	environment: 'files',
 	found: 'files',
 	pki: 'certificates',

@@ -83,7 +83,12 @@ export function findWayBack(state: ClusterState, member: MemberState): string | 
 }
 
 /** `source` is the member for the snapshot before it. */
-export function refuseReplacing(state: ClusterState, manager: Managed, member: MemberState, source: MemberState): never {
+export function refuseReplacing(
+	state: ClusterState,
+	manager: Managed,
+	member: MemberState,
+	source: MemberState,
+): never {
 	assertOnlyOfNode(state, member);
 	const stamp = new Date(state.takenAt).toISOString().replace(/[-:]|\.\d+/g, '');
 	const steps = replaceMember(manager, targetOf(state, member), stamp);

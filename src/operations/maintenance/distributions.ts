@@ -63,9 +63,14 @@ function proceduresOf(installation: Managed): string[][] {
 			...(installation.kind === 'rancher' ? snapshotNotes(installation) : []),
 		),
 		...section(t('Defragment and disarm the NOSPACE alarm'), [
-			manual(t('On a node, this finds etcd by itself; elsewhere, add a connection. If it must compact, older values of all keys are deleted.'), {
-				calls: [onHost('quorum', 'alarm', 'resolve', '--unlock')],
-			}),
+			manual(
+				t(
+					'On a node, this finds etcd by itself; elsewhere, add a connection. If it must compact, older values of all keys are deleted.',
+				),
+				{
+					calls: [onHost('quorum', 'alarm', 'resolve', '--unlock')],
+				},
+			),
 		]),
 		...section(t('Raise the space quota'), setFlags(installation, target, quota), oneAtATime),
 		...section(t('Add a member'), joinCluster(installation)),

@@ -21,19 +21,23 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 	const isGuided = installation.kind !== 'kubeadm' && installation.kind !== 'unknown';
 	// These renew with a restart.
 	const isRestart = installation.kind === 'rancher' || installation.kind === 'talos';
-	const instructions = isGuided ? instructionsOf(steps) : [
-		t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
-		t(
-			'With kubeadm, run the command. Otherwise, issue server and peer certificates with the same names from the same CA, and replace the files.',
-		),
-		t(
-			'The other certificates of kubeadm expire on the same day. To renew all of them, run `quorum certs renew --unlock` as root on that host instead.',
-		),
-	];
+	const instructions = isGuided
+		? instructionsOf(steps)
+		: [
+				t('On the host of {0}, copy /etc/kubernetes/pki to a safe place.', name),
+				t(
+					'With kubeadm, run the command. Otherwise, issue server and peer certificates with the same names from the same CA, and replace the files.',
+				),
+				t(
+					'The other certificates of kubeadm expire on the same day. To renew all of them, run `quorum certs renew --unlock` as root on that host instead.',
+				),
+			];
 	return planFor(state, 'renew-certificates', {
 		title,
 		notes: isRestart
-			? needsEveryVoter(state) ? [t('The cluster tolerates no failure, so it is not available while {0} restarts.', name)] : []
+			? needsEveryVoter(state)
+				? [t('The cluster tolerates no failure, so it is not available while {0} restarts.', name)]
+				: []
 			: [t('etcd uses the new certificates for new connections without a restart. The CA does not change.')],
 		steps: [
 			{
@@ -41,7 +45,8 @@ export function renewCertificatesPlan(state: ClusterState, member: string): Plan
 				title,
 				action: { kind: 'manual', instructions },
 				command: isGuided ? '' : renewCommand,
-				...(isRestart && isLive(target) && { precheck: { kind: 'all', conditions: beforeInterruption(state, target) } }),
+				...(isRestart &&
+					isLive(target) && { precheck: { kind: 'all', conditions: beforeInterruption(state, target) } }),
 				// With an expired certificate, it is not among the members that responded.
 				postcheck: { ...healthy(state), ...(target.endpoint && !target.isLearner && { endpoints: [target.endpoint] }) },
 				...(!isGuided && { undo: t('Restore the files from the copy.') }),

@@ -23,6 +23,9 @@ describe('A command without a source on a node that cannot serve it', () => {
 
 	it('says what to copy on a server with SQLite', async () => {
 		const sqlite = { path: '/data/server/db/state.db', bytes: 4096, walBytes: 0 } as NonNullable<HostState['sqlite']>;
-		await assert.rejects(demandOwnEtcd({ ...worker, datastore: 'sqlite', sqlite }, false), /copy \/data\/server\/db and/);
+		await assert.rejects(
+			demandOwnEtcd({ ...worker, datastore: 'sqlite', sqlite }, false),
+			/copy \/data\/server\/db and/,
+		);
 	});
 });

@@ -19,13 +19,6 @@ export function criTableOf(root: Site, part: 'images' | 'runtime'): Site | undef
 	return short ?? fieldAt(root, 'plugins', version < 3 ? criPlugins.service : criPlugins[part]);
 }
 
-/** The full name of the CRI in a file of version 1: containerd 2 reads it, containerd 1 only in a file that version 2 imports. */
-export function fullNameInVersion1(root: Site): Site | undefined {
-	const disabler = criDisablerOf(root);
-	const site = disabler?.text === criPlugins.service ? disabler : fieldAt(root, 'plugins', criPlugins.service);
-	return configVersionOf(root) === 1 ? site : undefined;
-}
-
 /** The strings of a top-level array. */
 export function stringsOf(root: Site, key: string): ScalarSite[] {
 	const list = fieldAt(root, key);

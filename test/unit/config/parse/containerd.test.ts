@@ -4,7 +4,7 @@ import { isContainerd } from '../../../../src/config/analysis/relevance.ts';
 import { completionsAt } from '../../../../src/config/editor/completion.ts';
 import { lint } from '../../../../src/config/lint/lint.ts';
 import { editsOf, parseFile } from '../../../../src/config/parse/index.ts';
-import { containerdSettingsOf } from '../../../../src/config/parse/kinds/containerd.ts';
+import { parseToml } from '../../../../src/config/parse/toml.ts';
 import { findingsOf } from '../../../../src/engine/diagnose.ts';
 import type { FixEdit } from '../../../../src/model/fix.ts';
 import { findings, lintText, options } from '../lint-of.ts';
@@ -12,51 +12,10 @@ import { findings, lintText, options } from '../lint-of.ts';
 const cri = 'plugins."io.containerd.grpc.v1.cri"';
 
 describe('the TOML of containerd', () => {
-	it('gives the settings of version 2 with their lines', () => {
-		const text = `version = 2
-root = "/data/containerd"
-imports = ["conf.d/*.toml"]
-disabled_plugins = [
-  "io.containerd.grpc.v1.cri",
-]
-[grpc]
-address = "/run/other.sock"
-[${cri}]
-sandbox_image = "example.com/pause:3.10"
-registry = { config_path = "/etc/containerd/certs.d" }
-containerd.default_runtime_name = "crun"
-containerd.runtimes.runc.options.SystemdCgroup = false
-containerd.runtimes.crun.options.SystemdCgroup = true
-`;
-		assert.deepEqual(containerdSettingsOf(text), {
-			version: 2,
-			dependsOnRelease: false,
-			root: { value: '/data/containerd', line: 2 },
-			imports: ['conf.d/*.toml'],
-			criDisabled: { value: 'io.containerd.grpc.v1.cri', line: 5 },
-			socket: { value: '/run/other.sock', line: 8 },
-			sandboxImage: { value: 'example.com/pause:3.10', line: 10 },
-			registryConfigPath: { value: '/etc/containerd/certs.d', line: 11 },
-			systemdCgroup: { value: true, line: 14 },
-		});
-	});
-
-	it('finds the settings where each version has them', () => {
-		const images = `[plugins.'io.containerd.cri.v1.images'.pinned_images]\nsandbox = 'p:1'\n`;
-		for (const text of [
-			`[grpc]\naddress = '/s'\n[plugins.cri]\nsandbox_image = 'p:1'`,
-			`version = 3\n${images}[grpc]\naddress = '/s'`,
-			`version = 4\n${images}[plugins.'io.containerd.server.v1.grpc']\naddress = '/s'`,
-		]) {
-			const { sandboxImage, socket } = containerdSettingsOf(text);
-			assert.deepEqual([sandboxImage?.value, socket?.value], ['p:1', '/s'], text);
-		}
-		assert.equal(containerdSettingsOf(`[${cri}]\nsandbox_image = 'p:1'`).dependsOnRelease, true);
-	});
-
 	it('gives the line of a syntax error, also at the end of the text', () => {
-		assert.equal(containerdSettingsOf('version = 2\r\n[grpc]\r\n[grpc]\r\n').error?.line, 3);
-		assert.equal(containerdSettingsOf('version = 2\nimports = ["a",\n\n').error?.line, 2);
+		const lineOf = (text: string) => text.slice(0, parseToml(text).error?.start ?? 0).split('\n').length;
+		assert.equal(lineOf('version = 2\r\n[grpc]\r\n[grpc]\r\n'), 3);
+		assert.equal(lineOf('version = 2\nimports = ["a",\n\n'), 2);
 	});
 
 	it('names the limit that a text exceeds', () => {
@@ -65,7 +24,7 @@ containerd.runtimes.crun.options.SystemdCgroup = true
 			[`a${'.a'.repeat(200)} = 1`, /deeper than 100 levels/],
 			[`a = ${'['.repeat(100_000)}${']'.repeat(100_000)}`, /nested/],
 		] as const) {
-			assert.match(containerdSettingsOf(text).error?.message ?? '', message);
+			assert.throws(() => parseToml(text), message);
 		}
 	});
 
