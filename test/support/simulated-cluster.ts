@@ -134,7 +134,8 @@ export class SimulatedCluster {
 			return { clusterId: 'c1', members };
 		}
 		if (call === calls.alarms) return this.#hasAlarm ? [{ memberId: 'a0', alarm: 'NOSPACE' }] : [];
-		if (call === calls.firstNamespace) return { revision: 500 };
+		// The keys of Kubernetes, which do not exist here.
+		if (call.read === calls.firstNamespace.read) return { revision: 500 };
 		assert.equal(call.path, calls.read(false).path);
 		if (!isRead && this.#isCompacted) throw new ProbeError('etcd', 'required revision has been compacted');
 		return undefined;
