@@ -1,6 +1,8 @@
 import { goBoolean } from '../base/formats/go-values.ts';
 import type { Flags } from './flags.ts';
 import type { HostState, RancherState } from './host.ts';
+import { nodeOfMember } from './members.ts';
+import type { Member } from './values.ts';
 
 type Settings = Pick<RancherState, 'settings'> | undefined;
 
@@ -16,4 +18,15 @@ export function isRancherSettingOn(rancher: Settings, flag: string): boolean {
 /** The flags of the member of etcd on a host, also if it is a part of K3s or RKE2. Empty if there is none. */
 export function etcdFlagsOf({ components, rancher }: Pick<HostState, 'components' | 'rancher'>): Flags {
 	return { ...components.find(({ component }) => component === 'etcd')?.flags, ...rancher?.etcd };
+}
+
+/** Also of a server without an agent, whose member is named after it. */
+export function nodeNameOf({ nodeName, rancher, hostname }: HostState): string {
+	return nodeName ?? rancherSetting(rancher, 'node-name') ?? hostname.toLowerCase();
+}
+
+/** A server that has lost its data has also lost the suffix of its member's name. */
+export function isMemberOfServer({ name }: Member, state: HostState): boolean {
+	const own = state.rancher?.etcd?.['name'];
+	return own === undefined ? state.rancher !== undefined && nodeOfMember(name) === nodeNameOf(state) : name === own;
 }

@@ -1,8 +1,9 @@
-import { isHttp, isLoopback } from '../../base/hosts.ts';
+import { hostOf, isHttp, isLoopback } from '../../base/hosts.ts';
 import type { EtcdFiles } from '../../etcd/connection/connection.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
 import type { HostCertificate, HostComponent, HostKubeconfig, HostState } from '../../model/host.ts';
 import { isValidAt } from '../../model/certificate-age.ts';
+import { etcdFlagsOf, isMemberOfServer, rancherSetting } from '../../model/rancher.ts';
 
 /** How a host reaches etcd, according to its files. */
 export interface EtcdOfHost {
@@ -11,6 +12,8 @@ export interface EtcdOfHost {
 	/** Client URLs at which other members probably are. */
 	readonly others: readonly string[];
 	readonly files: EtcdFiles;
+	/** For the peer ports, if they have another CA. */
+	readonly peerFiles?: EtcdFiles | undefined;
 	/** False if its client certificate is known to be expired, or not to fit its CA or key. */
 	readonly isUsable: boolean;
 }
@@ -20,14 +23,17 @@ export function etcdOfHost(state: HostState): EtcdOfHost | undefined {
 	const [etcd, apiServer] = [componentIn(state, 'etcd'), componentIn(state, 'kube-apiserver')];
 	const rancherCa = state.certificates.find(({ path }) => path.endsWith('/server/tls/etcd/server-ca.crt'))?.path;
 	// K3s also has these certificates if it stores its data in SQLite.
-	const isEmbedded = rancherCa !== undefined && (state.etcdData?.exists === true || etcd !== undefined);
+	const isEmbedded = rancherCa !== undefined && (state.etcdData ?? etcd) !== undefined;
+	const flags = etcdFlagsOf(state);
+	// A server that has not started since its address changed still has the old one in its file.
+	const isCurrent = (url: string): boolean => !isEmbedded || state.addresses.includes(hostOf(url));
 	const ownUrl =
-		urlsIn(etcd?.flags['advertise-client-urls'])[0] ??
-		urlsIn(etcd?.flags['listen-client-urls'])[0]?.replace(/\/\/(0\.0\.0\.0|\[::\])/, '//127.0.0.1') ??
-		(isEmbedded ? 'https://127.0.0.1:2379' : undefined) ??
+		urlsIn(flags['advertise-client-urls']).find(isCurrent) ??
+		urlsIn(flags['listen-client-urls'])[0]?.replace(/\/\/(0\.0\.0\.0|\[::\])/, '//127.0.0.1') ??
+		(isEmbedded && (state.etcdData?.exists || etcd) ? 'https://127.0.0.1:2379' : undefined) ??
 		(etcd?.supervisor === 'service' ? 'http://localhost:2379' : undefined);
 	const servers = urlsIn(apiServer?.flags['etcd-servers']).filter(url => ownUrl === undefined || !isLoopback(url));
-	const others = [...servers, ...likelyMembers(etcd, ownUrl)];
+	const others = [...servers, ...(isEmbedded ? otherServers(state) : likelyMembers(etcd, ownUrl))];
 	if (ownUrl === undefined && others.length === 0) {
 		return undefined;
 	}
@@ -53,11 +59,31 @@ export function etcdOfHost(state: HostState): EtcdOfHost | undefined {
 	// The API server can name a wrong CA file, and etcd can trust another CA for clients than that of its own certificate.
 	const issuer = state.certificates.find(({ path }) => path === pathOf(etcd, 'cert-file'))?.signedBy[0] ?? caFile;
 	return {
-		own: ownUrl === undefined ? undefined : { url: ownUrl, name: etcd?.flags['name'] },
+		own: ownUrl === undefined ? undefined : { url: ownUrl, name: flags['name'] },
 		others,
+		peerFiles: isEmbedded ? peerFilesOf(state, rancherCa) : undefined,
 		files: { ...(issuer !== undefined && { caFile: issuer }), ...pair?.files },
 		isUsable: pair?.isUsable ?? trusted === undefined,
 	};
+}
+
+/** The members in the database of a server of K3s or RKE2. Without one, only the server that it joins is known. */
+function otherServers(state: HostState): string[] {
+	const { members, nextStart } = state.rancher ?? {};
+	const joined = nextStart === 'joins' ? URL.parse(rancherSetting(state.rancher, 'server') ?? '') : undefined;
+	const others = members?.filter(member => !isMemberOfServer(member, state));
+	return (
+		others?.flatMap(({ clientUrls }) => clientUrls.slice(0, 1).filter(isHttp)) ??
+		(joined ? [`https://${joined.hostname}:2379`] : [])
+	);
+}
+
+function peerFilesOf({ certificates }: HostState, serverCa: string): EtcdFiles | undefined {
+	const named = (file: string): string => serverCa.replace('server-ca.crt', file);
+	const certFile = named('peer-server-client.crt');
+	return certificates.some(({ path, pair }) => path === certFile && pair !== 'missing' && pair !== 'differs')
+		? { caFile: named('peer-ca.crt'), certFile, keyFile: named('peer-server-client.key') }
+		: undefined;
 }
 
 /** The kubeconfig of the administrator: one with a valid certificate, if there is any. */

@@ -1,5 +1,5 @@
 import { ExpectedError } from '../../base/errors.ts';
-import { hostOf, isHttp, isLoopback } from '../../base/hosts.ts';
+import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { askAll } from '../../etcd/client/ask.ts';
 import { waitAtMost } from '../../base/node/wait.ts';
@@ -8,7 +8,7 @@ import { discoverByMemberList } from '../../etcd/client/discover.ts';
 import { ownCertificatesOf } from '../../etcd/client/front.ts';
 import type { MemberClient, Budget } from '../../etcd/client/member-client.ts';
 import { etcdProbes, handshakeOf } from '../../etcd/client/probes.ts';
-import type { EtcdQuestions } from '../../etcd/client/questions.ts';
+import type { EtcdQuestions, SideClients } from '../../etcd/client/questions.ts';
 import { componentIn } from '../../host/analysis/machine.ts';
 import type { Endpoint, Member, Probes, Reply, TimedRead } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
@@ -17,6 +17,7 @@ import { asStranger, secureContextOf, type Access, type Dial } from '../../net/a
 import { accessOf, clientsOf } from '../../connect/connect.ts';
 import { hashLimitOf } from '../diagnose.ts';
 import { type DiagnoseOptions } from '../diagnosis.ts';
+import { metricsUrlsOfHost, openSideClients } from './ports-of-host.ts';
 import { etcdOfHost, type EtcdOfHost } from './cluster-of-host.ts';
 import { readCertificates, type OpenNode } from './open-node.ts';
 
@@ -64,7 +65,11 @@ export async function openEtcd(
 	const clients = endpoints.map(({ url }) => open.clientOf(url));
 	const { windowMs, deep } = options;
 	const hashLimitBytes = hashLimitOf(options.settings);
-	const metricsUrlsOf = (url: string) => (best.etcd.own?.url === url && !best.remote ? metricsUrlsOfHost(best) : []);
+	const metricsUrlsOf = (url: string) =>
+		best.etcd.own?.url === url && !best.remote ? metricsUrlsOfHost(best.state) : [];
+	const opened: { close(): void }[] = [open];
+	const sidesWithin = (limit: Budget) => openSides(all, endpoints, access, limit, opened);
+	const close = (): void => opened.forEach(each => each.close());
 	const questions = { endpoints, clients, access, windowMs, deep, hashLimitBytes, metricsUrlsOf, ...run };
 	const listMembers = () =>
 		Promise.any(clients.map(client => client.call(calls.memberList))).then(
@@ -72,11 +77,17 @@ export async function openEtcd(
 			() => [],
 		);
 	if (!best.remote) {
-		return { probes: etcdProbes(questions), listMembers, close: open.close };
+		// A peer port logs a certificate of another CA as an error.
+		const { peerFiles } = best.etcd;
+		const asPeer = peerFiles && (await accessOf({ name: '', endpoints: [], ...peerFiles }, {}));
+		const makeHere = (own: EtcdQuestions): ReturnType<typeof etcdProbes> => ({
+			...etcdProbes({ ...own, sideClients: sidesWithin(own.budget) }, makeHere),
+			...(asPeer && { peerConnections: etcdProbes({ ...own, access: asPeer }).peerConnections }),
+		});
+		return { probes: makeHere(questions), listMembers, close };
 	}
 	// Without the client certificate, TLS ends here, so that the certificates of the servers are visible.
 	const stranger = asStranger(access);
-	const opened = [open];
 	const withoutPath = (replies: readonly Reply<TimedRead>[]): Reply<TimedRead>[] =>
 		replies.map(reply => {
 			const pathMs = from(hostOf(reply.endpoint)).remote?.tunnel.roundTripMs ?? 0;
@@ -85,7 +96,11 @@ export async function openEtcd(
 				: reply;
 		});
 	const make = (own: EtcdQuestions): Partial<Probes> => {
-		const { advertisedUrls: _urls, jsonGateways: _gateways, ...probes } = etcdProbes(own, make);
+		const {
+			advertisedUrls: _urls,
+			jsonGateways: _gateways,
+			...probes
+		} = etcdProbes({ ...own, sideClients: sidesWithin(own.budget) }, make);
 		const strangers = clientsOf(stranger, own.budget);
 		opened.push(strangers);
 		return {
@@ -103,14 +118,34 @@ export async function openEtcd(
 			ownCertificates: async () => ownCertificatesOf({ ...stranger, ...(cert && { cert }) }),
 		};
 	};
-	return { probes: make(questions), listMembers, close: () => opened.forEach(each => each.close()) };
+	return { probes: make(questions), listMembers, close };
+}
+
+/** These ports listen on the loopback address, so each is asked from the host of its member. */
+function openSides(
+	all: readonly Client[],
+	endpoints: readonly Endpoint[],
+	access: Access,
+	budget: Budget,
+	opened: { close(): void }[],
+): Map<string, SideClients> {
+	const entries = all.flatMap(({ etcd: { own, files }, state, remote }) => {
+		const endpoint = endpoints.find(({ url }) => own && sameUrl(url, own.url))?.url;
+		const dial = remote?.tunnel.dialAs(files, budget.timeoutMs / 2);
+		const sides =
+			endpoint === undefined ? undefined : openSideClients(state, { ...access, ...(dial && { dial }) }, budget);
+		opened.push(...(sides ? [sides.metrics, sides.pages] : []));
+		return endpoint !== undefined && sides ? [[endpoint, sides] as const] : [];
+	});
+	return new Map(entries);
 }
 
 /** A node whose own etcd works has a working network and valid certificates. */
 function rankOf({ etcd, state }: Client): number {
-	return (
-		4 * Number(etcd.isUsable) + 2 * Number(state.isRoot) + Number(componentIn(state, 'etcd')?.health?.outcome === 'ok')
-	);
+	const server = componentIn(state, 'k3s', 'rke2');
+	const isReady = server?.unit?.active === 'active' && server.process?.isStopped === false;
+	const works = isReady || componentIn(state, 'etcd')?.health?.outcome === 'ok';
+	return 4 * Number(etcd.isUsable) + 2 * Number(state.isRoot) + Number(works);
 }
 
 async function loadAccess(
@@ -144,7 +179,12 @@ async function findEndpoints(
 	const own = all.flatMap(client =>
 		client.etcd.own && fitsBest(client, client.etcd.own.url) ? [client.etcd.own] : [],
 	);
-	const others = all.flatMap(client => client.etcd.others.filter(url => fitsBest(client, url)));
+	const stored = all.flatMap(({ state }) => state.rancher?.members ?? []);
+	const storedNameOf = (url: string) =>
+		stored.find(({ clientUrls }) => clientUrls.some(each => sameUrl(each, url)))?.name;
+	// A member's own host knows its present URL.
+	const isOutdated = (url: string) => own.some(({ name }) => name !== undefined && name === storedNameOf(url));
+	const others = all.flatMap(client => client.etcd.others.filter(url => fitsBest(client, url) && !isOutdated(url)));
 	const given = distinct([...own.map(({ url }) => url), ...others]);
 	const answered = Promise.any(given.map(url => clientOf(url).call(calls.memberList))).then(
 		() => true,
@@ -158,21 +198,11 @@ async function findEndpoints(
 	// A member that has left the list, or formed a cluster of its own, is still asked.
 	const unlisted = own.filter(({ url }) => !isLoopback(url) && !found.some(each => sameUrl(each.url, url)));
 	return [...found, ...unlisted].map(({ url }): Endpoint => {
-		const memberName = own.find(each => sameUrl(each.url, url))?.name;
+		const memberName = own.find(each => sameUrl(each.url, url))?.name ?? storedNameOf(url);
 		return { url, source: 'discovered', ...(memberName !== undefined && { memberName }) };
 	});
 }
 
 function distinct(urls: readonly string[]): string[] {
 	return urls.filter((url, index) => urls.findIndex(other => sameUrl(other, url)) === index);
-}
-
-function metricsUrlsOfHost({ state }: Client): string[] {
-	if (state.etcdData?.path.endsWith('/server/db/etcd')) {
-		// K3s and RKE2 serve only gRPC on the client port.
-		return ['http://127.0.0.1:2381'];
-	}
-	const { flags = {} } = componentIn(state, 'etcd') ?? {};
-	const urls = [flags['listen-metrics-urls'], flags['listen-client-http-urls']].flatMap(list => list?.split(',') ?? []);
-	return urls.map(url => url.trim()).filter(isHttp);
 }

@@ -49,7 +49,8 @@ export function placeOfCommands(hosts: readonly HostReply[]): CommandPlace | und
 			flags,
 			...(certificates && { certificates }),
 		};
-		const isRunning = process !== undefined && !process.isStopped;
+		// The member is a part of K3s.
+		const isRunning = (process ?? (state.rancher?.etcd && componentIn(state, 'k3s')?.process))?.isStopped === false;
 		return [
 			{ remote, files: etcd.files, url: etcd.own?.url, isRunning, pod: supervisor === 'static-pod' ? pod : undefined },
 		];

@@ -14,13 +14,24 @@ export interface Voter {
 	readonly state: 'answered' | 'leaderless' | 'down' | 'silent' | 'not-asked';
 }
 
-type Asked = Pick<Facts, 'statuses' | 'memberLists'> & Partial<Pick<Facts, 'peerConnections' | 'metrics'>>;
+type Asked = Pick<Facts, 'statuses' | 'memberLists'> & Partial<Pick<Facts, 'peerConnections' | 'metrics' | 'hosts'>>;
 
 /** Every voter of the member list, and how it responded to the status request. */
 export function votersOf(facts: Asked): Voter[] {
-	return currentMembers(facts)
+	const listed = currentMembers(facts);
+	return (listed.length > 0 ? listed : storedMembers(facts))
 		.filter(member => !member.isLearner && !isLeftover(member, facts))
 		.map(member => ({ member, state: stateOf(member, facts) }));
+}
+
+/** If no member sends its list, the databases on the hosts have it. It counts only if they agree, and has several members. */
+function storedMembers({ hosts = [] }: Asked): readonly Member[] {
+	const [first = [], ...others] = hosts.flatMap(host => {
+		const members = 'state' in host ? host.state.rancher?.members : undefined;
+		return members ? [members] : [];
+	});
+	const idsOf = (members: readonly Member[]): string => members.map(({ id }) => id).join();
+	return first.length > 1 && others.every(each => idsOf(each) === idsOf(first)) ? first : [];
 }
 
 function stateOf(member: Member, facts: Asked): Voter['state'] {

@@ -5,6 +5,7 @@ import { isZeroSilent, readsMetric } from '../analysis/metrics.ts';
 import { t } from '../../base/localize.ts';
 import { secureContextOf } from '../../net/access.ts';
 import { reply } from './ask.ts';
+import { calls } from './calls.ts';
 import { sleep } from '../../base/node/wait.ts';
 import { type Page, PageReader } from '../../net/http.ts';
 import type { MemberClient } from './member-client.ts';
@@ -75,23 +76,62 @@ interface Place {
 	close(): void;
 }
 
-/** Tries the client URL first, then the metrics URLs in the member's manifest. */
-async function findMetrics(client: MemberClient, { access, budget, metricsUrlsOf }: EtcdQuestions): Promise<Place> {
+/** Tries the client URL first, then the metrics URLs in the member's manifest, then the usual ones. */
+async function findMetrics(client: MemberClient, questions: EtcdQuestions): Promise<Place> {
 	const page = await readOrWhy(() => client.page('/metrics'));
 	if (!(page instanceof ProbeError)) {
 		const again = (signal: AbortSignal) => client.page('/metrics', signal);
 		return { url: `${client.endpoint}/metrics`, page, again, close: () => undefined };
 	}
-	for (const url of metricsUrlsOf(client.endpoint)) {
-		const context = url.startsWith('https:') ? secureContextOf(access) : undefined;
-		const reader = new PageReader(new URL(url), access, context);
-		const found = await readOrWhy(() => reader.get('/metrics', budget.signal));
-		if (!(found instanceof ProbeError)) {
-			return { url: `${url}/metrics`, page: found, again: s => reader.get('/metrics', s), close: () => reader.close() };
+	for (const url of questions.metricsUrlsOf(client.endpoint)) {
+		const place = await openPlace(url, questions, questions.budget.signal);
+		if (place) {
+			return place;
 		}
-		reader.close();
 	}
-	throw page;
+	const usual = page.silence.stage === 'protocol' ? await findUsualPlace(client, questions) : undefined;
+	if (!usual) {
+		throw page;
+	}
+	return usual;
+}
+
+/** Beside a port 2379 that serves only gRPC: those of K3s and RKE2 with `etcd-expose-metrics`, and of Talos. */
+const usualPorts = [
+	['http', 2381],
+	['https', 2383],
+] as const;
+
+/** A port is only a guess, so its page must have the ID of the member. */
+async function findUsualPlace(client: MemberClient, questions: EtcdQuestions): Promise<Place | undefined> {
+	const { hostname, port } = URL.parse(client.endpoint) ?? {};
+	const status = port === '2379' ? await reply(client, () => client.call(calls.status)) : undefined;
+	if (!status || !isAnswered(status)) {
+		return undefined;
+	}
+	const signal = AbortSignal.any([questions.budget.signal, patientTimeout(questions.budget.timeoutMs / 3)]);
+	const open = (scheme: string, number: number) => openPlace(`${scheme}://${hostname}:${number}`, questions, signal);
+	// OpenShift has TLS at the port of K3s.
+	const places = await Promise.all(
+		usualPorts.map(
+			async ([scheme, number]) =>
+				(await open(scheme, number)) ?? (scheme === 'http' ? open('https', number) : undefined),
+		),
+	);
+	const own = places.find(place => place?.page.body.includes(`server_id="${status.answer.memberId}"`));
+	places.filter(place => place !== own).forEach(place => place?.close());
+	return own;
+}
+
+async function openPlace(url: string, { access }: EtcdQuestions, signal: AbortSignal): Promise<Place | undefined> {
+	const context = url.startsWith('https:') ? secureContextOf(access) : undefined;
+	const reader = new PageReader(new URL(url), access, context);
+	const page = await readOrWhy(() => reader.get('/metrics', signal));
+	if (page instanceof ProbeError) {
+		reader.close();
+		return undefined;
+	}
+	return { url: `${url}/metrics`, page, again: later => reader.get('/metrics', later), close: () => reader.close() };
 }
 
 async function readOrWhy(read: () => Promise<Page>): Promise<Page | ProbeError> {

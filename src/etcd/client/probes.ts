@@ -73,14 +73,16 @@ export function etcdProbes(questions: EtcdQuestions, makeAgain: MakeProbes = etc
 		<T>(probe: () => Promise<T>) =>
 		() =>
 			afterReads().then(probe);
-	const metricsEndpointOf = metricsEndpointFinder(questions, async client => statuses()[clients.indexOf(client)]);
+	const namedEndpointOf = metricsEndpointFinder(questions, async client => statuses()[clients.indexOf(client)]);
+	const sideOf = ({ endpoint }: MemberClient) => questions.sideClients?.get(endpoint);
+	const metricsEndpointOf = async (client: MemberClient) => sideOf(client)?.metrics ?? namedEndpointOf(client);
 	/** With `--listen-client-http-urls`, the client URL serves only gRPC. */
 	const overHttp =
 		<T>(read: (client: MemberClient) => Promise<T>) =>
 		(client: MemberClient) =>
 			read(client).catch(async (error: unknown) => {
 				const isGrpcOnly = error instanceof ProbeError && error.silence.stage === 'protocol';
-				const other = isGrpcOnly ? await metricsEndpointOf(client) : undefined;
+				const other = isGrpcOnly ? (sideOf(client)?.pages ?? (await namedEndpointOf(client))) : undefined;
 				if (!other) {
 					throw error;
 				}

@@ -2,6 +2,12 @@ import type { Endpoint } from '../../model/facts.ts';
 import type { Access } from '../../net/access.ts';
 import type { MemberClient, Budget } from './member-client.ts';
 
+/** For the other ports of a member whose client port serves only gRPC. */
+export interface SideClients {
+	readonly metrics: MemberClient;
+	readonly pages: MemberClient;
+}
+
 export interface EtcdQuestions {
 	readonly endpoints: readonly Endpoint[];
 	readonly clients: readonly MemberClient[];
@@ -18,6 +24,8 @@ export interface EtcdQuestions {
 	readonly hashLimitBytes: number | undefined;
 	/** For the metrics endpoints that the user named. Only pages are read from them. */
 	readonly metricsClients?: readonly MemberClient[];
+	/** From the files on the host of a member, by its endpoint. */
+	readonly sideClients?: ReadonlyMap<string, SideClients>;
 	/** Further URLs where a member may serve its metrics, from its manifest. */
 	readonly metricsUrlsOf: (endpoint: string) => readonly string[];
 	/** Gets the first status requests when they are sent, in the order of `clients`. */

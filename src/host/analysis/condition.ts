@@ -3,7 +3,7 @@ import { memoize } from '../../base/memoize.ts';
 import type { History } from '../../model/history.ts';
 import type { HostComponent, HostState, LocalHealth } from '../../model/host.ts';
 import { listOwnFiles } from './changes.ts';
-import { agentOf, componentIn, isRead, placeIn, runtimes } from './machine.ts';
+import { agentOf, componentIn, isChildOfRke2, isRead, placeIn, runtimes } from './machine.ts';
 import { findRefusedStatus } from './probe-failure.ts';
 import { readHistory } from './runs.ts';
 
@@ -97,15 +97,20 @@ export function brokenOn(state: HostState): HostComponent[] {
 /** The components on the same host whose failure explains that of this one. */
 export function needsOf(one: HostComponent, state: HostState): HostComponent[] {
 	const runtime = componentIn(state, ...runtimes);
-	const distribution = componentIn(state, 'k3s', 'rke2');
+	const kubelet = componentIn(state, 'kubelet');
+	const children = state.components.filter(each => isChildOfRke2(each, state));
 	const needs: (HostComponent | undefined)[] = [];
 	if (one.supervisor === 'static-pod') {
 		// A container runs on without them.
-		needs.push(...(one.process ? [] : [runtime, agentOf(state)]));
-	} else if (one.component === 'kubelet') {
-		needs.push(runtime, distribution);
-	} else if (one === runtime) {
-		needs.push(distribution);
+		needs.push(...(one.process ? [] : [runtime, kubelet && children.includes(kubelet) ? kubelet : agentOf(state)]));
+	} else if (one.component === 'kubelet' || one === runtime) {
+		needs.push(
+			one === runtime ? undefined : runtime,
+			children.includes(one) ? undefined : componentIn(state, 'k3s', 'rke2'),
+		);
+	} else if (one.component === 'rke2' && children.length > 0) {
+		// It is not ready before the programs that it has started are.
+		needs.push(...children, ...(kubelet ? [componentIn(state, 'etcd')] : []));
 	}
 	if (one.component === 'kube-apiserver' && usesOwnEtcd(one, state)) {
 		needs.push(componentIn(state, 'etcd'));

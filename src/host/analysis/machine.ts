@@ -29,6 +29,22 @@ export function agentOf(state: HostState): HostComponent | undefined {
 	return componentIn(state, 'k3s', 'rke2') ?? componentIn(state, 'kubelet');
 }
 
+/** A server of K3s or RKE2 without data that does not run. Not one that keeps trying to join, or fails at its very first start. */
+export function isEmptyServer(state: HostState): boolean {
+	const { process, unit } = agentOf(state) ?? {};
+	const { nextStart } = state.rancher ?? {};
+	if (process || nextStart === undefined || nextStart === 'resumes') {
+		return false;
+	}
+	const hasRun = state.certificates.some(({ path }) => path.includes('/server/tls/'));
+	return unit?.active !== 'activating' || (nextStart === 'starts-empty' && hasRun);
+}
+
+/** Whether RKE2 starts it, and not systemd. */
+export function isChildOfRke2({ component, unit }: HostComponent, { rancher }: HostState): boolean {
+	return rancher !== undefined && unit === undefined && ['kubelet', 'containerd'].includes(component);
+}
+
 export function podsOf({ components }: HostState): HostComponent[] {
 	return components.filter(({ supervisor }) => supervisor === 'static-pod');
 }
@@ -36,7 +52,7 @@ export function podsOf({ components }: HostState): HostComponent[] {
 const ownFiles: Readonly<Record<string, readonly HostFile['use'][]>> = {
 	containerd: ['runtime-config'],
 	crio: ['runtime-config'],
-	kubelet: ['kubelet-config', 'kubelet-flags'],
+	kubelet: ['kubelet-config', 'kubelet-flags', 'distribution-config'],
 	etcd: ['etcd-config'],
 	k3s: ['distribution-config'],
 	rke2: ['distribution-config'],

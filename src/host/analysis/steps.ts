@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { onHost, type ManualStep, type Step } from '../../model/action.ts';
 import type { HostComponent } from '../../model/host.ts';
-import { agentOf, type Machine } from './machine.ts';
+import { agentOf, isChildOfRke2, type Machine } from './machine.ts';
 
 /** Runs commands on the host. Each one is a list of words. */
 export function run({ name }: Machine, text: string, ...commands: readonly (readonly string[])[]): Step {
@@ -25,11 +25,16 @@ export function enabling(service: HostComponent): string[][] {
 
 /** Starts a component that does not work, after its fault is fixed. Interrupts no container and no member that runs. */
 export function startAgain(component: HostComponent, machine: Machine): Step[] {
-	const service = component.supervisor === 'service' ? component : agentOf(machine.state);
+	const isChild = isChildOfRke2(component, machine.state);
+	const service = component.supervisor === 'service' && !isChild ? component : agentOf(machine.state);
 	if (!service) {
 		return [];
 	}
 	const unit = unitOf(service);
+	if (isChild) {
+		const text = t('Restart {0}. Running containers are not affected.', unit);
+		return [run(machine, text, ['systemctl', 'restart', '--no-block', unit])];
+	}
 	// These contain a member of etcd, which may be needed for the quorum.
 	if (['etcd', 'k3s', 'rke2'].includes(service.component)) {
 		const start = ['systemctl', 'start', '--no-block', unit];

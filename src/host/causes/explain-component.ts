@@ -12,6 +12,7 @@ import { agentOf, isRead, layerOf, placeIn, placeOfData, type Machine } from '..
 import { findEndedRun } from '../analysis/runs.ts';
 import { enabling, findFormerData, readLog, run, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
+import { explainEmptyServer } from './explain-empty-server.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
 import { fromLog, quoteError } from './explain-log.ts';
 import { reasonOfKubelet } from './explain-pod-start.ts';
@@ -31,6 +32,7 @@ export function explainComponent(
 	const isStarting = conditionOf(one, state) === 'starting';
 	const isPassing = (isStarting && !hasFailed(one, machine, log)) || isHiccup(one, log);
 	const reason =
+		explainEmptyServer(one, machine) ??
 		suspended(one, machine) ??
 		explainProbe(one, machine, isStarting) ??
 		(isPassing ? undefined : notRestarted(one, machine, lint, log.reasons[0])) ??
@@ -118,7 +120,10 @@ function unexplained(one: HostComponent, machine: Machine, log: LogExplanation):
 	const hasDependents = withDependents([one], machine.state).length > 1;
 	const error = log.ending === 'error' ? log.lastError : finalError(one, machine.state);
 	const hasError = log.ending === 'error' || error !== undefined;
-	const isStopped = unit?.active === 'inactive' && (unit.result === 'success' || !hasError);
+	// systemd always restarts K3s and RKE2, so their unit stays failed only after a stop that was not clean.
+	const isRestarted = ['k3s', 'rke2'].includes(component) && unit?.result !== 'start-limit-hit';
+	const isOff = unit?.active === 'inactive' || (unit?.active === 'failed' && isRestarted);
+	const isStopped = unit !== undefined && isOff && (unit.result === 'success' || !hasError);
 	if (!process && isStopped) {
 		return {
 			...serviceStopped(),

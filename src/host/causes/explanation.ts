@@ -19,6 +19,10 @@ export function serviceStopped(): Variant {
 	return { id: 'host/service-stopped', title: t('Service is stopped') };
 }
 
+export function dataMissing(): Variant {
+	return { id: 'host/data-missing', title: t('Server has no data') };
+}
+
 export function processSuspended(): Variant {
 	return { id: 'host/process-suspended', title: t('Process is suspended') };
 }
@@ -42,7 +46,15 @@ export function errorRecurs(): Variant {
 
 /** The causes on a host that have no check of their own. */
 export function hostVariants(): Variant[] {
-	return [componentFails(), fileRefused(), serviceStopped(), processSuspended(), wrongAddress(), oldFilesInUse()];
+	return [
+		componentFails(),
+		fileRefused(),
+		serviceStopped(),
+		dataMissing(),
+		processSuspended(),
+		wrongAddress(),
+		oldFilesInUse(),
+	];
 }
 
 /** Why something on one host does not work. */

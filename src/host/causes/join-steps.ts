@@ -31,7 +31,7 @@ export function joinSteps(alike: readonly HostExplanation[]): Step[] {
 	return hosts.length > 1 ? joined.map(nameHost) : joined;
 }
 
-function isRestart({ calls = [] }: Step): boolean {
+export function isRestart({ calls = [] }: Step): boolean {
 	return calls.some(({ args }) => args.includes('restart') || args.includes('start') || args[0] === 'kill');
 }
 

@@ -1,9 +1,12 @@
 import { parseAddress } from '../../base/formats/ip.ts';
 import { canonicalHost, hostOf } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import type { HostComponent } from '../../model/host.ts';
-import { hostCheck } from '../analysis/fault.ts';
-import { isRead, placeOfFlag } from '../analysis/machine.ts';
+import type { HostComponent, HostState } from '../../model/host.ts';
+import { isMemberOfServer } from '../../model/rancher.ts';
+import { installationOfHost } from '../../procedures/find-installation.ts';
+import { restart } from '../../procedures/restart.ts';
+import { hostCheck, type Fault } from '../analysis/fault.ts';
+import { agentOf, isRead, placeOfFlag, type Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
 
 const listenFlags = ['listen-client-urls', 'listen-peer-urls', 'listen-metrics-urls', 'bind-address'];
@@ -21,12 +24,12 @@ export default hostCheck({
 		const own = state.addresses.map(canonicalHost);
 		const isMissing = (host: string): boolean =>
 			parseAddress(host) !== undefined && !/^(?:127\.|0\.0\.0\.0$|::1?$)/.test(host) && !own.includes(host);
+		yield* isRead(state, 'addresses') ? findMovedServer(machine, isMissing) : [];
 		const uses = state.components.flatMap(component =>
 			addressesOf(component).flatMap(([flag, host]) => (isMissing(host) ? [{ component, flag, host }] : [])),
 		);
 		for (const [address, alike] of Map.groupBy(isRead(state, 'addresses') ? uses : [], ({ host }) => host)) {
 			const [first] = alike;
-			const present = own.filter(each => !/^(?:127\.|::1$|fe80:)/.test(each)).slice(0, 4);
 			const text = t(
 				'Give {0} the address {1} again, and make it static. A new address also needs new certificates and a new peer URL of etcd.',
 				name,
@@ -35,7 +38,7 @@ export default hostCheck({
 			yield {
 				message: t('{0} does not have the address {1}, which its configuration uses.', name, address),
 				because: t('the host no longer has the address {0}', address),
-				evidence: [t('Its addresses are: {0}.', present.join(', ') || t('none'))],
+				evidence: [listAddresses(state)],
 				place: first && placeOfFlag(first.component, state, first.flag),
 				breaks: alike.map(({ component }) => component),
 				steps: [byHand(machine, text, ['ip', 'address'])],
@@ -43,6 +46,52 @@ export default hostCheck({
 		}
 	},
 });
+
+function listAddresses({ addresses }: HostState): string {
+	const present = addresses.map(canonicalHost).filter(each => !/^(?:127\.|::1$|fe80:)/.test(each));
+	return t('Its addresses are: {0}.', present.slice(0, 4).join(', ') || t('none'));
+}
+
+/** K3s and RKE2 choose an address at each start, and do not start if the member list has another one. */
+function findMovedServer(machine: Machine, isMissing: (host: string) => boolean): Fault[] {
+	const { name, state } = machine;
+	const [service, { members = [], etcd, settings } = {}] = [agentOf(state), state.rancher];
+	const listed = hostOf(members.find(member => isMemberOfServer(member, state))?.peerUrls[0] ?? '');
+	const chosen = hostOf(etcd?.['advertise-client-urls'] ?? '');
+	const given = settings?.['node-ip']?.values.flatMap(each => each.split(',')).map(canonicalHost) ?? [];
+	const isGone = isMissing(listed);
+	const isOther =
+		listed !== '' && chosen !== '' && chosen !== listed && (service?.process !== undefined || !given.includes(listed));
+	if (!service || parseAddress(listed) === undefined || !(isGone || isOther)) {
+		return [];
+	}
+	const giveBack = t(
+		'Give {0} the address {1} again, and make it static. To keep a new address, replace this server while the others have quorum; on the only server, use `quorum recover`.',
+		name,
+		listed,
+	);
+	const [source] = settings?.['node-ip']?.sources ?? [];
+	const file = source?.path || state.rancher?.configFile || '';
+	const pin = byHand(machine, t('Set `node-ip` to {0} in {1}.', listed, file));
+	return [
+		{
+			message: isGone
+				? t('{0} does not have the address {1}, at which the member list has it.', name, listed)
+				: t('{0} uses the address {1}, but the member list has it at {2}.', name, chosen, listed),
+			because: isGone
+				? t('the host no longer has the address {0}', listed)
+				: t('its address has changed from {0} to {1}', listed, chosen),
+			evidence: [listAddresses(state)],
+			place: source && { path: source.path, text: source.name },
+			breaks: [service],
+			steps: [
+				...(isGone ? [byHand(machine, giveBack, ['ip', 'address'])] : []),
+				...(given.includes(listed) || (isGone && !source) ? [] : [pin]),
+				...restart(installationOfHost(state), { component: service.component, name, host: name }),
+			],
+		},
+	];
+}
 
 /** An advertised address can be that of a NAT. It counts only if the kubelet's probe, which uses it, reaches no host. */
 function addressesOf({ flags, health, component }: HostComponent): (readonly [flag: string, host: string])[] {

@@ -11,6 +11,7 @@ import { staticPodsOf } from './components.ts';
 import { socketOf, type NodePart } from './layout.ts';
 import type { NodeFiles } from './node-files.ts';
 import { readRancherSettings } from './rancher-settings.ts';
+import { readRke2Children } from './rke2-children.ts';
 import { runtimeAt } from './runtime.ts';
 import { readSqlite } from './sqlite.ts';
 import { readStoredMembers } from './stored-members.ts';
@@ -33,6 +34,8 @@ export function readRancherNode(
 	const manifests = manifestFolder === undefined ? [] : filesIn(facts, manifestFolder);
 	manifests.forEach(({ subject, text }) => files.keep(subject, 'manifest', text));
 	const pods = manifestFolder === undefined ? [] : staticPodsOf(facts, manifests, nodeName, false);
+	const hasOwnRuntime = rancherSetting(given, 'container-runtime-endpoint') === undefined;
+	const children = name === 'rke2' ? readRke2Children(facts, service, root, hasOwnRuntime) : [];
 	const folder = `${root}/server/db`;
 	const { usesEtcd, nextStart, ...store } = given.role === 'server' ? readDatastore(facts, name, folder, given) : none;
 	const rancher = { ...given, ...defined({ nextStart }), ...(usesEtcd && readEtcd(facts, folder)) };
@@ -44,7 +47,7 @@ export function readRancherNode(
 	};
 	return {
 		setup,
-		components: [{ ...service, flags: { ...service.flags, 'data-dir': root } }, ...pods],
+		components: [{ ...service, flags: { ...service.flags, 'data-dir': root } }, ...children, ...pods],
 		folders: [root, '/var/lib/kubelet'],
 		dataDir: usesEtcd ? `${folder}/etcd` : undefined,
 	};

@@ -2,6 +2,7 @@ import { hostOf } from '../../base/hosts.ts';
 import type { CheckId } from '../../model/check-ids.ts';
 import type { Finding } from '../../model/finding.ts';
 import { textOf, type KubeObject, type Listing, type PodLog } from '../../model/kubernetes.ts';
+import { nodeOfMember } from '../../model/members.ts';
 import { nodeDownSymptoms, outageSymptoms } from '../../model/symptom-checks.ts';
 import { findLastRenewal } from './leases.ts';
 import { findByName, lookUp, type Lists, type Named } from './lookup.ts';
@@ -17,7 +18,9 @@ export function aboutNode({ subject, data }: Finding, node: string): boolean {
 		case 'cluster':
 			return true;
 		case 'member':
-			return [subject.name, hostOf(subject.endpoint), data?.peer].includes(node);
+			return [subject.name, hostOf(subject.endpoint), data?.peer].some(
+				name => name === node || (typeof name === 'string' && nodeOfMember(name) === node),
+			);
 		case 'object':
 			return subject.name === node || subject.name.endsWith(`-${node}`) || subject.kindName === 'EndpointSlice';
 		default:

@@ -7,12 +7,14 @@ import { listedMember } from '../../etcd/analysis/votes.ts';
 import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
 import { compareAllHosts, othersThan, replaceByHand, replacePlan } from '../../etcd/steps/member-steps.ts';
 import { isOwnAddress } from '../../host/analysis/condition.ts';
-import { componentIn, machinesOf, type Machine } from '../../host/analysis/machine.ts';
+import { componentIn, isEmptyServer, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { leaseHolders } from '../../host/analysis/runs.ts';
+import { withoutEmptyStart } from '../../host/causes/explain-empty-server.ts';
 import { explainHost, faultsOf, isOfMachine } from '../../host/causes/explain-host.ts';
-import { hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
+import { dataMissing, hostVariants, type HostExplanation } from '../../host/causes/explanation.ts';
 import { joinSteps, listOtherPlaces, listSameFlags } from '../../host/causes/join-steps.ts';
 import { findUncertifiedNodes } from '../../host/connections/closed.ts';
+import { guardEmptyServers, lacksServers, listRunningServers } from '../analysis/etcd/servers-without-quorum.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 import { viewFromCluster } from '../analysis/workloads/cluster-view.ts';
 import { findHostEffect } from '../analysis/workloads/host-effects.ts';
@@ -24,6 +26,10 @@ import type { Facts } from '../../model/facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { HostComponent } from '../../model/host.ts';
 import type { KubeObject } from '../../model/kubernetes.ts';
+import { etcdFlagsOf, nodeNameOf } from '../../model/rancher.ts';
+import { installationOfHost } from '../../procedures/find-installation.ts';
+import { recover } from '../../procedures/recover.ts';
+import { rejoinEmptyServer } from '../../procedures/rejoin-empty-server.ts';
 
 /**
  * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. It
@@ -59,10 +65,11 @@ export default cause({
 				explainHost(machine, faultsOf(machine, machines, findings, settings), facts.fileErrors, one =>
 					viewFromCluster(one, machine, facts, findings),
 				),
-			);
+			)
+			.map(withoutEmptyStart);
 		// A member that runs without quorum, and the API server above it, show the fault of the cluster.
 		const mayFollow = explanations.every(({ isSymptom, machine }) => !isSymptom || runsEtcd(machine));
-		for (const [key, alike] of Map.groupBy(explanations, identify)) {
+		for (const [key, alike] of Map.groupBy(explanations, each => identify(each, facts))) {
 			const describe = (places: readonly string[]) =>
 				describeFault(
 					alike.filter(({ machine }) => places.includes(machine.name)),
@@ -75,6 +82,7 @@ export default cause({
 					...proposed,
 					sameFault: { key, place: each.machine.name, describe },
 					...(each.isSymptom && mayFollow && { followsFrom: isOutageOfEtcd }),
+					...(waitsForQuorum(each, facts) && { followsFrom: explainsLostQuorum }),
 					...(each.stillWorks && { followsFrom: other => mayCauseError(other, each) }),
 				};
 			}
@@ -82,9 +90,10 @@ export default cause({
 	},
 });
 
-/** Members are replaced one by one, each with the state that the one before has left. */
-function identify({ id, key, because, needsReplacement, machine }: HostExplanation): string {
-	return JSON.stringify([id, key ?? because, needsReplacement && machine.name]);
+/** Members are replaced one by one, each with the state that the one before has left. Without quorum, one recovery cures all empty ones. */
+function identify({ id, key, because, needsReplacement, machine }: HostExplanation, facts: Partial<Facts>): string {
+	const isOfRecovery = id === dataMissing().id && stateOf(facts)?.reads !== 'work';
+	return JSON.stringify([id, key ?? because, needsReplacement && !isOfRecovery && machine.name]);
 }
 
 /** Components log the effects of the faults of their node, of etcd, and of the clients of the API server. */
@@ -95,6 +104,29 @@ function mayCauseError({ id, proposed, findings }: Candidate, { machine }: HostE
 
 function isOutageOfEtcd({ id, proposed }: Candidate): boolean {
 	return id.startsWith('etcd/') && proposed.impact === 'outage';
+}
+
+function waitsForQuorum({ isSymptom, machine }: HostExplanation, facts: Partial<Facts>): boolean {
+	return isSymptom === true && lacksServers(facts) && listRunningServers(facts).includes(machine);
+}
+
+function explainsLostQuorum(other: Candidate): boolean {
+	return (
+		isOutageOfEtcd(other) || (!other.isFallback && other.findings.some(({ check }) => check === 'etcd/quorum-lost'))
+	);
+}
+
+/** If this server is down and the others lack quorum, those that have no fault of their own fail because of it. */
+function listWaiting(
+	explanation: HostExplanation,
+	all: readonly HostExplanation[],
+	facts: Partial<Facts>,
+): Pick<HostExplanation, 'machine' | 'components'>[] {
+	const running = lacksServers(facts) && has(explanation.components, 'k3s', 'rke2') ? listRunningServers(facts) : [];
+	const hasFault = (machine: Machine) => all.some(each => each.machine === machine && !each.isSymptom);
+	return running
+		.filter(machine => !running.includes(explanation.machine) && !hasFault(machine))
+		.map(machine => ({ machine, components: machine.state.components }));
 }
 
 function runsEtcd({ state }: Machine): boolean {
@@ -113,8 +145,10 @@ function propose(
 	const requests = new Set(findRequests(explanation, facts).map(({ metadata }) => metadata.name));
 	const isRequest = ({ check, subject }: Finding): boolean =>
 		check === 'kubernetes/signing-request-pending' && subject.kind === 'object' && requests.has(subject.name);
+	const affected = [explanation, ...listWaiting(explanation, all, facts)];
+	const offLimits = id === dataMissing().id ? guardEmptyServers(facts) : undefined;
 	const effects = findings.filter(
-		one => isAboutLease(one, idle) || isRequest(one) || followsFrom(one, explanation, facts),
+		one => isAboutLease(one, idle) || isRequest(one) || affected.some(each => followsFrom(one, each, facts)),
 	);
 	return {
 		variant: { id, title },
@@ -124,6 +158,7 @@ function propose(
 		isFallback: isSymptom || stillWorks,
 		isObserved: !stillWorks,
 		...(isQuote && { isQuote }),
+		...(offLimits && { offLimits }),
 		explains: [...new Set([...explanation.findings, ...effects])],
 	};
 }
@@ -153,7 +188,7 @@ function describeFault(
 		...effect,
 		evidence: [...(approval?.evidence ?? []), ...new Set(evidence), ...listOtherPlaces(alike)],
 		action: first?.needsReplacement
-			? [...(first.beforeReplacement ?? []), ...replacement(first, facts)]
+			? [...alike.flatMap(each => each.beforeReplacement ?? []), ...replacement(first, facts)]
 			: (approval?.action ?? [...joinSteps(alike), ...others]),
 	};
 }
@@ -164,7 +199,11 @@ const ofComponent = ['host/component-down', 'host/api-access-fails', 'host/error
 const has = (components: readonly HostComponent[], ...names: readonly string[]): boolean =>
 	components.some(({ component }) => names.includes(component));
 
-function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [] }: Partial<Facts>): boolean {
+function followsFrom(
+	finding: Finding,
+	explanation: Pick<HostExplanation, 'machine' | 'components'> & Partial<HostExplanation>,
+	{ hosts = [] }: Partial<Facts>,
+): boolean {
 	const { machine, components, explains = [] } = explanation;
 	const { check, data, subject } = finding;
 	if (ofComponent.includes(check)) {
@@ -195,9 +234,11 @@ function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [
 		return false;
 	}
 	const { state } = machine;
-	const etcd = componentIn(state, 'etcd');
-	const names = [machine.name, state.nodeName, etcd?.flags['name']].filter(name => name !== undefined);
-	const urls = (etcd?.flags['advertise-client-urls'] ?? '').split(',');
+	const flags = etcdFlagsOf(state);
+	const names = [machine.name, state.rancher ? nodeNameOf(state) : state.nodeName, flags['name']].filter(
+		name => name !== undefined,
+	);
+	const urls = (flags['advertise-client-urls'] ?? '').split(',');
 	// With several hosts, a loopback address does not show which one is meant.
 	const isAtHost = (url: string): boolean =>
 		urls.includes(url) ||
@@ -208,9 +249,14 @@ function followsFrom(finding: Finding, explanation: HostExplanation, { hosts = [
 /** Only members with quorum can give a member new data. */
 function replacement({ machine }: HostExplanation, facts: Partial<Facts>): Step[] {
 	const { statuses = [], memberLists = [], now = 0 } = facts;
-	const name = componentIn(machine.state, 'etcd')?.flags['name'];
 	const known = { ...facts, statuses, memberLists, now };
-	const listed = findReplaceable(name, known);
+	const listed = findReplaceable(etcdFlagsOf(machine.state)['name'], known);
+	const installation = installationOfHost(machine.state);
+	if (installation.kind === 'rancher' && isEmptyServer(machine.state)) {
+		const target = { component: 'etcd', name: machine.name, node: nodeNameOf(machine.state), host: machine.name };
+		// The others do not count on its vote, whether they still list it or not.
+		return stateOf(facts)?.reads === 'work' ? rejoinEmptyServer(installation, target) : recover(installation);
+	}
 	if (!listed || stateOf(facts)?.reads !== 'work') {
 		return [compareAllHosts()];
 	}

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { judgeRun } from '../../../src/app/judge-at-once.ts';
+import { defaultSettings } from '../../../src/engine/check.ts';
 import { isNodeHere, readHostState } from '../../../src/host/node/read-state.ts';
 import type { HostState } from '../../../src/model/host.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
@@ -14,11 +16,13 @@ interface Model {
 	readonly processes: Readonly<Record<number, string>>;
 	/** Answers that replace those of the model, by question. */
 	readonly answers?: Readonly<Record<string, string>>;
+	/** Further entries of the output, which come with another answer. */
+	readonly extras?: Readonly<Record<string, string>>;
 	/** A question that takes too long the first time. */
 	readonly lateOnce?: string;
 }
 
-function read({ files, units, processes, answers = {}, lateOnce }: Model): Promise<HostState> {
+function read({ files, units, processes, answers = {}, extras, lateOnce }: Model): Promise<HostState> {
 	const paths = Object.keys(files);
 	let late = lateOnce;
 	const answer = (question: string): Record<string, string | undefined> => {
@@ -32,6 +36,7 @@ function read({ files, units, processes, answers = {}, lateOnce }: Model): Promi
 		switch (question in answers ? '' : kind) {
 			case 'survey':
 				return {
+					...extras,
 					hostname: 'one',
 					user: '0',
 					now: String(Date.now() / 1000),
@@ -279,9 +284,77 @@ describe('the components of a model of another host', () => {
 		});
 		assert.deepEqual(
 			[state.distribution, state.nodeName, state.components[0]?.unit?.name, summaryOf(state)],
-			['rke2', 'edge', 'rke2-agent.service', ['rke2 1', 'kube-proxy 4']],
+			['rke2', 'edge', 'rke2-agent.service', ['rke2 1', 'containerd 2', 'kubelet 3', 'kube-proxy 4']],
 		);
 	});
+});
+
+describe('a model of a server of K3s or RKE2', () => {
+	const server = (flags: string, files: Model['files']): Promise<HostState> =>
+		read({
+			files,
+			units: { 'k3s.service': { text: `EnvironmentFile=-/etc/k3s.env\nExecStart=k3s server ${flags}` } },
+			processes: {},
+		});
+
+	it('has the settings in effect with their sources, and no token', async () => {
+		const state = await server('-s https://flag:6443 --kubelet-arg --v=2', {
+			'/etc/k3s.env': "K3S_CONFIG_FILE=/etc/own.yaml\nK3S_URL='https://variable:6443'\nK3S_TOKEN=planted",
+			'/etc/own.yaml': 'etcd-arg: [snapshot-count=1]\ntls-san: [a]\nagent-token: planted',
+			'/etc/own.yaml.d/60-b.yml': '"etcd-arg+": max-wals=3\ntls-san: [c]',
+			'/etc/own.yaml.d/50-a.yaml': '{"server": "https://file:6443", "etcd-arg+": ["max-wals=2"], "tls-san+": ["b"]}',
+		});
+		const { settings = {} } = state.rancher ?? {};
+		assert.deepEqual(
+			['server', 'etcd-arg', 'tls-san', 'kubelet-arg'].map(flag => settings[flag]?.values),
+			[['https://flag:6443'], ['snapshot-count=1', 'max-wals=2', 'max-wals=3'], ['c'], ['--v=2']],
+		);
+		assert.deepEqual(
+			settings['server']?.sources.map(({ kind, path, name }) => `${kind} ${path} ${name}`),
+			['flag  -s', 'file /etc/own.yaml.d/50-a.yaml server', 'variable /etc/k3s.env K3S_URL'],
+		);
+		assert.doesNotMatch(JSON.stringify(state), /planted/);
+	});
+
+	const db = '/var/lib/rancher/k3s/server/db';
+	for (const [flags, file, expected] of [
+		['--cluster-init', `${db}/etcd/member/wal/0.wal`, 'resumes'],
+		['--cluster-init', `${db}/state.db`, 'resumes'],
+		['--cluster-init', `${db}/etcd/name`, 'starts-empty'],
+		['', `${db}/snapshots/one`, 'starts-empty'],
+		['--cluster-init --server=https://a:6443', `${db}/etcd/name`, 'joins'],
+		['--server=https://a:6443 --disable-etcd', `${db}/etcd/name`, undefined],
+		['--datastore-endpoint=mysql://db', `${db}/other`, undefined],
+	] as const) {
+		it(`with "${flags}" and ${file}: ${expected}`, async () =>
+			assert.equal((await server(flags, { [file]: '' })).rancher?.nextStart, expected));
+	}
+
+	const kubeletLog = '/var/lib/rancher/rke2/agent/logs/kubelet.log';
+	const rke2 = (writtenAt: number): Promise<HostState> =>
+		read({
+			files: { '/var/lib/rancher/rke2/agent/pod-manifests/etcd.yaml': pod('etcd', { command: ['etcd'] }) },
+			units: { 'rke2-server.service': { text: 'ExecStart=rke2 server', pid: 500_000, active: 'activating' } },
+			processes: { 500_000: 'rke2', 500_001: 'containerd' },
+			answers: { [`journal ${kubeletLog}`]: kubeletLog, 'found /run/k3s/containerd/containerd.sock': 'other' },
+			extras: {
+				[`modified ${kubeletLog}`]: String(writtenAt),
+				[`lines ${kubeletLog}`]: 'Error: failed to parse kubelet flag: unknown flag: --bad',
+			},
+		});
+
+	it('RKE2 waits for a kubelet that exits', async () => {
+		const state = await rke2(Math.floor(Date.now() / 1000));
+		const facts = { now: state.now, hosts: [{ name: 'one', state }] };
+		const options = { settings: defaultSettings, only: [] };
+		const { report } = judgeRun({ facts, gaps: {} }, { name: 'one' }, options, state.now);
+		assert.deepEqual(summaryOf(state), ['rke2 500000', 'containerd 500001', 'kubelet down', 'etcd down']);
+		assert.equal(report.causes.length, 1);
+		assert.match(JSON.stringify(report.causes[0]), /no flag --bad.*systemctl restart --no-block rke2-server/);
+	});
+
+	it('RKE2 has not started its kubelet yet', async () =>
+		assert.deepEqual(summaryOf(await rke2(1)), ['rke2 500000', 'containerd 500001', 'etcd down']));
 });
 
 describe('whether this machine is a node', () => {

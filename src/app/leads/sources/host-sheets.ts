@@ -8,6 +8,7 @@ import type { ConfigNode } from '../../../model/facts.ts';
 import type { Flags } from '../../../model/flags.ts';
 import { hostFileName, type HostComponent, type HostFile } from '../../../model/host.ts';
 import type { Json } from '../../../model/kubernetes.ts';
+import { etcdFlagsOf } from '../../../model/rancher.ts';
 import type { Setting, Sheet } from '../lead-source.ts';
 import { listFields, listFlags, listPodFields } from './settings.ts';
 
@@ -18,7 +19,7 @@ type Content = Omit<Sheet, 'node' | 'aliases'>;
 export const readHostSheets = memoize((machine: Machine): Sheet[] => {
 	const { name, state } = machine;
 	const addresses = state.addresses.filter(address => !/^(?:127\.|::1$)/.test(address));
-	const aliases = [state.hostname, state.nodeName, componentIn(state, 'etcd')?.flags['name'], ...addresses];
+	const aliases = [state.hostname, state.nodeName, etcdFlagsOf(state)['name'], ...addresses];
 	return [...state.components.flatMap(one => readComponent(one, machine)), ...readMachine(machine)].map(content => ({
 		...content,
 		node: name,

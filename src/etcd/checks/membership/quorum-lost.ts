@@ -19,6 +19,7 @@ export default check({
 	symptomOf: ['outage'],
 	needs: ['memberLists'],
 	helps: ['statuses', 'linearizableReads', 'peerConnections', 'metrics'],
+	uses: ['hosts'],
 	*run(facts) {
 		const { statuses, linearizableReads } = facts;
 		const reads = ofCluster(linearizableReads, statuses);

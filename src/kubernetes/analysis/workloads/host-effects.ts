@@ -7,6 +7,7 @@ import { leaseHolders } from '../../../host/analysis/runs.ts';
 import type { HostExplanation } from '../../../host/causes/explanation.ts';
 import type { Explanation } from '../../../model/cause.ts';
 import type { Facts } from '../../../model/facts.ts';
+import { lacksServers } from '../etcd/servers-without-quorum.ts';
 import { describeIdleControllers, failsEverywhere } from './instances.ts';
 
 /** The components that a reader cares about most come first. */
@@ -68,6 +69,9 @@ export function findHostEffect(
 	);
 	if (top === 'kube-apiserver' && isUnready && isEverywhere(top)) {
 		return { effect: t('No API server is ready'), impact: 'api-server', layer: 'api-server', idle };
+	}
+	if (names.some(name => name === 'k3s' || name === 'rke2') && lacksServers(facts)) {
+		return { effect: t('Quorum is lost. {0}', effect), impact: 'outage', idle };
 	}
 	return { effect, impact: !isServed ? 'outage' : top === 'etcd' ? 'redundancy' : 'api-server', idle };
 }
