@@ -1,5 +1,6 @@
 import { l10n, workspace, type Disposable, type ExtensionContext } from 'vscode';
 import { setFrontEnd } from './base/front-end.ts';
+import { setLocalShell } from './base/shell/local-shell.ts';
 import { setTranslations } from './base/localize.ts';
 import { setTrust } from './base/trust.ts';
 import type { App } from './vscode/app.ts';
@@ -50,6 +51,7 @@ export async function deactivate(): Promise<void> {
 export function activate(context: ExtensionContext): Api {
 	setTranslations(l10n.bundle ?? {});
 	setFrontEnd('editor');
+	setLocalShell(process.platform, process.env);
 	setTrust(() => workspace.isTrusted);
 	const session = new Session();
 	const log = new Log();

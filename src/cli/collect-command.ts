@@ -4,7 +4,7 @@ import { formatBytes } from '../base/bytes.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { replaceFile } from '../base/node/write-file.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
+import { localCommand } from '../base/shell/local-command.ts';
 import type { Report } from '../engine/diagnose.ts';
 import { explain } from '../engine/explain.ts';
 import { headlineOf } from '../report/headline.ts';
@@ -55,7 +55,7 @@ async function collectFromTerminal(
 	await printLines([
 		headlineOf(explain(report)) ?? t('The state of the cluster is not known.'),
 		t('Saved {0} ({1}). VS Code shows it as a timeline.', path, formatBytes(Buffer.byteLength(text))),
-		t('To check it again: {0}', shellCommand(['quorum', 'diagnose', '--replay', path])),
+		t('To check it again: {0}', localCommand(['quorum', 'diagnose', '--replay', path])),
 	]);
 	const unreached = whyUnreached(run);
 	if (unreached !== undefined) {

@@ -2,7 +2,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { parseDuration } from '../base/duration.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
+import { localCommand } from '../base/shell/local-command.ts';
 import { booleanArgument } from './go-forms.ts';
 import { notify } from './print.ts';
 
@@ -195,7 +195,7 @@ function convertDiagnosis(command: Command): void {
 	const { cluster, offline, dataDir } = command.opts<{ cluster?: boolean; offline?: boolean; dataDir?: string }>();
 	if (offline) {
 		throw new ExpectedError(
-			t('To analyze a data directory, run `{0}`.', shellCommand(['quorum', 'inspect', dataDir ?? 'PATH'])),
+			t('To analyze a data directory, run `{0}`.', localCommand(['quorum', 'inspect', dataDir ?? 'PATH'])),
 		);
 	}
 	if (cluster !== undefined && command.getOptionValueSource('discover') !== 'cli') {

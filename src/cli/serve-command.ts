@@ -6,7 +6,7 @@ import type { Serving } from '../backup/node/serve-clusters.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
+import { localCommand } from '../base/shell/local-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { replaceFile } from '../base/node/write-file.ts';
 import { encryptionOption } from './encryption-option.ts';
@@ -100,7 +100,7 @@ export function serveCommand(exit: (code: number) => void): Command {
 					...served.warnings.map(warning => `! ${warning}`),
 					...(output === undefined && canOthersReadOutput() ? [`! ${readableWarning()}`] : []),
 					...served.contexts,
-					t('Read it with: kubectl --kubeconfig {0} get pods -A', shellCommand([output ?? 'FILE'])),
+					t('Read it with: kubectl --kubeconfig {0} get pods -A', localCommand([output ?? 'FILE'])),
 					flags.showSecrets
 						? t('Press Ctrl-C to stop. Every client with this kubeconfig can read the Secrets.')
 						: t('Press Ctrl-C to stop. Secret values are hidden.'),

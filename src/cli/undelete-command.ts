@@ -3,7 +3,7 @@ import type { Deletions } from '../backup/node/undelete.ts';
 import { ExpectedError } from '../base/errors.ts';
 import { t } from '../base/localize.ts';
 import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
-import { shellCommand } from '../base/shell/shell-command.ts';
+import { localCommand } from '../base/shell/local-command.ts';
 import { utcTime } from '../base/utc-time.ts';
 import { encryptionOption } from './encryption-option.ts';
 import { withKubernetesFlags } from './kubernetes-flags.ts';
@@ -132,7 +132,7 @@ async function printList(deletions: Deletions): Promise<void> {
 	);
 	if (found.length > 0) {
 		notify(
-			t('Print one as YAML: quorum undelete {0} KIND NAMESPACE/NAME', shellCommand([backup.path])),
+			t('Print one as YAML: quorum undelete {0} KIND NAMESPACE/NAME', localCommand([backup.path])),
 			t('To restore an object or a --namespace, add --apply --unlock. You approve a plan first.'),
 		);
 	}

@@ -1,4 +1,5 @@
 import { t } from '../base/localize.ts';
+import { forLocalShell } from '../base/shell/local-command.ts';
 import type { ActionStep } from '../model/action.ts';
 
 /** The sentences of a step, which every view shows before its commands. */
@@ -11,6 +12,11 @@ export function stepText({ kind, text, warning, host, commands = [] }: ActionSte
 		parts.push(t('Run on {0}:', host));
 	}
 	return parts.join(' ');
+}
+
+/** The commands of a step as views show them: without a host, they are for the shell of this machine. */
+export function shownCommands({ host, commands = [] }: ActionStep): readonly string[] {
+	return host === undefined ? commands.map(forLocalShell) : commands;
 }
 
 export function byHandTitle(): string {
@@ -26,25 +32,25 @@ export interface ActionLine {
 }
 
 /** An action as lines of plain text. */
-export function actionLines(steps: readonly ActionStep[], withByHand: boolean, indent = ''): ActionLine[] {
+export function actionLines(steps: readonly ActionStep[], withByHand: boolean, commandsOf = shownCommands, indent = ''): ActionLine[] {
 	return steps.flatMap((step, index) => {
 		const label = steps.length > 1 ? `${index + 1}) ` : '';
 		const inner = indent + ' '.repeat(label.length);
 		const lines = [{ indent, label, text: stepText(step), isCommand: false }];
-		for (const text of step.commands ?? []) {
+		for (const text of commandsOf(step)) {
 			lines.push({ indent: `${inner}  `, label: '', text, isCommand: true });
 		}
 		if (withByHand && step.byHand) {
 			lines.push({ indent: inner, label: '', text: byHandTitle(), isCommand: false });
-			lines.push(...actionLines(step.byHand, false, `${inner}  `));
+			lines.push(...actionLines(step.byHand, false, commandsOf, `${inner}  `));
 		}
 		return lines;
 	});
 }
 
-/** The whole action as one text, with commands in backticks. */
+/** The whole action as one text, with commands in backticks. It is stored, so it is the same on every system. */
 export function actionText(steps: readonly ActionStep[]): string {
-	return actionLines(steps, true)
+	return actionLines(steps, true, step => step.commands ?? [])
 		.map(({ indent, label, text, isCommand }) => indent + label + (isCommand ? `\`${text}\`` : text))
 		.join('\n');
 }

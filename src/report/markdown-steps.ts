@@ -1,4 +1,5 @@
-import { byHandTitle, stepText } from '../engine/action-text.ts';
+import { usesPowerShell } from '../base/shell/local-shell.ts';
+import { byHandTitle, shownCommands, stepText } from '../engine/action-text.ts';
 import type { ActionStep } from '../model/action.ts';
 import { code, literal } from './markdown-text.ts';
 
@@ -6,7 +7,7 @@ import { code, literal } from './markdown-text.ts';
 export function stepsInMarkdown(steps: readonly ActionStep[]): string[] {
 	return steps.flatMap((step, index) => {
 		const label = `${index + 1}. `;
-		const inner = codeBlock(step.commands ?? []);
+		const inner = codeBlock(shownCommands(step), step.host === undefined && usesPowerShell() ? 'powershell' : 'sh');
 		if (step.byHand) {
 			inner.push('', byHandTitle(), '', ...stepsInMarkdown(step.byHand));
 		}
@@ -22,8 +23,8 @@ function prose(text: string): string {
 		.join('');
 }
 
-function codeBlock(commands: readonly string[]): string[] {
+function codeBlock(commands: readonly string[], language: string): string[] {
 	const text = commands.join('\n');
 	const fence = '`'.repeat(Math.max(2, ...(text.match(/`+/g) ?? []).map(({ length }) => length)) + 1);
-	return commands.length === 0 ? [] : [`${fence}sh`, ...text.split(/\r\n?|\n/), fence];
+	return commands.length === 0 ? [] : [fence + language, ...text.split(/\r\n?|\n/), fence];
 }

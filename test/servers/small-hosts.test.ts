@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
+import { sqliteCase } from '../../src/host/state/sqlite.ts';
 import { HostSession } from '../../src/net/ssh/session.ts';
 import { runOnHost } from '../../src/net/ssh/ssh.ts';
 import { diagnose, type JsonReport } from '../support/command-line.ts';
@@ -60,6 +62,19 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', funct
 	it('has the same results with the shell and the tools of BusyBox', async () => {
 		await onHost(`busybox --install -s ${cluster.host('cp-1').folder}/bin`);
 		assert.deepEqual(resultsOf(await reportWith(dropbearConfig)), resultsOf(usual));
+	});
+
+	it("reads the revisions of kine's database with BusyBox", async () => {
+		const file = join(cluster.hosts.dir, 'state.db');
+		const database = new DatabaseSync(file);
+		database.exec(`create table kine(id integer primary key, name, created, deleted, create_revision, prev_revision, value);
+			insert into kine values(1, 'compact_rev_key', 1, 0, 0, 4999000000, '');
+			with recursive ids(id) as (select 5000000000 union select id + 1 from ids limit 500)
+			insert into kine select id, '/registry/a', 1, 0, 0, 0, zeroblob(900) from ids`);
+		database.close();
+		const script = `readable() { true; }; put() { cat; }; p=${file}\ncase sqlite in ${sqliteCase}\nesac`;
+		const output = await cluster.hosts.run('cp-1', 'awk --help 2>&1 | head -n 1; sh', script);
+		assert.match(output, /^BusyBox[^]*\nrevision=5000000499\ncompacted=4999000000\n$/);
 	});
 
 	it('runs commands on a host without bash', async () => {

@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { ExpectedError } from '../../base/errors.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
+import { localCommand } from '../../base/shell/local-command.ts';
 import { finish } from '../../base/node/yielding.ts';
 import { registryPrefixOf } from '../stored-cluster.ts';
 import { RevisionTimes } from '../revision-times.ts';
@@ -86,7 +86,7 @@ export function assertUndamaged({ path, damages: [damage] }: Pick<OpenBackup, 'p
 					'{0} is damaged, so objects may be missing: {1} Run `quorum inspect {2}`.',
 					damage.file,
 					damage.message,
-					shellCommand([path]),
+					localCommand([path]),
 				),
 				editor: t('{0} is damaged, so objects may be missing: {1}', damage.file, damage.message),
 			}),

@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { byHandTitle, stepText } from '../../engine/action-text.ts';
+import { byHandTitle, shownCommands, stepText } from '../../engine/action-text.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { ShownStep } from './cards.ts';
@@ -50,7 +50,7 @@ export function progressList(
 
 function openStep(step: ActionStep, links: PageLinks, buttons: readonly CardAction[]): Html {
 	const copy = copyButton(links);
-	const commands = (step.commands ?? []).map(
+	const commands = shownCommands(step).map(
 		command =>
 			html`<div class="copyable">
 				<pre class="command">${command}</pre>

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import { storedPathOf } from '../../base/node/archive/unpacked-files.ts';
 import { readHead } from '../../base/node/read-file.ts';
 import { isDatabase, packingOf } from '../../base/packed-form.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
+import { localCommand } from '../../base/shell/local-command.ts';
 import { isOfKine } from './sqlite-files.ts';
 
 /** An archive or folder that does not stand for one data directory or snapshot. Each path can be opened instead. */
@@ -14,8 +14,8 @@ export class SeveralCandidates extends ExpectedError {
 	constructor(place: string, paths: readonly string[]) {
 		super(
 			paths.length === 1
-				? t('{0} contains a compressed snapshot. Name it: {1}', place, shellCommand(paths))
-				: t('{0} contains several snapshots or data directories. Name one of them: {1}', place, shellCommand(paths)),
+				? t('{0} contains a compressed snapshot. Name it: {1}', place, localCommand(paths))
+				: t('{0} contains several snapshots or data directories. Name one of them: {1}', place, localCommand(paths)),
 		);
 		this.paths = paths;
 	}

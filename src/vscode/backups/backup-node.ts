@@ -5,7 +5,7 @@ import { readSeen } from '../../app/browse/seen.ts';
 import type { Deletion } from '../../backup/node/undelete.ts';
 import { messageOf } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
+import { localCommand } from '../../base/shell/local-command.ts';
 import type { App } from '../app.ts';
 import { documentUri } from '../documents/virtual-documents.ts';
 import { dayAndTime } from '../ui/time.ts';
@@ -160,7 +160,7 @@ export async function renderDeleted({ backups }: App, key: string): Promise<stri
 	const name = [deletion.parts.namespace, deletion.parts.name].filter(Boolean).join('/');
 	const restore = t('To restore it, choose "Restore to Cluster…" in its menu.');
 	if (kind === 'Secret') {
-		const command = shellCommand(['quorum', 'undelete', backup.backup.path, 'secret', name, '--reveal']);
+		const command = localCommand(['quorum', 'undelete', backup.backup.path, 'secret', name, '--reveal']);
 		return comments([
 			restore,
 			t('The values of Secrets are hidden. Choose "Save Manifest…" in its menu, or print them in a terminal:'),

@@ -2,7 +2,7 @@ import { DiagnosticRelatedInformation, type Diagnostic, type Uri, type Location 
 import { finish } from '../../base/node/yielding.ts';
 import { t } from '../../base/localize.ts';
 import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
-import { stepText } from '../../engine/action-text.ts';
+import { shownCommands, stepText } from '../../engine/action-text.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { severities, type Finding } from '../../model/finding.ts';
@@ -82,7 +82,7 @@ function linkToMember(run: SessionRun, { subject }: Finding): DiagnosticRelatedI
 
 function liveMessageOf({ source, report }: SessionRun, finding: Finding): string {
 	const [first, ...more] = causeOfFinding(report, finding)?.steps ?? [];
-	const advice = first ? [stepText(first), ...(first.commands ?? [])] : [finding.remedy];
+	const advice = first ? [stepText(first), ...shownCommands(first)] : [finding.remedy];
 	if (more.length > 0) {
 		advice.push(t('The cluster page shows the next steps.'));
 	}

@@ -1,7 +1,7 @@
 import { commands } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { stepsAfterPlan } from '../../operations/recovery/steps-after-plan.ts';
-import { stepText } from '../../engine/action-text.ts';
+import { shownCommands, stepText } from '../../engine/action-text.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
@@ -138,7 +138,7 @@ function showEnd(app: App, part: PlanPart, walk: Walk, end: PlanEnd): void {
 	} else if (end.outcome === 'completed') {
 		const sentences = [
 			...(end.freedBytes === undefined ? [] : [freedInWords(end.freedBytes)]),
-			...stepsAfterPlan(plan).flatMap(step => [stepText(step), ...(step.commands ?? []).map(each => `\`${each}\``)]),
+			...stepsAfterPlan(plan).flatMap(step => [stepText(step), ...shownCommands(step).map(each => `\`${each}\``)]),
 		];
 		part.end({ stage: 'completed', title: t('{0}: completed', plan.title), sentences }, []);
 		if (diagnose !== undefined && app.clusters.stateOf(part.key).diagnosis) {
