@@ -68,8 +68,10 @@ export class HostSession {
 		const number = ++this.#count;
 		const send = (line: string): void => void this.#child?.stdin.write(line);
 		const channel = new Channel(number, this.#hasBash ? send : undefined);
+		// Node.js warns if more than ten listen to one signal.
+		const own = AbortSignal.any([signal]);
 		const abort = (): void => channel.close(signal.reason);
-		signal.addEventListener('abort', abort);
+		own.addEventListener('abort', abort);
 		this.#channels.set(number, channel);
 		const sentAt = performance.now();
 		send(openLine(number, argv, this.#hasBash));
@@ -78,7 +80,7 @@ export class HostSession {
 				this.#roundTripMs = Math.min(this.#roundTripMs, performance.now() - sentAt);
 			}
 			await channel.until(() => channel.hasEnded);
-			signal.removeEventListener('abort', abort);
+			own.removeEventListener('abort', abort);
 			this.#channels.delete(number);
 		})();
 		return channel;
