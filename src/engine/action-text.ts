@@ -32,7 +32,12 @@ export interface ActionLine {
 }
 
 /** An action as lines of plain text. */
-export function actionLines(steps: readonly ActionStep[], withByHand: boolean, commandsOf = shownCommands, indent = ''): ActionLine[] {
+export function actionLines(
+	steps: readonly ActionStep[],
+	withByHand: boolean,
+	commandsOf = shownCommands,
+	indent = '',
+): ActionLine[] {
 	return steps.flatMap((step, index) => {
 		const label = steps.length > 1 ? `${index + 1}) ` : '';
 		const inner = indent + ' '.repeat(label.length);

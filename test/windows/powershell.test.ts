@@ -13,7 +13,22 @@ describe('Printed commands in real PowerShell @release', function () {
 	const words = [
 		String.raw`C:\Users\O'Neil Smith\ca.crt`,
 		'--endpoints=https://a:2379,https://[::1]:2379',
-		...['--', '-f=a.b', '@all', '1e3', '0x10', '007', '$HOME', '`n', '$(exit 1)', 'a;b|c&d', '#', '*', 'x’; exit; ‘', '数据'],
+		...[
+			'--',
+			'-f=a.b',
+			'@all',
+			'1e3',
+			'0x10',
+			'007',
+			'$HOME',
+			'`n',
+			'$(exit 1)',
+			'a;b|c&d',
+			'#',
+			'*',
+			'x’; exit; ‘',
+			'数据',
+		],
 	];
 	let powerShell: string;
 	let folder: string;
@@ -55,10 +70,10 @@ describe('Printed commands in real PowerShell @release', function () {
 	});
 
 	it('hides variables from one command only', () => {
-		const lines = [['-u', 'ETCDCTL_USER'], ['-u', 'ETCDCTL_KEY', '-u', 'ETCDCTL_USER']].flatMap(unset => [
-			forLocalShell(commandOf(['env', ...unset, 'etcdctl'])),
-			'etcdctl',
-		]);
+		const lines = [
+			['-u', 'ETCDCTL_USER'],
+			['-u', 'ETCDCTL_KEY', '-u', 'ETCDCTL_USER'],
+		].flatMap(unset => [forLocalShell(commandOf(['env', ...unset, 'etcdctl'])), 'etcdctl']);
 		assert.deepEqual(run(lines, { ETCDCTL_USER: 'app' }).printed, ['user=', 'user=app', 'user=', 'user=app']);
 	});
 });

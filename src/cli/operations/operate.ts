@@ -7,7 +7,7 @@ import type { ClusterState } from '../../operations/cluster-state.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
-import { shellCommand } from '../../base/shell/shell-command.ts';
+import { localCommand } from '../../base/shell/local-command.ts';
 import { withoutVariables } from '../connection-of.ts';
 import { enterOf, enterWithoutEndpoints, withSource } from '../enter.ts';
 import { withKubeconfig } from '../kubernetes-flags.ts';
@@ -140,7 +140,7 @@ export function resumeCommand(id: string, given: ResumeFlags): string {
 		}
 		return value === undefined ? [] : value === true ? [option] : [option, value];
 	});
-	return shellCommand(['quorum', 'plan', 'resume', id, ...options]);
+	return localCommand(['quorum', 'plan', 'resume', id, ...options]);
 }
 
 /** For a plan of an earlier command. A restore has changed the ID of the cluster since, but its plan has the old one. */

@@ -6,7 +6,12 @@ import { stepsInMarkdown } from '../../../src/report/markdown-steps.ts';
 
 describe('The commands of a step on Windows', () => {
 	const command = String.raw`kubectl '--kubeconfig=C:\O'\''Neil' uncordon "${'$'}{NODE:?}"`;
-	const step = (text: string, host?: string): ActionStep => ({ kind: 'manual', text: 'Do it.', host, commands: [text] });
+	const step = (text: string, host?: string): ActionStep => ({
+		kind: 'manual',
+		text: 'Do it.',
+		host,
+		commands: [text],
+	});
 	const shown = (each: ActionStep) => actionLines([each], false).at(-1)?.text;
 
 	beforeEach(() => setLocalShell('win32', {}));
