@@ -52,9 +52,9 @@ const logMessage = v.object({
 
 const messages = v.array(logMessage);
 
-/** How the writer of a text was installed. `etcd`: as a unit of systemd. */
-export type ShownDistribution = Infer<typeof distribution>;
-const distribution = v.picklist(['kubeadm', 'k3s', 'rke2', 'talos', 'openshift', 'etcd']);
+/** How the writer of a text or file was installed. `etcd`: as a unit of systemd. */
+export type ShownDistribution = Infer<typeof shownDistribution>;
+export const shownDistribution = v.picklist(['kubeadm', 'k3s', 'rke2', 'talos', 'openshift', 'etcd']);
 
 /** A log of etcd or of a Kubernetes component, grouped by message. */
 export type LogDigest = Infer<typeof logShape>;
@@ -69,7 +69,7 @@ export const logShape = v.object({
 	/** Such as `kubelet`, `k3s`, `kubeadm` or `capi`: from the prompt, the journal, the path or the content. */
 	program: v.exactOptional(text),
 	/** Missing if no program, path or version in the text shows it. */
-	distribution: v.exactOptional(distribution),
+	distribution: v.exactOptional(shownDistribution),
 	/** `NAMESPACE/NAME` of its pod, if the path names one. */
 	pod: v.exactOptional(text),
 	/** How the last run ended; missing if the text shows no end. */

@@ -28,18 +28,20 @@ export function installationOfHost({ distribution, components, lacksShell }: Hos
 
 /** That of the named host if it was read; otherwise what the API server, the other hosts or the files show. */
 export function installationOf(
-	{ etcdAccess, hosts = [], logs = [], disks = [] }: Partial<Facts>,
+	{ etcdAccess, savedObjects, hosts = [], logs = [], disks = [] }: Partial<Facts>,
 	hostName?: string,
 ): Installation {
 	if (etcdAccess?.statefulSet) {
 		return { kind: 'statefulSet', set: etcdAccess.statefulSet };
 	}
-	const distribution = etcdAccess?.distribution;
+	const distribution = (etcdAccess ?? savedObjects)?.distribution;
 	// A node of these looks like one of kubeadm.
 	if (distribution === 'talos' || distribution === 'openshift') {
 		return { kind: distribution };
 	}
-	const read = hosts.filter(host => 'state' in host).filter(({ state }) => state.distribution !== 'none');
+	const read = hosts
+		.filter(host => 'state' in host)
+		.filter(({ state }) => state.distribution !== 'none' || state.lacksShell);
 	const host = read.find(({ name }) => name === hostName) ?? read.find(({ state }) => state.etcdData) ?? read[0];
 	if (host) {
 		return installationOfHost(host.state);
@@ -60,7 +62,7 @@ export function installationOfDistribution(distribution: Distribution | ShownDis
 	return distribution === 'etcd' ? { kind: 'unit', unit: 'etcd' } : unknownInstallation;
 }
 
-/** What most logs show; otherwise, where the files are. */
+/** What most files show; otherwise, where they are. */
 function distributionOfFiles(logs: Facts['logs'], disks: Facts['disks']): ShownDistribution | undefined {
 	const shown = Map.groupBy(
 		logs.flatMap(({ distribution }) => distribution ?? []),

@@ -59,6 +59,7 @@ const table: readonly { readonly words: RegExp; readonly on: readonly Installati
 			// The node of a pod can have these.
 			on: [...withShell, 'statefulSet'],
 		},
+		{ words: /`quorum diagnose` on (?:the|a control plane) node/, on: [...withShell, 'statefulSet'] },
 		// K3s links crictl. That of RKE2 is not on the PATH, and needs the address of its socket.
 		{ words: /`crictl\b/, on: ['kubeadm', 'unit', 'k3s', 'openshift', 'unknown'] },
 		{ words: /(?<!agent)\/etc\/containerd|\/var\/lib\/containerd|`containerd /, on: ['kubeadm', 'unit', 'unknown'] },

@@ -25,7 +25,8 @@ const clusters = all.filter(name => name !== 'statefulSet');
 const ranchers: readonly InstallationName[] = ['k3s', 'rke2', 'unknown'];
 
 /** What these find proves the installation. Cluster API is about other clusters, which kubeadm sets up. */
-const ofKubeadm = /^cluster-api\/|^kubernetes\/(?:kubeadm-file-differs|etcd-older-than-kubeadm|kubelet-access-denied)$/;
+const ofKubeadm =
+	/^cluster-api\/|^kubernetes\/(?:kubeadm-file-differs|etcd-older-than-kubeadm|kubelet-access-denied)$|^host\/swap-on$/;
 const ofRancher = /^log\/kine-|\/sqlite-/;
 
 function scopeOfCheck(check: Check): readonly InstallationName[] {

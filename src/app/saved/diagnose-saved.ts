@@ -46,7 +46,9 @@ export async function diagnoseSaved(
 	const now = collectedAt ?? Date.now();
 	const read = await addEvidence(await finish(collectingObjectFacts(saved, now), signal), saved, now, signal);
 	const manifests = [...specs, ...(read.facts.manifests ?? [])];
-	const asked = { ...read, facts: { ...read.facts, ...(manifests.length > 0 && { manifests }) } };
+	const [{ savedObjects }, distribution] = [read.facts, layout?.distribution];
+	const ofTool = savedObjects && distribution && { savedObjects: { ...savedObjects, distribution } };
+	const asked = { ...read, facts: { ...read.facts, ...ofTool, ...(manifests.length > 0 && { manifests }) } };
 	const run = await judgeAsked(asked, [], { name: path, skipVerify: false }, options, now, signal);
 	const { facts } = run.collected;
 	const collection = { path, tool: layout?.name, at: collectedAt, isStamped: saved.collectedAt !== undefined };

@@ -1,5 +1,6 @@
 import { composed } from '../../procedures/remedy.ts';
 import { freeSpace, howToReplace } from '../../procedures/member-remedies.ts';
+import { onNode } from '../../procedures/node-remedies.ts';
 import { about, ofDowngrade, often } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Explanation, LogRule } from './rule.ts';
@@ -82,8 +83,9 @@ const requestsFail: Explanation = {
 	layer: 'etcd',
 	target: 'etcd',
 	because: 'etcd is too slow or has no leader ({1})',
-	remedy:
+	remedy: onNode(
 		'Run `quorum diagnose` on a control plane node. It checks the quorum, the disk latency and the network between the members.',
+	),
 	onHost: [],
 };
 

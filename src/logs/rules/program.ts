@@ -4,6 +4,12 @@ import { withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Counting, Explanation, LogRule } from './rule.ts';
 
+const restorePair = byInstallation({
+	usual:
+		'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
+	talos: 'Restore the certificate and its key from the same backup, or issue a new pair.',
+});
+
 const flagRefused: Counting = {
 	topic: 'start-refused',
 	name: 'unknown flag',
@@ -101,8 +107,7 @@ export const programRules: readonly LogRule[] = [
 		pattern: /tls: private key (?:type )?does not match public key/,
 		target: 'file',
 		because: 'a certificate of {0} does not belong to its private key',
-		remedy:
-			'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
+		remedy: restorePair,
 		onHost: [{ remedy: 'Restore the certificate and its key from the same backup, or issue a new pair.' }],
 	},
 	{
@@ -111,8 +116,7 @@ export const programRules: readonly LogRule[] = [
 			/failed to find any PEM data in (?:certificate|key) input|data does not contain (?:any valid RSA or ECDSA|a valid RSA or ECDSA)|x509: malformed certificate|missing content for (?:CA bundle|serving cert)/,
 		target: 'file',
 		because: 'a certificate or key file of {0} is empty or damaged',
-		remedy:
-			'Restore the certificate and its key from the same backup, or issue a new pair. `quorum diagnose` on the node names the files.',
+		remedy: restorePair,
 		onHost: [{ remedy: 'Restore the certificate and its key from the same backup, or issue a new pair.' }],
 	},
 	{ ...oomKill, pattern: /killed by the OOM killer/i, ...outOfMemory },

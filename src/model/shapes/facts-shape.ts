@@ -9,6 +9,7 @@ import { logShape, logTailShape } from '../log-facts.ts';
 import { presence } from './presence-shape.ts';
 import { replies } from './reply-shape.ts';
 import { handshake } from '../values.ts';
+import { etcdAccess } from './etcd-access-shape.ts';
 
 export type EarlierSize = Infer<typeof earlierSize>;
 const earlierSize = v.object({ takenAt: moment, memberId: text, dbSizeBytes: number });
@@ -54,9 +55,13 @@ export const factShapes = {
 	now: moment,
 	/**
 	 * Set if the Kubernetes objects come from saved output. `isNowEstimated`: nothing shows when it was saved. `otherError`: the
-	 * last error in the text beside them, which no rule knows.
+	 * last error in the text beside them, which no rule knows. `distribution`: by the objects, or by the tool that saved them.
 	 */
-	savedObjects: v.object({ isNowEstimated: flag, otherError: v.exactOptional(v.string()) }),
+	savedObjects: v.object({
+		isNowEstimated: flag,
+		otherError: v.exactOptional(v.string()),
+		distribution: v.exactOptional(etcdAccess.entries.distribution),
+	}),
 	/** Queried endpoints, in order. */
 	endpoints: v.array(etcd.endpoint),
 	/** The member list of each member (serializable: works without quorum). */

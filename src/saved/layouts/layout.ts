@@ -37,6 +37,8 @@ export interface Layout {
 	/** A path that only this tool writes. The folder that has it is the root of all rows. */
 	readonly mark: string;
 	readonly rows: readonly Row[];
+	/** The tool works only there. */
+	readonly distribution?: 'talos' | 'openshift';
 	/** Large or secret paths, at any depth, that are not even unpacked. */
 	readonly unwanted?: string;
 	/** How to get what such a bundle can lack, if the usual command does not work on its platform. */

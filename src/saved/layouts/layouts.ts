@@ -38,6 +38,7 @@ const dump: Layout = {
 /** Source: openshift/must-gather and `oc adm inspect`. Of most cluster-scoped kinds, it has only what an operator names. */
 const mustGather: Layout = {
 	name: 'OpenShift must-gather',
+	distribution: 'openshift',
 	mark: 'cluster-scoped-resources/*/**|namespaces/*/core/pods.yaml',
 	unwanted: 'namespaces/*/core/secrets(?:.yaml|/*)|audit_logs/**|event-filter.html',
 	collects: { objects: 'oc adm must-gather', etcd: 'oc adm must-gather', host: 'oc adm node-logs NODE -u kubelet' },
@@ -62,6 +63,7 @@ const mustGather: Layout = {
 /** Source: siderolabs/go-talos-support. Up to Talos 1.6, a node has fewer folders. */
 const talos: Layout = {
 	name: 'talosctl support',
+	distribution: 'talos',
 	mark: '*/controller-runtime.log|(?:cluster/)?kubernetesResources/nodes.yaml',
 	collects: { etcd: 'talosctl --nodes NODE etcd status', host: 'talosctl --nodes NODE support' },
 	rows: [

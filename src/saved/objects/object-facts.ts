@@ -12,6 +12,7 @@ import {
 } from '../../model/kubernetes-resources.ts';
 import { isWhole, type KubeObject, type Listing, type Listings } from '../../model/kubernetes.ts';
 import type { Saved, SavedListing, SavedObject } from '../saved.ts';
+import { distributionOf } from '../../kubernetes/analysis/etcd/etcd-pods.ts';
 import { deriveFacts } from './derive-facts.ts';
 import { briefOf, joinObjects } from './join-objects.ts';
 import { findFactNames, groupOf } from './kinds.ts';
@@ -55,10 +56,16 @@ export function* collectingObjectFacts(saved: Saved, now: number): Generator<voi
 	}
 	const derived = deriveFacts(listings, joined);
 	const isNowEstimated = saved.collectedAt === undefined && now === findObjectsTime(saved) && !showsTime(listings);
+	const { distribution } = distributionOf({
+		gitVersion: derived.facts.apiServerVersion?.gitVersion ?? '',
+		groups: [...new Set(joined.map(each => groupOf(briefOf(each).apiVersion)))],
+		nodes: listings.nodes?.objects ?? [],
+		pods: listings.pods?.objects ?? [],
+	});
 	return {
 		facts: {
 			now: now + (isNowEstimated ? lastedMs : 0),
-			savedObjects: { isNowEstimated },
+			savedObjects: { isNowEstimated, ...(distribution !== 'unknown' && { distribution }) },
 			...listings,
 			...derived.facts,
 		},

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { checkIds } from '../../../scripts/check-files.ts';
 import { configChecks } from '../../../src/config/checks/index.ts';
 import { checks } from '../../../src/etcd/checks/index.ts';
+import { describeRemedy } from '../../../src/engine/remedy.ts';
 
 describe('the list of configuration rules', () => {
 	it('contains each file of its folder once', async () => {
@@ -16,7 +17,7 @@ describe('the list of configuration rules', () => {
 				id,
 			);
 			assert.match(title, /^\S.*[^.\s]$/, id);
-			assert.match(remedy, /^\S.*\.$/, id);
+			assert.match(describeRemedy({ remedy }), /^\S.*\.$/, id);
 		}
 	});
 

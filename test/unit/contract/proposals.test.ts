@@ -20,6 +20,7 @@ import {
 } from '../../support/facts.ts';
 import { kubeObjectOf, kubernetesFactsOf, listingOf } from '../../support/kubernetes-facts.ts';
 import { readSourceTexts } from '../../support/source-texts.ts';
+import { describeRemedy } from '../../../src/engine/remedy.ts';
 
 const locksOut = 'It locks out the clients that have no certificate yet.';
 const needsAddress = 'Only the user knows the right address.';
@@ -115,7 +116,7 @@ describe('A live check whose remedy names a flag', () => {
 		const { texts } = readSourceTexts();
 		const naming = all.filter(({ id, remedy }) => {
 			const own = texts.filter(({ place }) => place.startsWith(`${fileOfCheck(id)}:`));
-			return namesFlag(remedy) || own.some(({ text }) => isAdvice(text) && namesFlag(text));
+			return namesFlag(describeRemedy({ remedy })) || own.some(({ text }) => isAdvice(text) && namesFlag(text));
 		});
 		assert.deepEqual(naming.map(({ id }) => id).sort(), [...Object.keys(proposed), ...Object.keys(notProposed)].sort());
 	}).timeout(60_000);

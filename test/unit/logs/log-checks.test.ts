@@ -7,6 +7,7 @@ import { diagnose, findingsOf } from '../../../src/engine/diagnose.ts';
 import type { LogDigest } from '../../../src/model/log-facts.ts';
 import recorded from '../../fixtures/etcd-log-lines.json' with { type: 'json' };
 import { now } from '../../support/facts.ts';
+import { describeRemedy } from '../../../src/engine/remedy.ts';
 
 const line = (msg: string, more: object = {}, level = 'warn') =>
 	JSON.stringify({ level, ts: '2026-08-20T12:00:00Z', msg, ...more });
@@ -29,7 +30,7 @@ describe('log checks', () => {
 		assert.deepEqual(logChecks.map(({ id }) => id).sort(), checkIds('log'));
 		for (const { id, title, remedy } of logChecks) {
 			assert.match(title, /^\S.*[^.\s]$/, id);
-			assert.match(remedy, /^\S.*\.$/, id);
+			assert.match(describeRemedy({ remedy }), /^\S.*\.$/, id);
 		}
 	});
 

@@ -11,7 +11,7 @@ export default check({
 	id: 'etcd/quorum-at-risk',
 	title: 'One more failure loses quorum',
 	remedy: composed(
-		'Start the missing voter again, or replace it, before any maintenance on the other members.',
+		'Start the missing voter again with its data, or replace it, before any maintenance on the other members.',
 		howToReplace,
 	),
 	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.

@@ -6,6 +6,7 @@ import { defaultSettings } from '../../../../src/engine/check.ts';
 import { diagnose, findingsOf } from '../../../../src/engine/diagnose.ts';
 import type { Facts } from '../../../../src/model/facts.ts';
 import { factsOf, now, secureFactsOf } from '../../../support/facts.ts';
+import { describeRemedy } from '../../../../src/engine/remedy.ts';
 
 describe('the list of checks', () => {
 	const ids = checks.map(({ id }) => id);
@@ -26,7 +27,7 @@ describe('the list of checks', () => {
 	it('has a title and a remedy for each', () => {
 		for (const { id, title, remedy } of checks) {
 			assert.match(title, /^\S.*[^.\s]$/, id);
-			assert.match(remedy, /^\S.*\.$/, id);
+			assert.match(describeRemedy({ remedy }), /^\S.*\.$/, id);
 		}
 	});
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { checkIds, fileOfCheck } from '../../../../scripts/check-files.ts';
 import { clusterChecks } from '../../../../src/kubernetes/checks/index.ts';
+import { describeRemedy } from '../../../../src/engine/remedy.ts';
 
 describe('the list of Kubernetes checks', () => {
 	it('contains each file of both folders once', async () => {
@@ -19,7 +20,7 @@ describe('the list of Kubernetes checks', () => {
 	it('has a title, a remedy, and a source for each parameter', () => {
 		for (const { id, title, remedy, params } of clusterChecks) {
 			assert.match(title, /^\S.*[^.\s]$/, id);
-			assert.match(remedy, /^\S.*\.$/, id);
+			assert.match(describeRemedy({ remedy }), /^\S.*\.$/, id);
 			for (const [name, { description, source }] of Object.entries(params)) {
 				assert.ok(description.length > 10 && source.length > 3, `${id}.${name}`);
 			}

@@ -8,6 +8,7 @@ import type { Targets } from '../../../../src/model/facts.ts';
 import type { Severity } from '../../../../src/model/finding.ts';
 import { ids, now } from '../../../support/facts.ts';
 import { databaseOf, diskOf, logOf, membersOf } from '../../../support/disks.ts';
+import { describeRemedy } from '../../../../src/engine/remedy.ts';
 
 function judge(disks: readonly MemberDisk[], targets: Targets = {}): Report {
 	return diagnose(diskChecks, { facts: { now, disks, targets }, gaps: {} }, defaultSettings, {
@@ -305,7 +306,7 @@ describe('checks of etcd files', () => {
 		assert.deepEqual(diskChecks.map(({ id }) => id).sort(), checkIds('disk'));
 		for (const { id, title, remedy, params } of diskChecks) {
 			assert.match(title, /^\S.*[^.\s]$/, id);
-			assert.match(remedy, /^\S.*\.$/, id);
+			assert.match(describeRemedy({ remedy }), /^\S.*\.$/, id);
 			assert.ok(
 				Object.values(params).every(({ description, source }) => description.length > 10 && source.length > 3),
 				id,
