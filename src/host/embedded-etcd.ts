@@ -14,6 +14,8 @@ export interface EmbeddedEtcd {
 	readonly dataDir: string;
 	/** Only the settings point there. The server may never have run, or a script may give it other flags. */
 	readonly isAssumed: boolean;
+	/** A server has used this data directory, now or in a former installation. */
+	readonly hasRun: boolean;
 }
 
 /** `other`: the server has another datastore, whatever is left in the folder of etcd. */
@@ -29,7 +31,8 @@ export function embeddedEtcdOf(facts: HostFacts, { rancher }: Layout): EmbeddedE
 	const dataDir = `${root}/server/db/etcd`;
 	// Damaged data does not show the datastore, but its folder is still there.
 	const exists = foundAt(facts, dataDir) === 'folder';
-	const hasRun = foundAt(facts, `${root}/server`) === 'folder' && isInUse(rancher.unit);
+	const hasRun = foundAt(facts, `${root}/server`) === 'folder';
+	const isAssumed = !exists && !(hasRun && isInUse(rancher.unit));
 	const program = programOfRancher(rancher);
-	return exists || expected !== undefined ? { program, root, dataDir, isAssumed: !exists && !hasRun } : undefined;
+	return exists || expected !== undefined ? { program, root, dataDir, isAssumed, hasRun } : undefined;
 }

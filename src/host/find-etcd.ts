@@ -73,7 +73,9 @@ export function findEtcd(facts: HostFacts, layout: Layout, folder: string, hints
 		return several([...[setup, ...others].map(each => ('unit' in each ? each.unit : each.manifest.path)), ...rivals]);
 	}
 	if (!setup && embedded && !isChosen) {
-		return foundEmbedded(facts, embedded, processes);
+		// Without any other etcd, a unit that is disabled is not one of a former installation.
+		const isOnly = embedded.hasRun && processes.length === 0 && rivals.length === 0;
+		return foundEmbedded(facts, { ...embedded, isAssumed: embedded.isAssumed && !isOnly }, processes);
 	}
 	if (!setup) {
 		return hints.unit === undefined

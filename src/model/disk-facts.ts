@@ -78,6 +78,8 @@ const database = v.object({
 	freedSecrets: v.exactOptional(texts),
 	/** When Kubernetes created the cluster: the timestamp of the namespace kube-system. */
 	createdAt: v.exactOptional(text),
+	/** Of K3s and RKE2: they show which server token decrypts the CAs. */
+	tokenHashes: v.exactOptional(texts),
 	members: v.array(member),
 	removedMembers: texts,
 	alarms: v.array(v.object({ memberId: text, alarm: text })),
@@ -113,6 +115,7 @@ const storedSqlite = v.object({
 	lacksWal: flag,
 	/** SQLite overwrote pages while the structure was checked, so damages can be missing. */
 	isMixed: flag,
+	tokenHashes: v.exactOptional(texts),
 	keySpace,
 });
 

@@ -46,3 +46,12 @@ export function askVendor(installation: Managed): ManualStep[] {
 export function openShiftChapter(title: string): string {
 	return t('Follow "{0}" in the documentation of your OpenShift version: {1}.', title, openShiftManual);
 }
+
+/** For a recovery or a restore whose installation is not known, because no host was read. */
+export function withoutRecoveryPlans(): string {
+	return t(
+		'Quorum has no plan for Talos ({0}), for OpenShift ({1}), or for etcd in a StatefulSet (see its chart or operator). Follow their procedures.',
+		talosRecovery,
+		openShiftManual,
+	);
+}

@@ -20,7 +20,8 @@ const address = setting('node-ip') ?? networkInterfaces()['eth0']?.[0]?.address 
 const peerUrl = `https://${address}:2380`;
 const textOf = (path: string): string | undefined => (existsSync(path) ? readFileSync(path, 'utf8').trim() : undefined);
 const token = textOf(setting('token-file') ?? '') ?? setting('token') ?? textOf(`${root}/token`) ?? '';
-const tokenHash = createHash('sha256').update(token.replace(/^K10.*?::server:/, ''));
+const password = token.replace(/^K10.*?::server:/, '');
+const tokenHash = createHash('sha256').update(password);
 const bootstrapKey = `/bootstrap/${tokenHash.digest('hex').slice(0, 12)}`;
 const hasData = existsSync(`${data}/member/wal`);
 
@@ -102,6 +103,7 @@ const newName = (): string => `${node}-${randomBytes(4).toString('hex')}`;
 const serverHost = (): string => new URL(setting('server') ?? '').hostname;
 
 async function join(name: string): Promise<object> {
+	if (!setting('token') && !setting('token-file')) fatal('K3S_TOKEN is required to join a cluster');
 	const host = serverHost();
 	const waiting = () => `Waiting to retrieve etcd cluster member list from ${setting('server')}`;
 	const members = await until(() => listMembers(host), waiting);
@@ -152,7 +154,7 @@ async function afterStart(): Promise<void> {
 	}
 	checkToken('127.0.0.1');
 	etcdctl('127.0.0.1', 'put', bootstrapKey, 'salt:encrypted');
-	writeFileSync(`${root}/token`, token, { mode: 0o600 });
+	writeFileSync(`${root}/token`, `K10${'0'.repeat(64)}::server:${password}\n`, { mode: 0o600 });
 	log('info', 'k3s is up and running');
 	spawnSync('systemd-notify', ['--ready']);
 }
@@ -169,6 +171,7 @@ async function reset(): Promise<void> {
 	}
 	const name = newName();
 	if (snapshot) {
+		if (setting('etcd-s3') === 'true') fatal(`failed to download snapshot from S3: ${snapshot}`);
 		if (!existsSync(snapshot)) fatal(`etcd: snapshot path does not exist: ${snapshot}`);
 		if (existsSync(data)) renameSync(data, `${data}-old-${Math.floor(Date.now() / 1000)}`);
 		const member = [

@@ -4,7 +4,7 @@ import type { Survey } from '../../operations/run/recover/recover.ts';
 import { withConnectionFlags } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';
 import { operateOnHosts, resumeWith } from './operate.ts';
-import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
+import { openHosts, surveyHosts, withHosts, type HostsFlags, type OpenedHosts } from './survey-hosts.ts';
 import { print, printLines } from '../print.ts';
 
 const methods = ['start', 'force-new-cluster', 'restore-snapshot'] as const;
@@ -20,13 +20,17 @@ export function recoverCommand(exit: (code: number) => void): Command {
 	withConnectionFlags(withHosts(command.command('assess')))
 		.description(t('Inspect the hosts and their data, rank them and list the recovery options (read-only)'))
 		.addOption(new Option('--format <format>', t('output format')).choices(['text', 'json']).default('text'))
-		.action(async (flags: RecoverFlags) => exit(await printSurvey(flags, await surveyHosts(await openHosts(flags)))));
+		.action(async (flags: RecoverFlags) => exit(await printSurvey(flags, await surveyHosts(await open(flags)))));
 	withOperationFlags(withHosts(command.command('run')))
 		.description(t('Show the recommended recovery plan, or the one selected with --way, and run it step by step'))
 		.addOption(new Option('--way <way>', t('recovery method to use instead of the recommended one')).choices(methods))
 		.option('--snapshot <file>', t('file to restore: a snapshot, or the database of a member'))
 		.action(async (flags: RecoverFlags) => exit(await recover(flags)));
 	return command;
+}
+
+async function open(flags: RecoverFlags): Promise<OpenedHosts> {
+	return openHosts(flags, (await import('../../procedures/recover.ts')).recover);
 }
 
 /** 0 if nothing is unknown, otherwise 1. */
@@ -36,9 +40,17 @@ async function printSurvey(flags: RecoverFlags, seen: Survey): Promise<number> {
 		await print(`${JSON.stringify({ assessments, decision, snapshots, foreignSnapshots }, undefined, '\t')}\n`);
 	} else {
 		const { surveyText } = await import('../../operations/recovery/survey-text.ts');
-		await print(surveyText(assessments, decision, snapshots, foreignSnapshots));
-		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
-		await printLines(adviceWithQuorum(seen, resumeWith(flags)));
+		const { adviceWithQuorum, whyWithoutRecovery } = await import('../../operations/run/recover/recover.ts');
+		const refusal = whyWithoutRecovery(seen);
+		await print(
+			surveyText(
+				assessments,
+				refusal ? { ...decision, ways: [], withheld: undefined } : decision,
+				snapshots,
+				foreignSnapshots,
+			),
+		);
+		await printLines(refusal ? [refusal] : adviceWithQuorum(seen, resumeWith(flags)));
 	}
 	return decision.unknown.length === 0 ? 0 : 1;
 }
@@ -48,7 +60,7 @@ async function recover(flags: RecoverFlags): Promise<number> {
 	const { isRecovery } = await import('../../operations/recovery/decide.ts');
 	const { way: kind, snapshot } = flags;
 	const choice = { ...(kind && { kind }), ...(snapshot !== undefined && { snapshot }) };
-	const opened = await openHosts(flags);
+	const opened = await open(flags);
 	for (let isStopped = false; ; isStopped = true) {
 		const seen = await surveyHosts(opened);
 		const [first] = seen.decision.ways;

@@ -95,7 +95,8 @@ async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
 	const { deliberateRestoreOf } = await import('../../operations/run/recover/restore.ts');
 	const { restorableFile } = await import('../../operations/run/recover/restorable-file.ts');
 	const { signal } = new AbortController();
-	const opened = await openHosts(flags);
+	const { restore: restoreSteps } = await import('../../procedures/restore.ts');
+	const opened = await openHosts(flags, installation => restoreSteps(installation, snapshot));
 	// A bad file is reported before the data of all hosts is copied.
 	await restorableFile(snapshot, undefined, signal);
 	const choice = { snapshot, name: opened.entered.connection.name, resume: resumeWith(flags) };

@@ -5,7 +5,7 @@ import type { HostFacts } from '../host-facts.ts';
 import { flagValue, isFlagName } from '../mask/listed.ts';
 import { filesIn } from '../static-pods.ts';
 import { serviceOf } from '../systemd-unit.ts';
-import type { NodeFiles } from './node-files.ts';
+import { NodeFiles } from './node-files.ts';
 
 // Source: pkg/configfilearg/parser.go and pkg/cli/cmds of K3s.
 
@@ -46,8 +46,23 @@ interface Assignment {
 export function readRancherSettings(
 	facts: HostFacts,
 	files: NodeFiles,
-	{ component, unit, process }: HostComponent,
+	service: HostComponent,
 ): Pick<RancherState, 'role' | 'configFile' | 'environmentFiles' | 'settings'> {
+	const { assignments, ...given } = readAssignments(facts, files, service);
+	return { ...given, settings: merge(assignments) };
+}
+
+/** The value in effect of `token`, which `readRancherSettings` masks. */
+export function readTokenSetting(facts: HostFacts, service: HostComponent): string | undefined {
+	const { assignments } = readAssignments(facts, new NodeFiles(facts), service);
+	return assignments.findLast(({ flag }) => flag === 'token')?.values.at(-1);
+}
+
+function readAssignments(
+	facts: HostFacts,
+	files: NodeFiles,
+	{ component, unit, process }: HostComponent,
+): Pick<RancherState, 'role' | 'configFile' | 'environmentFiles'> & { readonly assignments: readonly Assignment[] } {
 	const unitName = unit?.name ?? '';
 	const unitText = facts.get('service', unitName) ?? '';
 	const service = serviceOf(facts, unitName, unitText);
@@ -75,7 +90,7 @@ export function readRancherSettings(
 		role: (args[command] ?? /agent/.exec(unitName)?.[0]) === 'agent' ? 'agent' : 'server',
 		configFile,
 		environmentFiles,
-		settings: merge([...inVariables, ...inFiles, ...inUnit]),
+		assignments: [...inVariables, ...inFiles, ...inUnit],
 	};
 }
 

@@ -1,6 +1,8 @@
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import type { RankedDisk } from '../../storage/analysis/disk-comparison.ts';
 import type { Certificate, Member } from '../../model/facts.ts';
+import type { HostState } from '../../model/host.ts';
+import { isRancherSettingOn } from '../../model/rancher.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
@@ -42,8 +44,17 @@ export type Assessment = { readonly host: RecoveryHost } & (
 			readonly writes?: { readonly count: number; readonly kept: readonly string[] };
 			/** Why its files could not be read. */
 			readonly unread?: string | undefined;
+			/** Of a server of K3s or RKE2. */
+			readonly tokens?: readonly ServerToken[];
 	  }
 );
+
+/** A token on a server. Its hash is in no output, because it could reveal a short password. */
+export interface ServerToken {
+	/** The file that has it. */
+	readonly place: string;
+	hasHash(hash: string): boolean;
+}
 
 /** The answer of a running voter. */
 export interface MemberAnswer {
@@ -86,6 +97,9 @@ export function dataStateOf(assessment: Assessment): DataState {
 		return { kind: 'unknown', reason: assessment.unreachable };
 	}
 	const { look, data, disk, unread } = assessment;
+	if (look?.supervisor === 'none' && !disk && look.state && hasNoMember(look.state)) {
+		return { kind: 'none', dataDir: dataDirOf(look) };
+	}
 	if (unread !== undefined) {
 		return { kind: 'unknown', reason: unread };
 	}
@@ -110,6 +124,12 @@ export function dataStateOf(assessment: Assessment): DataState {
 		return { kind: 'unknown', reason };
 	}
 	return { kind: 'none', dataDir };
+}
+
+/** An agent of K3s or RKE2, or a server whose settings or files show another datastore. */
+function hasNoMember({ rancher, datastore, etcdData }: HostState): boolean {
+	const isOther = datastore === 'sqlite' || isRancherSettingOn(rancher, 'disable-etcd');
+	return !etcdData && (rancher?.role === 'agent' || isOther);
 }
 
 /** The data directory on the host. Without one, the host is `unclear`, and no plan changes it. */

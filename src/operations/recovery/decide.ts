@@ -8,6 +8,7 @@ import type { MemberDisk, UncommittedEntry } from '../../model/disk-facts.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { Member } from '../../model/facts.ts';
+import { withoutRecoveryPlans } from '../../procedures/vendor.ts';
 import {
 	answersOf,
 	isAssessed,
@@ -79,7 +80,9 @@ export function decide(assessments: readonly Assessment[]): Decision {
 	const unread = unknown.filter(({ isLost }) => !isLost);
 	const all = waysOf(assessments, { ranking, comparison, discarded, members, unknown });
 	const offered = all.filter(way => !isWithheld(way, all, unread));
-	const withheld = offered.length < all.length ? withheldText(unread) : undefined;
+	// Talos has no SSH.
+	const elsewhere = assessments.some(each => isAssessed(each) || each.responds) ? [] : [withoutRecoveryPlans()];
+	const withheld = offered.length < all.length ? [withheldText(unread), ...elsewhere].join('\n') : undefined;
 	const reasons = [...unread.map(({ name, reason }) => t('{0}: {1}', name, reason)), withheld ?? ''];
 	return {
 		comparison,

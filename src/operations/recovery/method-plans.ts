@@ -45,6 +45,13 @@ export interface Situation {
 	readonly accessTo: (used: readonly ActHost[], hasAuthentication: boolean | undefined) => PlanAccess;
 }
 
+/** The hosts that lost their data, and run a new cluster. */
+export function runningNewClusters({ ranking }: Decision, assessments: readonly Assessment[]): string[] {
+	const empty = ranking.filter(({ rank }) => isOfNewCluster(rank)).map(({ host }) => host);
+	const running = assessments.filter(each => isAssessed(each) && each.look?.process && empty.includes(each.host.name));
+	return running.map(({ host }) => host.name);
+}
+
 export function planStop(
 	way: Way,
 	decision: Decision,
@@ -52,9 +59,7 @@ export function planStop(
 	reached: readonly Reached[],
 	hosts: readonly ActHost[],
 ): Pick<Plan, 'title' | 'notes' | 'steps'> {
-	const empty = decision.ranking.filter(({ rank }) => isOfNewCluster(rank)).map(({ host }) => host);
-	const running = assessments.filter(each => isAssessed(each) && each.look?.process && empty.includes(each.host.name));
-	const names = running.map(({ host }) => host.name);
+	const names = runningNewClusters(decision, assessments);
 	return {
 		title: t('Stop the new cluster on {0}', names.join(', ')),
 		notes: [...way.reasons, t('Afterwards the recovery continues, and lists what was written to the new cluster.')],
@@ -174,7 +179,7 @@ export function planRestore(
 	};
 }
 
-function isSound(name: string, { ranking }: Decision): boolean {
+export function isSound(name: string, { ranking }: Decision): boolean {
 	return ranking.some(
 		({ host, rank }) => host === name && rank.obstacles.every(({ kind }) => kind === 'being-written'),
 	);

@@ -1,188 +1,215 @@
 import { t } from '../../base/localize.ts';
-import { shellCommand, shellCommandOf } from '../../base/shell/shell-command.ts';
-import type { SshHost } from '../../net/ssh/ssh-host.ts';
-import type { Plan, PlanCluster, Step } from '../plan.ts';
-import { isAssessed, type Assessment } from './assessment.ts';
+import { rancherSetting } from '../../model/rancher.ts';
+import type { Plan, Step } from '../plan.ts';
+import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
-import { fenceByHandSteps, unlistedReason } from './force-plan.ts';
-import type { RestorableFile } from './restore-plan.ts';
+import { fenceByHandSteps, unlistedReason, type LeftOut } from './force-plan.ts';
+import { isSound, runningNewClusters, type PlanOrder } from './method-plans.ts';
+import { byHand, moveAside, words } from './rancher-scripts.ts';
+import { hasEtcdRole, joinUrlOf, whyWithoutFlags, type Server } from './rancher-server.ts';
+import {
+	bringStep,
+	broughtTo,
+	credentialsOf,
+	keptOn,
+	rejoinStep,
+	resetStep,
+	startStep,
+	stopStep,
+} from './rancher-steps.ts';
+import { tokenSteps } from './rancher-token.ts';
+import { restorableNotes, type RestorableFile } from './restore-plan.ts';
+import { namesOf } from './step-parts.ts';
 
-export type Rancher = 'k3s' | 'rke2';
+type Order = Pick<PlanOrder, 'id' | 'createdAt' | 'cluster' | 'file'>;
 
-/** The distribution with embedded etcd on these hosts, if any; it has its own recovery commands. */
-export function rancherOf(assessments: readonly Assessment[]): Rancher | undefined {
-	const supervisors = assessments.map(each => (isAssessed(each) ? each.look?.supervisor : undefined));
-	return (['k3s', 'rke2'] as const).find(name => supervisors.includes(name));
-}
+/** The result is the reason if there is no plan. */
+type Content = Pick<Plan, 'title' | 'notes' | 'steps'> | string;
 
-interface Order {
-	readonly id: string;
-	readonly createdAt: number;
-	readonly cluster: PlanCluster;
-	readonly file?: RestorableFile;
-}
-
-/** The documented commands of the distribution as manual steps, because the server manages the etcd members. */
+/** Steps for the user, because K3s and RKE2 manage the members of etcd themselves. */
 export function rancherPlan(
-	name: Rancher,
+	servers: readonly Server[],
 	way: Way,
-	{ unknown, unlisted }: Decision,
+	decision: Decision,
 	assessments: readonly Assessment[],
 	{ file, ...order }: Order,
 ): Plan | string {
-	const servers = assessments.flatMap(serverOf);
-	const hosts = servers.map(server => server.name);
-	const reachable = servers.filter(({ isReachable }) => isReachable);
-	const first = way.kind === 'force-new-cluster' ? reachable.find(server => server.name === way.from) : reachable[0];
-	if (first === undefined && way.from !== undefined) {
-		return t('The best files are on {0}, which is not reachable over SSH.', way.from);
+	const content =
+		way.kind === 'start'
+			? planStart(servers, decision)
+			: way.kind === 'stop-new-cluster'
+				? planStop(servers, runningNewClusters(decision, assessments))
+				: planReset(servers, way, leftOutOf(servers, decision, assessments), order.id, file);
+	if (typeof content === 'string') {
+		return content;
 	}
-	if (first === undefined) {
-		return t('No host can be reached over SSH.');
-	}
-	if (way.kind === 'restore-snapshot' && !file) {
-		return t('Specify the snapshot file with --snapshot.');
-	}
-	const others = hosts.filter(host => host !== first.name);
+	const notes = [...way.reasons, ...decision.unknown, ...content.notes, byHandNote()];
+	return { ...order, ...content, losses: way.losses, notes };
+}
+
+function byHandNote(): string {
+	return t(
+		'Run the steps yourself, in this order, in a shell of root on the host that each one names. If a command fails, do not continue.',
+	);
+}
+
+function planStart(servers: readonly Server[], decision: Decision): Content {
+	const sound = servers.filter(server => isSound(server.name, decision) || !hasEtcdRole(server));
+	const others = servers.filter(server => !sound.includes(server));
 	return {
-		...order,
-		title: t('Recover from quorum loss with {0} commands', name),
-		losses: way.losses,
-		notes: [
-			...way.reasons,
-			...unknown,
-			t('{0} manages etcd and its members itself and reverts other changes. Run each step by hand.', name),
-		],
-		steps:
-			way.kind === 'start'
-				? hosts.map(host => startStep(name, host))
-				: [
-						...fenceByHandSteps(
-							unlisted
-								.filter(voter => !hosts.includes(voter.name))
-								.map(voter => ({ name: voter.name, reason: unlistedReason(voter.name), clientUrls: [] })),
-						),
-						...resetSteps(name, first, others, order.id, file),
-					],
+		title: t('Start the members that are down'),
+		notes: others.map(({ name }) =>
+			t(
+				'Do not start {0}: it has no usable data, and can start a second, empty cluster. When the others have quorum, diagnose it for the steps that join it again.',
+				name,
+			),
+		),
+		steps: sound.map(server => startStep(server, false)),
 	};
 }
 
-interface Server {
-	readonly name: string;
-	readonly isReachable: boolean;
-	readonly ssh: SshHost;
-	/** The address at which the other servers reach it. */
-	readonly address: string;
+function planStop(servers: readonly Server[], names: readonly string[]): Content {
+	return {
+		title: t('Stop the new cluster on {0}', names.join(', ')),
+		notes: [t('Afterwards the recovery continues, and lists what was written to the new cluster.')],
+		steps: servers.filter(({ name }) => names.includes(name)).map(stopStep),
+	};
 }
 
-function serverOf(assessment: Assessment): Server[] {
-	const { host } = assessment;
-	if (!('ssh' in host)) {
-		return [];
-	}
-	const peerUrls = isAssessed(assessment) ? assessment.look?.flags['initial-advertise-peer-urls'] : undefined;
-	const address =
-		/^https?:\/\/(\[[^\]]+\]|[^:/,]+)/.exec(peerUrls ?? '')?.[1] ?? host.ssh.destination.replace(/^.*@/, '');
-	return [{ name: host.name, isReachable: isAssessed(assessment), ssh: host.ssh, address }];
+/** The hosts and voters whose settings are not known, so that no command can be written for them. */
+function leftOutOf(servers: readonly Server[], { unlisted }: Decision, assessments: readonly Assessment[]): LeftOut[] {
+	const hosts = assessments
+		.filter(each => 'ssh' in each.host && !servers.some(({ assessed }) => assessed === each))
+		.filter(each => !isAssessed(each) || each.look?.state?.rancher?.role !== 'agent')
+		.map(each => ({
+			name: each.host.name,
+			reason: isAssessed(each) ? t('{0}: no server of K3s or RKE2 was found.', each.host.name) : undefined,
+		}));
+	const voters = unlisted.map(({ name }) => ({ name, reason: unlistedReason(name) }));
+	return [...hosts, ...voters].map(each => ({ ...each, clientUrls: [] }));
 }
 
-function resetSteps(
-	name: Rancher,
-	first: Server,
-	others: readonly string[],
+function planReset(
+	servers: readonly Server[],
+	{ kind, from }: Way,
+	left: readonly LeftOut[],
 	id: string,
-	file?: RestorableFile,
-): Step[] {
-	const db = `/var/lib/rancher/${name}/server/db`;
-	// With S3 in the configuration, the path would be looked up in the bucket.
-	const restore = file === undefined ? [] : [`--cluster-reset-restore-path=/root/${id}.db`, '--etcd-s3=false'];
+	file: RestorableFile | undefined,
+): Content {
+	const members = servers.filter(hasEtcdRole);
+	const hasData = ({ assessed }: Server): boolean => dataStateOf(assessed).kind === 'read';
+	const first = file ? (members.find(hasData) ?? members[0]) : members.find(({ name }) => name === from);
+	if (kind === 'restore-snapshot' && !file) {
+		return t('Specify the snapshot file with --snapshot.');
+	}
+	if (!first) {
+		return from === undefined
+			? t('No host can be reached over SSH.')
+			: t('The best files are on {0}, which is not reachable over SSH.', from);
+	}
+	const checks = file ? fileSteps(members, first, file, id) : dataSteps(members, first);
+	const refusal = members.map(whyWithoutFlags).find(reason => reason !== undefined);
+	if (refusal !== undefined || typeof checks === 'string') {
+		return refusal ?? String(checks);
+	}
+	const others = members.filter(server => server !== first);
+	const url = joinUrlOf(first, file?.members ?? []);
+	if (url === undefined && others.length > 0) {
+		return t('It is not known at which address the other servers reach {0}. Set node-ip there.', first.name);
+	}
+	return {
+		title: file
+			? t('Restore a snapshot on {0} and rejoin the other members', first.name)
+			: t('Start a new cluster from {0} and rejoin the other members', first.name),
+		notes: [...(file ? restorableNotes(file) : []), ...afterwards(first, others, left, url, id, file !== undefined)],
+		steps: [
+			...checks,
+			...fenceByHandSteps(left),
+			...servers.map(stopStep),
+			resetStep(first, id, file !== undefined),
+			startStep(first, true),
+			...servers.filter(server => !hasEtcdRole(server)).map(server => startStep(server, false)),
+			...others.map(server => rejoinStep(server, url ?? '', id, file?.isForeign ?? false)),
+		],
+	};
+}
+
+function dataSteps(servers: readonly Server[], { name, assessed }: Server): Step[] | string {
+	return tokenSteps(servers, assessed.disk?.database?.tokenHashes ?? [], t('The data of {0}', name));
+}
+
+/** What must succeed before anything stops. */
+function fileSteps(servers: readonly Server[], first: Server, file: RestorableFile, id: string): Step[] | string {
+	if (file.tokenHashes === undefined) {
+		return t('{0} has no key /bootstrap/HASH, so it is not from K3s or RKE2. They cannot start with it.', file.path);
+	}
+	const checks = tokenSteps(servers, file.tokenHashes, file.path);
+	return typeof checks === 'string' ? checks : [...checks, bringStep(first, file, id)];
+}
+
+function afterwards(
+	first: Server,
+	others: readonly Server[],
+	left: readonly LeftOut[],
+	url: string | undefined,
+	id: string,
+	restores: boolean,
+): string[] {
+	const ofFirst = restores ? [broughtTo(first, id), `${first.dataDir}/server/db/etcd-old-*`] : [keptOn(first, id)];
+	const kept = new Set([...ofFirst, ...others.map(server => keptOn(server, id))]);
 	return [
-		...[first.name, ...others].map(host =>
-			byHand(`stop-${host}`, t('Stop {0} on {1} and copy its data', name, host), stopCommands(name, db, id), [
-				t('Stop all servers: a server that is still running continues with the old members.'),
-			]),
-		),
-		...(file
+		t('The steps change no setting for good: each one removes the drop-in that it adds to the unit.'),
+		t('Copies stay on the hosts until you delete them: {0}.', [...kept].join(', ')),
+		t('After the recovery, restart the service on the agents. Their caches can be newer than the data.'),
+		...(left.length > 0
 			? [
-					byHand(`bring-${first.name}`, t('Copy the snapshot to {0}', first.name), copyCommand(first, file, id), [
-						t('The SHA-256 of the copy must be {0}.', file.sha256),
-					]),
+					t(
+						'Not part of this plan: {0}. Before such a server starts again, move its server/db/etcd aside, and set its token and the server URL {1}. If it is gone for good, delete its Node.',
+						namesOf(left),
+						url ?? 'URL',
+					),
 				]
 			: []),
-		byHand(
-			`reset-${first.name}`,
-			t('Reset the cluster on {0}', first.name),
-			[
-				withoutServer(name, id),
-				`${name} server ${['--cluster-reset', ...restore].join(' ')}`,
-				`systemctl start ${serviceOf(name)}`,
-			].join('\n'),
-			[
-				t('This resets the cluster to this single server. The other servers rejoin with empty data directories.'),
-				t(
-					'The reset fails while a server URL is set, so the first command turns "server:" into a comment. If the service of {0} has other flags than --server, add them to the reset.',
-					name,
-				),
-				t(
-					'The command exits when the reset is complete. A restore requires the token of the server that saved the snapshot.',
-				),
-			],
-		),
-		...others.map(host =>
-			byHand(`rejoin-${host}`, t('Rejoin {0} to the cluster', host), rejoinCommands(name, first, db, id), [
-				t(
-					'A server without data and without "server:" starts a second, empty cluster. The commands set the URL of {0} and the token first. If the service has --server, change it to the same URL.',
-					first.name,
-				),
-				t('Rejoin one server at a time. Wait until it is Ready before you continue with the next one.'),
-			]),
-		),
 	];
 }
 
-/** Keeps the original of each file under a name that the server does not read. */
-function withoutServer(name: Rancher, id: string): string {
-	const config = `/etc/rancher/${name}/config.yaml`;
-	return `grep -ls '^server:' ${config} ${config}.d/*.y*ml | xargs -r sed -i.quorum-${id} 's/^server:/# &/'`;
-}
-
-/** One chain, so that the data stays if the configuration cannot be written. The last file in the folder takes precedence. */
-function rejoinCommands(name: Rancher, first: Server, db: string, id: string): string {
-	const folder = `/etc/rancher/${name}/config.yaml.d`;
-	const url = `https://${first.address}:${name === 'k3s' ? 6443 : 9345}`;
-	const print = shellCommand(['printf', 'server: "%s"\\ntoken: "%s"\\n', url]);
-	return [
-		`token=$(cat /var/lib/rancher/${name}/server/token)`,
-		`mkdir -p ${folder}`,
-		`(umask 077 && ${print} "$token" >${folder}/zz-quorum.yaml)`,
-		`{ [ ! -e ${db} ] || mv ${db} ${db}.quorum-${id}-old; }`,
-		`systemctl start ${serviceOf(name)}`,
-	].join(' &&\n');
-}
-
-function copyCommand({ ssh }: Server, { path, unpack }: RestorableFile, id: string): string {
-	const options = Object.entries({ '-F': ssh.configFile, '-p': ssh.port, '-l': ssh.user, '-i': ssh.identityFile });
-	const receive = shellCommand([...(ssh.sudo ? ['sudo'] : []), 'sh', '-c', `umask 077 && cat >/root/${id}.db`]);
-	const given = options.flatMap(([option, value]) => (value === undefined ? [] : [option, String(value)]));
-	return shellCommandOf({ argv: ['ssh', ...given, ssh.destination, receive], file: path, unpack });
-}
-
-function startStep(name: Rancher, host: string): Step {
-	return byHand(`start-${host}`, t('Start {0} on {1}', name, host), `systemctl start ${serviceOf(name)}`, [
-		t('Start the servers together to reach quorum. Each server waits for the others.'),
-	]);
-}
-
-function stopCommands(name: Rancher, db: string, id: string): string {
-	// The pods of RKE2, including etcd, continue after the service stops.
-	const stop = [`systemctl stop ${serviceOf(name)}`, ...(name === 'rke2' ? ['rke2-killall.sh'] : [])];
-	return [...stop, `cp -a ${db} ${db}.quorum-${id}`].join('\n');
-}
-
-function serviceOf(name: Rancher): string {
-	return name === 'k3s' ? 'k3s' : 'rke2-server';
-}
-
-function byHand(id: string, title: string, command: string, instructions: readonly string[]): Step {
-	return { id, title, action: { kind: 'manual', instructions }, command, canRepeat: true, timeoutMs: 60_000 };
+/** Replaces the SQLite database of a single server. */
+export function sqlitePlan(server: Server, file: RestorableFile, order: Omit<Order, 'file'>): Plan | string {
+	const { name, dataDir, state } = server;
+	if (rancherSetting(state.rancher, 'server') !== undefined) {
+		return t('{0} is a SQLite database, not a snapshot of etcd.', file.path);
+	}
+	const checks = fileSteps([server], server, file, order.id);
+	if (typeof checks === 'string') {
+		return checks;
+	}
+	const [database, brought, kept] = [
+		`${dataDir}/server/db/state.db`,
+		broughtTo(server, order.id),
+		keptOn(server, order.id),
+	];
+	const place = byHand(
+		`replace-${name}`,
+		t('Replace the data of {0} with the restored data', name),
+		[
+			words('test', '-e', brought),
+			moveAside([database, `${database}-wal`, `${database}-shm`, ...credentialsOf(server)], kept),
+			words('mkdir', '-p', `${dataDir}/server/db`),
+			...(file.sqlite?.wal ? [words('cp', `${brought}-wal`, `${database}-wal`)] : []),
+			words('mv', brought, database),
+		],
+		[
+			t(
+				'The old database, certificates and keys move to {0}. The server gets its CAs and keys from the restored data.',
+				kept,
+			),
+		],
+	);
+	return {
+		...order,
+		title: t('Restore the SQLite database of {0}', name),
+		losses: [t('All data that was written after the snapshot was saved.')],
+		notes: [...restorableNotes(file), byHandNote()],
+		steps: [...checks, stopStep(server), place, startStep(server, true)],
+	};
 }

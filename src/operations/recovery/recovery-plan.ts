@@ -3,7 +3,8 @@ import type { Plan, PlanAccess } from '../plan.ts';
 import { actHostOf, type ActHost } from './act-host.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import type { Decision, Method, Way } from './decide.ts';
-import { rancherOf, rancherPlan } from './rancher-plan.ts';
+import { rancherPlan } from './rancher-plan.ts';
+import { serversOf } from './rancher-server.ts';
 import { unusedMembers } from './unused-members.ts';
 import { requiresClientCertificate } from '../../model/flags.ts';
 import { forgottenVoters, leftOut } from './left-out.ts';
@@ -19,6 +20,11 @@ export function recoveryPlan(
 	order: PlanOrder,
 ): Plan | string {
 	const { file, restoredId: _, deliberate, ...heading } = order;
+	const unlisted = [...decision.unlisted, ...forgottenVoters(file?.members ?? [], assessments, decision)];
+	const servers = serversOf(assessments);
+	if (servers.length > 0) {
+		return rancherPlan(servers, way, { ...decision, unlisted }, assessments, { ...heading, ...(file && { file }) });
+	}
 	const addsFlags = way.kind === 'force-new-cluster' || way.kind === 'restore-snapshot';
 	const reached = assessments.map(each => {
 		const host = actHostOf(each, order.id);
@@ -31,14 +37,6 @@ export function recoveryPlan(
 	const plan = { ...heading, hosts: hosts.map(({ ssh }) => ssh), losses: way.losses };
 	if (way.kind === 'stop-new-cluster') {
 		return { ...plan, ...planStop(way, decision, assessments, reached, hosts) };
-	}
-	const unlisted = [...decision.unlisted, ...forgottenVoters(file?.members ?? [], assessments, decision)];
-	const distribution = rancherOf(assessments);
-	if (distribution) {
-		return rancherPlan(distribution, way, { ...decision, unlisted }, assessments, {
-			...heading,
-			...(file && { file }),
-		});
 	}
 	const left = leftOut(assessments, reached, { ...decision, unlisted }, hosts);
 	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments), ...silentMembers(assessments)];

@@ -3,6 +3,7 @@ import { minorOf, parseVersion } from '../../base/version.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Member } from '../../model/facts.ts';
+import { describeMissingWal } from '../../storage/analysis/sqlite.ts';
 import type { Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import { hasSum, isPlaced, place, remove, takeIn } from './data-scripts.ts';
@@ -28,6 +29,10 @@ export interface RestorableFile {
 	readonly isKubernetes?: boolean;
 	/** Whether etcd requires a user with its data. */
 	readonly hasAuthentication?: boolean;
+	/** Of K3s and RKE2: they show which server token it needs. */
+	readonly tokenHashes?: readonly string[];
+	/** Set for a `state.db`. */
+	readonly sqlite?: { readonly wal?: Pick<RestorableFile, 'path' | 'sha256' | 'unpack'>; readonly lacksWal: boolean };
 }
 
 /**
@@ -240,6 +245,7 @@ export function restorableNotes({
 	hasTrailer,
 	sha256,
 	isForeign,
+	sqlite,
 }: RestorableFile): string[] {
 	return [
 		...(isForeign
@@ -253,7 +259,8 @@ export function restorableNotes({
 			revision,
 			sha256,
 		),
-		...(hasTrailer
+		...(sqlite?.lacksWal ? [describeMissingWal(path)] : []),
+		...(hasTrailer || sqlite
 			? []
 			: [
 					t(

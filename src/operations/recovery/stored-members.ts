@@ -1,5 +1,7 @@
 import { hostOf, isLoopback } from '../../base/hosts.ts';
 import type { Member } from '../../model/facts.ts';
+import type { HostState } from '../../model/host.ts';
+import { nodeOfMember } from '../../model/members.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 
 /** The members in a host's database or a snapshot, else in its `--initial-cluster`, which has neither IDs nor client URLs. */
@@ -42,5 +44,11 @@ export function isHostOf(assessment: Assessment, { id, name, peerUrls }: Member)
 	}
 	const addresses = peerUrls.filter(url => !isLoopback(url)).map(hostOf);
 	const names = [look?.flags['name'] ?? host.memberName ?? host.name, 'ssh' in host ? host.ssh.destination : host.name];
-	return names.some(each => [id, name, ...addresses].includes(each.replace(/^.*@/, '')));
+	const all = [...names, ...(look?.state ? namesOfServer(look.state, addresses) : [])];
+	return all.some(each => [id, name, nodeOfMember(name), ...addresses].includes(each.replace(/^.*@/, '')));
+}
+
+/** A server of K3s or RKE2 keeps the name and the URLs of its member with its data, so they are lost together. */
+function namesOfServer({ nodeName, hostname, addresses }: HostState, ofMember: readonly string[]): string[] {
+	return [nodeName ?? hostname, ...addresses.filter(each => ofMember.includes(each))];
 }

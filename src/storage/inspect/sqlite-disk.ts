@@ -2,7 +2,7 @@ import { finish } from '../../base/node/yielding.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
 import { keyStatistics } from '../format/key-statistics.ts';
 import { checkSqlite } from '../format/sqlite/sqlite-check.ts';
-import { keySpaceOf } from './stored-database.ts';
+import { keySpaceOf, tokenHashesOf } from './stored-database.ts';
 import type { Target } from './target.ts';
 
 /** Maximum number kept; all are counted. */
@@ -13,7 +13,7 @@ export async function sqliteDiskOf(target: Target, signal: AbortSignal): Promise
 	const store = await target.openKine(signal);
 	const { file } = store;
 	await finish(store.whole(checkSqlite(file)), signal);
-	const keySpace = keySpaceOf(await finish(keyStatistics(store), signal));
+	const statistics = await finish(keyStatistics(store), signal);
 	target.take(store);
 	const { pageCount, freePages } = file.header;
 	return {
@@ -27,7 +27,8 @@ export async function sqliteDiskOf(target: Target, signal: AbortSignal): Promise
 			compactRevision: store.compactRevision(),
 			lacksWal: file.lacksWal,
 			isMixed: target.isMixed,
-			keySpace,
+			...tokenHashesOf(statistics),
+			keySpace: keySpaceOf(statistics),
 		},
 		walFiles: 0,
 		snapFiles: 0,

@@ -33,6 +33,7 @@ async function contentsOf(database: Database, signal: AbortSignal) {
 	const used = new Visited();
 	const structure = await finish(checkStructure(database.pages, used), signal);
 	const createdAt = clusterCreatedAt(database);
+	const statistics = await finish(keyStatistics(etcdStore(database)), signal);
 	return {
 		...(createdAt !== undefined && { createdAt }),
 		...placesOf(database),
@@ -46,7 +47,8 @@ async function contentsOf(database: Database, signal: AbortSignal) {
 		leases: Array.from(leasesOf(database)).length,
 		auth: authTally(database),
 		freedSecrets: await finish(freedSecrets(database, used), signal),
-		keySpace: keySpaceOf(await finish(keyStatistics(etcdStore(database)), signal)),
+		...tokenHashesOf(statistics),
+		keySpace: keySpaceOf(statistics),
 	};
 }
 
@@ -86,6 +88,20 @@ export function keySpaceOf(statistics: KeyStatistics): StoredDatabase['keySpace'
 	const top = (sizeOf: (tally: KeyTally) => number): KeyUse[] =>
 		topKeys(statistics, topCount, sizeOf).map(([name, tally]) => ({ key: printable(bytesOf(name)), ...tally }));
 	return { ...statistics.total, hottest: top(tally => tally.revisions), largest: top(tally => tally.liveBytes) };
+}
+
+/**
+ * K3s and RKE2 store their CAs in the key `/bootstrap/HASH`, encrypted with the server token. HASH is the first 12 hex digits of
+ * the SHA-256 of the token's password. Old releases can leave several keys. Source: pkg/cluster/storage.go of K3s.
+ */
+export function tokenHashesOf({ keys }: KeyStatistics): Pick<StoredDatabase, 'tokenHashes'> {
+	const tokenHashes: string[] = [];
+	for (const [key, { liveBytes }] of keys) {
+		if (liveBytes > 0 && /^\/bootstrap\/[\da-f]{12}$/.test(key)) {
+			tokenHashes.push(key.slice(-12));
+		}
+	}
+	return tokenHashes.length > 0 ? { tokenHashes } : {};
 }
 
 /** HashKV at a revision, as the member would report it. */

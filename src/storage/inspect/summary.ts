@@ -27,6 +27,7 @@ export const summary: Subcommand = {
 		alarms: t('alarms'),
 		leases: t('leases'),
 		authentication: t('authentication'),
+		tokenHashes: t('server token hash'),
 		trailer: t('SHA-256 checksum'),
 		walFiles: t('WAL files'),
 		snapFiles: t('snapshot files'),
@@ -68,6 +69,7 @@ function sqliteRow(sqlite: NonNullable<MemberDisk['sqlite']>): Row {
 		compactRevision,
 		entries: keySpace.revisions,
 		keys: keySpace.keys,
+		...(sqlite.tokenHashes && { tokenHashes: sqlite.tokenHashes }),
 	};
 }
 
@@ -98,6 +100,7 @@ function databaseRow(database: StoredDatabase): Row {
 		alarms: alarms.map(({ memberId, alarm }) => `${alarm} ${memberId}`),
 		authentication: auth.enabled ? t('on, {0} users, {1} roles', auth.users, auth.roles) : t('off'),
 		authRevision: auth.revision,
+		...(rest.tokenHashes && { tokenHashes: rest.tokenHashes }),
 	};
 }
 

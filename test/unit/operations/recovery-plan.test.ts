@@ -1,7 +1,4 @@
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import type { Assessed } from '../../../src/operations/recovery/assessment.ts';
 import { actHostOf, type ActHost } from '../../../src/operations/recovery/act-host.ts';
 import type { Decision } from '../../../src/operations/recovery/decide.ts';
@@ -9,10 +6,9 @@ import type { Plan } from '../../../src/operations/plan.ts';
 import { planSummary } from '../../../src/operations/plan-summary.ts';
 import type { HostLook } from '../../../src/operations/recovery/look.ts';
 import { recoveryPlan, type PlanOrder } from '../../../src/operations/recovery/recovery-plan.ts';
-import { restoreRankOf, type RestorableFile } from '../../../src/operations/recovery/restore-plan.ts';
+import { restoreRankOf } from '../../../src/operations/recovery/restore-plan.ts';
 import { runbook } from '../../../src/operations/runbook.ts';
 import { lookWith as lookOf } from '../../support/host-answers.ts';
-import { makeTempDir } from '../../support/temp-dir.ts';
 
 const debianUnit = `# /lib/systemd/system/etcd.service
 [Unit]
@@ -304,62 +300,5 @@ describe('A recovery of kubeadm nodes', () => {
 		const fences = plan.steps.filter(({ id }) => /^(fence|stop-control-plane)-cp[123]$/.test(id));
 		assert.equal(fences.length, 6);
 		assert.ok(fences.every(({ precheck }) => precheck?.kind === 'ssh' && /has no leader/.test(precheck.holds)));
-	});
-});
-
-describe('A recovery of K3s', () => {
-	const hosts = ['s1', 's2'].map(name =>
-		assessed(name, lookOf({ 'found /var/lib/rancher/k3s/server/db/etcd': 'folder' })),
-	);
-	const planFor = (kind: 'force-new-cluster' | 'restore-snapshot', file?: RestorableFile) =>
-		recoveryPlan({ kind, from: 's2', reasons: [], losses: [] }, decision, hosts, { ...order, ...(file && { file }) });
-
-	it('consists of manual steps with its own commands, starting with the best server', () => {
-		const plan = planFor('force-new-cluster');
-		assert.ok(typeof plan !== 'string');
-		assert.ok(plan.steps.every(({ action }) => action.kind === 'manual'));
-		assert.deepEqual(
-			plan.steps.map(({ id }) => id),
-			['stop-s2', 'stop-s1', 'reset-s2', 'rejoin-s1'],
-		);
-		assert.match(runbook(plan), /k3s server --cluster-reset\nsystemctl start k3s/);
-	});
-
-	it('restores only the given snapshot', () => {
-		assert.match(String(planFor('restore-snapshot')), /--snapshot/);
-		const plan = planFor('restore-snapshot', file);
-		assert.ok(typeof plan !== 'string');
-		assert.match(runbook(plan), /^ssh s1 .*cat >\/root\/plan\.db.* <\/s\.db$/m);
-		assert.match(runbook(plan), /--cluster-reset-restore-path=\/root\/plan\.db --etcd-s3=false/);
-	});
-
-	/** Runs the printed commands of a step below a folder. Doubles of k3s and systemctl print the configuration at that time. */
-	function runOn(id: string, config: string) {
-		const root = makeTempDir('k3s');
-		const server = join(root, 'var/lib/rancher/k3s/server');
-		[join(root, 'etc/rancher/k3s'), join(server, 'db')].forEach(folder => mkdirSync(folder, { recursive: true }));
-		writeFileSync(join(root, 'etc/rancher/k3s/config.yaml'), config);
-		writeFileSync(join(server, 'token'), 'K10secret\n');
-		const { command = '' } = (planFor('force-new-cluster') as Plan).steps.find(step => step.id === id) ?? {};
-		const show = `cat ${root}/etc/rancher/k3s/config.yaml ${root}/etc/rancher/k3s/config.yaml.d/*.yaml 2>/dev/null || :`;
-		const script = `k3s() { ${show}; }; systemctl() { ${show}; }\n${command.replace(/\/(etc|var)\//g, `${root}$&`)}`;
-		return { root, server, seen: execFileSync('sh', ['-ec', script], { encoding: 'utf8' }) };
-	}
-
-	it('resets a server without its server URL', () => {
-		const config = 'server: https://s1:6443\ntoken: secret\n';
-		const { root, seen } = runOn('reset-s2', config);
-		assert.match(seen, /^token: secret/m);
-		assert.doesNotMatch(seen, /^server:/m);
-		assert.equal(readFileSync(join(root, 'etc/rancher/k3s/config.yaml.quorum-plan'), 'utf8'), config);
-	});
-
-	it('gives the first server a server URL and the token before it starts without data', () => {
-		const { server, seen } = runOn('rejoin-s1', 'cluster-init: true\n');
-		assert.equal(seen, 'cluster-init: true\nserver: "https://s2:6443"\ntoken: "K10secret"\n');
-		assert.deepEqual(
-			['db', 'db.quorum-plan-old'].map(name => existsSync(join(server, name))),
-			[false, true],
-		);
 	});
 });

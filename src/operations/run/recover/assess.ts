@@ -16,6 +16,7 @@ import { isLogIncomplete } from '../../../storage/analysis/disk-comparison.ts';
 import { readDisks } from '../../../storage/inspect/read-disks.ts';
 import type { Assessed, Assessment, HostCertificate, RecoveryHost } from '../../recovery/assessment.ts';
 import { askMembers, askUnreadHosts, type KnownMember } from './ask-members.ts';
+import { readServerTokens } from './server-tokens.ts';
 
 export interface AssessHost {
 	readonly signal: AbortSignal;
@@ -57,6 +58,7 @@ export async function assess(
 			shells.set(host.name, shell);
 			return {
 				host: { ...host, ssh: shell.host },
+				...(look.state && { tokens: await readServerTokens(shell, look.state) }),
 				...(await assessMember(shell, look, join(copies, host.name), face)),
 			};
 		} catch (error) {

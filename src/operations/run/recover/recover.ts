@@ -16,6 +16,8 @@ import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { storedMembersOf } from '../../recovery/stored-members.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
 import { unfinishedRecoveryOf, type Unfinished } from '../../recovery/unfinished.ts';
+import { whyWithoutEtcd, whyWithoutPlan } from '../../recovery/without-plan.ts';
+import { recover } from '../../../procedures/recover.ts';
 import { isSameCluster } from '../../../storage/analysis/cluster-identity.ts';
 import { isOfOtherCluster } from '../../../storage/analysis/disk-comparison.ts';
 import { identityOfSnapshot, type SnapshotRecord } from '../../../storage/analysis/snapshot-record.ts';
@@ -80,8 +82,17 @@ export interface PlanChoice {
 /** The command that resumes a plan. */
 export type ResumeCommand = (plan: Plan) => string;
 
+/** What to do instead, if no method applies to the installation of these hosts. */
+export function whyWithoutRecovery({ assessments }: Pick<Survey, 'assessments'>): string | undefined {
+	return whyWithoutPlan(assessments, recover) ?? whyWithoutEtcd(assessments);
+}
+
 /** Throws if a recovery is not needed, because it would lose data. With failing connections, `kind` overrides this. */
 export function demandRecovery(seen: Survey, kind?: Way['kind'], resume?: ResumeCommand): void {
+	const refusal = whyWithoutRecovery(seen);
+	if (refusal !== undefined) {
+		throw new ExpectedError(refusal);
+	}
 	const [first] = seen.decision.ways;
 	if (first && !isRecovery(first) && (first.kind !== 'connect' || kind === undefined)) {
 		const advice = adviceWithQuorum(seen, resume);
@@ -153,6 +164,9 @@ export async function restorePlanOf(
 ): Promise<Plan> {
 	using opened = await openEtcdPath(path, signal);
 	const file = await verifiedFile(opened, seen.decision.comparison.identity, signal);
+	if (file.sqlite) {
+		throw new ExpectedError(t('{0} is a SQLite database, not a snapshot of etcd.', path));
+	}
 	const copy = bestOf(seen)[0]?.disk?.document;
 	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
 	const { notes = [], losses = [], keys = [] } = effect ?? {};

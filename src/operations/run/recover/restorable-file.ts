@@ -6,10 +6,11 @@ import { streamFile } from '../../../base/node/read-file.ts';
 import { isSameCluster, type ClusterIdentity } from '../../../storage/analysis/cluster-identity.ts';
 import { authOf, membersOf } from '../../../storage/format/cluster-buckets.ts';
 import { finish } from '../../../base/node/yielding.ts';
-import type { Database } from '../../../storage/format/database.ts';
-import { mapKeyOf } from '../../../storage/format/live-keys.ts';
-import { changesOf } from '../../../storage/format/stored-keys.ts';
-import { readWhole } from '../snapshots/verify.ts';
+import { keyStatistics } from '../../../storage/format/key-statistics.ts';
+import { sqliteDiskOf } from '../../../storage/inspect/sqlite-disk.ts';
+import { tokenHashesOf } from '../../../storage/inspect/stored-database.ts';
+import { findSqliteWal } from '../../../storage/node/sqlite-files.ts';
+import { demandUndamaged, readWhole } from '../snapshots/verify.ts';
 import { trailerOf } from '../../../storage/inspect/hash.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 import { storedPathOf } from '../../../base/node/archive/unpacked-files.ts';
@@ -33,19 +34,20 @@ export async function verifiedFile(
 ): Promise<RestorableFile> {
 	const target = new Target(opened.path);
 	try {
+		if (target.isSqlite) {
+			return await verifiedSqlite(opened, target, signal);
+		}
 		const trailer = await trailerOf(target, signal);
 		const { entries, ...found } = await readWhole(target, signal);
-		const file = resolve(target.databasePath);
-		const unpack = opened.unpackCommandOf(target.databasePath);
+		const statistics = await target.readKeys(store => finish(keyStatistics(store), signal), signal);
 		return {
-			path: file,
-			...(unpack !== undefined && { unpack }),
+			...(await sourceOf(opened, target.databasePath, signal)),
+			...tokenHashesOf(statistics),
 			bytes: target.file(target.databasePath).size,
-			sha256: await sumOf(storedPathOf(file), signal),
 			revision: found.revision,
 			keys: entries,
 			hasTrailer: trailer === 'right',
-			isKubernetes: await target.readDatabase(database => finish(hasKubernetesKeys(database), signal)),
+			isKubernetes: statistics.groups.has('/registry/namespaces'),
 			members: await target.readDatabase(async database => [...membersOf(database)]),
 			hasAuthentication: await target.readDatabase(async database => authOf(database).enabled),
 			// A database does not contain its cluster ID.
@@ -56,14 +58,30 @@ export async function verifiedFile(
 	}
 }
 
-function* hasKubernetesKeys(database: Database): Generator<undefined, boolean> {
-	for (const { key } of changesOf(database)) {
-		if (mapKeyOf(key).startsWith('/registry/namespaces/')) {
-			return true;
-		}
-		yield;
-	}
-	return false;
+async function verifiedSqlite(opened: EtcdPath, target: Target, signal: AbortSignal): Promise<RestorableFile> {
+	const { sqlite } = await sqliteDiskOf(target, signal);
+	demandUndamaged(target);
+	const { sizeBytes = 0, revision = 0, keySpace, tokenHashes, lacksWal = false } = sqlite ?? {};
+	const wal = findSqliteWal(target.databasePath);
+	return {
+		...(await sourceOf(opened, target.databasePath, signal)),
+		...(tokenHashes && { tokenHashes }),
+		bytes: sizeBytes,
+		revision,
+		keys: keySpace?.revisions ?? 0,
+		hasTrailer: false,
+		sqlite: { lacksWal, ...(wal !== undefined && { wal: await sourceOf(opened, wal, signal) }) },
+	};
+}
+
+async function sourceOf(
+	opened: EtcdPath,
+	file: string,
+	signal: AbortSignal,
+): Promise<Pick<RestorableFile, 'path' | 'sha256' | 'unpack'>> {
+	const path = resolve(file);
+	const unpack = opened.unpackCommandOf(file);
+	return { path, ...(unpack !== undefined && { unpack }), sha256: await sumOf(storedPathOf(path), signal) };
 }
 
 async function sumOf(path: string, signal: AbortSignal): Promise<string> {

@@ -3,15 +3,19 @@ import { ExpectedError } from '../../../base/errors.ts';
 import { forFrontEnd } from '../../../base/front-end.ts';
 import { t } from '../../../base/localize.ts';
 import { stateFolder } from '../../../base/node/state-folder.ts';
+import { restore } from '../../../procedures/restore.ts';
 import type { Plan, Step } from '../../plan.ts';
 import { isAssessed } from '../../recovery/assessment.ts';
 import { restoreWay } from '../../recovery/decide.ts';
-import { rancherOf } from '../../recovery/rancher-plan.ts';
+import { sqlitePlan } from '../../recovery/rancher-plan.ts';
+import { serversOf } from '../../recovery/rancher-server.ts';
 import { savePresentSteps } from '../../recovery/save-present.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
+import { whyWithoutEtcd, whyWithoutPlan } from '../../recovery/without-plan.ts';
 import { wrongHostsOf } from '../../recovery/wrong-hosts.ts';
 import { snapshotFolder } from '../maintenance.ts';
 import { bestOf, demandRecovery, restorePlanOf, type ResumeCommand, type Survey } from './recover.ts';
+import { restorableFile } from './restorable-file.ts';
 
 /** The plan that replaces the data of a cluster with a snapshot on purpose, whether it has quorum or not. */
 export async function deliberateRestoreOf(
@@ -25,6 +29,14 @@ export async function deliberateRestoreOf(
 	folder = stateFolder(),
 ): Promise<Plan> {
 	const { assessments, decision } = seen;
+	const refusal = whyWithoutPlan(assessments, installation => restore(installation, snapshot));
+	if (refusal !== undefined) {
+		throw new ExpectedError(refusal);
+	}
+	const ofSqlite = await sqliteRestoreOf(seen, snapshot, name, signal);
+	if (ofSqlite) {
+		return ofSqlite;
+	}
 	if (decision.withheld !== undefined) {
 		throw new ExpectedError(decision.withheld, { next: 'start-again' });
 	}
@@ -50,6 +62,28 @@ export async function deliberateRestoreOf(
 	];
 	const way = { ...restoreWay(assessments, decision), reasons };
 	return restorePlanOf(seen, way, name, snapshot, { deliberate: save }, signal);
+}
+
+/** Undefined unless the only server has no etcd data, and the file is a `state.db`. Throws if only the server has SQLite. */
+async function sqliteRestoreOf(
+	{ assessments, id, takenAt }: Survey,
+	path: string,
+	name: string,
+	signal: AbortSignal,
+): Promise<Plan | undefined> {
+	const [server, ...others] = serversOf(assessments);
+	if (!server || others.length > 0 || server.state.datastore === 'etcd') {
+		return undefined;
+	}
+	const file = await restorableFile(path, undefined, signal);
+	const cluster = { name, id: server.state.hostname, isProduction: false };
+	const plan = file.sqlite
+		? sqlitePlan(server, file, { id, createdAt: takenAt, cluster })
+		: whyWithoutEtcd(assessments);
+	if (typeof plan === 'string') {
+		throw new ExpectedError(plan, { next: 'start-again' });
+	}
+	return plan;
 }
 
 /** This plan stops members that have a leader, so a wrong entry in the hosts file would break a second cluster. */
@@ -96,7 +130,7 @@ function saveSteps(seen: Survey, name: string, path: string): Step[] {
 		endpoint === undefined ||
 		disk?.memberId === undefined ||
 		disk.clusterId === undefined ||
-		rancherOf(seen.assessments)
+		serversOf(seen.assessments).length > 0
 	) {
 		return [];
 	}

@@ -54,11 +54,15 @@ export async function readWhole(target: Target, signal: AbortSignal) {
 		memberIds: Array.from(membersOf(database), ({ id }) => id),
 		removedIds: [...removedMembersOf(database)],
 	}));
+	demandUndamaged(target);
+	return { ...whole, ...(createdAt !== undefined && { createdAt }) };
+}
+
+export function demandUndamaged(target: Target): void {
 	const [damage] = target.damages;
 	if (damage) {
 		throw new ExpectedError(t('{0} is corrupt ({1} problems): {2}', target.path, target.damageCount, damage.message));
 	}
-	return { ...whole, ...(createdAt !== undefined && { createdAt }) };
 }
 
 /** The revision after a start from this database. Compaction can remove the newest entry; an empty cluster is at 1. */
