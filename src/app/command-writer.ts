@@ -1,14 +1,19 @@
 import { t } from '../base/localize.ts';
 import { commandOf, type CommandWriter } from '../engine/commands.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
+import { stampOf } from '../etcd/steps/steps.ts';
 import { etcdPodsIn, findDataDir, type EtcdPod } from '../kubernetes/analysis/etcd/etcd-pods.ts';
 import type { Call, Step, Word } from '../model/action.ts';
 import type { Facts, Reply } from '../model/facts.ts';
 import { clusterIdOf, sameUrl } from '../model/members.ts';
 import { answersOf, failedReplies } from '../model/reply.ts';
+import { expandAction } from '../procedures/expand-action.ts';
+import { installationOf } from '../procedures/find-installation.ts';
+import { crictlOf } from '../procedures/target.ts';
 import { nameVariables } from './nodes/flag-variables.ts';
 import { resolveDiagnoses } from './nodes/host-diagnoses.ts';
 import { placeOfCommands, type CommandHost, type CommandPlace } from './nodes/place-of-commands.ts';
+import { siteOf } from './nodes/step-sites.ts';
 import { writerInSet } from './stateful-set/set-advice.ts';
 
 /** How the user reached the cluster: paths and names, never a secret. Recordings do not contain it. */
@@ -35,7 +40,11 @@ type Flags = Readonly<Record<string, string | boolean | undefined>>;
 /** Writes commands that connect as the diagnosis did. If the cluster has etcd pods, etcdctl runs in one of them. */
 export function commandWriter(facts: Partial<Facts>, access: CommandAccess = {}): CommandWriter {
 	const adapt = (steps: readonly Step[]): readonly Step[] =>
-		resolveDiagnoses(steps, facts, access.apiServer).map(step => nameVariables(step, facts));
+		resolveDiagnoses(
+			expandAction(steps, step => siteOf(step, facts), stampOf(facts.now ?? 0)),
+			facts,
+			access.apiServer,
+		).map(step => nameVariables(step, facts));
 	const set = facts.etcdAccess?.statefulSet;
 	if (set) {
 		return { ...writerInSet(connectionWriter(facts, access), set, facts, userFor(facts, access.etcd?.user)), adapt };
@@ -76,11 +85,11 @@ function nodeWriter(facts: Partial<Facts>, place: CommandPlace, { variables = []
 			);
 			const hasApiServer = !isStopping && answersOf(facts.linearizableReads ?? []).length > 0;
 			if (running && hasApiServer && place.admin) {
-				return { ...inPod(call, running, { file: place.admin.file }), host: place.admin.remote };
+				return { ...inPod(call, running, { file: place.admin.file }, facts), host: place.admin.remote };
 			}
 			// If etcd does not run on this host, the command runs where the member is.
 			const elsewhere = host.isRunning ? undefined : (running?.node ?? URL.parse(call.endpoints?.[0] ?? '')?.hostname);
-			return { ...inPod(call, host.pod, undefined), host: elsewhere ?? host.remote };
+			return { ...inPod(call, host.pod, undefined, facts), host: elsewhere ?? host.remote };
 		},
 	};
 }
@@ -130,7 +139,7 @@ function connectionWriter(facts: Partial<Facts>, access: CommandAccess): Command
 				const pod = pods.find(({ clientUrl }) => sameUrl(clientUrl, endpoint ?? '')) ?? firstPod;
 				// kubectl needs an API server, and thus etcd.
 				const hasApiServer = !isStopping && answersOf(facts.linearizableReads ?? []).length > 0;
-				return inPod(call, pod, hasApiServer ? access.kubernetes : undefined);
+				return inPod(call, pod, hasApiServer ? access.kubernetes : undefined, facts);
 			}
 			const flags = {
 				// etcdctl has no flag for the server name.
@@ -212,6 +221,7 @@ function inPod(
 	call: Call,
 	{ namespace, name, container, node, certificates, flags, clientUrl }: EtcdPod,
 	kubernetes: CommandAccess['kubernetes'],
+	facts: Partial<Facts>,
 ): ReturnType<CommandWriter['etcdctl']> {
 	const tls = { cacert: certificates?.ca, cert: certificates?.cert, key: certificates?.key };
 	// OpenShift has a container for etcdctl, whose variables contain the endpoints and certificates.
@@ -225,8 +235,10 @@ function inPod(
 			: etcdctlWords(call, { endpoints, ...tls }, [], folder),
 	);
 	if (kubernetes === undefined) {
-		const find = commandOf(['crictl', 'ps', '--quiet', `--name=^${container}$`]);
-		return { command: `crictl exec "$(${find})" ${inner}`, host: node };
+		const installation = installationOf(facts);
+		const crictl = installation.kind === 'rancher' ? crictlOf(installation) : ['crictl'];
+		const find = commandOf([...crictl, 'ps', '--quiet', `--name=^${container}$`]);
+		return { command: `${commandOf(crictl)} exec "$(${find})" ${inner}`, host: node };
 	}
 	const choice = wordsOf({ kubeconfig: kubernetes.file, context: kubernetes.context });
 	const exec = ['kubectl', ...choice, `--namespace=${namespace}`, 'exec', name, `--container=${container}`, '--'];

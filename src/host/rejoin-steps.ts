@@ -3,6 +3,10 @@ import { allNamesOf } from '../base/name-list.ts';
 import { dataDirWords } from '../etcd/steps/member-folders.ts';
 import { stampOf } from '../etcd/steps/steps.ts';
 import { kubectl, manual, onHost, type ManualStep, type Step } from '../model/action.ts';
+import { inspectData } from '../procedures/host-commands.ts';
+import type { Installation } from '../procedures/installation.ts';
+import { addMember } from '../procedures/replace-member.ts';
+import { isManaged } from '../procedures/vendor.ts';
 
 /** A host that had a member of etcd, and is not in the member list any more. */
 export interface FormerHost {
@@ -10,8 +14,6 @@ export interface FormerHost {
 	/** On the host; missing if it is not known. */
 	readonly dataDir?: string | undefined;
 }
-
-export type Installation = 'kubeadm' | 'rancher' | 'other';
 
 /** Brings hosts back without their old data. `memberHost` has a member of the present cluster. */
 export function rejoinHostSteps(
@@ -29,7 +31,7 @@ export function rejoinHostSteps(
 					)
 				: undefined,
 	});
-	if (installation === 'kubeadm') {
+	if (installation.kind === 'kubeadm') {
 		return [keepOff, ...hosts.flatMap(host => resetNode(host, now)), ...joinNodes(hosts, memberHost)];
 	}
 	return [keepOff, ...hosts.flatMap(host => addAgain(host, installation, now))];
@@ -73,6 +75,7 @@ export function joinNodes(hosts: readonly FormerHost[], memberHost: string): Man
 	return [
 		manual(t('Delete the old Node objects. For a host that is gone for good, this is the only step.'), {
 			calls: [kubectl('delete', 'node', '--', ...names)],
+			intent: { to: 'follow-recipe' },
 		}),
 		manual(t('Print the command that joins a control plane node.'), {
 			host: memberHost,
@@ -83,18 +86,16 @@ export function joinNodes(hosts: readonly FormerHost[], memberHost: string): Man
 }
 
 function addAgain({ name, dataDir }: FormerHost, installation: Installation, now: number): Step[] {
+	if (isManaged(installation)) {
+		const target = { component: 'etcd', name, host: name };
+		const text = t('If {0} is back, read its data. Continue only if the cluster has all of it that you need.', name);
+		return [...inspectData(installation, target, text), ...addMember(installation, target, stampOf(now))];
+	}
 	const { path, hint } = dataDirWords(name, dataDir);
 	const stop = manual(`${t('If {0} is back, stop its etcd, and read its data.', name)}${hint} ${compareText(name)}`, {
 		host: name,
 		calls: [onHost('quorum', 'inspect', path(''))],
 	});
-	if (installation === 'rancher') {
-		const text = t(
-			'On {0}, set "server:" to the URL of a server that works, and move server/db aside. Then start the service, which joins the cluster again.',
-			name,
-		);
-		return [stop, manual(text)];
-	}
 	return [
 		stop,
 		manual(t('Move the data of {0} aside, and also its --wal-dir if it has one. Do not delete it.', name), {

@@ -16,11 +16,27 @@ export interface Call {
 	readonly output?: string;
 }
 
-/** A step as a cause describes it. */
+/** What a step is for, so that an installation can do it in its own way. */
+export interface Intent {
+	/**
+	 * A member is replaced by `remove`, `prepare` and `join`. `rebuild` makes a new cluster of one member, and `recover` finds out
+	 * how. `follow-recipe` is any other change that works only where the user runs etcd.
+	 */
+	readonly to:
+		| ('start' | 'stop' | 'restart' | 'renew' | 'read-log' | 'diagnose' | 'inspect')
+		| ('remove' | 'prepare' | 'join' | 'offer-replacement' | 'rebuild' | 'recover' | 'follow-recipe');
+	/** The sentences of the step that are true on every installation. */
+	readonly lead?: string | undefined;
+	/** Missing for etcd. */
+	readonly component?: string;
+}
+
+/** A step as a cause describes it: for an etcd that the user runs. */
 export interface Step extends StepBase {
 	readonly calls?: readonly Call[] | undefined;
 	readonly host?: string | undefined;
 	readonly byHand?: readonly Step[] | undefined;
+	readonly intent?: Intent;
 }
 
 export interface ManualStep extends Step {

@@ -39,8 +39,8 @@ export function isPod({ component }: Target): boolean {
 }
 
 /** The crictl of RKE2 is not on the PATH, and does not find its runtime alone. */
-export function crictlOf({ dataDir }: Rancher): string[] {
-	return [`${dataDir}/bin/crictl`, `--config=${dataDir}/agent/etc/crictl.yaml`];
+export function crictlOf({ program, dataDir }: Rancher): string[] {
+	return program === 'k3s' ? ['k3s', 'crictl'] : [`${dataDir}/bin/crictl`, `--config=${dataDir}/agent/etc/crictl.yaml`];
 }
 
 /** Runs crictl for the container of a component. A log is also read from one that has exited. */

@@ -26,7 +26,7 @@ export function configFileOf({ program }: Rancher): string {
 export function askVendor(installation: Managed): ManualStep[] {
 	const say = (product: string, page: string) =>
 		t(
-			'{0} manages etcd itself, and Quorum has no steps for this there. Keep the data of all members, and follow {1}.',
+			'Quorum has no steps for this on {0}, which manages its control plane itself. Keep the data of all members, and see {1}.',
 			product,
 			page,
 		);
@@ -34,7 +34,7 @@ export function askVendor(installation: Managed): ManualStep[] {
 		case 'rancher':
 			return [manual(say(productOf(installation), `https://docs.${installation.program}.io`))];
 		case 'talos':
-			return [manual(say('Talos', talosRecovery))];
+			return [manual(say('Talos', 'https://docs.siderolabs.com/talos'))];
 		case 'openshift':
 			return [manual(say('OpenShift', openShiftManual))];
 		case 'statefulSet':

@@ -1,13 +1,17 @@
 import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { allNamesOf } from '../../base/name-list.ts';
-import { diagnoseCall, findDiagnosedHosts } from '../../etcd/steps/host-steps.ts';
+import { findDiagnosedHosts } from '../../etcd/steps/host-steps.ts';
 import { findEtcdHosts } from '../../kubernetes/analysis/etcd/known-hosts.ts';
 import { onHost, type Step } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import type { HostReply } from '../../model/host.ts';
 import { itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { answersOf } from '../../model/reply.ts';
+import { diagnoseCall } from '../../procedures/diagnose-node.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import { journalOf, readLog } from '../../procedures/read-log.ts';
+import { anyTarget } from '../../procedures/target.ts';
 
 /**
  * Decides which hosts the steps of an action ask the user to diagnose: one command, with the hosts filled in, and without those
@@ -35,7 +39,7 @@ export function resolveDiagnoses(steps: readonly Step[], facts: Partial<Facts>, 
 	if (isRead && !mayBeOthers) {
 		const needsNone = (step: Step): boolean => steps.length > asking.length && step.members === undefined;
 		return steps.flatMap(step =>
-			!asking.includes(step) ? [step] : needsNone(step) ? [] : [readLogs(step, wanted, hosts)],
+			!asking.includes(step) ? [step] : needsNone(step) ? [] : [readLogs(step, wanted, { ...facts, hosts })],
 		);
 	}
 	const hint = t('If {0} is a load balancer, name the nodes behind it instead.', apiServer);
@@ -70,8 +74,8 @@ function askForHosts(step: Step, unread: readonly string[], failed: readonly str
 }
 
 /** All that is left on a host that was read. */
-function readLogs(step: Step, names: readonly string[], hosts: readonly HostReply[]): Step {
-	const read = hosts.filter(host => 'state' in host);
+function readLogs(step: Step, names: readonly string[], facts: Partial<Facts>): Step {
+	const read = (facts.hosts ?? []).filter(host => 'state' in host);
 	const member = step.members?.[0]?.name;
 	const host =
 		read.find(({ state }) => state.components.some(({ flags }) => member !== undefined && flags['name'] === member)) ??
@@ -79,11 +83,10 @@ function readLogs(step: Step, names: readonly string[], hosts: readonly HostRepl
 		read[0];
 	const program = step.members ? 'etcd' : 'kubelet';
 	const { log, unit } = host?.state.components.find(({ component }) => component === program) ?? {};
-	const call = log?.source.startsWith('/')
-		? onHost('tail', '-n', '50', log.source)
-		: onHost('journalctl', `--unit=${unit?.name ?? program}`, '--lines=50', '--no-pager');
+	const known = log?.source.startsWith('/') ? onHost('tail', '-n', '50', log.source) : unit && journalOf(unit.name);
+	const calls = known ? [known] : readLog(installationOf(facts, host?.name), anyTarget(program))[0]?.calls;
 	const text = `${step.text} ${t('Read the end of the log of {0}.', program)}`;
-	return { ...step, text, host: step.host ?? host?.name, calls: [call] };
+	return { ...step, text, host: step.host ?? host?.name, calls };
 }
 
 function listOwnNames(host: HostReply): string[] {

@@ -1,14 +1,10 @@
 import { hostOf as hostOfUrl, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
-import { manual, onHost, type Call, type ManualStep, type Step, type StepMember } from '../../model/action.ts';
+import { manual, type ManualStep, type Step, type StepMember } from '../../model/action.ts';
+import { diagnoseCall } from '../../procedures/diagnose-node.ts';
+import { recover } from '../../procedures/recover.ts';
+import { unknownInstallation } from '../../procedures/installation.ts';
 import { hostOf, names } from './steps.ts';
-
-/** Without hosts, the command is for a node itself. */
-export function diagnoseCall(hosts: readonly string[]): Call {
-	// A cluster can report any name, and one with a dash would be an option.
-	const valid = hosts.filter(name => /^[\w:]/.test(name));
-	return onHost('quorum', 'diagnose', ...(valid.length > 0 ? ['--ssh', ...valid] : ['--local']));
-}
 
 /** The hosts of a step of `diagnoseHosts`; undefined for any other step. */
 export function findDiagnosedHosts({ calls: [call] = [] }: Step): string[] | undefined {
@@ -46,5 +42,6 @@ export function recoverIfGone(): ManualStep {
 		'Only if members are gone for good, so that quorum cannot return: list the hosts of all members in hosts.json, as in `{0}`. This command changes nothing, and shows the ways to recover.',
 		'[{"host": "HOST-1"}, {"host": "HOST-2"}]',
 	);
-	return manual(text, { calls: [onHost('quorum', 'recover', 'assess', '--hosts', 'hosts.json')] });
+	const lead = t('Do this only if members are gone for good, so that quorum cannot return.');
+	return manual(text, { calls: recover(unknownInstallation)[0]?.calls, intent: { to: 'recover', lead } });
 }

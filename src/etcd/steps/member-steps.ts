@@ -52,6 +52,7 @@ export function inspectData(member: StepMember, facts: MemberFacts, text: string
 		members: [member],
 		host: hostOf(member),
 		calls: [onHost('quorum', 'inspect', path(''))],
+		intent: { to: 'inspect', lead: text },
 	});
 }
 
@@ -78,6 +79,7 @@ export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
 		members: [member],
 		host: hostOf(member),
 		calls: [onHost('mv', path('/member'), path(`/member-${stampOf(facts.now)}`))],
+		intent: { to: 'prepare' },
 	};
 }
 
@@ -97,6 +99,7 @@ export function removeByHand(member: StepMember, asked: StepMember | undefined):
 		text: t('Remove {0} from the member list.', member.name),
 		results: [{ kind: 'removed', of: member.id }],
 		calls: [etcdctl(asked, 'member', 'remove', member.id)],
+		intent: { to: 'remove' },
 	};
 }
 
@@ -119,6 +122,7 @@ export function joinByHand(
 			members: [member],
 			...(typeof peerUrls === 'string' && { results: [{ kind: 'listed', of: peerUrls }] }),
 			calls: [etcdctl(asked, 'member', 'add', name, peerFlag)],
+			intent: { to: 'join' },
 		},
 		setFlags
 			? start([member], t('Start {0}.', member.name), { setFlags })
@@ -169,6 +173,7 @@ export function replacePlan(member: StepMember, others: readonly StepMember[], b
 		repair: 'replace',
 		results: [{ kind: 'removed', of: member.id }],
 		calls: [quorum(others, 'member', 'replace', member.id)],
+		intent: { to: 'join' },
 		byHand,
 	};
 }
@@ -216,5 +221,6 @@ export function compareAllHosts(): ManualStep {
 		t(
 			'Stop all clients, and remove no member and no data yet. Compare the data directories of all members with `quorum recover assess --hosts hosts.json` or `quorum inspect PATH`, and recover from the one that has the data.',
 		),
+		{ intent: { to: 'recover', lead: t('Stop all clients, and remove no member and no data yet.') } },
 	);
 }

@@ -104,6 +104,7 @@ function defragmentLearners(facts: SpaceFacts, mustCompact: boolean): Step[] {
 				host: hostOf(learner),
 				results: [{ kind: 'defragmented' }],
 				calls: [onHost(isOld ? 'etcdctl' : 'etcdutl', 'defrag', '--data-dir', path(''))],
+				intent: { to: 'follow-recipe' },
 			},
 			start([learner], t('Start {0} again with the existing data.', learner.name)),
 		];

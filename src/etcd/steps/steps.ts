@@ -1,7 +1,6 @@
 import { t } from '../../base/localize.ts';
 import {
 	manual,
-	onHost,
 	type Call,
 	type ManualStep,
 	type Step,
@@ -10,6 +9,7 @@ import {
 } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
+import { journalOf } from '../../procedures/read-log.ts';
 import { ofCluster } from '../analysis/cluster.ts';
 import { allNamesOf } from '../../base/name-list.ts';
 import { votersOf } from '../analysis/quorum.ts';
@@ -58,7 +58,7 @@ function changeText({ setFlags, removeFlags, version }: Change, where: string): 
 
 export function start(members: readonly StepMember[], text: string, change: Change = {}): Step {
 	const sentences = [...changeText(change, names(members)), text];
-	return { ...change, kind: 'start', text: sentences.join(' '), members, effect: 'restores' };
+	return { ...change, kind: 'start', text: sentences.join(' '), members, effect: 'restores', intent: { to: 'start', lead: text } };
 }
 
 export function stop(members: readonly StepMember[]): Step {
@@ -100,7 +100,8 @@ export function readLog(member: StepMember, text: string): ManualStep {
 	return manual(`${text} ${t('For a static pod, use `crictl logs` instead.')}`, {
 		members: [member],
 		host: hostOf(member),
-		calls: [onHost('journalctl', '--unit=etcd', '--lines=50', '--no-pager')],
+		calls: [journalOf('etcd')],
+		intent: { to: 'read-log', lead: text },
 	});
 }
 

@@ -77,7 +77,7 @@ export function explainHost(
 			return explainRunning(one, machine, lint, isWaiting ? { events: [] } : view(one)) ?? [];
 		})
 		.filter(({ stillWorks }) => !stillWorks || broken.length + found.length === 0);
-	return [...found, ...ofRoots, ...(own ? [own] : []), ...running].map(reloadUnit).map(guardData).map(withoutShell);
+	return [...found, ...ofRoots, ...(own ? [own] : []), ...running].map(reloadUnit).map(guardData);
 }
 
 function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {
@@ -114,18 +114,6 @@ function guardData(explanation: HostExplanation): HostExplanation {
 			);
 	const others = steps.filter(step => !hasWord(step, 'start') && !hasWord(step, 'restart'));
 	return { ...explanation, steps: [byHand(machine, t('{0}: {1}', 'etcd', text)), ...others] };
-}
-
-/** Talos has neither a shell nor systemd, and starts a component again by itself. */
-function withoutShell(explanation: HostExplanation): HostExplanation {
-	if (!explanation.machine.state.lacksShell) {
-		return explanation;
-	}
-	const kept = explanation.steps.filter(step => !hasWord(step, 'restart'));
-	const steps = kept.map((step): Step =>
-		step.calls?.[0]?.program === 'quorum' ? step : { ...step, kind: 'manual', calls: [] },
-	);
-	return { ...explanation, steps };
 }
 
 function hasWord({ calls = [] }: Step, word: string): boolean {

@@ -146,13 +146,14 @@ function replace(one: HostCertificate, authority: HostCertificate | undefined, m
 		return [byHand(machine, text)];
 	}
 	const backup = `/etc/kubernetes/backup-${state.now}`;
-	return [
-		run(
+	const backUp = run(
 			machine,
 			t('Back up the certificates.'),
 			['mkdir', '-m', '700', '-p', backup],
 			['cp', '-a', '-n', kubeconfig === undefined ? '/etc/kubernetes/pki' : one.path, backup],
-		),
+		);
+	return [
+		{ ...backUp, intent: { to: 'follow-recipe' } },
 		run(machine, t('Issue a new certificate and key.'), ['kubeadm', 'certs', 'renew', name]),
 	];
 }

@@ -110,13 +110,14 @@ function copyKeys(key: SharedKey, { machine, component, files }: KeyHolder, majo
 		folder => /\/(?:pki|ssl|etcd)$/.test(folder) && !folder.startsWith('/var/'),
 	);
 	const what = key === 'service-account' ? namesOf(paths) : t('{0} and its key', namesOf(paths));
-	return [
-		run(
+	const backUp = run(
 			machine,
 			t('Back up the keys.'),
 			['mkdir', '-m', '700', '-p', backup],
 			['cp', '-a', '-n', ...(folders.length > 0 ? folders : paths), backup],
-		),
+		);
+	return [
+		{ ...backUp, intent: { to: 'follow-recipe' } },
 		byHand(
 			machine,
 			majority === undefined

@@ -38,6 +38,7 @@ export default manualCause({
 		if (stopped.length > 1 && 2 * stopped.length > nodes.objects.length && !(facts.leases && acceptsWrites(facts))) {
 			return;
 		}
+		const lead = t('If the kubelet does not run after that is fixed, start it.');
 		const symptoms = findings.filter(({ check }) => nodeSymptoms.includes(check));
 		// A workload can have pods on several workers. Each etcd member has its own place in the order of actions.
 		for (const group of Map.groupBy(stopped, node => (runsEtcd(node) ? node : undefined)).values()) {
@@ -65,8 +66,9 @@ export default manualCause({
 						names.slice(0, maxHosts),
 					),
 					...names.slice(0, maxHosts).map(host =>
-						manual(t('If the kubelet does not run after that is fixed, start it.'), {
+						manual(lead, {
 							host,
+							intent: { to: 'start', component: 'kubelet', lead },
 							results: [{ kind: 'ready', of: `Node/${host}` }],
 							calls: [onHost('systemctl', 'start', 'kubelet')],
 						}),

@@ -7,6 +7,8 @@ import { listedMember } from '../../etcd/analysis/votes.ts';
 import { hostOf as hostOfMember } from '../../etcd/steps/steps.ts';
 import { rejoinHostSteps } from '../../host/rejoin-steps.ts';
 import type { Finding } from '../../model/finding.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import { isManaged } from '../../procedures/vendor.ts';
 import { membershipOf, type EtcdNode } from '../analysis/etcd/former-members.ts';
 import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 
@@ -15,7 +17,7 @@ export default cause({
 	id: 'kubernetes/node-not-a-member',
 	title: 'Node is no longer a member of etcd',
 	needs: ['statuses', 'memberLists'],
-	uses: ['pods', 'nodes', 'hosts', 'manifests', 'now'],
+	uses: ['pods', 'nodes', 'hosts', 'manifests', 'now', 'etcdAccess'],
 	explains: nodeSymptoms,
 	explainsAny: true,
 	cautionIfCrashed: () =>
@@ -28,13 +30,16 @@ export default cause({
 			return;
 		}
 		const names = former.map(({ name }) => name);
+		const found = installationOf(facts, first.name);
+		// kubeadm joins only a node that also has the control plane.
+		const installation = isManaged(found) ? found : ({ kind: first.isStacked ? 'kubeadm' : 'unknown' } as const);
 		yield {
 			because:
 				names.length === 1
 					? t('{0} has an etcd pod or data, but is no longer a member', first.name)
 					: t('{0} have an etcd pod or data, but are no longer members', namesOf(names)),
 			evidence: [t('The member list contains only {0}.', namesOf(members.map(({ name, id }) => name || id)))],
-			action: rejoinHostSteps(former, first.installation, hostOfMember(listedMember(member)), facts.now ?? 0),
+			action: rejoinHostSteps(former, installation, hostOfMember(listedMember(member)), facts.now ?? 0),
 			reliesOn: { noSplitBrain: true },
 			impact: 'redundancy',
 			explains: findings.filter(finding => !isOfWholeCluster(finding) && former.some(node => isAbout(finding, node))),

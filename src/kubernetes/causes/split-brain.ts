@@ -112,6 +112,7 @@ function stopApiServer(node: StackedNode, rest: string): Step {
 		warning: t('If only {0} has the data that you need, stop the API servers on {1} instead.', node.name, rest),
 		host: node.name,
 		calls: [onHost('mv', ...findManifestPaths(node))],
+		intent: { to: 'follow-recipe' },
 	};
 }
 

@@ -18,6 +18,6 @@ function rejoinSteps({ steps, createdAt }: Plan): ActionStep[] {
 	if (first === undefined || givenUp.length === 0) {
 		return [];
 	}
-	const installation = hostsOf('stop-control-plane').includes(first) ? 'kubeadm' : 'other';
-	return writeSteps(rejoinHostSteps(givenUp, installation, first, createdAt));
+	const kind = hostsOf('stop-control-plane').includes(first) ? 'kubeadm' : 'unknown';
+	return writeSteps(rejoinHostSteps(givenUp, { kind }, first, createdAt));
 }

@@ -66,7 +66,7 @@ function reissue({ subject, issuer }: Certificate, now: number): ManualStep {
 	const files = ['-in', { variable: 'CA_CERT' }, '-signkey', { variable: 'CA_KEY' }, '-out', output];
 	return manual(
 		t('Reissue the CA certificate with the same key. Set CA_CERT and CA_KEY to the paths of its two files.'),
-		{ calls: [onHost('openssl', 'x509', '-days', '3650', ...files)] },
+		{ calls: [onHost('openssl', 'x509', '-days', '3650', ...files)], intent: { to: 'follow-recipe' } },
 	);
 }
 

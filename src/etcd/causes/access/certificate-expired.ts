@@ -33,7 +33,7 @@ export default cause({
 							'Renew the server certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node). Also renew the peer certificate if it is as old.',
 							names,
 						),
-						{ members, replaceFiles: ['--cert-file', '--key-file'], repair: 'renew' },
+						{ members, replaceFiles: ['--cert-file', '--key-file'], repair: 'renew', intent: { to: 'renew' } },
 					),
 					restart(members),
 				],

@@ -106,7 +106,8 @@ function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
 				'Remove no member yet: the wrong data can also be that of the leader. Diagnose again with `--deep` and all endpoints. If that names no member, compare snapshots of the members with `quorum inspect PATH diff OTHER`.',
 			),
 		),
-		manual(t('When you know which member has the wrong data, run `quorum member replace NAME` for it.')),
+		manual(t('When you know which member has the wrong data, run `quorum member replace NAME` for it.'), {
+ intent: { to: 'offer-replacement', lead: t('When you know which member has the wrong data, replace it.') } }),
 		...(isRefused ? [manual(t('When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.'))] : []),
 	];
 }

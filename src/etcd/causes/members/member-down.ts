@@ -177,5 +177,5 @@ function replaceIfDamaged([only, ...more]: readonly FailedReply[], facts: Pick<F
 	}
 	const text = t('Only if {0} cannot start because its data is lost or damaged, replace it.', nameOf(only));
 	const calls = [quorum(respondingVoters(facts), 'member', 'replace', only.memberId)];
-	return [manual(text, { members: [stepMember(only)], calls })];
+	return [manual(text, { members: [stepMember(only)], calls, intent: { to: 'offer-replacement' } })];
 }

@@ -93,5 +93,6 @@ function undoByForce(added: Member, others: readonly Member[], facts: Pick<Facts
 		'Only if the new member cannot start, for example because its peer URL is wrong: save this snapshot, restart etcd on {0} with `--force-new-cluster`, then remove that flag and restart it again.',
 		kept.name,
 	);
-	return [manual(text, { members: [kept], calls: saveSnapshot(kept, facts.now).calls })];
+	const intent = { to: 'rebuild', lead: t('Do this only if the new member cannot start.') } as const;
+	return [manual(text, { members: [kept], calls: saveSnapshot(kept, facts.now).calls, intent })];
 }

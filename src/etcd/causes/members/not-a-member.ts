@@ -66,13 +66,14 @@ function addAgain(member: StepMember, facts: MemberFacts): Step[] {
 		effect: 'restores',
 		needsAllVoters: true,
 		calls: [quorum(voters, 'member', 'add', identity.name, identity.peerUrls)],
+		intent: { to: 'join' },
 		byHand: joinByHand(member, identity, voters.at(-1), undefined),
 	};
 	return [
 		stop([member]),
 		compareData(member, voters.at(-1), facts),
 		moveDataAside(member, facts),
-		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name)),
+		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name), { intent: { to: 'prepare' } }),
 		...awaitVoters(facts),
 		...unlessLearner(plan, member, facts),
 	];

@@ -111,6 +111,7 @@ function joinClusters(kept: Seat, others: readonly Seat[], facts: MemberFacts): 
 		kind: 'run',
 		text: t('Put the peer URL of {0} into its member list.', kept.name),
 		calls: [etcdctl(source, 'member', 'update', kept.id, `--peer-urls=${kept.peerUrl}`)],
+		intent: { to: 'follow-recipe' },
 	};
 	return [
 		manual(
@@ -153,12 +154,15 @@ function addMember(seat: Seat, joined: readonly [Seat, ...Seat[]]): Step[] {
 			kind: 'run',
 			text: t('Add {0} as a learner. If etcd reports an unhealthy cluster, try again after 5 s.', seat.name),
 			calls: [etcdctl({ endpoint }, 'member', 'add', seat.newName, '--learner', `--peer-urls=${seat.peerUrl}`)],
+			members: [toStepMember(seat)],
+			intent: { to: 'join' },
 		},
 		start([toStepMember(seat)], t('Start {0}. It must listen for peers at that URL.', seat.name), { setFlags }),
 		{
 			kind: 'plan',
 			text: t('Promote {0} to a voter.', seat.name),
 			calls: [{ program: 'quorum', args: ['member', 'promote', seat.newName], endpoints: [endpoint] }],
+			intent: { to: 'prepare' },
 			byHand: [manual(t('Promote {0} with `etcdctl member promote ID`, when it has caught up.', seat.name))],
 		},
 	];

@@ -1,7 +1,7 @@
 import { hostOf, isLoopback } from '../../../base/hosts.ts';
 import { memberFolders } from '../../../etcd/steps/member-folders.ts';
 import { componentIn, machinesOf, type Machine } from '../../../host/analysis/machine.ts';
-import type { FormerHost, Installation } from '../../../host/rejoin-steps.ts';
+import type { FormerHost } from '../../../host/rejoin-steps.ts';
 import type { Facts, Member } from '../../../model/facts.ts';
 import { itemsOf, textOf, type KubeObject } from '../../../model/kubernetes.ts';
 import { nodeOfMember, sameUrl } from '../../../model/members.ts';
@@ -13,7 +13,8 @@ export interface EtcdNode extends FormerHost {
 	/** Its names as a node, a host and a member, and its addresses. */
 	readonly aliases: readonly string[];
 	readonly peerUrls: readonly string[];
-	readonly installation: Installation;
+	/** Its etcd is a static pod beside an API server. */
+	readonly isStacked: boolean;
 }
 
 export interface Membership {
@@ -73,13 +74,12 @@ function urlsIn(flag: string | undefined): string[] {
 
 function nodeOfPod({ namespace, node, memberName, clientUrl, flags }: EtcdPod, facts: Partial<Facts>): EtcdNode {
 	const peerUrls = urlsIn(flags['initial-advertise-peer-urls']);
-	const isRke2 = flags['config-file']?.includes('/rancher/');
 	return {
 		name: node,
 		dataDir: memberFolders(memberName, facts).dataDir,
 		aliases: aliasesOf([node, memberName], [clientUrl, ...peerUrls]),
 		peerUrls,
-		installation: isRke2 ? 'rancher' : namespace === 'kube-system' ? 'kubeadm' : 'other',
+		isStacked: namespace === 'kube-system',
 	};
 }
 
@@ -88,14 +88,14 @@ function rancherNode(node: KubeObject): EtcdNode[] {
 	const memberName = annotations['etcd.k3s.cattle.io/node-name'] ?? annotations['etcd.rke2.cattle.io/node-name'];
 	const addresses = itemsOf(node, 'status', 'addresses').map(each => textOf(each, 'address'));
 	const aliases = aliasesOf([name, memberName, ...addresses], []);
-	return memberName === undefined ? [] : [{ name, aliases, peerUrls: [], installation: 'rancher' }];
+	return memberName === undefined ? [] : [{ name, aliases, peerUrls: [], isStacked: false }];
 }
 
 function nodeOfMachine({ name, state }: Machine): EtcdNode {
 	const { flags = {}, supervisor } = componentIn(state, 'etcd') ?? {};
 	const peerUrls = urlsIn(flags['initial-advertise-peer-urls']);
 	const isRancher = state.distribution === 'k3s' || state.distribution === 'rke2';
-	const isKubeadm = supervisor === 'static-pod' && componentIn(state, 'kube-apiserver') !== undefined;
+	const isStacked = supervisor === 'static-pod' && componentIn(state, 'kube-apiserver') !== undefined;
 	const addresses = state.addresses.map(address => `//${address.includes(':') ? `[${address}]` : address}`);
 	return {
 		name: state.nodeName ?? name,
@@ -107,7 +107,7 @@ function nodeOfMachine({ name, state }: Machine): EtcdNode {
 			peerUrls.length > 0 ? peerUrls : addresses.map(address => `http:${address}`),
 		),
 		peerUrls,
-		installation: isRancher ? 'rancher' : isKubeadm ? 'kubeadm' : 'other',
+		isStacked,
 	};
 }
 

@@ -1,0 +1,74 @@
+import { t } from '../base/localize.ts';
+import { manual, onHost, type Call, type ManualStep, type Step } from '../model/action.ts';
+import { procedure } from './procedure.ts';
+import { readLog } from './read-log.ts';
+import { start } from './restart.ts';
+import { at, talosctl, type Target } from './target.ts';
+
+/** What talosctl has in place of a program that only reads. */
+const onTalos: Readonly<Record<string, readonly string[]>> = {
+	dmesg: ['dmesg'],
+	ss: ['netstat', '--tcp', '--all'],
+	df: ['mounts'],
+	du: ['mounts'],
+	vmstat: ['processes'],
+	ip: ['get', 'addresses'],
+	date: ['time'],
+	timedatectl: ['time'],
+};
+
+/** Quorum and talosctl run on the user's machine. */
+function needsShell({ program, args: [name] }: Call): boolean {
+	return program === 'host' && name !== 'quorum' && name !== 'talosctl';
+}
+
+function asWritten(_installation: unknown, _target: Target, step: Step): Step[] {
+	return [step];
+}
+
+/** A step with commands for the shell of a host. Where there is none, its words and its warning stay. */
+export const runOnHost = procedure<[Target, Step], Step[]>({
+	kubeadm: asWritten,
+	unit: asWritten,
+	rancher: asWritten,
+	openshift: asWritten,
+	unknown: asWritten,
+	talos(talos, target, step) {
+		const { calls = [], host: _host, ...rest } = step;
+		const programs = calls.filter(needsShell).flatMap(({ args: [name] }) => (typeof name === 'string' ? name : []));
+		if (programs.length === 0) {
+			return [step];
+		}
+		const unit = calls.flatMap(({ args }) => args).some(word => word === 'etcd' || word === '--unit=etcd.service');
+		const service = { ...target, component: unit ? 'etcd' : 'kubelet' };
+		if (programs.every(name => name === 'systemctl')) {
+			return start(talos, service).map(each => ({ ...rest, ...each }));
+		}
+		const others = programs.includes('journalctl')
+			? readLog(talos, service).flatMap(each => each.calls ?? [])
+			: [...new Set(programs)].flatMap(name => (onTalos[name] ? talosctl(target, ...onTalos[name]) : []));
+		return [{ ...(others.length > 0 ? rest : step), kind: 'manual', calls: others }];
+	},
+	statefulSet: (_set, _target, step) => [
+		step.calls?.some(({ program }) => program === 'host') ? { ...step, kind: 'manual', calls: [] } : step,
+	],
+});
+
+function inspectAt(target: Target, folder: string, text: string): ManualStep[] {
+	return [at(target, text, onHost('quorum', 'inspect', folder))];
+}
+
+/** Reads the data of a member; nothing where only the member's own settings say where that is. */
+export const inspectData = procedure<[Target, text: string], ManualStep[]>({
+	kubeadm: () => [],
+	unit: () => [],
+	unknown: () => [],
+	rancher: ({ dataDir }, target, text) => inspectAt(target, `${dataDir}/server/db/etcd`, text),
+	openshift: (_openshift, target, text) => inspectAt(target, '/var/lib/etcd', text),
+	talos(_talos, target, text) {
+		const folder = `inspect-${target.name.replace(/[^\w.-]/g, '_')}`;
+		const calls = [talosctl(target, 'copy', '/var/lib/etcd', folder), onHost('quorum', 'inspect', folder)];
+		return [manual(text, { calls })];
+	},
+	statefulSet: (_set, { name }, text) => [manual(`${text} ${t('The data is in the volume of {0}.', name)}`)],
+});
