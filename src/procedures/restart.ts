@@ -65,7 +65,7 @@ export const restart = procedure<[Target], Steps>({
 	],
 	talos: (_talos, target) => [
 		target.component === 'kubelet'
-			? manual(t('Restart {0} on {1}.', 'kubelet', target.name), {
+			? manual(t('Restart the kubelet on {0}.', target.name), {
 					calls: [talosctl(target, 'service', 'kubelet', 'restart')],
 				})
 			: reboot(target),

@@ -97,7 +97,7 @@ function restartText(members: readonly StepMember[], change: Change): string[] {
 
 /** `text` says what to look for. */
 export function readLog(member: StepMember, text: string): ManualStep {
-	return manual(`${text} ${t('For a static pod, use `crictl logs` instead.')}`, {
+	return manual(text, {
 		members: [member],
 		host: hostOf(member),
 		calls: [journalOf('etcd')],
