@@ -86,7 +86,7 @@ export function* chooseRules(
 	return {
 		checks: set ? checks.map(check => checkInSet(check, facts, writer)) : checks,
 		causes: set
-			? [etcdPodFails, ...etcdCauses.map(cause => causeInSet(cause, set))]
+			? [etcdPodFails, ...etcdCauses.map(causeInSet)]
 			: [...allCauses, ...(facts.logs?.length ? logCauses : [])],
 		refutations,
 		stopsWorkload: findings => stopsWorkload(facts, findings),

@@ -19,7 +19,8 @@ export const renewCertificates = procedure<[Target], ManualStep[]>({
 			'{0} renews certificates at its start, if they have expired or expire within 90 days: do the servers one at a time, then the agents.',
 			productOf(rancher),
 		);
-		return [{ ...step, text: `${text} ${step.text}` }, ...renewKubeconfig(rancher)];
+		const earlier = t('To renew them earlier, run `{0} certificate rotate` while the service is stopped.', rancher.program);
+		return [{ ...step, text: `${text} ${earlier} ${step.text}` }, ...renewKubeconfig(rancher)];
 	},
 	talos(_talos, target) {
 		const step = reboot(target);

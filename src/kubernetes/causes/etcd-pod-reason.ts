@@ -8,7 +8,7 @@ import { conditionOf, textOf, type StatefulSetEtcd } from '../../model/kubernete
 import { endWords } from '../analysis/endings.ts';
 import { isRunning, type DownPod } from '../analysis/etcd/etcd-pod-states.ts';
 import { nodeNameOf } from '../analysis/pods.ts';
-import { describeStep, editStep, kubectlIn, logStep, noPlanText } from '../analysis/etcd/stateful-set-advice.ts';
+import { describeStep, editStep, kubectlIn, logStep, noPlanText } from '../../procedures/stateful-set.ts';
 import { eventsOf } from '../events/events.ts';
 
 /** Why one pod does not work. */

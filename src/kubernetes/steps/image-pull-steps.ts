@@ -31,7 +31,7 @@ export function pullSteps(group: PullGroup, lists: Lists, at: Installation): Man
 		: t('Read the end of the message. The log of the container runtime on the node has more.');
 	if (!pulls[0].container) {
 		return [
-			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists) : []),
+			...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists, at) : []),
 			manual(
 				renderRemedy(
 					adviseOnSandbox(reason?.rule, () => remedy),
@@ -46,7 +46,7 @@ export function pullSteps(group: PullGroup, lists: Lists, at: Installation): Man
 	if (reason?.rule.fault === 'login' && !isMirror(pulls[0].pod)) {
 		return [...loginSteps(group, lists), retry];
 	}
-	return [...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists) : [manual(remedy)]), retry];
+	return [...(reason?.rule.id === 'unknown-authority' ? trustSteps(group, lists, at) : [manual(remedy)]), retry];
 }
 
 /** One variable can replace only one image. */
@@ -150,7 +150,7 @@ function loginSteps(group: PullGroup, lists: Lists): ManualStep[] {
 }
 
 /** Source: the documentation of each runtime. containerd reads certs.d only if it is configured, but always /etc/ssl/certs. */
-function trustSteps({ pulls: [{ pod }], registry, reason }: PullGroup, lists: Lists): ManualStep[] {
+function trustSteps({ pulls: [{ pod }], registry, reason }: PullGroup, lists: Lists, at: Installation): ManualStep[] {
 	const [host = '', server] = [nodeNameOf(pod), reason?.server ?? registry];
 	const runtime = textOf(lookUp(lists, { kind: 'Node', name: host }), 'status', 'nodeInfo', 'containerRuntimeVersion');
 	const install = (path: string): Call => onHost('install', '-D', '-m', '644', { variable: 'CA_FILE' }, path);
@@ -158,7 +158,13 @@ function trustSteps({ pulls: [{ pod }], registry, reason }: PullGroup, lists: Li
 		'Get the CA certificate of {0} from its administrator, copy it to each node that fails, and set CA_FILE to its path there. If the nodes have it already, check that the server sends its intermediate certificates.',
 		server,
 	);
-	if (runtime?.includes('-k3s')) {
+	if (at.kind === 'talos') {
+		return [manual(t('On each node that fails, add the CA of {0} to the registries in the machine configuration.', server))];
+	}
+	if (at.kind === 'openshift') {
+		return [manual(t('Add the CA of {0} to the ConfigMap that additionalTrustedCA of image.config.openshift.io/cluster names.', server))];
+	}
+	if (at.kind === 'rancher' || runtime?.includes('-k3s')) {
 		return [
 			manual(
 				t(
