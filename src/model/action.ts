@@ -20,10 +20,11 @@ export interface Call {
 export interface Intent {
 	/**
 	 * A member is replaced by `remove`, `prepare` and `join`. `rebuild` makes a new cluster of one member, and `recover` finds out
-	 * how. `follow-recipe` is any other change that works only where the user runs etcd.
+	 * how. `follow-recipe` is any other change that works only where the user runs etcd. The text of `use-shell` names a
+	 * program of the host.
 	 */
 	readonly to:
-		| ('start' | 'stop' | 'restart' | 'renew' | 'read-log' | 'diagnose' | 'inspect')
+		| ('start' | 'stop' | 'restart' | 'renew' | 'read-log' | 'diagnose' | 'inspect' | 'use-shell')
 		| ('remove' | 'prepare' | 'join' | 'offer-replacement' | 'rebuild' | 'recover' | 'follow-recipe');
 	/** The sentences of the step that are true on every installation. */
 	readonly lead?: string | undefined;

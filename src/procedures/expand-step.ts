@@ -49,6 +49,9 @@ export function expandStep(step: Step, site: Site): Step[] {
 	if (to === 'diagnose' && lacksSsh) {
 		return inPlaceOf(step, withLead(step.text, diagnoseNodes(installation, targets)));
 	}
+	if (to === 'use-shell' && lacksSsh) {
+		return [{ ...step, text: lead ?? step.text }];
+	}
 	if (to === 'inspect' && isManaged(installation)) {
 		return inPlaceOf(step, inspectData(installation, target, lead ?? step.text));
 	}

@@ -56,5 +56,5 @@ export const renewKubeconfig = procedure<[], ManualStep[]>({
 	openshift: () => [manual(t('Get a new kubeconfig.'), { calls: [onHost('oc', 'login')] })],
 	unit: askIssuer,
 	statefulSet: askIssuer,
-	unknown: askIssuer,
+	unknown: () => [manual(t('Get your kubeconfig again. With kubeadm, copy admin.conf from a control plane node; with K3s or RKE2, k3s.yaml or rke2.yaml.'))],
 });

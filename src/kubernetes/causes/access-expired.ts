@@ -1,10 +1,12 @@
 import { t } from '../../base/localize.ts';
 import { manualCause } from '../../engine/cause.ts';
 import { diagnoseHosts } from '../../etcd/steps/host-steps.ts';
-import { manual } from '../../model/action.ts';
 import type { KubernetesCertificates } from '../../model/kubernetes.ts';
 import type { Certificate } from '../../model/values.ts';
 import { hasExpired } from '../../model/certificate-age.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
+import { withLead } from '../../procedures/intent.ts';
+import { renewKubeconfig } from '../../procedures/renew-certificates.ts';
 
 /**
  * Your client certificate or the certificate of the API server has expired. kubeadm issues its certificates together, so
@@ -14,13 +16,13 @@ export default manualCause({
 	id: 'kubernetes/access-expired',
 	title: 'Certificate for the API server has expired',
 	needs: ['kubernetesCertificates', 'now'],
-	uses: ['apiServerVersion', 'hosts'],
+	uses: ['apiServerVersion', 'hosts', 'etcdAccess'],
 	explains: [
 		'kubernetes/api-server-certificate-expires',
 		'kubernetes/client-certificate-expires',
 		'kubernetes/api-server-certificate-mismatch',
 	],
-	*find({ kubernetesCertificates, now, apiServerVersion, hosts }, findings) {
+	*find({ kubernetesCertificates, now, apiServerVersion, hosts, etcdAccess }, findings) {
 		const expired = expiredIn(kubernetesCertificates, now);
 		// A request succeeded, for example with a token; or the hosts were read, which have a cause with all certificates.
 		if (expired === undefined || apiServerVersion !== undefined || hosts !== undefined) {
@@ -36,7 +38,7 @@ export default manualCause({
 			evidence: findings.map(({ message }) => message),
 			action: [
 				diagnoseHosts(t('Find all expired certificates, and the steps that renew them.')),
-				manual(t('When the nodes have a valid admin.conf, copy it to your kubeconfig.')),
+				...withLead(t('Continue when the nodes have valid certificates.'), renewKubeconfig(installationOf(etcdAccess ? { etcdAccess } : {}))),
 			],
 			impact: 'outage',
 			layer: 'setup',

@@ -8,8 +8,8 @@ import { readAllRecordings } from '../../support/recordings.ts';
 
 type Recorded = ReturnType<typeof JSON.parse>;
 
-/** The nodes of Talos and OpenShift look like those of kubeadm. The others have no such hosts, and only RKE2 has such pods. */
-function putIn(name: InstallationName, { hosts, ...facts }: Recorded): Recorded {
+/** The hosts are left out, because steps rightly name the files and units that were read there. */
+function putIn(name: InstallationName, { hosts: _hosts, ...facts }: Recorded): Recorded {
 	const distribution = { unit: 'etcd', statefulSet: 'unknown' }[name as string] ?? name;
 	const statefulSet = name === 'statefulSet' ? installations.statefulSet.set : undefined;
 	const etcdAccess = { evidence: '', steps: [], ...facts.etcdAccess, distribution, statefulSet };
@@ -21,14 +21,14 @@ function putIn(name: InstallationName, { hosts, ...facts }: Recorded): Recorded 
 		...facts,
 		etcdAccess,
 		...(pods && ['k3s', 'talos', 'unit'].includes(name) && { pods }),
-		...(hosts && ['talos', 'openshift'].includes(name) && { hosts }),
 	};
 }
 
-function checkActions(name: InstallationName, isChosen: (recording: string) => boolean): void {
+function checkActions(name: InstallationName): void {
 	const wrong = new Set<string>();
 	let count = 0;
-	for (const [key, text] of [...readAllRecordings()].filter(([each]) => isChosen(each))) {
+	// Those of Cluster API are about other clusters, which kubeadm does install.
+	for (const [key, text] of [...readAllRecordings()].filter(([each]) => !each.startsWith('cluster-api/'))) {
 		const { facts, gaps, connection, takenAt } = parseRecording(text);
 		const options = { settings: defaultSettings, only: [] };
 		const { report } = judgeRun({ facts: putIn(name, facts), gaps }, connection, options, takenAt);
@@ -44,6 +44,6 @@ function checkActions(name: InstallationName, isChosen: (recording: string) => b
 describe('The steps of the causes of all recordings', function () {
 	this.timeout(300_000);
 	for (const name of ['unit', 'k3s', 'rke2', 'talos', 'openshift', 'statefulSet'] as const) {
-		it(`name only tools and paths of ${name} @release`, () => checkActions(name, () => true));
+		it(`name only tools and paths of ${name} @release`, () => checkActions(name));
 	}
 });

@@ -202,5 +202,7 @@ function repair({ grade }: Disk, group: readonly Disk[], { statuses }: DiskFacts
 	}
 	const text = t('Check which other processes use the disk (`iostat -x 1`), and move etcd to an SSD of its own.');
 	const isSilent = statuses.some(each => isDown(each) && members.some(({ endpoint }) => endpoint === each.endpoint));
-	return isSilent && grade !== 'slow' ? manual(text, { members, effect: 'restores' }) : manual(text);
+	const lead = t('Check which other processes use the disk, and move etcd to an SSD of its own.');
+	const step = manual(text, { intent: { to: 'use-shell', lead } });
+	return isSilent && grade !== 'slow' ? { ...step, members, effect: 'restores' } : step;
 }
