@@ -40,7 +40,10 @@ export function expandStep(step: Step, site: Site): Step[] {
 				: restart(installation, each),
 		);
 	}
-	if (to === 'renew' && isOwnWay) {
+	if (to === 'renew' && kind === 'unit' && lead !== undefined) {
+		return [{ ...step, text: lead }];
+	}
+	if (to === 'renew' && isManaged(installation)) {
 		const renew = (each: Target) => renewCertificates(installation, each).slice(0, 1);
 		const { repair: _repair, ...rest } = step;
 		const effect = renewsByRestart(installation) ? 'interrupts' : step.effect;

@@ -22,6 +22,16 @@ function needsShell({ program, args: [name] }: Call): boolean {
 	return program === 'host' && name !== 'quorum' && name !== 'talosctl';
 }
 
+/** These show the same in any container with the network of the member. */
+function testsNetwork({ calls = [] }: Step): boolean {
+	const isTest = ({ args }: Call) => args.some(word => typeof word === 'string' && /^(?:curl|ping|getent)\b/.test(word));
+	return calls.length > 0 && calls.every(isTest);
+}
+
+function inDebugContainer(step: Step): Step[] {
+	return [{ ...step, text: `${step.text} ${t('Use a debug container there (`kubectl debug`).')}` }];
+}
+
 function asWritten(_installation: unknown, _target: Target, step: Step): Step[] {
 	return [step];
 }
@@ -39,19 +49,27 @@ export const runOnHost = procedure<[Target, Step], Step[]>({
 		if (programs.length === 0) {
 			return [step];
 		}
+		if (testsNetwork(step)) {
+			return inDebugContainer(step);
+		}
 		const unit = calls.flatMap(({ args }) => args).some(word => word === 'etcd' || word === '--unit=etcd.service');
 		const service = { ...target, component: unit ? 'etcd' : 'kubelet' };
 		if (programs.every(name => name === 'systemctl')) {
-			return start(talos, service).map(each => ({ ...rest, ...each }));
+			// Talos restarts a component by itself when its settings change.
+			const isRestart = calls.some(({ args }) => args.includes('restart'));
+			return isRestart ? [] : start(talos, service).map(each => ({ ...rest, ...each }));
 		}
 		const others = programs.includes('journalctl')
 			? readLog(talos, service).flatMap(each => each.calls ?? [])
 			: [...new Set(programs)].flatMap(name => (onTalos[name] ? talosctl(target, ...onTalos[name]) : []));
 		return [{ ...(others.length > 0 ? rest : step), kind: 'manual', calls: others }];
 	},
-	statefulSet: (_set, _target, step) => [
-		step.calls?.some(({ program }) => program === 'host') ? { ...step, kind: 'manual', calls: [] } : step,
-	],
+	statefulSet(_set, _target, step) {
+		if (testsNetwork(step)) {
+			return inDebugContainer(step);
+		}
+		return [step.calls?.some(({ program }) => program === 'host') ? { ...step, kind: 'manual', calls: [] } : step];
+	},
 });
 
 function inspectAt(target: Target, folder: string, text: string): ManualStep[] {

@@ -21,7 +21,7 @@ export function intentOf({ intent, kind, version, setFlags = [], calls = [] }: S
 	if (intent) {
 		return intent;
 	}
-	if (kind === 'start' || kind === 'stop' || kind === 'restart') {
+	if (kind === 'restart') {
 		return { to: kind };
 	}
 	if (calls.some(({ program, args }) => program === 'quorum' && args[0] === 'certs')) {

@@ -67,6 +67,7 @@ export function stop(members: readonly StepMember[]): Step {
 		text: t('Stop etcd on {0}. For a static pod, move its manifest out of the manifest folder.', names(members)),
 		members,
 		effect: 'stops',
+		intent: { to: 'stop' },
 	};
 }
 

@@ -24,6 +24,7 @@ export default cause({
 			const names = isAll ? t('all {0} members', expired.length) : namesOf(expired.map(nameOf));
 			const date = first.answer.chain[0]?.notAfter.slice(0, 10) ?? '';
 			const members = expired.map(stepMember);
+			const lead = t('Renew the server certificate of {0}. Also renew the peer certificate if it is as old.', names);
 			yield {
 				because: t('the server certificate of {0} expired on {1}', names, date),
 				evidence: [t('{0}: valid until {1}', first.endpoint, first.answer.chain[0]?.notAfter ?? '')],
@@ -33,7 +34,7 @@ export default cause({
 							'Renew the server certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node). Also renew the peer certificate if it is as old.',
 							names,
 						),
-						{ members, replaceFiles: ['--cert-file', '--key-file'], repair: 'renew', intent: { to: 'renew' } },
+						{ members, replaceFiles: ['--cert-file', '--key-file'], repair: 'renew', intent: { to: 'renew', lead } },
 					),
 					restart(members),
 				],
