@@ -33,7 +33,12 @@ export function expandAction(action: readonly Step[], siteOf: SiteOf, stamp: str
 
 /** No plan of Quorum reaches a StatefulSet. */
 function withoutPlans(action: readonly Step[]): Step[] {
-	return action.flatMap(step => step.byHand ?? [step]).map(({ repair: _repair, ...step }) => step);
+	const warning = t('The file is written in the pod, and needs as much free space as the database.');
+	return action
+		.flatMap(step => step.byHand ?? [step])
+		.map(({ repair: _repair, ...step }) =>
+			step.calls?.some(({ output }) => output) ? { ...step, warning: warningsOf([step, { ...step, warning }]) } : step,
+		);
 }
 
 function withoutSecondRestart(steps: readonly Step[], installation: Managed): readonly Step[] {
@@ -74,10 +79,12 @@ function canBeDone(steps: readonly Step[], { kind }: Managed): boolean {
 /** One step in place of a recipe. It has all its warnings, and the members from which the engine reads what an action covers. */
 function handOver(dropped: readonly Step[], installation: Managed): Step[] {
 	const isRebuild = dropped.some(step => intends(step, 'rebuild'));
-	const { to, lead } = (dropped[0] && intentOf(dropped[0])) ?? {};
+	const [first] = dropped;
+	const { to, lead } = (first && intentOf(first)) ?? {};
+	const condition = to === 'offer-replacement' ? (lead ?? first?.text) : to === 'rebuild' ? lead : undefined;
 	const members = restoredBy(dropped);
 	const steps = isRebuild ? recover(installation) : askVendor(installation);
-	return withLead(to === 'rebuild' || to === 'offer-replacement' ? lead : undefined, steps).map(step => ({
+	return withLead(condition, steps).map(step => ({
 		...step,
 		warning: warningsOf([step, ...dropped]),
 		...(members.length > 0 && { members, effect: 'restores' }),

@@ -20,6 +20,7 @@ const read = (last: number) => {
 	const flags = { name: `m${last}`, 'advertise-client-urls': member(last).endpoint };
 	const etcd = { component: 'etcd', flags, paths: [], unit: { name: 'etcd3.service' } };
 	const state = {
+		distribution: 'etcd',
 		hostname: `node-${last}`,
 		addresses: [`10.0.0.${last}`],
 		components: [etcd],

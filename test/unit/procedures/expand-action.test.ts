@@ -6,7 +6,7 @@ import { listedMember } from '../../../src/etcd/analysis/votes.ts';
 import { findWhyDown } from '../../../src/etcd/steps/host-steps.ts';
 import { keepOneMember } from '../../../src/etcd/steps/keep-one-member.ts';
 import { stopAndReplace } from '../../../src/etcd/steps/member-steps.ts';
-import { etcdctl, readLog, restart, start, stop } from '../../../src/etcd/steps/steps.ts';
+import { etcdctl, readLog, restart, saveSnapshot, start, stop } from '../../../src/etcd/steps/steps.ts';
 import { manual, onHost, restoredBy, type Step } from '../../../src/model/action.ts';
 import { installations } from '../../support/installations.ts';
 
@@ -112,6 +112,10 @@ describe('The action of a cause', () => {
 
 		it('keeps commands that leave the members as they are', () => {
 			assert.equal(written('statefulSet', [run('defrag'), run('alarm', 'disarm')]).commands.length, 2);
+		});
+
+		it('warns that a snapshot needs space in the pod', () => {
+			assert.match(written('statefulSet', [saveSnapshot(members[0], 0)]).text, /Warning: The file is written in the pod/);
 		});
 
 		for (const verb of ['add', 'remove', 'update', 'promote']) {
