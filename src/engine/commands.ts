@@ -47,7 +47,10 @@ export function writeSteps(given: readonly Step[], writer: CommandWriter = witho
 	});
 }
 
-function writeStep({ calls = [], byHand, intent: _intent, ...step }: Step, write: (call: Call) => Written): ActionStep[] {
+function writeStep(
+	{ calls = [], byHand, intent: _intent, ...step }: Step,
+	write: (call: Call) => Written,
+): ActionStep[] {
 	const alternative = byHand?.flatMap(each => writeStep(each, write));
 	const commands: ActionStep[] = [];
 	for (const call of calls) {

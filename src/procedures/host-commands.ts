@@ -24,7 +24,8 @@ function needsShell({ program, args: [name] }: Call): boolean {
 
 /** These show the same in any container with the network of the member. */
 function testsNetwork({ calls = [] }: Step): boolean {
-	const isTest = ({ args }: Call) => args.some(word => typeof word === 'string' && /^(?:curl|ping|getent)\b/.test(word));
+	const isTest = ({ args }: Call) =>
+		args.some(word => typeof word === 'string' && /^(?:curl|ping|getent)\b/.test(word));
 	return calls.length > 0 && calls.every(isTest);
 }
 

@@ -49,6 +49,11 @@ export const readLog = procedure<[Target], ManualStep[]>({
 	},
 	unknown: (_unknown, target) =>
 		read(target, journalOf(target.component)).map(step =>
-			isPod(target) ? { ...step, text: `${step.text} ${t('The command is for systemd. For a static pod, use `crictl logs` instead.')}` } : step,
+			isPod(target)
+				? {
+						...step,
+						text: `${step.text} ${t('The command is for systemd. For a static pod, use `crictl logs` instead.')}`,
+					}
+				: step,
 		),
 });

@@ -19,7 +19,10 @@ export const renewCertificates = procedure<[Target], ManualStep[]>({
 			'{0} renews certificates at its start, if they have expired or expire within 90 days: do the servers one at a time, then the agents.',
 			productOf(rancher),
 		);
-		const earlier = t('To renew them earlier, run `{0} certificate rotate` while the service is stopped.', rancher.program);
+		const earlier = t(
+			'To renew them earlier, run `{0} certificate rotate` while the service is stopped.',
+			rancher.program,
+		);
 		return [{ ...step, text: `${text} ${earlier} ${step.text}` }, ...renewKubeconfig(rancher)];
 	},
 	talos(_talos, target) {
@@ -56,5 +59,11 @@ export const renewKubeconfig = procedure<[], ManualStep[]>({
 	openshift: () => [manual(t('Get a new kubeconfig.'), { calls: [onHost('oc', 'login')] })],
 	unit: askIssuer,
 	statefulSet: askIssuer,
-	unknown: () => [manual(t('Get your kubeconfig again. With kubeadm, copy admin.conf from a control plane node; with K3s or RKE2, k3s.yaml or rke2.yaml.'))],
+	unknown: () => [
+		manual(
+			t(
+				'Get your kubeconfig again. With kubeadm, copy admin.conf from a control plane node; with K3s or RKE2, k3s.yaml or rke2.yaml.',
+			),
+		),
+	],
 });

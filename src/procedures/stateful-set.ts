@@ -5,8 +5,12 @@ import type { StatefulSetEtcd, StatefulSetMember } from '../model/kubernetes.ts'
 import type { Target } from './target.ts';
 
 /** The pod of a member, or a placeholder. */
-export function podOf({ members }: StatefulSetEtcd, { name, address }: Target): Pick<StatefulSetMember, 'pod' | 'container'> {
-	const found = members.find(each => each.name === name) ?? members.find(({ clientUrl }) => hostOf(clientUrl) === address);
+export function podOf(
+	{ members }: StatefulSetEtcd,
+	{ name, address }: Target,
+): Pick<StatefulSetMember, 'pod' | 'container'> {
+	const found =
+		members.find(each => each.name === name) ?? members.find(({ clientUrl }) => hostOf(clientUrl) === address);
 	return found ?? { pod: 'POD', container: members[0]?.container ?? 'etcd' };
 }
 

@@ -64,7 +64,8 @@ function findMember(member: StepMember, { hosts = [], nodes }: Partial<Facts>): 
 		listed.find(({ metadata: { annotations = {} } }) =>
 			['k3s', 'rke2'].some(program => annotations[`etcd.${program}.cattle.io/node-name`] === name),
 		) ?? listed.find(each => addressesOf(each).includes(address ?? ''));
-	const nodeName = node?.metadata.name ?? machine?.state.nodeName ?? (/^\w[\w.-]*$/.test(name) ? nodeOfMember(name) : 'NODE');
+	const nodeName =
+		node?.metadata.name ?? machine?.state.nodeName ?? (/^\w[\w.-]*$/.test(name) ? nodeOfMember(name) : 'NODE');
 	const target = { component: 'etcd', name, host: hostOf(member), node: nodeName, address };
 	return { target: { ...target, id: /^[0-9a-f]+$/.test(id) ? id : undefined }, machine, node };
 }

@@ -1,12 +1,5 @@
 import { t } from '../../base/localize.ts';
-import {
-	manual,
-	type Call,
-	type ManualStep,
-	type Step,
-	type StepMember,
-	type Word,
-} from '../../model/action.ts';
+import { manual, type Call, type ManualStep, type Step, type StepMember, type Word } from '../../model/action.ts';
 import type { Facts } from '../../model/facts.ts';
 import { answersOf } from '../../model/reply.ts';
 import { journalOf } from '../../procedures/read-log.ts';
@@ -58,7 +51,14 @@ function changeText({ setFlags, removeFlags, version }: Change, where: string): 
 
 export function start(members: readonly StepMember[], text: string, change: Change = {}): Step {
 	const sentences = [...changeText(change, names(members)), text];
-	return { ...change, kind: 'start', text: sentences.join(' '), members, effect: 'restores', intent: { to: 'start', lead: text } };
+	return {
+		...change,
+		kind: 'start',
+		text: sentences.join(' '),
+		members,
+		effect: 'restores',
+		intent: { to: 'start', lead: text },
+	};
 }
 
 export function stop(members: readonly StepMember[]): Step {

@@ -147,11 +147,11 @@ function replace(one: HostCertificate, authority: HostCertificate | undefined, m
 	}
 	const backup = `/etc/kubernetes/backup-${state.now}`;
 	const backUp = run(
-			machine,
-			t('Back up the certificates.'),
-			['mkdir', '-m', '700', '-p', backup],
-			['cp', '-a', '-n', kubeconfig === undefined ? '/etc/kubernetes/pki' : one.path, backup],
-		);
+		machine,
+		t('Back up the certificates.'),
+		['mkdir', '-m', '700', '-p', backup],
+		['cp', '-a', '-n', kubeconfig === undefined ? '/etc/kubernetes/pki' : one.path, backup],
+	);
 	return [
 		{ ...backUp, intent: { to: 'follow-recipe' } },
 		run(machine, t('Issue a new certificate and key.'), ['kubeadm', 'certs', 'renew', name]),

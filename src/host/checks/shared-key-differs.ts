@@ -111,11 +111,11 @@ function copyKeys(key: SharedKey, { machine, component, files }: KeyHolder, majo
 	);
 	const what = key === 'service-account' ? namesOf(paths) : t('{0} and its key', namesOf(paths));
 	const backUp = run(
-			machine,
-			t('Back up the keys.'),
-			['mkdir', '-m', '700', '-p', backup],
-			['cp', '-a', '-n', ...(folders.length > 0 ? folders : paths), backup],
-		);
+		machine,
+		t('Back up the keys.'),
+		['mkdir', '-m', '700', '-p', backup],
+		['cp', '-a', '-n', ...(folders.length > 0 ? folders : paths), backup],
+	);
 	return [
 		{ ...backUp, intent: { to: 'follow-recipe' } },
 		byHand(

@@ -38,7 +38,10 @@ export default manualCause({
 			evidence: findings.map(({ message }) => message),
 			action: [
 				diagnoseHosts(t('Find all expired certificates, and the steps that renew them.')),
-				...withLead(t('Continue when the nodes have valid certificates.'), renewKubeconfig(installationOf(etcdAccess ? { etcdAccess } : {}))),
+				...withLead(
+					t('Continue when the nodes have valid certificates.'),
+					renewKubeconfig(installationOf(etcdAccess ? { etcdAccess } : {})),
+				),
 			],
 			impact: 'outage',
 			layer: 'setup',

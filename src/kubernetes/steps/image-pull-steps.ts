@@ -159,10 +159,19 @@ function trustSteps({ pulls: [{ pod }], registry, reason }: PullGroup, lists: Li
 		server,
 	);
 	if (at.kind === 'talos') {
-		return [manual(t('On each node that fails, add the CA of {0} to the registries in the machine configuration.', server))];
+		return [
+			manual(t('On each node that fails, add the CA of {0} to the registries in the machine configuration.', server)),
+		];
 	}
 	if (at.kind === 'openshift') {
-		return [manual(t('Add the CA of {0} to the ConfigMap that additionalTrustedCA of image.config.openshift.io/cluster names.', server))];
+		return [
+			manual(
+				t(
+					'Add the CA of {0} to the ConfigMap that additionalTrustedCA of image.config.openshift.io/cluster names.',
+					server,
+				),
+			),
+		];
 	}
 	if (at.kind === 'rancher' || runtime?.includes('-k3s')) {
 		return [

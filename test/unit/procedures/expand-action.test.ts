@@ -32,7 +32,9 @@ describe('The action of a cause', () => {
 
 	it('replaces a server of K3s by its Node, and adds no member by hand', () => {
 		const annotations = { 'etcd.k3s.cattle.io/node-name': 'cp1-0123abcd' };
-		const nodes = { objects: [{ metadata: { name: 'cp1.example', annotations, labels: { 'node-role.kubernetes.io/etcd': 'true' } } }] };
+		const nodes = {
+			objects: [{ metadata: { name: 'cp1.example', annotations, labels: { 'node-role.kubernetes.io/etcd': 'true' } } }],
+		};
 		const { commands, steps } = written('k3s', replacement(), { nodes });
 		assert.deepEqual(commands, [
 			'systemctl stop k3s',
@@ -115,7 +117,10 @@ describe('The action of a cause', () => {
 		});
 
 		it('warns that a snapshot needs space in the pod', () => {
-			assert.match(written('statefulSet', [saveSnapshot(members[0], 0)]).text, /Warning: The file is written in the pod/);
+			assert.match(
+				written('statefulSet', [saveSnapshot(members[0], 0)]).text,
+				/Warning: The file is written in the pod/,
+			);
 		});
 
 		for (const verb of ['add', 'remove', 'update', 'promote']) {

@@ -107,7 +107,8 @@ function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
 			),
 		),
 		manual(t('When you know which member has the wrong data, run `quorum member replace NAME` for it.'), {
- intent: { to: 'offer-replacement', lead: t('When you know which member has the wrong data, replace it.') } }),
+			intent: { to: 'offer-replacement', lead: t('When you know which member has the wrong data, replace it.') },
+		}),
 		...(isRefused ? [manual(t('When all hashes match, run `quorum alarm disarm --alarm CORRUPT`.'))] : []),
 	];
 }

@@ -97,7 +97,8 @@ function chooseSide(alone: StepMember, first: StepMember, others: readonly StepM
 			warning: t('The last writes before a crash can be only in the WAL, which is not compared.'),
 		}),
 		manual(t('Decide whose data you need. To keep the data of {0}, skip the next step.', names(others)), {
- intent: { to: 'rebuild' } }),
+			intent: { to: 'rebuild' },
+		}),
 		manual(
 			t(
 				'Only to keep the data of {0}: remove `--force-new-cluster` from its configuration, move the data of {1} aside, and add each of them with `quorum member add NAME PEER-URL`. Then you are done: skip all later steps.',

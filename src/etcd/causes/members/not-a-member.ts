@@ -73,7 +73,9 @@ function addAgain(member: StepMember, facts: MemberFacts): Step[] {
 		stop([member]),
 		compareData(member, voters.at(-1), facts),
 		moveDataAside(member, facts),
-		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name), { intent: { to: 'prepare' } }),
+		manual(t('Set NAME and PEER_URL to the --name and --initial-advertise-peer-urls of {0}.', member.name), {
+			intent: { to: 'prepare' },
+		}),
 		...awaitVoters(facts),
 		...unlessLearner(plan, member, facts),
 	];

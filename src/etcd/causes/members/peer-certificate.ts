@@ -49,7 +49,12 @@ export default cause({
 							'Renew the peer certificate of {0} (with kubeadm: `kubeadm certs renew all` on that node, then also restart the API server).',
 							names,
 						),
-						{ members, replaceFiles: ownFiles, repair: 'renew', intent: { to: 'renew', lead: t('Renew the peer certificate of {0}.', names) } },
+						{
+							members,
+							replaceFiles: ownFiles,
+							repair: 'renew',
+							intent: { to: 'renew', lead: t('Renew the peer certificate of {0}.', names) },
+						},
 					),
 					restart(members),
 				],

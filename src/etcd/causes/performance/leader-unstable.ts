@@ -31,7 +31,14 @@ export default manualCause({
 						t(
 							'Check the hosts of the leaders for CPU starvation, slow disks (`iostat -x 1`) and packet loss between the members. Do not restart members.',
 						),
-						{ intent: { to: 'use-shell', lead: t('Check the hosts of the leaders for CPU starvation, slow disks and packet loss between the members. Do not restart members.') } },
+						{
+							intent: {
+								to: 'use-shell',
+								lead: t(
+									'Check the hosts of the leaders for CPU starvation, slow disks and packet loss between the members. Do not restart members.',
+								),
+							},
+						},
 					),
 				],
 				impact: 'writes',
