@@ -2,9 +2,10 @@ import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { expiredAuthorityAdvice, workerAdvice } from '../../host/renewal.ts';
 import { kubeletCertificate } from '../../host/renewal-scripts.ts';
+import { validFrom } from '../../model/certificate-age.ts';
 import { inWords } from '../../procedures/in-words.ts';
 import { renewCertificates } from '../../procedures/renew-certificates.ts';
-import { clusterOf, hasExpired, isControlPlane, needsKubeletRenewal, type SurveyedNode } from './survey.ts';
+import { clusterOf, isControlPlane, isUnusable, needsKubeletRenewal, type SurveyedNode } from './survey.ts';
 
 /** kubeadm dates a certificate back by this time. Source: `CertificateBackdate` in its constants. */
 const maxOffsetMs = 5 * 60_000;
@@ -49,10 +50,10 @@ function obstacleOn(node: SurveyedNode): string | undefined {
 		return t('Its clock differs from that of this machine by {0} min. Correct the wrong clock first.', minutes);
 	}
 	const issued = [authorities[0]?.certificate, node.server, node.kubelet];
-	if (issued.some(each => each && Date.parse(each.notBefore) > now + maxOffsetMs)) {
+	if (issued.some(each => each && validFrom(each) > now + maxOffsetMs)) {
 		return t('Its clock is earlier than the start of its certificates. Correct the clock first.');
 	}
-	const expired = authorities.find(({ certificate }) => hasExpired(node, certificate));
+	const expired = authorities.find(({ certificate }) => isUnusable(node, certificate));
 	if (expired) {
 		return expiredAuthorityAdvice(expired.path);
 	}

@@ -4,6 +4,7 @@ import { foundAt } from '../../host/state/answers.ts';
 import { staticPodsOf } from '../../host/state/components.ts';
 import { detectLayout, distributionOf } from '../../host/state/layout.ts';
 import { filesIn, manifestFolder } from '../../host/static-pods.ts';
+import { hasExpired } from '../../model/certificate-age.ts';
 import type { HostCertificate, HostState } from '../../model/host.ts';
 import type { SshHost } from '../../net/ssh/ssh-host.ts';
 import { defaultRancher, type Installation } from '../../procedures/installation.ts';
@@ -46,21 +47,11 @@ export function readSurvey(
 	const role = installation ? 'none' : roleOf(facts);
 	const isPlane = role === 'control-plane';
 	const manifests = isPlane ? filesIn(facts, manifestFolder) : [];
-	const [api, etcd] = ['kube-apiserver', 'etcd'].map(name => {
-		const own = manifests.filter(({ subject }) => subject === `${manifestFolder}/${name}.yaml`);
-		return staticPodsOf(facts, own, '', false)[0]?.flags;
-	});
+	const hasEtcd = manifests.some(({ subject }) => subject === `${manifestFolder}/etcd.yaml`);
 	const fileAt = (path: string | undefined) => certificates.find(each => each.path === path);
 	const kubeconfig = (name: string) => kubeconfigs.find(({ path }) => path === `/etc/kubernetes/${name}.conf`);
 	const tools = ['openssl', 'tar', 'systemctl', ...(isPlane ? ['kubeadm', 'kubectl'] : [])];
-	const authorities = ['ca', ...(isPlane ? ['front-proxy-ca'] : []), ...(etcd ? ['etcd/ca'] : [])];
-	const urls = [
-		isPlane ? facts.ask('api', 'own')?.trim() : undefined,
-		isPlane ? kubeconfig('admin')?.server : undefined,
-		api?.['etcd-servers'],
-		etcd?.['advertise-client-urls'],
-		etcd?.['initial-advertise-peer-urls'],
-	];
+	const authorities = ['ca', ...(isPlane ? ['front-proxy-ca'] : []), ...(hasEtcd ? ['etcd/ca'] : [])];
 	return {
 		hostname: facts.get('hostname')?.trim() ?? '',
 		isRoot: facts.get('user')?.trim() === '0',
@@ -75,9 +66,18 @@ export function readSurvey(
 		nodeName: /CN=system:node:([^,]+)/.exec(fileAt(kubeletCertificate)?.certificate?.subject ?? '')?.[1],
 		isReady: facts.get('ready') !== undefined,
 		createdAt: facts.get('ready')?.trim() || undefined,
-		urls: urls.flatMap(list => list?.split(',') ?? []),
+		urls: isPlane ? urlsOf(facts, kubeconfig('admin')?.server) : [],
 		usersOfAdmin: manifests.filter(({ text }) => text.includes('admin.conf')).map(({ subject }) => subject),
 	};
+}
+
+function urlsOf(facts: HostFacts, server: string | undefined): string[] {
+	const [api, etcd] = ['kube-apiserver', 'etcd'].map(name => {
+		const own = filesIn(facts, manifestFolder).filter(({ subject }) => subject === `${manifestFolder}/${name}.yaml`);
+		return staticPodsOf(facts, own, '', false)[0]?.flags;
+	});
+	const ofEtcd = [api?.['etcd-servers'], etcd?.['advertise-client-urls'], etcd?.['initial-advertise-peer-urls']];
+	return [facts.ask('api', 'own')?.trim(), server, ...ofEtcd].flatMap(list => list?.split(',') ?? []);
 }
 
 function findOtherInstallation(facts: HostFacts): Installation | undefined {
@@ -110,12 +110,12 @@ export function isControlPlane({ role }: SurveyedNode): boolean {
 }
 
 /** A certificate that cannot be read counts as expired. */
-export function hasExpired({ now }: SurveyedNode, certificate: HostCertificate['certificate']): boolean {
-	return certificate === undefined || Date.parse(certificate.notAfter) <= now;
+export function isUnusable({ now }: SurveyedNode, certificate: HostCertificate['certificate']): boolean {
+	return certificate === undefined || hasExpired(certificate, now);
 }
 
 export function needsKubeletRenewal(node: SurveyedNode): boolean {
-	return hasExpired(node, node.kubelet);
+	return isUnusable(node, node.kubelet);
 }
 
 /** Prints the host name and the fingerprint of the cluster's CA, like `identityOf`. */
