@@ -16,12 +16,11 @@ export function renewalSteps(hosts: readonly Machine[], expired: Expired): Step[
 		return [manual(expiredAuthorityAdvice(authorities[0].path))];
 	}
 	const steps = affected.flatMap(host => {
-		const { distribution } = host.state;
 		const installation = installationOfHost(host.state);
-		if (installation.kind === 'rancher' || installation.kind === 'talos') {
+		if (['rancher', 'talos', 'openshift'].includes(installation.kind)) {
 			return renewCertificates(installation, { component: 'kubelet', name: host.name, host: placeOf(host) });
 		}
-		const others = expired(host).filter(({ path }) => distribution !== 'kubeadm' || !isRenewable(path));
+		const others = expired(host).filter(({ path }) => installation.kind !== 'kubeadm' || !isRenewable(path));
 		return others.map(({ path }) =>
 			manual(t('Replace {0} with a new certificate for the same names from the same CA.', path), {
 				host: placeOf(host),

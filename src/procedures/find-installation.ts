@@ -5,11 +5,14 @@ import type { Distribution } from '../model/kubernetes.ts';
 import { defaultRancher, unknownInstallation, type Installation } from './installation.ts';
 import { distributionIn } from './installation-signs.ts';
 
-export function installationOfHost({ distribution, components, lacksShell }: HostState): Installation {
+export function installationOfHost({ distribution, components, lacksShell, isOpenShift }: HostState): Installation {
 	const service = components.find(({ component }) => component === distribution);
 	const unit = service?.unit?.name.replace(/\.service$/, '');
 	if (lacksShell) {
 		return { kind: 'talos' };
+	}
+	if (isOpenShift) {
+		return { kind: 'openshift' };
 	}
 	switch (distribution) {
 		case 'kubeadm':

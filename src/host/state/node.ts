@@ -5,7 +5,7 @@ import { serviceOf } from '../systemd-unit.ts';
 import { defined, fieldsOf, numberOf } from './answers.ts';
 import { isInUse, isStrayEtcd } from './components.ts';
 import { readKubeadmNode } from './kubeadm-node.ts';
-import { detectLayout, programOfRancher, type Layout, type NodePart } from './layout.ts';
+import { detectLayout, distributionOf, programOfRancher, type Layout, type NodePart } from './layout.ts';
 import { disksOf } from './machine.ts';
 import { NodeFiles } from './node-files.ts';
 import { readRancherNode } from './rancher-node.ts';
@@ -14,6 +14,7 @@ type NodeSetup = Pick<
 	HostState,
 	| 'nodeName'
 	| 'distribution'
+	| 'isOpenShift'
 	| 'components'
 	| 'runtime'
 	| 'manifestFolder'
@@ -42,6 +43,7 @@ export function readNode(facts: HostFacts, hostname: string, namedUnit: string |
 		...node.setup,
 		...defined({ etcdData: data === undefined ? undefined : etcdFolderAt(facts, data) }),
 		distribution: nameDistribution(layout, etcdUnit),
+		...(distributionOf(facts, layout) === 'openshift' && { isOpenShift: true }),
 		components,
 		files: files.all,
 		disks: disksOf(facts, ['/', '/var/log', '/run', ...node.folders, ...(data === undefined ? [] : [data])]),

@@ -156,6 +156,8 @@ const state = v.object({
 	isSaved: v.exactOptional(v.literal(true)),
 	/** As on Talos, nobody can run a command on it. */
 	lacksShell: v.exactOptional(v.literal(true)),
+	/** Its kubelet and static pods are read like those of kubeadm. */
+	isOpenShift: v.exactOptional(v.literal(true)),
 	/** Parts that were not read, or not completely. Their values prove nothing. */
 	unread: v.array(v.object({ part: v.picklist(hostParts), reason: text })),
 	/** Milliseconds since 1970, by the clock of the host, like all times below. */

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { lookAtHost } from '../../../src/host/node/collect.ts';
 import { readHostState } from '../../../src/host/node/read-state.ts';
 import { surveyNode } from '../../../src/operations/run/survey-certificates.ts';
+import { installationOfHost } from '../../../src/procedures/find-installation.ts';
 import { lookWith, shellWith, type Answers } from '../../support/host-answers.ts';
 
 const unit = (name: string, command: string, active = 'active'): Answers => ({
@@ -100,6 +101,17 @@ describe('A recovery', () => {
 		const look = await lookAtHost(shellWith(answers), {});
 		assert.equal(look.state?.nodeName, 's1');
 		assert.doesNotMatch(JSON.stringify(look), /planted/);
+	});
+});
+
+describe('A diagnosis', () => {
+	it('tells a node of OpenShift from one of kubeadm without an API server', async () => {
+		const kindWith = async (answers: Answers) => {
+			const shell = shellWith({ ...unit('kubelet', 'kubelet'), ...answers });
+			return installationOfHost(await readHostState(shell, { timeoutMs: 1000 })).kind;
+		};
+		assert.equal(await kindWith({}), 'kubeadm');
+		assert.equal(await kindWith({ 'found /etc/machine-config-daemon': 'folder' }), 'openshift');
 	});
 });
 
