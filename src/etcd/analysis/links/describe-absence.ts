@@ -25,7 +25,10 @@ export function titleDown(down: readonly FailedReply[]): string {
 	return down.length === 1 ? t('Member does not respond') : t('Members do not respond');
 }
 
-export function describeAllDown(down: readonly FailedReply[]): string {
+export function describeAllDown(down: readonly FailedReply[], storedVoters: number): string {
+	if (storedVoters === down.length) {
+		return t('quorum is lost: none of the {0} voters responds', storedVoters);
+	}
 	return isStopped(down)
 		? t('etcd is not running at any of the {0} endpoints', down.length)
 		: isHanging(down)

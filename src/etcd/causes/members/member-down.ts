@@ -63,11 +63,12 @@ export default cause({
 		// The error of this connection then only follows from their absence.
 		const unheard = findUnheard(facts);
 		const isAbsent = (isLost && !isAll) || down.every(({ memberId = '' }) => unheard.has(memberId));
+		const storedVoters = currentMembers(facts).length === 0 ? votersOf(facts).length : 0;
 		const mayRun = isUnresolved(down) && !isAbsent;
 		const dropOuts = down.flatMap(each => describeDropOuts(each, facts));
 		yield {
 			variant: { id: 'etcd/member-down', title: titleDown(down) },
-			because: withUnresolved(isAll ? describeAllDown(down) : describeSomeDown(down, isAbsent), hanging, facts),
+			because: withUnresolved(isAll ? describeAllDown(down, storedVoters) : describeSomeDown(down, isAbsent), hanging, facts),
 			evidence: [
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
