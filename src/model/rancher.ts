@@ -1,6 +1,7 @@
 import { goBoolean } from '../base/formats/go-values.ts';
+import { hostOf, isLoopback } from '../base/hosts.ts';
 import type { Flags } from './flags.ts';
-import type { HostState, RancherState } from './host.ts';
+import type { HostReply, HostState, RancherState } from './host.ts';
 import { nodeOfMember } from './members.ts';
 import type { Member } from './values.ts';
 
@@ -29,4 +30,11 @@ export function nodeNameOf({ nodeName, rancher, hostname }: HostState): string {
 export function isMemberOfServer({ name }: Member, state: HostState): boolean {
 	const own = state.rancher?.etcd?.['name'];
 	return own === undefined ? state.rancher !== undefined && nodeOfMember(name) === nodeNameOf(state) : name === own;
+}
+
+/** Whether the URL is that of a server of K3s or RKE2 that was read, and has no data to start with. */
+export function isAtServerWithoutData(url: string, hosts: readonly HostReply[] = []): boolean {
+	const states = hosts.flatMap(host => ('state' in host && !isLoopback(url) ? [host.state] : []));
+	const { nextStart = 'resumes' } = states.find(({ addresses }) => addresses.includes(hostOf(url)))?.rancher ?? {};
+	return nextStart !== 'resumes';
 }

@@ -18,6 +18,7 @@ import { isRunning } from '../../analysis/process/running-member.ts';
 import { outageSymptoms } from '../../analysis/symptoms.ts';
 import { cause } from '../../../engine/cause.ts';
 import { currentMembers } from '../../analysis/cluster.ts';
+import { isAtServerWithoutData } from '../../../model/rancher.ts';
 import { failedReplies, type FailedReply } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
 import { manual, type Step } from '../../../model/action.ts';
@@ -64,11 +65,16 @@ export default cause({
 		const unheard = findUnheard(facts);
 		const isAbsent = (isLost && !isAll) || down.every(({ memberId = '' }) => unheard.has(memberId));
 		const storedVoters = currentMembers(facts).length === 0 ? votersOf(facts).length : 0;
+		const startable = down.filter(each => !isPortClosed(each) || !isAtServerWithoutData(each.endpoint, facts.hosts));
 		const mayRun = isUnresolved(down) && !isAbsent;
 		const dropOuts = down.flatMap(each => describeDropOuts(each, facts));
 		yield {
 			variant: { id: 'etcd/member-down', title: titleDown(down) },
-			because: withUnresolved(isAll ? describeAllDown(down, storedVoters) : describeSomeDown(down, isAbsent), hanging, facts),
+			because: withUnresolved(
+				isAll ? describeAllDown(down, storedVoters) : describeSomeDown(down, isAbsent),
+				hanging,
+				facts,
+			),
 			evidence: [
 				...[...Map.groupBy(down, ({ silence }) => silence.message)].map(([message, alike]) =>
 					t('{0}: {1}', namesOf(alike.map(nameOf)), message),
@@ -85,7 +91,7 @@ export default cause({
 				...lookUpPeers(hanging, facts),
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
-				...(mayRun && !isLost ? [] : actionOf(down, isLost, usesPeerTls(facts), dropOuts.length > 0)),
+				...(mayRun && !isLost ? [] : actionOf(startable, isLost, usesPeerTls(facts), dropOuts.length > 0)),
 				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
 			],
 			reliesOn: { silent: down },
