@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { flag, number, text, texts, type Infer } from '../base/schema.ts';
 import { member } from './values.ts';
+import { shownDistribution } from './log-facts.ts';
 
 export type DiskPart = Infer<typeof part>;
 const part = v.picklist(['database', 'wal', 'snap']);
@@ -180,6 +181,8 @@ export type MemberDisk = Infer<typeof diskShape>;
 export const diskShape = v.object({
 	/** The path as the user named it. */
 	document: text,
+	/** By its place, or by the configuration that K3s and RKE2 write beside the data. */
+	distribution: v.exactOptional(shownDistribution),
 	/** According to the WAL. */
 	memberId: v.exactOptional(text),
 	clusterId: v.exactOptional(text),

@@ -65,12 +65,12 @@ export function installationOfDistribution(distribution: Distribution | ShownDis
 	return distribution === 'etcd' ? { kind: 'unit', unit: 'etcd' } : unknownInstallation;
 }
 
-/** What most files show; otherwise, where they are. */
+/** What most files show; otherwise, where the logs are. */
 function distributionOfFiles(logs: Facts['logs'], disks: Facts['disks']): ShownDistribution | undefined {
 	const shown = Map.groupBy(
-		logs.flatMap(({ distribution }) => distribution ?? []),
+		[...disks, ...logs].flatMap(({ distribution }) => distribution ?? []),
 		name => name,
 	);
 	const [most] = [...shown.values()].sort((a, b) => b.length - a.length);
-	return most?.[0] ?? distributionIn([...disks, ...logs].map(({ document }) => document));
+	return most?.[0] ?? distributionIn(logs.map(({ document }) => document));
 }

@@ -1,4 +1,7 @@
+import { join, resolve } from 'node:path';
 import type { MemberDisk } from '../../model/disk-facts.ts';
+import { readHead } from '../../base/node/read-file.ts';
+import { distributionIn } from '../../procedures/installation-signs.ts';
 import { diskOf } from './disk-of.ts';
 import { storedHash } from './stored-database.ts';
 import { Target } from './target.ts';
@@ -16,9 +19,21 @@ export async function readDisks(
 ): Promise<MemberDisk[]> {
 	const disks: MemberDisk[] = [];
 	for (const path of paths) {
-		disks.push(await withTarget(path, walDir, onRead, target => diskOf(target, signal)));
+		const disk = await withTarget(path, walDir, onRead, target => diskOf(target, signal));
+		const distribution = findDistribution(path);
+		disks.push({ ...disk, ...(distribution && { distribution }) });
 	}
 	return withHashes(disks, signal, onRead);
+}
+
+/** From each folder that users name to the one with `member`. */
+const dataFolders = ['..', '.', 'etcd', 'db/etcd', 'server/db/etcd'];
+
+/** A copy of the data of K3s or RKE2 has a file that names its original paths. */
+function findDistribution(path: string): MemberDisk['distribution'] {
+	const configs = dataFolders.map(folder => new TextDecoder().decode(readHead(join(path, folder, 'config'))));
+	const lines = configs.filter(text => text.includes('data-dir:')).flatMap(text => text.split('\n'));
+	return distributionIn([resolve(path), ...lines]);
 }
 
 /** Adds hashes at the newest revision that all databases have. */

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { explainText } from '../../../src/app/explain-text.ts';
 import { diagnoseSaved } from '../../../src/app/saved/diagnose-saved.ts';
@@ -6,8 +7,11 @@ import { defaultSettings } from '../../../src/engine/check.ts';
 import { openSaved } from '../../../src/saved/node/open-saved.ts';
 import { digestLines } from '../../../src/logs/log-of.ts';
 import { installationOf } from '../../../src/procedures/find-installation.ts';
+import { readDisks } from '../../../src/storage/inspect/read-disks.ts';
+import { diskFixture } from '../../support/disk-fixture.ts';
 import { foreignIn, installations, type InstallationName } from '../../support/installations.ts';
 import { savedList, savedNode, writeBundle } from '../../support/saved-bundle.ts';
+import { makeTempDir } from '../../support/temp-dir.ts';
 
 const journal = (unit: string, text: string): string => `Mar 02 10:00:00 n1 ${unit}[7]: ${text}`;
 const dmesg = (text: string): string => `10.0.0.2: user: warning: [2026-03-02T10:00:00.1Z]: [talos] ${text}`;
@@ -80,6 +84,16 @@ describe('The installation that a text shows', () => {
 			assert.deepEqual(foreignIn(action, name), []);
 		});
 	}
+
+	it('is that of the configuration in a copy of a data directory', async () => {
+		const folder = makeTempDir('copy');
+		mkdirSync(join(folder, 'member/snap'), { recursive: true });
+		writeFileSync(join(folder, 'member/snap/db'), diskFixture('db'));
+		const read = async () => installationOf({ disks: await readDisks([folder], new AbortController().signal) });
+		assert.deepEqual(await read(), installations.unknown);
+		writeFileSync(join(folder, 'config'), 'data-dir: /var/lib/rancher/rke2/server/db/etcd\n');
+		assert.deepEqual(await read(), installations.rke2);
+	});
 
 	it('is that of the tool that wrote a bundle', async () => {
 		const folder = writeBundle({
