@@ -92,7 +92,8 @@ const rules: readonly { name: string; find: Rule; wrong: readonly string[] }[] =
 				`${asked('remove|replace', ' (?:\\w+ ){0,2}(?:members?|voters?)\\b').source}|${asked('defragment').source}|etcdctl (?:defrag|member|move-leader|compact|alarm|snapshot)(?! list)`,
 				'i',
 			),
-			/`quorum (?:member|defrag|alarm resolve)/,
+			// Where no plan works, the advice has the condition itself, or says so.
+			/`quorum (?:member|defrag|alarm resolve)|Continue only if the other members have quorum|has no plan for this/,
 			remedies,
 		),
 		wrong: ['Replace the member.', 'Remove voters.', 'Compact and defragment.', 'Run `etcdctl defrag`.'],
