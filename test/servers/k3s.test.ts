@@ -50,7 +50,9 @@ describe('Three servers with real etcd, systemd and sshd, and a double of K3s @r
 		for (const name of all.names) {
 			assert.doesNotMatch(await on(name, 'journalctl -u k3s'), /x509|rejected connection on peer/);
 		}
-		const inspected = JSON.parse(await on('s2', 'journalctl -u k3s | quorum inspect - --format json; true'));
+		const inspected = JSON.parse(
+			await on('s2', 'journalctl -u k3s >/run/k3s.log; quorum inspect /run/k3s.log --format json; true'),
+		);
 		assert.deepEqual(inspected.causes, [], inspected.summary);
 		assert.doesNotMatch(idsOf(inspected).join(), /tls|certificate|rejected|start-refused/);
 	});

@@ -62,7 +62,7 @@ export const k3sIncidents = {
 	/** Only s2 is read. */
 	'stopped-elsewhere'(report: JsonReport): void {
 		assertCauses(report, 'etcd/member-down');
-		assert.match(listCommands(report).join('\n'), /s1.*: systemctl start --no-block k3s/);
+		assert.match(listCommands(report).join('\n'), /\.10: systemctl start --no-block k3s/);
 		assertOnlyToolsOfK3s(report);
 	},
 	/** s1, which has `--cluster-init`, has lost its data. */

@@ -44,7 +44,9 @@ export async function startK3sServers({ size = 3, config = '' }: K3sOptions = {}
 		const hosts = await startSshHosts({ names, programs: {}, networks: Object.fromEntries(networks) });
 		started = hosts;
 		await installPrograms(hosts);
-		const server = await makePki(join(hosts.dir, 'server'), { ca: { commonName: 'etcd-server-ca' } });
+		// A metrics port with TLS compares the names in a client certificate with the address of the client.
+		const client = { dnsNames: [], ipAddresses: [] };
+		const server = await makePki(join(hosts.dir, 'server'), { ca: { commonName: 'etcd-server-ca' }, client });
 		const peer = await makePki(join(hosts.dir, 'peer'), { ca: { commonName: 'etcd-peer-ca' } });
 		const setUp = async (name: string, index: number): Promise<void> => {
 			const own = {

@@ -26,8 +26,8 @@ describe('The recordings of servers with a double of K3s', () => {
 		(...names: string[]) =>
 		({ hosts }: Facts) => ({ hosts: hosts.filter(({ name }) => names.includes(name)) });
 
-	for (const incident of ['healthy', 'other-address', 'stopped', 'server-lost', 'quorum-lost'] as const) {
-		it(incident, async () => k3sIncidents[incident](await replay(incident)));
+	for (const [incident, assertReport] of Object.entries(k3sIncidents)) {
+		it(incident, async () => assertReport(await replay(incident)));
 	}
 
 	it('a stopped server is one cause on another server, with its Node', async () => {
