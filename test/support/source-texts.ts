@@ -77,7 +77,7 @@ function textOf(node: ts.Node): string | undefined {
 }
 
 function markOf(value: ts.Expression): string {
-	return /^(shellCommand|etcdctl)\(/.test(value.getText()) ? anyWords : unquoted;
+	return /^(shellCommand|localCommand|etcdctl)\(/.test(value.getText()) ? anyWords : unquoted;
 }
 
 function isSentence({ parent }: ts.Node): boolean {
