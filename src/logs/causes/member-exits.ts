@@ -25,7 +25,7 @@ interface ReasonInLog extends FoundReason {
 const ofExit: readonly CheckId[] = ['log/start-refused', 'log/other-errors', 'log/retried-errors'];
 
 /** Their last line only sums up the errors before it. */
-const commands = ['kubeadm', 'kubectl', 'etcdctl'];
+const commands = ['kubeadm', 'kubectl', 'etcdctl', 'bootkube'];
 
 /** Neither etcd nor the API server depends on these. */
 const leaves = ['kube-scheduler', 'kube-controller-manager', 'kube-proxy', 'capi', 'kubectl', 'etcdctl'];

@@ -74,6 +74,17 @@ describe('The installation that a text shows', () => {
 			/does not accept the credentials/,
 			/oc get csr/,
 		],
+		[
+			'openshift',
+			[
+				'Get "https://localhost:2379/health": dial tcp [::1]:2379: connect: connection refused',
+				'Error: unhealthy cluster',
+			]
+				.map(text => journal('bootkube.sh', text))
+				.join('\n'),
+			/cannot reach etcd/,
+			/etcd is running/,
+		],
 	];
 	for (const [name, text, cause, remedy] of faults) {
 		it(`decides the remedy on ${name}: ${cause.source}`, () => {
