@@ -43,7 +43,7 @@ export function rancherPlan(
 	if (typeof content === 'string') {
 		return content;
 	}
-	const notes = [...way.reasons, ...decision.unknown, ...content.notes, byHandNote()];
+	const notes = [...way.reasons, ...decision.unknown, byHandNote(), ...content.notes];
 	return { ...order, ...content, losses: way.losses, notes };
 }
 

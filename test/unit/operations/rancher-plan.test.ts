@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { lookAtHost } from '../../../src/host/node/collect.ts';
 import { localShell, type HostShell } from '../../../src/host/node/shell.ts';
@@ -263,6 +263,17 @@ systemctl() { case $1 in cat) printf %s "$UNIT" ;; start) cat ${root}/*/systemd/
 		assert.ok(startIn(run(plan, 'reset-s2').stdout).endsWith(`restore-path=${copy} --etcd-s3=false`));
 		write('db', 'changed');
 		assert.notEqual(run(plan, 'bring-s2').status, 0);
+	});
+
+	it('move the CAs of a joining server aside only for a snapshot of another cluster', async () => {
+		const hosts = [await server(1), await server(2)];
+		write('s2/server/tls/server-ca.crt', '');
+		const keepsCa = (isForeign: boolean): boolean => {
+			rmSync(`${root}/s2/server/quorum-plan`, { recursive: true, force: true });
+			assert.equal(run(planOf(hosts, 'restore-snapshot', { ...snapshot, isForeign }), 'rejoin-s2').status, 0);
+			return existsSync(`${root}/s2/server/tls`);
+		};
+		assert.deepEqual([keepsCa(false), keepsCa(true)], [true, false]);
 	});
 
 	it('refuse a snapshot of another distribution, and a unit that starts a shell', async () => {
