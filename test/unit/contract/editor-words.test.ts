@@ -18,7 +18,7 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, readonly strin
 		'backup/log-answer.ts': [''],
 		'backup/node/manifests.ts': ['Applying this YAML'],
 		'backup/node/serve-clusters.ts': [''],
-		'operations/certificates/survey.ts': [''],
+		'operations/certificates/obstacles.ts': [''],
 		'operations/run/known-clusters.ts': [''],
 		'operations/run/snapshots/rehearse.ts': [''],
 	},
