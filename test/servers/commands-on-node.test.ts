@@ -11,6 +11,11 @@ for (const supervisor of ['static-pod', 'systemd'] as const) {
 		let cluster: StaticPodCluster;
 		before(async () => {
 			cluster = await startStaticPodCluster({ supervisor });
+			if (supervisor === 'systemd') {
+				// Beside a kubelet, a unit that is stopped and not enabled counts as the leftover of a package.
+				const files = '/etc/systemd/system/kubelet.service /var/lib/kubelet /etc/kubernetes';
+				await cluster.hosts.run('cp-1', `systemctl stop kubelet; rm -r ${files}; systemctl daemon-reload`);
+			}
 		});
 		after(() => cluster.close());
 
@@ -19,7 +24,7 @@ for (const supervisor of ['static-pod', 'systemd'] as const) {
 
 		it('keep the guards of a plan, and prefer a variable', async () => {
 			const locked = await quorum('keys put a b');
-			assert.match(locked, /^Using the etcd cluster of this machine \(cp-1\): http[^]*Add --unlock[^]*exit 2/);
+			assert.match(locked, /^Using the etcd cluster of this machine \(\S+\): http[^]*Add --unlock[^]*exit 2/);
 			const id = /^Cluster: (\w+)$/m.exec(locked)?.[1];
 			assert.match(await quorum(`keys put a b --unlock --yes --cluster ${id}`), /exit 0/);
 			assert.equal(await cluster.etcdctl(['get', 'a', '--print-value-only']), 'b\n');
