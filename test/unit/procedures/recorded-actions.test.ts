@@ -8,7 +8,7 @@ import { readAllRecordings } from '../../support/recordings.ts';
 
 type Recorded = ReturnType<typeof JSON.parse>;
 
-/** The hosts are left out, because steps rightly name the files and units that were read there. */
+/** Hosts and the pods of etcd are left out, because steps rightly name the files and units that were read there. */
 function putIn(name: InstallationName, { hosts: _hosts, ...facts }: Recorded): Recorded {
 	const distribution = { unit: 'etcd', statefulSet: 'unknown' }[name as string] ?? name;
 	const statefulSet = name === 'statefulSet' ? installations.statefulSet.set : undefined;
@@ -20,7 +20,7 @@ function putIn(name: InstallationName, { hosts: _hosts, ...facts }: Recorded): R
 	return {
 		...facts,
 		etcdAccess,
-		...(pods && ['k3s', 'talos', 'unit'].includes(name) && { pods }),
+		...(pods && { pods }),
 	};
 }
 
