@@ -50,9 +50,8 @@ describe('Three servers with real etcd, systemd and sshd, and a double of K3s @r
 		for (const name of all.names) {
 			assert.doesNotMatch(await on(name, 'journalctl -u k3s'), /x509|rejected connection on peer/);
 		}
-		const inspected = JSON.parse(
-			await on('s2', 'journalctl -u k3s >/run/k3s.log; quorum inspect /run/k3s.log --format json; true'),
-		);
+		const lines = await on('s2', 'journalctl -u k3s >/run/k3s.log; quorum inspect /run/k3s.log --format json; true');
+		const inspected: JsonReport = JSON.parse(lines.trim().split('\n').at(-1) ?? '').report;
 		assert.deepEqual(inspected.causes, [], inspected.summary);
 		assert.doesNotMatch(idsOf(inspected).join(), /tls|certificate|rejected|start-refused/);
 	});
