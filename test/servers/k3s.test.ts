@@ -53,7 +53,7 @@ describe('Three servers with real etcd, systemd and sshd, and a double of K3s @r
 		const lines = await on('s2', 'journalctl -u k3s >/run/k3s.log; quorum inspect /run/k3s.log --format json; true');
 		const inspected: JsonReport = JSON.parse(lines.trim().split('\n').at(-1) ?? '').report;
 		assert.deepEqual(inspected.causes, [], inspected.summary);
-		assert.doesNotMatch(idsOf(inspected).join(), /tls|certificate|rejected|start-refused/);
+		assert.doesNotMatch(idsOf(inspected).join(), /tls|certificate|rejected|start-refused|version-refused/);
 	});
 
 	it('are healthy, with the metrics of each', async () => {

@@ -91,10 +91,12 @@ export const etcdVersionRules: readonly LogRule[] = rulesOf(
 				severity: 'warning',
 			},
 			{ pattern: 'Failed to validate schema', ...withError },
-			{ pattern: 'failed to update storage version', severity: 'warning', fields: ['error'] },
+			// A healthy member logs these once when it joins. If the error stays, it repeats them.
+			{ pattern: 'failed to update storage version', severity: 'warning', often: 3, fields: ['error'] },
 			{
 				pattern: /missing (?:term|confstate) information/,
 				name: 'missing term information',
+				often: 3,
 				severity: 'warning',
 				inError: true,
 			},
