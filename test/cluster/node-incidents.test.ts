@@ -59,10 +59,13 @@ describe('Incidents of kubeadm nodes', function () {
 
 	it('name the refused registration among the lines about CNI in the log of the kubelet (node/log-node-name)', () => {
 		const cleanUp = 'mv /root/net.d/* /etc/cni/net.d/; rmdir /root/net.d; restart_containerd';
-		const make = 'mkdir /root/net.d; mv /etc/cni/net.d/* /root/net.d/; restart_containerd';
+		// The API server of this node does not start under the new name.
+		const make = `mkdir /root/net.d; mv /etc/cni/net.d/* /root/net.d/; restart_containerd
+			sed -i 's|server: .*|server: https://10.77.0.1:6443|' kubelet.conf`;
 		return during('node-name', { make, cleanUp }, async () => {
 			const shown = `kubelet_logged 'cni plugin not initialized' && kubelet_logged 'register node.*forbidden'`;
-			const log = await onNode('cp3', `within 90 "${shown}"; sleep 15; tail -n 300 /var/log/kubelet.log`);
+			// A kubelet that is not registered says nothing about CNI in its first two minutes.
+			const log = await onNode('cp3', `within 180 "${shown}"; sleep 15; tail -n 300 /var/log/kubelet.log`);
 			const { summary } = await inspectText(log);
 			assert.match(summary, /master-3.*cp3/);
 			assert.doesNotMatch(summary, /CNI/);
