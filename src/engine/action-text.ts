@@ -1,5 +1,4 @@
 import { t } from '../base/localize.ts';
-import { forLocalShell } from '../base/shell/local-command.ts';
 import type { ActionStep } from '../model/action.ts';
 
 /** The sentences of a step, which every view shows before its commands. */
@@ -12,11 +11,6 @@ export function stepText({ kind, text, warning, host, commands = [] }: ActionSte
 		parts.push(t('Run on {0}:', host));
 	}
 	return parts.join(' ');
-}
-
-/** The commands of a step as views show them: without a host, they are for the shell of this machine. */
-export function shownCommands({ host, commands = [] }: ActionStep): readonly string[] {
-	return host === undefined ? commands.map(forLocalShell) : commands;
 }
 
 export function byHandTitle(): string {
@@ -35,7 +29,7 @@ export interface ActionLine {
 export function actionLines(
 	steps: readonly ActionStep[],
 	withByHand: boolean,
-	commandsOf = shownCommands,
+	commandsOf = (step: ActionStep): readonly string[] => step.commands ?? [],
 	indent = '',
 ): ActionLine[] {
 	return steps.flatMap((step, index) => {
@@ -55,7 +49,7 @@ export function actionLines(
 
 /** The whole action as one text, with commands in backticks. It is stored, so it is the same on every system. */
 export function actionText(steps: readonly ActionStep[]): string {
-	return actionLines(steps, true, step => step.commands ?? [])
+	return actionLines(steps, true)
 		.map(({ indent, label, text, isCommand }) => indent + label + (isCommand ? `\`${text}\`` : text))
 		.join('\n');
 }

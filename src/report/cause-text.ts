@@ -1,5 +1,6 @@
 import { t } from '../base/localize.ts';
 import { actionLines } from '../engine/action-text.ts';
+import { shownCommands } from '../engine/shown-commands.ts';
 import { explain, type Explained, type ExplainedCause } from '../engine/explain.ts';
 import type { Report } from '../engine/report.ts';
 import { sentencesOf, urgencyOf } from './headline.ts';
@@ -93,7 +94,7 @@ function isSameAction(a: ExplainedCause, b: ExplainedCause): boolean {
 
 /** A command is never wrapped, so that it can be copied. */
 function stepLines(steps: ExplainedCause['steps'], margin: string, details: boolean): string[] {
-	const lines = actionLines(steps, details).flatMap(({ indent, label, text, isCommand }, index) => {
+	const lines = actionLines(steps, details, shownCommands).flatMap(({ indent, label, text, isCommand }, index) => {
 		const start = `${margin}${index === 0 ? '→' : ' '} ${indent}${label}`;
 		return isCommand ? [start + text] : wrapped(start + text, ' '.repeat(start.length));
 	});

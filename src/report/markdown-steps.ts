@@ -1,5 +1,6 @@
 import { usesPowerShell } from '../base/shell/local-shell.ts';
-import { byHandTitle, shownCommands, stepText } from '../engine/action-text.ts';
+import { byHandTitle, stepText } from '../engine/action-text.ts';
+import { shownCommands } from '../engine/shown-commands.ts';
 import type { ActionStep } from '../model/action.ts';
 import { code, literal } from './markdown-text.ts';
 

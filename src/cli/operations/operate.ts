@@ -3,6 +3,7 @@ import type { Connection } from '../../etcd/connection/connection.ts';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
+import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
 import { freedInWords } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
@@ -151,7 +152,9 @@ export function resumeWith(flags: ResumeFlags): (plan: Plan) => string {
 
 async function printStepsAfter(plan: Plan): Promise<void> {
 	const { stepsAfterPlan } = await import('../../operations/recovery/steps-after-plan.ts');
-	const lines = actionLines(stepsAfterPlan(plan), false).map(({ indent, label, text }) => indent + label + text);
+	const lines = actionLines(stepsAfterPlan(plan), false, shownCommands).map(
+		({ indent, label, text }) => indent + label + text,
+	);
 	if (lines.length > 0) {
 		await printLines(['', t('After the plan'), ...lines]);
 	}

@@ -51,7 +51,7 @@ export function readSurvey(
 	const fileAt = (path: string | undefined) => certificates.find(each => each.path === path);
 	const kubeconfig = (name: string) => kubeconfigs.find(({ path }) => path === `/etc/kubernetes/${name}.conf`);
 	const tools = ['openssl', 'tar', 'systemctl', ...(isPlane ? ['kubeadm', 'kubectl'] : [])];
-	const authorities = ['ca', ...(isPlane ? ['front-proxy-ca'] : []), ...(hasEtcd ? ['etcd/ca'] : [])];
+	const authorities = ['ca.crt', ...(isPlane ? ['front-proxy-ca.crt'] : []), ...(hasEtcd ? ['etcd/ca.crt'] : [])];
 	return {
 		hostname: facts.get('hostname')?.trim() ?? '',
 		isRoot: facts.get('user')?.trim() === '0',
@@ -59,7 +59,7 @@ export function readSurvey(
 		role,
 		missingTools: tools.filter(name => facts.ask('tool', name) === undefined),
 		authorities: authorities
-			.map(name => `${pki}/${name}.crt`)
+			.map(name => `${pki}/${name}`)
 			.map(path => fileAt(path) ?? { path, pair: 'unknown' as const }),
 		server: fileAt(`${pki}/apiserver.crt`)?.certificate,
 		kubelet: fileAt(kubeconfig('kubelet')?.clientCertificate)?.certificate,

@@ -4,6 +4,7 @@ import { hostOf, isLoopback } from '../../base/hosts.ts';
 import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { actionLines } from '../../engine/action-text.ts';
+import { shownCommands } from '../../engine/shown-commands.ts';
 import { writeSteps } from '../../engine/commands.ts';
 import { manual, type Step } from '../../model/action.ts';
 import { nodeOfMember } from '../../model/members.ts';
@@ -34,7 +35,9 @@ export function instructionsOf(steps: readonly Step[]): string[] {
 
 /** Ends a plan before any change, with the procedure of the installation. */
 function refuse(reason: string, steps: readonly Step[]): never {
-	const lines = actionLines(writeSteps(steps), false).map(({ indent, label, text }) => indent + label + text);
+	const lines = actionLines(writeSteps(steps), false, shownCommands).map(
+		({ indent, label, text }) => indent + label + text,
+	);
 	throw new ExpectedError([`${reason} ${t('No changes were made.')}`, ...lines].join('\n'));
 }
 

@@ -1,5 +1,6 @@
 import { t } from '../../base/localize.ts';
-import { byHandTitle, shownCommands, stepText } from '../../engine/action-text.ts';
+import { byHandTitle, stepText } from '../../engine/action-text.ts';
+import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ActionStep } from '../../model/action.ts';
 import type { Finding } from '../../model/finding.ts';
 import type { ShownStep } from './cards.ts';

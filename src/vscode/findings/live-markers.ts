@@ -2,7 +2,8 @@ import { DiagnosticRelatedInformation, type Diagnostic, type Uri, type Location 
 import { finish } from '../../base/node/yielding.ts';
 import { t } from '../../base/localize.ts';
 import { withoutCodeMarks } from '../../config/editor/marker-text.ts';
-import { shownCommands, stepText } from '../../engine/action-text.ts';
+import { stepText } from '../../engine/action-text.ts';
+import { shownCommands } from '../../engine/shown-commands.ts';
 import { causeOfFinding } from '../../engine/cause-of-finding.ts';
 import { findingsOf } from '../../engine/report.ts';
 import { severities, type Finding } from '../../model/finding.ts';

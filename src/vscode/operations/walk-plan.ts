@@ -1,7 +1,8 @@
 import { commands } from 'vscode';
 import { ExpectedError } from '../../base/errors.ts';
 import { stepsAfterPlan } from '../../operations/recovery/steps-after-plan.ts';
-import { shownCommands, stepText } from '../../engine/action-text.ts';
+import { stepText } from '../../engine/action-text.ts';
+import { shownCommands } from '../../engine/shown-commands.ts';
 import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { setLocalShell } from '../../../src/base/shell/local-shell.ts';
 import { actionLines, actionText } from '../../../src/engine/action-text.ts';
+import { shownCommands } from '../../../src/engine/shown-commands.ts';
 import type { ActionStep } from '../../../src/model/action.ts';
 import { stepsInMarkdown } from '../../../src/report/markdown-steps.ts';
 
@@ -12,7 +13,7 @@ describe('The commands of a step on Windows', () => {
 		host,
 		commands: [text],
 	});
-	const shown = (each: ActionStep) => actionLines([each], false).at(-1)?.text;
+	const shown = (each: ActionStep) => actionLines([each], false, shownCommands).at(-1)?.text;
 
 	beforeEach(() => setLocalShell('win32', {}));
 	afterEach(() => setLocalShell(process.platform, process.env));

@@ -1,7 +1,22 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { catalogOf, problemsOfWords, wordsOfSources } from '../../../../scripts/words.ts';
+import { setTranslations } from '../../../../src/base/localize.ts';
 import { checks } from '../../../../src/etcd/checks/index.ts';
+import { renderRemedy, type Remedy } from '../../../../src/procedures/remedy.ts';
+import { installations } from '../../../support/installations.ts';
+
+/** What a remedy asks the catalog for, on any installation. */
+function listSentences(remedy: Remedy): string[] {
+	const asked = new Set<string>();
+	setTranslations(new Proxy({}, { get: (_catalog, sentence) => void asked.add(String(sentence)) }));
+	try {
+		Object.values(installations).forEach(each => renderRemedy(remedy, each));
+	} finally {
+		setTranslations({});
+	}
+	return [...asked].filter(sentence => sentence !== '');
+}
 
 const wordsIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')) as Record<string, string>;
 const linksIn = (text: string | undefined) => (text?.match(/command:[\w.]+|`[^`]+`/g) ?? []).sort();
@@ -17,7 +32,7 @@ describe('The Chinese translations', () => {
 	it('contain all texts of the checks', () => {
 		const { keys } = wordsOfSources();
 		const texts = checks.flatMap(({ title, remedy, params }) => [
-			...[title, remedy],
+			...[title, ...listSentences(remedy)],
 			...Object.values(params).flatMap(({ description, source }) => [description, source]),
 		]);
 		assert.ok(texts.length > 150);
