@@ -37,7 +37,9 @@ async function open(flags: RecoverFlags): Promise<OpenedHosts> {
 async function printSurvey(flags: RecoverFlags, seen: Survey): Promise<number> {
 	const { assessments, decision, snapshots, foreignSnapshots } = seen;
 	if (flags.format === 'json') {
-		await print(`${JSON.stringify({ assessments, decision, snapshots, foreignSnapshots }, undefined, '\t')}\n`);
+		const { surveyJson } = await import('../../operations/run/recover/survey-json.ts');
+		const shown = { assessments, decision, snapshots, foreignSnapshots };
+		await print(surveyJson(shown));
 	} else {
 		const { surveyText } = await import('../../operations/recovery/survey-text.ts');
 		const { adviceWithQuorum, whyWithoutRecovery } = await import('../../operations/run/recover/recover.ts');
