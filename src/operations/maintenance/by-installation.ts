@@ -6,7 +6,7 @@ import { shellCommand } from '../../base/shell/shell-command.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import { writeSteps } from '../../engine/commands.ts';
-import { manual, type Step } from '../../model/action.ts';
+import type { Step } from '../../model/action.ts';
 import { nodeOfMember } from '../../model/members.ts';
 import { inWords } from '../../procedures/in-words.ts';
 import { unknownInstallation, type Installation } from '../../procedures/installation.ts';
@@ -44,7 +44,7 @@ function refuse(reason: string, steps: readonly Step[]): never {
 type Manager = Exclude<Managed, { kind: 'statefulSet' }>;
 
 /** The installation if it adds members by itself. The chart of a StatefulSet can leave that to the user. */
-function findManager(state: ClusterState): Manager | undefined {
+export function findManager(state: ClusterState): Manager | undefined {
 	const installation = installationIn(state);
 	return isManaged(installation) && installation.kind !== 'statefulSet' ? installation : undefined;
 }
@@ -88,17 +88,13 @@ export function findWayBack(state: ClusterState, member: MemberState): string | 
 /** `source` is the member for the snapshot before it. */
 export function refuseReplacing(
 	state: ClusterState,
-	manager: Managed,
+	manager: Manager,
 	member: MemberState,
 	source: MemberState,
 ): never {
 	assertOnlyOfNode(state, member);
 	const stamp = new Date(state.takenAt).toISOString().replace(/[-:]|\.\d+/g, '');
 	const steps = replaceMember(manager, targetOf(state, member), stamp);
-	if (manager.kind === 'statefulSet') {
-		const byHand = t('If nothing else manages its members, you can remove the member, and then add it again.');
-		refuse(t('The members are pods of the StatefulSet {0}.', manager.set.name), [...steps, manual(byHand)]);
-	}
 	refuse(t('{0} manages the members, so replace {1} with its procedure.', nameOf(manager), nameOrId(member)), [
 		...saveSnapshot(manager, targetOf(state, source)),
 		...steps,

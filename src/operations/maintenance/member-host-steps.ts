@@ -15,13 +15,25 @@ const catchUpMs = 1_800_000;
 
 export function moveDataAsideStep(state: ClusterState, member: MemberState): Step {
 	const installation = installationIn(state);
+	const stopping =
+		installation.kind === 'statefulSet'
+			? [
+					t(
+						'Its data is in the volume of its pod. If the chart or operator replaces members, use that instead. Otherwise, keep etcd in this pod from running.',
+					),
+				]
+			: instructionsOf(stop(installation, targetOf(state, member)));
+	const isStopped =
+		installation.kind === 'unit'
+			? `! ${shellCommand(['systemctl', 'is-active', '--quiet', installation.unit])} &&`
+			: 'test ! -e /etc/kubernetes/manifests/etcd.yaml &&';
 	return {
 		id: 'empty',
 		title: t('Stop the old member and move its data aside'),
 		action: {
 			kind: 'manual',
 			instructions: [
-				...instructionsOf(stop(installation, targetOf(state, member))),
+				...stopping,
 				t('In its data directory, move the member folder aside. Do not delete it.') +
 					dataDirWords(nameOrId(member), undefined).hint,
 				t('If the host is lost, skip this step.'),
@@ -29,9 +41,7 @@ export function moveDataAsideStep(state: ClusterState, member: MemberState): Ste
 		},
 		// A member that is started without its data can form a new, empty cluster. etcd locks its database while it runs.
 		command: [
-			installation.kind === 'unit'
-				? `! ${shellCommand(['systemctl', 'is-active', '--quiet', installation.unit])} &&`
-				: 'test ! -e /etc/kubernetes/manifests/etcd.yaml &&',
+			...(installation.kind === 'statefulSet' ? [] : [isStopped]),
 			'flock -n "${DATA_DIR:?}/member/snap/db" mv "$DATA_DIR/member" "$DATA_DIR/member-$(date -u +%Y%m%dT%H%M%SZ)" ||',
 			shellCommand(['echo', t('Not moved. Stop etcd first, and check the path of its data directory.')]),
 		].join('\n'),

@@ -2,7 +2,6 @@ import { ExpectedError } from '../../base/errors.ts';
 import { afterPromotion, afterRemoval, spareVotes, whileInterrupted, type Tally } from '../../etcd/analysis/quorum.ts';
 import type { Member } from '../../model/facts.ts';
 import { sameUrl } from '../../model/members.ts';
-import { isManaged } from '../../procedures/vendor.ts';
 import { t } from '../../base/localize.ts';
 import {
 	assertQuorum,
@@ -22,7 +21,7 @@ import {
 import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
 import type { Plan, Step } from '../plan.ts';
 import { tallyInWords, toleranceInWords } from '../tally-in-words.ts';
-import { assertMayAdd, assertMayRemove, findWayBack, installationIn, refuseReplacing } from './by-installation.ts';
+import { assertMayAdd, assertMayRemove, findManager, findWayBack, refuseReplacing } from './by-installation.ts';
 import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
 import { moveLeaderStep } from './move-leader.ts';
 import {
@@ -181,12 +180,12 @@ export function removeMemberPlan(state: ClusterState, wanted: string): Plan {
 
 /** Where the installation replaces members, throws its procedure, but only if the cluster keeps its quorum during it. */
 export function assertMayReplace(state: ClusterState, member: MemberState): void {
-	const installation = installationIn(state);
-	if (isManaged(installation)) {
+	const manager = findManager(state);
+	if (manager) {
 		assertQuorum(state);
 		// The procedures stop the member before they remove it.
 		refuseLosingQuorum(state, member, whileInterrupted(tally(state), member.id));
-		refuseReplacing(state, installation, member, memberToAsk(without(state, member), undefined));
+		refuseReplacing(state, manager, member, memberToAsk(without(state, member), undefined));
 	}
 }
 

@@ -68,13 +68,15 @@ describe('Plans on each installation', () => {
 		assert.doesNotMatch(text, ofKubeadm);
 	});
 
-	it('add a pod of a StatefulSet, but do not replace it', async () => {
+	it('add and replace a pod of a StatefulSet, without the steps of a host', async () => {
 		const members = [0, 1, 2].map(n => memberOf(n, { peerUrls: [`http://etcd-${n}.peers.shop.svc:2380`] }));
 		const none: MemberReader[] = [];
 		assert.deepEqual(await readInstallation(none, members), set);
 		assert.deepEqual(await readInstallation(none, [...members, memberOf(3)]), { kind: 'unknown' });
 		assert.doesNotMatch(runbook(add(stateOf({ installation: set }))), ofKubeadm);
-		assert.throws(() => replace(stateOf({ installation: set })), /pods of the StatefulSet etcd/);
+		const text = runbook(replace(stateOf({ installation: set })));
+		assert.match(text, /in the volume of its pod/);
+		assert.doesNotMatch(text, ofKubeadm);
 	});
 
 	it('find a member by its node, unless that is ambiguous', () => {
