@@ -30,7 +30,9 @@ function testsNetwork({ calls = [] }: Step): boolean {
 }
 
 function inDebugContainer(step: Step): Step[] {
-	return [{ ...step, text: `${step.text} ${t('Use a debug container there (`kubectl debug`).')}` }];
+	return [
+		{ ...step, text: `${step.text} ${t('Use a debug container there (`kubectl debug POD --image=IMAGE -it`).')}` },
+	];
 }
 
 function asWritten(_installation: unknown, _target: Target, step: Step): Step[] {

@@ -158,7 +158,9 @@ describe('etcd pods that kubeadm did not create', function () {
 				store.member(0).resume(),
 			);
 			assert.match(report.summary ?? '', /because store-0 does not respond/);
-			assert.match(report.causes[0]?.steps[0]?.commands?.[0] ?? '', /^kubectl .*--namespace=shop logs store-0/);
+			const [log = '', restart = ''] = report.causes[0]?.steps.flatMap(({ commands = [] }) => commands) ?? [];
+			assert.match(log, /^kubectl .*--namespace=shop logs store-0/);
+			assert.match(restart, /^kubectl .*--namespace=shop delete pod store-0$/);
 		});
 
 		it('says that a member is back that returns in the window @release', async () => {

@@ -91,7 +91,10 @@ export function helpOfQuorum(): ReadHelp {
 		const options = command.createHelp().visibleOptions(command);
 		const { registeredArguments: operands, commands } = command;
 		const form = {
-			flags: options.flatMap(({ mandatory, long }) => (mandatory && long ? [long] : [])),
+			flags: [
+				...options.flatMap(({ mandatory, long }) => (mandatory && long ? [long] : [])),
+				...(/^(?:recover \w+|snapshot restore)$/.test(path.join(' ')) ? ['--hosts'] : []),
+			],
 			leastArguments: operands.filter(({ required }) => required).length,
 		};
 		return {

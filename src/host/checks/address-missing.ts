@@ -66,7 +66,7 @@ function findMovedServer(machine: Machine, isMissing: (host: string) => boolean)
 		return [];
 	}
 	const giveBack = t(
-		'Give {0} the address {1} again, and make it static. To keep a new address, replace this server while the others have quorum; on the only server, use `quorum recover`.',
+		'Give {0} the address {1} again, and make it static. To keep a new address, replace this server while the others have quorum; on the only server, use `quorum recover assess --hosts hosts.json`.',
 		name,
 		listed,
 	);
