@@ -15,7 +15,11 @@ describe('Diagnosis over ssh with OpenSSH, Dropbear and BusyBox @release', funct
 	let dropbearConfig: string;
 	let usual: JsonReport;
 	const onHost = (script: string): Promise<string> => cluster.hosts.run('cp-1', script);
-	const resultsOf = ({ verdicts }: JsonReport) => verdicts.map(({ check, verdict }) => `${check} ${verdict}`);
+	// etcd has a storage version only some seconds after its first start.
+	const resultsOf = ({ verdicts }: JsonReport) =>
+		verdicts
+			.filter(({ check }) => check !== 'etcd/storage-version-lags')
+			.map(({ check, verdict }) => `${check} ${verdict}`);
 
 	async function reportWith(configFile: string): Promise<JsonReport> {
 		// Too long for the socket of a shared connection.
