@@ -8,8 +8,9 @@ const stateColumn = /READY|STAT[EU]|PHASE|HEALTH|AVAILABLE|SYNC|CONDITION|ERROR|
 /** Any other value can be a fault. */
 const soundState =
 	/^(?:|<none>|true|ready|running|active|bound|healthy|synced|succeeded|completed?|available|deployed|approved,issued|(\d{1,6})\/\1)$/i;
-/** The rules of logs read these. */
-const message = /^\s*(?:[Ee]rror\b|Warning: |The connection to the server|Unable to connect|[EIW]\d{4} |See ')/;
+/** The rules of logs read these. A plus begins a command in the trace of a script. */
+const message =
+	/^\s*(?:\+{1,9} |[Ee]rror\b|Warning: |The connection to the server|Unable to connect|[EIW]\d{4} |See ')/;
 
 /** The first line of each output of kubectl that was not read as objects, and that can show a fault. */
 export function findUnreadOutput(answer: Answer): CopiedLine[] {

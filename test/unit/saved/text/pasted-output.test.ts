@@ -74,6 +74,7 @@ describe('a pasted table of kubectl', () => {
 			certificates,
 			['$ kubectl get crd', 'NAME                 CREATED AT', 'widgets.example.com  2026-01-01T00:00:00Z'],
 			['$ kubectl get pods -o name', 'pod/db-0'],
+			['+ kubectl get pods -o yaml', '+ echo done'],
 			['$ kubectl get pods -A', ...pods, 'As you see, all of them run.'],
 		]) {
 			assert.equal(await unread(...lines), undefined, lines.join('\n'));
