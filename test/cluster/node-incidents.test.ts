@@ -2,18 +2,12 @@ import assert from 'node:assert/strict';
 import { inspectText } from '../support/inspect-text.ts';
 import { allNodes, installQuorum, makeFault, onNode, removeFault, untilNodeWorks } from './lab-node.ts';
 import { nodeFaults } from './node-fault-list.ts';
-import type { NodeFault } from './node-fault-recipes.ts';
 import { diagnoseFrom, recordOnNode, type NodeReport } from './node-reports.ts';
 import { cluster } from './shared-cluster.ts';
 
-/** Runs `work` during a fault of the list, with further commands before the kubelet starts and after the fault. */
-async function during(
-	name: string,
-	more: Pick<NodeFault, 'make' | 'cleanUp'>,
-	work: () => Promise<void>,
-): Promise<void> {
-	const known = nodeFaults.find(each => each.name === name) ?? assert.fail(name);
-	const fault = { ...known, ...more, make: `${known.make}\n${more.make}` };
+/** Runs `work` during a fault of the list. */
+async function during(name: string, work: () => Promise<void>): Promise<void> {
+	const fault = nodeFaults.find(each => each.name === name) ?? assert.fail(name);
 	try {
 		await makeFault(fault);
 		await work();
@@ -51,29 +45,32 @@ describe('Incidents of kubeadm nodes', function () {
 	});
 
 	it('name the missing program in the log of containerd (node/log-runtime-program)', () =>
-		during('runtime-program', { make: '' }, async () => {
+		during('runtime-program', async () => {
 			const log = await onNode('cp3', 'grep nvidia-container-runtime /var/log/containerd.log | tail -n 20');
 			const { summary } = await inspectText(log);
 			assert.match(summary, /cannot run the program \/usr\/bin\/nvidia-container-runtime/, log);
 		}));
 
-	it('name the refused registration among the lines about CNI in the log of the kubelet (node/log-node-name)', () => {
-		const cleanUp = 'mv /root/net.d/* /etc/cni/net.d/; rmdir /root/net.d; restart_containerd';
-		// The API server of this node does not start under the new name.
-		const make = `mkdir /root/net.d; mv /etc/cni/net.d/* /root/net.d/; restart_containerd
-			sed -i 's|server: .*|server: https://10.77.0.1:6443|' kubelet.conf`;
-		return during('node-name', { make, cleanUp }, async () => {
-			const shown = `kubelet_logged 'cni plugin not initialized' && kubelet_logged 'register node.*forbidden'`;
-			// A kubelet that is not registered says nothing about CNI in its first two minutes.
-			const log = await onNode('cp3', `within 180 "${shown}"; sleep 15; tail -n 300 /var/log/kubelet.log`);
-			const { summary } = await inspectText(log);
+	it('name the refused registration after lines about CNI in the log of the kubelet (node/log-node-name)', async () => {
+		// The kubelet of the lab says nothing about CNI while it is not registered, so it first runs under its own name.
+		const make = `save; mkdir /root/net.d; mv /etc/cni/net.d/* /root/net.d/; restart_containerd
+			systemctl stop kubelet; rm /var/log/kubelet.log; systemctl start kubelet
+			within 60 "kubelet_logged 'cni plugin not initialized'"
+			echo 'KUBELET_KUBEADM_ARGS="--hostname-override=master-3"' >/var/lib/kubelet/kubeadm-flags.env
+			sed -i 's|server: .*|server: https://10.77.0.1:6443|' kubelet.conf; systemctl restart kubelet
+			within 90 "kubelet_logged 'register node.*forbidden'"; sleep 15; cat /var/log/kubelet.log`;
+		try {
+			const { summary } = await inspectText(await onNode('cp3', make));
 			assert.match(summary, /master-3.*cp3/);
 			assert.doesNotMatch(summary, /CNI/);
-		});
+		} finally {
+			await onNode('cp3', 'mv /root/net.d/* /etc/cni/net.d/; rmdir /root/net.d; restore; systemctl start kubelet');
+			await untilNodeWorks('cp3');
+		}
 	});
 
 	it('blame the changed manifest, and no memory limit, if a namesake was killed (node/oom-namesake)', () =>
-		during('unknown-flag', { make: '' }, async () => {
+		during('unknown-flag', async () => {
 			await onNode(
 				'cp3',
 				`group=/sys/fs/cgroup/memory/namesake; mkdir $group; echo 16M >$group/memory.limit_in_bytes
