@@ -9,9 +9,10 @@ import certificateFileNames from '../../../src/config/checks/security/certificat
 import apiServerCertificateMismatch from '../../../src/kubernetes/checks/certificates/api-server-certificate-mismatch.ts';
 import { explainError } from '../../../src/logs/explain.ts';
 import { remedies } from '../../../src/logs/rules/remedies.ts';
+import { unknownInstallation } from '../../../src/procedures/installation.ts';
+import { renderRemedy } from '../../../src/procedures/remedy.ts';
 import { commandsInSentence } from '../../support/printed-commands.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
-import { unknownInstallation } from '../../../src/procedures/installation.ts';
 import { kubeadmOf } from './oracle.ts';
 
 const configWith = (name: string) => `apiVersion: kubeadm.k8s.io/v1beta4
@@ -65,9 +66,10 @@ describe('Remedies that are followed with the real kubeadm', () => {
 		['apiserver', apiServerCertificateMismatch.remedy],
 	] as const) {
 		it(`add a name to ${name}.crt, and keep the address of the node`, () => {
-			assert.match(remedy, /move .* aside/);
+			const text = renderRemedy(remedy, { kind: 'kubeadm' });
+			assert.match(text, /move .* aside/);
 			for (const ending of ['crt', 'key']) renameSync(pki(`${name}.${ending}`), join(root, `old.${ending}`));
-			follow(remedy);
+			follow(text);
 			assert.match(certificate(name).subjectAltName ?? '', /DNS:new\.example.*IP Address:192\.0\.2\.10/);
 		});
 	}
