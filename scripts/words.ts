@@ -106,6 +106,9 @@ function visit(node: ts.Node, found: Found): void {
 export const remedyMakers = [
 	'byInstallation',
 	'composed',
+	'discarding',
+	'overwriting',
+	'onlyIf',
 	'unlessManaged',
 	'withKubeadm',
 	'onNode',

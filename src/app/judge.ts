@@ -6,6 +6,7 @@ import type { Collected } from '../engine/collect.ts';
 import { diagnosing } from '../engine/diagnose.ts';
 import { removingSecrets } from '../engine/redact.ts';
 import type { Connection } from '../etcd/connection/connection.ts';
+import { findBetterCopy } from '../etcd/analysis/better-copy.ts';
 import { withGivenQuota } from '../etcd/analysis/given-quota.ts';
 import { notesOnLocalMembers } from '../etcd/analysis/local-members.ts';
 import { stateOf } from '../etcd/analysis/state.ts';
@@ -24,7 +25,11 @@ import { chooseEtcdRules, hasKubernetes, type ChooseRules } from './rules.ts';
 import { addToHistory, readRunHistory } from './runs/run-history.ts';
 
 /** The source of the facts, with its remarks about the run. */
-export type Judged = Pick<Connection, 'name' | 'skipVerify'> & { readonly notes?: readonly string[] };
+export interface Judged extends Pick<Connection, 'name' | 'skipVerify'> {
+	readonly notes?: readonly string[];
+	/** Another program wrote them down at some time, so they do not show who has the data now. */
+	readonly isSaved?: true;
+}
 export type Judging = Pick<DiagnoseOptions, 'settings' | 'only' | 'access' | 'ownFiles' | 'quotaBytes'>;
 
 /** `judgeAsked` with the earlier runs of the same cluster on this machine. */
@@ -120,6 +125,10 @@ export function* judging(
 		takenAt,
 		notes,
 		writer,
+		findCopy: steps => {
+			const copy = findBetterCopy(steps, facts);
+			return copy === 'known' && (source.isSaved || facts.savedObjects) ? 'unseen' : copy;
+		},
 		votes: votesOf(facts),
 		leadFinder: createLeadFinder(facts, leadSources),
 		...(state && { state }),

@@ -14,6 +14,8 @@ export interface Proposed<S extends Step = Step> extends Explanation<S> {
 	readonly location?: Location | undefined;
 	/** The field with the mistake, in each object that has it. The findings about that object are shown there. */
 	readonly anchors?: readonly Anchor[];
+	/** Default: as for its cause. */
+	readonly isProved?: boolean;
 	/** It was seen on the host. What the cluster only infers from the same findings follows from it. */
 	readonly isObserved?: boolean;
 	/** It says only where to look, so anything that was observed there replaces it. */
@@ -74,6 +76,7 @@ export interface Candidate {
 	readonly id: string;
 	readonly title: string;
 	readonly isFallback: boolean;
+	readonly isProved: boolean;
 	/** The object that the cause yielded. */
 	readonly proposed: Proposed;
 	readonly steps: readonly ActionStep[];

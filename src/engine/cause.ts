@@ -11,7 +11,7 @@ import type { Candidate, Proposed, Refutation, Variant } from './candidate.ts';
 import { foldCauses } from './fold.ts';
 import { joinEqual } from './join-equal.ts';
 import { factsFor } from './partial-facts.ts';
-import { writeSteps, type CommandWriter } from './commands.ts';
+import type { ActionWriter } from './write-action.ts';
 
 /** A cause answers "why, and what do I do first?"; a check answers "what is wrong?". One file each. */
 export interface Cause<Need extends FactName = FactName, Use extends FactName = FactName, S extends Step = Step> {
@@ -31,6 +31,8 @@ export interface Cause<Need extends FactName = FactName, Use extends FactName = 
 	readonly variants?: () => readonly Variant[];
 	/** Names only the part that failed, not the reason: used if no other cause explains the findings. */
 	readonly isFallback?: true;
+	/** A measurement, a file or a member list shows it, not only a log. Otherwise, its steps discard no data without a check. */
+	readonly isProved?: true;
 	/** For a cause that puts hosts off limits: what the user must check by hand if it throws. */
 	readonly cautionIfCrashed?: () => string;
 	/** Set by `manualCause`. Any other cause needs an incident that runs its action on a real cluster. */
@@ -77,7 +79,8 @@ export interface CauseContext {
 	readonly settings: CheckSettings;
 	readonly crashes: Crashes;
 	readonly refutations?: readonly Refutation[] | undefined;
-	readonly writer?: CommandWriter | undefined;
+	/** Makes an action safe, and writes its commands. */
+	readonly write: ActionWriter;
 }
 
 /** Every candidate that no fact refutes and that does not follow from another. */
@@ -87,7 +90,7 @@ export function* findCauses(
 	findings: readonly Finding[],
 	context: CauseContext,
 ): Generator<void, Candidate[]> {
-	const { crashes, refutations = [], writer } = context;
+	const { crashes, refutations = [], write } = context;
 	const found: Candidate[] = [];
 	for (const each of causes) {
 		const finding = findCandidates(each, factsFor(each, facts), findings, restoredIn(found), context);
@@ -97,7 +100,7 @@ export function* findCauses(
 		const standing = candidates.flatMap(one =>
 			crashes.attempt(one.id, () => refute(one, refutations, facts, all), [one]),
 		);
-		found.push(...crashes.attempt(each.id, () => joinEqual(standing, writer), standing));
+		found.push(...crashes.attempt(each.id, () => joinEqual(standing, write), standing));
 	}
 	const cautions = listCautions(causes, crashes).map((text): ActionStep => ({ kind: 'manual', text }));
 	return foldCauses(found, findings, crashes).map(each => ({ ...each, steps: [...cautions, ...each.steps] }));
@@ -133,7 +136,7 @@ function* findCandidates(
 	facts: Partial<Facts>,
 	findings: readonly Finding[],
 	restored: ReadonlySet<string>,
-	{ settings, writer }: CauseContext,
+	{ settings, write }: CauseContext,
 ): Generator<void, Candidate[]> {
 	const found: Candidate[] = [];
 	const possible = each.explainsAny ? findings : findings.filter(({ check }) => each.explains.includes(check));
@@ -144,8 +147,9 @@ function* findCandidates(
 			// Hosts are off limits even if no finding is about them.
 			if (explains.length > 0 || proposed.offLimits) {
 				const isFallback = proposed.isFallback ?? each.isFallback ?? false;
-				const steps = writeSteps(proposed.action, writer);
-				found.push({ ...variant, isFallback, proposed, steps, findings: explains });
+				const isProved = proposed.isProved ?? each.isProved ?? false;
+				const steps = write(proposed.action, isProved);
+				found.push({ ...variant, isFallback, isProved, proposed, steps, findings: explains });
 			}
 		}
 	}

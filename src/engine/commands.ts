@@ -1,6 +1,7 @@
 import { t } from '../base/localize.ts';
 import type { ActionStep, Call, Step } from '../model/action.ts';
 import { commandOf } from '../procedures/in-words.ts';
+import { discardsData } from '../procedures/intent.ts';
 
 /** Adds what a connection needs to the commands of Quorum and etcdctl. */
 export interface CommandWriter {
@@ -47,10 +48,9 @@ export function writeSteps(given: readonly Step[], writer: CommandWriter = witho
 	});
 }
 
-function writeStep(
-	{ calls = [], byHand, intent: _intent, ...step }: Step,
-	write: (call: Call) => Written,
-): ActionStep[] {
+function writeStep(given: Step, write: (call: Call) => Written): ActionStep[] {
+	const { calls = [], byHand, intent: _intent, keeps: _keeps, startsProgram: _startsProgram, ...rest } = given;
+	const step = discardsData(given) ? { ...rest, discardsData: true as const } : rest;
 	const alternative = byHand?.flatMap(each => writeStep(each, write));
 	const commands: ActionStep[] = [];
 	for (const call of calls) {

@@ -29,6 +29,7 @@ import { findHints, type LeadFinder } from './leads.ts';
 import { factsFor } from './partial-facts.ts';
 import { findingsOf, type CheckVerdict, type Report } from './report.ts';
 import { describeRemedy, hasOneVoter } from './remedy.ts';
+import { createActionWriter, type CopyFinder } from './write-action.ts';
 
 // Code that loads with the extension imports these from their own file, which needs no engine.
 export * from './report.ts';
@@ -45,6 +46,8 @@ export interface About extends Pick<Report, Described> {
 	/** Whether the findings of a cause leave a workload without a ready pod. */
 	readonly stopsWorkload?: (findings: readonly Finding[]) => boolean;
 	readonly writer?: CommandWriter;
+	/** Missing if the facts are not those of a cluster as it is now. */
+	readonly findCopy?: CopyFinder | undefined;
 	readonly leadFinder?: LeadFinder | undefined;
 	readonly limits?: AccessLimits | undefined;
 	/** What the facts leave open. If no cause and no specific error is found, the report is unexplained, with these notes. */
@@ -78,6 +81,7 @@ export function* diagnosing(
 		refutations,
 		stopsWorkload,
 		writer,
+		findCopy = () => 'unseen',
 		limits,
 		doubts = [],
 		secrets,
@@ -86,18 +90,21 @@ export function* diagnosing(
 	} = about;
 	const crashes = new Crashes(secrets);
 	const installationAt = findInstallations(facts);
+	const isAlone = hasOneVoter(facts);
 	const verdicts = verdictsOfFiles(facts.fileErrors, crashes);
 	for (const check of checks.filter(each => isEnabled(each, settings))) {
+		const advise = ({ subject }: Problem): string => describeRemedy(check, installationAt(subject), isAlone, findCopy);
 		const verdict = yield* crashes.contain(
 			check.id,
-			judging(check, collected, settings, limits, installationAt),
+			judging(check, collected, settings, limits, installationAt, advise),
 			unknown,
 		);
 		verdicts.push({ check: check.id, verdict });
 		yield;
 	}
 	const findings = findingsOf({ verdicts });
-	const found = yield* findCauses(causes, facts, findings, { settings, crashes, refutations, writer });
+	const write = createActionWriter(findCopy, installationAt, writer);
+	const found = yield* findCauses(causes, facts, findings, { settings, crashes, refutations, write });
 	const isSpecific = ({ check, severity }: Finding): boolean =>
 		severity === 'error' && !checks.some(({ id, isCatchAll }) => isCatchAll && id === check);
 	const isUnexplained = doubts.length > 0 && found.length === 0 && !findings.some(isSpecific);
@@ -165,6 +172,7 @@ function* judging(
 	settings: CheckSettings,
 	limits: AccessLimits | undefined,
 	installationAt: (subject?: Subject) => Installation,
+	advise: (problem: Problem) => string,
 ): Generator<void, Verdict> {
 	const facts = factsFor(check, all);
 	const explain = (names: readonly FactName[]): string => {
@@ -190,8 +198,6 @@ function* judging(
 		}
 		yield;
 	}
-	const isAlone = hasOneVoter(facts);
-	const advise = ({ subject }: Problem): string => describeRemedy(check, installationAt(subject), isAlone);
 	return withinLimits(check.id, verdictOf(check, outcomes, severityIn(settings, check), advise), limits);
 }
 

@@ -2,19 +2,24 @@ import { t } from '../base/localize.ts';
 import type { Facts } from '../model/facts.ts';
 import { answersOf } from '../model/reply.ts';
 import { unknownInstallation, type Installation } from '../procedures/installation.ts';
-import { renderWithDoubt } from '../procedures/remedy.ts';
+import { discardsData } from '../procedures/intent.ts';
+import { joinRemedy, stepsWithDoubt } from '../procedures/remedy.ts';
 import type { Check } from './check.ts';
+import type { CopyFinder } from './write-action.ts';
 
 /** The remedy of a check, with the safe way to restart if it needs that. A single voter never tolerates a failure. */
 export function describeRemedy(
 	check: Pick<Check, 'remedy' | 'needsRestart'>,
 	at: Installation = unknownInstallation,
 	isAlone = false,
+	findCopy?: CopyFinder,
 ): string {
 	const restart = isAlone
 		? t('Then restart the member in a planned outage: it is the only voter.')
 		: t('Restart one member at a time, and only while the cluster tolerates a failure.');
-	return [renderWithDoubt(check.remedy, at), check.needsRestart && restart].filter(Boolean).join(' ');
+	const steps = stepsWithDoubt(check.remedy, at);
+	const copy = steps.some(discardsData) ? findCopy?.(steps) : undefined;
+	return [joinRemedy(steps, at, copy), check.needsRestart && restart].filter(Boolean).join(' ');
 }
 
 export function hasOneVoter({ memberLists = [] }: Partial<Facts>): boolean {

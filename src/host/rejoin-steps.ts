@@ -64,6 +64,7 @@ function resetNode({ name, dataDir }: FormerHost, now: number): Step[] {
 			warning: t('`kubeadm reset` deletes the certificates, the manifests and the rest of the data directory.'),
 			host: name,
 			calls: [onHost('sh', '-c', 'mv "$1" "$2" && kubeadm reset', 'sh', path('/member'), aside)],
+			discardsData: true,
 		}),
 	];
 }
@@ -101,6 +102,7 @@ function addAgain({ name, dataDir }: FormerHost, installation: Installation, now
 		manual(t('Move the data of {0} aside, and also its --wal-dir if it has one. Do not delete it.', name), {
 			host: name,
 			calls: [onHost('mv', path('/member'), path(`/member-${stampOf(now)}`))],
+			discardsData: true,
 		}),
 		manual(t('Add {0} again with `quorum member add NAME PEER-URL`. The plan tells you how to start it.', name)),
 	];

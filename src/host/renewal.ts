@@ -6,6 +6,7 @@ import { renewCertificates } from '../procedures/renew-certificates.ts';
 import { isManaged } from '../procedures/vendor.ts';
 import type { Machine } from './analysis/machine.ts';
 import * as scripts from './renewal-scripts.ts';
+import { starting } from './analysis/steps.ts';
 
 type Expired = (host: Machine) => readonly HostCertificate[];
 
@@ -70,7 +71,7 @@ function byHand(planes: readonly Machine[], kubelets: readonly Machine[], signer
 	}
 	for (const host of planes) {
 		const calls = [onHost('kubeadm', 'certs', 'renew', 'all'), onHost('systemctl', 'restart', 'kubelet')];
-		steps.push(run(host, t('Renew the certificates.'), ...calls));
+		steps.push(starting(run(host, t('Renew the certificates.'), ...calls)));
 	}
 	for (const host of kubelets) {
 		const node = host.state.nodeName ?? host.state.hostname;

@@ -1,6 +1,6 @@
 import { t } from '../base/localize.ts';
 import type { Layer } from '../model/layer.ts';
-import { composed, renderRemedy, type Remedy, unlessManaged } from '../procedures/remedy.ts';
+import { composed, stepsOfRemedy, unlessManaged, type Remedy } from '../procedures/remedy.ts';
 import { howToRead } from '../procedures/node-remedies.ts';
 import { isSupervisor, type ErrorChain } from './error-chain.ts';
 import type { MeaningRow } from './failures/failure.ts';
@@ -97,7 +97,7 @@ function fillMeaning(row: MeaningRow, values: readonly string[], { target, addre
 
 /** The remedies of these rows as one, with the values of a message. */
 export function fillRemedy(rows: readonly { readonly remedy: Remedy }[], values: readonly string[]): Remedy {
-	return at => renderRemedy(composed(...rows.map(({ remedy }) => remedy)), at, ...values);
+	return at => stepsOfRemedy(composed(...rows.map(({ remedy }) => remedy)), at, ...values);
 }
 
 /** The sentence of a row with its values, and its key. */

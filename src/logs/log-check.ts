@@ -3,7 +3,7 @@ import type { LogDigest, LogGroup } from '../model/log-facts.ts';
 import type { Problem, Severity, Unknown } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import type { Installation } from '../procedures/installation.ts';
-import { renderRemedy } from '../procedures/remedy.ts';
+import { joinRemedy, renderRemedy } from '../procedures/remedy.ts';
 import { describeGroup } from './describe-group.ts';
 import { nameOfLog } from './log-name.ts';
 import { groupsWith, reasonsOf } from './log-reasons.ts';
@@ -102,7 +102,7 @@ function isReported(
 /** The remedy of a check is for any program, or for etcd; that of a reason is for the program that wrote the line. */
 function remedyOfReason(log: LogDigest, group: LogGroup, at: Installation): string | undefined {
 	const found = reasonsOf(log).find(({ messages }) => groupsWith(log, messages.slice(-1)).includes(group));
-	return log.program === 'etcd' ? undefined : found?.reason.steps(at)[0]?.text;
+	return log.program === 'etcd' || !found ? undefined : joinRemedy(found.reason.steps(at), at) || undefined;
 }
 
 function hasReason(log: LogDigest, group: LogGroup): boolean {

@@ -1,9 +1,9 @@
 import { t } from '../base/localize.ts';
 import { wholeMessage } from '../base/whole-message.ts';
-import { manual, type ManualStep } from '../model/action.ts';
+import { type ManualStep } from '../model/action.ts';
 import type { Layer } from '../model/layer.ts';
 import type { Installation } from '../procedures/installation.ts';
-import { renderWithDoubt, type Remedy } from '../procedures/remedy.ts';
+import { stepsWithDoubt, type Remedy } from '../procedures/remedy.ts';
 import { chainMeaning, fillReason, fillRemedy, type Meaning } from './chain-reasons.ts';
 import { parseErrorChain, pathIn, type ErrorChain } from './error-chain.ts';
 import { findChainLayer, isAboutControlPlanePod, isOfRuntime } from './error-layer.ts';
@@ -191,10 +191,7 @@ function reasonOf(
 }
 
 function stepsOf(remedy: Remedy): LogReason['steps'] {
-	return at => {
-		const text = renderWithDoubt(remedy, at);
-		return text === '' ? [] : [manual(text)];
-	};
+	return at => stepsWithDoubt(remedy, at);
 }
 
 /** The layer of the configuration of a program. */

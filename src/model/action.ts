@@ -38,6 +38,10 @@ export interface Step extends StepBase {
 	readonly host?: string | undefined;
 	readonly byHand?: readonly Step[] | undefined;
 	readonly intent?: Intent;
+	/** It makes a program of a host run, by any means. Its commands are already those of that host. */
+	readonly startsProgram?: true;
+	/** For a step that discards data: who has the better copy, if not the other voters. Empty for a backup, or if nothing is kept. */
+	readonly keeps?: readonly StepMember[];
 }
 
 export interface ManualStep extends Step {

@@ -64,7 +64,7 @@ export function expandStep(step: Step, site: Site): Step[] {
 	// It stays one step, because all of it depends on the condition.
 	if (to === 'offer-replacement' && isManaged(installation)) {
 		const text = `${lead ?? step.text} ${inWords(replaceMember(installation, target))}`;
-		return inPlaceOf(step, [{ kind: 'manual', text }]);
+		return inPlaceOf(step, [{ kind: 'manual', text, discardsData: true }]);
 	}
 	return runOnHost(installation, target, step);
 }

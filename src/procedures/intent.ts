@@ -1,4 +1,4 @@
-import type { Intent, Step } from '../model/action.ts';
+import type { Intent, Step, Word } from '../model/action.ts';
 import type { Installation } from './installation.ts';
 import type { Target } from './target.ts';
 
@@ -36,6 +36,30 @@ export function intentOf({ intent, kind, version, setFlags = [], calls = [] }: S
 export function intends(step: Step, ...wanted: readonly Intent['to'][]): boolean {
 	const to = intentOf(step)?.to;
 	return to !== undefined && wanted.includes(to);
+}
+
+/** Whether a program runs after a step, whatever its commands are. */
+export function startsProgram(step: Step): boolean {
+	return step.startsProgram === true || intends(step, 'start', 'restart');
+}
+
+/** Whether a step moves data aside, removes a member, forces a new cluster or restores one: by its mark, its intent or its command. */
+export function discardsData(step: Step): boolean {
+	const { calls = [], byHand = [] } = step;
+	return (
+		step.discardsData === true ||
+		intends(step, 'remove', 'rebuild', 'offer-replacement') ||
+		calls.some(({ args }) => args.some((word, index) => isDiscardingCommand(word, args[index + 1]))) ||
+		byHand.some(discardsData)
+	);
+}
+
+function isDiscardingCommand(command: Word, subcommand: Word | undefined): boolean {
+	return (
+		(command === 'member' && (subcommand === 'remove' || subcommand === 'replace')) ||
+		(command === 'snapshot' && subcommand === 'restore') ||
+		(command === 'recover' && subcommand === 'run')
+	);
 }
 
 /** All different warnings of these steps, also of those in their plans. */

@@ -1,26 +1,30 @@
 import { t } from '../base/localize.ts';
 import { inWords } from './in-words.ts';
 import { recover } from './recover.ts';
-import { byInstallation, composed, unlessManaged, type Remedy } from './remedy.ts';
+import { byInstallation, composed, discarding, onlyIf, unlessManaged, type Remedy } from './remedy.ts';
 import { addMember, replaceMember } from './replace-member.ts';
 import { noPlanText } from './stateful-set.ts';
 import { anyTarget } from './target.ts';
 
-// A remedy first says what to do, and under which condition. These parts follow, and say how.
+// A remedy first says what is harmless. A part that discards data follows, with its condition in `onlyIf`.
 
 export const howToReplace = byInstallation({
-	usual: unlessManaged(
-		'To replace a member, run `quorum member replace NAME`. Its plan moves the data directory aside.',
-		at => t('To replace the member NAME: {0}', inWords(replaceMember(at, anyTarget()))),
+	usual: discarding(
+		unlessManaged(
+			'To replace the member, run `quorum member replace NAME`. Its plan moves the data directory aside.',
+			at => t('To replace the member NAME: {0}', inWords(replaceMember(at, anyTarget()))),
+		),
 	),
 	statefulSet: noPlanText,
 });
 
 /** For a member that was removed. */
 export const howToRejoin = byInstallation({
-	usual: unlessManaged(
-		'To use it again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
-		at => t('To use the member NAME again: {0}', inWords(addMember(at, anyTarget()))),
+	usual: discarding(
+		unlessManaged(
+			'To use a removed member again, move its data directory aside, and run `quorum member add NAME PEER-URL`.',
+			at => t('To use the removed member NAME again: {0}', inWords(addMember(at, anyTarget()))),
+		),
 	),
 	statefulSet: noPlanText,
 });
@@ -34,7 +38,7 @@ export const howToGrow = byInstallation({
 });
 
 export const howToRemove = byInstallation({
-	usual: 'To remove a member, run `quorum member remove ID`.',
+	usual: discarding('To remove a member, run `quorum member remove ID`.'),
 	statefulSet: noPlanText,
 });
 
@@ -43,11 +47,30 @@ export const howToRecover = byInstallation({
 	statefulSet: noPlanText,
 });
 
-/** For a member whose files are damaged. */
-export const replaceOrRecover = composed(
-	'Keep these files. If the other members have quorum, replace this member. Only if they do not, recover the cluster.',
+/** For a member whose machine may no longer exist. */
+export const removeIfGone = onlyIf('Continue only if the machine of that member is gone for good.', howToRemove);
+
+/** For a member that is down for a reason that is not known. */
+export const replaceIfLost = onlyIf(
+	'Continue only if the member cannot start because its data is lost or damaged.',
 	howToReplace,
+);
+
+const keepFiles = composed(
+	'Keep these files. If the other members have no quorum, compare the data of all members first.',
 	howToRecover,
+);
+
+/** For a member whose files were read, and are damaged. */
+export const replaceOrRecover = composed(keepFiles, howToReplace);
+
+/** For a member whose log calls its files damaged. */
+export const replaceIfDamaged = composed(
+	keepFiles,
+	onlyIf(
+		'Read the data directory of the member with `quorum inspect`. Continue only if that finds the damage, too, or if each start ends with this error on a disk that works.',
+		howToReplace,
+	),
 );
 
 /** For members with different data. */
@@ -57,8 +80,10 @@ export const replaceWrongSide = composed(
 			'Save a snapshot of each side with `quorum snapshot save --member NAME`: the majority may be the side that lost data.',
 		statefulSet: 'Save a snapshot of each side: the majority may be the side that lost data.',
 	}),
-	'Then replace the members with the wrong data, one at a time.',
-	howToReplace,
+	onlyIf(
+		'Compare them with `quorum inspect PATH diff OTHER`. Continue only for a member whose data is wrong, one at a time.',
+		howToReplace,
+	),
 );
 
 /** For the alarm NOSPACE. The plan needs a direct connection to etcd. */
@@ -77,8 +102,10 @@ export const defragmentInSet = composed(
 	'Use etcdctl in the pods to defragment one member at a time, the leader last, and only while all voters are healthy. Each member blocks requests meanwhile.',
 );
 
+/** For a member that has logged its removal, which only the member list can confirm. */
 export const keepAndRejoin = composed(
-	'Stop it, and keep its data: if another member was started with --force-new-cluster, only this one may have all of it. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.',
+	'Keep its data, and look for it in the member list of the other members. If it is still there, it was not removed: etcd also logs this if a proxy refuses its peer connections with 403, so check HTTP_PROXY and NO_PROXY.',
+	'If it is not in the list, keep it stopped: if another member was started with --force-new-cluster, only this one may have all data. Compare with a snapshot of the cluster: `quorum inspect PATH diff OTHER`.',
 	howToRejoin,
 );
 
@@ -89,6 +116,6 @@ export function promote(byPlan: Remedy): Remedy {
 	);
 	return byInstallation({
 		usual: unlessManaged(byPlan, bySelf),
-		statefulSet: composed('Promote it once it is in sync, or remove it.', howToRemove),
+		statefulSet: composed('Promote it once it is in sync.', noPlanText),
 	});
 }

@@ -28,6 +28,7 @@ export function deleteNode(rancher: Rancher, { name, node = name }: Target): Man
 		warning: t('The other servers must have quorum. The pods of this node are deleted, and its labels are lost.'),
 		host: t('a server that works'),
 		calls: [kubectlOf(rancher, 'delete', 'node', '--ignore-not-found', '--', node)],
+		discardsData: true,
 	});
 }
 
@@ -43,11 +44,14 @@ export function moveServerData(rancher: Rancher, target: Target, stamp = 'old'):
 	);
 	return [
 		manual(text, { warning: startsEmptyWarning() }),
-		at(
-			target,
-			t('Move the data of {0} aside, with its snapshots. Do not delete it.', node),
-			onHost('mv', '-T', folder, `${folder}-${stamp}`),
-		),
+		{
+			...at(
+				target,
+				t('Move the data of {0} aside, with its snapshots. Do not delete it.', node),
+				onHost('mv', '-T', folder, `${folder}-${stamp}`),
+			),
+			discardsData: true,
+		},
 	];
 }
 
@@ -59,6 +63,7 @@ function removeOnTalos({ name, id = 'ID' }: Target): ManualStep {
 	return manual(text, {
 		warning: t('Continue only if the other members have quorum, and all data that you need.'),
 		calls: [talosctl({ name: 'HEALTHY' }, 'etcd', 'remove-member', id)],
+		discardsData: true,
 	});
 }
 
@@ -75,13 +80,14 @@ export function resetTalos(target: Target): ManualStep[] {
 				'This erases all of /var on the node: the data of etcd, images, and local volumes that are there. Without the last option, it erases the whole disk.',
 			),
 			calls: [talosctl(target, 'reset', '--graceful=false', '--reboot', '--system-labels-to-wipe=EPHEMERAL')],
+			discardsData: true,
 		}),
 	];
 }
 
 function replaceOnOpenShift(): Steps {
 	const warning = t('Continue only if the other members have quorum, and all data that you need.');
-	return [manual(openShiftChapter('Replacing an unhealthy etcd member'), { warning })];
+	return [manual(openShiftChapter('Replacing an unhealthy etcd member'), { warning, discardsData: true })];
 }
 
 function removeByPlan(_installation: unknown, { name }: Target): Steps {

@@ -8,7 +8,7 @@ import { failures } from '../../src/logs/failures/index.ts';
 import { adviseOnSandbox, pullRules } from '../../src/logs/pull-reasons.ts';
 import { allRules } from '../../src/logs/rules/lookup.ts';
 import type { LogRule } from '../../src/logs/rules/rule.ts';
-import type { Remedy } from '../../src/procedures/remedy.ts';
+import { composed, type Remedy } from '../../src/procedures/remedy.ts';
 import { diskChecks } from '../../src/storage/checks/index.ts';
 import { installations, type InstallationName } from './installations.ts';
 
@@ -65,7 +65,7 @@ const targets = ['etcd', 'api-server', 'kubelet', 'runtime', 'webhook'] as const
 export const allRemedies: readonly ListedRemedy[] = [
 	...[...allChecks, ...hostChecks, ...diskChecks, ...logChecks].map((check): ListedRemedy => ({
 		id: check.id,
-		remedy: at => describeRemedy(check, at),
+		remedy: composed(check.remedy, at => describeRemedy({ ...check, remedy: '' }, at)),
 		on: scopeOfCheck(check),
 	})),
 	...allRules.flatMap(rule => listRow(rule.id ?? rule.name ?? String(rule.pattern), rule, scopeOfRule(rule))),

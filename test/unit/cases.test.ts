@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { severities, type Severity } from '../../src/model/finding.ts';
 import type { JsonReport } from '../support/command-line.ts';
+import { listUnprovedLosses } from '../support/data-loss.ts';
 import { runInProcess, type Printed } from '../support/run-in-process.ts';
 
 /** Format: see `README.md` in the folder of the cases. */
@@ -86,6 +87,7 @@ async function problemsOfRun(folder: string, spec: Run): Promise<string[]> {
 		...(exitCode !== undefined && exitCode !== printed.code ? [`exit code ${printed.code}: ${output}`] : []),
 		...(prints !== undefined && !matches(prints, output) ? [`/${prints}/ is not in: ${output}`] : []),
 		...(neverPrints !== undefined && matches(neverPrints, output) ? [`/${neverPrints}/ is in: ${output}`] : []),
+		...listUnprovedLosses(reportIn(printed)?.causes ?? [], false),
 		...missing.map(each => `missing: ${JSON.stringify(each)}`),
 		...tooMuch.map(
 			({ severity, file, line, check, text }) => `too much: ${severity} ${file}:${line} [${check}] ${text}`,
@@ -93,11 +95,18 @@ async function problemsOfRun(folder: string, spec: Run): Promise<string[]> {
 	];
 }
 
-/** Findings of a JSON report. `inspect` prints one object per line, and one of them contains the report. */
-function shownIn({ stdout }: Printed): Shown[] | undefined {
-	const objects = (stdout.startsWith('{\n') ? [stdout] : stdout.trim().split('\n')).map(objectIn);
-	const report = objects.map(object => object.report ?? object).find(each => each.verdicts);
-	return report?.verdicts?.flatMap(({ check, findings = [] }) =>
+/** `inspect` prints one object per line, and one of them contains the report. */
+function reportIn({ stdout }: Printed): Partial<JsonReport> | undefined {
+	const lines = stdout.startsWith('{\n') ? [stdout] : stdout.split('\n').filter(line => line.startsWith('{'));
+	return lines
+		.map(objectIn)
+		.map(object => object.report ?? object)
+		.find(each => each.verdicts);
+}
+
+/** Findings of a JSON report. */
+function shownIn(printed: Printed): Shown[] | undefined {
+	return reportIn(printed)?.verdicts?.flatMap(({ check, findings = [] }) =>
 		findings.map(({ severity, message, remedy, location, subject }) => ({
 			check,
 			severity,

@@ -28,7 +28,7 @@ export function importForeign(
 	manifests: readonly ComponentSpec[] = [],
 ): ReadRun {
 	const { collected, takenAt, skipVerify, notes, skipped } = importFacts(files, manifests);
-	const run = judgeRun(collected, { name: '', skipVerify, notes }, options, takenAt);
+	const run = judgeRun(collected, { name: '', skipVerify, notes, isSaved: true }, options, takenAt);
 	return { ...run, report: withSkipped(run.report, skipped), skipVerify };
 }
 

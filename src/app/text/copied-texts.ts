@@ -65,7 +65,7 @@ export class CopiedTexts implements TextReader {
 			return { ...about, checks: [...checks, ...ofEtcd.checks], causes: [...causes, ...(ofEtcd.causes ?? [])] };
 		};
 		const all = { ...collected, facts: { ...collected.facts, ...facts, targets } };
-		const run = judging(all, { name: '', skipVerify }, { settings, only: [] }, now, {
+		const run = judging(all, { name: '', skipVerify, isSaved: true }, { settings, only: [] }, now, {
 			chooseRules,
 			hostFiles: undefined,
 		});

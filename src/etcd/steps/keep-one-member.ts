@@ -11,9 +11,10 @@ export function keepOneMember(kept: Member, others: readonly Member[], facts: Me
 	return [
 		manual(
 			t(
-				'Compare the snapshots with `quorum inspect FILE`. Continue only if {0} has the data that you need; otherwise replace {0}. Stop all clients, such as API servers, until the last step is done.',
+				'Compare the snapshots with `quorum inspect FILE`. Continue only if {0} has the data that you need; otherwise change nothing. Stop all clients, such as API servers, until the last step is done.',
 				source.name,
 			),
+			{ isProof: true },
 		),
 		stop([...others.map(listedMember), source]),
 		...others.map(member => moveDataAside(listedMember(member), facts)),

@@ -1,29 +1,15 @@
 import { t } from '../../base/localize.ts';
 import { manual, onHost, type ManualStep, type Step, type StepMember, type Word } from '../../model/action.ts';
 import type { Facts, Member } from '../../model/facts.ts';
-import { answersOf } from '../../model/reply.ts';
 import { currentMembers } from '../analysis/cluster.ts';
-import { newestOf, sampleValue } from '../analysis/counters.ts';
 import { listedMember } from '../analysis/votes.ts';
 import { dataDirWords, memberFolders, type FolderFacts } from './member-folders.ts';
 import { etcdctl, hostOf, quorum, respondingVoters, stampOf, start, stop } from './steps.ts';
+import { contentsAt, isMore } from '../analysis/contents.ts';
 
 export type MemberFacts = Pick<Facts, 'statuses' | 'memberLists' | 'now'> &
 	Partial<Pick<Facts, 'metrics'>> &
 	FolderFacts;
-
-export interface Contents {
-	readonly revision: number;
-	readonly keys: number | undefined;
-}
-
-/** How much data the member at this endpoint has; undefined if it did not respond. */
-export function contentsAt(endpoint: string, { statuses, metrics = [] }: MemberFacts): Contents | undefined {
-	const status = answersOf(statuses).find(reply => reply.endpoint === endpoint);
-	const page = answersOf(metrics).find(reply => reply.endpoint === endpoint);
-	const keys = page && sampleValue(newestOf(page), 'etcd_debugging_mvcc_keys_total');
-	return status && { revision: status.answer.revision, keys };
-}
 
 /** One sentence for each of these members that responded. */
 export function contentsInWords(members: readonly StepMember[], facts: MemberFacts): string[] {
@@ -66,6 +52,13 @@ export function compareData(member: StepMember, kept: StepMember | undefined, fa
 	return inspectData(member, facts, [text, ...contentsInWords(kept ? [kept] : [], facts)].join(' '));
 }
 
+/** The checks that a remedy names before it replaces a member, with the command that reads the files of this one. */
+export function confirmOnHost(advice: readonly Step[], member: StepMember, facts: MemberFacts): Step[] {
+	return advice
+		.filter(({ isProof }) => isProof)
+		.map(({ text }) => ({ ...inspectData(member, facts, text), isProof: true }));
+}
+
 /** The data directory itself is often a mount point, which cannot be renamed. */
 export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
 	const { dataDir, walDir } = memberFolders(member.name, facts);
@@ -81,6 +74,7 @@ export function moveDataAside(member: StepMember, facts: MemberFacts): Step {
 		host: hostOf(member),
 		calls: [onHost('mv', path('/member'), path(`/member-${stampOf(facts.now)}`))],
 		intent: { to: 'prepare' },
+		discardsData: true,
 	};
 }
 
@@ -201,10 +195,6 @@ export function hasMoreData(member: StepMember, facts: MemberFacts, factor = 1.1
 		others.length > 0 &&
 		others.every(({ keys, revision }) => isMore(own.keys, keys, factor) || isMore(own.revision, revision, factor))
 	);
-}
-
-function isMore(mine = 0, theirs = Infinity, factor = 1.1): boolean {
-	return mine > factor * theirs + (theirs === 0 ? 0 : 10);
 }
 
 /** Whether the member has a higher revision than the others, but is known to have no more keys than each of them. */

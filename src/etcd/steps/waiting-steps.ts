@@ -45,11 +45,12 @@ export function bootstrapAgain(
 	return [
 		manual(
 			t(
-				'Continue only if this is a new cluster without data. If its members were restored from a snapshot, restore each one again instead, with the same --initial-cluster and --initial-cluster-token.',
+				'Continue only if this is a new cluster: `quorum inspect` must show no keys in the data directory of any member. If they have keys, stop here: they were restored with different values of --initial-cluster or its token, and that restore must be repeated with equal ones.',
 			),
+			{ isProof: true },
 		),
 		stop(members),
-		...members.map(member => moveDataAside(member, facts)),
+		...members.map(member => ({ ...moveDataAside(member, facts), keeps: [] })),
 		start(members, t('Then start them all. A member that has not started yet needs the same flags.'), { setFlags }),
 	];
 }

@@ -13,6 +13,11 @@ export function byHand({ name }: Machine, text: string, ...commands: readonly (r
 	return { kind: 'manual', text, host: name, calls: commands.map(words => onHost(...words)) };
 }
 
+/** Marks a step after which a program runs, so that it can be left out if that is not safe. */
+export function starting<S extends Step>(step: S): S {
+	return { ...step, startsProgram: true };
+}
+
 export function unitOf({ unit, component }: HostComponent): string {
 	return unit?.name.replace(/\.service$/, '') ?? component;
 }
@@ -33,18 +38,18 @@ export function startAgain(component: HostComponent, machine: Machine): Step[] {
 	const unit = unitOf(service);
 	if (isChild) {
 		const text = t('Restart {0}. Running containers are not affected.', unit);
-		return [run(machine, text, ['systemctl', 'restart', '--no-block', unit])];
+		return [starting(run(machine, text, ['systemctl', 'restart', '--no-block', unit]))];
 	}
 	// These contain a member of etcd, which may be needed for the quorum.
 	if (['etcd', 'k3s', 'rke2'].includes(service.component)) {
 		const start = ['systemctl', 'start', '--no-block', unit];
-		return service.process ? [] : [run(machine, t('Start {0}.', unit), ...enabling(service), start)];
+		return service.process ? [] : [starting(run(machine, t('Start {0}.', unit), ...enabling(service), start))];
 	}
 	const text =
 		service === component
 			? t('Restart {0}. Running containers are not affected.', unit)
 			: t('Restart the kubelet, so that it starts the pod at once. Running containers are not affected.');
-	return [run(machine, text, ...enabling(service), ['systemctl', 'restart', unit])];
+	return [starting(run(machine, text, ...enabling(service), ['systemctl', 'restart', unit]))];
 }
 
 /** `systemctl status` shows only these many of the journal. */

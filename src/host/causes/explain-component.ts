@@ -12,7 +12,7 @@ import { explainLastRun, explainRun, finalError, presentLines, waitsOnlyForEtcd 
 import { locateOn } from '../analysis/locate.ts';
 import { agentOf, isRead, layerOf, placeIn, placeOfData, type Machine } from '../analysis/machine.ts';
 import { findEndedRun } from '../analysis/runs.ts';
-import { enabling, findFormerData, readLog, run, unitOf } from '../analysis/steps.ts';
+import { enabling, findFormerData, readLog, run, starting, unitOf } from '../analysis/steps.ts';
 import { conditionInWords } from '../checks/component-down.ts';
 import { explainEmptyServer } from './explain-empty-server.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
@@ -111,7 +111,7 @@ function emptyFolder(reason: LogReason, one: HostComponent, machine: Machine): R
 				...fromLog(reason, one, machine),
 				because: t('etcd started with an empty data directory {0}', path),
 				location: locateOn(machine, placeOfData(one, machine.state)),
-				beforeReplacement: [findFormerData(machine)],
+				beforeReplacement: [{ ...findFormerData(machine), isProof: true }],
 			};
 }
 
@@ -198,5 +198,6 @@ function startService(one: HostComponent, machine: Machine): Step[] {
 		...enabling(one),
 		['systemctl', 'start', ...(['etcd', 'k3s', 'rke2'].includes(one.component) ? ['--no-block'] : []), unit],
 	];
-	return [run(machine, t('Start {0}, unless it was stopped for maintenance or a recovery.', unit), ...commands)];
+	const text = t('Start {0}, unless it was stopped for maintenance or a recovery.', unit);
+	return [starting(run(machine, text, ...commands))];
 }

@@ -4,7 +4,7 @@ import type { HostComponent } from '../../model/host.ts';
 import { isEmptyServer, type Machine } from '../analysis/machine.ts';
 import { byHand, findFormerData } from '../analysis/steps.ts';
 import { dataMissing, type HostExplanation, type Reason } from './explanation.ts';
-import { isRestart } from './join-steps.ts';
+import { startsProgram } from '../../procedures/intent.ts';
 
 /** For a server of K3s or RKE2 that is stopped and has no data. One that keeps exiting has another reason. */
 export function explainEmptyServer(one: HostComponent, machine: Machine): Reason | undefined {
@@ -33,8 +33,8 @@ export function explainEmptyServer(one: HostComponent, machine: Machine): Reason
 /** Whatever else is wrong with such a server, its fix does not start it. */
 export function withoutEmptyStart(explanation: HostExplanation): HostExplanation {
 	const { machine, steps } = explanation;
-	return isEmptyServer(machine.state) && steps.some(isRestart)
-		? { ...explanation, steps: [keepStopped(machine), ...steps.filter(step => !isRestart(step))] }
+	return isEmptyServer(machine.state) && steps.some(startsProgram)
+		? { ...explanation, steps: [keepStopped(machine), ...steps.filter(step => !startsProgram(step))] }
 		: explanation;
 }
 

@@ -1,6 +1,5 @@
 import { t } from '../../base/localize.ts';
 import { findingsFrom, paramsOf, type CheckSettings } from '../../engine/check.ts';
-import type { Step } from '../../model/action.ts';
 import type { FileErrors } from '../../model/derived-facts.ts';
 import type { Finding } from '../../model/finding.ts';
 import { hostFileName, type HostComponent } from '../../model/host.ts';
@@ -12,6 +11,7 @@ import { hostChecks } from '../checks/index.ts';
 import { explainComponent } from './explain-component.ts';
 import { explainRunning, type ClusterView } from './explain-running.ts';
 import type { HostExplanation } from './explanation.ts';
+import { startsProgram } from '../../procedures/intent.ts';
 
 export interface FoundFault {
 	readonly check: HostCheck;
@@ -88,7 +88,7 @@ function isOfOwnSetup({ layer, isSymptom }: HostExplanation): boolean {
 function reloadUnit(explanation: HostExplanation): HostExplanation {
 	const { machine, location, steps } = explanation;
 	const file = machine.state.files.find(({ path }) => hostFileName(machine, path) === location?.file);
-	const at = steps.findIndex(step => hasWord(step, 'start') || hasWord(step, 'restart'));
+	const at = steps.findIndex(startsProgram);
 	const reload = run(machine, t('Make systemd read the changed unit.'), ['systemctl', 'daemon-reload']);
 	return file?.use === 'unit' && at >= 0 ? { ...explanation, steps: steps.toSpliced(at, 0, reload) } : explanation;
 }
@@ -112,12 +112,8 @@ function guardData(explanation: HostExplanation): HostExplanation {
 		: t(
 				'Check that its data directory still has the database, and only then start it: the vote of an empty member can lose acknowledged writes.',
 			);
-	const others = steps.filter(step => !hasWord(step, 'start') && !hasWord(step, 'restart'));
+	const others = steps.filter(step => !startsProgram(step));
 	return { ...explanation, steps: [byHand(machine, t('{0}: {1}', 'etcd', text)), ...others] };
-}
-
-function hasWord({ calls = [] }: Step, word: string): boolean {
-	return calls.some(({ args }) => args.includes(word));
 }
 
 function explainFault({ check, fault, finding }: FoundFault, machine: Machine): HostExplanation | undefined {
@@ -128,7 +124,7 @@ function explainFault({ check, fault, finding }: FoundFault, machine: Machine): 
 		return undefined;
 	}
 	const steps = fault.steps ?? [byHand(machine, finding.remedy)];
-	const isComplete = steps.some(step => hasWord(step, 'restart'));
+	const isComplete = steps.some(startsProgram);
 	const lowest = stopped.filter(one => needsOf(one, state).every(need => !stopped.includes(need)));
 	// The kubelet waits up to 5 minutes before it starts a container again.
 	const pods = lowest.some(({ component }) => component === 'kubelet')

@@ -10,9 +10,14 @@ import { identifyReason } from '../analysis/same-reason.ts';
 import { byHand, readLog, startAgain } from '../analysis/steps.ts';
 import { installationOfHost } from '../../procedures/find-installation.ts';
 import { componentFails, type Reason } from './explanation.ts';
+import { findRecipe } from '../../procedures/proof.ts';
 
 /** A reason in the log of a component, with the line of its files that it names. */
 export function fromLog(reason: LogReason, one: HostComponent, machine: Machine): Reason {
+	const proxy = reason.id === 'etcd-member-removed' ? explainProxy(reason, one, machine) : undefined;
+	if (proxy) {
+		return proxy;
+	}
 	const { needsReplacement } = reason;
 	const own = (reason.stepsOnHost ?? reason.steps)(installationOfHost(machine.state)).map((step): Step => ({
 		...step,
@@ -30,8 +35,34 @@ export function fromLog(reason: LogReason, one: HostComponent, machine: Machine)
 		evidence: [wholeMessage(reason.line)],
 		location: locateOn(machine, findPlace(reason, one, machine)),
 		needsReplacement,
-		steps:
-			needsReplacement || reason.isSymptom || reason.includesStart ? steps : [...steps, ...startAgain(one, machine)],
+		steps: needsReplacement || reason.isSymptom || reason.includesStart ? steps : withStart(steps, one, machine),
+	};
+}
+
+/** The start follows the fix, and never the loss of data that a remedy offers as its last resort. */
+function withStart(steps: readonly Step[], one: HostComponent, machine: Machine): Step[] {
+	const recipe = findRecipe(steps);
+	return steps.toSpliced(recipe < 0 ? steps.length : recipe, 0, ...startAgain(one, machine));
+}
+
+/** etcd takes any response 403 to a peer request for its removal. Through a proxy, only plain HTTP gets such a response. */
+function explainProxy(reason: LogReason, one: HostComponent, machine: Machine): Reason | undefined {
+	const place = placeIn(one, machine.state, 'HTTP_PROXY', 'http_proxy');
+	if (!place || one.flags['initial-advertise-peer-urls']?.startsWith('https:')) {
+		return undefined;
+	}
+	const fix = t(
+		'Keep the data where it is. Add the hosts of all peer URLs to NO_PROXY, or remove {0}. If etcd then ends with the same error, diagnose again with all members.',
+		place.text,
+	);
+	return {
+		...componentFails(),
+		key: [one.component, 'peer-proxy'],
+		layer: 'setup',
+		because: t('most likely, the proxy in {0} refuses the connections of etcd to its peers', place.text),
+		evidence: [wholeMessage(reason.line), t('etcd logs this for any response 403, also for that of a proxy.')],
+		location: locateOn(machine, place),
+		steps: [byHand(machine, fix), ...startAgain(one, machine)],
 	};
 }
 

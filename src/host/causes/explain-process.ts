@@ -7,7 +7,7 @@ import type { HostComponent, HostState } from '../../model/host.ts';
 import { expiredOn, usersOf } from '../analysis/certificates.ts';
 import { findOutdatedFiles, type ChangedFile } from '../analysis/changes.ts';
 import { placeIn, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand, run, startAgain } from '../analysis/steps.ts';
+import { byHand, run, startAgain, starting } from '../analysis/steps.ts';
 import { findErrorsOf } from './explain-file.ts';
 import { oldFilesInUse, processSuspended, wrongAddress, type Reason } from './explanation.ts';
 import { locateOn } from '../analysis/locate.ts';
@@ -17,7 +17,7 @@ export function suspended({ component, process }: HostComponent, machine: Machin
 		? {
 				...processSuspended(),
 				because: t('{0} is suspended by a signal', component),
-				steps: [run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)])],
+				steps: [starting(run(machine, t('Let it continue.'), ['kill', '-CONT', String(process.pid)]))],
 			}
 		: undefined;
 }
@@ -56,7 +56,7 @@ export function listensElsewhere(one: HostComponent, machine: Machine): Reason |
 		steps: [
 			byHand(machine, t('Undo the change of its address or port, or change the probes and its clients, too.')),
 			...startAgain(one, machine),
-			...(component === 'kube-apiserver' ? [byHand(machine, end, ['kill', String(process.pid)])] : []),
+			...(component === 'kube-apiserver' ? [starting(byHand(machine, end, ['kill', String(process.pid)]))] : []),
 		],
 	};
 }
@@ -100,7 +100,7 @@ export function notRestarted(
 	const restart: Step[] =
 		one.supervisor === 'service'
 			? startAgain(one, machine)
-			: [run(machine, t('End {0}. The kubelet starts it again.', component), ['kill', String(process.pid)])];
+			: [starting(run(machine, t('End {0}. The kubelet starts it again.', component), ['kill', String(process.pid)]))];
 	return {
 		...oldFilesInUse(),
 		key: file.isCredential || file.path,

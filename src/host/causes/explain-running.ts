@@ -14,7 +14,7 @@ import {
 	serverStartIn,
 	type OngoingError,
 } from '../analysis/ongoing-errors.ts';
-import { byHand } from '../analysis/steps.ts';
+import { byHand, starting } from '../analysis/steps.ts';
 import { explainFile, findErrorsOf } from './explain-file.ts';
 import { fromLog, quoteError } from './explain-log.ts';
 import { withoutRbac } from './explain-probe.ts';
@@ -135,7 +135,9 @@ function withRestart(reason: Reason, one: HostComponent, machine: Machine): Reas
 	const isInManifest = manifests.some(path => reason.location?.file.endsWith(path));
 	const text = t('If you have changed its kubeconfig, end {0}. The kubelet starts it again.', component);
 	const restart =
-		isInManifest || !kubeconfigOf(one, machine.state) ? [] : [byHand(machine, text, ['kill', String(process.pid)])];
+		isInManifest || !kubeconfigOf(one, machine.state)
+			? []
+			: [starting(byHand(machine, text, ['kill', String(process.pid)]))];
 	return { ...reason, steps: [...reason.steps.filter(({ kind }) => kind === 'manual'), ...restart] };
 }
 

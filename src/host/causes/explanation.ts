@@ -86,7 +86,7 @@ export interface HostExplanation {
 	readonly stillWorks?: boolean | undefined;
 	/** The member of etcd on this host must be replaced. */
 	readonly needsReplacement?: boolean | undefined;
-	/** What can make that unnecessary. */
+	/** What can make that unnecessary. Default: the checks among `steps`. */
 	readonly beforeReplacement?: readonly Step[] | undefined;
 }
 

@@ -6,6 +6,7 @@ import { locateOn } from '../analysis/locate.ts';
 import type { Machine } from '../analysis/machine.ts';
 import { byHand } from '../analysis/steps.ts';
 import type { HostExplanation } from './explanation.ts';
+import { startsProgram } from '../../procedures/intent.ts';
 
 /** The steps for one fault of several hosts or components: host after host, and each step once. */
 export function joinSteps(alike: readonly HostExplanation[]): Step[] {
@@ -18,7 +19,8 @@ export function joinSteps(alike: readonly HostExplanation[]): Step[] {
 			return fresh;
 		});
 		// A restart comes after all edits that need it.
-		const ordered = own.length > 1 ? steps.toSorted((a, b) => Number(isRestart(a)) - Number(isRestart(b))) : steps;
+		const ordered =
+			own.length > 1 ? steps.toSorted((a, b) => Number(startsProgram(a)) - Number(startsProgram(b))) : steps;
 		// Its steps restart an API server or a member that still serves.
 		const [root] = own.flatMap(({ components, machine: { state } }) =>
 			components.slice(0, 1).filter(one => one.health?.outcome === 'ok' || refusesProbe(one, state)),
@@ -29,10 +31,6 @@ export function joinSteps(alike: readonly HostExplanation[]): Step[] {
 		return serves && isOwn && index < hosts.length - 1 ? [...ordered, { kind: 'wait', text } as const] : ordered;
 	});
 	return hosts.length > 1 ? joined.map(nameHost) : joined;
-}
-
-export function isRestart({ calls = [] }: Step): boolean {
-	return calls.some(({ args }) => args.includes('restart') || args.includes('start') || args[0] === 'kill');
 }
 
 /** Reports show the host only with a command. */

@@ -7,7 +7,7 @@ import { installationOfHost } from '../../procedures/find-installation.ts';
 import { restart } from '../../procedures/restart.ts';
 import { hostCheck, type Fault } from '../analysis/fault.ts';
 import { agentOf, isRead, placeOfFlag, type Machine } from '../analysis/machine.ts';
-import { byHand } from '../analysis/steps.ts';
+import { byHand, starting } from '../analysis/steps.ts';
 
 const listenFlags = ['listen-client-urls', 'listen-peer-urls', 'listen-metrics-urls', 'bind-address'];
 
@@ -66,7 +66,7 @@ function findMovedServer(machine: Machine, isMissing: (host: string) => boolean)
 		return [];
 	}
 	const giveBack = t(
-		'Give {0} the address {1} again, and make it static. To keep a new address, replace this server while the others have quorum; on the only server, use `quorum recover assess --hosts hosts.json`.',
+		'Give {0} the address {1} again, and make it static. If that is not possible, `quorum recover assess --hosts hosts.json` shows the safe way to keep the new one.',
 		name,
 		listed,
 	);
@@ -87,7 +87,7 @@ function findMovedServer(machine: Machine, isMissing: (host: string) => boolean)
 			steps: [
 				...(isGone ? [byHand(machine, giveBack, ['ip', 'address'])] : []),
 				...(given.includes(listed) || (isGone && !source) ? [] : [pin]),
-				...restart(installationOfHost(state), { component: service.component, name, host: name }),
+				...restart(installationOfHost(state), { component: service.component, name, host: name }).map(starting),
 			],
 		},
 	];

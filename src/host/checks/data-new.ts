@@ -11,7 +11,7 @@ import { byHand, findFormerData } from '../analysis/steps.ts';
 export default hostCheck({
 	id: 'host/data-new',
 	title: 'etcd has started without the data of the cluster',
-	remedy: 'Find the former data directory, or restore a snapshot. Do not set the node up again.',
+	remedy: 'Find the former data directory. Do not set the node up again.',
 	severity: 'error',
 	layer: 'etcd',
 	reads: ['logs', 'certificates'],
@@ -37,9 +37,13 @@ export default hostCheck({
 				place: placeOfData(etcd, state),
 				explains: ['etcd/single-member'],
 				steps: [
-					findFormerData(machine),
+					{ ...findFormerData(machine), isProof: true },
 					diagnoseHosts(t('If the cluster has other control plane nodes, they can still have the data.')),
-					byHand(machine, t('Only if no copy is left, restore a snapshot.'), ['quorum', 'snapshot', 'list']),
+					{
+						...byHand(machine, t('Only if no copy is left, restore a snapshot.'), ['quorum', 'snapshot', 'list']),
+						discardsData: true,
+						keeps: [],
+					},
 				],
 			};
 		}

@@ -2,7 +2,7 @@ import { t } from '../../base/localize.ts';
 import type { HostComponent, HostState } from '../../model/host.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { placeOfFlag, podsOf } from '../analysis/machine.ts';
-import { byHand, run } from '../analysis/steps.ts';
+import { byHand, run, starting } from '../analysis/steps.ts';
 import { folderOf } from '../paths.ts';
 
 /** The kubelet reads every file in its manifest folder, also a backup, and runs only one of the pods with the same name. */
@@ -31,11 +31,9 @@ export default hostCheck({
 				['mkdir', '-m', '700', '-p', target],
 				['mv', '-n', '--', ...copies, target],
 			);
-			const restart = run(machine, t('Restart the kubelet, so that it reads the folder again.'), [
-				'systemctl',
-				'restart',
-				'kubelet',
-			]);
+			const restart = starting(
+				run(machine, t('Restart the kubelet, so that it reads the folder again.'), ['systemctl', 'restart', 'kubelet']),
+			);
 			const warning = t('The kubelet then restarts {0} with {1}. Check that file first.', pod.component, original);
 			yield {
 				message,

@@ -1,7 +1,7 @@
 import { t } from '../../base/localize.ts';
 import { hostCheck } from '../analysis/fault.ts';
 import { componentIn, filesOf, isRead, placeIn, podsOf } from '../analysis/machine.ts';
-import { byHand } from '../analysis/steps.ts';
+import { byHand, starting } from '../analysis/steps.ts';
 import { isInside } from '../paths.ts';
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
@@ -51,7 +51,7 @@ export default hostCheck({
 				message: t('{0} on {1} has no manifest of {2}, which is set up on this node.', where, name, names),
 				because: t('the manifest of {0} is missing in {1}', names, where),
 				breaks: missing,
-				steps: [byHand(machine, text, find)],
+				steps: [starting(byHand(machine, text, find))],
 			};
 		}
 	},

@@ -6,7 +6,7 @@ import { currentMembers } from '../../etcd/analysis/cluster.ts';
 import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { stateOf } from '../../etcd/analysis/state.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
-import { stopAndReplace, type MemberFacts } from '../../etcd/steps/member-steps.ts';
+import { confirmOnHost, stopAndReplace, type MemberFacts } from '../../etcd/steps/member-steps.ts';
 import { explainRun } from '../../host/analysis/last-log.ts';
 import { layerOf } from '../../host/analysis/machine.ts';
 import { firstSentence } from '../../host/causes/explain-file.ts';
@@ -160,9 +160,13 @@ function followsFromFile(finding: Finding, { component, node, endpoints }: Stopp
 	return isOwn && (isMissing || (stopped.includes('kube-apiserver') && ofApiServer.includes(check)));
 }
 
-function replacement({ needsReplacement }: LogReason, name: string, facts: EtcdFacts): ManualStep[] | undefined {
-	const listed = needsReplacement ? findReplaceable(name, facts) : undefined;
-	return listed && stopAndReplace(listed, facts).map(asManual);
+function replacement(reason: LogReason, name: string, facts: EtcdFacts): ManualStep[] | undefined {
+	const listed = reason.needsReplacement ? findReplaceable(name, facts) : undefined;
+	if (!listed) {
+		return undefined;
+	}
+	const checks = confirmOnHost(reason.steps(installationOf(facts)), listedMember(listed), facts);
+	return [...checks, ...stopAndReplace(listed, facts)].map(asManual);
 }
 
 /** The last step brings a member of etcd back. Without quorum, the vote of an empty member can decide an election. */

@@ -5,7 +5,13 @@ import { stateOf } from '../../etcd/analysis/state.ts';
 import { findReplaceable } from '../../etcd/analysis/replaceable.ts';
 import { listedMember } from '../../etcd/analysis/votes.ts';
 import { awaitVoters, stop } from '../../etcd/steps/steps.ts';
-import { compareAllHosts, othersThan, replaceByHand, replacePlan } from '../../etcd/steps/member-steps.ts';
+import {
+	compareAllHosts,
+	confirmOnHost,
+	othersThan,
+	replaceByHand,
+	replacePlan,
+} from '../../etcd/steps/member-steps.ts';
 import { isOwnAddress } from '../../host/analysis/condition.ts';
 import { componentIn, isEmptyServer, machinesOf, type Machine } from '../../host/analysis/machine.ts';
 import { leaseHolders } from '../../host/analysis/runs.ts';
@@ -30,6 +36,7 @@ import { etcdFlagsOf, nodeNameOf } from '../../model/rancher.ts';
 import { installationOfHost } from '../../procedures/find-installation.ts';
 import { recover } from '../../procedures/recover.ts';
 import { rejoinEmptyServer } from '../../procedures/rejoin-empty-server.ts';
+import { membershipOf } from '../analysis/etcd/former-members.ts';
 
 /**
  * A host shows why a component does not work: an error in a file, the end of a log, or the state of its process. It
@@ -177,10 +184,18 @@ function propose(
 		...describeFault([explanation], all, facts),
 		isFallback: isSymptom || stillWorks,
 		isObserved: !stillWorks,
+		isProved: id === dataMissing().id || isUnlisted(explanation.machine, facts),
 		...(isQuote && { isQuote }),
 		...(offLimits && { offLimits }),
 		explains: [...new Set([...explanation.findings, ...effects])],
 	};
+}
+
+/** Members with a leader confirm what a log says about a removal. */
+function isUnlisted({ state }: Machine, facts: Partial<Facts>): boolean {
+	const own = etcdFlagsOf(state)['name'];
+	const { members } = membershipOf(facts);
+	return own !== undefined && members.length > 0 && members.every(({ name }) => name !== own);
 }
 
 /** The requests for a certificate that a fault waits for. */
@@ -267,7 +282,7 @@ function followsFrom(
 }
 
 /** Only members with quorum can give a member new data. */
-function replacement({ machine }: HostExplanation, facts: Partial<Facts>): Step[] {
+function replacement({ machine, steps, beforeReplacement }: HostExplanation, facts: Partial<Facts>): Step[] {
 	const { statuses = [], memberLists = [], now = 0 } = facts;
 	const known = { ...facts, statuses, memberLists, now };
 	const listed = findReplaceable(etcdFlagsOf(machine.state)['name'], known);
@@ -283,5 +298,6 @@ function replacement({ machine }: HostExplanation, facts: Partial<Facts>): Step[
 	const member = listedMember(listed);
 	const others = othersThan(member, known);
 	const byHand = [stop([member]), ...replaceByHand(listed, known, others.at(-1))];
-	return [...awaitVoters(known, member), replacePlan(member, others, byHand)];
+	const checks = beforeReplacement ? [] : confirmOnHost(steps, member, known);
+	return [...checks, ...awaitVoters(known, member), replacePlan(member, others, byHand)];
 }

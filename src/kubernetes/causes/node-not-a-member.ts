@@ -16,6 +16,7 @@ import { aboutNode, nodeSymptoms } from '../analysis/node-symptoms.ts';
 export default cause({
 	id: 'kubernetes/node-not-a-member',
 	title: 'Node is no longer a member of etcd',
+	isProved: true,
 	needs: ['statuses', 'memberLists'],
 	uses: ['pods', 'nodes', 'hosts', 'manifests', 'now', 'etcdAccess'],
 	explains: nodeSymptoms,

@@ -24,6 +24,7 @@ const ofHost: readonly CheckId[] = ['host/component-down', 'host/file-missing', 
 export default manualCause({
 	id: 'host/node-wiped',
 	title: 'Node was reset or installed again',
+	isProved: true,
 	needs: ['hosts'],
 	uses: ['nodes', 'statuses', 'memberLists', 'linearizableReads'],
 	explains: [...ofHost, ...nodeSymptoms],
@@ -64,11 +65,8 @@ function listSteps({ machine, node, member }: WipedNode, facts: Partial<Facts>):
 	}
 	const [look, join] = [findFormerData(machine), joinNodes([{ name }], host)];
 	if (!member) {
-		const text = t(
-			'If etcd still lists a member of {0}, remove it first, but only while the others have quorum.',
-			name,
-		);
-		return answersOf(memberLists).length > 0 ? join : [look, manual(text), ...join];
+		const text = t('If etcd still lists a member of {0}, remove it first.', name);
+		return answersOf(memberLists).length > 0 ? join : [look, manual(text, { discardsData: true }), ...join];
 	}
 	if (!findReplaceable(member.name, { statuses, memberLists }) || stateOf(facts)?.reads !== 'work') {
 		return [look, compareAllHosts()];

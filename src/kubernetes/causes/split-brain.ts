@@ -35,6 +35,7 @@ const ofBothSides: readonly CheckId[] = [
 export default cause({
 	id: 'kubernetes/split-brain',
 	title: 'API servers use different etcd clusters (split brain)',
+	isProved: true,
 	needs: ['now'],
 	uses: ['hosts', 'pods', 'podLogs', 'statuses', 'memberLists', 'metrics', 'manifests'],
 	explains: nodeSymptoms,
@@ -75,7 +76,7 @@ export default cause({
 				...serving.map(node => stopApiServer(node, rest)),
 				manual(
 					t(
-						'Decide whose data you need. To keep that of {0}, skip the next steps: save a snapshot of both sides, and restore that of {0} on all members with `quorum snapshot restore FILE --hosts hosts.json`.',
+						'Decide whose data you need. If it is that of {0}, skip the next steps: save a snapshot of both sides, and compare all hosts with `quorum recover assess --hosts hosts.json`.',
 						where,
 					),
 				),

@@ -14,11 +14,15 @@ import type { Topic } from '../rules/topic.ts';
 import { findTopic, topics } from '../rules/topics.ts';
 import { persistentCount } from '../time/course.ts';
 import { findingsAbout, findingsIn } from './log-findings.ts';
+import { stepsWithDoubt, type Remedy } from '../../procedures/remedy.ts';
+import { discardsData } from '../../procedures/intent.ts';
+import { installationOf } from '../../procedures/find-installation.ts';
 
 interface KnownProblem {
 	readonly topic: Topic;
 	readonly because: string;
 	readonly finding: Finding;
+	readonly remedy: Remedy;
 	/** A healthy program also logs it at times. */
 	readonly isOccasional: boolean;
 }
@@ -30,7 +34,9 @@ export default manualCause({
 	needs: ['logs'],
 	explains: topics.map(({ id }) => id),
 	isFallback: true,
-	*find({ logs }, findings) {
+	uses: ['etcdAccess', 'hosts', 'disks'],
+	*find(facts, findings) {
+		const { logs } = facts;
 		const hasReason = logs.some(log => reasonsOf(log).length > 0);
 		const proposedTopics = new Map<Proposed, Topic>();
 		for (const log of logs.filter(each => reasonsOf(each).length === 0)) {
@@ -42,11 +48,12 @@ export default manualCause({
 				.sort(byWeight);
 			if (worst) {
 				const { topic, finding } = worst;
+				const steps = stepsWithDoubt(worst.remedy, installationOf(facts));
 				const proposed: Proposed<ManualStep> = {
 					variant: { id: 'log/known-problem', title: finding.title },
 					because: t(worst.because, nameOf(findWriter(log))),
 					evidence: [finding.message],
-					action: [manual(finding.remedy)],
+					action: steps.some(discardsData) ? steps : [manual(finding.remedy)],
 					impact: finding.severity === 'error' || topic.isUrgent ? 'redundancy' : 'load',
 					layer: topic.isOfAnyProgram ? ownLayerOf(log.program) : 'etcd',
 					explains: findingsIn(log, findings).filter(({ check }) => check === topic.id),
@@ -71,7 +78,13 @@ function findProblem(log: LogDigest, group: LogGroup, findings: readonly Finding
 	// A program that works also logs some warnings.
 	const persists = !topic.isSymptom && group.count >= persistentCount;
 	return finding.severity === 'error' || !log.isRunning || persists
-		? { topic, because: topic.because, finding, isOccasional: rule?.often !== undefined }
+		? {
+				topic,
+				because: topic.because,
+				finding,
+				remedy: rule?.findingRemedy ?? topic.remedy,
+				isOccasional: rule?.often !== undefined,
+			}
 		: undefined;
 }
 

@@ -4,6 +4,7 @@ import { check } from '../../engine/check.ts';
 import { nameOfLog } from '../log-name.ts';
 import { isReportedElsewhere, readable } from '../log-check.ts';
 import { groupsWith, reasonsOf } from '../log-reasons.ts';
+import { joinRemedy } from '../../procedures/remedy.ts';
 
 /** Many programs do not mark the decisive line as fatal, or print it without a level. */
 export default check({
@@ -20,10 +21,7 @@ export default check({
 						message: t('{0}: “{1}”', nameOfLog(log.document), wholeMessage(reason.line)),
 						data: { reason: reason.id },
 						subject: { kind: 'file', document: log.document },
-						remedy: reason
-							.steps(at)
-							.map(({ text }) => text)
-							.join(' '),
+						remedy: joinRemedy(reason.steps(at), at),
 					};
 				}
 			}

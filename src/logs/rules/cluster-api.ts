@@ -1,4 +1,6 @@
 import { rulesOf, type LogRule } from './rule.ts';
+import { composed } from '../../procedures/remedy.ts';
+import { removeIfGone } from '../../procedures/member-remedies.ts';
 
 /** Source: messages of the core, bootstrap and control plane controllers of Cluster API 1.x, and of clusterctl. */
 export const clusterApiRules: readonly LogRule[] = rulesOf(
@@ -28,7 +30,7 @@ export const clusterApiRules: readonly LogRule[] = rulesOf(
 			pattern: /[Ee]tcd member (\S+) does not have a corresponding [Mm]achine/,
 			layer: 'etcd',
 			because: 'the etcd member {1} has no Machine',
-			remedy: 'If its machine no longer exists, run `quorum member remove NAME`. Its plan checks the quorum.',
+			remedy: composed('Find out whether its machine still exists.', removeIfGone),
 		},
 		{
 			id: 'capi-etcd-unreachable',

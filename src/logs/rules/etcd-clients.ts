@@ -1,5 +1,5 @@
-import { byInstallation, composed, unlessManaged } from '../../procedures/remedy.ts';
-import { freeSpace, howToRemove, howToReplace } from '../../procedures/member-remedies.ts';
+import { byInstallation, composed, onlyIf, unlessManaged } from '../../procedures/remedy.ts';
+import { freeSpace, howToRemove, replaceIfLost } from '../../procedures/member-remedies.ts';
 import { onNode } from '../../procedures/node-remedies.ts';
 import { inWords } from '../../procedures/in-words.ts';
 import { removeMember } from '../../procedures/replace-member.ts';
@@ -8,6 +8,7 @@ import { anyTarget } from '../../procedures/target.ts';
 import { about, ofDowngrade, often } from './counting.ts';
 import { remedies } from './remedies.ts';
 import type { Explanation, LogRule } from './rule.ts';
+import { manual } from '../../model/action.ts';
 
 /** An error from `rpctypes`, as logged by a client. */
 function answer(text: string): LogRule {
@@ -26,7 +27,13 @@ const listMembers = byInstallation({
 });
 
 /** With a log alone, the user of Talos has no connection to etcd for a plan. */
-const takeOut = byInstallation({ usual: howToRemove, talos: at => inWords(removeMember(at, anyTarget())) });
+const takeOut = onlyIf(
+	'Continue only if the machine of that member is gone for good.',
+	byInstallation({
+		usual: howToRemove,
+		talos: at => [manual(inWords(removeMember(at, anyTarget())), { discardsData: true })],
+	}),
+);
 
 /** K3s and RKE2 write to etcd at their start, and exit if that fails. The plan needs an etcd that runs. */
 const startWithQuota = byInstallation({
@@ -81,7 +88,7 @@ const learnerWaiting: Explanation = {
 	because: 'a new etcd member is still a learner',
 	remedy: composed(
 		listMembers,
-		'Read the log of the learner. It must run, and port 2380 must be open in both directions. Remove it only if its node no longer exists.',
+		'Read the log of the learner. It must run, and port 2380 must be open in both directions.',
 		takeOut,
 	),
 };
@@ -92,10 +99,7 @@ const changeRefused: Explanation = {
 	layer: 'etcd',
 	target: 'etcd',
 	because: 'etcd refuses to change its members while one of them is down',
-	remedy: composed(
-		'Run `quorum diagnose` to find that member, and repair it. If its node no longer exists, remove it first.',
-		takeOut,
-	),
+	remedy: composed('Run `quorum diagnose` to find that member, and repair it.', takeOut),
 };
 
 const requestsFail: Explanation = {
@@ -220,7 +224,7 @@ export const etcdClientRules: readonly LogRule[] = [
 					components: ['K3s/RKE2'],
 					layer: 'etcd',
 					because: '{0} cannot join while another server is still a learner',
-					remedy: 'Start servers one after the other. Remove a learner that no longer exists.',
+					remedy: composed('Start servers one after the other.', takeOut),
 				},
 			],
 		},
@@ -236,7 +240,7 @@ export const etcdClientRules: readonly LogRule[] = [
 			layer: 'etcd',
 			target: 'etcd',
 			because: 'etcd already has a member with this peer URL',
-			remedy: composed(listMembers, 'If that member has lost its data, replace it.', howToReplace),
+			remedy: composed(listMembers, replaceIfLost),
 		},
 		answer('given member URLs are invalid'),
 		answer('member not found'),

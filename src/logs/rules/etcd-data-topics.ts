@@ -1,14 +1,8 @@
 import { formatBytes } from '../../base/bytes.ts';
 import { t } from '../../base/localize.ts';
 import type { LogDigest } from '../../model/log-facts.ts';
-import { composed } from '../../procedures/remedy.ts';
-import {
-	freeSpace,
-	howToRejoin,
-	howToReplace,
-	replaceOrRecover,
-	replaceWrongSide,
-} from '../../procedures/member-remedies.ts';
+import { composed, onlyIf } from '../../procedures/remedy.ts';
+import { freeSpace, howToRejoin, replaceIfDamaged, replaceWrongSide } from '../../procedures/member-remedies.ts';
 import type { Topic } from './topic.ts';
 
 /** With less free space, the database soon exceeds its quota again after a defragmentation. */
@@ -20,7 +14,7 @@ export const etcdDataTopics = [
 		id: 'log/raft-broken',
 		title: 'Raft state of a member is inconsistent',
 		because: 'the Raft state of {0} is inconsistent',
-		remedy: composed('Do not restart the member with these files.', replaceOrRecover),
+		remedy: composed('Do not restart the member with these files.', replaceIfDamaged),
 		severity: 'error',
 	},
 	/** A member without its WAL does not know which entries it acknowledged, so etcd does not start. */
@@ -28,11 +22,7 @@ export const etcdDataTopics = [
 		id: 'log/wal-damaged',
 		title: 'WAL could not be read',
 		because: '{0} cannot read its WAL',
-		remedy: composed(
-			'Do not delete WAL files. After a repair, check the disk.',
-			'If the other members have quorum, replace this member.',
-			howToReplace,
-		),
+		remedy: composed('Do not delete WAL files. After a repair, check the disk.', replaceIfDamaged),
 		severity: 'error',
 	},
 	/** A member cannot start from a damaged snapshot, or from one that does not match its database. */
@@ -40,7 +30,7 @@ export const etcdDataTopics = [
 		id: 'log/snapshot-damaged',
 		title: 'Snapshot could not be read',
 		because: '{0} cannot read its snapshot',
-		remedy: replaceOrRecover,
+		remedy: replaceIfDamaged,
 		severity: 'error',
 	},
 	/** A member stops if it cannot open its database or read a page of it. */
@@ -49,8 +39,8 @@ export const etcdDataTopics = [
 		title: 'Database could not be opened or defragmented',
 		because: '{0} cannot open or defragment its database',
 		remedy: composed(
-			'Make sure that no other etcd process uses the data directory. If none does, check the disk, and replace the member.',
-			howToReplace,
+			'Make sure that no other etcd process uses the data directory. If none does, check the disk.',
+			replaceIfDamaged,
 		),
 		severity: 'error',
 	},
@@ -102,8 +92,8 @@ export const etcdDataTopics = [
 		remedy: composed(
 			'Stop writes if you can.',
 			'Compare the members at one revision with `quorum diagnose --deep`.',
+			'Do not disarm the alarm while the data differs.',
 			replaceWrongSide,
-			'Do not disarm the alarm before that.',
 		),
 		severity: 'error',
 	},
@@ -122,8 +112,8 @@ export const etcdDataTopics = [
 		because: '{0} was started with --force-new-cluster',
 		isUrgent: true,
 		remedy: composed(
-			'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster. If this was a recovery, let each other member join again.',
-			howToRejoin,
+			'Remove --force-new-cluster from the flags now, and keep the data directories of all members. If the other members still have quorum, stop this one: it is a second cluster.',
+			onlyIf('Continue only if this was a recovery, and this member has the data that you need.', howToRejoin),
 		),
 		// K3s and RKE2 set the flag themselves: for a reset, and for a temporary etcd on a copy of the data.
 		isHarmless: ({ program = '' }, { line }) => /k3s|rke2/i.test(program) && !line.includes('has been reset'),

@@ -1,5 +1,5 @@
-import { byInstallation, unlessManaged, composed } from '../../procedures/remedy.ts';
-import { howToReplace, replaceOrRecover } from '../../procedures/member-remedies.ts';
+import { byInstallation, onlyIf, unlessManaged } from '../../procedures/remedy.ts';
+import { howToReplace, replaceIfDamaged } from '../../procedures/member-remedies.ts';
 import { about, withError } from './counting.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type Explanation, type LogRule } from './rule.ts';
@@ -18,7 +18,7 @@ const dataDamaged: Explanation = {
 	layer: 'etcd',
 	needsReplacement: true,
 	because: 'the data directory of {0} is damaged',
-	remedy: replaceOrRecover,
+	remedy: replaceIfDamaged,
 };
 
 const dataLocked: Explanation = {
@@ -73,7 +73,10 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 						layer: 'etcd',
 						needsReplacement: true,
 						because: '{0} was started with old data',
-						remedy: composed('If the other members have quorum, replace {0}.', howToReplace),
+						remedy: onlyIf(
+							'Look for newer data of {0}. Continue only if it has none, and no disk or path was mixed up.',
+							howToReplace,
+						),
 					},
 				],
 			},
@@ -90,8 +93,8 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			needsReplacement: true,
 			because: 'the data of {0} differs from the data of its peers',
-			remedy: composed(
-				'Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. If it has all data, replace {0}.',
+			remedy: onlyIf(
+				'Keep its data directory, and compare it with a snapshot of another member: `quorum inspect PATH diff OTHER`. The majority may be the side that lost data. Continue only if the majority has all data.',
 				howToReplace,
 			),
 		},
@@ -109,7 +112,7 @@ export const etcdDataRules: readonly LogRule[] = rulesOf(
 			{
 				pattern: 'failed to recover v3 backend from snapshot',
 				fields: ['error'],
-				findingRemedy: replaceOrRecover,
+				findingRemedy: replaceIfDamaged,
 				...dataDamaged,
 			},
 			{ pattern: 'failed to find [SNAPSHOT-INDEX].snap.db', fields: ['snapshot-file-path'] },

@@ -1,5 +1,5 @@
 import { composed } from '../../procedures/remedy.ts';
-import { howToReplace, keepAndRejoin, promote } from '../../procedures/member-remedies.ts';
+import { keepAndRejoin, promote, replaceIfLost } from '../../procedures/member-remedies.ts';
 import { leaderKnown, type Topic } from './topic.ts';
 
 const peerActive = ['peer became active', 'peer … became active (3.4)'];
@@ -129,8 +129,8 @@ export const etcdMemberTopics = [
 		title: 'Membership change was rejected',
 		because: 'etcd refuses to change its members',
 		remedy: composed(
-			'Start the members that are down, then try again. Replace a member that is lost before you add others.',
-			howToReplace,
+			'Start the members that are down, then try again. A member that is lost must leave before others join.',
+			replaceIfLost,
 		),
 		severity: 'warning',
 	},

@@ -1,4 +1,4 @@
-import { composed } from '../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../procedures/remedy.ts';
 import { howToReplace, keepAndRejoin } from '../../procedures/member-remedies.ts';
 import { about, ofPeer, often, withError } from './counting.ts';
 import { inK3s, serverRemoved } from './k3s.ts';
@@ -7,8 +7,9 @@ import { rulesOf, type Explanation, type LogRule } from './rule.ts';
 const memberRemoved: Explanation & Pick<LogRule, 'variants'> = {
 	id: 'etcd-member-removed',
 	layer: 'etcd',
-	because: '{0} was removed from the cluster',
+	because: '{0} has logged that it was removed from the cluster',
 	remedy: keepAndRejoin,
+	includesStart: true,
 	variants: [{ ...serverRemoved, ...inK3s }],
 };
 
@@ -103,8 +104,11 @@ export const etcdMemberRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			because: '{0} and one of its peers belong to different clusters',
 			remedy: composed(
-				'Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members. Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. In the cluster that has all data, replace that member.',
-				howToReplace,
+				'Find the member with another cluster ID: `quorum diagnose --endpoints URLS`, with the client URLs of all members.',
+				onlyIf(
+					'Save a snapshot of both clusters, and compare them with `quorum inspect PATH diff OTHER`. Continue only in the cluster that has all data.',
+					howToReplace,
+				),
 			),
 			variants: about('clusters-mixed', [
 				{ pattern: 'request cluster ID mismatch', fields: ['remote-peer-id', 'remote-peer-cluster-id'] },

@@ -1,18 +1,24 @@
 import { howToRecover } from '../../procedures/member-remedies.ts';
 import { dataDirectory } from '../../procedures/node-remedies.ts';
-import { composed } from '../../procedures/remedy.ts';
+import { composed, discarding, onlyIf, overwriting } from '../../procedures/remedy.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
 
 /** For the variant of another program's message whose cure is different if K3s or RKE2 runs that program. */
 export const inK3s = { components: ['k3s', 'rke2', 'K3s/RKE2'], needsComponent: true } as const;
 
+const joinAgain = discarding(
+	'To join again, delete the Node of this server if it still exists, move server/db aside, set `server` to one of the other servers, and start the service. Without `server`, it would start a second, empty cluster.',
+);
+
 export const serverRemoved = {
 	id: 'k3s-member-removed',
 	layer: 'etcd',
-	because: 'this server was removed from the etcd cluster',
-	remedy:
-		'Stop the service, and keep server/db in the data directory: after a reset on another server, only this one may have all data. If the other servers are healthy and have all data, delete the Node of this server if it still exists, move server/db aside, set `server` to one of them, and start the service. Without `server`, it would start a second, empty cluster.',
+	because: 'this server has logged that it was removed from the etcd cluster',
+	remedy: composed(
+		'Stop the service, and keep server/db in the data directory: after a reset on another server, only this one may have all data. The member list of the other servers must no longer contain it.',
+		joinAgain,
+	),
 	includesStart: true,
 } as const;
 
@@ -116,8 +122,15 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			pattern: /duplicate node name found/,
 			layer: 'etcd',
 			because: 'etcd already has a member with the node name of this server',
-			remedy:
-				'Set a unique `node-name`. Only if this server replaces one that no longer exists, delete the Node of that one first. If that Node is already gone, find the old member with `quorum member list`, and run `quorum member remove NAME`. Its plan checks the quorum.',
+			remedy: composed(
+				'Set a unique `node-name`.',
+				onlyIf(
+					'Continue only if this server takes the place of one that no longer exists.',
+					discarding(
+						'Delete the Node of that one. If that Node is already gone, find the old member with `quorum member list`, and run `quorum member remove NAME`. Its plan checks the quorum.',
+					),
+				),
+			),
 		},
 		{
 			pattern: /tombstone file has been detected but|This node has been removed from the cluster/,
@@ -134,8 +147,13 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			id: 'k3s-no-bootstrap-data',
 			pattern: /no bootstrap data found/,
 			because: 'the datastore of {0} has no bootstrap data for its token',
-			remedy:
-				'Check that `token` is that of the cluster, and that `data-dir` and `datastore-endpoint` are right. Keep server/db and server/token. Only if the first start of this server was interrupted, and it has never had data, move server/db aside.',
+			remedy: composed(
+				'Check that `token` is that of the cluster, and that `data-dir` and `datastore-endpoint` are right. Keep server/db and server/token.',
+				onlyIf(
+					'Continue only if the first start of this server was interrupted, and `quorum inspect` shows no objects in its datastore.',
+					overwriting('Stop the service, move server/db aside, and start it.'),
+				),
+			),
 		},
 		{
 			id: 'k3s-temporary-etcd-tls',
@@ -200,8 +218,9 @@ export const k3sRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			because: '{0} is not a member of the etcd cluster: {1}',
 			remedy: composed(
-				'If the address of this node changed, restore the old address or set `node-ip`. Otherwise, if the other servers are healthy and have all data, delete the Node of this server, move its server/db aside, set `server` to one of them, and let it join again. If it is the only server, recover the cluster, which stores the new address.',
+				'If the address of this node changed, restore the old address or set `node-ip`. If it is the only server, a recovery stores the new address.',
 				howToRecover,
+				onlyIf('Continue only if the cluster has other servers, and their member list lacks this one.', joinAgain),
 			),
 		},
 		{

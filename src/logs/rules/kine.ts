@@ -2,6 +2,7 @@ import { slowness } from './counting.ts';
 import { inK3s } from './k3s.ts';
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
+import { composed, onlyIf, overwriting } from '../../procedures/remedy.ts';
 
 /** Applications use SQLite, too. The API server quotes the errors of its datastore. */
 const ofSqlite = { ...inK3s, components: [...inK3s.components, 'kube-apiserver'] } as const;
@@ -15,8 +16,14 @@ export const kineRules: readonly LogRule[] = rulesOf(
 			id: 'sqlite-damaged',
 			pattern: /database disk image is malformed|file is not a database/,
 			because: 'the SQLite datastore of {0} is damaged',
-			remedy:
-				'Stop the service, and copy server/db and server/token from the data directory to another disk. Read `dmesg` for disk errors. If you have a backup, `quorum snapshot restore state.db --hosts hosts.json` prints the steps. Otherwise, try `.recover` of sqlite3 on a copy. Do not delete state.db: the server would start an empty cluster.',
+			remedy: composed(
+				'Stop the service, and copy server/db and server/token from the data directory to another disk. Read `dmesg` for disk errors. Without a backup, try `.recover` of sqlite3 on a copy. Do not delete state.db: the server would start an empty cluster.',
+				onlyIf(
+					'Read state.db and your latest backup with `quorum inspect`. Continue only if it finds damage in the first, and none in the backup.',
+					overwriting('For that backup, `quorum snapshot restore state.db --hosts hosts.json` prints the steps.'),
+				),
+			),
+			includesStart: true,
 		},
 		{
 			...ofSqlite,

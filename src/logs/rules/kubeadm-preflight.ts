@@ -1,5 +1,6 @@
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
+import { onlyIf, overwriting } from '../../procedures/remedy.ts';
 
 /** A warning is a cause only if the kubelet or the control plane then does not start. */
 const waitFailed =
@@ -21,8 +22,12 @@ export const preflightRules: readonly LogRule[] = rulesOf(
 			pattern: /\[ERROR (?:FileAvailable|DirAvailable)--(?:etc-kubernetes|var-lib-etcd)|\[ERROR Port-\d+\](?=.)/,
 			withLine: /\[ERROR (?:FileAvailable|DirAvailable)--(?:etc-kubernetes|var-lib-etcd)/,
 			because: 'this node has files of an earlier `kubeadm init` or `kubeadm join`',
-			remedy:
-				'If this node is or was in a cluster that you need, do not run the command again: `quorum diagnose` on the node shows what is broken. Only if the earlier attempt can be discarded, run `kubeadm reset`: it deletes the etcd data, the certificates and the manifests of this node.',
+			remedy: onlyIf(
+				'If this node is or was in a cluster that you need, do not run the command again: `quorum diagnose` on the node shows what is broken. Continue only if it shows no data that you need.',
+				overwriting(
+					'Only if the earlier attempt can be discarded, run `kubeadm reset`: it deletes the etcd data, the certificates and the manifests of this node.',
+				),
+			),
 		},
 		{
 			id: 'kubeadm-port-in-use',

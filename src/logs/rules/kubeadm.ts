@@ -1,5 +1,7 @@
 import { remedies } from './remedies.ts';
 import { rulesOf, type LogRule } from './rule.ts';
+import { composed, onlyIf } from '../../procedures/remedy.ts';
+import { howToRemove } from '../../procedures/member-remedies.ts';
 
 /** Source: the phases of kubeadm 1.13 to 1.36. */
 export const kubeadmRules: readonly LogRule[] = rulesOf(
@@ -78,8 +80,13 @@ export const kubeadmRules: readonly LogRule[] = rulesOf(
 			layer: 'etcd',
 			target: 'etcd',
 			because: 'a member of etcd does not respond to {0}',
-			remedy:
-				'Compare `etcdctl member list` with the nodes. If a node was deleted or reset and is still a member, run `quorum member remove NAME`. Otherwise, run `quorum diagnose` on that node, and check that port 2379 is open.',
+			remedy: composed(
+				'Run `quorum diagnose` on the node of that member, and check that port 2379 is open.',
+				onlyIf(
+					'Compare `etcdctl member list` with the nodes. Continue only if a node was deleted or reset and is still a member.',
+					howToRemove,
+				),
+			),
 		},
 		{
 			id: 'kubeadm-certificate-expired',

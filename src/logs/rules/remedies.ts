@@ -1,5 +1,13 @@
 import { sentences, t } from '../../base/localize.ts';
-import { byInstallation, unlessManaged, withKubeadm, ifKubeadm, composed } from '../../procedures/remedy.ts';
+import {
+	byInstallation,
+	composed,
+	discarding,
+	ifKubeadm,
+	onlyIf,
+	unlessManaged,
+	withKubeadm,
+} from '../../procedures/remedy.ts';
 import { howToReplace } from '../../procedures/member-remedies.ts';
 import { renewExpired, howToNameMember } from '../../procedures/certificate-remedies.ts';
 import { dataDirectory, howToRead, onNode, kubeletSettings, runtimeSettings } from '../../procedures/node-remedies.ts';
@@ -11,8 +19,6 @@ const everywhere = sentences({
 	certificateAuthority: 'Use certificates of the same CA on both sides, and the CA file that issued them.',
 	embeddedEtcd:
 		'With several servers, check that most of them run and reach each other at port 2380: etcd does not respond without quorum. With RKE2, read the log of the etcd pod in /var/log/pods, and agent/logs/kubelet.log in the data directory if there is none.',
-	afterReset:
-		'The reset has succeeded. Start this server without --cluster-reset. When it works, stop each other server, move its server/db aside, set `server` to this one, and start it.',
 	nodePassword:
 		'Use a unique node name. If this node was reinstalled, delete the Secret NODE.node-password.k3s or .rke2 in kube-system.',
 	slowDatastore:
@@ -75,10 +81,19 @@ export const remedies = {
 			}),
 		),
 	),
+	afterReset: composed(
+		'The reset has succeeded. Start this server without --cluster-reset.',
+		onlyIf(
+			'Continue only when it works, and has the data that you need.',
+			discarding('Stop each other server, move its server/db aside, set `server` to this one, and start it.'),
+		),
+	),
 	lostData: composed(
-		'If the other members have quorum, replace {0}.',
 		'If a majority has lost its data, start no member with an empty data directory: its vote can lose acknowledged writes.',
-		howToReplace,
+		onlyIf(
+			'Look for the former data of {0}. Continue only if it is gone, and not on a disk that is not mounted or at another path.',
+			howToReplace,
+		),
 	),
 	diagnoseNode: onNode(
 		'Run `quorum diagnose` as root on that node, or `quorum diagnose --ssh HOST` from another machine. It finds the lowest layer that is broken.',

@@ -81,7 +81,7 @@ export interface Explanation {
 	readonly isSoonAfterStart?: true;
 	/** The program completes its start in spite of it. Then it logs it `once` only, or `again` for as long as it lasts. */
 	readonly outlastsStart?: 'once' | 'again';
-	/** The remedy also starts the program. */
+	/** The remedy says whether to start the program. */
 	readonly includesStart?: true;
 	/** The cure is to remove the etcd member and add it again. */
 	readonly needsReplacement?: true;

@@ -57,6 +57,10 @@ const stepBase = v.object({
 	effect: v.optional(v.picklist(['interrupts', 'stops', 'restores'])),
 	/** The step is refused while another voter is down. */
 	needsAllVoters: v.optional(flag),
+	/** It moves data aside, removes a member, forces a new cluster or restores one. */
+	discardsData: v.optional(v.literal(true)),
+	/** It is the check on which such a step depends, and says what it must show. */
+	isProof: v.optional(v.literal(true)),
 	repair: v.optional(v.picklist(repairs)),
 	results: v.optional(v.array(result)),
 });

@@ -8,11 +8,7 @@ import { howToReplace } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/database-behind-wal',
 	title: 'Database is too old for its WAL',
-	remedy: composed(
-		'A manually restored database does not match this WAL.',
-		'If the other members have quorum, replace this member.',
-		howToReplace,
-	),
+	remedy: composed('A manually restored database does not match this WAL.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

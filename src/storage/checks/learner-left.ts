@@ -6,7 +6,7 @@ import { t } from '../../base/localize.ts';
 export default check({
 	id: 'disk/learner-left',
 	title: 'Member is still a learner',
-	remedy: 'Promote or remove it when the cluster is running. Recover from the files of a voter.',
+	remedy: 'Promote it when the cluster is running, if it is still wanted. Recover from the files of a voter.',
 	severity: 'info',
 	needs: ['disks'],
 	*run({ disks }) {

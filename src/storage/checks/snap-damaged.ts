@@ -1,7 +1,7 @@
 import { check } from '../../engine/check.ts';
 import { damageProblems } from '../analysis/disk-damages.ts';
 import { t } from '../../base/localize.ts';
-import { composed } from '../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../procedures/remedy.ts';
 import { howToReplace } from '../../procedures/member-remedies.ts';
 
 /** etcd up to 3.6 starts from the newest valid `.snap` file. An older one needs WAL files that may have been deleted. */
@@ -9,8 +9,8 @@ export default check({
 	id: 'disk/snap-damaged',
 	title: 'Raft snapshot file is corrupt',
 	remedy: composed(
-		'etcd itself renames the corrupt file to .broken. If the member does not start, replace it.',
-		howToReplace,
+		'etcd itself renames the corrupt file to .broken.',
+		onlyIf('Continue only if the member does not start.', howToReplace),
 	),
 	severity: 'warning',
 	needs: ['disks'],

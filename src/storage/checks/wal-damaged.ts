@@ -12,11 +12,7 @@ import { howToReplace } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/wal-damaged',
 	title: 'WAL is corrupt',
-	remedy: composed(
-		'Never delete WAL files by hand.',
-		'If the other members have quorum, replace this member.',
-		howToReplace,
-	),
+	remedy: composed('Never delete WAL files by hand.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -8,11 +8,7 @@ import { howToReplace } from '../../procedures/member-remedies.ts';
 export default check({
 	id: 'disk/wal-gap',
 	title: 'WAL entries are missing',
-	remedy: composed(
-		'If this is the last member, look for the missing WAL file first.',
-		'If the other members have quorum, replace this member.',
-		howToReplace,
-	),
+	remedy: composed('If this is the last member, look for the missing WAL file first.', howToReplace),
 	severity: 'error',
 	needs: ['disks'],
 	*run({ disks }) {

@@ -64,7 +64,7 @@ describe('Every remedy', () => {
 	it('keeps its warnings in a StatefulSet', () => {
 		const say = (id: string) =>
 			renderRemedy(statefulSetChecks.find(each => each.id === id)?.remedy ?? '', installations.statefulSet);
-		assert.match(say('etcd/data-differs'), /majority may be the side that lost data.*Keep all volumes.*Do not disarm/);
+		assert.match(say('etcd/data-differs'), /Do not disarm.*majority may be the side that lost data.*Keep all volumes/);
 		assert.match(say('etcd/alarm-nospace'), /permanently deletes older values/);
 	});
 });

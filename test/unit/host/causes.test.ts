@@ -654,6 +654,15 @@ describe('What the cluster and a log say about a host', () => {
 		}
 	});
 
+	it('does not start a member without its database by putting its manifest back', async () => {
+		const { action } = await replay(state => {
+			state.etcdData = { path: '/var/lib/etcd', exists: true, walFiles: 0 };
+			part(state, 'etcd').log ??= { source: '/var/log/pods/etcd/0.log', lines: [], previous: [] };
+		}, 'manifest-moved');
+		assert.match(action, /No database was found/);
+		assert.doesNotMatch(action, /move it back/);
+	});
+
 	it('looks for the data of a member with an empty folder before it is replaced', async () => {
 		const { summary, action } = await replay((state, facts) => {
 			end(state, 'etcd', 'kube-apiserver');

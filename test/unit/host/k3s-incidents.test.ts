@@ -36,8 +36,8 @@ describe('The recordings of servers with a double of K3s', () => {
 		const asOfK3s = (facts: Facts) =>
 			JSON.parse(JSON.stringify(facts).replaceAll('CN=etcd-server-ca', '$&@1751528860'));
 		const text = JSON.stringify((await replay('server-lost', facts => ({ ...asOfK3s(facts), hosts: [] }))).causes);
-		assert.match(text, /K3s or RKE2.*k3s kubectl delete node/);
-		assert.doesNotMatch(text, /member (?:add|replace)/);
+		assert.match(text, /K3s or RKE2.*start --no-block k3s/);
+		assert.doesNotMatch(text, /member (?:add|replace)|delete node/);
 	});
 
 	it('a pod of etcd that hangs on RKE2 is one cause, with its restart', async () => {

@@ -191,7 +191,7 @@ describe('The log of a distribution', () => {
 			`time="${time(0)}" level=info msg="Managed etcd cluster bootstrap already complete and initialized"`,
 			JSON.stringify({ level: 'fatal', msg: 'failed to read WAL, cannot be repaired', error: 'walpb: crc mismatch' }),
 		]);
-		assert.match(action, /K3s or RKE2, and this advice is for K3s.*Delete the Node/);
+		assert.match(action, /K3s or RKE2, and this advice is for K3s[^]*Delete the Node/);
 		assert.doesNotMatch(action, /quorum member (?:replace|add)/);
 	});
 

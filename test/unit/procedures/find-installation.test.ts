@@ -43,7 +43,7 @@ describe('The installation behind a connection to etcd', () => {
 	});
 
 	it('is named as uncertain only in advice that depends on it', () => {
-		assert.match(describeRemedy({ remedy: howToReplace }, either), /^These members are of K3s or RKE2.*stop k3s/);
+		assert.match(describeRemedy({ remedy: howToReplace }, either), /These members are of K3s or RKE2.*stop k3s/);
 		assert.doesNotMatch(describeRemedy({ remedy: howToReplace }, k3s), /RKE2/);
 		assert.equal(describeRemedy({ remedy: 'Wait.' }, either), 'Wait.');
 	});

@@ -44,11 +44,6 @@ export function findHistory(member: From, facts: HistoryFacts): MemberHistory | 
 	return readHistories(facts).find(each => isSameMember(each.member, member));
 }
 
-/** Whether a run still waits for the silent members to return. */
-export function isStillWatched(facts: HistoryFacts): boolean {
-	return !isPolled(facts) && answersOf(facts.presence ?? []).some(({ answer }) => answer.until === undefined);
-}
-
 /** Metrics can have a port of their own, so they count only for a member without a status. */
 function findLastWord(
 	member: From,

@@ -21,6 +21,7 @@ import type { Step } from '../../../model/action.ts';
 export default cause({
 	id: 'etcd/copied-data',
 	title: 'Member was started with the data directory of another member',
+	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
 	uses: ['manifests', 'metrics', 'peerConnections'],
 	explains: [

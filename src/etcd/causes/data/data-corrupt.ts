@@ -36,6 +36,7 @@ const sources: readonly CheckId[] = ['etcd/data-differs', 'etcd/alarm-corrupt', 
 export default cause({
 	id: 'etcd/data-corrupt',
 	title: 'Data of a member differs from the others',
+	isProved: true,
 	needs: ['now'],
 	uses: ['statuses', 'memberLists', 'metrics', 'manifests'],
 	explains: [...sources, ...outageSymptoms, 'etcd/database-sizes-differ'],
@@ -55,6 +56,7 @@ export default cause({
 					: t('the members have different data'),
 				evidence: [...seen.map(({ message }) => message), contents].filter(sentence => sentence !== ''),
 				action: findWrongMember(isRefused, facts),
+				isProved: false,
 				impact: isRefused ? 'outage' : 'writes',
 				reliesOn,
 				anchor: etcdFlagAnchor(['data-dir']),
@@ -105,6 +107,7 @@ function findWrongMember(isRefused: boolean, facts: MemberFacts): Step[] {
 			t(
 				'Remove no member yet: the wrong data can also be that of the leader. Diagnose again with `--deep` and all endpoints. If that names no member, compare snapshots of the members with `quorum inspect PATH diff OTHER`.',
 			),
+			{ isProof: true },
 		),
 		manual(t('When you know which member has the wrong data, run `quorum member replace NAME` for it.'), {
 			intent: { to: 'offer-replacement', lead: t('When you know which member has the wrong data, replace it.') },

@@ -95,9 +95,11 @@ function chooseSide(alone: StepMember, first: StepMember, others: readonly StepM
 			host: hostOf(first),
 			calls: [onHost('quorum', 'inspect', path(''), 'diff', snapshotName(alone, facts.now))],
 			warning: t('The last writes before a crash can be only in the WAL, which is not compared.'),
+			isProof: true,
 		}),
 		manual(t('Decide whose data you need. To keep the data of {0}, skip the next step.', names(others)), {
 			intent: { to: 'rebuild' },
+			keeps: others,
 		}),
 		manual(
 			t(
@@ -105,6 +107,7 @@ function chooseSide(alone: StepMember, first: StepMember, others: readonly StepM
 				alone.name,
 				names(others),
 			),
+			{ discardsData: true },
 		),
 	];
 }

@@ -1,5 +1,5 @@
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
-import { findHistory, isStillWatched, type HistoryFacts } from '../../analysis/history/member-history.ts';
+import { findHistory, type HistoryFacts } from '../../analysis/history/member-history.ts';
 import { findUnheard, linkFacts } from '../../analysis/links/find-links.ts';
 import { findingsAbout, findingsOfMember, nameOf } from '../../analysis/names.ts';
 import { allNamesOf, namesOf } from '../../../base/name-list.ts';
@@ -27,7 +27,7 @@ import { stepMember } from '../../analysis/votes.ts';
 import { diagnoseMembers, findWhyDown, recoverIfGone } from '../../steps/host-steps.ts';
 import { findWhetherRuns, makeNamesResolve } from '../../steps/name-steps.ts';
 import { lookUpPeers, withUnresolved } from './peer-names.ts';
-import { quorum, readLog, respondingVoters, restart, start } from '../../steps/steps.ts';
+import { readLog, restart, start } from '../../steps/steps.ts';
 
 /** Members do not respond, and no other cause shows why. */
 export default cause({
@@ -92,7 +92,7 @@ export default cause({
 				...(isLost ? [] : unlessWaiting(down, facts)),
 				...(mayRun ? [makeNamesResolve(down, facts.endpoints ?? [])] : []),
 				...(mayRun && !isLost ? [] : actionOf(startable, isLost, usesPeerTls(facts), dropOuts.length > 0)),
-				...(isLost ? [recoverIfGone()] : isStillWatched(facts) ? [] : replaceIfDamaged(down, facts)),
+				...(isLost ? [recoverIfGone()] : []),
 			],
 			reliesOn: { silent: down },
 			impact: isLost ? 'outage' : voters.length > 0 ? 'redundancy' : 'load',
@@ -175,14 +175,4 @@ function actionOf(down: readonly FailedReply[], isLost: boolean, hasTls: boolean
 		);
 	}
 	return steps;
-}
-
-/** A member that lost its data ends again at each start. The plan refuses while another voter is down. */
-function replaceIfDamaged([only, ...more]: readonly FailedReply[], facts: Pick<Facts, 'statuses'>): Step[] {
-	if (only?.memberId === undefined || more.length > 0 || !isPortClosed(only)) {
-		return [];
-	}
-	const text = t('Only if {0} cannot start because its data is lost or damaged, replace it.', nameOf(only));
-	const calls = [quorum(respondingVoters(facts), 'member', 'replace', only.memberId)];
-	return [manual(text, { members: [stepMember(only)], calls, intent: { to: 'offer-replacement' } })];
 }

@@ -22,6 +22,7 @@ import { failedReplies } from '../../../model/reply.ts';
 export default cause({
 	id: 'etcd/member-never-started',
 	title: 'New member has not joined',
+	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
 	uses: ['manifests'],
 	explains: [...outageSymptoms, 'etcd/member-not-started', 'etcd/even-member-count', 'etcd/too-many-members'],

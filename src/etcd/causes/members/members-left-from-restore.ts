@@ -31,6 +31,7 @@ const alwaysExplained: readonly CheckId[] = [
 export default cause({
 	id: 'etcd/members-left-from-restore',
 	title: 'Member list contains members from before a restore',
+	isProved: true,
 	needs: ['statuses', 'memberLists'],
 	explains: [...new Set([...alwaysExplained, ...outageSymptoms])],
 	*find(facts, findings) {

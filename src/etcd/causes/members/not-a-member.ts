@@ -14,6 +14,7 @@ import { awaitVoters, quorum, respondingVoters, stop } from '../../steps/steps.t
 export default cause({
 	id: 'etcd/not-a-member',
 	title: 'Endpoint does not belong to a member',
+	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
 	uses: ['metrics', 'manifests'],
 	explains: [

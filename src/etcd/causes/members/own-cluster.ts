@@ -11,7 +11,6 @@ import { t } from '../../../base/localize.ts';
 import { listedMember } from '../../analysis/votes.ts';
 import {
 	compareAllHosts,
-	contentsAt,
 	contentsInWords,
 	hasMoreData,
 	othersThan,
@@ -22,6 +21,7 @@ import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { keepOneMember } from '../../steps/keep-one-member.ts';
 import { replaceTogether } from '../../steps/replace-together.ts';
 import { awaitVoters, respondingVoters, saveSnapshot } from '../../steps/steps.ts';
+import { contentsAt } from '../../analysis/contents.ts';
 
 type Lists = Pick<Facts, 'memberLists'>;
 
@@ -32,6 +32,7 @@ type Lists = Pick<Facts, 'memberLists'>;
 export default cause({
 	id: 'etcd/own-cluster',
 	title: 'Member has started a cluster of its own',
+	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
 	uses: ['peerConnections', 'metrics', 'manifests'],
 	explains: [

@@ -6,8 +6,9 @@ import { manual, type Step, type StepMember } from '../../../model/action.ts';
 import { findSeparateClusters, haveOtherHashes, type LoneMember } from '../../../model/separate-clusters.ts';
 import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { isDown } from '../../analysis/quorum.ts';
-import { contentsAt, contentsInWords, joinFlags, moveDataAside, type MemberFacts } from '../../steps/member-steps.ts';
+import { contentsInWords, joinFlags, moveDataAside, type MemberFacts } from '../../steps/member-steps.ts';
 import { etcdctl, names, saveSnapshot, start, stop } from '../../steps/steps.ts';
+import { contentsAt } from '../../analysis/contents.ts';
 
 interface Seat extends StepMember {
 	/** Its `--name` in the joined cluster. */
@@ -23,6 +24,7 @@ interface Seat extends StepMember {
 export default cause({
 	id: 'etcd/separate-clusters',
 	title: 'Endpoints are separate clusters',
+	isProved: true,
 	needs: ['statuses', 'memberLists', 'now'],
 	uses: ['metrics', 'hashes', 'manifests'],
 	explains: [
@@ -127,9 +129,10 @@ function joinClusters(kept: Seat, others: readonly Seat[], facts: MemberFacts): 
 				names(losing),
 				kept.peerUrl,
 			),
+			{ isProof: true },
 		),
 		stop(losing),
-		...losing.map(member => moveDataAside(member, facts)),
+		...losing.map(member => ({ ...moveDataAside(member, facts), keeps: [source] })),
 		...(kept.lone.member.peerUrls.includes(kept.peerUrl) ? [] : [update]),
 		...others.flatMap((seat, index) => addMember(seat, [kept, ...others.slice(0, index)])),
 	];

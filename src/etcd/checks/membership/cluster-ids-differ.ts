@@ -4,7 +4,7 @@ import { clusterIdOf } from '../../../model/members.ts';
 import { answered, labelOf, subjectOf } from '../../../model/reply.ts';
 import { findSeparateClusters } from '../../../model/separate-clusters.ts';
 import { t } from '../../../base/localize.ts';
-import { composed } from '../../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../../procedures/remedy.ts';
 import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** An endpoint belongs to another cluster, or a member created its own instead of joining. Clients read different data. */
@@ -12,8 +12,11 @@ export default check({
 	id: 'etcd/cluster-ids-differ',
 	title: 'Endpoints belong to different clusters',
 	remedy: composed(
-		'Remove the endpoint of the other cluster. If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. If this cluster has all data, replace the member.',
-		howToReplace,
+		'Remove the endpoint of the other cluster.',
+		onlyIf(
+			'If the member should belong to this cluster, save a snapshot of both and compare them with `quorum inspect PATH diff OTHER`. Continue only if this cluster has all data.',
+			howToReplace,
+		),
 	),
 	severity: 'error',
 	needs: ['statuses'],
@@ -22,7 +25,7 @@ export default check({
 		const { statuses } = facts;
 		const separate = findSeparateClusters(facts).map(({ status }) => status);
 		const remedy = t(
-			'If they should be one cluster, save a snapshot of each, and keep one. Move the data of the others aside, and add them to it as new members.',
+			'If they should be one cluster, save a snapshot of each, and compare them with `quorum inspect PATH diff OTHER`. The cluster keeps the data of only one.',
 		);
 		const judged = clusterIdOf({ statuses });
 		for (const reply of yield* answered(statuses, 'statuses')) {

@@ -10,7 +10,7 @@ import { howToGrow, howToRemove } from '../../../procedures/member-remedies.ts';
 export default check({
 	id: 'etcd/even-member-count',
 	title: 'Cluster has an even number of voters',
-	remedy: composed('Add a voter, or remove one.', howToGrow, howToRemove),
+	remedy: composed('Use an odd number of voters.', howToGrow, howToRemove),
 	// Source: etcd's FAQ, "Why an odd number of cluster members?".
 	severity: 'warning',
 	isHygiene: true,

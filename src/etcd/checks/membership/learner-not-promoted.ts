@@ -4,13 +4,19 @@ import { isStarted, knownCurrentMembers, labelOfMember, ofCluster, subjectOfMemb
 import type { Facts } from '../../../model/facts.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { promote } from '../../../procedures/member-remedies.ts';
+import { howToRemove, promote } from '../../../procedures/member-remedies.ts';
+import { composed, onlyIf } from '../../../procedures/remedy.ts';
 
 /** A learner has no vote and serves few requests, so it does not improve failure tolerance. */
 export default check({
 	id: 'etcd/learner-not-promoted',
 	title: 'Learner has not been promoted',
-	remedy: promote('Run `quorum member promote NAME` once it is in sync, or remove it with `quorum member remove ID`.'),
+	remedy: promote(
+		composed(
+			'Run `quorum member promote NAME` once it is in sync.',
+			onlyIf('Continue only if the learner is not wanted.', howToRemove),
+		),
+	),
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

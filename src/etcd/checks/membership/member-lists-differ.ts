@@ -5,7 +5,7 @@ import type { Member } from '../../../model/facts.ts';
 import { findSeparateClusters } from '../../../model/separate-clusters.ts';
 import { labelOf, subjectOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
-import { composed } from '../../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../../procedures/remedy.ts';
 import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** Members with different member lists count different majorities, so two parts of the cluster can each accept writes. */
@@ -13,8 +13,8 @@ export default check({
 	id: 'etcd/member-lists-differ',
 	title: 'Members have different member lists',
 	remedy: composed(
-		'Wait until a lagging member has caught up. If the difference remains, replace the member whose list is wrong.',
-		howToReplace,
+		'Wait until a lagging member has caught up.',
+		onlyIf('Continue only if the difference remains, and for the member whose list is wrong.', howToReplace),
 	),
 	severity: 'error',
 	needs: ['memberLists'],

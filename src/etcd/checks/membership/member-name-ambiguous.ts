@@ -2,15 +2,15 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { isStarted, knownCurrentMembers, labelOfMember, subjectOfMember } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
-import { byInstallation, composed, renderRemedy, unlessManaged } from '../../../procedures/remedy.ts';
+import { byInstallation, composed, onlyIf, renderRemedy, unlessManaged } from '../../../procedures/remedy.ts';
 import { howToRemove } from '../../../procedures/member-remedies.ts';
 
 /** etcd's default for --name. */
 const defaultName = 'default';
 
 const sameName = composed(
-	'Give each member a unique name. If one of them is left from a restore, save a snapshot, and remove that member.',
-	howToRemove,
+	'Give each member a unique name.',
+	onlyIf('Continue only if one of them is left from a restore, and save a snapshot first.', howToRemove),
 );
 
 /** Commands and logs identify members by name. With duplicate names, the wrong member can be removed. */

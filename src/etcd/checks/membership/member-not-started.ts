@@ -3,26 +3,22 @@ import { check } from '../../../engine/check.ts';
 import { isStarted, knownCurrentMembers, subjectOfMember } from '../../analysis/cluster.ts';
 import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
 import { t } from '../../../base/localize.ts';
-import { byInstallation, unlessManaged, composed } from '../../../procedures/remedy.ts';
+import { byInstallation, composed, onlyIf, stepsOfRemedy, unlessManaged } from '../../../procedures/remedy.ts';
 import { howToRemove } from '../../../procedures/member-remedies.ts';
+
+const startIt = composed('Start it with --initial-cluster-state=existing and the full --initial-cluster.');
 
 /** A voter that was added but never started counts for quorum and cannot vote. */
 export default check({
 	id: 'etcd/member-not-started',
 	title: 'Member was added but never started',
-	remedy: byInstallation({
-		usual: unlessManaged(
-			'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it with `quorum member remove ID`.',
-			composed(
-				'Read the log of its node: this installation starts its members by itself. If the node is gone, remove the member.',
-				howToRemove,
-			),
-		),
-		statefulSet: composed(
-			'Start it with --initial-cluster-state=existing and the full --initial-cluster, or remove it.',
-			howToRemove,
-		),
-	}),
+	remedy: composed(
+		byInstallation({
+			usual: unlessManaged(startIt, 'Read the log of its node: this installation starts its members by itself.'),
+			statefulSet: at => stepsOfRemedy(startIt, at),
+		}),
+		onlyIf('Continue only if the new member is not wanted, or its machine is gone.', howToRemove),
+	),
 	severity: 'warning',
 	needs: ['memberLists'],
 	helps: ['statuses'],

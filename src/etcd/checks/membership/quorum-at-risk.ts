@@ -4,15 +4,15 @@ import { knownCurrentMembers, labelOfMember } from '../../analysis/cluster.ts';
 import { attendanceOf, votersOf } from '../../analysis/quorum.ts';
 import { t } from '../../../base/localize.ts';
 import { composed } from '../../../procedures/remedy.ts';
-import { howToReplace } from '../../../procedures/member-remedies.ts';
+import { replaceIfLost } from '../../../procedures/member-remedies.ts';
 
 /** Only as many voters are available as quorum requires: the next failure or restart stops all writes. */
 export default check({
 	id: 'etcd/quorum-at-risk',
 	title: 'One more failure loses quorum',
 	remedy: composed(
-		'Start the missing voter again with its data, or replace it, before any maintenance on the other members.',
-		howToReplace,
+		'Start the missing voter again with its data, before any maintenance on the other members.',
+		replaceIfLost,
 	),
 	// Source: the failure-tolerance table of etcd's FAQ; tolerance 0.
 	severity: 'warning',

@@ -10,7 +10,7 @@ export default check({
 	id: 'etcd/too-many-members',
 	title: 'Cluster has too many voters',
 	remedy: composed(
-		'Remove voters one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
+		'Use fewer voters, and change one at a time. Five voters tolerate two failures. For distant clients, serve reads from learners or caches.',
 		howToRemove,
 	),
 	severity: 'warning',

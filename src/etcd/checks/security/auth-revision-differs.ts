@@ -2,7 +2,7 @@ import { etcdFlagAnchor } from '../../analysis/anchors.ts';
 import { check } from '../../../engine/check.ts';
 import { compared } from '../../analysis/cluster.ts';
 import { t } from '../../../base/localize.ts';
-import { composed } from '../../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../../procedures/remedy.ts';
 import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** Members with different users and roles give different permissions. Requests fail with "revision of auth store is old". */
@@ -10,8 +10,8 @@ export default check({
 	id: 'etcd/auth-revision-differs',
 	title: 'Authentication state differs between members',
 	remedy: composed(
-		'Restart the member that lags behind, but only while the cluster tolerates a failure. If the difference remains, replace it.',
-		howToReplace,
+		'Restart the member that lags behind, but only while the cluster tolerates a failure.',
+		onlyIf('Continue only if the difference remains.', howToReplace),
 	),
 	severity: 'error',
 	needs: ['authentication'],

@@ -18,7 +18,7 @@ type Hashed = Answered<DataHash>;
 export default check({
 	id: 'etcd/data-differs',
 	title: 'Members have different data',
-	remedy: composed('Stop writes if you can.', replaceWrongSide, 'Do not disarm the alarm before that.'),
+	remedy: composed('Stop writes if you can.', 'Do not disarm the alarm while the data differs.', replaceWrongSide),
 	severity: 'error',
 	needs: ['hashes'],
 	helps: ['statuses', 'memberLists'],

@@ -4,14 +4,22 @@ import { called, flagAnchor, problemWith } from '../../analysis/problem.ts';
 import { fieldOf, isWhole, itemsOf, textOf } from '../../../model/kubernetes.ts';
 import { podsWithFlags } from '../../analysis/seen-pods.ts';
 import { t } from '../../../base/localize.ts';
-import { unlessManaged } from '../../../procedures/remedy.ts';
+import { composed, discarding, onlyIf, unlessManaged } from '../../../procedures/remedy.ts';
 
 /** Data inside the container is lost when the container is removed. */
 export default check({
 	id: 'kubernetes/etcd-data-not-mounted',
 	title: 'etcd data directory is not on a host volume',
 	remedy: unlessManaged(
-		'Run `quorum snapshot save` first: the data of this member is lost when its manifest changes. Then mount the data directory from the host while you run `quorum member replace NAME`, one member at a time. If it is the only member, restore the snapshot instead.',
+		composed(
+			'Run `quorum snapshot save` first: the data of this member is lost when its manifest changes.',
+			onlyIf(
+				'Continue only if the cluster has other members. A single one needs that snapshot as its new data.',
+				discarding(
+					'Mount the data directory from the host while you run `quorum member replace NAME`, one member at a time.',
+				),
+			),
+		),
 		'Run `quorum snapshot save` first: the data of this member is lost when its pod is replaced. Then undo the setting that moved its data directory out of its volume.',
 	),
 	severity: 'error',

@@ -6,12 +6,14 @@ import { called, problemWith } from '../../analysis/problem.ts';
 import type { KubeObject } from '../../../model/kubernetes.ts';
 import { answersOf } from '../../../model/reply.ts';
 import { t } from '../../../base/localize.ts';
+import { composed } from '../../../procedures/remedy.ts';
+import { removeIfGone } from '../../../procedures/member-remedies.ts';
 
 /** A member whose machine is gone still counts for quorum. */
 export default check({
 	id: 'kubernetes/etcd-member-without-node',
 	title: 'etcd members and control plane nodes do not match',
-	remedy: 'Let the node finish joining. If the node is gone, run `quorum member remove ID` for its member.',
+	remedy: composed('Let the node finish joining.', removeIfGone),
 	severity: 'warning',
 	needs: ['memberLists', 'nodes', 'pods'],
 	acceptsPartial: 'kube-system',

@@ -3,7 +3,7 @@ import { namesOf } from '../../../base/name-list.ts';
 import { check } from '../../../engine/check.ts';
 import { nodeSubject } from '../../../host/analysis/machine.ts';
 import { findSplitBrain } from '../../analysis/etcd/split-brain.ts';
-import { composed } from '../../../procedures/remedy.ts';
+import { composed, onlyIf } from '../../../procedures/remedy.ts';
 import { howToReplace } from '../../../procedures/member-remedies.ts';
 
 /** After a restore on only one node, its API server shows other objects than the rest, and its writes do not reach them. */
@@ -11,8 +11,8 @@ export default check({
 	id: 'kubernetes/etcd-split',
 	title: 'Control plane nodes use different etcd clusters',
 	remedy: composed(
-		'Stop the API server of this node. If the other nodes have all data that you need, replace its member.',
-		howToReplace,
+		'Stop the API server of this node.',
+		onlyIf('Continue only if the other nodes have all data that you need.', howToReplace),
 	),
 	severity: 'error',
 	needs: ['now'],

@@ -5,13 +5,16 @@ import { controlledBy } from '../fleet.ts';
 import { hasLasted, isSettling } from '../progress.ts';
 import { called, problemWith } from '../../analysis/problem.ts';
 import { t } from '../../../base/localize.ts';
+import { onlyIf, overwriting } from '../../../procedures/remedy.ts';
 
 /** A member without a Machine still counts for quorum, and the controller does not scale or replace Machines. */
 export default check({
 	id: 'cluster-api/members-and-machines-differ',
 	title: 'etcd members do not match the Machines',
-	remedy:
-		'With a connection to the workload cluster, run `quorum member remove ID` for the etcd member that has no Machine.',
+	remedy: onlyIf(
+		'Run `quorum diagnose` for the workload cluster. Continue only if its other members have a quorum, and the machine of this one is gone for good.',
+		overwriting('With that connection, run `quorum member remove ID` for the etcd member that has no Machine.'),
+	),
 	severity: 'error',
 	needs: ['kubeadmControlPlanes', 'machines', 'now'],
 	acceptsPartial: true,

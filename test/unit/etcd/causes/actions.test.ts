@@ -199,8 +199,9 @@ describe('Members that respond are not taken for the truth', () => {
 			const steps = causes.flatMap(cause => cause.steps).filter(({ kind }) => kind !== 'manual');
 			assert.deepEqual(
 				steps.map(({ kind, members }) => `${kind} ${members?.map(({ name }) => name)}`),
-				['start m1', 'stop m0', 'wait m1,m2', 'plan m0'],
+				['start m1'],
 			);
+			assert.match(causes.at(-1)?.action ?? '', /Remove no member and move no data.*Diagnose again/);
 		});
 	}
 
@@ -246,10 +247,9 @@ describe('Independent faults', () => {
 			causes.map(({ because }) => because),
 			['m2 is not running', 'm1 has other data than the majority'],
 		);
-		assert.deepEqual(
-			causes[1]?.steps.slice(0, 3).map(({ kind }) => kind),
-			['manual', 'wait', 'stop'],
-		);
+		// One intact member is no quorum, so the other one keeps its data for now.
+		assert.match(causes[1]?.action ?? '', /Remove no member and move no data/);
+		assert.ok(causes[1]?.steps.every(({ kind }) => kind === 'manual'));
 	});
 });
 

@@ -223,9 +223,9 @@ describe('With a learner', () => {
 });
 
 describe('A member that is down', () => {
-	it('is replaced if it cannot start, but not without quorum', () => {
-		assert.match(stepsOf(lastDown).at(-1)?.text ?? '', /^Only if m2 cannot start/);
-		assert.match(commandsIn(stepsOf(lastDown)), new RegExp(`quorum member replace ${ids[2]} `));
+	it('is not replaced before its host shows why, with or without quorum', () => {
+		assert.match(commandsIn(stepsOf(lastDown)), /^quorum diagnose /);
+		assert.doesNotMatch(commandsIn(stepsOf(lastDown)), /member replace/);
 		const ofTwo = {
 			statuses: [answering(1, statusOf(1, { leaderId: '0' })), refused(2)],
 			linearizableReads: [silent(1, 'etcd', 'etcdserver: request timed out'), refused(2)],

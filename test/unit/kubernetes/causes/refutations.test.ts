@@ -28,7 +28,7 @@ const findings = [
 function listExplained(makeNode, more = {}, cause = kubeletStopped, found = findings) {
 	const nodes = listingOf(controlPlaneNodeOf('cp-1'), makeNode('dead', { states: { Ready: 'Unknown' } }));
 	const facts = { ...kubernetesFactsOf({ nodes, ...more }), now };
-	const context = { settings: defaultSettings, crashes: new Crashes(), refutations };
+	const context = { settings: defaultSettings, crashes: new Crashes(), refutations, write: steps => steps };
 	return atOnce(findCauses([cause], facts, found, context)).flatMap(each => each.findings);
 }
 
