@@ -10,7 +10,7 @@ import {
 	type CodeAction,
 	type Diagnostic,
 } from 'vscode';
-import { activate, codeOf, diagnose, diagnosticsOf, eventually, scene, workspaceUri } from './window.ts';
+import { activate, codeOf, diagnose, diagnosticsOf, eventually, pause, scene, workspaceUri } from './window.ts';
 
 const check = 'etcd/quota-near-limit';
 const flag = '--quota-backend-bytes=16777216';
@@ -37,7 +37,15 @@ describe('Diagnostics of a run', () => {
 		assert.equal(document.getText(diagnostic.range), flag);
 		assert.equal(diagnostic.range.start.line, document.getText().split('\n').indexOf(`    - ${flag}`));
 		assert.equal(diagnostic.source, 'Quorum');
-		assert.match(diagnostic.message, /^team: m0 .*16 MiB.* \(\d\d?:\d\d:\d\d/);
+		assert.match(diagnostic.message, /^team: m0 .*16 MiB/);
+		assert.doesNotMatch(diagnostic.message, /\d:\d\d:\d\d/);
+	});
+
+	it('are not set again by a run that finds the same, which would cancel the lightbulb', async () => {
+		const shown = await eventually('a diagnostic in the manifest', only);
+		await diagnose('team');
+		await pause(1000);
+		assert.ok(only() === shown, 'the marker was replaced');
 	});
 
 	it('link to the documentation of the check and to the member', async () => {

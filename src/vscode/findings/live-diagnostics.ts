@@ -1,4 +1,4 @@
-import { Disposable, languages, Uri, workspace } from 'vscode';
+import { Disposable, languages, workspace, type Uri } from 'vscode';
 import type { App } from '../app.ts';
 import { statusUri } from '../documents/show.ts';
 import { followFiles } from '../files/follow-files.ts';
@@ -12,7 +12,7 @@ export function registerLiveDiagnostics(app: App): Disposable {
 	let waiting: Promise<void> | undefined;
 	let shown: readonly SessionRun[] = [];
 	const { markers } = app.editing;
-	// Lint reports after each keystroke, and new markers make VS Code cancel a request for quick fixes.
+	// Lint reports after each keystroke, and placing the findings again is slow.
 	let assumed: { readonly uri: string; readonly check: string; readonly covers: boolean }[] = [];
 	const isCovered = (uri: string, check: string) => {
 		const covers = markers.covers(uri, check);
@@ -24,13 +24,14 @@ export function registerLiveDiagnostics(app: App): Disposable {
 		if (shown.length + app.clusters.runs().length === 0) {
 			return;
 		}
-		const { markersOf } = await import('./live-markers.ts');
+		const [{ markersOf }, { showMarkers }] = await Promise.all([
+			import('./live-markers.ts'),
+			import('./show-markers.ts'),
+		]);
 		shown = app.clusters.runs();
 		assumed = [];
 		const all = (await Promise.all(shown.map(run => markersOf(run, isCovered)))).flat();
-		const byFile = Map.groupBy(all, ({ uri }) => uri.toString());
-		collection.clear();
-		collection.set([...byFile].map(([uri, each]) => [Uri.parse(uri), each.map(({ diagnostic }) => diagnostic)]));
+		showMarkers(collection, all);
 	};
 	const soon = () => {
 		clearTimeout(timer);

@@ -11,7 +11,6 @@ import { statusDocumentOf } from '../documents/status-document.ts';
 import { finderOf, statusLocation } from './finding-location.ts';
 import { createMarker } from '../language/marker.ts';
 import type { SessionRun } from '../session.ts';
-import { dayAndTime } from '../ui/time.ts';
 
 export interface Marker {
 	readonly uri: Uri;
@@ -29,6 +28,16 @@ const marked = new WeakMap<Diagnostic, MarkedFindings>();
 /** Undefined if the marker is not from a cluster. */
 export function findMarked(diagnostic: Diagnostic): MarkedFindings | undefined {
 	return marked.get(diagnostic);
+}
+
+/** Lets markers that stay in the editor stand for the findings of the newer ones that look the same. */
+export function passOnFindings(newer: readonly Diagnostic[], shown: readonly Diagnostic[]): void {
+	for (const [index, diagnostic] of shown.entries()) {
+		const findings = newer[index] && marked.get(newer[index]);
+		if (findings) {
+			marked.set(diagnostic, findings);
+		}
+	}
 }
 
 /** Omits the errors in files that lint marks itself: its markers follow each edit, and have the quick fixes. */
@@ -87,6 +96,5 @@ function liveMessageOf({ source, report }: SessionRun, finding: Finding): string
 	if (more.length > 0) {
 		advice.push(t('The cluster page shows the next steps.'));
 	}
-	const time = dayAndTime(Math.max(report.takenAt, finding.firstSeenAt ?? 0));
-	return `${t('{0}: {1} ({2})', source.name, finding.message, time)}\n${advice.join('\n')}`;
+	return `${t('{0}: {1}', source.name, finding.message)}\n${advice.join('\n')}`;
 }

@@ -1,0 +1,37 @@
+import { Uri, type Diagnostic, type DiagnosticCollection } from 'vscode';
+import { passOnFindings, type Marker } from './live-markers.ts';
+
+/**
+ * Sets the markers of only those files in which they have changed. New markers make VS Code cancel a request for quick fixes,
+ * even if they are the same as before.
+ */
+export function showMarkers(collection: DiagnosticCollection, markers: readonly Marker[]): void {
+	const byFile = Map.groupBy(markers, ({ uri }) => uri.toString());
+	for (const [uri] of [...collection]) {
+		if (!byFile.has(uri.toString())) {
+			collection.delete(uri);
+		}
+	}
+	for (const [file, inFile] of byFile) {
+		const uri = Uri.parse(file);
+		const shown = collection.get(uri) ?? [];
+		const wanted = inFile.map(({ diagnostic }) => diagnostic);
+		if (describeLook(shown) === describeLook(wanted)) {
+			passOnFindings(wanted, shown);
+		} else {
+			collection.set(uri, wanted);
+		}
+	}
+}
+
+function describeLook(diagnostics: readonly Diagnostic[]): string {
+	return JSON.stringify(
+		diagnostics.map(({ range, message, severity, code, relatedInformation = [] }) => [
+			range,
+			message,
+			severity,
+			typeof code === 'object' ? code.value : code,
+			relatedInformation.map(related => [related.message, related.location.uri.toString(), related.location.range]),
+		]),
+	);
+}
