@@ -16,13 +16,19 @@ import { isThisMachineNode, thisMachineKey } from '../nodes/this-machine.ts';
 /** `kubernetes` has only contexts, backups and bundles. */
 export type Scope = 'all' | 'kubernetes';
 
-/** The top rows of a view and the message above them. Contexts come last, because there can be thousands. */
+/** The top rows of a view and the message above them. */
+export interface Listing {
+	readonly nodes: TreeNode[];
+	readonly message: string;
+}
+
+/** Contexts come last, because there can be thousands. */
 export async function listRows(
 	app: App,
 	scope: Scope,
 	before: ReadonlyMap<string, ClusterRow>,
 	onChange: (key: string) => void,
-): Promise<{ nodes: TreeNode[]; message: string }> {
+): Promise<Listing> {
 	const byKind = Map.groupBy(await app.clusters.all(), ({ access }) => access.kind);
 	const [connections = [], reports = [], backups = [], bundles = [], contexts = []] = (
 		['connection', 'report', 'backup', 'bundle', 'context'] as const

@@ -1,7 +1,7 @@
 import { Disposable, TreeItemCollapsibleState, type TreeItem, type TreeView } from 'vscode';
 import { messageOf } from '../../base/errors.ts';
 import type { App } from '../app.ts';
-import type { Scope } from './cluster-rows.ts';
+import type { Listing, Scope } from './cluster-rows.ts';
 import { OpenRows } from './open-rows.ts';
 import { Tree, type ClusterRow, type TreeNode } from './tree-node.ts';
 
@@ -22,6 +22,11 @@ export class ClusterTree extends Tree {
 	/** The reasons for which rows were expanded; each one expands a row once. */
 	readonly #reasons = new WeakSet<object>();
 	readonly #diagnosing = new Set<string>();
+	/** The top rows that VS Code has asked for last, and those that it is about to ask for. */
+	#shown: Promise<Listing> | undefined;
+	#next: Promise<Listing> | undefined;
+	/** Whether the list has changed while the view was hidden. */
+	#isOutdated = false;
 
 	constructor(app: App, scope: Scope) {
 		super(() => this.#roots(), []);
@@ -40,18 +45,36 @@ export class ClusterTree extends Tree {
 			clusters.onDidChange(key => this.#changed(key)),
 			clusters.onDidRename(({ from, to }) => this.#open.has(from.key) && this.#expand(to.key)),
 			kubernetes.onDidChange(key => key !== undefined && this.#linkChanged(key)),
-			openKeys.onDidChange(() => this.#redraw()),
+			openKeys.onDidChange(() => this.refresh()),
 			view.onDidExpandElement(({ element }) => this.#expanded(element)),
 			view.onDidCollapseElement(({ element }) => this.#collapsed(element)),
 			view.onDidChangeVisibility(({ visible }) => {
 				this.#open.setVisible(visible);
-				this.#redraw();
+				if (visible) {
+					this.#catchUp().catch(error => this.#app.log.bug(error));
+				}
 			}),
 			new Disposable(() => {
 				clearInterval(timer);
 				this.#open.setVisible(false);
 			}),
 		);
+	}
+
+	/** Lists the top rows before the redraw. That reads files, and no row takes a click while VS Code waits for them. */
+	override refresh(node?: TreeNode): void {
+		if (node) {
+			return super.refresh(node);
+		}
+		if (!this.#view?.visible) {
+			this.#isOutdated = this.#shown !== undefined;
+			this.#next = undefined;
+			return;
+		}
+		const next = this.#list();
+		this.#next = next;
+		this.#isOutdated = false;
+		void next.then(() => this.#next === next && super.refresh());
 	}
 
 	override getTreeItem(node: TreeNode): TreeItem {
@@ -76,20 +99,41 @@ export class ClusterTree extends Tree {
 	}
 
 	async #roots(): Promise<TreeNode[]> {
-		try {
-			const { listRows } = await import('./cluster-rows.ts');
-			const { nodes, message } = await listRows(this.#app, this.#scope, this.#rows, key => this.#update(key));
+		const shown = this.#next ?? this.#list();
+		this.#shown = shown;
+		this.#next = undefined;
+		const { nodes, message } = await shown;
+		// VS Code drops the answer to an earlier request.
+		if (shown === this.#shown) {
 			this.#requested.clear();
 			this.#say(message);
 			this.#rows = new Map(nodes.filter(isCluster).map(row => [row.key, row]));
 			this.#open.setListed(this.#rows.keys());
 			this.#rows.forEach(row => this.#expandForReason(row));
-			return nodes;
+		}
+		return nodes;
+	}
+
+	async #list(): Promise<Listing> {
+		try {
+			const { listRows } = await import('./cluster-rows.ts');
+			return await listRows(this.#app, this.#scope, this.#rows, key => this.#update(key));
 		} catch (error) {
-			// Shown in the view, because there is no command that could report the error.
-			this.#say(messageOf(error));
 			this.#app.log.failure(error);
-			return [];
+			// Shown in the view, because there is no command that could report the error.
+			return { nodes: [], message: messageOf(error) };
+		}
+	}
+
+	/** A click often follows as soon as the view is shown, so only what has changed is redrawn. */
+	async #catchUp(): Promise<void> {
+		if (this.#isOutdated) {
+			return this.refresh();
+		}
+		this.#rows.forEach(({ key }) => this.#update(key));
+		// No event reports the files of a cluster that appear in the workspace.
+		if (this.#shown && describeListing(await this.#list()) !== describeListing(await this.#shown)) {
+			this.refresh();
 		}
 	}
 
@@ -101,13 +145,13 @@ export class ClusterTree extends Tree {
 
 	#changed(key: string | undefined): void {
 		if (key === undefined) {
-			return this.#redraw();
+			return this.refresh();
 		}
 		const { isDiagnosing } = this.#app.clusters.stateOf(key);
 		const hasStarted = isDiagnosing && !this.#diagnosing.has(key);
 		this.#diagnosing[isDiagnosing ? 'add' : 'delete'](key);
 		if (hasStarted && this.#expand(key)) {
-			this.#redraw();
+			this.refresh();
 		} else {
 			this.#update(key);
 		}
@@ -138,10 +182,10 @@ export class ClusterTree extends Tree {
 			this.#remember();
 		}
 		// VS Code keeps the rows below a closed one, and shows them again as they were.
-		if (!this.drawn.setClosed(node, false)) {
+		if (!this.drawn.setClosed(node, false) || !this.drawn.hasChildren(node)) {
 			return;
 		}
-		if (node.isRequested || isCluster(node)) {
+		if (node.isRequested) {
 			this.refresh(node);
 		} else {
 			this.update(node).catch(error => this.#app.log.bug(error));
@@ -179,16 +223,14 @@ export class ClusterTree extends Tree {
 
 	#update(key: string): void {
 		const row = this.#rows.get(key);
-		if (row && this.#view?.visible) {
+		if (row && this.#view?.visible && !this.#next) {
 			this.update(row).catch(error => this.#app.log.bug(error));
 		}
 	}
+}
 
-	#redraw(): void {
-		if (this.#view?.visible) {
-			this.refresh();
-		}
-	}
+function describeListing({ nodes, message }: Listing): string {
+	return JSON.stringify([message, nodes.map(node => (isCluster(node) ? node.key : node.item().label))]);
 }
 
 /** Checks a property instead of classes, which are loaded later. */

@@ -15,11 +15,11 @@ export interface TreeNode {
 export type Parent = Partial<TreeNode>;
 
 /**
- * Remembers what a view shows, to redraw only the rows that look different. VS Code rebuilds all rows below one that is
- * redrawn, and loses a click on any of them.
+ * Remembers what a view shows, to redraw only the rows that look different, and only once. VS Code forgets all rows below one
+ * that is redrawn until it has asked for them again, and loses a click on any of them in that time.
  */
 export class DrawnRows {
-	readonly #redraw: (node: Parent) => void;
+	readonly #onRedraw: (node: Parent) => void;
 	readonly #looks = new WeakMap<Parent, { readonly id: string | undefined; readonly look: string }>();
 	readonly #children = new WeakMap<Parent, Promise<TreeNode[]>>();
 	/** By ID, because a redraw replaces the nodes. */
@@ -28,8 +28,21 @@ export class DrawnRows {
 	/** When a redraw of one row first replaced the nodes below it, since the last redraw of all. */
 	#replacedAt: number | undefined;
 
-	constructor(redraw: (node: Parent) => void) {
-		this.#redraw = redraw;
+	constructor(onRedraw: (node: Parent) => void) {
+		this.#onRedraw = onRedraw;
+	}
+
+	/** Until VS Code asks for the children again, they are not compared: that would redraw the new ones as soon as they appear. */
+	redraw(node: Parent): void {
+		if (this.#children.delete(node) && node.item) {
+			this.#replacedAt ??= Date.now();
+		}
+		this.#onRedraw(node);
+	}
+
+	/** Whether VS Code has the children of a row, and does not ask for them when it is opened. */
+	hasChildren(node: Parent): boolean {
+		return this.#children.has(node);
 	}
 
 	drawItem(node: TreeNode): TreeItem {
@@ -42,8 +55,6 @@ export class DrawnRows {
 		const children = (async () => (await node.children?.()) ?? [])();
 		if (!node.item) {
 			this.#replacedAt = undefined;
-		} else if (this.#children.has(node)) {
-			this.#replacedAt ??= Date.now();
 		}
 		this.#children.set(node, children);
 		// VS Code asks only for those of an open row.
@@ -67,8 +78,10 @@ export class DrawnRows {
 	/** Compares a row and all open rows below it with what they would show now. */
 	async update(node: Parent): Promise<void> {
 		const drawn = this.#looks.get(node);
-		if (drawn && node.item && drawn.look !== describeLook(node.item())) {
-			return this.#redraw(node);
+		const look = drawn && node.item && describeLook(node.item());
+		if (look !== undefined && look !== drawn?.look) {
+			this.#looks.set(node, { id: drawn?.id, look });
+			return this.redraw(node);
 		}
 		const pending = this.#children.get(node);
 		if (!pending || node.isRequested || (drawn && this.#closed.has(drawn.id))) {
@@ -81,7 +94,7 @@ export class DrawnRows {
 		const isSameRow = (child: TreeNode, at: number) =>
 			child.constructor === now[at]?.constructor && (this.#looks.get(child) ?? child.item()).id === now[at].item().id;
 		if (before.length !== now.length || !before.every(isSameRow)) {
-			return this.#redraw(node);
+			return this.redraw(node);
 		}
 		// VS Code knows a row by its node, and passes that node to commands.
 		await Promise.all(before.map((child, at) => this.update(Object.assign(child, now[at]))));

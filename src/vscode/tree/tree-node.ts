@@ -20,7 +20,9 @@ export class Tree implements TreeDataProvider<TreeNode> {
 	readonly #changed = new EventEmitter<TreeNode | undefined>();
 	readonly onDidChangeTreeData: Event<TreeNode | undefined> = this.#changed.event;
 	// Every parent except the root is a node.
-	protected readonly drawn = new DrawnRows(node => this.refresh(node === this.#root ? undefined : (node as TreeNode)));
+	protected readonly drawn = new DrawnRows(node =>
+		this.#changed.fire(node === this.#root ? undefined : (node as TreeNode)),
+	);
 
 	constructor(roots: () => TreeNode[] | Promise<TreeNode[]>, changes: readonly ((listener: () => void) => Ending)[]) {
 		this.#root = { children: roots };
@@ -29,7 +31,7 @@ export class Tree implements TreeDataProvider<TreeNode> {
 
 	/** Default: all nodes. */
 	refresh(node?: TreeNode): void {
-		this.#changed.fire(node);
+		this.drawn.redraw(node ?? this.#root);
 	}
 
 	/** Redraws the rows that have changed; default: of all nodes. Redraws all rows once replaced nodes were kept for that long. */

@@ -56,7 +56,7 @@ describe('An update of a tree', () => {
 		const rows = rowsOf('ready');
 		const { drawn } = await draw(rows);
 		assert.equal(drawn.keepsReplacedFor(0), false);
-		await drawn.drawChildren(rows[0]);
+		drawn.redraw(rows[0]);
 		assert.deepEqual([drawn.keepsReplacedFor(0), drawn.keepsReplacedFor(3_600_000)], [true, false]);
 		await drawn.drawChildren({ children: () => rows });
 		assert.equal(drawn.keepsReplacedFor(0), false);
@@ -75,6 +75,22 @@ describe('An update of a tree', () => {
 			const { show } = await draw(rowsOf('ready'));
 			assert.deepEqual(await show(rowsOf('ready', ids)), ['nodes']);
 		}
+	});
+
+	it('redraws a row once, although more updates come before the view asks for it', async () => {
+		for (const next of [rowsOf('cordoned'), rowsOf('ready', ['a', 'b', 'c'])]) {
+			const { show } = await draw(rowsOf('ready'));
+			assert.equal((await show(next)).length, 1);
+			assert.deepEqual(await show(next), []);
+		}
+	});
+
+	it('follows the new rows after the view has asked for them', async () => {
+		const first = rowsOf('ready');
+		const { drawn, show } = await draw(first);
+		await show(rowsOf('ready', ['b']));
+		(await drawn.drawChildren(first[0])).forEach(child => drawn.drawItem(child));
+		assert.deepEqual(await show(rowsOf('cordoned', ['b'])), ['b']);
 	});
 
 	it('compares the rows below a closed one only when it is open again', async () => {
