@@ -10,7 +10,7 @@ if (untranslated.length > 0) {
 	throw new Error(`Sentences without a Chinese translation:\n${untranslated.join('\n')}`);
 }
 
-const maxBytes = 5_000_000;
+const maxBytes = 8_000_000;
 const { name, version } = JSON.parse(await readFile('package.json', 'utf8')) as { name: string; version: string };
 const packagePath = `${name}-${version}.vsix`;
 

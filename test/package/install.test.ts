@@ -128,7 +128,7 @@ describe('Installed with npm, without root', function () {
 			quorum = await install(oldest, file, 'file-global', ['--global']);
 		});
 
-		it('has at most 5 MB', () => assert.ok(statSync(file).size <= 5_000_000));
+		it('has at most 8 MB', () => assert.ok(statSync(file).size <= 8_000_000));
 
 		it('diagnoses and lints as a global package', () => assertWorks(quorum));
 

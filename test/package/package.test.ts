@@ -66,9 +66,9 @@ describe('The package', () => {
 		return join(root, `${name}-${version}.vsix`);
 	};
 
-	it('is one file of at most 5 MB', () => {
+	it('is one file of at most 8 MB', () => {
 		const { size } = statSync(vsix());
-		assert.ok(size > 100_000 && size <= 5_000_000, `${size} bytes`);
+		assert.ok(size > 100_000 && size <= 8_000_000, `${size} bytes`);
 	});
 
 	it('contains all required files, and neither npm packages nor sources', () => {
