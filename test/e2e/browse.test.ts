@@ -7,7 +7,7 @@ import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { backupBytes } from '../support/kubernetes-backup.ts';
 import { controlPlaneOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { foldRow, openView, pointInExplorerMenu, startWindow, webviewOf } from './workbench.ts';
+import { foldRow, openView, pointInExplorerMenu, startWindow, toggleRow, webviewOf } from './workbench.ts';
 
 const owners = { cart: 'worker-1', checkout: 'worker-1', search: 'worker-1' };
 const podNameOf = (owner: string) => `${owner}-665b9d7fb-hgqq4`;
@@ -89,7 +89,7 @@ describe('A context that is only expanded @release', function () {
 			.first();
 	const row = (text: RegExp) => inView('Clusters', text);
 	const hasIcon = (text: RegExp, icon: string) => row(text).locator(`.codicon-${icon}`).waitFor({ timeout: 40_000 });
-	const toggle = (text: RegExp) => row(text).locator('.monaco-tl-twistie').click();
+	const toggle = (text: RegExp) => toggleRow(row(text));
 
 	async function shoot(name: string): Promise<void> {
 		for (const [colorScheme, theme] of [

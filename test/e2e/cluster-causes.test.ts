@@ -8,7 +8,7 @@ import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { KubeStage, type Staged } from '../support/kube-stage.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
+import { foldRow, openView, pointInMenu, rowOf, startWindow, webviewOf, widenSideBar } from './workbench.ts';
 
 const fault = clusterApiFaults.find(({ name }) => name === 'no-template') ?? assert.fail();
 
@@ -55,15 +55,7 @@ describe('A window on a cluster with a misspelled template and an etcd without p
 		removeTempDir(dir);
 	});
 
-	/** A click on a row is lost while the tree is redrawn. */
-	async function open(name: RegExp): Promise<void> {
-		const row = rowOf(window, name);
-		await row.waitFor({ timeout: 60_000 });
-		while ((await row.getAttribute('aria-expanded')) !== 'true') {
-			await row.locator('.monaco-tl-twistie').click();
-			await window.page.waitForTimeout(1500);
-		}
-	}
+	const open = (name: RegExp) => foldRow(rowOf(window, name), 'open');
 
 	it('names the template in the tree, and marks its line in the manifest', async () => {
 		await open(/^Cluster API/);

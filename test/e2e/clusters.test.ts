@@ -6,7 +6,7 @@ import { startCluster, type Cluster } from '../support/etcd-cluster.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
 import { startTcpProxy } from '../support/tcp-proxy.ts';
 import { planOf, pressInPlan } from './plan.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf, withoutTimedChecks } from './workbench.ts';
+import { openView, pointInMenu, rowOf, startWindow, toggleRow, webviewOf, withoutTimedChecks } from './workbench.ts';
 
 describe('The Clusters view with two connections and thousands of contexts', function () {
 	this.timeout(120_000);
@@ -58,7 +58,7 @@ describe('The Clusters view with two connections and thousands of contexts', fun
 		removeTempDir(dir);
 	});
 
-	const toggle = (name: RegExp) => rowOf(window, name).locator('.monaco-tl-twistie').click();
+	const toggle = (name: RegExp) => toggleRow(rowOf(window, name));
 	const icon = (name: RegExp, id: string) => rowOf(window, name).locator(`.codicon-${id}`);
 	const choose = async (name: RegExp, action: string) => {
 		await pointInMenu(window, rowOf(window, name), action);

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { errors, type Locator } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { clusterApiObjectOf } from '../support/cluster-api-objects.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
@@ -20,6 +20,8 @@ import {
 	pointInMenu,
 	rowOf,
 	startWindow,
+	toggleRow,
+	untilAtRest,
 } from './workbench.ts';
 
 describe('A window with kubeconfigs of a healthy, a denied, and an unreachable cluster', () => {
@@ -80,11 +82,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		removeTempDir(dir);
 	});
 
-	const open = async (name: string | RegExp) => {
-		const row = rowOf(window, name);
-		await row.waitFor({ timeout: 60_000 });
-		await row.locator('.monaco-tl-twistie').click();
-	};
+	const open = (name: string | RegExp) => toggleRow(rowOf(window, name));
 
 	const fold = (name: RegExp, wanted: 'open' | 'closed') => foldRow(rowOf(window, name), wanted);
 
@@ -94,17 +92,9 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await window.page.keyboard.press('Enter');
 	};
 
-	/** VS Code gives a command no row while the parent of that row is redrawn. The command then asks for its object. */
 	const chooseUntil = async (row: Locator, action: string, result: Locator) => {
-		for (let attempt = 1; ; attempt++) {
-			await choose(row, action);
-			try {
-				return await result.waitFor({ timeout: 15_000 });
-			} catch (error) {
-				if (!(error instanceof errors.TimeoutError) || attempt === 3) throw error;
-				await window.page.keyboard.press('Escape');
-			}
-		}
+		await choose(row, action);
+		await result.waitFor();
 	};
 
 	it('shows the state of each cluster', async function () {
@@ -193,7 +183,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await cluster?.createAll([eventOf('web-1', 'BackOff'), eventOf('web-2', 'Unhealthy')]);
 		await fold(/^Warning events2/, 'open');
 		await rowOf(window, /^BackOffweb-1 · ×4/).waitFor({ timeout: 60_000 });
-		const section = rowOf(window, /^Warning events/);
+		const section = await untilAtRest(rowOf(window, /^Warning events/));
 		await section.hover();
 		await section.locator('.action-label[aria-label^="Filter Events"]').click();
 		const input = window.page.locator('.quick-input-widget input').first();
@@ -208,12 +198,7 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 
 	it('diagnoses the cluster, and lists what it could not check', async function () {
 		this.timeout(120_000);
-		// VS Code drops a click on a row that it is redrawing, as after the filter of events has changed.
-		const started = rowOf(window, /^healthy.*diagnosing|^Checks/);
-		while (!(await started.isVisible())) {
-			await choose(rowOf(window, /^healthy/), 'Diagnose Kubernetes Cluster');
-			await started.waitFor({ timeout: 10_000 }).catch(error => assert.ok(error instanceof errors.TimeoutError));
-		}
+		await choose(rowOf(window, /^healthy/), 'Diagnose Kubernetes Cluster');
 		await rowOf(window, /^Checks.*unknown/).waitFor({ timeout: 90_000 });
 		// Only etcd reports its leader, so the client certificate was used.
 		await rowOf(window, /cp-1.*leader/s).waitFor({ timeout: 30_000 });
@@ -231,16 +216,8 @@ describe('A window with kubeconfigs of a healthy, a denied, and an unreachable c
 		await open(/^viewer/);
 		await rowOf(window, /viewer.*v1\.36/s).waitFor({ timeout: 60_000 });
 		await choose(rowOf(window, /^viewer/), 'Diagnose Kubernetes Cluster');
-		// The tree is redrawn when a run ends. A menu that is open at that moment has no effect.
-		for (let attempt = 1; ; attempt++) {
-			await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
-			try {
-				await notification(window, 'The role was copied.');
-				break;
-			} catch (error) {
-				if (!(error instanceof errors.TimeoutError) || attempt === 3) throw error;
-			}
-		}
+		await choose(rowOf(window, /^Checks.*unknown/), 'Copy Missing RBAC Role');
+		await notification(window, 'The role was copied.');
 	});
 
 	it('creates the missing RBAC role with the permissions of another context, and diagnoses again', async function () {

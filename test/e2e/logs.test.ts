@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { errors, type Locator } from 'playwright-core';
+import type { Locator } from 'playwright-core';
 import type { BrowserWindow } from '../support/browser-window.ts';
 import { startKubeApiServer, type Creatable, type KubeApiServer } from '../support/kube-apiserver.ts';
 import { startKubelet, type KubeletDouble } from '../support/kubelet-double.ts';
 import { until } from '../support/odd-api-server.ts';
 import { controlPlaneOf, grantOf } from '../support/quorum-kubernetes.ts';
 import { makeTempDir, removeTempDir } from '../support/temp-dir.ts';
-import { openView, pointInMenu, rowOf, startWindow, webviewOf } from './workbench.ts';
+import { foldRow, openView, pointInMenu, rowOf, startWindow, untilAtRest, webviewOf } from './workbench.ts';
 
 const pod = 'web-5d8f-x7k2p';
 const app = `${pod}/app`;
@@ -86,27 +86,12 @@ describe('The logs and events of a cluster @release', function () {
 	const titleButton = (name: string) => window.page.locator(`.editor-actions [aria-label^="${name}"]`).first();
 	const podRow = () => rowOf(window, new RegExp(`^\\w+${pod}`));
 
-	/** VS Code drops a click on a row that it is redrawing, or runs the command without its row. */
-	const repeat = async (act: () => Promise<unknown>, result: Locator) => {
-		for (let attempt = 1; ; attempt++) {
-			await act();
-			try {
-				return await result.waitFor({ timeout: 15_000 });
-			} catch (error) {
-				if (!(error instanceof errors.TimeoutError) || attempt === 2) throw error;
-				await window.page.keyboard.press('Escape');
-			}
-		}
+	const choose = async (row: Locator, action: string, result: Locator) => {
+		await pointInMenu(window, row, action);
+		await window.page.keyboard.press('Enter');
+		await result.waitFor();
 	};
-	const choose = (row: Locator, action: string, result: Locator) =>
-		repeat(() => pointInMenu(window, row, action).then(() => window.page.keyboard.press('Enter')), result);
-	const expand = (name: RegExp) => {
-		const row = rowOf(window, name);
-		return repeat(
-			() => row.locator('.monaco-tl-twistie').click(),
-			row.and(window.page.locator('[aria-expanded=true]')),
-		);
-	};
+	const expand = (name: RegExp) => foldRow(rowOf(window, name), 'open');
 	const screenshot = async (name: string) => {
 		for (const [colorScheme, theme] of [
 			['dark', 'vs-dark'],
@@ -122,13 +107,10 @@ describe('The logs and events of a cluster @release', function () {
 		await expand(/^prod/);
 		await expand(/^Workloads/);
 		const button = podRow().locator('.action-label[aria-label^="Show Logs"]');
-		await repeat(
-			() =>
-				podRow()
-					.hover()
-					.then(() => button.click()),
-			line('FATAL no database'),
-		);
+		await untilAtRest(podRow());
+		await podRow().hover();
+		await button.click();
+		await line('FATAL no database').waitFor();
 		await line('DB_PASSWORD=\\(removed\\)').waitFor();
 		await line('The container has ended: it exited with code 1').waitFor();
 		await screenshot('1-crash');
@@ -198,7 +180,9 @@ describe('The logs and events of a cluster @release', function () {
 		const text = await window.page.locator('.editor-instance .view-lines').innerText();
 		assert.deepEqual(text.match(/^(?:BackOff|Pulled|Unhealthy)/gm), ['BackOff', 'Pulled']);
 		await screenshot('5-events');
-		await repeat(() => podRow().click(), line('reason: CrashLoopBackOff'));
+		await untilAtRest(podRow());
+		await podRow().click();
+		await line('reason: CrashLoopBackOff').waitFor();
 		await window.page.locator('.statusbar', { hasText: '(16 selected)' }).waitFor();
 		await pointInMenu(window, podRow(), 'Copy Name');
 		await window.screenshot('logs-menu');

@@ -106,22 +106,36 @@ export function rowOf({ page }: BrowserWindow, text: string | RegExp): Locator {
 	return page.locator('.sidebar .monaco-list-row', { hasText: text }).first();
 }
 
-/** Retries because VS Code loses a click on a row while it redraws it. The row can then look open for a moment, without children. */
-export async function foldRow(row: Locator, wanted: 'open' | 'closed'): Promise<void> {
+/** Waits for a row, and until the rows of the side bar have stopped changing: a cluster that connects adds its sections one by one. */
+export async function untilAtRest(row: Locator): Promise<Locator> {
 	await row.waitFor({ timeout: 60_000 });
+	const rows = row.page().locator('.sidebar .monaco-list-row');
+	for (let before: string | undefined; ; await row.page().waitForTimeout(500)) {
+		const now = (await rows.allTextContents()).join('\n');
+		if (now === before) return row;
+		before = now;
+	}
+}
+
+export async function toggleRow(row: Locator): Promise<void> {
+	await untilAtRest(row);
+	await row.locator('.monaco-tl-twistie').click();
+}
+
+/** Clicks at most once, and waits for the children of an opened row. */
+export async function foldRow(row: Locator, wanted: 'open' | 'closed'): Promise<void> {
+	await untilAtRest(row);
+	if ((await row.getAttribute('aria-expanded')) !== String(wanted === 'open')) {
+		await row.locator('.monaco-tl-twistie').click();
+	}
 	const hasChildren = () =>
 		row.evaluate(each => {
 			const next = each.parentElement?.querySelector(`[data-index="${Number(each.dataset['index']) + 1}"]`);
 			return Number(next?.getAttribute('aria-level')) > Number(each.getAttribute('aria-level'));
 		});
-	const isDone = async () =>
-		wanted === 'open' ? hasChildren() : (await row.getAttribute('aria-expanded')) === 'false';
-	for (let clicks = 0; !(await isDone()); clicks++) {
-		assert.ok(clicks < 6, `${await row.innerText()} is not ${wanted}`);
-		await row.locator('.monaco-tl-twistie').click();
-		for (const deadline = Date.now() + 10_000; Date.now() < deadline && !(await isDone());) {
-			await row.page().waitForTimeout(100);
-		}
+	for (const deadline = Date.now() + 60_000; (await hasChildren()) !== (wanted === 'open');) {
+		assert.ok(Date.now() < deadline, `${await row.innerText()} is not ${wanted}`);
+		await row.page().waitForTimeout(100);
 	}
 }
 
@@ -170,6 +184,7 @@ export function pointInExplorerMenu(window: BrowserWindow, name: string, action:
 /** The same for any row. */
 export async function pointInMenu({ page }: BrowserWindow, row: Locator, action: string): Promise<void> {
 	const item = page.locator('.context-view .action-label', { hasText: action });
+	await untilAtRest(row);
 	for (const deadline = Date.now() + 40_000; ; await page.keyboard.press('Escape')) {
 		await row.click({ button: 'right' });
 		try {
