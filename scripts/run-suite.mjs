@@ -1,4 +1,4 @@
-/** Runs the jobs of `suites.mjs`, several at a time, and gives what failed on real servers a second attempt. */
+/** Runs the jobs of `suites.mjs`, several at a time, and gives those of `test/retries.json` a second attempt. */
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runWithNode24 } from './setup/node-modules.mjs';
@@ -32,7 +32,7 @@ async function runJob(job, { dir, print }) {
 	const lines = readFileSync(countsFile, 'utf8').split('\n').filter(Boolean);
 	const result = { ...sumOf(lines.map(line => JSON.parse(line))), job, seconds: (performance.now() - since) / 1000 };
 	// An error without a failing test, such as a type error or a crash, counts as one failure. So does an early `exit(0)`.
-	const hasReported = lines.length > 0 || job.name === 'build';
+	const hasReported = lines.length > 0 || job.suite.hasNoTests;
 	if (result.failures.length === 0 && (code !== 0 || !hasReported)) {
 		result.failures.push({ title: job.name, error: `exit code ${code}${hasReported ? '' : ', no result'}` });
 	}
@@ -64,12 +64,12 @@ async function runInLanes(jobs, options) {
 }
 
 /**
- * Runs a failed job again in a new process: its tests share servers, which a failure leaves in an unknown state. If they are
- * `independent`, only the failed ones run. No test gets a third attempt.
+ * Runs a failed job again if `options.retried` names it. It gets a new process: its tests share servers, which a failure leaves
+ * in an unknown state. If they are `independent`, only the failed ones run. No test gets a third attempt.
  */
 async function retry(first, options) {
 	const { job, failures } = first;
-	if (failures.length === 0 || job.suite.needs === undefined) return first;
+	if (failures.length === 0 || !options.retried.includes(job.name)) return first;
 	const onlyFailed = job.suite.independent && failures.every(({ isTest }) => isTest);
 	const titles = failures.map(({ title }) => title.replace(/\W/g, '\\$&'));
 	const second = await runJob({ ...job, grep: onlyFailed ? `^(?:${titles.join('|')})$` : job.grep }, options);
@@ -107,11 +107,11 @@ export async function runJobs(jobs, options) {
 /** The closing lines repeat what matters, because CI may keep only the end of a log. `strict`: a second attempt fails the run. */
 export function summarize(suites, results, strict) {
 	const total = sumOf(results);
-	const suiteLines = suites.map(({ name }) => {
+	const suiteLines = suites.map(({ name, hasNoTests }) => {
 		const own = results.filter(({ job }) => job.suite.name === name);
 		if (own.length === 0) return `${name}: not run`;
 		const sum = { ...sumOf(own), seconds: own.reduce((all, { seconds }) => all + seconds, 0) };
-		const isEmpty = name !== 'build' && sum.passed + sum.failures.length === 0;
+		const isEmpty = !hasNoTests && sum.passed + sum.failures.length === 0;
 		if (isEmpty) sum.failures.push({ title: `the suite "${name}"`, error: 'no test ran' });
 		if (isEmpty) total.failures.push(...sum.failures);
 		return describeResult(name, sum);

@@ -29,8 +29,7 @@ function mocha(...args) {
 	return [
 		join(root, 'node_modules', 'mocha', 'bin', 'mocha.js'),
 		...flags,
-		'--require',
-		'./test/support/fail-on-bugs.ts',
+		...['compile-cache.ts', 'fail-on-bugs.ts'].flatMap(name => ['--require', `./test/support/${name}`]),
 		...args,
 	];
 }
@@ -61,11 +60,13 @@ const window = { ...servers, vscode: true, chromium: true };
  * - `files`: files or their folders. Each runs in a process of its own; otherwise `args` are those of the one process of Node.js.
  * - `only`, `without`: patterns for titles. `needs`: options of `setUp`.
  * - `alone`: nothing runs beside it. `atOnce`: how many of its files may run together.
+ * - `hasNoTests`: only its exit code counts.
  * - `independent`: a test gets a new cluster after a failure, so it can be retried without the rest of its file.
  */
 export const suites = {
-	check: { size: 'quick', args: ['--run', 'check'], alone: true },
-	build: { args: ['--run', 'build'], alone: true },
+	unit: { size: 'quick', args: [join('scripts', 'check.ts'), 'unit'], alone: true },
+	build: { args: [join('scripts', 'build-once.ts')], alone: true, hasNoTests: true },
+	static: { size: 'quick', args: [join('scripts', 'check.ts'), 'static'], hasNoTests: true },
 	'etcd-faults': { size: 'quick', files: [quickMatrix], without: tagged, needs: oneEtcd, independent: true },
 	etcd: { size: 'quick', files: etcdFiles, without: tagged, needs: oneEtcd, atOnce: 2 },
 	released: { size: 'quick', args: mocha('test/released/*.test.ts') },
@@ -139,7 +140,7 @@ export function selectSuites(size, words) {
 	const included = size === 'release' ? ['quick', 'integration', 'release'] : [size];
 	const wanted = named.length > 0 ? named : names.filter(name => included.includes(suites[name].size));
 	// The other suites test what was built.
-	if (wanted.some(name => name !== 'check')) wanted.push('build');
+	if (wanted.some(name => !['unit', 'static'].includes(name))) wanted.push('build');
 	return names
 		.filter(name => wanted.includes(name))
 		.map(name => ({ ...suites[name], name, isRelease: size === 'release' }))

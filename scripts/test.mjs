@@ -2,13 +2,14 @@
  * Installs what the suites of one size need, then runs them. Requires only Node 20 or later. `npm test -- servers e2e` runs
  * only the given suites, of any size.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { plain, runJobs, summarize } from './run-suite.mjs';
 import { seconds } from './setup/exec.mjs';
 import { setUp } from './setup/index.mjs';
+import { root } from './setup/paths.mjs';
 import { listJobs, needsOf, selectSuites, sizes } from './suites.mjs';
 
 const since = performance.now();
@@ -31,7 +32,8 @@ const dir = mkdtempSync(join(tmpdir(), 'quorum-counts-'));
 process.on('exit', () => rmSync(dir, { recursive: true, force: true }));
 // Tests on real servers wait for about half of their time.
 const lanes = Math.min(2 * availableParallelism(), 6);
-const results = await runJobs(listJobs(selected), { dir, lanes, print: console.log });
+const retried = Object.keys(JSON.parse(readFileSync(join(root, 'test', 'retries.json'), 'utf8')));
+const results = await runJobs(listJobs(selected), { dir, lanes, retried, print: console.log });
 
 const { lines, total, failed } = summarize(selected, results, size === 'release');
 console.log(`\n${lines.join('\n')}\nTotal: ${seconds(since)}`);

@@ -11,7 +11,7 @@ describe('A run of test files', () => {
 	afterEach(() => removeTempDir(dir));
 
 	/** Each file has one test for each body, in which `attempt` counts the runs of that test. */
-	async function run(files: Record<string, Record<string, string>>, settings = {}) {
+	async function run(files: Record<string, Record<string, string>>, settings = {}, isListed = true) {
 		const log = join(dir, 'log');
 		writeFileSync(log, '');
 		const paths = Object.entries(files).map(([name, bodies]) => {
@@ -30,7 +30,8 @@ describe('A run of test files', () => {
 			return join(dir, `${name}.test.ts`);
 		});
 		const suite = { name: 'sample', files: paths, needs: { etcd: [] }, ...settings };
-		const results = await runJobs(listJobs([suite]), { dir, lanes: 2, print: () => undefined });
+		const retried = isListed ? paths : [];
+		const results = await runJobs(listJobs([suite]), { dir, lanes: 2, retried, print: () => undefined });
 		const { total, failed, lines } = summarize([suite], results, false);
 		return {
 			outcome: {
@@ -57,6 +58,11 @@ describe('A run of test files', () => {
 		const { outcome, started } = await run({ one: { first: '', 'flaky (1+1)': flaky } }, { independent: true });
 		assert.deepEqual(outcome, { failed: false, failsRelease: true, passed: 2, failures: [] });
 		assert.deepEqual(started, ['first', 'flaky (1+1)', 'flaky (1+1)']);
+	});
+
+	it('repeats no file that is not listed', async () => {
+		const { outcome, started } = await run({ one: { flaky } }, {}, false);
+		assert.deepEqual([outcome.failed, started], [true, ['flaky']]);
 	});
 
 	it('has no third attempt', async () => {

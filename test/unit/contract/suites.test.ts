@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { run } from '../../../scripts/setup/exec.mjs';
 import { listJobs, needsOf, quickFiles, selectSuites, sizes } from '../../../scripts/suites.mjs';
 
@@ -19,6 +19,15 @@ describe('The suites of tests', () => {
 			[],
 		);
 		assert.deepEqual([...new Set(globSync(patterns))].sort(), globSync('test/**/*.test.ts').sort());
+	});
+
+	it('have each job that may be retried, and none of them is a unit test', () => {
+		const onServers = jobsOf('release').filter(({ suite }) => suite.needs !== undefined);
+		const listed = Object.keys(JSON.parse(readFileSync('test/retries.json', 'utf8')));
+		assert.deepEqual(
+			listed.filter(name => !onServers.some(job => job.name === name)),
+			[],
+		);
 	});
 
 	it('need nothing but one etcd for npm test', () => {
