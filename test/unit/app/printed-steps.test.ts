@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { replay } from '../../../src/app/runs/replay.ts';
+import { once } from '../../../src/base/memoize.ts';
 import { parseFiles } from '../../../src/config/parse/parse.ts';
 import { specsOf } from '../../../src/config/parse/specs.ts';
 import { defaultSettings } from '../../../src/engine/check.ts';
@@ -27,6 +28,8 @@ function judged(name: string, change: (facts: Recorded) => void = () => undefine
 	const steps = causes.flatMap(cause => cause.steps.flatMap(step => [step, ...(step.byHand ?? [])]));
 	return { report, causes, steps, action: causes.map(({ action }) => action).join('\n') };
 }
+
+const judgeAll = once(() => Object.keys(recordings).map(name => ({ name, ...judged(name) })));
 
 function etcdPod(facts: Recorded, node: string): Recorded {
 	return facts.pods.objects.find(({ metadata }: Recorded) => metadata.name === `etcd-${node}`);
@@ -136,8 +139,8 @@ spec:
 		});
 
 		it('in all recordings', () => {
-			const changing = Object.keys(recordings)
-				.flatMap(name => judged(name).steps)
+			const changing = judgeAll()
+				.flatMap(({ steps }) => steps)
 				.filter(({ kind, setFlags }) => kind !== 'manual' && setFlags);
 			assert.ok(changing.length > 2);
 			for (const { text, setFlags = [] } of changing) {
@@ -183,7 +186,7 @@ spec:
 
 		it('are in no recording of a cluster that still lists its nodes', () => {
 			assert.deepEqual(
-				Object.keys(recordings).filter(name => judged(name).action.includes("kubeadm reset'")),
+				judgeAll().flatMap(({ name, action }) => (action.includes("kubeadm reset'") ? [name] : [])),
 				[],
 			);
 		});

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { withCompileCache } from '../../support/compile-cache.ts';
 import { makeTempDir, removeTempDir } from '../../support/temp-dir.ts';
 
 const cli = join(import.meta.dirname, '..', '..', '..', 'src', 'cli.ts');
@@ -11,7 +12,7 @@ const sample = join(import.meta.dirname, '..', '..', 'recordings', 'one-member-d
 
 function start(args: readonly string[], more: NodeJS.ProcessEnv = {}) {
 	const own = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(ETCDCTL_|LC_|LANG)/.test(name)));
-	const child = spawn(process.execPath, [cli, 'diagnose', ...args], { env: { ...own, ...more } });
+	const child = spawn(process.execPath, [cli, 'diagnose', ...args], { env: { ...own, ...withCompileCache, ...more } });
 	const output = { out: '', err: '' };
 	child.stdout.on('data', data => (output.out += data));
 	child.stderr.on('data', data => (output.err += data));

@@ -24,13 +24,17 @@ function anchors(text: string): string[] {
 }
 
 function brokenLinks(page: string, text: string): string[] {
+	const known = new Map([['', anchors(text)]]);
 	return relativeLinks(text).filter(link => {
 		const [file = '', anchor] = decodeURI(link).split('#');
 		const target = join(dirname(page), file);
 		if (!existsSync(join(root, target))) {
 			return true;
 		}
-		return anchor !== undefined && !anchors(file === '' ? text : read(target)).includes(anchor);
+		if (anchor !== undefined && !known.has(file)) {
+			known.set(file, anchors(read(target)));
+		}
+		return anchor !== undefined && !known.get(file)?.includes(anchor);
 	});
 }
 

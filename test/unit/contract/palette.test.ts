@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { runInNewContext } from 'node:vm';
+import { runInThisContext } from 'node:vm';
 
 const readJson = (path: string) => JSON.parse(readFileSync(path, 'utf8'));
 const { commands, menus, keybindings } = readJson('package.json').contributes;
@@ -11,7 +11,7 @@ function holds(when: string, context: Record<string, unknown>): boolean {
 	const code = when.replace(/(?<![=!]= |[\w.])(?!false\b)[a-z][\w.]*|(?<=[=!]= )[a-z]+/gi, (word, at) =>
 		/[=!]= $/.test(when.slice(0, at)) ? `'${word}'` : String(JSON.stringify(context[word])),
 	);
-	return Boolean(runInNewContext(code));
+	return Boolean(runInThisContext(code));
 }
 
 function search(word: string, context: Record<string, unknown>, titles = english): string[] {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
+import { withCompileCache } from '../../../support/compile-cache.ts';
 
 const recording = 'test/recordings/one-member-down-3.6.json';
 
@@ -7,8 +8,11 @@ const recording = 'test/recordings/one-member-down-3.6.json';
 function quorum(args: readonly string[], env: Readonly<Record<string, string>>): Promise<string> {
 	const { LC_ALL: _all, LC_MESSAGES: _messages, LANG: _lang, ...own } = process.env;
 	return new Promise((resolve, reject) => {
-		execFile(process.execPath, ['src/cli.ts', ...args], { env: { ...own, ...env } }, (error, stdout, stderr) =>
-			error && error.code !== 1 ? reject(new Error(stderr)) : resolve(stdout),
+		execFile(
+			process.execPath,
+			['src/cli.ts', ...args],
+			{ env: { ...own, ...withCompileCache, ...env } },
+			(error, stdout, stderr) => (error && error.code !== 1 ? reject(new Error(stderr)) : resolve(stdout)),
 		);
 	});
 }
