@@ -39,13 +39,15 @@ export function isSecretPath(key: string): boolean {
 	return steps.some(step => isSecretName(step) || /^secrets$|passw|token|credential|private[-_.]?key/.test(step));
 }
 
+/** User information ends at the last @ before the next URL: a password can contain a comma or an unescaped slash. */
+const loginOfUrl = /([a-z][a-z0-9+.-]{0,30}:\/\/)(?:(?!:\/\/)[^\s"'<>])*@/gi;
+
 /** Secrets with a format of their own. Repetitions are bounded to keep matching linear: servers choose these texts. */
 const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 	[/-----BEGIN [^-]*-----[\s\S]*?(?:-----END [^-]*-----|$)/g, removed],
 	// The same in base64, as in a kubeconfig.
 	[/\bLS0tLS1CRUdJTi[\w+/=]*/g, removed],
-	// User information ends at the last @ before the next URL: a password can contain a comma or an unescaped slash.
-	[/([a-z][a-z0-9+.-]{0,30}:\/\/)(?:(?!:\/\/)[^\s"'<>])*@/gi, '$1'],
+	[loginOfUrl, '$1'],
 	// Without a scheme. `oidc:name@example.com` is a user, and `etcd:3.6@sha256:…` an image.
 	[
 		/(?<![^\s"'=(,[])([\w.%-]{1,100}:)(?!\/\/)[^\s"']{1,256}@(?=(?:tcp|unix)\w?\(|(?!sha\d)[\w.[\]:-]{1,253}:\d{2,5}\b)/g,
@@ -89,6 +91,12 @@ export function withoutSecretsIn(text: string, known: Iterable<string> = []): st
 	}
 	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), plain);
 	return withoutNamedSecrets(withoutArguments(rest, removed));
+}
+
+/** `withoutSecretsIn` for a value that a user can copy and write back: a login also leaves a placeholder. */
+export function withoutSecretsInValue(text: string): string {
+	const marked = withoutSecretsIn(text.replace(loginOfUrl, `$1${removed}`));
+	return marked.replaceAll(`://${removed}`, `://${removed}@`);
 }
 
 /** A private key of 8192 bits has 100 lines. */

@@ -8,6 +8,7 @@ import type { Severity } from '../model/finding.ts';
 import { t } from '../base/localize.ts';
 import { stopGrowingYoungHeap } from '../base/node/young-heap.ts';
 import { version } from './product.ts';
+import { revealOf } from './reveal.ts';
 import { terminalHost } from './terminal.ts';
 import { isReaderGone, notify, showStatus, write } from './print.ts';
 
@@ -151,7 +152,12 @@ async function inspectFromTerminal(
 	const { inspect } = await import('../storage/inspect/inspect.ts');
 	const host = terminalHost();
 	using _signals = { [Symbol.dispose]: () => host.done() };
-	const options = { ...flags, ...(argument !== undefined && { argument }), ...(type && { types: type }) };
+	const options = {
+		...flags,
+		reveal: revealOf(flags),
+		...(argument !== undefined && { argument }),
+		...(type && { types: type }),
+	};
 	const { openEtcdPath } = await import('../storage/node/open-packed.ts');
 	let unpacked = 0;
 	const endUnpacking = showProgress(() => unpacked);

@@ -1,5 +1,5 @@
 import { t } from '../base/localize.ts';
-import { decodeValue } from '../storage/format/decoded-value.ts';
+import { decodeValue, type Reveal } from '../storage/format/decoded-value.ts';
 import type { KeyTreeRow } from '../storage/format/key-tree.ts';
 import { bytesOf } from '../storage/format/live-keys.ts';
 import { printable } from '../storage/inspect/printable.ts';
@@ -31,7 +31,7 @@ export function leasesInWords({ count, leases, locks }: LiveLeases): (readonly [
 /** Where and when the value was written, then the decoded value. */
 export function valueInWords(
 	{ key, value, revision, version, lease }: LiveValue,
-	reveal = false,
+	reveal: Reveal = false,
 ): { readonly about: readonly string[]; readonly text: string; readonly isHidden: boolean } {
 	const { what, notes, text, isHidden } = decodeValue(key, value, reveal);
 	return {

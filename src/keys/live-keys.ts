@@ -113,6 +113,13 @@ export class LiveKeys {
 		return { count, revision };
 	}
 
+	/** The revision of the store. A user needs only the permission for this key. */
+	async revisionAt(key: string): Promise<number> {
+		const request = { key: bufferOf(key), count_only: true, serializable: true };
+		const { header } = await this.#ask(() => this.#client.kv.range(request));
+		return Number(header.revision);
+	}
+
 	/** Counts each folder, but reads only its first key. */
 	async page(prefix: string, from = prefix, limit = 100): Promise<LiveKeyPage> {
 		const rows: KeyTreeRow[] = [];
@@ -143,12 +150,13 @@ export class LiveKeys {
 		return { names: keys, count };
 	}
 
-	/** All keys with their number of writes, page by page. Pauses for as long as each request took. */
-	async *all(signal: AbortSignal): AsyncGenerator<{ readonly name: string; readonly version: number }[]> {
-		let from: string | undefined = '';
+	/** All keys with a prefix and their number of writes, page by page. Pauses for as long as each request took. */
+	async *all(signal: AbortSignal, prefix = ''): AsyncGenerator<{ readonly name: string; readonly version: number }[]> {
+		const end = prefixRangeEnd(prefix);
+		let from: string | undefined = prefix;
 		while (from !== undefined) {
 			const since = performance.now();
-			const { keys, versions, more } = await this.#range(from, '', { keys_only: true, limit: largeBatch });
+			const { keys, versions, more } = await this.#range(from, end, { keys_only: true, limit: largeBatch });
 			yield keys.map((name, at) => ({ name, version: versions[at] ?? 0 }));
 			from = more ? `${keys.at(-1) ?? ''}\0` : undefined;
 			await sleep(from === undefined ? 0 : Math.max(shortestRestMs, performance.now() - since), signal);

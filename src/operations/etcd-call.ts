@@ -16,6 +16,13 @@ const nodeFile = {
 	reader: v.picklist(['etcdctl', 'etcdutl']),
 };
 
+const withoutApiServer = {
+	/** Nothing is changed if there are keys with one of these prefixes: those of running API servers. */
+	unless: texts,
+	/** The revision of the store when no API server ran. Nothing is changed if one has written a Lease since. */
+	readAt: v.exactOptional(number),
+};
+
 /** Every call that changes a member or a cluster, or saves its data. The executor has one entry for each. */
 export type EtcdCall = Infer<typeof etcdCallShape>;
 export const etcdCallShape = v.variant('name', [
@@ -45,7 +52,7 @@ export const etcdCallShape = v.variant('name', [
 		value: text,
 		/** The revision of the key that is replaced; 0 if it did not exist. */
 		revision: number,
-		unless: texts,
+		...withoutApiServer,
 	}),
 	v.object({
 		name: v.literal('delete'),
@@ -53,8 +60,7 @@ export const etcdCallShape = v.variant('name', [
 		isPrefix: flag,
 		/** No key that changed after this revision is deleted. */
 		revision: number,
-		/** Nothing is changed if there are keys with one of these prefixes: those of running API servers. */
-		unless: texts,
+		...withoutApiServer,
 	}),
 	v.object({ name: v.literal('defragment') }),
 	v.object({

@@ -96,6 +96,7 @@ describe('A window with nothing but a kubeconfig @release', function () {
 		await link('Allow Access to etcd…').click();
 		await dialog().waitFor();
 		assert.deepEqual(kubelet.ran, []);
+		assert.match(await dialog().innerText(), /etcdctl runs in each diagnosis, and also while the cluster is visible/);
 		await window.screenshot('kubeconfig-access');
 		await dialog().getByRole('button', { name: 'Allow', exact: true }).click();
 		await webviewOf(window).getByText('Access to etcd: read-only etcdctl', { exact: false }).first().waitFor();

@@ -7,6 +7,7 @@ import type { KeyEdit } from '../../operations/run/edit-keys.ts';
 import { withConnectionFlags, type ConnectionFlags } from '../flags.ts';
 import { notify, print, printLines } from '../print.ts';
 import { enterOf } from '../enter.ts';
+import { revealOf } from '../reveal.ts';
 import { terminalHost } from '../terminal.ts';
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { operate } from './operate.ts';
@@ -33,7 +34,7 @@ export function keysCommand(exit: (code: number) => void): Command {
 			if (!found) {
 				throw new ExpectedError(t('There is no key {0}.', key));
 			}
-			const { about, text, isHidden } = valueInWords(found, flags.reveal);
+			const { about, text, isHidden } = valueInWords(found, revealOf(flags));
 			notify(...about, ...(isHidden ? [t('Secrets are hidden. Use --reveal to show them.')] : []));
 			await print(text.endsWith('\n') || text === '' ? text : `${text}\n`);
 			exit(0);

@@ -18,8 +18,14 @@ export interface DecodedValue {
 /** Binary values are truncated to this size. */
 const maxHexBytes = 64 * 1024;
 
-/** `reveal` includes secrets. */
-export function decodeValue(key: Uint8Array, value: Uint8Array, reveal = false): DecodedValue {
+/**
+ * Whether secrets are shown. `inside-values` is for scripts, which may write a value back: it hides Secrets and the
+ * values of secret keys, and leaves each other value whole.
+ */
+export type Reveal = boolean | 'inside-values';
+
+export function decodeValue(key: Uint8Array, value: Uint8Array, shown: Reveal = false): DecodedValue {
+	const reveal = shown === true;
 	const object = isKubernetes(value) ? kubernetesValue(value, reveal) : undefined;
 	if (object) {
 		return object;
@@ -32,7 +38,8 @@ export function decodeValue(key: Uint8Array, value: Uint8Array, reveal = false):
 		return { ...withoutObject(decoded), text: hiddenWords(), isHidden: true };
 	}
 	// Kubernetes keeps its secrets in Secrets. Other applications put them into any value.
-	const text = decoded.object || decoded.format === 'hex' ? decoded.text : withoutSecretFields(decoded.text);
+	const isWhole = shown === 'inside-values' || decoded.object !== undefined || decoded.format === 'hex';
+	const text = isWhole ? decoded.text : withoutSecretFields(decoded.text);
 	return text === decoded.text ? decoded : { ...decoded, text, isHidden: true };
 }
 

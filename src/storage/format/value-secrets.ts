@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { isSecretName, isSecretPath, withoutSecretsIn } from '../../base/secrets.ts';
+import { isSecretName, isSecretPath, withoutSecretsInValue } from '../../base/secrets.ts';
 import type { Json, JsonObject } from '../../base/yaml-text.ts';
 import { decodeText } from './value-kind.ts';
 
@@ -15,7 +15,7 @@ export function withoutSecretFields(text: string): string {
 	const hide = function (this: Record<string, unknown>, field: string, value: unknown): unknown {
 		const name = field === 'value' && typeof this['name'] === 'string' ? this['name'] : field;
 		const isSecret = isSecretName(name) && typeof value !== 'boolean' && value !== null && value !== '';
-		const shown = isSecret ? hiddenWords() : typeof value === 'string' ? withoutSecretsIn(value) : value;
+		const shown = isSecret ? hiddenWords() : typeof value === 'string' ? withoutSecretsInValue(value) : value;
 		hasSecret ||= shown !== value;
 		return shown;
 	};
@@ -24,7 +24,7 @@ export function withoutSecretFields(text: string): string {
 		return hasSecret ? json : text;
 	} catch {
 		// Not JSON, or nested too deeply.
-		return withoutSecretsIn(text);
+		return withoutSecretsInValue(text);
 	}
 }
 
@@ -54,6 +54,18 @@ function hidden(values: JsonObject): JsonObject {
 
 export function hiddenWords(): string {
 	return t('(hidden secret value)');
+}
+
+/** What Quorum shows in place of a secret, in every language: a value can come from another user. YAML folds lines. */
+const placeholder =
+	/\((?:hidden(?:\s+secret\s+value)?|removed(?:\s+\d+)?)\)|（已隐藏：Secret）|__removed__|quorum\/values\s+are\s+hidden/;
+
+/** The first placeholder in a value, also if a JSON encoder has escaped its characters. */
+export function findPlaceholder(value: string): string | undefined {
+	const unescaped = value.replace(/\\{1,8}u([\da-f]{4})/gi, (_, code: string) =>
+		String.fromCharCode(parseInt(code, 16)),
+	);
+	return placeholder.exec(unescaped)?.[0];
 }
 
 export function isJsonObject(value: Json | undefined): value is JsonObject {

@@ -1,6 +1,6 @@
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
-import { decodeValue } from '../format/decoded-value.ts';
+import { decodeValue, type Reveal } from '../format/decoded-value.ts';
 import { valueKindOf } from '../format/value-kind.ts';
 import { hiddenWords } from '../format/value-secrets.ts';
 import { escapeLine } from '../../base/escape.ts';
@@ -11,7 +11,7 @@ import type { Row } from './subcommand.ts';
 const maxCharacters = 200;
 
 /** A value in one line, or a complete object. Secrets are hidden unless `reveal` is set. */
-export function shownValue(key: Uint8Array, value: Uint8Array, reveal = false): Row {
+export function shownValue(key: Uint8Array, value: Uint8Array, reveal: Reveal = false): Row {
 	const about = valueKindOf(value);
 	const { object, isHidden, format, text, what } = decodeValue(key, value, reveal);
 	const isLine = format === 'text' || format === 'json';
@@ -24,7 +24,7 @@ export function shownValue(key: Uint8Array, value: Uint8Array, reveal = false): 
 }
 
 /** A single value, both as stored and decoded. */
-export function wholeValue(key: Uint8Array, value: Uint8Array, reveal = false): Row {
+export function wholeValue(key: Uint8Array, value: Uint8Array, reveal: Reveal = false): Row {
 	const { object, isHidden, text, what, notes } = decodeValue(key, value, reveal);
 	return {
 		valueBytes: value.length,

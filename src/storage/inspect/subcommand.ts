@@ -1,3 +1,4 @@
+import type { Reveal } from '../format/decoded-value.ts';
 import type { Target } from './target.ts';
 
 /** Options of all subcommands; each reads only those that it supports. */
@@ -8,7 +9,7 @@ export interface InspectOptions {
 	readonly prefix?: string;
 	readonly revisions?: boolean;
 	readonly decode?: boolean;
-	readonly reveal?: boolean;
+	readonly reveal?: Reveal;
 	readonly reverse?: boolean;
 	readonly limit?: number;
 	readonly revision?: number;

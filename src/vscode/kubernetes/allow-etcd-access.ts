@@ -59,11 +59,12 @@ async function confirm(
 	const detail = [
 		best === 'direct'
 			? t(
-					'Quorum connects to {0} through port-forwards, with the saved client certificate. If that is denied, a diagnosis runs these read-only etcdctl commands in the pods: {1}.',
+					'Quorum connects to {0} through port-forwards, with the saved client certificate. If that is denied, it runs these read-only etcdctl commands in the pods: {1}.',
 					names,
 					commands,
 				)
-			: t('Each diagnosis runs these read-only etcdctl commands in {0}: {1}.', names, commands),
+			: t('Quorum runs these read-only etcdctl commands in {0}: {1}.', names, commands),
+		t('etcdctl runs in each diagnosis, and also while the cluster is visible: after a change and every 5 min.'),
 		t(
 			'While the cluster is visible, Quorum also checks the members through port-forwards if you may open them. The cluster is not changed. This is remembered until you select Revoke Access on its page.',
 		),

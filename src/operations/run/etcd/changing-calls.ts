@@ -1,4 +1,5 @@
 import { encodeFields, type Message } from '../../../base/formats/protobuf.ts';
+import { foldersAbove, leaseFolder } from '../../api-server-keys.ts';
 import type { EtcdCall } from '../../etcd-call.ts';
 import { t } from '../../../base/localize.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
@@ -45,23 +46,30 @@ export function loggedCall({ kind, request, key }: LoggedWrite, revision: number
 /** Values of the protobuf enums in a transaction's comparison. */
 const [equal, less, createRevision, modRevision] = [0, 2, 1, 2];
 
-/** Conditions and change in one transaction, so that nothing can happen in between. */
+/**
+ * Conditions and change in one transaction, so that nothing can happen in between. An API server with its prefix inside
+ * the range has changed keys of the range, and one above it has written its address or a Lease.
+ */
 function transactionOf(call: KeyCall): Uint8Array {
-	const { key, revision, unless } = call;
+	const { key, revision, unless, readAt = revision } = call;
 	const isPrefix = call.name === 'delete' && call.isPrefix;
 	const range = isPrefix ? prefixEnd(key) : undefined;
 	const isUnchanged =
 		call.name === 'put'
 			? encodeFields({ 1: equal, 2: modRevision, 3: key, 6: revision })
 			: encodeFields({ 1: less, 2: modRevision, 3: key, 6: revision + 1, ...(range && { 64: range }) });
+	// Field 6 keeps the lease of the key. etcd refuses it for a new key.
 	const change =
 		call.name === 'put'
-			? { 2: encodeFields({ 1: key, 2: call.value }) }
+			? { 2: encodeFields({ 1: key, 2: call.value, 6: revision > 0 }) }
 			: { 3: encodeFields({ 1: key, ...(range && { 2: range }) }) };
 	const areMissing = unless.map(prefix =>
 		encodeFields({ 1: equal, 2: createRevision, 3: prefix, 5: 0, 64: prefixEnd(prefix) }),
 	);
-	return encodeFields({ 1: [isUnchanged, ...areMissing], 2: encodeFields(change) });
+	const areNotRenewed = foldersAbove(key)
+		.map(folder => folder + leaseFolder)
+		.map(prefix => encodeFields({ 1: less, 2: modRevision, 3: prefix, 6: readAt + 1, 64: prefixEnd(prefix) }));
+	return encodeFields({ 1: [isUnchanged, ...areMissing, ...areNotRenewed], 2: encodeFields(change) });
 }
 
 function demandSuccess(answer: Message): void {

@@ -151,24 +151,17 @@ describe('No plan is made', () => {
 		);
 	});
 
-	/** A double of the keys of an API server, with or without its address, and with its Lease. */
-	function keysOf(hasAddress: boolean, leaseAgeMs: number): LiveKeys {
-		const lease = {
-			apiVersion: 'coordination.k8s.io/v1',
-			kind: 'Lease',
-			metadata: { name: 'a' },
-			spec: { renewTime: new Date(Date.now() - leaseAgeMs) },
-		};
-		const rows: Record<string, readonly object[]> = {
-			'/': [{ kind: 'folder', name: '/registry/' }],
-			'/registry/leases/kube-system/apiserver-': [{ kind: 'key', name: '/registry/leases/kube-system/apiserver-a' }],
-		};
+	/** A double of the keys of an API server that has only its address, because a real one cannot advertise 127.0.0.1. */
+	function keysWithAddress(): LiveKeys {
+		const name = '/registry/masterleases/10.0.0.1';
 		// `planEdit` uses nothing else.
 		return {
-			count: async (prefix: string) => Number(hasAddress && prefix === '/registry/masterleases/'),
+			count: async (prefix: string) => Number(name.startsWith(prefix)),
 			countAt: async () => ({ count: 1, revision: 5 }),
-			page: async (prefix: string) => ({ rows: rows[prefix] ?? [] }),
-			value: async (key: Uint8Array) => ({ key, value: Buffer.from(JSON.stringify(lease)), revision: 5 }),
+			revisionAt: async () => 5,
+			search: async () => ({ names: [] }),
+			all: () => [[{ name }]],
+			value: async () => undefined,
 		} as unknown as LiveKeys;
 	}
 
@@ -176,15 +169,15 @@ describe('No plan is made', () => {
 		for (const edit of [
 			{ key: '/registry/pods/a', value: 'b' },
 			{ key: '/', isPrefix: true },
+			{ key: '/registry', isPrefix: true },
 		]) {
-			await assert.rejects(planEdit(stateOf(), keysOf(true, 3_600_000), edit), /an API server is running/);
-			await assert.rejects(planEdit(stateOf(), keysOf(false, 0), edit), /an API server is running/);
-			const { steps } = await planEdit(stateOf(), keysOf(false, 3_600_000), edit);
-			assert.match(JSON.stringify(steps), /"unless":\["\/registry\/masterleases\/"/);
+			await assert.rejects(planEdit(stateOf(), keysWithAddress(), edit), /an API server is running/);
 		}
+		const { steps } = await planEdit(stateOf(), keysWithAddress(), { key: '/app/a', value: 'b' });
+		assert.match(JSON.stringify(steps), /"unless":\["\/masterleases\/","\/app\/masterleases\/"\]/);
 	});
 
 	it('for an empty prefix', async () => {
-		await assert.rejects(planEdit(stateOf(), keysOf(false, 0), { key: '', isPrefix: true }), /must not be empty/);
+		await assert.rejects(planEdit(stateOf(), keysWithAddress(), { key: '', isPrefix: true }), /must not be empty/);
 	});
 });
