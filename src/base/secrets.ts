@@ -1,4 +1,6 @@
+import { withoutRandomWords } from './random-words.ts';
 import { withoutArguments } from './shell/quoted-arguments.ts';
+import { withoutVendorTokens } from './vendor-tokens.ts';
 
 export const removed = '(removed)';
 
@@ -78,24 +80,44 @@ const formats: readonly (readonly [pattern: RegExp, replacement: string])[] = [
 
 /** Fast test before the patterns: most texts contain none of these. */
 export const suspicious =
-	/-----BEGIN|LS0tLS1C|@|pass|pwd|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
+	/-----BEGIN|LS0tLS1C|@|pass|pwd|pw\b|secret|token|key|auth|cred|sig|cookie|bearer|eyJ|discovery|user|\s-[up]|K10|\.[a-z0-9]{16}|\?\S|cmd|command|args|exec|probe|value|env|\+ |sh: /i;
 
-/** Removes passwords, tokens, keys, the arguments of commands, and the logins and queries of URLs from a text. `known` are further secrets of this run. */
+/** For errors, events and logs, where a secret can have any form: also removes long random words and segments of URLs. */
 export function withoutSecretsIn(text: string, known: Iterable<string> = []): string {
+	return withoutRandomWords(withoutKnownSecrets(text, known), removed);
+}
+
+/**
+ * Removes passwords, tokens, keys, the arguments of commands, and the logins and queries of URLs. Enough for a name or a
+ * setting, where a random word is an ID. `known` are further secrets of this run.
+ */
+export function withoutKnownSecrets(text: string, known: Iterable<string> = []): string {
 	let plain = text;
 	for (const secret of known) {
 		plain = secret === '' ? plain : plain.replaceAll(secret, removed);
 	}
 	if (!suspicious.test(plain)) {
-		return plain;
+		return withoutVendorTokens(plain, removed);
 	}
 	const rest = formats.reduce((each, [pattern, to]) => each.replace(pattern, to), plain);
-	return withoutNamedSecrets(withoutArguments(rest, removed));
+	return withoutVendorTokens(withoutNamedSecrets(withoutRejectedSecrets(withoutArguments(rest, removed))), removed);
 }
 
-/** `withoutSecretsIn` for a value that a user can copy and write back: a login also leaves a placeholder. */
+/** Validation in Kubernetes quotes the value after the path of its field. */
+const rejectedValue = /: (?:Invalid|Unsupported|Duplicate) value: (\\{0,7})"(.{1,2000}?)(?=\1"(?::|$)|$)/gm;
+
+function withoutRejectedSecrets(text: string): string {
+	return text.replace(rejectedValue, (all: string, _: string, value: string, at: number) => {
+		const path = /[\w.[\]-]*$/.exec(text.slice(Math.max(0, at - 100), at))?.[0] ?? '';
+		const field = path.split(/[.[\]]/).findLast(step => step !== '') ?? '';
+		const isSecret = isSecretName(field) || /\benv\[\d+\]\.value$/.test(path);
+		return isSecret && !/^(?:\\*"|REDACTED$)/.test(value) ? all.slice(0, -value.length) + removed : all;
+	});
+}
+
+/** `withoutKnownSecrets` for a value that a user can copy and write back: a login also leaves a placeholder. */
 export function withoutSecretsInValue(text: string): string {
-	const marked = withoutSecretsIn(text.replace(loginOfUrl, `$1${removed}`));
+	const marked = withoutKnownSecrets(text.replace(loginOfUrl, `$1${removed}`));
 	return marked.replaceAll(`://${removed}`, `://${removed}@`);
 }
 
@@ -146,7 +168,8 @@ function withoutNamedSecrets(text: string): string {
 	let result = '';
 	let done = 0;
 	for (let name = names.exec(text); name; name = names.exec(text)) {
-		const value = hasSecretWord(name[0].replace(/^--?/, '')) && valueAfter(text, name[0], names.lastIndex);
+		const isSecret = hasSecretWord(name[0].replace(/^--?/, '')) || /(?:^|[_-])pw$/i.test(name[0]);
+		const value = isSecret && valueAfter(text, name[0], names.lastIndex);
 		if (value && value[0] < value[1]) {
 			result += text.slice(done, value[0]) + removed;
 			done = names.lastIndex = value[1];

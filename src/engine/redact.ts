@@ -1,5 +1,5 @@
 import { atOnce } from '../base/at-once.ts';
-import { isSecretName, suspicious, withoutSecretsIn } from '../base/secrets.ts';
+import { isSecretName, suspicious, withoutKnownSecrets, withoutSecretsIn } from '../base/secrets.ts';
 import type { Collected } from './collect.ts';
 import type { Facts } from '../model/facts.ts';
 import type { Listing } from '../model/kubernetes.ts';
@@ -33,7 +33,8 @@ export function* removingSecrets(
 	};
 	const clean = (value: unknown, key: string): unknown => {
 		if (typeof value === 'string') {
-			return fixed.has(key) ? value : withoutSecretsIn(value, identities.has(key) ? [] : known);
+			const remove = isQuoted(value, key) ? withoutSecretsIn : withoutKnownSecrets;
+			return fixed.has(key) ? value : remove(value, identities.has(key) ? [] : known);
 		}
 		if (Array.isArray(value)) {
 			const items = value.map((item, index) =>
@@ -63,6 +64,11 @@ export function* removingSecrets(
 	}
 	// Safe because only strings and free-form values are replaced, by strings.
 	return { facts: Object.fromEntries(cleaned) as Partial<Facts>, gaps: clean(gaps, '') as Collected['gaps'] };
+}
+
+/** In other fields, a single word is a name, an ID or a setting. */
+function isQuoted(value: string, key: string): boolean {
+	return value.includes(' ') || value.includes('\n') || /message|note|line|error|reason|detail/i.test(key);
 }
 
 function isSecretArgument(before: unknown, word: unknown): boolean {

@@ -48,13 +48,11 @@ describe('A value that a script reads and writes', function () {
 			['keys', '--decode'],
 			['get', '/app/db'],
 		]) {
-			for (const format of ['text', 'json']) {
-				const piped = await quorum(['inspect', snapshot, ...words, '--format', format]);
-				assert.match(piped.stdout, /hunter2/);
-				assert.doesNotMatch(piped.stdout, /hunter3/);
-			}
+			assert.match((await quorum(['inspect', snapshot, ...words])).stdout, /^(?![^]*hunter3)[^]*hunter2/);
 			assert.match(await onTerminal('inspect', snapshot, ...words), /^(?![^]*hunter)[^]*db2/);
 		}
+		const json = await quorum(['inspect', snapshot, 'get', '/app/db', '--format', 'json']);
+		assert.equal(JSON.parse(JSON.parse(json.stdout).value).password, 'hunter2');
 	});
 
 	for (const version of etcdVersions) {

@@ -133,6 +133,7 @@ describe('A change of keys beside a real API server', function () {
 		}
 		await etcd.etcdctl(['auth', 'enable']);
 		await asRoot('role grant-permission app --prefix readwrite /app/');
+		await asRoot('role grant-permission app read health');
 		const flags = ['--endpoints', ...etcd.endpoints, '--user=app:not-real', '--unlock', '--yes', '--cluster', id];
 		const put = () => quorum(['keys', 'put', '/app/a', 'b', ...flags], { XDG_STATE_HOME: join(etcd.dir, 'state') });
 		assert.match((await put()).stderr, /Could not read the keys with the prefix \/leases\/kube-system\//);

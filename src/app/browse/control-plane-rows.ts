@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { isSecretName, removed, withoutSecretsIn } from '../../base/secrets.ts';
+import { isSecretName, removed, withoutKnownSecrets } from '../../base/secrets.ts';
 import { controlPlaneOf } from '../../kubernetes/analysis/control-plane.ts';
 import { componentOf, containerFlags, controlPlanePods, nodeNameOf } from '../../kubernetes/analysis/pods.ts';
 import type { CheckId } from '../../model/check-ids.ts';
@@ -60,7 +60,7 @@ function makeComponentRow(pod: KubeObject, seen: Seen): Row {
 	const flags = itemsOf(pod, 'spec', 'containers').flatMap(container => Object.entries(containerFlags(container)));
 	const listFlags = () =>
 		flags.map(([flag, value], index): Row => {
-			const label = `--${flag}=${isSecretName(flag) ? removed : withoutSecretsIn(value)}`;
+			const label = `--${flag}=${isSecretName(flag) ? removed : withoutKnownSecrets(value)}`;
 			return { id: String(index), label, description: '', icon: 'symbol-property' };
 		});
 	return {

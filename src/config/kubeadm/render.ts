@@ -1,5 +1,5 @@
 import { t } from '../../base/localize.ts';
-import { isSecretName, removed, withoutSecretsIn } from '../../base/secrets.ts';
+import { isSecretName, removed, withoutKnownSecrets } from '../../base/secrets.ts';
 import { minorOf } from '../../base/version.ts';
 import type { ConfigDocument, Targets } from '../../model/facts.ts';
 import type { Site } from '../analysis/config-tree.ts';
@@ -56,7 +56,7 @@ function renderBundle(file: ParsedFile, bundle: readonly ConfigDocument[], targe
 	const [name, address] = [knownText(configuration.nodeName), knownText(configuration.address)];
 	const doubts = [cluster, node].flatMap(root => root?.document.doubts ?? []);
 	const secrets = bundle.flatMap(secretsOf);
-	const mask = (text: string) => withoutSecretsIn(text, secrets);
+	const mask = (text: string) => withoutKnownSecrets(text, secrets);
 	const lines = (sites: readonly Site[]) => findLines(file, sites);
 	return {
 		line: lines([cluster, node].flatMap(root => root ?? []))[0] ?? 1,

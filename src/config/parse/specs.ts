@@ -1,4 +1,4 @@
-import { isSecretName, withoutSecretsIn } from '../../base/secrets.ts';
+import { isSecretName, withoutKnownSecrets } from '../../base/secrets.ts';
 import type { ComponentSpec } from '../../model/facts.ts';
 import type { Description, Origin } from './description.ts';
 import type { ManifestSet } from './parse.ts';
@@ -18,7 +18,7 @@ function specOf({ document, origin, component, memberName, version, settings, mo
 		...(mounts && { mounts }),
 		flags: Object.fromEntries(
 			settings.flatMap(({ flag, value }) =>
-				value === undefined || isSecretName(flag) ? [] : [[flag, withoutSecretsIn(value)]],
+				value === undefined || isSecretName(flag) ? [] : [[flag, withoutKnownSecrets(value)]],
 			),
 		),
 	};

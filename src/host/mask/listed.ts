@@ -1,4 +1,4 @@
-import { isSecretName, withoutSecretsIn } from '../../base/secrets.ts';
+import { isSecretName, withoutKnownSecrets } from '../../base/secrets.ts';
 import { k3sSettings } from '../../config/schema/k3s-settings.ts';
 import { kubernetesComponents, typeOfFlag } from '../../config/schema/flags/kubernetes-flags.ts';
 
@@ -31,7 +31,7 @@ export function isTrivial(value: string): boolean {
 
 /** A listed value can still be a URL with a login or a query. */
 export function listedValue(value: string): string {
-	return withoutSecretsIn(value) === value ? value : masked;
+	return withoutKnownSecrets(value) === value ? value : masked;
 }
 
 /** The value of a flag if it is listed for the program. The path of a file is listed for all programs. */

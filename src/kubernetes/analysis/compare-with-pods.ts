@@ -1,5 +1,5 @@
 import { isPlaceholder } from '../../base/placeholder.ts';
-import { removed, withoutSecretsIn } from '../../base/secrets.ts';
+import { removed, withoutKnownSecrets } from '../../base/secrets.ts';
 import { controlPlanePods, componentOf, imageOf, nodeNameOf } from './pods.ts';
 import { fieldOf, itemsOf, textOf, type KubeObject } from '../../model/kubernetes.ts';
 import { normalizedValue, readCommandLine } from '../../config/parse/command-line.ts';
@@ -109,7 +109,7 @@ function readFlags(pod: KubeObject): Running {
 		.filter(word => typeof word === 'string');
 	const byName = Map.groupBy(readCommandLine(component, words.slice(1)).flags, ({ flag }) => flag);
 	const mask = (flag: string, value: string) =>
-		isSecretValue(flag, value) ? removed : withoutSecretsIn(normalizedValue(component, flag, value));
+		isSecretValue(flag, value) ? removed : withoutKnownSecrets(normalizedValue(component, flag, value));
 	return new Map([...byName].map(([flag, same]) => [flag, same.map(({ value = '' }) => mask(flag, value))]));
 }
 
