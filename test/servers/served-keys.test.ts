@@ -135,11 +135,14 @@ describe('A change of keys beside a real API server', function () {
 		await asRoot('role grant-permission app --prefix readwrite /app/');
 		await asRoot('role grant-permission app read health');
 		const flags = ['--endpoints', ...etcd.endpoints, '--user=app:not-real', '--unlock', '--yes', '--cluster', id];
-		const put = () => quorum(['keys', 'put', '/app/a', 'b', ...flags], { XDG_STATE_HOME: join(etcd.dir, 'state') });
-		assert.match((await put()).stderr, /Could not read the keys with the prefix \/leases\/kube-system\//);
-		await asRoot('role grant-permission app --prefix read /leases/kube-system/');
-		await asRoot('role grant-permission app --prefix read /masterleases/');
-		const { code, stderr } = await put();
+		const put = key => quorum(['keys', 'put', key, 'b', ...flags], { XDG_STATE_HOME: join(etcd.dir, 'state') });
+		await asRoot('role grant-permission app --prefix readwrite /registry/pods/');
+		assert.match(
+			(await put('/registry/pods/a')).stderr,
+			/Could not read the keys with the prefix \/registry\/leases\//,
+		);
+		// A user who is confined to its own folder needs no other permission.
+		const { code, stderr } = await put('/app/a');
 		assert.equal(code, 0, stderr);
 	});
 });

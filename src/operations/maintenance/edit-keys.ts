@@ -2,7 +2,7 @@ import { ExpectedError } from '../../base/errors.ts';
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import { findPlaceholder, isSecretKey } from '../../storage/format/value-secrets.ts';
-import { addressFolder, foldersAbove } from '../api-server-keys.ts';
+import { addressFolder, foldersToGuard } from '../api-server-keys.ts';
 import { assertQuorum, leaderOf, liveVoters, type ClusterState } from '../cluster-state.ts';
 import type { EtcdCall } from '../etcd-call.ts';
 import { etcdctl, operands } from '../etcdctl.ts';
@@ -20,6 +20,8 @@ export interface StoredKeys {
 	readonly lease?: string;
 	/** The revision of the store. */
 	readonly readAt: number;
+	/** See `foldersToGuard`. */
+	readonly isConfined?: boolean;
 }
 
 export function putPlan(state: ClusterState, key: string, value: string, stored: StoredKeys): Plan {
@@ -28,7 +30,7 @@ export function putPlan(state: ClusterState, key: string, value: string, stored:
 	}
 	refusePlaceholder(value);
 	const { count, revision, readAt, text, lease } = stored;
-	const call = { name: 'put', key, value, revision, unless: addressFolders(key), readAt } as const;
+	const call = { name: 'put', key, value, revision, unless: addressFolders(key, stored), readAt } as const;
 	const put = lease === undefined ? ['put'] : ['put', '--ignore-lease'];
 	return editPlan(state, call, {
 		title: t('Set the value of {0}', key),
@@ -59,8 +61,8 @@ function refusePlaceholder(value: string): void {
 }
 
 /** They have keys only while an API server runs. */
-function addressFolders(key: string): string[] {
-	return foldersAbove(key).map(folder => folder + addressFolder);
+function addressFolders(key: string, { isConfined }: StoredKeys): string[] {
+	return foldersToGuard(key, isConfined).map(folder => folder + addressFolder);
 }
 
 export function deletePlan(state: ClusterState, key: string, isPrefix: boolean, stored: StoredKeys): Plan {
@@ -70,7 +72,7 @@ export function deletePlan(state: ClusterState, key: string, isPrefix: boolean, 
 			isPrefix ? t('There are no keys with the prefix {0}.', key) : t('There is no key {0}.', key),
 		);
 	}
-	const call = { name: 'delete', key, isPrefix, revision, unless: addressFolders(key), readAt } as const;
+	const call = { name: 'delete', key, isPrefix, revision, unless: addressFolders(key, stored), readAt } as const;
 	return editPlan(state, call, {
 		title: isPrefix ? t('Delete {0} keys with the prefix {1}', count, key) : t('Delete {0}', key),
 		args: ['del', ...(isPrefix ? ['--prefix'] : []), ...operands(key)],

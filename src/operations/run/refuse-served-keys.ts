@@ -6,13 +6,15 @@ import { fieldOf, type KubeObject } from '../../model/kubernetes.ts';
 import { decodeValue } from '../../storage/format/decoded-value.ts';
 import { bytesOf } from '../../storage/format/live-keys.ts';
 import { printable } from '../../storage/inspect/printable.ts';
-import { addressFolder, foldersAbove, leaseFolder, prefixesShownBy } from '../api-server-keys.ts';
+import { addressFolder, foldersToGuard, leaseFolder, prefixesShownBy } from '../api-server-keys.ts';
 import type { ClusterState } from '../cluster-state.ts';
 
 /** One key, or all with this prefix. The name is that of `mapKeyOf`. */
 export interface KeyRange {
 	readonly name: string;
 	readonly isPrefix: boolean;
+	/** See `foldersToGuard`. */
+	readonly isConfined?: boolean;
 }
 
 /** An API server renews its Lease every 10 s (`IdentityLeaseRenewIntervalPeriod` in k8s.io/kubernetes). */
@@ -94,7 +96,7 @@ async function findServedPrefix(
 
 /** A prefix that overlaps the range is a folder above it, or has all its keys in it. */
 async function* possiblePrefixes(keys: LiveKeys, range: KeyRange, signal: AbortSignal): AsyncGenerator<string> {
-	const seen = new Set(foldersAbove(range.name));
+	const seen = new Set(foldersToGuard(range.name, range.isConfined));
 	yield* seen;
 	if (!range.isPrefix) {
 		return;

@@ -1,5 +1,5 @@
 import { encodeFields, type Message } from '../../../base/formats/protobuf.ts';
-import { foldersAbove, leaseFolder } from '../../api-server-keys.ts';
+import { addressFolder, leaseFolder } from '../../api-server-keys.ts';
 import type { EtcdCall } from '../../etcd-call.ts';
 import { t } from '../../../base/localize.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
@@ -66,8 +66,8 @@ function transactionOf(call: KeyCall): Uint8Array {
 	const areMissing = unless.map(prefix =>
 		encodeFields({ 1: equal, 2: createRevision, 3: prefix, 5: 0, 64: prefixEnd(prefix) }),
 	);
-	const areNotRenewed = foldersAbove(key)
-		.map(folder => folder + leaseFolder)
+	const areNotRenewed = unless
+		.map(addresses => addresses.slice(0, -addressFolder.length) + leaseFolder)
 		.map(prefix => encodeFields({ 1: less, 2: modRevision, 3: prefix, 6: readAt + 1, 64: prefixEnd(prefix) }));
 	return encodeFields({ 1: [isUnchanged, ...areMissing, ...areNotRenewed], 2: encodeFields(change) });
 }
