@@ -11,6 +11,13 @@ export function backupFile(name: string): string {
 export const backUp = `set -e; umask 077; mkdir -p "\${1%/*}"
 [ -e "$1" ] || { tar -C / --exclude=etc/kubernetes/tmp -chf "$1.part" etc/kubernetes var/lib/kubelet/pki; sync; mv "$1.part" "$1"; }`;
 
+/**
+ * `$1`: the archive, `$2`: the root folder. Prints a certificate that differs from its copy. Unpacks all files, because tar stores
+ * one that has two paths as a link.
+ */
+export const isBackedUp = `set -e; d=$(mktemp -d "$1.XXXXXX"); trap 'rm -rf "$d"' EXIT; tar -C "$d" -xf "$1"; cd "$2"
+for f in etc/kubernetes/pki/*.crt etc/kubernetes/pki/etcd/*.crt; do [ ! -f "$f" ] || cmp -s "$f" "$d/$f" || { echo "/$f"; exit 1; }; done`;
+
 /** Defines `pids NAME…`. Processes outside the network of the host belong to clusters that run in pods. */
 export const processes = `pids() { for n; do for p in $(grep -lsx "$n" /proc/[0-9]*/comm | cut -d/ -f3); do [ ! /proc/$p/ns/net -ef /proc/self/ns/net ] || echo $p; done; done; }`;
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
+import { flag, number, schemaOf, text, texts, type Infer } from '../base/schema.ts';
 import { snapshotOriginShape } from '../storage/analysis/snapshot-format.ts';
 import { etcdCallShape, etcdQuestionShape } from './etcd-call.ts';
 import { kubernetesActionShape, kubernetesConditionShape, type KubernetesCondition } from './kubernetes-step.ts';
@@ -77,18 +77,41 @@ const fileCondition = v.object({
 	path: text,
 });
 
+/** Holds while the files of a member on a host are as a plan has read them. */
+export type LogCondition = Infer<typeof logCondition>;
+const logCondition = v.object({
+	kind: v.literal('log'),
+	host: text,
+	dataDir: text,
+	walDir: v.exactOptional(text),
+	/** Both are missing if the host had no WAL. */
+	clusterId: v.exactOptional(text),
+	memberId: v.exactOptional(text),
+	hadDatabase: flag,
+	/** The end of the log. It has no term if it is a snapshot from the leader. */
+	index: number,
+	term: v.exactOptional(number),
+	/** What may follow: any entries, or those that change no user, no member, and no keys but leases and events of Kubernetes. */
+	allows: v.exactOptional(v.picklist(['entries', 'bookkeeping'])),
+	/** For a step that moves the files aside: without them, it has nothing to lose. */
+	mayBeGone: v.exactOptional(flag),
+	/** A snapshot on this machine. Once it exists, it must have each write of the log. */
+	savedIn: v.exactOptional(text),
+});
+
 /** Checked in order until one does not hold. */
 export interface AllOf {
 	readonly kind: 'all';
 	readonly conditions: readonly Condition[];
 }
 
-export type Condition = EtcdCondition | SshCondition | FileCondition | KubernetesCondition | AllOf;
+export type Condition = EtcdCondition | SshCondition | LogCondition | FileCondition | KubernetesCondition | AllOf;
 const inner: v.GenericSchema<Condition> = v.lazy(() => conditionShape);
 export const conditionShape = schemaOf<Condition>()(
 	v.variant('kind', [
 		etcdCondition,
 		sshCondition,
+		logCondition,
 		fileCondition,
 		kubernetesConditionShape,
 		v.object({ kind: v.literal('all'), conditions: v.array(inner) }),

@@ -2,7 +2,7 @@ import { formatBytes } from '../base/bytes.ts';
 import { t } from '../base/localize.ts';
 import type { EtcdQuestion, MemberRef } from './etcd-call.ts';
 import { kubernetesConditionInWords } from './kubernetes-step.ts';
-import type { Condition } from './plan.ts';
+import type { Condition, LogCondition } from './plan.ts';
 
 /** The description of a condition in the runbook. */
 export function conditionInWords(condition: Condition): string {
@@ -11,6 +11,8 @@ export function conditionInWords(condition: Condition): string {
 			return questionInWords(condition.question, condition.endpoints);
 		case 'ssh':
 			return condition.holds;
+		case 'log':
+			return logInWords(condition);
 		case 'kubernetes':
 			return kubernetesConditionInWords(condition);
 		case 'all':
@@ -20,6 +22,13 @@ export function conditionInWords(condition: Condition): string {
 				? t('the file {0} exists', condition.path)
 				: t('{0} is in the snapshot catalog and verified', condition.path);
 	}
+}
+
+function logInWords({ host, index, allows }: LogCondition): string {
+	if (allows === 'entries') {
+		return t('{0} has the files of the same member', host);
+	}
+	return index === 0 ? t('{0} has no log', host) : t('{0} has no writes after entry {1}', host, index);
 }
 
 function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): string {
@@ -44,13 +53,7 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 		case 'peer-urls':
 			return t('member {0} has the peer URLs {1}', question.memberId, question.peerUrls.join(', '));
 		case 'caught-up':
-			return question.ratio === 0
-				? t('{0} has started', memberInWords(question.member))
-				: t(
-						'{0} has applied {1} % of the entries of the leader and receives new ones',
-						memberInWords(question.member),
-						question.ratio * 100,
-					);
+			return caughtUpInWords(memberInWords(question.member), question.ratio);
 		case 'quorum-without':
 			return t('the cluster has quorum without member {0}', question.memberId);
 		case 'quota-at-least':
@@ -59,9 +62,23 @@ function questionInWords(question: EtcdQuestion, endpoints: readonly string[]): 
 			return t('the data is identical on {0}', where);
 		case 'no-downgrade':
 			return t('no downgrade is in progress');
+		case 'same-members':
+			return t('the members are {0}', question.members.map(({ id }) => id).join(', '));
+		case 'not-voting':
+			return t('member {0} does not take part in the quorum', question.memberId);
+		case 'revision-at-least':
+			return t('the revision is at least {0} on {1}', question.revision, where);
+		case 'no-leader':
+			return t('no voter at {0} has a leader', where);
 		case 'silent':
 			return t('etcd does not respond at {0}', where);
 	}
+}
+
+function caughtUpInWords(member: string, ratio: number): string {
+	return ratio === 0
+		? t('{0} has started', member)
+		: t('{0} has applied {1} % of the entries of the leader and receives new ones', member, ratio * 100);
 }
 
 function listedInWords(member: string, isLearner: boolean | undefined): string {

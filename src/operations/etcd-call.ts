@@ -103,6 +103,18 @@ export const etcdQuestionShape = v.variant('name', [
 	/** All endpoints have the same hash at the newest common revision. */
 	v.object({ name: v.literal('same-data') }),
 	v.object({ name: v.literal('no-downgrade') }),
+	/** The cluster has exactly these members. `leavingId` may be gone already. */
+	v.object({
+		name: v.literal('same-members'),
+		members: v.array(v.object({ id: text, isLearner: flag, peerUrls: texts })),
+		leavingId: v.exactOptional(text),
+	}),
+	/** The member does not take part in the quorum, or is gone. */
+	v.object({ name: v.literal('not-voting'), memberId: text }),
+	/** Each endpoint has reached this revision. */
+	v.object({ name: v.literal('revision-at-least'), revision: number }),
+	/** No voter at the endpoints is known to have a leader. */
+	v.object({ name: v.literal('no-leader') }),
 	/** No etcd responds at any of the endpoints. */
 	v.object({ name: v.literal('silent') }),
 ]);

@@ -1,4 +1,4 @@
-import type { Action, AllOf, Condition } from './plan.ts';
+import type { Action, AllOf, Condition, LogCondition } from './plan.ts';
 
 export interface Seen {
 	readonly holds: boolean;
@@ -25,9 +25,9 @@ export interface Executor<A, C> {
 	ask(condition: C, run: StepRun): Promise<Seen>;
 }
 
-type Kind = Exclude<Condition, AllOf>['kind'];
+type Kind = Exclude<Condition, AllOf | LogCondition>['kind'];
 
 /** One executor per kind of action; manual steps need none. */
 export type Executors = {
 	readonly [K in Kind]?: Executor<Extract<Action, { kind: K }>, Extract<Condition, { kind: K }>>;
-};
+} & { readonly log?: Pick<Executor<never, LogCondition>, 'ask'> };

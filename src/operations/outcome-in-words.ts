@@ -14,3 +14,7 @@ export function outcomeInWords(outcome: StepOutcome): string {
 export function freedInWords(bytes: number): string {
 	return t('Freed {0}.', formatBytes(bytes));
 }
+
+export function wayBackHeading(): string {
+	return t('No data was replaced. To go back instead, start what the plan has stopped:');
+}

@@ -14,6 +14,16 @@ const ifStuck = v.object({
 	action: sshActionShape,
 });
 
+/** Something that the approval relied on. If it no longer holds, the plan is outdated. */
+export type Premise = Infer<typeof premise>;
+const premise = v.object({
+	condition: conditionShape,
+	/** The action itself makes it false, so it proves nothing once the step has begun. */
+	isChangedByStep: v.exactOptional(flag),
+	/** Limits when it is also checked before earlier steps. `never`: one of them makes it true. */
+	early: v.exactOptional(v.picklist(['never', 'on-resume'])),
+});
+
 export type Step = Infer<typeof step>;
 const step = v.object({
 	/** Unique within the plan. */
@@ -24,6 +34,8 @@ const step = v.object({
 	action: actionShape,
 	/** The exact command or RPC, for manual execution. */
 	command: text,
+	/** Read again just before the step. Without it, a step for which `isIrreversible` holds does not run. */
+	reliesOn: v.exactOptional(v.array(premise)),
 	/** If this holds, the action is skipped. Checked before every execution. */
 	doneWhen: v.exactOptional(conditionShape),
 	/** Must hold before the action; otherwise the plan stops. */
@@ -80,6 +92,8 @@ export const planShape = v.object({
 	access: v.exactOptional(planAccess),
 	/** The kubeconfig context in whose etcd pods the plan runs etcdctl. No other plan starts a program in a pod. */
 	execContext: v.exactOptional(text),
+	/** The arguments of Quorum that create the plan again, without the options for access and consent. */
+	createdBy: v.exactOptional(texts),
 	/** Milliseconds since 1970. */
 	createdAt: moment,
 	/** Shown before approval: benefits, effect on the quorum, consequences. */

@@ -2,6 +2,7 @@ import { code, documentOf, literal } from '../report/markdown-text.ts';
 import { stepsInMarkdown } from '../report/markdown-steps.ts';
 import { t } from '../base/localize.ts';
 import { conditionInWords } from './condition-in-words.ts';
+import { isIrreversible } from './irreversible.ts';
 import { type Journal, standingOf } from './journal.ts';
 import { clusterLabel, type Plan, type Step } from './plan.ts';
 import { stepsAfterPlan } from './recovery/steps-after-plan.ts';
@@ -10,6 +11,7 @@ import { stepsAfterPlan } from './recovery/steps-after-plan.ts';
 export function runbook(plan: Plan, journal?: Journal): string {
 	const { cluster } = plan;
 	const afterwards = stepsAfterPlan(plan);
+	const pointOfNoReturn = plan.steps.find(isIrreversible);
 	return documentOf([
 		[`# ${literal(plan.title)}`],
 		[
@@ -22,7 +24,7 @@ export function runbook(plan: Plan, journal?: Journal): string {
 		[`## ${t('Possible data loss')}`],
 		plan.losses.length > 0 ? plan.losses.map(bullet) : [t('None.')],
 		[`## ${t('Steps')}`],
-		...plan.steps.flatMap((step, index) => stepBlocks(step, index + 1, journal)),
+		...plan.steps.flatMap((step, index) => stepBlocks(step, index + 1, journal, step === pointOfNoReturn)),
 		...(afterwards.length > 0 ? [[`## ${t('After the plan')}`], stepsInMarkdown(afterwards)] : []),
 	]);
 }
@@ -31,10 +33,20 @@ function bullet(sentence: string): string {
 	return `- ${literal(sentence)}`;
 }
 
-function stepBlocks(step: Step, number: number, journal: Journal | undefined): string[][] {
-	const { doneWhen, precheck, postcheck, ifStuck, undo, canRepeat } = step;
+function stepBlocks(step: Step, number: number, journal: Journal | undefined, isPointOfNoReturn: boolean): string[][] {
+	const { reliesOn = [], doneWhen, precheck, postcheck, ifStuck, undo, canRepeat } = step;
 	const standing = journal && standingInWords(journal, step);
 	const facts = [
+		...(reliesOn.length > 0
+			? [t('Checked again first: {0}', reliesOn.map(({ condition }) => conditionInWords(condition)).join('; '))]
+			: []),
+		...(isPointOfNoReturn
+			? [
+					t(
+						'If you run the commands yourself, first create the plan again. If its hosts, members or possible data loss differ, continue with the new plan.',
+					),
+				]
+			: []),
 		...(doneWhen ? [t('Skip condition: {0}', conditionInWords(doneWhen))] : []),
 		...(precheck ? [t('Precondition: {0}', conditionInWords(precheck))] : []),
 		...(postcheck ? [t('Expected result: {0}', conditionInWords(postcheck))] : []),

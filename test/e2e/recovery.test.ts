@@ -104,6 +104,19 @@ describe('A window with a cluster that has lost quorum @release', function () {
 		assert.match(await cluster.hosts.run('cp-1', 'ls /etc/kubernetes/manifests'), /etcd\.yaml/);
 	});
 
+	it('stops nothing if the data has changed while the question was open, and offers a new plan', async () => {
+		assert.ok(cluster);
+		await cluster.hosts.run('cp-1', 'cd /var/lib/etcd/member/snap && mv db moved');
+		await pressInPlan(window, 'Run Plan');
+		await planOf(window, 'The plan is outdated. The database or the WAL of cp-1 is gone.').waitFor({ timeout: 60_000 });
+		assert.doesNotMatch(await planOf(window).innerText(), /Resume…/);
+		await cluster.hosts.run('cp-1', 'pgrep -x etcd && cd /var/lib/etcd/member/snap && mv moved db');
+		await pressInPlan(window, 'Create New Plan');
+		await choose('hosts.json');
+		await choose('force-new-cluster');
+		await buttonOfPlan(window, 'Run Plan');
+	});
+
 	it('completes the plan after approval', async () => {
 		await pressInPlan(window, 'Run Plan');
 		assert.ok(cluster);

@@ -5,7 +5,7 @@ import { t } from '../../base/localize.ts';
 import { actionLines } from '../../engine/action-text.ts';
 import { shownCommands } from '../../engine/shown-commands.ts';
 import type { ClusterState } from '../../operations/cluster-state.ts';
-import { freedInWords } from '../../operations/outcome-in-words.ts';
+import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { isForApiServer, type Plan } from '../../operations/plan.ts';
 import type { HostsFile } from '../../operations/recovery/hosts-file.ts';
 import { localCommand } from '../../base/shell/local-command.ts';
@@ -131,9 +131,13 @@ const resumedFlags = [
 
 /** The command as the user can run it, without a password or token. */
 export function resumeCommand(id: string, given: ResumeFlags): string {
+	return localCommand(['quorum', 'plan', 'resume', id, ...resumedOptions(given)]);
+}
+
+function resumedOptions(given: ResumeFlags): string[] {
 	// As options, the values of variables would override a saved connection.
 	const flags = given.connection === undefined ? given : withoutVariables(given);
-	const options = resumedFlags.flatMap(name => {
+	return resumedFlags.flatMap(name => {
 		const value = name === 'user' ? flags.user?.replace(/:.*/s, '') : flags[name];
 		const option = `--${name.replace(/[A-Z]/g, letter => `-${letter.toLowerCase()}`)}`;
 		if (value === false) {
@@ -141,7 +145,6 @@ export function resumeCommand(id: string, given: ResumeFlags): string {
 		}
 		return value === undefined ? [] : value === true ? [option] : [option, value];
 	});
-	return localCommand(['quorum', 'plan', 'resume', id, ...options]);
 }
 
 /** For a plan of an earlier command. A restore has changed the ID of the cluster since, but its plan has the old one. */
@@ -175,13 +178,26 @@ async function reportEnd(end: PlanEnd, plan: Plan, flags: ResumeFlags, host: Ter
 		default:
 			notify(
 				t('Stopped at step "{0}": {1}', end.stopped.title, end.reported),
-				t(
-					'To continue, run: {0}',
-					resumeCommand(plan.id, flags) + (host.hasAskedFor(end.stopped) ? ' --by-hand-done' : ''),
-				),
+				end.isOutdated
+					? newPlanAdvice(plan, flags)
+					: t(
+							'To continue, run: {0}',
+							resumeCommand(plan.id, flags) + (host.hasAskedFor(end.stopped) ? ' --by-hand-done' : ''),
+						),
+				...(end.wayBack ? [wayBackHeading(), ...end.wayBack.map(line => `  ${line}`)] : []),
 			);
 			return 1;
 	}
+}
+
+function newPlanAdvice({ createdBy, cluster }: Plan, { hosts: _, ...flags }: ResumeFlags): string {
+	if (!createdBy) {
+		return t('To continue, create a new plan with the command that created this one.');
+	}
+	// A resumed plan finds its connection by itself.
+	const connection = flags.connection ?? (cluster.name === '' ? undefined : cluster.name);
+	const options = resumedOptions({ ...flags, ...(connection !== undefined && { connection }) });
+	return t('To continue with a new plan, run: {0}', localCommand(['quorum', ...createdBy, ...options]));
 }
 
 /** The current state of the cluster, from read-only calls. */

@@ -1,10 +1,11 @@
+import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { t } from '../../base/localize.ts';
 import type { Survey } from '../../operations/run/recover/recover.ts';
 import { withConnectionFlags } from '../flags.ts';
 import { withOperationFlags } from './flags.ts';
 import { operateOnHosts, resumeWith } from './operate.ts';
-import { openHosts, surveyHosts, withHosts, type HostsFlags, type OpenedHosts } from './survey-hosts.ts';
+import { hostsOptions, openHosts, surveyHosts, withHosts, type HostsFlags, type OpenedHosts } from './survey-hosts.ts';
 import { print, printLines } from '../print.ts';
 
 const methods = ['start', 'force-new-cluster', 'restore-snapshot'] as const;
@@ -62,6 +63,11 @@ async function recover(flags: RecoverFlags): Promise<number> {
 	const { isRecovery } = await import('../../operations/recovery/decide.ts');
 	const { way: kind, snapshot } = flags;
 	const choice = { ...(kind && { kind }), ...(snapshot !== undefined && { snapshot }) };
+	const createdBy = [
+		...['recover', 'run', ...hostsOptions(flags)],
+		...(kind ? ['--way', kind] : []),
+		...(snapshot === undefined ? [] : ['--snapshot', resolve(snapshot)]),
+	];
 	const opened = await open(flags);
 	for (let isStopped = false; ; isStopped = true) {
 		const seen = await surveyHosts(opened);
@@ -72,7 +78,7 @@ async function recover(flags: RecoverFlags): Promise<number> {
 		}
 		demandRecovery(seen, kind, resumeWith(flags));
 		const plan = await planOf(seen, choice, new AbortController().signal);
-		const code = await operateOnHosts(flags, plan, opened.entered, opened.file);
+		const code = await operateOnHosts(flags, { ...plan, createdBy }, opened.entered, opened.file);
 		// Only a stopped cluster shows which data will be lost.
 		if (code !== 0 || flags.dryRun || first?.kind !== 'stop-new-cluster') {
 			return code;

@@ -12,7 +12,7 @@ import { isPlainFolder, usualBackup, type BackupOptions } from '../../operations
 import { withOperationFlags, type OperationFlags } from './flags.ts';
 import { refuseLocalFile } from './next-step.ts';
 import { operate, operateOnHosts, resumeWith } from './operate.ts';
-import { openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
+import { hostsOptions, openHosts, surveyHosts, withHosts, type HostsFlags } from './survey-hosts.ts';
 import { notify, print, printLines } from '../print.ts';
 import { terminalHost } from '../terminal.ts';
 
@@ -106,7 +106,8 @@ async function restore(snapshot: string, flags: HostsFlags): Promise<number> {
 		const { adviceWithQuorum } = await import('../../operations/run/recover/recover.ts');
 		notify(...adviceWithQuorum(seen, choice.resume));
 	}
-	return operateOnHosts(flags, plan, opened.entered, opened.file);
+	const createdBy = ['snapshot', 'restore', resolve(snapshot), ...hostsOptions(flags)];
+	return operateOnHosts(flags, { ...plan, createdBy }, opened.entered, opened.file);
 }
 
 function withBackupFlags(command: Command): Command {

@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ExpectedError } from '../../base/errors.ts';
 import { t } from '../../base/localize.ts';
@@ -24,6 +25,15 @@ export function withHosts(command: Command): Command {
 			t('host or member whose data is lost for good, although Quorum could not read it (repeatable)'),
 			(name: string, names: readonly string[] = []) => [...names, name],
 		);
+}
+
+/** The options of `withHosts` for a later command, which can run in another folder. */
+export function hostsOptions({ hosts, sshConfig, lost = [] }: HostsFlags): string[] {
+	return [
+		...(hosts === undefined ? [] : ['--hosts', resolve(hosts)]),
+		...(sshConfig === undefined ? [] : ['--ssh-config', resolve(sshConfig)]),
+		...lost.flatMap(name => ['--lost', name]),
+	];
 }
 
 /** The hosts and the access to etcd that the options name. */

@@ -23,6 +23,7 @@ export type CopySums = ReadonlyMap<string, string>;
 /**
  * Copies a member's files to a local folder that only this user can read. Throws unless every file arrived with its size. The
  * database is copied before the log: etcd writes an entry to the log before the database, so the copied log contains all entries.
+ * `isWanted` chooses among the files other than the database.
  */
 export async function copyMember(
 	shell: HostShell,
@@ -30,6 +31,7 @@ export async function copyMember(
 	files: HostData['files'],
 	into: string,
 	onFile: (path: string) => void,
+	isWanted: (path: string) => boolean = () => true,
 ): Promise<CopySums> {
 	for (let attempt = 1; ; attempt++) {
 		const sums = new Map<string, string>();
@@ -48,7 +50,7 @@ export async function copyMember(
 			if (now.problem !== undefined) {
 				throw new IncompleteCopy(now.problem);
 			}
-			for (const file of now.files.filter(each => !isDatabase(each))) {
+			for (const file of now.files.filter(each => !isDatabase(each) && isWanted(each.path))) {
 				await copy(file);
 			}
 			return sums;

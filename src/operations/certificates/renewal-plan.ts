@@ -112,8 +112,16 @@ function backUp(node: SurveyedNode, backup: string): Step {
 function renew(node: SurveyedNode, backup: string): Step {
 	const script = sh('timeout 240 kubeadm certs renew all >/dev/null');
 	const restore = ['tar', '-C', '/', '--exclude=etc/kubernetes/manifests', '-xf', backup, 'etc/kubernetes'];
+	const { name } = node.host;
+	const isBackedUp = condition(
+		node,
+		sh(scripts.isBackedUp, backup, '/'),
+		t('The backup on {0} has the present certificates.', name),
+		t('The backup on {0} could not undo the renewal, because this file has changed since:', name),
+	);
 	return {
-		...stepOn(node, 'renew', t('Renew the certificates of {0}', node.host.name), script),
+		...stepOn(node, 'renew', t('Renew the certificates of {0}', name), script),
+		reliesOn: [{ condition: isBackedUp, isChangedByStep: true }],
 		undo: shellCommand(restore),
 	};
 }

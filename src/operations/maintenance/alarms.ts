@@ -15,6 +15,7 @@ import {
 } from '../cluster-state.ts';
 import { knownAlarms } from '../known-alarms.ts';
 import type { Plan, Step } from '../plan.ts';
+import { stillSaved } from '../premises.ts';
 import { installationIn, instructionsOf, targetOf } from './by-installation.ts';
 import { compactionLoss, compactionNotes, compactStep, newestRevision } from './compact.ts';
 import { defragmentationNotes, defragmentSteps, gainsSpace, membersToDefragment } from './defragment.ts';
@@ -90,6 +91,7 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 		throw new ExpectedError(t('No member has enough free pages to gain space. {0}', members.map(usage).join(' ')));
 	}
 	const source = memberToAsk(state, undefined);
+	const saving = snapshotSteps(state, source, options.snapshotPath);
 	return planFor(state, 'nospace', {
 		title: raised.length === 0 ? t('Free space') : t('Free space and disarm the NOSPACE alarm'),
 		notes: [
@@ -109,8 +111,8 @@ export function nospacePlan(state: ClusterState, options: NospaceOptions): Plan 
 				: []),
 		],
 		steps: [
-			...snapshotSteps(state, source, options.snapshotPath),
-			...(revision === undefined ? [] : [compactStep(state, revision)]),
+			...saving,
+			...(revision === undefined ? [] : [{ ...compactStep(state, revision), reliesOn: stillSaved(saving) }]),
 			...defragmentSteps(state, fragmented),
 			...(quotaBytes === undefined ? [] : members.map(member => quotaStep(state, member, quotaBytes, options))),
 			...disarmSteps(state, raised),

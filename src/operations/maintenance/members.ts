@@ -19,7 +19,8 @@ import {
 	type MemberState,
 } from '../cluster-state.ts';
 import { etcdctl, operands, promoteByUrl } from '../etcdctl.ts';
-import type { Plan, Step } from '../plan.ts';
+import type { Plan, Premise, Step } from '../plan.ts';
+import { stillSaved } from '../premises.ts';
 import { tallyInWords, toleranceInWords } from '../tally-in-words.ts';
 import { assertMayAdd, assertMayRemove, findManager, findWayBack, refuseReplacing } from './by-installation.ts';
 import { moveDataAsideStep, readyRatio, startStep } from './member-host-steps.ts';
@@ -218,6 +219,7 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 		);
 	}
 	const between = afterRemoval(tally(state), member.id);
+	const saving = snapshotSteps(state, memberToAsk(without(state, member), undefined), options.snapshotPath);
 	return planFor(state, 'member-replace', {
 		title: t('Replace member {0}', nameOrId(member)),
 		notes: [
@@ -233,9 +235,9 @@ export function replaceMemberPlan(state: ClusterState, options: ReplaceOptions):
 			),
 		],
 		steps: [
-			...snapshotSteps(state, memberToAsk(without(state, member), undefined), options.snapshotPath),
-			...removeSteps(state, member),
-			moveDataAsideStep(state, member),
+			...saving,
+			...removeSteps(state, member, stillSaved(saving)),
+			{ ...moveDataAsideStep(state, member), reliesOn: [sameMembers(without(state, member))] },
 			...addSteps(without(state, member), name, peerUrl, others),
 		],
 		losses: [
@@ -262,7 +264,19 @@ function removalNotes(state: ClusterState, member: MemberState): string[] {
 	];
 }
 
-function removeSteps(state: ClusterState, member: MemberState): Step[] {
+function sameMembers(state: ClusterState, leaving?: MemberState): Premise {
+	const members = state.members.map(({ id, isLearner, peerUrls }) => ({ id, isLearner, peerUrls }));
+	const question = { name: 'same-members', members, ...(leaving && { leavingId: leaving.id }) } as const;
+	return { condition: clusterCondition(leaving ? without(state, leaving) : state, question) };
+}
+
+/** A voter that was down is usually removed for that reason. */
+function stillDown(state: ClusterState, { id, isLearner }: MemberState): Premise[] {
+	const isDown = !isLearner && !liveVoters(state).some(voter => voter.id === id);
+	return isDown ? [{ condition: clusterCondition(state, { name: 'not-voting', memberId: id }) }] : [];
+}
+
+function removeSteps(state: ClusterState, member: MemberState, saved: readonly Premise[] = []): Step[] {
 	assertQuorum(state);
 	refuseLosingQuorum(state, member, afterRemoval(tally(state), member.id));
 	const endpoint = endpointToAsk(state, member);
@@ -272,6 +286,7 @@ function removeSteps(state: ClusterState, member: MemberState): Step[] {
 		title: t('Remove {0} from the cluster', nameWithId(member)),
 		action: { kind: 'etcd', endpoint, call: { name: 'member-remove', memberId: member.id } },
 		command: etcdctl(state, endpoint, 'member', 'remove', member.id),
+		reliesOn: [sameMembers(state, member), ...stillDown(state, member), ...saved],
 		doneWhen: isGone,
 		precheck: clusterCondition(without(state, member), { name: 'quorum-without', memberId: member.id }),
 		postcheck: { kind: 'all', conditions: [isGone, healthy(without(state, member))] },

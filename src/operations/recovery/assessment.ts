@@ -86,6 +86,15 @@ export function answersOf(assessments: readonly Assessment[]): MemberAnswer[] {
 	return assessments.flatMap(({ answers = [] }) => answers);
 }
 
+/** Whether clients may be able to write: a voter has a leader, or an etcd runs that could not be asked. */
+export function mayHaveLeader(assessments: readonly Assessment[]): boolean {
+	const assessed = assessments.filter(isAssessed);
+	return (
+		[...assessed, ...answersOf(assessments)].some(({ hasLeader }) => hasLeader === true) ||
+		assessed.some(({ look, hasLeader }) => look?.process && hasLeader === undefined)
+	);
+}
+
 export type DataState =
 	| { readonly kind: 'read'; readonly disk: MemberDisk }
 	| { readonly kind: 'none'; readonly dataDir: string }

@@ -103,6 +103,7 @@ export function stopApiServersByHandStep(): Step {
 			],
 		},
 		command: '',
+		undo: t('Start the API servers, controller managers and schedulers again.'),
 		canRepeat: true,
 		timeoutMs: commandMs,
 	};

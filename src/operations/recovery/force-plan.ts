@@ -1,7 +1,7 @@
 import { forFrontEnd } from '../../base/front-end.ts';
 import { t } from '../../base/localize.ts';
 import type { MemberDisk } from '../../model/disk-facts.ts';
-import type { Condition, SshCondition, Step } from '../plan.ts';
+import type { Condition, Premise, SshCondition, Step } from '../plan.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import { hostPathOf } from '../../base/host-paths.ts';
 import { etcdctl, promoteByUrl } from '../etcdctl.ts';
@@ -71,10 +71,23 @@ export function fenceStep(host: ActHost, allowsLeader = false): Step {
 		doneWhen: fenced,
 		...(!allowsLeader && { precheck: noLeader(host) }),
 		postcheck: fenced,
-		undo: t('On {0}: {1}', host.name, host.runs.unfence),
+		undo: host.hasData ? t('On {0}: {1}', host.name, host.runs.unfence) : keepStopped(host.name),
 		canRepeat: true,
 		timeoutMs: startMs,
 	};
+}
+
+export function keepStopped(name: string): string {
+	return t('Keep {0} stopped: it has no data, and can start a second, empty cluster.', name);
+}
+
+export function isStopped(host: ActHost): SshCondition {
+	return condition(
+		host,
+		notRunning(host.dataDir),
+		t('etcd is not running on {0}.', host.name),
+		t('etcd is running on {0}. Its data is not changed.', host.name),
+	);
 }
 
 export function backUpStep(host: ActHost): Step {
@@ -146,10 +159,24 @@ export function fenceByHandSteps(left: readonly LeftOut[]): Step[] {
 		},
 		command: '',
 		...(clientUrls.length > 0 && { postcheck: etcdCondition(clientUrls, { name: 'silent' }) }),
+		undo: t(
+			'If you have stopped etcd or an API server on {0}, start it again. Do not start an etcd without data.',
+			namesOf(left),
+		),
 		canRepeat: true,
 		timeoutMs: 15_000,
 	};
 	return left.length === 0 ? [] : [step];
+}
+
+/** The members that a plan cannot stop have not formed the old cluster again, and stay down once the user has stopped them. */
+export function stillLeftOut(left: readonly LeftOut[], allowsLeader: boolean): Premise[] {
+	const clientUrls = left.flatMap(each => each.clientUrls);
+	const premises: Premise[] = [
+		...(allowsLeader ? [] : [{ condition: etcdCondition(clientUrls, { name: 'no-leader' }) }]),
+		{ condition: etcdCondition(clientUrls, { name: 'silent' }), early: 'never' },
+	];
+	return clientUrls.length > 0 ? premises : [];
 }
 
 export function unlistedReason(name: string): string {
@@ -160,12 +187,19 @@ export function unlistedReason(name: string): string {
 }
 
 /** Starts the member as a single-member cluster. The flag is removed even if the connection is lost. */
-export function forceSteps(host: ActHost): Step[] {
+export function forceSteps(host: ActHost, reliesOn: readonly Premise[], others: readonly ActHost[]): Step[] {
 	const unforced = condition(
 		host,
 		runsUnforced(host.dataDir),
 		t('etcd is running on {0} without --force-new-cluster.', host.name),
 		t('etcd is not running on {0} yet, or still runs with --force-new-cluster.', host.name),
+	);
+	// A repeated step cannot compare the log, which its first attempt may have changed.
+	const hasFiles = condition(
+		host,
+		sh('[ -s "$1/member/snap/db" ]', host.dataDir),
+		t('{0} has its database.', host.name),
+		t('The database or the WAL of {0} is gone.', host.name),
 	);
 	const serves = etcdCondition([host.clientUrl], { name: 'healthy', despite: ['NOSPACE'] });
 	return [
@@ -173,7 +207,9 @@ export function forceSteps(host: ActHost): Step[] {
 			id: `force-${host.name}`,
 			title: t('Start a new cluster from the data of {0}', host.name),
 			...onHost(host, host.runs.force),
+			reliesOn,
 			doneWhen: unforced,
+			precheck: allOf(hasFiles, ...others.map(isStopped)),
 			...onceRunning(host, serves),
 			undo: t('Stop etcd on {0}, then restore the manifest and the copy of the data.', host.name),
 			canRepeat: true,
@@ -223,7 +259,8 @@ export function reapplySteps(host: ActHost, { document, log, database }: MemberD
 			];
 }
 
-export function clearStep(host: ActHost): Step {
+/** `others` must be stopped, too. */
+export function clearStep(host: ActHost, reliesOn: readonly Premise[], others: readonly ActHost[] = []): Step {
 	const movesBack = [[`${host.kept}/moved-member`, `${host.dataDir}/member`]];
 	if (host.wal) {
 		movesBack.push([host.wal.kept, host.wal.dir]);
@@ -238,12 +275,8 @@ export function clearStep(host: ActHost): Step {
 			t('The old data of {0} is moved aside.', host.name),
 			t('The old data of {0} is still in place.', host.name),
 		),
-		precheck: condition(
-			host,
-			notRunning(host.dataDir),
-			t('etcd is not running on {0}.', host.name),
-			t('etcd is running on {0}. Its data is not changed.', host.name),
-		),
+		reliesOn,
+		precheck: allOf(...[host, ...others].map(isStopped)),
 		undo: t('On {0}: {1}', host.name, movesBack.map(paths => shellCommand(['mv', '-T', ...paths])).join(' && ')),
 		canRepeat: true,
 		timeoutMs: commandMs,
@@ -251,7 +284,7 @@ export function clearStep(host: ActHost): Step {
 }
 
 /** Adds a member with an empty data directory as a learner, then promotes it. */
-export function rejoinSteps(host: ActHost, present: readonly ActHost[]): Step[] {
+export function rejoinSteps(host: ActHost, present: readonly ActHost[], reliesOn: readonly Premise[]): Step[] {
 	const endpoints = present.map(({ clientUrl }) => clientUrl);
 	const [endpoint = ''] = endpoints;
 	const member = { peerUrl: host.peerUrl };
@@ -265,7 +298,7 @@ export function rejoinSteps(host: ActHost, present: readonly ActHost[]): Step[] 
 	);
 	const caughtUp = etcdCondition(endpoints, { name: 'caught-up', member, ratio: 0.95 });
 	return [
-		clearStep(host),
+		clearStep(host, reliesOn),
 		{
 			id: `add-${host.name}`,
 			title: t('Add {0} as a learner', host.memberName),

@@ -18,6 +18,21 @@ export function isRenewed(key: string): boolean {
 	return /^\/registry\/(leases|masterleases|events)\//.test(key);
 }
 
+/** Whether a restore leaves the key out of its comparisons. API servers note their compactions in `compact_rev_key`. */
+export function isBookkeeping(key: string): boolean {
+	return isRenewed(key) || key === 'compact_rev_key';
+}
+
+export function entryLoss({ index, term, request, keys }: UncommittedEntry): string {
+	return t(
+		'Entry {0} of term {1}: {2} {3}. It may have been acknowledged.',
+		index,
+		term,
+		request,
+		[...new Set(keys)].join(' '),
+	);
+}
+
 /** What is lost if the cluster is recovered from the best files; single entries last. */
 export function lossesOfForce(best: HostRank, { ranking, comparison, seen, discarded }: Seen): string[] {
 	return [
@@ -26,17 +41,7 @@ export function lossesOfForce(best: HostRank, { ranking, comparison, seen, disca
 		...unseenLosses(comparison),
 		...oldEtcd(best.host, seen),
 		...unlistedOf(seen.filter(({ writes }) => writes === undefined)),
-		...discarded
-			.filter(({ keys }) => keys.length === 0 || !keys.every(isRenewed))
-			.map(({ index, term, request, keys }) =>
-				t(
-					'Entry {0} of term {1}: {2} {3}. It may have been acknowledged.',
-					index,
-					term,
-					request,
-					[...new Set(keys)].join(' '),
-				),
-			),
+		...discarded.filter(({ keys }) => keys.length === 0 || !keys.every(isRenewed)).map(entryLoss),
 	];
 }
 

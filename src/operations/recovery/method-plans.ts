@@ -1,4 +1,5 @@
 import { t } from '../../base/localize.ts';
+import { stillSaved } from '../premises.ts';
 import type { Plan, PlanAccess, PlanCluster, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
@@ -14,10 +15,12 @@ import {
 	runningStep,
 	startByHandStep,
 	startStep,
+	stillLeftOut,
 	stillStoppedStep,
 	type LeftOut,
 } from './force-plan.ts';
 import { prepareSteps, restorableNotes, restoreRankOf, restoreSteps, type RestorableFile } from './restore-plan.ts';
+import { allUnchanged, withSameMember, type Reading } from './readings.ts';
 import { inPart, namesOf } from './step-parts.ts';
 import { reasonFor, type Reached } from './left-out.ts';
 import { checkAll, lastSteps, rejoinAll, stopAll, withApiServer } from './phases.ts';
@@ -40,6 +43,7 @@ export interface Situation {
 	/** The hosts that the plan can change. */
 	readonly hosts: readonly ActHost[];
 	readonly left: readonly LeftOut[];
+	readonly readings: readonly Reading[];
 	readonly notes: readonly string[];
 	readonly assessed: (host: ActHost) => Assessed | undefined;
 	readonly accessTo: (used: readonly ActHost[], hasAuthentication: boolean | undefined) => PlanAccess;
@@ -58,6 +62,7 @@ export function planStop(
 	assessments: readonly Assessment[],
 	reached: readonly Reached[],
 	hosts: readonly ActHost[],
+	readings: readonly Reading[],
 ): Pick<Plan, 'title' | 'notes' | 'steps'> {
 	const names = runningNewClusters(decision, assessments);
 	return {
@@ -69,12 +74,17 @@ export function planStop(
 					names.includes(name) && typeof host === 'string' ? { name, reason: host, clientUrls: [] } : [],
 				),
 			),
-			...hosts.filter(({ name }) => names.includes(name)).flatMap(host => [fenceStep(host, true), backUpStep(host)]),
+			...hosts
+				.filter(({ name }) => names.includes(name))
+				.flatMap(host => [withSameMember(fenceStep(host, true), readings, host.name), backUpStep(host)]),
 		],
 	};
 }
 
-export function planStart({ plan, reached, hosts, notes, assessed, accessTo }: Situation, decision: Decision): Plan {
+export function planStart(
+	{ plan, reached, hosts, readings, notes, assessed, accessTo }: Situation,
+	decision: Decision,
+): Plan {
 	const sound = hosts.filter(({ name }) => isSound(name, decision));
 	const byHand = reached.filter(({ name, host }) => typeof host === 'string' && isSound(name, decision));
 	return {
@@ -87,7 +97,7 @@ export function planStart({ plan, reached, hosts, notes, assessed, accessTo }: S
 		notes,
 		steps: [
 			...byHand.map(({ name }) => startByHandStep(name, reasonFor(name, reached))),
-			...sound.map(startStep),
+			...sound.map(host => withSameMember(startStep(host), readings, host.name)),
 			...inPart(
 				t('Restart the control plane on {0}', namesOf(withApiServer(sound))),
 				withApiServer(sound).map(restartStep),
@@ -100,7 +110,7 @@ export function planStart({ plan, reached, hosts, notes, assessed, accessTo }: S
 
 /** Returns the reason if the method cannot be automated. */
 export function planNewCluster(
-	{ plan, reached, hosts, left, notes, assessed, accessTo }: Situation,
+	{ plan, reached, hosts, left, readings, notes, assessed, accessTo }: Situation,
 	way: Way,
 ): Plan | string {
 	const best = hosts.find(({ name }) => name === way.from);
@@ -114,6 +124,7 @@ export function planNewCluster(
 	const { disk, data } = assessed(best) ?? {};
 	const reapply = disk ? reapplySteps(best, disk) : [];
 	const others = hosts.filter(host => host !== best);
+	const reliesOn = [...allUnchanged(readings, best.name, 'changes'), ...stillLeftOut(left, false)];
 	const copyBytes = (data?.files ?? []).reduce((sum, { bytes }) => sum + bytes, 0) * 1.1;
 	return {
 		...plan,
@@ -130,18 +141,18 @@ export function planNewCluster(
 			...inPart(t('Copy the data of {0} and start a new cluster from it', best.name), [
 				backUpStep(best),
 				...others.map(stillStoppedStep),
-				...forceSteps(best),
+				...forceSteps(best, reliesOn, others),
 				...reapply,
 				...withApiServer([best]).map(restartStep),
 			]),
-			...rejoinAll(best, others),
+			...rejoinAll(best, others, readings, disk?.database?.revision ?? 0),
 		],
 	};
 }
 
 /** Returns the reason if the method cannot be automated. */
 export function planRestore(
-	{ plan, reached, hosts, left, notes, accessTo }: Situation,
+	{ plan, reached, hosts, left, readings, notes, accessTo }: Situation,
 	decision: Decision,
 	{ file, restoredId, deliberate }: PlanOrder,
 ): Plan | string {
@@ -154,6 +165,11 @@ export function planRestore(
 	const others = hosts.filter(host => host !== first);
 	const revision = Math.max(0, ...decision.ranking.map(({ rank }) => rank.revision ?? 0));
 	const allowsLeader = deliberate !== undefined;
+	const reliesOn = [
+		...allUnchanged(readings, first.name, 'moves'),
+		...stillLeftOut(left, allowsLeader),
+		...stillSaved(deliberate ?? []),
+	];
 	return {
 		...plan,
 		restoredId: restoredId(first.peerUrl),
@@ -171,10 +187,10 @@ export function planRestore(
 			...stopAll(hosts, left, allowsLeader),
 			...inPart(t('Move the data of {0} aside and start etcd with the restored data', first.name), [
 				...others.map(stillStoppedStep),
-				...restoreSteps(first),
+				...restoreSteps(first, reliesOn, others),
 				...withApiServer([first]).map(restartStep),
 			]),
-			...rejoinAll(first, others),
+			...rejoinAll(first, others, readings, file.revision),
 		],
 	};
 }

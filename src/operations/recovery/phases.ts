@@ -12,7 +12,8 @@ import {
 	spaceStep,
 	type LeftOut,
 } from './force-plan.ts';
-import { inPart, namesOf } from './step-parts.ts';
+import { unchanged, type Reading } from './readings.ts';
+import { etcdCondition, inPart, namesOf } from './step-parts.ts';
 
 /** The other members receive a database of `databaseBytes`. The data of `cleared` is moved aside. */
 export function checkAll(
@@ -49,13 +50,22 @@ export function stopAll(hosts: readonly ActHost[], left: readonly LeftOut[], all
 	];
 }
 
-/** The API server of a host uses the member on that host, so it starts when that member is a voter. */
-export function rejoinAll(first: ActHost, others: readonly ActHost[]): Step[] {
+/**
+ * The API server of a host uses the member on that host, so it starts when that member is a voter. `revision` is that of the data
+ * with which `first` has started.
+ */
+export function rejoinAll(
+	first: ActHost,
+	others: readonly ActHost[],
+	readings: readonly Reading[],
+	revision: number,
+): Step[] {
 	const all = [first, ...others];
+	const hasData = { condition: etcdCondition([first.clientUrl], { name: 'revision-at-least', revision }) };
 	return [
 		...others.flatMap((host, index) =>
 			inPart(t('Move the data of {0} aside and rejoin it with the data of {1}', host.name, first.name), [
-				...rejoinSteps(host, all.slice(0, index + 1)),
+				...rejoinSteps(host, all.slice(0, index + 1), [...unchanged(readings, host.name, 'moves'), hasData]),
 				...withApiServer([host]).map(restartStep),
 			]),
 		),

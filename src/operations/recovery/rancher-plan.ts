@@ -3,7 +3,7 @@ import { rancherSetting } from '../../model/rancher.ts';
 import type { Plan, Step } from '../plan.ts';
 import { dataStateOf, isAssessed, type Assessment } from './assessment.ts';
 import type { Decision, Way } from './decide.ts';
-import { fenceByHandSteps, unlistedReason, type LeftOut } from './force-plan.ts';
+import { fenceByHandSteps, keepStopped, unlistedReason, type LeftOut } from './force-plan.ts';
 import { isSound, runningNewClusters, type PlanOrder } from './method-plans.ts';
 import { byHand, moveAside, words } from './rancher-scripts.ts';
 import { hasEtcdRole, joinUrlOf, whyWithoutFlags, type Server } from './rancher-server.ts';
@@ -18,10 +18,11 @@ import {
 	stopStep,
 } from './rancher-steps.ts';
 import { tokenSteps } from './rancher-token.ts';
+import { allUnchanged, readingsOf, unchanged, withSameMember, type Reading } from './readings.ts';
 import { restorableNotes, type RestorableFile } from './restore-plan.ts';
 import { namesOf } from './step-parts.ts';
 
-type Order = Pick<PlanOrder, 'id' | 'createdAt' | 'cluster' | 'file'>;
+type Order = Pick<PlanOrder, 'id' | 'createdAt' | 'cluster' | 'file' | 'deliberate'>;
 
 /** The result is the reason if there is no plan. */
 type Content = Pick<Plan, 'title' | 'notes' | 'steps'> | string;
@@ -32,19 +33,20 @@ export function rancherPlan(
 	way: Way,
 	decision: Decision,
 	assessments: readonly Assessment[],
-	{ file, ...order }: Order,
+	{ file, deliberate, ...order }: Order,
 ): Plan | string {
+	const readings = readingsOf(assessments, deliberate);
 	const content =
 		way.kind === 'start'
-			? planStart(servers, decision)
+			? planStart(servers, decision, readings)
 			: way.kind === 'stop-new-cluster'
-				? planStop(servers, runningNewClusters(decision, assessments))
-				: planReset(servers, way, leftOutOf(servers, decision, assessments), order.id, file);
+				? planStop(servers, runningNewClusters(decision, assessments), readings)
+				: planReset(servers, way, leftOutOf(servers, decision, assessments), order.id, file, readings);
 	if (typeof content === 'string') {
 		return content;
 	}
 	const notes = [...way.reasons, ...decision.unknown, byHandNote(), ...content.notes];
-	return { ...order, ...content, losses: way.losses, notes };
+	return { ...order, ...content, hosts: readings.map(({ ssh }) => ssh), losses: way.losses, notes };
 }
 
 function byHandNote(): string {
@@ -53,7 +55,7 @@ function byHandNote(): string {
 	);
 }
 
-function planStart(servers: readonly Server[], decision: Decision): Content {
+function planStart(servers: readonly Server[], decision: Decision, readings: readonly Reading[]): Content {
 	const sound = servers.filter(server => isSound(server.name, decision) || !hasEtcdRole(server));
 	const others = servers.filter(server => !sound.includes(server));
 	return {
@@ -64,15 +66,17 @@ function planStart(servers: readonly Server[], decision: Decision): Content {
 				name,
 			),
 		),
-		steps: sound.map(server => startStep(server, false)),
+		steps: sound.map(server => withSameMember(startStep(server, false), readings, server.name)),
 	};
 }
 
-function planStop(servers: readonly Server[], names: readonly string[]): Content {
+function planStop(servers: readonly Server[], names: readonly string[], readings: readonly Reading[]): Content {
 	return {
 		title: t('Stop the new cluster on {0}', names.join(', ')),
 		notes: [t('Afterwards the recovery continues, and lists what was written to the new cluster.')],
-		steps: servers.filter(({ name }) => names.includes(name)).map(stopStep),
+		steps: servers
+			.filter(({ name }) => names.includes(name))
+			.map(server => withSameMember(stopStep(server), readings, server.name)),
 	};
 }
 
@@ -95,6 +99,7 @@ function planReset(
 	left: readonly LeftOut[],
 	id: string,
 	file: RestorableFile | undefined,
+	readings: readonly Reading[],
 ): Content {
 	const members = servers.filter(hasEtcdRole);
 	const hasData = ({ assessed }: Server): boolean => dataStateOf(assessed).kind === 'read';
@@ -125,13 +130,22 @@ function planReset(
 		steps: [
 			...checks,
 			...fenceByHandSteps(left),
-			...servers.map(stopStep),
-			resetStep(first, id, file !== undefined),
+			...servers.map(server => ({ ...stopStep(server), undo: undoOfStop(server) })),
+			{ ...resetStep(first, id, file !== undefined), reliesOn: allUnchanged(readings, first.name, 'changes') },
 			startStep(first, true),
 			...servers.filter(server => !hasEtcdRole(server)).map(server => startStep(server, false)),
-			...others.map(server => rejoinStep(server, url ?? '', id, file?.isForeign ?? false)),
+			...others.map(server => ({
+				...rejoinStep(server, url ?? '', id, file?.isForeign ?? false),
+				reliesOn: unchanged(readings, server.name, 'changes'),
+			})),
 		],
 	};
+}
+
+function undoOfStop(server: Server): string {
+	return hasEtcdRole(server) && dataStateOf(server.assessed).kind === 'none'
+		? keepStopped(server.name)
+		: t('On {0}: {1}', server.name, startStep(server, false).command);
 }
 
 function dataSteps(servers: readonly Server[], { name, assessed }: Server): Step[] | string {
@@ -174,7 +188,11 @@ function afterwards(
 }
 
 /** Replaces the SQLite database of a single server. */
-export function sqlitePlan(server: Server, file: RestorableFile, order: Omit<Order, 'file'>): Plan | string {
+export function sqlitePlan(
+	server: Server,
+	file: RestorableFile,
+	order: Omit<Order, 'file' | 'deliberate'>,
+): Plan | string {
 	const { name, dataDir, state } = server;
 	if (rancherSetting(state.rancher, 'server') !== undefined) {
 		return t('{0} is a SQLite database, not a snapshot of etcd.', file.path);

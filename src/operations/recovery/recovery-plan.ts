@@ -5,6 +5,7 @@ import { isAssessed, type Assessed, type Assessment } from './assessment.ts';
 import type { Decision, Method, Way } from './decide.ts';
 import { rancherPlan } from './rancher-plan.ts';
 import { serversOf } from './rancher-server.ts';
+import { readingsOf } from './readings.ts';
 import { unusedMembers } from './unused-members.ts';
 import { requiresClientCertificate } from '../../model/flags.ts';
 import { forgottenVoters, leftOut } from './left-out.ts';
@@ -23,8 +24,13 @@ export function recoveryPlan(
 	const unlisted = [...decision.unlisted, ...forgottenVoters(file?.members ?? [], assessments, decision)];
 	const servers = serversOf(assessments);
 	if (servers.length > 0) {
-		return rancherPlan(servers, way, { ...decision, unlisted }, assessments, { ...heading, ...(file && { file }) });
+		return rancherPlan(servers, way, { ...decision, unlisted }, assessments, {
+			...heading,
+			...(file && { file }),
+			...(deliberate && { deliberate }),
+		});
 	}
+	const readings = readingsOf(assessments, deliberate);
 	const addsFlags = way.kind === 'force-new-cluster' || way.kind === 'restore-snapshot';
 	const reached = assessments.map(each => {
 		const host = actHostOf(each, order.id);
@@ -34,16 +40,16 @@ export function recoveryPlan(
 		};
 	});
 	const hosts = reached.map(({ host }) => host).filter(host => typeof host !== 'string');
-	const plan = { ...heading, hosts: hosts.map(({ ssh }) => ssh), losses: way.losses };
+	const plan = { ...heading, hosts: [...new Set([...hosts, ...readings].map(({ ssh }) => ssh))], losses: way.losses };
 	if (way.kind === 'stop-new-cluster') {
-		return { ...plan, ...planStop(way, decision, assessments, reached, hosts) };
+		return { ...plan, ...planStop(way, decision, assessments, reached, hosts, readings) };
 	}
 	const left = leftOut(assessments, reached, { ...decision, unlisted }, hosts);
 	const notes = [...way.reasons, ...unusedMembers(way, decision, assessments), ...silentMembers(assessments)];
 	const assessed = (host: ActHost) => assessments.filter(isAssessed).find(each => each.host.name === host.name);
 	const accessTo = (used: readonly ActHost[], hasAuthentication: boolean | undefined) =>
 		accessOf(used, assessed, hasAuthentication ?? false, deliberate !== undefined);
-	const situation = { plan, reached, hosts, left, notes, assessed, accessTo };
+	const situation = { plan, reached, hosts, left, readings, notes, assessed, accessTo };
 	switch (way.kind) {
 		case 'start':
 			return planStart(situation, decision);

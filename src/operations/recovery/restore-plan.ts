@@ -4,7 +4,7 @@ import { t } from '../../base/localize.ts';
 import { shellCommand } from '../../base/shell/shell-command.ts';
 import type { Member } from '../../model/facts.ts';
 import { describeMissingWal } from '../../storage/analysis/sqlite.ts';
-import type { Step } from '../plan.ts';
+import type { Premise, Step } from '../plan.ts';
 import type { ActHost } from './act-host.ts';
 import { hasSum, isPlaced, place, remove, takeIn } from './data-scripts.ts';
 import { clearStep, onceRunning, startStep } from './force-plan.ts';
@@ -147,10 +147,10 @@ export function prepareSteps(host: ActHost, file: RestorableFile, planId: string
 }
 
 /** Replaces the data of a stopped member with the result of `prepareSteps`, and starts it alone. */
-export function restoreSteps(host: ActHost): Step[] {
+export function restoreSteps(host: ActHost, reliesOn: readonly Premise[], others: readonly ActHost[]): Step[] {
 	const restored = `${host.kept}/restored`;
 	return [
-		clearStep(host),
+		clearStep(host, reliesOn, others),
 		{
 			id: `place-${host.name}`,
 			title: t('Replace the data of {0} with the restored data', host.name),

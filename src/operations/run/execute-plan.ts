@@ -7,20 +7,16 @@ import { t } from '../../base/localize.ts';
 import type { Executors } from '../executor.ts';
 import type { HostSecrets } from '../../net/ssh/ssh-host.ts';
 import { identityInWords, isSameCluster } from '../../storage/analysis/cluster-identity.ts';
-import { standingOf, type Journal, type PlanOutcome } from '../journal.ts';
+import type { Journal } from '../journal.ts';
 import { assertRunnable, withRouteOfPlan } from '../in-pods.ts';
 import { lockNames } from '../lock-names.ts';
-import { changesCluster, clusterLabel, type Plan, type Step } from '../plan.ts';
+import { changesCluster, clusterLabel, type Plan } from '../plan.ts';
 import { runbook } from '../runbook.ts';
 import { accessOf, type Secrets } from '../../connect/connect.ts';
-import { executeStep, whyNotDone, type StepEnd } from './execute-step.ts';
+import { executeSteps, type StepsEnd } from './execute-steps.ts';
 import type { PlanHost } from './plan-host.ts';
 
-/** `stopped` is the step that failed or was not started. `freedBytes` is measured, in all runs of the plan together. */
-export type PlanEnd =
-	| { readonly outcome: 'completed'; readonly freedBytes?: number }
-	| { readonly outcome: 'refused' }
-	| { readonly outcome: Exclude<PlanOutcome, 'completed'>; readonly stopped: Step; readonly reported: string };
+export type PlanEnd = StepsEnd | { readonly outcome: 'refused' };
 
 /** The settings of a run. Tests provide their own executors and folder. */
 export interface PlanRunner {
@@ -115,6 +111,11 @@ async function isApproved(
 	if (approved && isProduction && typed !== label) {
 		throw new ExpectedError(t('The name you typed does not match the cluster name {0}. No changes were made.', label));
 	}
+	// The question can stay open for hours, and a cluster that was rebuilt meanwhile has the same ID.
+	const compacts = plan.steps.some(({ action }) => action.kind === 'etcd' && action.call.name === 'compact');
+	if (approved && compacts && !runner.executors) {
+		await demandSameCluster(plan, runner, host.signal);
+	}
 	return approved;
 }
 
@@ -138,7 +139,7 @@ async function executeIn(journal: OpenJournal, before: Journal, runner: PlanRunn
 	try {
 		await journal.write({ kind: 'approved', at: Date.now() });
 		const executors = runner.executors ?? (await executorsFor(runner, before.plan));
-		const end = await executeSteps(journal, before, executors, host);
+		const end = await executeSteps({ before, executors, host, write: entry => journal.write(entry) });
 		await journal.write({ kind: 'end', at: Date.now(), outcome: end.outcome });
 		return end;
 	} finally {
@@ -153,51 +154,4 @@ async function executorsFor(
 ): Promise<Executors> {
 	const { openExecutors } = await import('./executors.ts');
 	return openExecutors(connection, secrets, hostSecrets, plan, folder);
-}
-
-async function executeSteps(
-	journal: OpenJournal,
-	before: Journal,
-	executors: Executors,
-	host: PlanHost,
-): Promise<Exclude<PlanEnd, { outcome: 'refused' }>> {
-	const { steps } = before.plan;
-	const ends: StepEnd[] = before.entries.filter(entry => entry.kind === 'after');
-	for (const [index, step] of steps.entries()) {
-		const standing = standingOf(before, step);
-		if (standing === 'done') {
-			const why = await whyNotDone(step, executors, host.signal);
-			if (why !== undefined) {
-				return {
-					outcome: 'failed',
-					stopped: step,
-					reported: t('The plan does not fit these hosts any more: {0}', why),
-				};
-			}
-			continue;
-		}
-		if (host.signal.aborted) {
-			return { outcome: 'cancelled', stopped: step, reported: t('Canceled before this step.') };
-		}
-		host.progress(index + 1, steps.length, step);
-		const tell = (message: string) => host.progress(index + 1, steps.length, step, message);
-		const end = await journaled(journal, step, () => executeStep(step, standing, executors, host, tell));
-		ends.push(end);
-		host.ended(index + 1, steps.length, step, end.outcome, end.reported);
-		if (end.outcome === 'failed' || end.outcome === 'cancelled') {
-			return { outcome: end.outcome, stopped: step, reported: end.reported ?? '' };
-		}
-	}
-	const freed = ends.flatMap(({ freedBytes }) => freedBytes ?? []);
-	return freed.length === 0
-		? { outcome: 'completed' }
-		: { outcome: 'completed', freedBytes: freed.reduce((sum, bytes) => sum + bytes) };
-}
-
-/** Writes a line to disk before and after the step. */
-async function journaled(journal: OpenJournal, { id }: Step, work: () => Promise<StepEnd>): Promise<StepEnd> {
-	await journal.write({ kind: 'before', at: Date.now(), step: id });
-	const end = await work();
-	await journal.write({ kind: 'after', at: Date.now(), step: id, ...end });
-	return end;
 }

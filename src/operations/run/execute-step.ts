@@ -20,6 +20,8 @@ const pollMs = 500;
 /** Interval at which a command on a host is reported as still running. */
 const tickMs = 2000;
 const lookMs = 15_000;
+/** A WAL file has 64 MB, and a slow link carries some 100 kB per second. */
+const copyLogMs = 15 * 60_000;
 /** systemd gives a service 90 s to stop. */
 const unstickMs = 120_000;
 
@@ -37,7 +39,7 @@ export async function executeStep(
 	const measured: { freedBytes?: number } = {};
 	const freed = (bytes: number) => void (measured.freedBytes = bytes);
 	const asker = { executors, cancelled: host.signal, tell, freed };
-	let stoppedBeforeAction = needsOwnResult(step);
+	let stoppedBeforeAction = true;
 	try {
 		const wasDone = step.doneWhen && (await look(step.doneWhen, asker));
 		if (wasDone?.holds && standing === 'open' && needsOwnResult(step)) {
@@ -212,11 +214,14 @@ function silenceOf(error: unknown): Seen {
 	throw error;
 }
 
-async function look(condition: Condition, asker: Asker): Promise<Seen> {
+/** Reads a condition once. Throws `ExpectedError` if it cannot. */
+export async function look(condition: Condition, asker: Asker): Promise<Seen> {
 	if (condition.kind === 'all') {
 		return lookAtAll(condition.conditions, asker);
 	}
-	return inTime(lookMs, asker, run => executorOf(asker.executors, condition.kind).ask(condition, run));
+	return inTime(condition.kind === 'log' ? copyLogMs : lookMs, asker, run =>
+		executorOf(asker.executors, condition.kind).ask(condition, run),
+	);
 }
 
 async function lookAtAll(conditions: readonly Condition[], asker: Asker): Promise<Seen> {

@@ -11,6 +11,7 @@ import { accessOf, type Secrets } from '../../connect/connect.ts';
 import { kubernetesExecutor } from './kubernetes/executor.ts';
 import { podExecutor } from './pods/executor.ts';
 import { openEtcdPods } from '../../connect/members-of-pods.ts';
+import { logExecutor } from './recover/log-executor.ts';
 import { fileExecutor } from './snapshots/file-executor.ts';
 
 /** Everything that can change a cluster, by kind of action. A test ensures that only the plan runner imports this file. */
@@ -29,9 +30,11 @@ export async function openExecutors(
 	if (usesExec) {
 		return { etcd: podExecutor(await openEtcdPods(through), cluster.id) };
 	}
+	const sharing = join(folder, 'ssh');
 	return {
 		etcd: etcdExecutor(await accessOf(connection, secrets), restoredId, cluster.id),
 		file: fileExecutor(folder),
-		ssh: sshExecutor(hosts, hostSecrets, join(folder, 'ssh')),
+		ssh: sshExecutor(hosts, hostSecrets, sharing),
+		log: logExecutor(hosts, hostSecrets, { copies: join(folder, 'recovery', plan.id), sharing }),
 	};
 }

@@ -1,6 +1,7 @@
 import { Message } from '../../base/formats/protobuf.ts';
 import { DamageLog } from './damage.ts';
 import { mapKeyOf } from './live-keys.ts';
+import { decodeRaftRequest, type RaftRequest } from './wal/raft-request.ts';
 import type { WalFile } from './wal/wal-log.ts';
 import { recordsOf } from './wal/wal-record.ts';
 
@@ -12,6 +13,14 @@ export interface LoggedWrite {
 	readonly request: Uint8Array;
 	/** Set for a put, and for the deletion of one key. */
 	readonly key?: Uint8Array;
+	/** The keys that it can change. */
+	readonly ranges: readonly KeyRange[];
+}
+
+/** One key, unless it has an end. */
+export interface KeyRange {
+	readonly key: Uint8Array;
+	readonly end?: Uint8Array;
 }
 
 /** Limit for damaged logs; real clusters have far fewer uncommitted entries. */
@@ -49,5 +58,14 @@ function writeIn(data: Uint8Array): LoggedWrite[] {
 	const request = message.bytes(Number(field));
 	const content = message.message(Number(field));
 	const isOneKey = kind === 'put' || (kind === 'delete' && !content.has(2));
-	return [{ kind, request, ...(isOneKey && { key: content.bytes(1) }) }];
+	const decoded = decodeRaftRequest(data);
+	return [{ kind, request, ...(isOneKey && { key: content.bytes(1) }), ranges: decoded ? rangesOf(decoded) : [] }];
+}
+
+function rangesOf({ kind, keys, fields }: RaftRequest): KeyRange[] {
+	const { success, failure, rangeEnd } = fields;
+	if (kind === 'txn') {
+		return [success, failure].flatMap(branch => (Array.isArray(branch) ? branch.flatMap(rangesOf) : []));
+	}
+	return kind === 'range' ? [] : keys.map(key => ({ key, ...(rangeEnd instanceof Uint8Array && { end: rangeEnd }) }));
 }

@@ -7,7 +7,7 @@ import { t } from '../../base/localize.ts';
 import { isUnlocked } from '../../etcd/connection/connection.ts';
 import { assertRunnable, CertificateRequired } from '../../operations/in-pods.ts';
 import { standingOf } from '../../operations/journal.ts';
-import { freedInWords } from '../../operations/outcome-in-words.ts';
+import { freedInWords, wayBackHeading } from '../../operations/outcome-in-words.ts';
 import { changesCluster, type Plan } from '../../operations/plan.ts';
 import { executePlan, resumePlan, type PlanEnd, type PlanRunner } from '../../operations/run/execute-plan.ts';
 import { journalOf } from '../../operations/run/plans.ts';
@@ -158,32 +158,42 @@ async function diagnoseAfter(app: App, key: string, command: string): Promise<vo
 	await commands.executeCommand(command, key);
 }
 
+/** The command that creates a recovery or a restore again. */
+function startAgain(part: PlanPart, { id, steps }: Plan): Button | undefined {
+	const command = steps.some(step => step.id.startsWith('bring-')) ? 'quorum.restoreSnapshot' : 'quorum.recoverCluster';
+	return id.endsWith('-recover') ? part.button('', () => commands.executeCommand(command, part.key)) : undefined;
+}
+
 function showStop(app: App, part: PlanPart, walk: Walk, end: Extract<PlanEnd, { stopped: unknown }>): void {
 	const { plan, diagnose, saved } = walk;
-	const { outcome, stopped, reported } = end;
+	const { outcome, stopped, reported, isOutdated, wayBack } = end;
 	const number = plan.steps.findIndex(({ id }) => id === stopped.id) + 1;
 	const sentences =
 		outcome === 'failed'
 			? [
 					t('Step {0} of {1} failed: {2}', number, plan.steps.length, stopped.title),
 					reported,
-					t('Fix the cause, then resume the plan. Completed steps are not repeated.'),
+					isOutdated
+						? t('To continue, create a new plan.')
+						: t('Fix the cause, then resume the plan. Completed steps are not repeated.'),
 				]
 			: [
 					t('Canceled at step {0} of {1}: {2}', number, plan.steps.length, stopped.title),
 					reported,
 					t('Completed steps are not undone. You can resume the plan.'),
 				];
+	sentences.push(...(wayBack ? [wayBackHeading(), ...wayBack] : []));
 	const resume = async () => {
 		// The user can have changed the connection to fix the cause.
 		const now = saved && (await app.connections.find(saved.key));
 		const current = now ? await withConnection(app, walk, now) : walk;
 		await walkPlan(app, await PlanPart.open(app, part.key, plan.title), { ...current, isResumed: true });
 	};
-	const buttons = [part.button(t('Resume…'), resume, { isMain: true })];
-	if (outcome === 'failed' && plan.id.endsWith('defragment') && walk.retry) {
-		// Its order is for one leader, so it cannot be resumed under another.
-		buttons.push({ ...walk.retry, label: t('Create New Plan'), isMain: false });
+	const buttons = isOutdated ? [] : [part.button(t('Resume…'), resume, { isMain: true })];
+	const retry = walk.retry ?? startAgain(part, plan);
+	// The order of a defragmentation is for one leader, so it cannot be resumed under another.
+	if (retry && (isOutdated || (outcome === 'failed' && plan.id.endsWith('defragment')))) {
+		buttons.push({ ...retry, label: t('Create New Plan'), isMain: isOutdated === true });
 	}
 	if (diagnose !== undefined) {
 		const again = () => commands.executeCommand(diagnose, part.key);

@@ -17,15 +17,15 @@ import { moveLeaderPlan } from '../../../src/operations/maintenance/move-leader.
 import { raiseQuotaPlan } from '../../../src/operations/maintenance/raise-quota.ts';
 import { renewCertificatesPlan } from '../../../src/operations/maintenance/renew-certificates.ts';
 import { snapshotPlan } from '../../../src/operations/maintenance/snapshot.ts';
-import { changesCluster, type Plan } from '../../../src/operations/plan.ts';
+import { changesCluster, type Plan, type Step } from '../../../src/operations/plan.ts';
 import type { Assessment } from '../../../src/operations/recovery/assessment.ts';
 import { decide, isRecovery } from '../../../src/operations/recovery/decide.ts';
 import { seeCluster } from '../../../src/operations/run/etcd/cluster-state.ts';
 import { seenOf } from '../../../src/operations/run/etcd/conditions.ts';
-import { executeStep } from '../../../src/operations/run/execute-step.ts';
 import { stateOf } from '../../support/cluster-state.ts';
 import { databaseOf, diskOf, logOf } from '../../support/disks.ts';
 import { fuzzRuns } from '../../support/fuzz-runs.ts';
+import { runWithKills } from '../../support/killed-plans.ts';
 import { faults, SimulatedCluster, type Health, type Layout } from '../../support/simulated-cluster.ts';
 
 const stored = { count: 1, revision: 1, unless: [] };
@@ -64,8 +64,16 @@ const layouts: fc.Arbitrary<Layout> = fc.record({
 	isElecting: fc.nat(9).map(number => number === 5),
 	areLearnersHidden: fc.boolean(),
 });
-/** A member that fails after the plan was created. */
-const failures = fc.option(fc.record({ beforeStep: fc.nat(6), member: fc.nat(6), fault }), { freq: 2 });
+/** A member that fails or heals after the plan was created, while the plan runs or is killed. */
+const failures = fc.option(
+	fc.record({
+		beforeStep: fc.nat(6),
+		member: fc.nat(6),
+		fault: fc.constantFrom<Health>(...faults, 'healthy'),
+		isKilled: fc.boolean(),
+	}),
+	{ freq: 2 },
+);
 
 /** Undefined if the product refuses. */
 async function unlessRefused<T>(work: () => T | Promise<T>): Promise<T | undefined> {
@@ -86,21 +94,31 @@ function planFor(cluster: SimulatedCluster, name: string, member: number): Promi
 	return unlessRefused(async () => plans[name]?.(await readState(cluster), `m${member % cluster.nodes.length}`));
 }
 
-/** Runs the steps with the conditions of the product. Returns whether the plan completed. */
-async function run(cluster: SimulatedCluster, plan: Plan, beforeStep?: (index: number) => void): Promise<boolean> {
+/** Runs the steps with the conditions of the product. `beforeStep` returns true to kill the plan, which is then resumed. */
+async function run(
+	cluster: SimulatedCluster,
+	plan: Plan,
+	beforeStep: (index: number) => boolean = () => false,
+): Promise<boolean> {
 	const { open } = cluster;
-	for (const [index, step] of plan.steps.entries()) {
-		beforeStep?.(index);
-		const act = async () => void cluster.perform(step);
-		const executors: Executors = {
-			etcd: { act, ask: ({ question, endpoints }) => seenOf(question, endpoints.map(open), { open }) },
-			file: { act, ask: async ({ question }) => ({ holds: question === 'snapshot-verified', reported: '' }) },
-		};
-		const host = { signal: new AbortController().signal, byHand: () => act().then(() => true) };
-		const { outcome } = await executeStep({ ...step, timeoutMs: 0 }, 'open', executors, host, () => undefined);
-		if (outcome !== 'done' && outcome !== 'was-done') return false;
-	}
-	return true;
+	const started = new Set<number>();
+	let current: Step | undefined;
+	const act = async () => void (current && cluster.perform(current));
+	const executors: Executors = {
+		etcd: { act, ask: ({ question, endpoints }) => seenOf(question, endpoints.map(open), { open }) },
+		file: { act, ask: async ({ question }) => ({ holds: question === 'snapshot-verified', reported: '' }) },
+	};
+	const { outcome } = await runWithKills(plan, executors, {
+		// A step that is only confirmed has no effect.
+		byHand: async step => step.action === current?.action && act().then(() => true),
+		atStep: (step, index) => {
+			current = step;
+			const isKilled = !started.has(index) && beforeStep(index);
+			started.add(index);
+			return isKilled;
+		},
+	});
+	return outcome === 'completed';
 }
 
 /** What a plan must say, before the approval, for a step that interrupts the cluster. */
@@ -162,7 +180,9 @@ describe('In simulated clusters of one to five voters with faults', () => {
 					if (!plan) return;
 					const isCompleted = await run(cluster, plan, index => {
 						const node = failure && cluster.nodes[failure.member % cluster.nodes.length];
-						if (node && index === failure.beforeStep % plan.steps.length) node.health = failure.fault;
+						if (!node || index !== failure.beforeStep % plan.steps.length) return false;
+						node.health = failure.fault;
+						return failure.isKilled;
 					});
 					completed += Number(isCompleted);
 					assertQuorumHeld(cluster, plan, layout);
@@ -199,6 +219,30 @@ describe('In simulated clusters of one to five voters with faults', () => {
 			}),
 			fuzzRuns(500),
 		));
+
+	it('no member is removed after it has healed, or after the members have changed', async () => {
+		const names = fc.constantFrom('removeMemberPlan', 'replaceMemberPlan');
+		const changes = fc.constantFrom('heal', 'remove', 'move');
+		await fc.assert(
+			fc.asyncProperty(fault, names, changes, fc.nat(2), fc.boolean(), async (down, name, change, at, isKilled) => {
+				const voters: Health[] = ['healthy', 'healthy', 'healthy', 'healthy', down];
+				const cluster = new SimulatedCluster({ voters, learners: [], isElecting: false, areLearnersHidden: false });
+				const plan = await planFor(cluster, name, 4);
+				const [, , , other, leaving] = cluster.nodes;
+				assert.ok(plan && other && leaving);
+				const removal = plan.steps.findIndex(({ id }) => id === 'member-remove');
+				await run(cluster, plan, index => {
+					if (index !== Math.min(at, removal)) return false;
+					if (change === 'heal') leaving.health = 'healthy';
+					if (change === 'remove') cluster.nodes = cluster.nodes.filter(node => node !== other);
+					if (change === 'move') leaving.peerUrls = ['http://moved:2380'];
+					return isKilled;
+				});
+				assert.ok(cluster.nodes.includes(leaving));
+			}),
+			fuzzRuns(200),
+		);
+	});
 
 	it('a new member that is listed but does not respond yet is waited for', async () => {
 		const { open } = new SimulatedCluster({

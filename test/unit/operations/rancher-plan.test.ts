@@ -104,6 +104,17 @@ describe('The steps for K3s and RKE2', () => {
 		return { id: 'plan', takenAt: 0, assessments, decision: decide(assessments), snapshots: [], foreignSnapshots: [] };
 	}
 
+	it('compare the logs of all servers before the reset, and say how to start those that have data', async () => {
+		const plan = planOf([await server(1, { store: 'none' }), await server(2), await server(3)], 'force-new-cluster');
+		assert.ok(typeof plan !== 'string', String(plan));
+		const stepOf = (id: string) => plan.steps.find(step => step.id === id);
+		const compared = (id: string) =>
+			stepOf(id)?.reliesOn?.map(({ condition }) => condition.kind === 'log' && `${condition.host} ${condition.index}`);
+		assert.deepEqual([compared('reset-s2')?.slice(-2), compared('rejoin-s3')], [['s2 1000', 's3 1000'], ['s3 1000']]);
+		assert.equal(stepOf('stop-s3')?.undo, 'On s3: systemctl start --no-block k3s');
+		assert.match(stepOf('stop-s1')?.undo ?? '', /^Keep s1 stopped/);
+	});
+
 	function stepIds(plan: Plan | string): string[] | string {
 		return typeof plan === 'string' ? plan : plan.steps.map(({ id }) => id);
 	}

@@ -4,7 +4,7 @@ import type { EtcdCall } from '../../etcd-call.ts';
 import { t } from '../../../base/localize.ts';
 import type { Call } from '../../../etcd/client/calls.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
-import type { LoggedWrite } from '../../../storage/format/uncommitted-writes.ts';
+import type { KeyRange, LoggedWrite } from '../../../storage/format/uncommitted-writes.ts';
 
 /** Calls with a single request and response, unlike a snapshot stream or several resent writes. */
 export type UnaryCall = Exclude<EtcdCall, { name: 'snapshot' | 'reapply' | 'snapshot-on-node' | 'verify-on-node' }>;
@@ -41,6 +41,12 @@ export function loggedCall({ kind, request, key }: LoggedWrite, revision: number
 	const isUnchanged = encodeFields({ 1: less, 2: modRevision, 3: key, 6: revision + 1 });
 	const operation = encodeFields({ [kind === 'put' ? 2 : 3]: request });
 	return { path: '/etcdserverpb.KV/Txn', request: encodeFields({ 1: isUnchanged, 2: operation }), read };
+}
+
+/** Whether no key of the range has changed after the revision. The transaction has no operation. */
+export function unchangedCall({ key, end }: KeyRange, revision: number): Call<boolean> {
+	const isUnchanged = encodeFields({ 1: less, 2: modRevision, 3: key, 6: revision + 1, ...(end && { 64: end }) });
+	return { path: '/etcdserverpb.KV/Txn', request: encodeFields({ 1: isUnchanged }), read: answer => answer.bool(2) };
 }
 
 /** Values of the protobuf enums in a transaction's comparison. */

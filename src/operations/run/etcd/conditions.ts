@@ -80,6 +80,21 @@ const queries: { readonly [N in EtcdQuestion['name']]: Ask<Extract<EtcdQuestion,
 			? seen(true, t('No downgrade is in progress.'))
 			: seen(false, t('A downgrade to {0} is in progress.', downgradeTarget));
 	},
+	'same-members': async (question, clients) => sameMembers(question, await listOf(clients)),
+	'not-voting': async ({ memberId }, clients, { open }) => {
+		const { voting } = await countVotes(await listOf(clients), '', clients, open);
+		return voting.some(({ id }) => id === memberId)
+			? seen(false, t('Member {0} takes part in the quorum again.', memberId))
+			: seen(true, t('Member {0} does not take part in the quorum.', memberId));
+	},
+	'revision-at-least': async ({ revision }, clients) => {
+		const lowest = Math.min(...(await Promise.all(clients.map(statusOf))).map(status => status.revision));
+		return lowest >= revision
+			? seen(true, t('The cluster is at revision {0}.', lowest))
+			: seen(false, t('The new cluster has lost data: it is at revision {0}, and started at {1}.', lowest, revision));
+	},
+	'no-leader': async (_, clients) =>
+		firstUnmet(await Promise.all(clients.map(askWhetherLeaderless))) ?? seen(true, t('The cluster has no leader.')),
 	silent: async (_, clients) =>
 		firstUnmet(await Promise.all(clients.map(askWhetherSilent))) ?? seen(true, t('etcd does not respond.')),
 };
@@ -156,6 +171,31 @@ async function askWhetherSilent(client: MemberReader): Promise<Seen> {
 		}
 		return isUnanswered(error) ? seen(true, error.message) : responds;
 	}
+}
+
+/** A learner keeps its last leader without a quorum. */
+async function askWhetherLeaderless(client: MemberReader): Promise<Seen> {
+	try {
+		const { leaderId, isLearner } = await statusOf(client);
+		return leaderId === '0' || isLearner
+			? seen(true, t('The cluster has no leader.'))
+			: seen(false, t('The cluster has quorum, there is nothing to recover. {0} has a leader.', client.endpoint));
+	} catch (error) {
+		if (error instanceof ExpectedError) {
+			return seen(true, error.message);
+		}
+		throw error;
+	}
+}
+
+function sameMembers({ members, leavingId }: Extract<EtcdQuestion, { name: 'same-members' }>, now: MemberList): Seen {
+	const describe = ({ id, isLearner, peerUrls }: (typeof members)[number]): string =>
+		[id, ...(isLearner ? [t('learner')] : []), ...peerUrls.toSorted()].join(' ');
+	const expected = members.filter(({ id }) => id !== leavingId || findMember(now, { id }));
+	const [before = '', after = ''] = [expected, now.members].map(list => list.map(describe).toSorted().join(', '));
+	return before === after
+		? seen(true, t('The members are unchanged.'))
+		: seen(false, t('The members have changed. Then: {0}. Now: {1}.', before, after));
 }
 
 function isUnanswered(error: unknown): boolean {

@@ -38,7 +38,8 @@ export function etcdExecutor(
 		},
 		ask: ({ endpoints, question }, { deadline }) => {
 			const budget = { signal: AbortSignal.any([deadline, AbortSignal.timeout(lookMs)]), timeoutMs: lookMs };
-			const open = (endpoint: string) => new ClusterClient(endpoint, access, budget, clusterId);
+			const id = question.name === 'no-leader' ? savedId : clusterId;
+			const open = (endpoint: string) => new ClusterClient(endpoint, access, budget, id);
 			const clients = endpoints.map(open);
 			return inWords(() => seenOf(question, clients, { open }), clients);
 		},

@@ -1,10 +1,10 @@
 import { t } from '../../../base/localize.ts';
 import type { MemberClient } from '../../../etcd/client/member-client.ts';
 import { ProbeError } from '../../../net/request-failure.ts';
-import { writesBehind } from '../../../storage/format/uncommitted-writes.ts';
+import { writesBehind, type LoggedWrite } from '../../../storage/format/uncommitted-writes.ts';
 import { Target } from '../../../storage/inspect/target.ts';
 import type { EtcdCall } from '../../etcd-call.ts';
-import { loggedCall } from './changing-calls.ts';
+import { loggedCall, unchangedCall } from './changing-calls.ts';
 
 /** Errors if a lease already exists or has expired. */
 const isHarmless = /lease already exists|requested lease not found/;
@@ -19,7 +19,8 @@ export async function reapply(
 ): Promise<string> {
 	const target = new Target(path);
 	try {
-		const writes = writesBehind(target.wal(), after);
+		const logged = writesBehind(target.wal(), after);
+		const writes = await withoutOvertaken(client, logged, revision);
 		for (const write of writes) {
 			try {
 				await client.call(loggedCall(write, revision));
@@ -29,8 +30,29 @@ export async function reapply(
 				}
 			}
 		}
-		return t('{0} writes sent again.', writes.length);
+		const sent = t('{0} writes sent again.', writes.length);
+		const skipped = logged.length - writes.length;
+		return skipped === 0 ? sent : `${sent} ${t('{0} were left out, because their keys have newer values.', skipped)}`;
 	} finally {
 		target.close();
 	}
+}
+
+/**
+ * A plan can be resumed long after clients have begun to write again. Asks before the first write is sent, because several can
+ * be for one key. A write to a single key also carries this condition itself.
+ */
+async function withoutOvertaken(
+	client: MemberClient,
+	writes: readonly LoggedWrite[],
+	revision: number,
+): Promise<LoggedWrite[]> {
+	const kept: LoggedWrite[] = [];
+	for (const write of writes) {
+		const answers = await Promise.all(write.ranges.map(range => client.call(unchangedCall(range, revision))));
+		if (answers.every(Boolean)) {
+			kept.push(write);
+		}
+	}
+	return kept;
 }

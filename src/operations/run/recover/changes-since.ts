@@ -7,7 +7,7 @@ import { etcdStore } from '../../../storage/format/etcd-store.ts';
 import { bytesOf, liveKeys, type LiveKey } from '../../../storage/format/live-keys.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import { Target } from '../../../storage/inspect/target.ts';
-import { isRenewed } from '../../recovery/losses.ts';
+import { isBookkeeping } from '../../recovery/losses.ts';
 
 /** What a restore changes, for approval. */
 export interface RestoreEffect {
@@ -88,7 +88,7 @@ async function readKeys(path: string, signal: AbortSignal): Promise<Map<string, 
 		if (damage) {
 			throw new ExpectedError(damage.message);
 		}
-		return new Map([...keys].filter(([key]) => !isRenewed(key) && key !== 'compact_rev_key'));
+		return new Map([...keys].filter(([key]) => !isBookkeeping(key)));
 	} finally {
 		target.close();
 	}

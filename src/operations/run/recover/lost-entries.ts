@@ -6,7 +6,7 @@ import { changesOf } from '../../../storage/format/stored-keys.ts';
 import { walItems } from '../../../storage/format/wal/wal-log.ts';
 import { isAssessed, type Assessment } from '../../recovery/assessment.ts';
 import { isOfNewCluster, type Decision } from '../../recovery/decide.ts';
-import { isRenewed } from '../../recovery/losses.ts';
+import { isBookkeeping, isRenewed } from '../../recovery/losses.ts';
 import { finish, yieldingBetween } from '../../../base/node/yielding.ts';
 import { printable } from '../../../storage/inspect/printable.ts';
 import { Target } from '../../../storage/inspect/target.ts';
@@ -36,6 +36,16 @@ export function withLostEntries(
 				: { ...each, disk: await withEntriesBehind(disk, kept, signal) };
 		}),
 	);
+}
+
+/** The writes in the logs that the database of the first member lacks, by index. */
+export async function unappliedWrites(disks: readonly MemberDisk[], signal: AbortSignal): Promise<UncommittedEntry[]> {
+	const applied = disks[0]?.database?.consistentIndex ?? Infinity;
+	const ahead = disks.filter(({ log }) => (log?.lastIndex ?? 0) > applied);
+	const entries = await Promise.all(ahead.map(({ document }) => entriesBehind(document, applied, signal)));
+	const writes = entries.flat().filter(({ keys }) => !keys.every(isBookkeeping));
+	const unique = new Map(writes.map(entry => [`${entry.index} ${entry.term}`, entry]));
+	return [...unique.values()].toSorted((a, b) => a.index - b.index);
 }
 
 /** Sorts Kubernetes' own keys last, because there are hundreds. */

@@ -10,8 +10,10 @@ import type { Plan } from '../../plan.ts';
 import { isAssessed, type Assessed, type Assessment } from '../../recovery/assessment.ts';
 import { decide, isRecovery, type Decision, type Method, type Way } from '../../recovery/decide.ts';
 import { parseHostsFile, type HostsFile } from '../../recovery/hosts-file.ts';
+import { entryLoss } from '../../recovery/losses.ts';
 import { recoveryPlan, type PlanOrder } from '../../recovery/recovery-plan.ts';
 import { restoredToken } from '../../recovery/restore-plan.ts';
+import { undoNotes } from '../../recovery/save-present.ts';
 import { signsOfEmptyStart } from '../../recovery/started-empty.ts';
 import { storedMembersOf } from '../../recovery/stored-members.ts';
 import { wayInWords } from '../../recovery/survey-text.ts';
@@ -25,7 +27,7 @@ import { allJournals } from '../plans.ts';
 import { assess, type AssessHost } from './assess.ts';
 import { compareWithPresent } from './changes-since.ts';
 import { clusterIdOf, configuredId } from './cluster-ids.ts';
-import { withLostEntries } from './lost-entries.ts';
+import { unappliedWrites, withLostEntries } from './lost-entries.ts';
 import { openEtcdPath } from '../../../storage/node/open-packed.ts';
 import { verifiedFile } from './restorable-file.ts';
 import { withSnapshotMembers } from './snapshot-members.ts';
@@ -167,10 +169,20 @@ export async function restorePlanOf(
 	if (file.sqlite) {
 		throw new ExpectedError(t('{0} is a SQLite database, not a snapshot of etcd.', path));
 	}
-	const copy = bestOf(seen)[0]?.disk?.document;
+	const disks = bestOf(seen).flatMap(({ disk }) => disk ?? []);
+	const copy = disks[0]?.document;
+	const unapplied = await unappliedWrites(disks, signal);
 	const effect = copy === undefined ? undefined : await compareWithPresent(file.path, copy, signal);
 	const { notes = [], losses = [], keys = [] } = effect ?? {};
-	const shown = { ...way, reasons: [...notes, ...way.reasons], losses: [...losses, ...way.losses, ...keys] };
+	const shown = {
+		...way,
+		reasons: [
+			...notes,
+			...way.reasons,
+			...(order.deliberate ? undoNotes(seen.assessments, order.deliberate, disks, unapplied) : []),
+		],
+		losses: [...losses, ...way.losses, ...keys, ...unapplied.map(entryLoss)],
+	};
 	return planOfWay(await withSnapshotMembers(seen, file.path, signal), shown, name, { ...order, file });
 }
 

@@ -58,7 +58,6 @@ export async function deliberateRestoreOf(
 					}),
 				]
 			: []),
-		...(save.length > 0 ? [t('The present state is saved first. To undo the restore, restore {0}.', path)] : []),
 	];
 	const way = { ...restoreWay(assessments, decision), reasons };
 	return restorePlanOf(seen, way, name, snapshot, { deliberate: save }, signal);

@@ -1,0 +1,117 @@
+import { ExpectedError } from '../../base/errors.ts';
+import { t } from '../../base/localize.ts';
+import type { Executors } from '../executor.ts';
+import { wayBack } from '../irreversible.ts';
+import { standingOf, type Journal, type JournalEntry, type PlanOutcome } from '../journal.ts';
+import type { Step } from '../plan.ts';
+import { executeStep, look, whyNotDone, type StepEnd } from './execute-step.ts';
+import type { PlanHost } from './plan-host.ts';
+import { objectionAhead, reviewStep, type Look, type Objection } from './premises.ts';
+
+/** `freedBytes` is measured, in all runs of the plan together. */
+export type StepsEnd = { readonly outcome: 'completed'; readonly freedBytes?: number } | PlanStop;
+
+export interface PlanStop {
+	readonly outcome: Exclude<PlanOutcome, 'completed'>;
+	/** The step that failed or was not started. */
+	readonly stopped: Step;
+	readonly reported: string;
+	/** What the approval relied on has changed, so only a new plan can go on. */
+	readonly isOutdated?: true;
+	/** How to start what the plan has stopped, while it has replaced no data. */
+	readonly wayBack?: readonly string[];
+}
+
+/** One run of an approved plan. `before` has no entries for a new plan. */
+export interface Run {
+	readonly before: Journal;
+	readonly executors: Executors;
+	readonly host: PlanHost;
+	write(entry: JournalEntry): Promise<void>;
+}
+
+/** Runs the steps that are not done. Each one first reads again what its approval relied on. */
+export async function executeSteps({ before, write, ...run }: Run): Promise<StepsEnd> {
+	const entries = [...before.entries];
+	const journal = { plan: before.plan, entries };
+	const record = async (entry: JournalEntry): Promise<void> => {
+		await write(entry);
+		entries.push(entry);
+	};
+	const stop = await runUntilStop({ ...run, before, write: record }, journal);
+	if (stop) {
+		const back = wayBack(journal);
+		return back.length > 0 ? { ...stop, wayBack: back } : stop;
+	}
+	const freed = entries.flatMap(entry => (entry.kind === 'after' ? (entry.freedBytes ?? []) : []));
+	return freed.length === 0
+		? { outcome: 'completed' }
+		: { outcome: 'completed', freedBytes: freed.reduce((sum, bytes) => sum + bytes) };
+}
+
+/** `journal` grows with each line that is written. */
+async function runUntilStop({ before, executors, host, write }: Run, journal: Journal): Promise<PlanStop | undefined> {
+	const { steps } = journal.plan;
+	let previous: Step | undefined;
+	for (const [index, step] of steps.entries()) {
+		const standing = standingOf(before, step);
+		if (standing === 'done') {
+			const why = await whyNotDone(step, executors, host.signal);
+			if (why !== undefined) {
+				return {
+					outcome: 'failed',
+					stopped: step,
+					reported: t('The plan does not fit these hosts any more: {0}', why),
+				};
+			}
+			continue;
+		}
+		if (host.signal.aborted) {
+			return { outcome: 'cancelled', stopped: step, reported: t('Canceled before this step.') };
+		}
+		host.progress(index + 1, steps.length, step);
+		const tell = (message: string): void => host.progress(index + 1, steps.length, step, message);
+		// Without a line in the journal: a step that has only read has not begun.
+		const reviewed = await review(journal, step, previous, before, condition =>
+			look(condition, { executors, cancelled: host.signal, tell }),
+		);
+		let end: StepEnd;
+		if ('action' in reviewed) {
+			await write({ kind: 'before', at: Date.now(), step: step.id });
+			end = await executeStep(reviewed, standing, executors, host, tell);
+		} else {
+			end = { outcome: host.signal.aborted ? 'cancelled' : 'failed', reported: reviewed.reported };
+		}
+		await write({ kind: 'after', at: Date.now(), step: step.id, ...end });
+		host.ended(index + 1, steps.length, step, end.outcome, end.reported);
+		if (end.outcome === 'failed' || end.outcome === 'cancelled') {
+			const isOutdated = 'isOutdated' in reviewed && reviewed.isOutdated;
+			return { outcome: end.outcome, stopped: step, reported: end.reported ?? '', ...(isOutdated && { isOutdated }) };
+		}
+		previous = step;
+	}
+	return undefined;
+}
+
+/** Looks ahead after each wait for the user: at the start of a run, and after a manual step. */
+async function review(
+	journal: Journal,
+	step: Step,
+	previous: Step | undefined,
+	before: Journal,
+	look: Look,
+): Promise<Step | Objection> {
+	// Without a terminal, each manual step needs a resume, which is no interruption of the plan.
+	const isAnswer = step.action.kind === 'manual' && standingOf(before, step) === 'begun';
+	const isResumed = !previous && before.entries.length > 0 && !isAnswer;
+	try {
+		const hasWaited = !previous || previous.action.kind === 'manual';
+		const objection = hasWaited ? await objectionAhead(journal, step, isResumed, look) : undefined;
+		return objection ?? (await reviewStep(journal, step, look));
+	} catch (error) {
+		if (error instanceof ExpectedError) {
+			return { reported: error.message, isOutdated: false };
+		}
+		throw error;
+	}
+}
