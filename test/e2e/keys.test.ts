@@ -149,6 +149,8 @@ describe('A connection and the keys of its cluster @release', function () {
 		await pick(/^TLS/);
 		await pick('TLS with a folder');
 		await asks('Select the folder');
+		// The dialog of VS Code overwrites its input when it has listed the first folder.
+		await window.page.locator('.quick-input-list .monaco-list-row', { hasText: /^\.\.$/ }).waitFor();
 		await input().fill(`${pki.dir}/`);
 		await window.page.locator('.quick-input-widget').getByRole('button', { name: 'OK' }).click();
 		await asks('CN=other');
