@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import type { Uri } from 'vscode';
 import {
 	commands,
 	DiagnosticSeverity,
 	languages,
 	Range,
+	Uri,
 	workspace,
 	WorkspaceEdit,
 	type CodeAction,
@@ -41,11 +41,15 @@ describe('Diagnostics of a run', () => {
 		assert.doesNotMatch(diagnostic.message, /\d:\d\d:\d\d/);
 	});
 
-	it('are not set again by a run that finds the same, which would cancel the lightbulb', async () => {
-		const shown = await eventually('a diagnostic in the manifest', only);
-		await diagnose('team');
-		await pause(1000);
-		assert.ok(only() === shown, 'the marker was replaced');
+	it('are not set again while nothing changes, which would cancel the lightbulb', async () => {
+		// The first polls after a diagnosis can have other findings.
+		await eventually('a marker that stays', async () => {
+			const shown = only();
+			// A document of Quorum that is opened has all findings placed again.
+			await workspace.openTextDocument(Uri.parse(`quorum:/other/${Date.now()}`));
+			await pause(3000);
+			return only() === shown ? shown : undefined;
+		});
 	});
 
 	it('link to the documentation of the check and to the member', async () => {
